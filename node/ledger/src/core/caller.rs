@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use dctrl_proto::action::{Description, Role};
+use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
     KeyLimits, MachineId, Member, MemberId, MemberStatus, Refusal, SignedAction,
 };
@@ -164,10 +165,19 @@ impl Caller {
 
     /// Refuses whoever may sign such an action nowhere. At which site, its guard asks.
     pub(crate) fn may(&self, action: &Description, view: &View<'_>) -> Result<(), Refusal> {
+        self.may_with(action, action.permission, view)
+    }
+
+    /// The same, if the action took this permission.
+    pub(crate) fn may_with(
+        &self,
+        action: &Description,
+        permission: Permission,
+        view: &View<'_>,
+    ) -> Result<(), Refusal> {
         if let Err(refusal) = self.require(action.signers) {
-            let at_a_site = |id| {
-                feature::all().any(|it| (it.grants_permission)(view.state, id, action.permission))
-            };
+            let at_a_site =
+                |id| feature::all().any(|it| (it.grants_permission)(view.state, id, permission));
             if !self.member_id().is_ok_and(at_a_site) {
                 return self.require_active().and(Err(refusal));
             }

@@ -1,6 +1,7 @@
 //! How an action of a feature is carried out. What it is, who may sign it and how
 //! long its answer is kept stands in the `.proto` file of its payload.
 
+use dctrl_proto::site::Permission;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
@@ -14,6 +15,9 @@ use crate::core::scope::{Scope, View};
 use crate::core::wording::{nearest_action, quoted};
 use crate::core::{feature, personal, wire};
 
+/// The protocol version from which treasurers and staff can do some jobs that took an operator.
+pub(crate) const ASSISTING_SINCE_VERSION: u32 = 2;
+
 /// What one action is: checks that need no state, checks against the state,
 /// and what it does. An action without a guard does not build.
 pub(crate) trait Action: Payload {
@@ -26,6 +30,9 @@ pub(crate) trait Action: Payload {
     /// Whether members need it to take their money out or to leave. From protocol version 2 on, no
     /// suspension keeps them from signing it.
     const IS_WAY_OUT: bool = false;
+
+    /// A second permission whose holders get as far as the guard, from protocol version 2 on.
+    const ALSO_WITH: Option<Permission> = None;
 
     /// Whether the input is right in itself.
     fn check(&self) -> Result<(), Refusal>;
@@ -42,6 +49,7 @@ pub(crate) struct ActionKind {
     pub(crate) description: &'static Description,
     also_suspended: bool,
     is_way_out: bool,
+    also_with: Option<Permission>,
     check: fn(&[u8], u32) -> Result<(), Refusal>,
     guard: fn(&View<'_>, &Caller, &[u8]) -> Result<(), Refusal>,
     run: fn(&mut Scope<'_>, &Caller, &[u8]) -> Result<String, Refusal>,
@@ -53,6 +61,7 @@ pub(crate) const fn action<A: Action>() -> ActionKind {
         description: A::ACTION,
         also_suspended: A::ALSO_SUSPENDED,
         is_way_out: A::IS_WAY_OUT,
+        also_with: A::ALSO_WITH,
         check: |payload, protocol_version| parse::<A>(payload, protocol_version).map(drop),
         guard: guard::<A>,
         run: run::<A>,
@@ -119,7 +128,15 @@ impl ActionKind {
             caller.require_role(self.description.signers)?;
             return caller.require_key_for(self.description, view.time_ms);
         }
-        caller.may(self.description, view)
+        match self
+            .also_with
+            .filter(|_| view.protocol_version >= ASSISTING_SINCE_VERSION)
+        {
+            Some(permission) if caller.may_with(self.description, permission, view).is_ok() => {
+                Ok(())
+            }
+            _ => caller.may(self.description, view),
+        }
     }
 }
 

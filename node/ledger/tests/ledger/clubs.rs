@@ -1,6 +1,7 @@
 //! The hall as a club in Berlin, from 15 January 2027 on. Bob is its member.
 
 mod any_order;
+mod assisting;
 mod dunning;
 mod email;
 mod paying;

@@ -1,10 +1,45 @@
 //! The reports that count people and goods.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Past, Table, past::is_meant};
+use dctrl_proto::calendar::Day;
+use dctrl_proto::v1::MemberId;
+
+use super::{Past, Table, log, past::is_meant};
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{Report, Slot, SlotChanged, Standing};
+
+/// Each change of a member's status, oldest first. Somebody who was entered after the day on which
+/// they joined, as by an import, counts as active from that day. Rows from before protocol version 2
+/// lack the day.
+fn status_changes(past: &Past<'_>) -> Vec<(u64, MemberId, Standing)> {
+    let (mut changes, mut joined) = (Vec::new(), BTreeSet::new());
+    for row in log::rows(past.state, past.request.height) {
+        let Some(Event::Membership(one)) = row.event else {
+            continue;
+        };
+        let now = if is_meant(&past.request, &one) {
+            one.standing()
+        } else {
+            Standing::Left
+        };
+        let is_first = one.standing().runs() && joined.insert(one.member_id.clone());
+        let joined_on = (is_first && now.runs()).then(|| Day::parse(&one.joined_on));
+        if let Some(day) = joined_on
+            .flatten()
+            .filter(|day| *day < past.zone.day(row.time_ms))
+        {
+            changes.push((
+                past.zone.at_ms(day, 0),
+                one.member_id.clone(),
+                Standing::Active,
+            ));
+        }
+        changes.push((row.time_ms, one.member_id, now));
+    }
+    changes.sort_by_key(|(time_ms, ..)| *time_ms);
+    changes
+}
 
 pub(super) fn members(past: &Past<'_>) -> Report {
     use Standing::{Active, Applied, Grace, Locked, Overdue, PendingPayment, Suspended};
@@ -17,26 +52,17 @@ pub(super) fn members(past: &Past<'_>) -> Report {
         Suspended,
         Applied,
     ];
-    let (mut table, mut standings, mut log) =
-        (Table::new(), BTreeMap::new(), past.log().peekable());
+    let (mut table, mut standings) = (Table::new(), BTreeMap::new());
+    let mut changes = status_changes(past).into_iter().peekable();
     for month in past.months.iter().take_while(|month| **month <= past.last) {
         let (row, end_ms) = (
             table.row(&[&month.month()]),
             past.zone.at_ms(month.first(1), 0),
         );
-        while let Some(change) = log.next_if(|one| one.time_ms < end_ms) {
-            if let Some(Event::Membership(one)) = change.event {
-                let now = if is_meant(&past.request, &one) {
-                    one.standing()
-                } else {
-                    Standing::Left
-                };
-                let ran = standings
-                    .insert(one.member_id, now)
-                    .is_some_and(Standing::runs);
-                if ran != now.runs() && past.span_ms.contains(&change.time_ms) {
-                    row[counted.len() + usize::from(ran)] += 1;
-                }
+        while let Some((time_ms, member_id, now)) = changes.next_if(|one| one.0 < end_ms) {
+            let ran = standings.insert(member_id, now).is_some_and(Standing::runs);
+            if ran != now.runs() && past.span_ms.contains(&time_ms) {
+                row[counted.len() + usize::from(ran)] += 1;
             }
         }
         for column in standings

@@ -66,8 +66,8 @@ fn add(scope: &mut Scope<'_>, event: Option<Event>) {
     scope.put([LOG, &number.to_be_bytes()].concat(), &row);
 }
 
-fn add_change<T>(scope: &mut Scope<'_>, before: Option<&T>, now: &T, kept: fn(&T) -> Event) {
-    if before.map(kept) != Some(kept(now)) {
+fn add_change<T>(scope: &mut Scope<'_>, before: Option<&T>, now: &T, kept: impl Fn(&T) -> Event) {
+    if before.map(&kept) != Some(kept(now)) {
         add(scope, Some(kept(now)));
     }
 }
@@ -77,19 +77,19 @@ pub(super) fn time(scope: &mut Scope<'_>) {
 }
 
 pub(crate) fn membership(scope: &mut Scope<'_>, before: &Membership, now: &Membership) {
+    let has_joined_on = scope.protocol_version() >= 2;
     add_change(scope, Some(before), now, |one| {
-        let Membership {
-            member_id,
-            site_id,
-            terms,
-            standing,
-            ..
-        } = one.clone();
+        let one = one.clone();
         Event::Membership(Membership {
-            member_id,
-            site_id,
-            terms,
-            standing,
+            member_id: one.member_id,
+            site_id: one.site_id,
+            terms: one.terms,
+            standing: one.standing,
+            joined_on: if has_joined_on {
+                one.joined_on
+            } else {
+                String::new()
+            },
             ..Membership::default()
         })
     });

@@ -3,12 +3,13 @@
 use std::collections::BTreeSet;
 
 use dctrl_proto::action::{Description, Role};
-use dctrl_proto::site::{Permission, ROLES, permits};
+use dctrl_proto::site::{Permission, ROLES, is_admin_role, permits};
 use dctrl_proto::v1::{Machine, MachineId, MemberId, Refusal, Site, SiteId};
 
 use crate::StateRead;
 use crate::core::caller::Caller;
 use crate::core::refuse::{denied, ensure};
+use crate::core::registry::ASSISTING_SINCE_VERSION;
 use crate::core::scope::View;
 use crate::identity::members::suspension;
 use crate::identity::sites::{self, lineage, people};
@@ -240,4 +241,31 @@ pub(crate) fn require_at_home(
         &people::home(state, member_id),
         Permission::People,
     )
+}
+
+/// Whether the signer may do an everyday job for a member although they lack the permission
+/// `people`. From protocol version 2 on, `permission` is enough for that, unless the member is
+/// somebody else who has an admin role anywhere: their email and fobs could be used to act as them.
+pub(crate) fn may_assist(
+    view: &View<'_>,
+    caller: &Caller,
+    site_id: &SiteId,
+    permission: Permission,
+    member_id: &MemberId,
+) -> bool {
+    let state = view.state;
+    let is_ordinary = || {
+        let at_sites = people::of(state, member_id)
+            .into_iter()
+            .flat_map(|row| row.roles);
+        let mut roles = members::find(state, member_id)
+            .into_iter()
+            .flat_map(|it| it.roles)
+            .chain(at_sites);
+        !roles.any(|role| is_admin_role(&role))
+    };
+    view.protocol_version >= ASSISTING_SINCE_VERSION
+        && caller.require_active().is_ok()
+        && require_admin_key(state, caller, site_id, permission).is_ok()
+        && (caller.member_id().is_ok_and(|own| own == member_id) || is_ordinary())
 }

@@ -76,7 +76,8 @@ fn each_says_what_was_and_stays_so_whatever_happens_later() {
             "members",
             "hall",
             &[
-                "2027-01 [1, 0, 0, 0, 0, 0, 0, 1, 0]",
+                // Bob was entered in January, but joined years before.
+                "2027-01 [1, 0, 0, 0, 0, 0, 0, 0, 0]",
                 "2027-02 [0, 0, 0, 1, 0, 0, 0, 0, 0]",
             ],
         ),

@@ -83,7 +83,7 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("fee.observe", &[&[Node]]),
     ("file.put", INVITE),
     ("file.remove", INVITE),
-    ("fob.add", RUN_A_SITE),
+    ("fob.add", INVITE),
     ("fob.allow", &[MEMBERS]),
     ("fob.pay", &[&[Machine]]),
     ("fob.rekey", RUN_A_SITE),

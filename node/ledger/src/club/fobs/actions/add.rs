@@ -1,6 +1,7 @@
 //! `fob.add`: a site gives out a fob.
 
 use dctrl_proto::action::Payload;
+use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{Fob, FobAdd, Refusal, RefusalCode};
 
 use crate::StateRead;
@@ -15,6 +16,7 @@ use crate::identity::sites::rights;
 
 impl Action for FobAdd {
     type Plan = Vec<Fob>;
+    const ALSO_WITH: Option<Permission> = Some(Permission::Invite);
 
     fn check(&self) -> Result<(), Refusal> {
         ids::id("site_id", &self.site_id)?;
@@ -25,7 +27,18 @@ impl Action for FobAdd {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         let state = view.state;
-        rights::site(state, caller, Self::ACTION, &self.site_id)?;
+        // Staff cannot undo a block, which may be an operator's.
+        if fobs::find(state, &self.fob_id).is_ok()
+            || !rights::may_assist(
+                view,
+                caller,
+                &self.site_id,
+                Permission::Invite,
+                &self.member_id,
+            )
+        {
+            rights::site(state, caller, Self::ACTION, &self.site_id)?;
+        }
         ensure(
             !rights::roles(state, &self.member_id, &self.site_id).is_empty(),
             || {

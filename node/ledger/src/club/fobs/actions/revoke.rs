@@ -27,6 +27,14 @@ impl Action for FobRevoke {
             let cares =
                 |site_id: &SiteId| rights::has(view.state, own, site_id, Permission::People);
             let cares = cares(&fob.site_id) || cares(&people::home(view.state, &fob.member_id));
+            let cares = cares
+                || rights::may_assist(
+                    view,
+                    caller,
+                    &fob.site_id,
+                    Permission::Invite,
+                    &fob.member_id,
+                );
             ensure(cares && caller.has_admin_key(), fobs::unknown)?;
             caller.may(Self::ACTION, view)?;
         }

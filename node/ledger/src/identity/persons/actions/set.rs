@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{DataKeeper, MemberId, Person, PersonSet, Refusal, SealedDetails};
 
 use crate::core::caller::Caller;
@@ -10,6 +11,7 @@ use crate::core::refuse::{ensure, invalid};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::identity::persons::{self, custodians};
+use crate::identity::{club_records, sites::rights};
 
 /// More than the longest details take.
 const SEALED_BYTES_MAX: usize = 4_096;
@@ -57,7 +59,10 @@ impl Action for PersonSet {
     }
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<SealedDetails, Refusal> {
-        persons::require_care(view.state, caller, &self.member_id)?;
+        let club = club_records::site_of(view.state, &self.member_id);
+        if !rights::may_assist(view, caller, &club, Permission::Resolve, &self.member_id) {
+            persons::require_care(view.state, caller, &self.member_id)?;
+        }
         require_sealed(
             &self.details.clone().unwrap_or_default(),
             &custodians::of_member(view.state, &self.member_id),
