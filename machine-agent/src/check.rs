@@ -23,9 +23,15 @@ use crate::{reader, screen};
 /// The first thing that would keep the agent from starting, or the machine from
 /// being ready.
 pub fn check(config: &Config, say: &mut dyn FnMut(&str)) -> Result<(), AgentError> {
-    let genesis = config.read_genesis()?;
-    let federation = Federation::from_genesis(&genesis)?;
-    config.node_positions(&federation)?;
+    let is_paired = !config.machine.is_empty();
+    let genesis = if is_paired {
+        let genesis = config.read_genesis()?;
+        config.node_positions(&Federation::from_genesis(&genesis)?)?;
+        genesis
+    } else {
+        say("the machine is not paired yet, so only its wiring is checked");
+        dctrl_proto::v1::Genesis::default()
+    };
     let slots = config.slots(&genesis)?;
     for sentence in descriptions(config, &slots)? {
         say(&sentence);
@@ -33,7 +39,9 @@ pub fn check(config: &Config, say: &mut dyn FnMut(&str)) -> Result<(), AgentErro
     for doubt in doubts(config, &slots)? {
         say(&format!("warning: {doubt}"));
     }
-    Identity::load(&config.key)?;
+    if is_paired {
+        Identity::load(&config.key)?;
+    }
     if let Some(sentence) = screen::check(config, &genesis)? {
         say(&sentence);
     }

@@ -26,11 +26,16 @@ pub const ENV_PREFIX: &str = "DCTRL_AGENT";
 /// `agent.toml`, as checked against [`SCHEMA`].
 #[derive(Debug, Clone, Deserialize)]
 pub struct Config {
+    /// URL of the node's pages at which the machine is paired.
+    pub pair_with: Option<String>,
     /// Genesis of the federation.
+    #[serde(default)]
     pub genesis: PathBuf,
     /// Key file of the agent.
+    #[serde(default)]
     pub key: PathBuf,
-    /// The machine's id.
+    /// The machine's id. It is empty until the machine is paired.
+    #[serde(default)]
     pub machine: MachineId,
     /// Folder of the journal.
     pub journal: PathBuf,
@@ -190,7 +195,27 @@ impl Config {
         file: &Path,
         env: impl Iterator<Item = (String, String)>,
     ) -> Result<Self, ConfigError> {
-        Self::fitting(dctrl_host::settings::load(SCHEMA, file, ENV_PREFIX, env)?)
+        let mut config: Self = dctrl_host::settings::load(SCHEMA, file, ENV_PREFIX, env)?;
+        if let Some(url) = &config.pair_with {
+            if !crate::pairing::is_protected(url) {
+                let message = "`pair_with` has to begin with https://, unless the node is on this computer. Otherwise somebody on the network could take over the machine";
+                return Err(ConfigError::Misfits(message.to_owned()));
+            }
+            crate::pairing::complete(&mut config);
+            if config.slot.is_empty() && config.machine.is_empty() && !config.is_door() {
+                let message =
+                    "name the machine's slots as [[slot]], or its lock as `door.lock_line`";
+                return Err(ConfigError::Misfits(message.to_owned()));
+            }
+        } else if config.machine.is_empty()
+            || [&config.genesis, &config.key]
+                .iter()
+                .any(|it| it.as_os_str().is_empty())
+        {
+            let message = "set `pair_with` to the address of a node's pages, or else all of `genesis`, `key` and `machine`";
+            return Err(ConfigError::Misfits(message.to_owned()));
+        }
+        Self::fitting(config)
     }
 
     /// Reads the genesis.

@@ -64,7 +64,12 @@ fn main() -> anyhow::Result<()> {
         }
     };
     log_to_stderr(arguments.log_json);
-    let config = Config::load(&file, std::env::vars())?;
+    let mut config = Config::load(&file, std::env::vars())?;
+    if config.machine.is_empty() && !arguments.read && !arguments.check {
+        // Pairing takes as long as the operator does, so the service manager must not wait for it.
+        dctrl_host::process::ready();
+        dctrl_agent::pairing::pair(&mut config, &mut |line| println!("{line}"))?;
+    }
     if arguments.check {
         check(&config, &mut |sentence| println!("{sentence}"))?;
         return Ok(());

@@ -26,6 +26,7 @@ mod keys;
 mod listener;
 mod pad;
 mod page;
+mod photos;
 mod quoter;
 mod scene;
 mod screen_state;

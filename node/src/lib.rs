@@ -21,6 +21,7 @@ mod play_money;
 mod previous;
 pub mod read_only;
 mod run;
+pub mod sign_in;
 mod signals;
 pub mod vault;
 pub mod void;

@@ -62,6 +62,8 @@ enum Command {
         #[arg(long, env = "DCTRL_NODE_CONFIG")]
         config: PathBuf,
     },
+    /// Print a link that signs a browser in to the pages, once.
+    SignIn(dctrl_node::sign_in::SignInCommand),
     /// Say that this disk holds all that the node's key has signed, and that no
     /// copy of it speaks. A node on another disk asks the others for its seat by
     /// itself; this is for when too few others are left to answer.
@@ -363,6 +365,7 @@ async fn perform(command: Command) -> anyhow::Result<()> {
             backup::restore(&folder, &config)?;
             println!("{RESTORED}");
         }
+        Command::SignIn(command) => print!("{}", command.run()?),
         Command::Void(command) => command.run()?,
         Command::ReadOnly(settings) => settings.run(shutdown()).await?,
         Command::Vault { config, command } => command.run(&config)?,

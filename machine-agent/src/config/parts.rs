@@ -188,7 +188,9 @@ impl Config {
             (
                 !self.is_door()
                     && self.screen == ScreenKind::None
-                    && (self.fob_key.is_some() || currency.is_some()),
+                    && (self.fob_key.is_some()
+                        || (self.pair_with.is_some() && !self.reader.is_empty())
+                        || currency.is_some()),
                 "fobs and cash pay for what is on the screen: set `screen`",
             ),
             (

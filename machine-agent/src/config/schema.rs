@@ -47,9 +47,26 @@ const BUTTON: &[Key] = &[
 
 /// Every setting of the agent.
 pub const SCHEMA: &[Key] = &[
-    Key::required("genesis", Kind::Path, "Genesis of the federation."),
-    Key::required("key", Kind::Path, "Key file of the agent."),
-    Key::required("machine", Kind::Text, "The machine's id in the ledger."),
+    Key::optional(
+        "pair_with",
+        Kind::Text,
+        "URL of a node's pages, such as https://club.example.org. The agent shows a code to enter there, and needs no `genesis`, `key`, `machine` or `fob_key`.",
+    ),
+    Key::optional(
+        "genesis",
+        Kind::Path,
+        "Genesis of the federation, unless the machine is paired.",
+    ),
+    Key::optional(
+        "key",
+        Kind::Path,
+        "Key file of the agent, unless the machine is paired.",
+    ),
+    Key::optional(
+        "machine",
+        Kind::Text,
+        "The machine's id in the ledger, unless it is paired.",
+    ),
     Key::required("journal", Kind::Path, "Folder of the journal."),
     Key::with_default(
         "journal_bytes_max",

@@ -30,9 +30,9 @@ const FORM_BYTES_MAX: usize = 1024;
 /// Whoever has chosen sees the price with the next page, if it comes within this.
 const PRICE_WAIT: Duration = Duration::from_secs(2);
 
-struct Shared {
+pub(super) struct Shared {
     screen_state: Arc<ScreenState>,
-    appearance: Appearance,
+    pub(super) appearance: Appearance,
     stopped: watch::Receiver<bool>,
 }
 
@@ -49,6 +49,11 @@ pub(super) fn start(
         appearance,
         stopped: stopped.clone(),
     });
+    if let Some(url) = shared.appearance.pages.clone() {
+        let shared = Arc::downgrade(&shared);
+        // It ends by itself, and the agent need not wait for that.
+        std::thread::spawn(move || super::photos::follow(&url, &shared));
+    }
     let endpoint = Endpoint { listen, tls: None };
     let runtime = Builder::new_current_thread().enable_all().build()?;
     let mut ends = stopped;

@@ -38,7 +38,7 @@ fn a_bad_configuration_names_everything_that_is_wrong_and_a_good_one_checks() {
         "did you mean `genesis`?",
         "one of fake, script, gpio",
         "from 1 to 5000",
-        "`key` is required",
+        "`journal` is required",
     ] {
         assert!(text.contains(part), "{part} is not in\n{text}");
     }

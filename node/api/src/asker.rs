@@ -1,6 +1,6 @@
 //! Who asks, and which part of an answer is for them.
 
-use std::time::SystemTime;
+use std::{sync::LazyLock, time::SystemTime};
 
 use dctrl_auth::token::{self, TokenOwner};
 use dctrl_host::clock;
@@ -14,7 +14,8 @@ use dctrl_proto::{
     bearer,
     v1::{CallerReply, Refusal, RefusalCode},
 };
-use tonic::metadata::MetadataMap;
+use ring::hmac;
+use tonic::metadata::{MetadataMap, MetadataValue};
 
 use crate::{Decryptor, Gateway};
 
@@ -39,6 +40,10 @@ impl Asker {
         gateway: &Gateway,
         audience: &str,
     ) -> Result<Self, Refusal> {
+        if let Some(key) = vouched_key(metadata) {
+            let (terms, until) = (token::Terms::fresh(), clock::now() + token::VALID);
+            return Ok(Self::TokenOwner(TokenOwner { key, terms, until }));
+        }
         let Some(token) = bearer::token(metadata) else {
             return Ok(Self::Stranger);
         };
@@ -159,6 +164,27 @@ impl Asker {
         }
         Ok(caller)
     }
+}
+
+/// Never leaves this process, so only its own code can vouch for a key.
+static VOUCHING_KEY: LazyLock<hmac::Key> =
+    LazyLock::new(|| hmac::Key::new(hmac::HMAC_SHA256, &dctrl_auth::random::<32>()));
+const VOUCHER: &str = "dctrl-voucher-bin";
+
+/// Credentials for calls inside this process, on behalf of a key whose holder the caller has
+/// authenticated. The pages use them for a browser that shows a cookie instead of a token.
+#[must_use]
+pub fn vouch_for(key: &[u8; 32]) -> MetadataMap {
+    let voucher = [key, hmac::sign(&VOUCHING_KEY, key).as_ref()].concat();
+    let mut metadata = MetadataMap::new();
+    metadata.insert_bin(VOUCHER, MetadataValue::from_bytes(&voucher));
+    metadata
+}
+
+fn vouched_key(metadata: &MetadataMap) -> Option<[u8; 32]> {
+    let voucher = metadata.get_bin(VOUCHER)?.to_bytes().ok()?;
+    let (key, tag) = voucher.split_first_chunk()?;
+    hmac::verify(&VOUCHING_KEY, key, tag).ok().map(|()| *key)
 }
 
 fn out_of_scope(pattern: &str) -> Refusal {

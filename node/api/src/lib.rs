@@ -41,6 +41,7 @@ mod status;
 mod watched;
 
 pub use acknowledge::{ActionId, Question, acknowledge};
+pub use asker::vouch_for;
 pub use decrypt::Decryptor;
 pub use gateway::{
     Details, Expire, Gateway, Live, LiveStatus, NodeIdentity, Progress, ShowWindow, Submit,

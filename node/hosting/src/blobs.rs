@@ -22,6 +22,7 @@ pub use examine::{Accepted, examine};
 pub use picture::{JPEG_PIXELS_MAX, PIXELS_MAX};
 pub use serve::{ServeError, respond};
 pub use shelf::{CRASH_POINTS, Kept, Shelf};
+pub(crate) use thumbnail::shrink;
 pub use thumbnail::{THUMBNAIL_SIDES, THUMBNAILS_WAITING_MAX};
 pub use unfit::Unfit;
 

@@ -9,7 +9,7 @@ use axum::{
 };
 use dctrl_api::Who;
 use dctrl_host::clock::now_ms;
-use dctrl_ledger::query;
+use dctrl_ledger::{audience::Reader, query};
 use dctrl_proto::{
     action::Payload,
     status::from_status,
@@ -56,6 +56,17 @@ async fn next(pieces: &mut Streaming<FilePiece>) -> Result<Option<FilePiece>, Re
     })
 }
 
+fn require_uploader(who: &Who, site_id: &SiteId) -> Result<(), Refusal> {
+    if who.has(FilePut::ACTION.permission, site_id) {
+        return Ok(());
+    }
+    Err(refused(
+        Denied,
+        "site.permission",
+        "Files are brought by operators and staff of their site.",
+    ))
+}
+
 fn too_slow() -> Refusal {
     refused(
         Exhausted,
@@ -72,25 +83,9 @@ impl Hosting {
     ) -> Result<FilePut, Refusal> {
         let FilePiece { file, mut bytes } = next(&mut pieces).await?.unwrap_or_default();
         let FileName { site_id, name } = file.unwrap_or_default();
-        if !who.has(FilePut::ACTION.permission, &site_id) {
-            return Err(refused(
-                Denied,
-                "site.permission",
-                "Files are brought by operators and staff of their site.",
-            ));
-        }
+        require_uploader(who, &site_id)?;
         let whole = async {
-            let site = self
-                .uploading
-                .lock()
-                .unwrap_or_else(PoisonError::into_inner)
-                .entry(site_id.to_string())
-                .or_default()
-                .clone();
-            let place = (
-                site.lock_owned().await,
-                self.uploads.clone().acquire_owned().await,
-            );
+            let place = self.upload_turn(&site_id).await;
             while let Some(piece) = next(&mut pieces).await? {
                 bytes.extend(piece.bytes);
                 if bytes.len() > BYTES_MAX {
@@ -102,12 +97,61 @@ impl Hosting {
         let place = timeout(UPLOAD_TIMEOUT, whole)
             .await
             .map_err(|_| too_slow())??;
+        self.keep(FileName { site_id, name }, bytes, None, place)
+            .await
+    }
+
+    /// Keeps a file that a page has received, and returns the action that names it. With `side`,
+    /// it has to be a picture, and is scaled down to so many pixels.
+    ///
+    /// # Errors
+    /// The uploader lacks the permission, the file is unfit, or the node has no room.
+    pub async fn take_bytes(
+        &self,
+        who: &Who,
+        file: FileName,
+        bytes: Vec<u8>,
+        side: Option<u32>,
+    ) -> Result<FilePut, Refusal> {
+        require_uploader(who, &file.site_id)?;
+        let turn = timeout(UPLOAD_TIMEOUT, self.upload_turn(&file.site_id)).await;
+        self.keep(file, bytes, side, turn.map_err(|_| too_slow())?)
+            .await
+    }
+
+    /// Waits until the site and the node can take one more upload. The turn lasts until the result
+    /// is dropped.
+    async fn upload_turn(&self, site_id: &SiteId) -> impl Send + use<> {
+        let site = self
+            .uploading
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+            .entry(site_id.to_string())
+            .or_default()
+            .clone();
+        (
+            site.lock_owned().await,
+            self.uploads.clone().acquire_owned().await,
+        )
+    }
+
+    async fn keep(
+        &self,
+        FileName { site_id, name }: FileName,
+        bytes: Vec<u8>,
+        side: Option<u32>,
+        place: impl Send + 'static,
+    ) -> Result<FilePut, Refusal> {
         let (node, shelf, shown) = (self.name().await?, self.parts.shelf.clone(), name.clone());
         // The place goes with the work, which goes on if the client hangs up.
         let examined = move || {
+            let bytes = match side {
+                Some(side) => crate::blobs::shrink(&bytes, side),
+                None => Ok(bytes),
+            };
+            let accepted = bytes.and_then(|bytes| crate::blobs::examine(&shown, bytes));
             Ok((
-                crate::blobs::examine(&shown, bytes)
-                    .map_err(|unfit| refused(Invalid, unfit.rule(), unfit))?,
+                accepted.map_err(|unfit| refused(Invalid, unfit.rule(), unfit))?,
                 place,
             ))
         };
@@ -185,6 +229,25 @@ impl Hosting {
             ShownTo::Everybody => format!("{path}?v={}", hex::encode(&file.digest[..4])),
             _ => format!("{path}?ticket={}", self.tickets.issue(key, &path, now_ms())),
         }
+    }
+
+    /// Those of a site's files with these names that everybody may open.
+    ///
+    /// # Errors
+    /// The node cannot read its state.
+    pub async fn public_files(
+        &self,
+        site_id: SiteId,
+        names: Vec<String>,
+    ) -> Result<Vec<SiteFile>, Refusal> {
+        self.parts
+            .service
+            .read_state(move |state| {
+                let find =
+                    |name: &String| query::file(state, &Reader::Anybody, &site_id, name).ok();
+                Ok(names.iter().filter_map(find).collect())
+            })
+            .await
     }
 
     /// Whose link to a file this is.

@@ -3,6 +3,7 @@
 //! - [`members`] and [`bank`] read the files. A messy file gives the same result as a clean one, or
 //!   an error that names the cause. A problem with the whole file is a [`SheetError`]. A problem
 //!   with one row is reported with that row, and the other rows are still read.
+//! - [`psbt`] reads what a bitcoin signer gives back, in any of its forms.
 //! - [`matching`] compares the rows with a club's records, and returns the actions to submit.
 //!
 //! Nothing here opens a file, reads a clock, uses the network or prints.
@@ -15,6 +16,7 @@ mod error;
 pub mod matching;
 pub mod members;
 mod numbers;
+pub mod psbt;
 mod records;
 mod table;
 mod words;
@@ -36,4 +38,44 @@ pub struct Options {
     pub dates: Option<DateOrder>,
     /// Pairs of field and header, which go before guessing. An empty header leaves the field out.
     pub columns: Vec<(String, String)>,
+}
+
+/// How one column of a file was read.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Reading {
+    /// As the file has it.
+    pub header: String,
+    /// The field that it holds, as [`Options::columns`] names it. `None` if it was not read.
+    pub field: Option<&'static str>,
+    /// Its first value.
+    pub example: String,
+}
+
+/// How each column of a CSV file is read, and the names of all fields that a column could hold.
+/// This also works for a file that lacks a needed column, so that somebody can choose it.
+fn readings(
+    bytes: &[u8],
+    fields: &[columns::Field],
+    needed: &[&[columns::Field]],
+    options: &Options,
+) -> Columns {
+    let read = |needed| table::Table::read(text(bytes)?, fields, needed, options);
+    let table = read(needed).or_else(|_| read(&[]));
+    Columns {
+        readings: table.map(|table| table.readings()).unwrap_or_default(),
+        fields: names(fields),
+    }
+}
+
+/// The columns of a file. There are none if it is not a table.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Columns {
+    /// In the order of the file.
+    pub readings: Vec<Reading>,
+    /// The names of all fields that a column could hold.
+    pub fields: Vec<&'static str>,
+}
+
+fn names(fields: &[columns::Field]) -> Vec<&'static str> {
+    fields.iter().map(|field| field.name).collect()
 }

@@ -1,5 +1,6 @@
 //! Find the table in a text: its separator, its header below any title, its rows above any footer.
 
+use crate::Reading;
 use crate::columns::{Columns, Field, Vocabulary};
 use crate::encoding::SAVE_AS_CSV;
 use crate::records::{ROWS_MAX, Record, Records};
@@ -117,6 +118,27 @@ impl Table {
     /// Empty if the field has no column.
     pub(crate) fn header(&self, field: Field) -> &str {
         self.cell(&self.headers, field)
+    }
+
+    /// How each column that has a header was read.
+    pub(crate) fn readings(&self) -> Vec<Reading> {
+        let headers = self.headers.cells.iter().enumerate();
+        let reading = |(at, header): (usize, &str)| {
+            let mut values = self.rows.iter().filter_map(|row| row.cells.get(at));
+            let field = self.columns.iter().find(|(_, taken)| taken.contains(&at));
+            Reading {
+                header: header.to_owned(),
+                field: field.map(|(name, _)| *name),
+                example: values
+                    .find(|cell| !is_blank(cell))
+                    .unwrap_or_default()
+                    .to_owned(),
+            }
+        };
+        headers
+            .filter(|(_, header)| !header.is_empty())
+            .map(reading)
+            .collect()
     }
 
     pub(crate) fn ignored(&self) -> Vec<String> {

@@ -11,12 +11,16 @@
 //! - `hosting`: files, add-ons, pricing scripts, webhooks and the log.
 //! - `federation`: decisions, partners, visits and the block explorer.
 //!
-//! Two pages collect sections from several features: `my_page` for members and `admin` for staff.
-//! `common` has what all handlers share.
+//! `my_page` collects sections from several features for members. `admin` has the overview and what
+//! the admin pages share, `forms` derives forms from the `.proto` files, and `signing` turns a posted
+//! form into signed actions. `common` has what all handlers share.
 //!
 //! Every page works without scripts, and a link holds everything that it needs, so another node can
 //! serve the same path. This crate keeps no copy of the ledger's state: it reads from the node's
 //! API with the visitor's own permissions.
+
+#[macro_use]
+extern crate dctrl_ui;
 
 mod admin;
 mod api_reference;
@@ -24,10 +28,12 @@ mod club;
 mod common;
 mod community;
 mod federation;
+mod forms;
 mod hosting;
 mod identity;
 mod money;
 mod my_page;
+mod signing;
 mod vending;
 
 use std::{future::Future, pin::Pin, sync::Arc};
@@ -53,8 +59,8 @@ use dctrl_ui::components::{
 use dctrl_vault::VaultHandle;
 use tokio::sync::watch;
 
-use common::{assets, error::ErrorPage};
-use identity::{pairing::PairingRequests, session, sign_form, sign_in};
+use common::{assets, error::ErrorPage, memory::Memory, posted_form::File};
+use identity::{pairing::PairingRequests, session, sign_in};
 use vending::open_quotes::OpenQuotes;
 
 pub use club::opt_out::opt_out_path;
@@ -104,6 +110,16 @@ struct AppState {
     hashing_slots: Capacity,
     open_quotes: OpenQuotes,
     pairings: PairingRequests,
+    /// Sign-in links are used one at a time.
+    sign_in_turn: tokio::sync::Mutex<()>,
+    /// The actions of forms that are being signed or submitted.
+    batches: Memory<signing::Batch>,
+    notices: Memory<signing::Notice>,
+    /// Files that wait for their review.
+    uploads: Memory<File>,
+    /// One entry for each test email of the last hour.
+    test_emails: Memory<()>,
+    machine_pairings: vending::pairing::Pairings,
 }
 
 /// Builds the router for all pages and the REST API.
@@ -119,11 +135,22 @@ pub fn router(site: Site) -> Router {
         hashing_slots: Capacity::new(sign_in::HASHING_MAX, sign_in::HASHING_PER_ADDRESS_MAX),
         open_quotes: OpenQuotes::default(),
         pairings: PairingRequests::default(),
+        sign_in_turn: tokio::sync::Mutex::default(),
+        batches: Memory::new(4, 64 << 20),
+        notices: Memory::new(1, 16 << 20),
+        uploads: Memory::new(2, 96 << 20),
+        test_emails: Memory::new(10, 16 << 20),
+        machine_pairings: vending::pairing::Pairings::default(),
         site,
     });
     let member_routes = Router::new()
-        .route("/me", get(my_page::page).post(sign_form::submit))
-        .route("/desk", get(admin::page).post(sign_form::submit))
+        .route("/me", get(my_page::page).post(signing::submit))
+        .route("/start", get(admin::overview::start))
+        .route("/desk", get(admin::overview::page))
+        .route("/me/actions", get(forms::all_actions::list))
+        .route("/me/actions/{action}", get(forms::all_actions::page))
+        .merge(signing::member_routes())
+        .merge(money::member_routes())
         .merge(identity::member_routes())
         .merge(vending::member_routes())
         .merge(club::member_routes())

@@ -34,14 +34,14 @@ pub(crate) async fn page(
     }
     let guest = visits::of_guest(&user).await?;
     let main = html! {
-        h1 { @if member.name.is_empty() || dctrl_proto::text::is_withheld(&member.name) { (member.id) } @else { (member.name) } }
+        h1 { (user.name()) }
         p class="quiet" id="who" {
             (member.id)
             @for row in &user.caller.sites { " · " (row.roles.join(", ")) " at " (row.site_id) }
         }
         @if let Some(notice) = &guest { (notice) } @else { (community::navigation("")) }
         (status_notice(member))
-        @if user.has_admin_access() { div class="acts" { a class="act second" href="/desk" { "The desk" } } }
+        @if user.has_admin_access() { div class="acts" { a class="act second" href="/desk" { (t!("menu-admin-pages")) } } }
         @for open in recovery::recoveries(&user, &member.id).await? { (recovery::objection(&open)) }
         (offers::to_answer(&user).await?)
         (contracts::to_sign(&user).await?)
@@ -53,7 +53,11 @@ pub(crate) async fn page(
         (keys::devices(&user))
         (keys::password(&user).await)
         @if !user.is_limited() { (keys::ask_code(code.is_some())) }
-        (data_copy::link(&user, &member.id))
+        div class="acts" {
+            (data_copy::link(&user, &member.id))
+            a class="act third" href="/me/claim" { (t!("common-redeem-claim-code")) }
+            a class="act third" href="/me/actions" { (t!("common-more-actions")) }
+        }
         (session::sign_out_button(&user))
     };
     Ok(user.page("My page", &main))

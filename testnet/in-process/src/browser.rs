@@ -95,6 +95,20 @@ impl Browser {
         self.send(&form)
     }
 
+    /// Chooses a file in the only form that has this button and these fields, and submits it.
+    #[track_caller]
+    pub fn upload(
+        &mut self,
+        button: &str,
+        fields: &[(&str, &str)],
+        name: &str,
+        contents: impl Into<Vec<u8>>,
+    ) -> &mut Self {
+        let mut form = self.form("", button, fields);
+        form.file = Some((name.to_owned(), contents.into()));
+        self.send(&form)
+    }
+
     /// Fills in a form like [`Self::submit_near`], to send it later or more than once.
     #[track_caller]
     #[must_use]
@@ -238,6 +252,17 @@ impl Browser {
             };
             self.store_cookies();
             self.response.header("location").clone_into(&mut target);
+            if !self.response.header("refresh").is_empty() {
+                // A progress page, which reloads until the work is done.
+                wait_until("the end of the work", || {
+                    self.response = self.client().get(self.path());
+                    let has_ended = self.response.header("refresh").is_empty();
+                    has_ended
+                        .then_some(())
+                        .ok_or_else(|| self.response.to_string())
+                });
+                self.response.header("location").clone_into(&mut target);
+            }
             if target.is_empty() {
                 self.document = dom::parse(&self.response.body, self.key.is_some());
                 self.refusal = None;

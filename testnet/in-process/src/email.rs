@@ -1,15 +1,13 @@
 //! A mail server that keeps what the nodes send.
 
 use std::{
-    fmt, io,
+    fmt,
     sync::{Arc, Mutex, MutexGuard, PoisonError},
 };
 
+use dctrl_testnet::mail_sink;
 use mail_parser::MessageParser;
-use tokio::{
-    io::{AsyncBufReadExt, AsyncWriteExt, BufReader},
-    net::{TcpListener, TcpStream},
-};
+use tokio::net::TcpListener;
 
 use crate::wait_until;
 
@@ -69,33 +67,7 @@ impl Mailbox {
     }
 
     pub(crate) async fn serve(self, listener: TcpListener) {
-        while let Ok((stream, _)) = listener.accept().await {
-            tokio::spawn(self.clone().receive(stream));
-        }
-    }
-
-    /// Speaks as much SMTP as a sender needs, and accepts everything.
-    async fn receive(self, stream: TcpStream) -> io::Result<()> {
-        let (reader, mut writer) = stream.into_split();
-        let (mut lines, mut to) = (BufReader::new(reader).lines(), String::new());
-        writer.write_all(b"220 localhost\r\n").await?;
-        while let Some(command) = lines.next_line().await? {
-            if let Some(address) = command.strip_prefix("RCPT TO:") {
-                address.trim_matches(['<', '>']).clone_into(&mut to);
-            } else if command == "DATA" {
-                writer.write_all(b"354 go ahead\r\n").await?;
-                let mut raw = String::new();
-                while let Some(line) = lines.next_line().await?.filter(|line| line != ".") {
-                    raw += line.strip_prefix('.').unwrap_or(&line);
-                    raw += "\r\n";
-                }
-                self.lock().push(parse(&to, &raw));
-            } else if command == "QUIT" {
-                return writer.write_all(b"221 bye\r\n").await;
-            }
-            writer.write_all(b"250 ok\r\n").await?;
-        }
-        Ok(())
+        mail_sink::serve(listener, move |to, raw| self.lock().push(parse(to, raw))).await;
     }
 }
 

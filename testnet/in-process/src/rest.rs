@@ -68,13 +68,13 @@ impl Rest {
     #[track_caller]
     pub fn post(&self, path: &str, body: &Value) -> Response {
         let client = self.with_header("content-type", "application/json");
-        client.request("POST", path, &body.to_string())
+        client.request("POST", path, body.to_string())
     }
 
     /// Sends any request.
     #[track_caller]
-    pub fn request(&self, method: &str, path: &str, body: &str) -> Response {
-        match self.send(method, path, body).and_then(read) {
+    pub fn request(&self, method: &str, path: &str, body: impl AsRef<[u8]>) -> Response {
+        match self.send(method, path, body.as_ref()).and_then(read) {
             Ok(response) => response,
             Err(error) => panic!("{method} {path}: {error}"),
         }
@@ -103,7 +103,7 @@ impl Rest {
     #[track_caller]
     #[must_use]
     pub fn stream(&self, path: &str) -> impl Read + use<> {
-        match self.send("GET", path, "") {
+        match self.send("GET", path, b"") {
             Ok(response) if response.status() == 200 => response.into_body().into_reader(),
             refused => panic!("GET {path}: {:?}", refused.and_then(read)),
         }
@@ -121,14 +121,14 @@ impl Rest {
     }
 
     pub(crate) fn try_get(&self, path: &str) -> Result<Response, String> {
-        self.send("GET", path, "").and_then(read)
+        self.send("GET", path, b"").and_then(read)
     }
 
     fn send(
         &self,
         method: &str,
         path: &str,
-        body: &str,
+        body: &[u8],
     ) -> Result<http::Response<ureq::Body>, String> {
         let root = if path.starts_with('/') {
             ""

@@ -1,6 +1,7 @@
-//! `demo`: a payment becomes one vend, shown to a person step by step.
+//! `demo`: a payment becomes one vend, shown step by step. Then a club opens, to sign in to.
 
 mod arguments;
+pub(crate) mod club;
 mod outcome;
 mod steps;
 
@@ -10,6 +11,7 @@ use anyhow::{Context, Result};
 use tokio::signal::unix::{Signal, SignalKind, signal};
 
 pub use self::arguments::Arguments;
+use self::club::Club;
 use self::outcome::{Outcome, Urls};
 use crate::{federation::Federation, process::tail, programs::Programs, story::Story};
 
@@ -104,7 +106,24 @@ async fn stay(
     ));
     story.say(steps::next_commands(federation));
     story.say(steps::lightning_commands(federation, lightning));
-    story.say("Ctrl-C stops everything.");
+    story.step("Meanwhile a club is founded, and lives through a year");
+    let (programs, dir) = (federation.programs().clone(), federation.dir().join("club"));
+    let opened = async {
+        let club = Club::open(programs, &dir, story).await?;
+        anyhow::Ok((club.describe().await?, club))
+    };
+    let opened = tokio::select! {
+        opened = opened => opened,
+        () = interrupt.wait() => return,
+    };
+    match &opened {
+        Ok((links, _)) => {
+            story.step("Sign in to the club");
+            story.say(links);
+        }
+        Err(error) => story.say(format!("The club could not be opened: {error:#}")),
+    }
+    story.say("\nCtrl-C stops everything.");
     interrupt.wait().await;
 }
 

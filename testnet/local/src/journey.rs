@@ -4,6 +4,7 @@
 //! [`browser`] is a Chromium that looks at each page with axe, too. A journey prints one
 //! JSON object: `ok`, `journey` and what was seen.
 
+mod admin;
 mod audit;
 mod browser;
 mod chores;
@@ -24,6 +25,7 @@ mod restock;
 mod sight;
 mod sign_in;
 mod split;
+mod tour;
 mod upgrade;
 
 use std::{path::PathBuf, process::ExitCode};
@@ -35,6 +37,7 @@ use serde_json::{Value, json};
 
 use crate::{
     chain::ChainKind,
+    demo::club::Club,
     federation::{Federation, MACHINE, Options},
     process::tail,
     programs::Programs,
@@ -46,6 +49,10 @@ use browser::Studio;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Name {
+    /// Volunteers found and run a club in the browser. Twins: a banned treasurer; two people edit one record
+    Admin,
+    /// Every admin page of the demo's club, which has a year of history
+    Tour,
     /// Somebody buys at the machine's screen. Twins: the motor jams; a node lies
     Kiosk,
     /// Somebody buys with a phone, also without scripts. Twin: the site's node dies
@@ -126,23 +133,23 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
         let gone = found::go(&programs, &mut story).await;
         return Ok(end(&story, &arguments, name, gone, json!({})));
     }
-    // Nobody sees a page if nodes are upgraded.
-    let (studio, founders) = if name == Name::Upgrade {
-        let first = arguments.released.first();
-        (
-            None,
-            Programs::new(first.context("an upgrade needs --released")?)?,
-        )
-    } else {
-        let axe = arguments.axe.as_deref();
-        let axe = axe.context("a journey with pages needs --axe")?;
-        let studio = Studio::open(axe, &arguments.pictures)?;
-        (Some(studio), programs.clone())
-    };
+    let (studio, founders) = prepare(name, &arguments, &programs)?;
     let folder = tempfile::Builder::new()
         .prefix("dctrl-journey-")
         .tempdir()?;
     let dir = folder.path().join("federation");
+    if let (Name::Tour, Some(studio)) = (name, &studio) {
+        let gone = async {
+            tour::go(
+                &Club::open(programs, &dir, &story).await?,
+                studio,
+                &mut story,
+            )
+            .await
+        }
+        .await;
+        return Ok(end(&story, &arguments, name, gone, studio.seen()));
+    }
     story.step("Making a federation of 4 operators");
     let mut options = Options::default();
     if name == Name::Lightning {
@@ -184,6 +191,30 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
     Ok(end(&story, &arguments, name, gone, seen))
 }
 
+/// Where browsers are opened, and the programs that the federation is founded with.
+fn prepare(
+    name: Name,
+    arguments: &Arguments,
+    programs: &Programs,
+) -> Result<(Option<Studio>, Programs)> {
+    // Nobody sees a page if nodes are upgraded.
+    if name == Name::Upgrade {
+        let first = arguments
+            .released
+            .first()
+            .context("an upgrade needs --released")?;
+        return Ok((None, Programs::new(first)?));
+    }
+    let axe = arguments
+        .axe
+        .as_deref()
+        .context("a journey with pages needs --axe")?;
+    Ok((
+        Some(Studio::open(axe, &arguments.pictures)?),
+        programs.clone(),
+    ))
+}
+
 /// Starts the federation with what the journey needs in its settings, and goes.
 async fn with_pages(name: Name, stage: Stage<'_>) -> Result<Value> {
     if name == Name::Lightning {
@@ -196,11 +227,12 @@ async fn with_pages(name: Name, stage: Stage<'_>) -> Result<Value> {
         return program::go(stage).await;
     }
     let mailbox = match name {
-        Name::SignIn => Some(sign_in::prepare(stage.federation).await?),
+        Name::SignIn | Name::Admin => Some(sign_in::prepare(stage.federation).await?),
         _ => None,
     };
     stage.federation.start().await?;
     match (name, mailbox) {
+        (Name::Admin, Some(mailbox)) => admin::go(stage, mailbox).await,
         (_, Some(mailbox)) => sign_in::go(stage, mailbox).await,
         (Name::Kiosk, _) => kiosk::go(stage).await,
         (Name::Door, _) => door::go(stage).await,

@@ -26,17 +26,19 @@ pub async fn until<T>(
     what: impl Display,
     mut attempt: impl AsyncFnMut() -> Attempt<T>,
 ) -> Result<T> {
-    let start = Instant::now();
+    let (start, mut why) = (Instant::now(), String::new());
     loop {
         // An attempt must not outlive the deadline either.
         let left = deadline.saturating_sub(start.elapsed());
-        let why = match tokio::time::timeout(left.max(POLL), attempt()).await {
+        why = match tokio::time::timeout(left.max(POLL), attempt()).await {
             Ok(Ok(Some(found))) => return Ok(found),
             Ok(Ok(None)) => String::new(),
             Ok(Err(error)) if error.is::<Ended>() => {
                 return Err(error).with_context(|| format!("waited for {what}"));
             }
             Ok(Err(error)) => format!(" (last: {error:#})"),
+            // The deadline has cut this attempt short, so the one before it says more.
+            Err(_) if !why.is_empty() => why,
             Err(_) => " (last: no answer)".to_owned(),
         };
         if start.elapsed() >= deadline {

@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use clap::{Parser, Subcommand};
 use clap_complete::Shell;
 
+use crate::routine::AddRoutines;
 use crate::{
     commands::{
         action::ActionArgs,
@@ -76,7 +77,7 @@ use crate::{
 /// Manage the vending machines, doors, dues and money of a DCTRL federation.
 #[derive(Debug, Parser)]
 #[command(name = "dctrl", version, after_help = EXIT_CODES, max_term_width = 100)]
-#[command(group_commands())]
+#[command(add_routines(), group_commands())]
 pub struct Cli {
     /// Options of every command.
     #[command(flatten)]

@@ -6,7 +6,7 @@ use dctrl_proto::v1::{
     Club, ClubReply, GetCallerRequest, GetClubRequest, GetMembershipRequest,
     ListMembershipsRequest, MemberId, MembershipReply, MembershipView, RefusalCode, SiteId,
 };
-use dctrl_ui::{parse, terminal::table::printable};
+use dctrl_ui::{parse, terminal::safe::printable};
 use tonic::Response;
 
 use crate::context::Context;

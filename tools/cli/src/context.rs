@@ -82,7 +82,7 @@ impl Context {
         Ok(Self {
             config,
             nodes: nodes?,
-            out: Output::stdout(global.json),
+            out: Output::stdout(global.json).verbose(global.verbose),
             genesis,
             key_is_named: global.key.is_some(),
         })

@@ -2,33 +2,44 @@
 
 use std::{ffi::OsString, io::Write};
 
-use clap::Parser;
+use clap::{ArgMatches, CommandFactory, FromArgMatches};
 
 use crate::{
     args::Cli,
     console::{self, Captured, Stdout},
     failure::Failure,
-    run,
+    options::Global,
+    routine, run,
 };
 
 /// Runs a command line, which begins with the program's name, and returns its exit code.
 #[must_use]
 pub fn main(arguments: &[OsString]) -> u8 {
-    let cli = match Cli::try_parse_from(arguments) {
-        Ok(cli) => cli,
+    let matches = match Cli::command().try_get_matches_from(arguments) {
+        Ok(matches) => matches,
         Err(error) => return wrong_command_line(&error, arguments),
     };
-    let json = cli.global.json;
+    let json = matches.get_flag("json");
     let runtime = tokio::runtime::Builder::new_current_thread()
         .enable_all()
         .build();
     let outcome = match runtime {
-        Ok(runtime) => runtime.block_on(run(cli)),
+        Ok(runtime) => runtime.block_on(dispatch(&matches)),
         Err(error) => Err(Failure::from(error)),
     };
     match outcome {
         Ok(()) => 0,
         Err(failure) => report(&failure, json),
+    }
+}
+
+async fn dispatch(matches: &ArgMatches) -> Result<(), Failure> {
+    match routine::find(matches) {
+        Some((routine, own)) => {
+            let global = Global::from_arg_matches(matches).map_err(anyhow::Error::from)?;
+            routine.run(&global, own).await
+        }
+        None => run(Cli::from_arg_matches(matches).map_err(anyhow::Error::from)?).await,
     }
 }
 

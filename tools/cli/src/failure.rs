@@ -146,6 +146,17 @@ impl Failure {
     }
 }
 
+impl From<dctrl_import::psbt::PsbtError> for Failure {
+    fn from(
+        dctrl_import::psbt::PsbtError { rule, message }: dctrl_import::psbt::PsbtError,
+    ) -> Self {
+        match rule {
+            "psbt.size" => Self::usage(rule, message),
+            _ => Self::Unverified { rule, message },
+        }
+    }
+}
+
 impl From<tonic::Status> for Failure {
     fn from(status: tonic::Status) -> Self {
         if let Some(refusal) = from_status(&status) {

@@ -13,6 +13,9 @@
 #[macro_use]
 pub mod console;
 
+#[macro_use]
+extern crate dctrl_ui;
+
 pub mod args;
 pub mod claim;
 mod clubs;
@@ -33,6 +36,7 @@ pub mod pages;
 mod prove;
 pub mod quote;
 mod rosters;
+mod routine;
 mod sheets;
 pub mod standard;
 pub mod submit;

@@ -20,4 +20,7 @@ pub struct Global {
     /// Print one JSON object a result; of a stream, one a line
     #[arg(long, global = true)]
     pub json: bool,
+    /// Also print block heights, signatures, action ids and the node that answered
+    #[arg(long, global = true)]
+    pub verbose: bool,
 }

@@ -9,6 +9,7 @@ use crate::{console, failure::Failure};
 /// Standard output, for people or as one JSON object a line.
 pub struct Output {
     json: bool,
+    is_verbose: bool,
     to: Box<dyn Write>,
 }
 
@@ -34,16 +35,29 @@ impl Output {
     /// The process's standard output.
     #[must_use]
     pub fn stdout(json: bool) -> Self {
-        Self {
-            json,
-            to: Box::new(console::Stdout),
-        }
+        Self::to(json, Box::new(console::Stdout))
     }
 
     /// An output to somewhere else, for tests.
     #[must_use]
     pub fn to(json: bool, to: Box<dyn Write>) -> Self {
-        Self { json, to }
+        Self {
+            json,
+            is_verbose: false,
+            to,
+        }
+    }
+
+    /// The same output, with or without heights, signatures and the node that answered.
+    #[must_use]
+    pub fn verbose(self, is_verbose: bool) -> Self {
+        Self { is_verbose, ..self }
+    }
+
+    /// Whether `--verbose` was given.
+    #[must_use]
+    pub fn is_verbose(&self) -> bool {
+        self.is_verbose
     }
 
     /// Whether programs read it.
@@ -73,7 +87,7 @@ impl Output {
         Ok(())
     }
 
-    /// Prints a reply and which node gave it.
+    /// Prints a reply. With `--verbose` it adds the height, and which node gave it.
     ///
     /// # Errors
     /// As [`Output::show`].
@@ -82,8 +96,19 @@ impl Output {
         answered: &Answered<T>,
         human: impl FnOnce(&T) -> String,
     ) -> Result<(), Failure> {
+        let origin = self.is_verbose.then(|| {
+            let reply = serde_json::to_value(&answered.reply).unwrap_or_default();
+            let height = reply["height"]
+                .as_u64()
+                .map(|height| format!("at height {height} "));
+            format!(
+                "{}from {}\n",
+                height.unwrap_or_default(),
+                answered.answered_by
+            )
+        });
         self.show(answered, |answered| {
-            human(&answered.reply) + &format!("from {}\n", answered.answered_by)
+            human(&answered.reply) + &origin.unwrap_or_default()
         })
     }
 }

@@ -13,10 +13,8 @@ use std::path::{Path, PathBuf};
 use clap::{Args, ValueEnum};
 use dctrl_proto::calendar::Zone;
 use dctrl_proto::v1::{Refusal, RefusalCode};
-use dctrl_ui::terminal::{
-    table::{Table, printable},
-    text::or_dash,
-};
+use dctrl_ui::table::Table;
+use dctrl_ui::terminal::{safe::printable, text::or_dash};
 use serde_json::json;
 
 use crate::context::Context;

@@ -21,6 +21,8 @@ use dctrl_proto::{
 use dctrl_ui::terminal::text;
 use serde::Serialize;
 
+use dctrl_ui::{features::actions, terminal::safe::printable};
+
 use crate::{
     context::Context, failure::Failure, output::Answered, prove, texts, verify::Signatures,
 };
@@ -151,6 +153,11 @@ pub struct Outcome {
     /// Who signed its end; absent before the end, and if it is not proven.
     #[serde(rename = "final", skip_serializing_if = "Option::is_none")]
     pub signatures: Option<Signatures>,
+    /// What the action has done, in plain words.
+    #[serde(skip)]
+    pub sentence: String,
+    #[serde(skip)]
+    is_verbose: bool,
 }
 
 /// Signs and submits `payload`, and waits as asked. A node that is not
@@ -195,6 +202,7 @@ pub(crate) async fn submit_as(
         .unwrap_or_else(|| RequestId::fresh(now_ms()));
 
     let expires_at_ms = request.expires_at_ms();
+    let fields = action.payload_to_json(&payload);
     let body = ActionBody {
         cluster: cluster.to_vec(),
         name: action.name.to_owned(),
@@ -203,8 +211,34 @@ pub(crate) async fn submit_as(
         payload,
     };
     let payload = texts::encrypt(context, identity, action, body).await?;
-    let action = identity.sign_encoded(&cluster, request.0, expires_at_ms, action, payload);
-    hand_in(context, args, request, action).await
+    let signed = identity.sign_encoded(&cluster, request.0, expires_at_ms, action, payload);
+    let mut outcome = hand_in(context, args, request, signed).await?;
+    outcome.reply.sentence = sentence(action, &fields, &outcome.reply.reply);
+    Ok(outcome)
+}
+
+/// What an action has done, and the id of anything that it has created.
+fn sentence(action: &Description, fields: &serde_json::Value, reply: &SubmitReply) -> String {
+    let subject = reply.receipt.as_ref().map_or("", |it| &it.subject);
+    let done = printable(&text::plain(&actions::done(
+        action,
+        fields,
+        subject,
+        |_, _| None,
+    )));
+    let is_new = Pending::of(subject).is_none()
+        && !subject.is_empty()
+        && !subject.contains('/')
+        && !actions::values(fields)
+            .iter()
+            .any(|(_, value)| value == subject);
+    match is_new {
+        true => format!(
+            "{done}\n{}",
+            t!("submit-its-id-is", id = printable(subject))
+        ),
+        false => done,
+    }
 }
 
 async fn hand_in(
@@ -266,6 +300,8 @@ async fn hand_in(
             reply,
             request_id,
             signatures,
+            sentence: String::new(),
+            is_verbose: context.out.is_verbose(),
         },
         answered_by: answered.answered_by,
     })
@@ -294,37 +330,38 @@ fn expired() -> Refusal {
     )
 }
 
-/// The outcome in words.
+/// The outcome in plain words. With `--verbose`, its proof follows.
 #[must_use]
 pub fn describe(name: &str, outcome: &Outcome) -> String {
-    format!(
-        "{name} {}\n{}action {}  request {}\n",
-        describe_end(&outcome.reply, outcome.signatures),
-        outcome
-            .reply
+    let Outcome {
+        reply,
+        signatures,
+        request_id,
+        ..
+    } = outcome;
+    let mut lines = Vec::new();
+    if let Some(receipt) = &reply.receipt {
+        lines.push(outcome.sentence.clone());
+        lines.extend(Pending::of(&receipt.subject).map(|pending| match pending {
+            Pending::Offer(id) => format!("    dctrl offers accept {id}"),
+            Pending::Decision(id) => format!("    dctrl decisions approve {id}"),
+        }));
+    }
+    // Anything less than a proven end has to be said.
+    if outcome.is_verbose || signatures.is_none() {
+        lines.push(format!("{name} {}", describe_end(reply, *signatures)));
+        let subject = reply
             .receipt
             .iter()
-            .filter(|receipt| !receipt.subject.is_empty())
-            .map(|receipt| format!("subject {}\n{}", receipt.subject, pending(&receipt.subject)))
-            .collect::<String>(),
-        hex::encode(&outcome.reply.action_id),
-        outcome.request_id
-    )
-}
-
-/// What the action still waits for, if it has only made an offer or a proposal.
-fn pending(subject: &str) -> String {
-    match Pending::of(subject) {
-        None => String::new(),
-        Some(Pending::Offer(id)) => format!(
-            "This needs consent, so it is only an offer for now. Whoever is asked accepts it on \
-             their page, or with:\n    dctrl offers accept {id}\n"
-        ),
-        Some(Pending::Decision(id)) => format!(
-            "This needs a decision, so it is only a proposal for now. Other operators approve it \
-             with:\n    dctrl decisions approve {id}\n"
-        ),
+            .map(|it| &it.subject)
+            .filter(|it| !it.is_empty());
+        lines.extend(subject.map(|subject| format!("subject {subject}")));
+        lines.push(format!(
+            "action {}  request {request_id}",
+            hex::encode(&reply.action_id)
+        ));
     }
+    lines.join("\n") + "\n"
 }
 
 /// How far an action has come, in words.

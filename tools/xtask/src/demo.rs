@@ -80,6 +80,9 @@ impl Demo {
             self.kill
         );
         setup::prepare(project)?;
+        if !self.once {
+            setup::clock();
+        }
         let is_real = self.chain == Chain::Bitcoind || self.what == What::Lightning;
         let bitcoind = is_real
             .then(|| setup::bitcoind::install(project))
@@ -233,7 +236,7 @@ pub(crate) fn journeying<A: AsRef<OsStr>>(
         .arg("--pictures")
         .arg(project.target.join("journeys"));
     let is = |name: &str| arguments.iter().any(|one| one.as_ref() == name);
-    if is("dues") {
+    if is("dues") || is("admin") || is("tour") {
         setup::needed_clock()?;
     }
     if is("lightning") {
@@ -245,7 +248,7 @@ pub(crate) fn journeying<A: AsRef<OsStr>>(
     if is("split") {
         command.env("DCTRL_ELECTRUM", setup::electrum::install(project)?);
     }
-    if is("dues") || is("sign-in") {
+    if is("dues") || is("sign-in") || is("admin") {
         command.env("DCTRL_SMTP", setup::mail::install(project)?);
     }
     Ok(command)

@@ -77,11 +77,11 @@ pub(crate) fn packages() -> Result<()> {
     packages_of(&NEEDS)
 }
 
-/// What gives a node of a journey a wrong clock. Without it `found` leaves that out, and
-/// says so; `dues` cannot do without.
+/// What gives a node a wrong clock. Without it the demo and `found` leave that out, and say so;
+/// other journeys cannot do without.
 const CLOCK: Need = Need {
     package: "libfaketime",
-    why: "shows a process a wrong clock, on the journeys `found` and `dues`",
+    why: "shows a process a wrong clock, for the demo's year of history and for journeys",
 };
 
 /// Installs [`CLOCK`] where that can be done.

@@ -15,6 +15,11 @@ const GOING_ON = "#code, .mark.pay, .mark.seen, .mark.coming";
 /** Milliseconds for which a token counts. */
 const TOKEN_VALID = 10 * 60 * 1000;
 
+/** Milliseconds for which a form that was sent can take effect. */
+const FORM_VALID = 60 * 60 * 1000;
+/** Seconds for which the cookie shows our pages, from the last visit. */
+const PASS_VALID = 14 * 24 * 60 * 60;
+
 /** By how many milliseconds the server's clock is ahead of ours. */
 let ahead = 0;
 
@@ -81,6 +86,15 @@ async function publicKey(pair) {
 }
 
 /**
+ * This browser's key, and its signature of some bytes. All three are in hexadecimal.
+ * @param {string} bytes
+ */
+export async function signature(bytes) {
+  const pair = await own();
+  return { key: await publicKey(pair), signature: hex(await sign(pair, unhex(bytes))) };
+}
+
+/**
  * Parts with their lengths, as PASETO signs them.
  * @param {Uint8Array[]} parts
  */
@@ -140,7 +154,7 @@ export class Refused extends Error {
  * @param {unknown} body
  * @param {Record<string, string>} [more] headers
  */
-async function post(at, body, more = {}) {
+export async function post(at, body, more = {}) {
   const headers = { "content-type": "application/json", ...more };
   const answer = await ask(at, { method: "POST", headers, body: JSON.stringify(body) });
   const said = await answer.json().catch(() => ({ detail: "The answer cannot be read." }));
@@ -164,6 +178,9 @@ export async function show() {
   if (fresh.innerHTML === last) return;
   last = fresh.innerHTML;
   held.replaceChildren(...fresh.childNodes);
+  const header = page.querySelector("body > header");
+  if (header) document.querySelector("body > header")?.replaceWith(header);
+  document.body.className = page.body.className;
   document.title = page.title;
   held.dispatchEvent(new Event("shown"));
 }
@@ -171,7 +188,7 @@ export async function show() {
 /** Whether somebody is typing or reading, whom a new page would disturb. */
 function isTyping() {
   return document.activeElement?.matches("input, select, textarea") ||
-    document.querySelector("[data-busy], [data-still]");
+    document.querySelector("[data-busy], [data-still], :popover-open, details[open] form");
 }
 
 async function watch() {
@@ -188,79 +205,76 @@ export function named(form, name) {
 }
 
 /**
- * What a form says: its fixed part, and each field at its path.
- * @param {HTMLFormElement} form
+ * Sends a form, and returns the JSON that answers it. An error page becomes an exception.
+ * @param {string} at
+ * @param {FormData | URLSearchParams} body
  */
-export function payload(form) {
-  const body = JSON.parse(named(form, "_body") || "{}");
-  const all = /** @type {NodeListOf<HTMLInputElement>} */ (form.querySelectorAll("[name]"));
-  for (const field of all) {
-    const path = field.name.split(".");
-    const name = path.pop();
-    if (!name || name.startsWith("_") || !field.value) continue;
-    if (field.type === "checkbox" && !field.checked) continue;
-    const place = path.reduce((at, part) => (at[part] ??= {}), body);
-    const value = { number: Number(field.value), checkbox: true }[field.type] ?? field.value.trim();
-    place[name] = Array.isArray(place[name]) ? [...place[name], value] : value;
-  }
-  return body;
+async function send(at, body) {
+  const answer = await ask(at, { method: "POST", body }).catch(() => {
+    throw new Error(NO_ANSWER);
+  });
+  if (answer.ok) return await answer.json();
+  const page = new DOMParser().parseFromString(await answer.text(), "text/html");
+  const detail = page.getElementById("problem")?.textContent ?? NO_ANSWER;
+  throw answer.status < 500 ? new Refused({ detail }) : new Error(detail);
 }
 
 /**
- * What a form says, with its personal data sealed by the node.
- * @param {{plain?: unknown}} body
- */
-async function sealed(body) {
-  return body.plain ? await post("/me/seal", body) : body;
-}
-
-/**
- * Idempotency keys of what may have happened or not, by what was asked. Whoever asks for the
- * same again, because no answer came, gets it once.
+ * The stamps of forms whose outcome is not known, by what the form said. Sending the same again
+ * with the same stamp takes effect only once.
  * @type {Map<string, string>}
  */
 const unsure = new Map();
 
 /**
- * An action with our signature.
- * @param {string} name
- * @param {unknown} body
- * @param {string} key with the same one it is the same action
+ * Has the node turn a form into actions, signs them, and returns the page to show next.
+ * @param {HTMLFormElement} form
+ * @param {HTMLElement | null} button
+ * @returns {Promise<string>}
  */
-export async function signed(name, body, key) {
-  const at = `/api/v1/drafts/${name}?encrypt=true`;
-  const draft = await post(at, body, { "idempotency-key": key });
-  const pair = await own();
-  const signature = hex(await sign(pair, unhex(draft.sign)));
-  return { body: draft.body, key: await publicKey(pair), signature };
-}
-
-/**
- * Has it ordered, and says whether it has only made an offer or a proposal.
- * @param {object} action
- */
-export async function hand(action) {
-  const reply = await post("/api/v1/actions", { action, wait_for: "Final" });
-  return /^(offer|decision)\/o?[0-9a-f]{16,}$/.test(reply.receipt?.subject ?? "");
-}
-
-/**
- * Has an action ordered that we sign.
- * @param {string} name
- * @param {unknown} body
- */
-async function act(name, body) {
-  const asked = `${name} ${JSON.stringify(body)}`;
-  const key = unsure.get(asked) ?? crypto.randomUUID();
-  unsure.set(asked, key);
+async function act(form, button) {
+  const fields = new FormData(form, button);
+  const texts = [...fields].map(([name, value]) => [name, String(value)]);
+  const said = JSON.stringify(texts);
+  const stamp = unsure.get(said) ?? `${Date.now() + ahead + FORM_VALID}.${crypto.randomUUID()}`;
+  unsure.set(said, stamp);
+  const body = form.enctype === "multipart/form-data" ? fields : new URLSearchParams(texts);
+  body.set("_stamp", stamp);
   try {
-    const isPending = await hand(await signed(name, body, key));
-    unsure.delete(asked);
-    return isPending;
+    /** @type {{sign: string[], finish: string}} */
+    const draft = await send(form.getAttribute("action") ?? location.href, body);
+    const pair = await own();
+    const signatures = await Promise.all(draft.sign.map((one) => sign(pair, unhex(one))));
+    const signed = new URLSearchParams({ signatures: signatures.map(hex).join("") });
+    const { then } = await send(draft.finish, signed);
+    unsure.delete(said);
+    return then;
   } catch (error) {
-    if (error instanceof Refused) unsure.delete(asked);
+    if (error instanceof Refused) unsure.delete(said);
     throw error;
   }
+}
+
+/**
+ * Makes a key for the command line, has it added, and saves it as a file. The node never sees its
+ * secret.
+ * @param {HTMLFormElement} form
+ * @param {string} member
+ */
+async function addKeyFile(form, member) {
+  const made = await crypto.subtle.generateKey({ name: "Ed25519" }, true, ["sign", "verify"]);
+  const pair = /** @type {CryptoKeyPair} */ (made);
+  const { key, proof } = await agreed("key", "", member, pair);
+  for (const [name, value] of [["key.key", key], ["proof", proof]]) {
+    /** @type {HTMLInputElement} */ (form.elements.namedItem(name)).value = value;
+  }
+  await act(form, null);
+  // In PKCS #8, an Ed25519 key ends with its seed.
+  const seed = hex((await crypto.subtle.exportKey("pkcs8", pair.privateKey)).slice(-32));
+  const curve_secret = hex(crypto.getRandomValues(new Uint8Array(32)));
+  const file = new Blob([JSON.stringify({ kind: "dctrl-key/1", seed, curve_secret }), "\n"]);
+  const link = { href: URL.createObjectURL(file), download: `${member}.key` };
+  Object.assign(document.createElement("a"), link).click();
 }
 
 /**
@@ -268,21 +282,21 @@ async function act(name, body) {
  * @param {string} domain
  * @param {string} invitation its key, if there is one
  * @param {string} member
+ * @param {CryptoKeyPair} [other] another key than this browser's
  */
-async function agreed(domain, invitation, member) {
-  const pair = await own();
+async function agreed(domain, invitation, member, other) {
+  const pair = other ?? await own();
   const bytes = joined([utf8(`dctrl/${domain}/1\0`), unhex(cluster + invitation), utf8(member)]);
   return { member_id: member, key: await publicKey(pair), proof: hex(await sign(pair, bytes)) };
 }
 
 /**
- * Accepts the invitation of this page.
- * @param {string} invitation
- * @param {string} member
- * @param {string} name
+ * Accepts the invitation or the sign-in link of this page.
+ * @param {object} consent
+ * @param {HTMLFormElement} form
  */
-async function join(invitation, member, name) {
-  await post(location.pathname, { ...await agreed("invitation", invitation, member), name });
+async function join(consent, form) {
+  await post(location.pathname, { ...consent, name: named(form, "name") });
   // The key is the member's only one: the browser is not to clear it away to make room.
   navigator.storage?.persist?.();
 }
@@ -296,40 +310,77 @@ function tell(form, error) {
   place.className = "fault";
   place.setAttribute("role", "alert");
   place.textContent = error instanceof Error ? error.message : String(error);
+  place.scrollIntoView({ block: "nearest" });
 }
 
 /** @param {SubmitEvent} event */
 async function submit(event) {
   const form = /** @type {HTMLFormElement} */ (event.target);
-  const [action, then] = [named(form, "_action"), named(form, "_then")];
   const member = named(form, "member_id").toLowerCase();
-  const invitation = form.dataset.join;
-  if (!action && !invitation && form.dataset.knock === undefined) return;
+  const { join: invitation, knock: pairing, keyFile, signIn } = form.dataset;
+  const isSigned = new FormData(form).has("_stamp");
+  if (!isSigned && !invitation && !signIn && pairing === undefined) return;
   event.preventDefault();
   if (form.dataset.busy) return;
   form.dataset.busy = "yes";
   try {
-    let isPending = false;
-    if (action) isPending = await act(action, await sealed(payload(form)));
-    else if (invitation) await join(invitation, member, named(form, "name"));
+    let then = named(form, "_then");
+    if (keyFile) await addKeyFile(form, keyFile);
+    else if (isSigned) then = await act(form, event.submitter);
+    else if (invitation) await join(await agreed("invitation", invitation, member), form);
+    else if (signIn) await join(await agreed("key", "", signIn), form);
     else await post("/me/knock", await agreed("key", "", member));
-    delete form.dataset.busy;
-    if (isPending) location.assign("?pending");
-    else if (then) location.assign(then);
-    else await show();
+    if (then && new URL(then, location.href).href !== location.href) return location.assign(then);
+    last = "";
+    await show();
+    document.querySelector("#done, #pending")?.scrollIntoView({ block: "nearest" });
   } catch (error) {
-    delete form.dataset.busy;
     tell(form, error);
+  } finally {
+    delete form.dataset.busy;
   }
+}
+
+/**
+ * Keeps a cookie with which this node shows our pages at once. It signs nothing, and no other node
+ * accepts it. Returns whether the browser had one already.
+ */
+async function keepPass() {
+  const [pair, node = ""] = [await own(), held.dataset.node];
+  const isSecure = location.protocol === "https:";
+  const start = `${isSecure ? "__Host-" : ""}dctrl-pass-${node.slice(0, 8)}=${await publicKey(
+    pair,
+  )}`;
+  const hadOne = document.cookie.includes(start);
+  const end = Math.floor((Date.now() + ahead) / 1000) + PASS_VALID;
+  const signature = hex(await sign(pair, utf8(`dctrl/page-pass/1\0${node}.${end}`)));
+  const terms = `Path=/; Max-Age=${PASS_VALID}; SameSite=Lax${isSecure ? "; Secure" : ""}`;
+  document.cookie = `${start}.${end}.${signature}; ${terms}`;
+  return hadOne;
+}
+
+async function start() {
+  const hadPass = await keepPass();
+  if (hadPass && !held.querySelector("[data-anonymous]")) {
+    last = held.innerHTML;
+    held.dispatchEvent(new Event("shown"));
+  } else {
+    await show();
+  }
+  setTimeout(watch, LOOK_AGAIN);
+}
+
+/** @param {unknown} error */
+function giveUp(error) {
+  held.querySelector("[data-anonymous]")?.removeAttribute("data-anonymous");
+  tell(held, error);
 }
 
 if (globalThis.crypto?.subtle) {
   document.addEventListener("submit", submit);
-  show()
-    .then(() => setTimeout(watch, LOOK_AGAIN))
-    .catch((error) => {
-      if (held.dispatchEvent(new Event("unreachable", { cancelable: true }))) tell(held, error);
-    });
+  start().catch((error) => {
+    if (held.dispatchEvent(new Event("unreachable", { cancelable: true }))) giveUp(error);
+  });
 } else {
-  tell(held, "This page needs an address that begins with https.");
+  giveUp("This page needs an address that begins with https.");
 }

@@ -4,7 +4,7 @@
 // An action is stored with its signature before it is sent, and the same bytes go out until their
 // end is known: it happens once, whichever answer is lost.
 
-import { ask, cluster, hand, held, named, payload, Refused, show, signed } from "./key.js";
+import { ask, cluster, held, named, post, Refused, show, signature } from "./key.js";
 
 /**
  * @typedef {{
@@ -79,6 +79,25 @@ function fields(form) {
   return [.../** @type {NodeListOf<HTMLInputElement>} */ (all)];
 }
 
+/**
+ * What a form says: its fixed part, and each field at its path.
+ * @param {HTMLFormElement} form
+ */
+function payload(form) {
+  const body = JSON.parse(named(form, "_body") || "{}");
+  const all = /** @type {NodeListOf<HTMLInputElement>} */ (form.querySelectorAll("[name]"));
+  for (const field of all) {
+    const path = field.name.split(".");
+    const name = path.pop();
+    if (!name || name.startsWith("_") || !field.value) continue;
+    if (field.type === "checkbox" && !field.checked) continue;
+    const place = path.reduce((at, part) => (at[part] ??= {}), body);
+    const value = { number: Number(field.value), checkbox: true }[field.type] ?? field.value.trim();
+    place[name] = Array.isArray(place[name]) ? [...place[name], value] : value;
+  }
+  return body;
+}
+
 /** @param {Entry} entry */
 function row(entry) {
   const { before = {}, after = entry.body.fields ?? {} } = entry.body;
@@ -128,13 +147,23 @@ function draw() {
   refill();
 }
 
+/**
+ * An entry's action with our signature.
+ * @param {Entry} entry
+ */
+async function signed({ name, body }) {
+  const key = { "idempotency-key": crypto.randomUUID() };
+  const draft = await post(`/api/v1/drafts/${name}?encrypt=true`, body, key);
+  return { body: draft.body, ...await signature(draft.sign) };
+}
+
 /** Sends what waits, in order, until the network fails. */
 async function send() {
   for (let entry; (entry = outbox().find((one) => !one.refused));) {
     try {
-      entry.action ??= await signed(entry.name, entry.body, crypto.randomUUID());
+      entry.action ??= await signed(entry);
       store(entry.id, entry);
-      await hand(entry.action);
+      await post("/api/v1/actions", { action: entry.action, wait_for: "Final" });
       store(entry.id, undefined);
     } catch (error) {
       if (

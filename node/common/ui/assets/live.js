@@ -131,3 +131,12 @@ if (isScreen) {
   document.addEventListener("submit", send);
 }
 setInterval(countDown, 500);
+
+/** Shows the next part of each QR code that has several. */
+function turnFrames() {
+  for (const frames of document.querySelectorAll(".frames")) {
+    if (frames.firstElementChild) frames.append(frames.firstElementChild);
+  }
+}
+
+setInterval(turnFrames, 400);

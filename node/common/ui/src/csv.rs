@@ -27,7 +27,8 @@ const MONTHS: &str = "january february march april may june july august septembe
 const MONTH_MIN: usize = 3;
 
 /// What a cell holds, so that it can be written as what it is.
-pub enum Cell {
+#[derive(Clone, Debug)]
+pub enum Field {
     /// An id, or words of people.
     Text(String),
     /// An amount, a height or a number.
@@ -40,13 +41,13 @@ pub enum Cell {
     Day(Option<Day>),
 }
 
-impl Cell {
-    /// See [`Cell::Text`].
+impl Field {
+    /// See [`Field::Text`].
     pub fn text(text: impl Into<String>) -> Self {
         Self::Text(text.into())
     }
 
-    /// See [`Cell::Number`].
+    /// See [`Field::Number`].
     pub fn number(number: impl Into<i128>) -> Self {
         Self::Number(number.into())
     }
@@ -66,7 +67,7 @@ pub struct Dialect {
 
 impl Dialect {
     /// The table, under its headings.
-    pub fn table(self, headings: &[&str], rows: impl Iterator<Item = Vec<Cell>>) -> String {
+    pub fn table(self, headings: &[&str], rows: impl Iterator<Item = Vec<Field>>) -> String {
         let mark = if self.spreadsheet { "\u{feff}" } else { "" };
         let mut writer = WriterBuilder::new()
             .delimiter(self.separator)
@@ -95,12 +96,12 @@ impl Dialect {
         }
     }
 
-    fn cell(self, cell: Cell) -> Vec<String> {
+    fn cell(self, cell: Field) -> Vec<String> {
         match cell {
-            Cell::Text(text) if self.would_change(&text) => vec![format!("'{text}")],
-            Cell::Text(text) => vec![text],
-            Cell::Number(number) => vec![number.to_string()],
-            Cell::Decimal(units, decimals) => {
+            Field::Text(text) if self.would_change(&text) => vec![format!("'{text}")],
+            Field::Text(text) => vec![text],
+            Field::Number(number) => vec![number.to_string()],
+            Field::Decimal(units, decimals) => {
                 let (sign, whole, part) = money::parts(units, decimals);
                 let has_comma = self.spreadsheet && self.separator == b';';
                 vec![format!(
@@ -112,8 +113,8 @@ impl Dialect {
                     }
                 )]
             }
-            Cell::Day(day) => vec![day.map(|day| day.to_string()).unwrap_or_default()],
-            Cell::Time(ms) => {
+            Field::Day(day) => vec![day.map(|day| day.to_string()).unwrap_or_default()],
+            Field::Time(ms) => {
                 let time = Timestamp::from_millisecond(ms.cast_signed())
                     .ok()
                     .filter(|_| ms > 0);
@@ -163,7 +164,7 @@ mod tests {
     };
 
     fn table(dialect: Dialect, texts: &[&str]) -> String {
-        let row = texts.iter().map(|&text| Cell::text(text)).collect();
+        let row = texts.iter().map(|&text| Field::text(text)).collect();
         dialect.table(&["text"], std::iter::once(row))
     }
 
@@ -176,7 +177,13 @@ mod tests {
 
     #[test]
     fn a_time_is_one_cell_for_programs_and_a_date_and_a_time_of_day_for_people() {
-        let row = || vec![Cell::Time(951_782_400_123), Cell::Time(0), Cell::number(-5)];
+        let row = || {
+            vec![
+                Field::Time(951_782_400_123),
+                Field::Time(0),
+                Field::number(-5),
+            ]
+        };
         let headings = ["time", "proposed", "sats"];
         let shown = |dialect: Dialect| dialect.table(&headings, [row()].into_iter());
         let program = "time,proposed,sats\r\n2000-02-29T00:00:00.123Z,,-5\r\n";
@@ -225,7 +232,7 @@ mod tests {
 
     #[test]
     fn decimals_have_a_comma_where_cells_have_semicolons() {
-        let row = || std::iter::once(vec![Cell::Decimal(-5, 2), Cell::Decimal(1500, 0)]);
+        let row = || std::iter::once(vec![Field::Decimal(-5, 2), Field::Decimal(1500, 0)]);
         assert!(PERSON.table(&[], row()).ends_with("\n-0.05,1500\r\n"));
         let german = Dialect {
             separator: b';',

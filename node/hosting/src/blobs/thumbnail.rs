@@ -96,6 +96,15 @@ fn make(shelf: &Shelf, digest: &Digest, format: Format, side: u32) -> Result<Fil
     Ok(shelf.put_thumbnail(digest, side, &thumbnail)?)
 }
 
+/// An upright copy of a picture whose longest side has at most `side` pixels.
+pub(crate) fn shrink(bytes: &[u8], side: u32) -> Result<Vec<u8>, Unfit> {
+    let picture = match Kind::of(bytes) {
+        Kind::Picture(format) => Picture::clean(format, bytes)?,
+        other => return Err(Unfit::NoThumbnail(other.media_type())),
+    };
+    picture.unpack(|pixels, profile| draw(pixels, profile, picture.orientation, side))
+}
+
 fn draw(
     pixels: DynamicImage,
     profile: Option<Vec<u8>>,

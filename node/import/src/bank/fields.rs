@@ -98,3 +98,6 @@ pub(super) const ALL: &[Field] = &[
     STATUS,
     BALANCE,
 ];
+
+/// A statement needs at least one field of each group.
+pub(super) const NEEDED: &[&[Field]] = &[&[BOOKED_ON], &[AMOUNT, CREDIT, DEBIT]];

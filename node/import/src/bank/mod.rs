@@ -70,6 +70,18 @@ pub fn read(bytes: &[u8], decimals: u32, options: &Options) -> Result<Statement,
     Ok(statement)
 }
 
+/// The names of the fields that a column can hold.
+#[must_use]
+pub fn fields() -> Vec<&'static str> {
+    crate::names(fields::ALL)
+}
+
+/// How [`read`] takes each column of a CSV file.
+#[must_use]
+pub fn columns(bytes: &[u8], options: &Options) -> crate::Columns {
+    crate::readings(bytes, fields::ALL, fields::NEEDED, options)
+}
+
 fn other_format(text: &str) -> Option<&'static str> {
     let has = |start| text.lines().take(20).any(|line| line.starts_with(start));
     if has(":20:") && has(":25:") {

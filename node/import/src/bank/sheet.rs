@@ -47,12 +47,7 @@ pub(super) fn read(
     decimals: u32,
     options: &Options,
 ) -> Result<Statement, SheetError> {
-    let table = &Table::read(
-        text,
-        ALL,
-        &[&[BOOKED_ON], &[AMOUNT, CREDIT, DEBIT]],
-        options,
-    )?;
+    let table = &Table::read(text, ALL, NEEDED, options)?;
     let amounts = table.every(&[AMOUNT, DEBIT, CREDIT, BALANCE]);
     let mark = numbers::common_mark(amounts.map(|cell| money::split(cell)[1]));
     let sign = |cell| money::read(cell, decimals, mark).map_or(0, |(units, _)| units.signum());

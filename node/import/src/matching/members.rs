@@ -127,6 +127,7 @@ impl Importer<'_> {
                     Ok((effect, description, action)) => (effect, description, Some(action)),
                     Err((effect, why)) => (effect, why, None),
                 };
+            let reason = description.clone();
             let description = if row.name.is_empty() {
                 description
             } else {
@@ -138,6 +139,7 @@ impl Importer<'_> {
                     effect,
                     member_id,
                     description,
+                    reason,
                 },
                 action,
             )
@@ -228,7 +230,8 @@ impl Importer<'_> {
         if has_left && it.standing().runs() && before.line.is_none() && it.last_on.is_empty() {
             Err((
                 Effect::Unclear,
-                format!("has left by the list: `dctrl members end {}`", it.member_id),
+                "has left according to the list, but is still a member: give notice for them"
+                    .to_owned(),
             ))
         } else if has_left {
             Err((Effect::Nothing, "has left".to_owned()))
@@ -236,7 +239,7 @@ impl Importer<'_> {
             Err((
                 Effect::Nothing,
                 format!(
-                    "{}; `dctrl members enrol` takes them in",
+                    "{}; an import does not take them in again",
                     it.standing().word()
                 ),
             ))
@@ -336,7 +339,7 @@ impl Importer<'_> {
                 .filter(|cell| !cell.is_empty())
                 .or(self.plan.as_ref())
                 .or(only);
-            let named = named.ok_or("It names no plan: give one with --plan.")?;
+            let named = named.ok_or("It names no plan: choose one for such rows (--plan).")?;
             let plan = self.club.plan(named).or_else(|| {
                 plans
                     .iter()

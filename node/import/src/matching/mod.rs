@@ -50,6 +50,9 @@ pub struct Outcome {
     /// The details or the reason, for people.
     #[serde(rename = "what")]
     pub description: String,
+    /// The same without the name, date and amount that the row itself has.
+    #[serde(skip)]
+    pub reason: String,
 }
 
 /// Turns the names of groups into sorted ids: `Große Werkstatt` becomes `grosse-werkstatt`.

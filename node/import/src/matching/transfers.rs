@@ -28,7 +28,8 @@ pub struct Matcher<'c> {
 /// A transfer, and the member that it probably belongs to.
 #[derive(Debug)]
 pub struct Match<'t> {
-    transfer: &'t Transfer,
+    /// As the statement has it.
+    pub transfer: &'t Transfer,
     /// The action that records the transfer. Its member id is empty if no member was found.
     pub action: DuesTransfer,
     by: MatchedBy,
@@ -194,10 +195,7 @@ impl<'c> Matcher<'c> {
         } else if !transfer.currency.is_empty() && transfer.currency != self.club.currency {
             (
                 Effect::Unclear,
-                format!(
-                    "but in {}: record it with `dctrl dues record`",
-                    transfer.currency
-                ),
+                format!("but in {}: record it by hand", transfer.currency),
             )
         } else {
             self.pay(matched).map_or_else(
@@ -219,6 +217,7 @@ impl<'c> Matcher<'c> {
             effect,
             member_id: action.member_id.clone(),
             description,
+            reason: why,
         }
     }
 
@@ -233,7 +232,7 @@ impl<'c> Matcher<'c> {
         let open = self
             .open
             .get_mut(&action.member_id)
-            .ok_or("it is not one member's")?;
+            .ok_or("no single member has this reference, account or name")?;
         if transfer.is_return && *by != MatchedBy::Manual {
             return Err("it has gone back, perhaps with a fee");
         } else if action.returned {
@@ -248,7 +247,7 @@ impl<'c> Matcher<'c> {
             [sum, *amount].contains(&action.amount)
         });
         if *by == MatchedBy::Sender && !fits {
-            return Err("no reference, and no invoice of that amount was open");
+            return Err("no reference, and no invoice of that amount was open on that day");
         }
         let (mut left, mut paid) = (action.amount, Vec::new());
         for (id, _, amount) in open.iter_mut() {

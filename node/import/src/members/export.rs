@@ -4,7 +4,7 @@ use dctrl_proto::{
     calendar::Day,
     v1::{DuesInvoice, MembershipView, Sats},
 };
-use dctrl_ui::csv::{Cell, Dialect};
+use dctrl_ui::csv::{Dialect, Field};
 
 const HEADINGS: &str = "member_id number name mail phone address born_on iban notes plan \
     reduction_percent payer groups joined_on left_on standing reference open_sats";
@@ -20,34 +20,34 @@ pub fn export(all: &[MembershipView], separator: u8) -> String {
     .table(&headings, all.iter().map(row))
 }
 
-fn row(view: &MembershipView) -> Vec<Cell> {
+fn row(view: &MembershipView) -> Vec<Field> {
     let (one, details) = (
         view.membership.clone().unwrap_or_default(),
         view.details.clone().unwrap_or_default(),
     );
     let (terms, day) = (one.terms.clone().unwrap_or_default(), |text| {
-        Cell::Day(Day::parse(text))
+        Field::Day(Day::parse(text))
     });
-    let mut cells = vec![Cell::text(&one.member_id)];
+    let mut cells = vec![Field::text(&one.member_id)];
     cells.extend(
         details
             .fields()
             .map(|(name, text)| match (name, text.parse::<u32>()) {
                 ("born_on", _) => day(text),
-                ("number", Ok(number)) if number.to_string() == text => Cell::number(number),
-                _ => Cell::text(text),
+                ("number", Ok(number)) if number.to_string() == text => Field::number(number),
+                _ => Field::text(text),
             }),
     );
     cells.extend([
-        Cell::text(terms.plan_id),
-        Cell::number(terms.reduction_percent),
-        Cell::text(terms.payer_id),
-        Cell::text(terms.groups.join(", ")),
+        Field::text(terms.plan_id),
+        Field::number(terms.reduction_percent),
+        Field::text(terms.payer_id),
+        Field::text(terms.groups.join(", ")),
         day(&one.joined_on),
         day(&one.last_on),
-        Cell::text(one.standing().word()),
-        Cell::text(one.reference()),
-        Cell::number(view.open.iter().map(DuesInvoice::open_sats).sum::<Sats>().0),
+        Field::text(one.standing().word()),
+        Field::text(one.reference()),
+        Field::number(view.open.iter().map(DuesInvoice::open_sats).sum::<Sats>().0),
     ]);
     cells
 }

@@ -144,3 +144,6 @@ pub(super) const ALL: &[Field] = &[
     LEFT_ON,
     STANDING,
 ];
+
+/// A list needs at least one of these.
+pub(super) const WHO: &[Field] = &[NAME, FIRST_NAME, LAST_NAME, ID, NUMBER, MAIL];

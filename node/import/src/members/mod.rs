@@ -65,8 +65,8 @@ pub struct Row {
 /// Reads a CSV file. Fails unless a column has names, numbers, ids or email addresses.
 pub fn read(bytes: &[u8], options: &Options) -> Result<List, SheetError> {
     use fields::*;
-    let who = [NAME, FIRST_NAME, LAST_NAME, ID, NUMBER, MAIL];
-    let table = Table::read(crate::text(bytes)?, ALL, &[&who], options)?;
+
+    let table = Table::read(crate::text(bytes)?, ALL, &[WHO], options)?;
     let calendar = Calendar::of(table.every(&[BORN_ON, JOINED_ON, LEFT_ON]), options);
     let rows = table
         .rows
@@ -76,4 +76,16 @@ pub fn read(bytes: &[u8], options: &Options) -> Result<List, SheetError> {
         rows: rows.collect(),
         ignored: table.ignored(),
     })
+}
+
+/// The names of the fields that a column can hold.
+#[must_use]
+pub fn fields() -> Vec<&'static str> {
+    crate::names(fields::ALL)
+}
+
+/// How [`read`] takes each column.
+#[must_use]
+pub fn columns(bytes: &[u8], options: &Options) -> crate::Columns {
+    crate::readings(bytes, fields::ALL, &[fields::WHO], options)
 }

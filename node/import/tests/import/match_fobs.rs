@@ -39,6 +39,7 @@ fn a_row_gets_its_new_fobs_and_stops_at_one_that_belongs_to_somebody_else() {
     let mut outcome = Outcome {
         line: 2,
         effect: Effect::Nothing,
+        reason: String::new(),
         member_id: "ann".into(),
         description: "up to date".into(),
     };

@@ -20,7 +20,7 @@ const CASES: [(&str, i64, &str, &str, &str); 8] = [
     ("2027-03-01", 5000, "Jörg Müller", "gift", "no invoice"),
     ("2027-03-01", 2000, "MUELLER, JOERG", "", ": a.0001"),
     ("2027-03-01", 2000, "MUELLER, JOERG", "", "no invoice"),
-    ("2027-03-01", 2000, "Kim Li", "", "not one"),
+    ("2027-03-01", 2000, "Kim Li", "", "no single member"),
     (
         "2027-03-01",
         1500,
@@ -29,7 +29,13 @@ const CASES: [(&str, i64, &str, &str, &str); 8] = [
         "a part of b.0001",
     ),
     ("2027-03-01", 1500, "Aunt", "RF4700000002", "b.0001, 10.00"),
-    ("2027-03-01", 2000, "Aunt", "RF4700000003", "not one"),
+    (
+        "2027-03-01",
+        2000,
+        "Aunt",
+        "RF4700000003",
+        "no single member",
+    ),
 ];
 
 #[test]
@@ -110,6 +116,7 @@ fn dues_are_complete_until_yesterday_at_most_and_only_if_no_transfer_is_unclear(
         let outcome = Outcome {
             line: 1,
             effect,
+            reason: String::new(),
             member_id: MemberId::NONE,
             description: String::new(),
         };

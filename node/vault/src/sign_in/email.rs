@@ -30,6 +30,13 @@ pub enum EmailReason {
     WrongCodes,
     /// A session was used from two places, and was ended.
     SessionCopied,
+    /// An email that a page has written, such as an invitation.
+    Written {
+        /// One line.
+        subject: String,
+        /// Plain text. It may hold a link that signs somebody in.
+        text: Secret,
+    },
 }
 
 impl SignIn<'_> {
@@ -39,14 +46,18 @@ impl SignIn<'_> {
             return;
         }
         // If the server needs a password that is missing, it says so and the operator is alerted.
-        let password = self
-            .vault
-            .get(&Asker::Node, MAIL_PASSWORD_PATH, None, self.now);
-        let email = AccountEmail {
+        self.send(AccountEmail {
             to: account.address.clone(),
             member_id: account.member_id.clone(),
             reason,
-        };
+        });
+    }
+
+    /// Queues an email at this node's own mail server, whose password is in the vault.
+    pub fn send(&mut self, email: AccountEmail) {
+        let password = self
+            .vault
+            .get(&Asker::Node, MAIL_PASSWORD_PATH, None, self.now);
         self.outside
             .send_email(email, password.ok().map(|kept| kept.value));
     }

@@ -101,7 +101,7 @@ pub struct Tokens {
 }
 
 /// An action that a session wants signed.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct Unsigned {
     /// Which.
     pub action: &'static Description,
@@ -212,29 +212,31 @@ impl SignIn<'_> {
         self.record(&mut account, "signed out")
     }
 
-    /// Signs for a browser's session. That takes its refresh token, which no other node is shown.
+    /// Signs for a browser's session, with one code for all actions. That takes its refresh token,
+    /// which no other node is shown.
     ///
     /// # Errors
     /// `factor.needed` if the action takes a code and there is none; as [`Self::refresh`].
     pub fn sign(
         &mut self,
         shown: &Secret,
-        wanted: Unsigned,
+        wanted: Vec<Unsigned>,
         code: &str,
-    ) -> Result<SignedAction, Refusal> {
+    ) -> Result<Vec<SignedAction>, Refusal> {
         let (mut account, id, turn) = self.session(shown, true)?;
         let session = &account.sessions[&id];
         if turn != session.turn && !session.is_fresh(self.now) {
             return Err(ended());
         }
-        let Unsigned {
-            action,
-            payload,
-            request_id,
-            expires_at_ms,
-        } = wanted;
-        let what = format!("signed {}", action.name);
-        if EVERYDAY.contains(&action.name) {
+        let names = std::collections::BTreeSet::from_iter(wanted.iter().map(|one| one.action.name));
+        let mut what = format!(
+            "signed {}",
+            Vec::from_iter(names.iter().copied()).join(", ")
+        );
+        if wanted.len() > 1 {
+            what += &format!(" ({} actions)", wanted.len());
+        }
+        if names.iter().all(|name| EVERYDAY.contains(name)) {
             self.note(&account.member_id, &what)?;
         } else if code.is_empty() {
             self.email_code(&account)?;
@@ -252,10 +254,17 @@ impl SignIn<'_> {
             self.require_code(&mut account, code)?;
             self.record(&mut account, &what)?;
         }
-        let cluster = self.outside.cluster();
-        Ok(account
-            .identity()
-            .sign_encoded(&cluster, request_id, expires_at_ms, action, payload))
+        let (cluster, identity) = (self.outside.cluster(), account.identity());
+        let sign = |one: Unsigned| {
+            identity.sign_encoded(
+                &cluster,
+                one.request_id,
+                one.expires_at_ms,
+                one.action,
+                one.payload,
+            )
+        };
+        Ok(wanted.into_iter().map(sign).collect())
     }
 
     /// The account of a member, who has shown that it is them.

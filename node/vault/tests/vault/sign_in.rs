@@ -179,7 +179,7 @@ fn payouts_and_rules_ask_for_the_factor_each_time() {
             request_id: [0; 16],
             expires_at_ms: 0,
         };
-        rule(bob.at().sign(&session, wanted, code))
+        rule(bob.at().sign(&session, vec![wanted], code))
     };
     assert_eq!(sign("vend.quote", ""), "");
     assert_eq!(

@@ -13,7 +13,6 @@ use serde_json::{Value, json};
 use crate::common::{confirm, current_user::CurrentUser, error::ErrorPage, time};
 
 const PATH: &str = "/me/fobs";
-const DONE_PATH: &str = "/me/fobs?done";
 
 async fn own(user: &CurrentUser) -> Result<FobList, Refusal> {
     let request = ListFobsRequest {
@@ -50,7 +49,7 @@ pub(crate) async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
                     li {
                         span { (one.name) }
                         @if one.by_phone {
-                            (form::signed_then("door.open", &json!({"machine_id": one.machine_id}), DONE_PATH, &html! {
+                            (form::signed_then("door.open", &json!({"machine_id": one.machine_id}), PATH, &html! {
                                 button class="act" id={"open-" (one.machine_id)} aria-label={"Open " (one.name)} { "Open" }
                             }))
                         }
@@ -69,7 +68,7 @@ fn allow(body: &Value) -> Markup {
     html! {
         details class="allow" {
             summary { "Use it at another site" }
-            (form::signed_then("fob.allow", body, DONE_PATH, &html! {
+            (form::signed("fob.allow", body, &html! {
                 p class="quiet" {
                     "Hold it to a reader there, and send this within two minutes. That site's operator "
                     "could then copy the fob, so do this only where you trust them."
@@ -98,14 +97,11 @@ fn section(fob: &Fob, is_limited: bool) -> Markup {
                 @if chooses { p role="status" { "Buy something with it within the hour: the machine lets you choose the PIN." } }
                 details open[!fob.confirmed] {
                     summary { "What it may spend" }
-                    (form::signed_then("fob.set", &body, DONE_PATH, &html! {
+                    (form::signed("fob.set", &body, &html! {
                         p class="quiet" { "Whoever finds or copies the fob can spend the first sum. Go on only if you have it in your hand." }
                         (form::count("Sats a day", "day_sats", fob.day_sats.0))
                         (form::count("Sats a day with a PIN, or 0 for no PIN", "pin_day_sats", fob.pin_day_sats.0))
-                        @if !fob.is_local { label class="tick" {
-                            input type="checkbox" name="everywhere" checked[fob.everywhere];
-                            "Not only at " (fob.site_id) ": I trust all operators with these sums"
-                        } }
+                        @if !fob.is_local { (form::switch(&format!("Not only at {}: I trust all operators with these sums", fob.site_id), "everywhere", fob.everywhere)) }
                         div class="acts" { button class="act second confirm" { @if fob.confirmed { "Change" } @else { "It is mine" } } }
                     }))
                 }

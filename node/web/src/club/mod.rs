@@ -1,19 +1,33 @@
-//! Pages for memberships, dues, doors, key fobs and reports.
+//! Pages for members, dues, the bank, email, doors, key fobs, reports and the club's settings.
 
-mod admin_member;
-pub(crate) mod admin_members;
-pub(crate) mod doors;
+mod admin_fobs;
+mod bank;
+mod doors;
+mod dues;
+mod email;
+pub(crate) mod fob_key;
 pub(crate) mod fobs;
+mod import;
+mod invite;
+mod member;
+mod members;
 mod membership;
 pub(crate) mod my_dues;
 pub(crate) mod opt_out;
 mod reports;
+mod selected;
+pub(crate) mod settings;
+mod upload;
 
 use std::sync::Arc;
 
-use axum::{Router, routing::get};
+use axum::{Router, extract::DefaultBodyLimit, routing::get};
 
-use crate::{AppState, identity::sign_form};
+use crate::{
+    AppState,
+    common::posted_form::UPLOAD_BYTES_MAX,
+    signing::{self, composed},
+};
 
 /// The routes that need no sign-in.
 pub(crate) fn public_routes() -> Router<Arc<AppState>> {
@@ -23,13 +37,31 @@ pub(crate) fn public_routes() -> Router<Arc<AppState>> {
 /// The routes for members who are signed in.
 pub(crate) fn member_routes() -> Router<Arc<AppState>> {
     Router::new()
-        .route("/me/dues", get(my_dues::page).post(sign_form::submit))
-        .route("/me/fobs", get(fobs::page).post(sign_form::submit))
-        .route("/desk/members", get(admin_members::page))
-        .route(
-            "/desk/members/{member}",
-            get(admin_member::page).post(sign_form::submit),
-        )
-        .route("/desk/doors", get(doors::page).post(sign_form::submit))
+        .route("/desk/import", get(import::page).post(upload::receive))
+        .route("/desk/bank", get(bank::page).post(upload::receive))
+        .layer(DefaultBodyLimit::max(UPLOAD_BYTES_MAX))
+        .route("/me/dues", get(my_dues::page).post(signing::submit))
+        .route("/me/fobs", get(fobs::page).post(signing::submit))
+        .route("/desk/members", get(members::page))
+        .route("/desk/members/{member}", get(member::page))
+        .route("/desk/selected", get(selected::page))
+        .route("/desk/import/{upload}", get(import::review))
+        .route("/desk/email", get(email::page).post(email::preview))
+        .route("/desk/dues", get(dues::page))
+        .route("/desk/bank/{upload}", get(bank::review))
         .route("/desk/reports", get(reports::page))
+        .route("/desk/doors", get(doors::page))
+        .route("/desk/fobs", get(admin_fobs::page))
+        .route("/desk/settings", get(settings::page))
+        .route("/desk/do/add-member", composed(members::add))
+        .route("/desk/do/terms", composed(member::membership::save_terms))
+        .route("/desk/do/recover", composed(member::access::recover))
+        .route("/desk/do/invite", composed(invite::send))
+        .route("/desk/do/selected", composed(selected::change))
+        .route("/desk/do/import", composed(import::run))
+        .route("/desk/do/book", composed(bank::book))
+        .route("/desk/do/plan", composed(dues::save_plan))
+        .route("/desk/do/fob", composed(admin_fobs::give_by_number))
+        .route("/desk/do/create-club", composed(settings::create))
+        .route("/desk/do/club", composed(settings::save))
 }

@@ -1,83 +1,191 @@
 //! The admin page for reports.
 
-use axum::{extract::RawQuery, response::Response};
-use dctrl_proto::v1::{GetReportRequest, ReportKind, dctrl_server::Dctrl};
-use dctrl_ui::{components::form, features::report};
+use axum::response::Response;
+use dctrl_proto::{
+    site::Permission,
+    v1::{GetReportRequest, Refusal, Report, ReportKind, dctrl_server::Dctrl},
+};
+use dctrl_ui::{
+    components::form,
+    features::{names, report},
+    format::date,
+    text,
+};
 use maud::html;
 
-use super::admin_members;
-use crate::common::response::data_url;
 use crate::{
-    admin::{navigation, require_admin},
-    common::{current_user::CurrentUser, error::ErrorPage, query::field},
+    admin::{Admin, parts},
+    common::{error::ErrorPage, response::download},
+    forms,
 };
 
+/// The value of the parameter `of` for the whole federation.
+const WHOLE: &str = "federation";
+
 /// `GET /desk/reports`
-pub(crate) async fn page(
-    user: CurrentUser,
-    RawQuery(query): RawQuery,
-) -> Result<Response, ErrorPage> {
-    require_admin(&user)?;
-    let (records, query) = (user.own_sites([].into()).await?, query.unwrap_or_default());
-    let named = |name| field(query.as_bytes(), name).map(|text| text.trim().to_lowercase());
-    let own = records
-        .sites
-        .iter()
-        .filter(|site| admin_members::may_read(&user, &site.id));
-    let whole = user.caller.is_officer().then_some(("", "The federation"));
-    let mut sites: Vec<(&str, &str)> = own
-        .map(|site| (site.id.as_str(), site.name.as_str()))
-        .chain(whole)
-        .collect();
-    let mut kinds = report::KINDS;
-    kinds.sort_by_key(|(_, name, _)| named("kind").as_deref() != Some(name));
-    let (kind, name, columns) = kinds[0];
-    let site = if kind == ReportKind::Settlement {
-        Some(String::new())
-    } else {
-        named("site")
-    };
-    sites.sort_by_key(|(id, _)| site.as_deref() != Some(id));
-    let [from, to, group] = ["from", "to", "group"].map(|name| named(name).unwrap_or_default());
-    let site_id = sites.first().map_or("", |(id, _)| id).into();
+pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
+    let param = |name| admin.params.text(name).to_lowercase();
+    let is_officer = admin.caller.is_officer();
+    let kinds = report::KINDS
+        .into_iter()
+        .filter(|(kind, ..)| is_officer || *kind != ReportKind::Settlement);
+    let (kind, name, mut columns) = kinds
+        .clone()
+        .find(|(_, name, _)| *name == param("kind"))
+        .unwrap_or(report::KINDS[0]);
+    let asks_for_whole =
+        param("of") == WHOLE || admin.params.pairs().any(|pair| pair == ("site", ""));
+    let is_whole = kind == ReportKind::Settlement || asks_for_whole || !admin.can(Permission::Read);
     let request = GetReportRequest {
         kind: kind.into(),
-        site_id,
-        from,
-        to,
-        group,
+        site_id: if is_whole {
+            Default::default()
+        } else {
+            admin.site_id.clone()
+        },
+        from: param("from"),
+        to: param("to"),
+        group: param("group"),
         height: 0,
     };
-    let result = user
+    let mut result = admin
         .call(request.clone(), |api, it| api.get_report(it))
         .await;
     let request = result
         .as_ref()
         .ok()
-        .and_then(|result| result.request.clone())
+        .and_then(|it| it.request.clone())
         .unwrap_or(request);
-    let main = html! {
-        h1 { "Reports" }
-        (navigation(&user, "/desk/reports"))
-        form class="choices" method="get" data-still {
-            (form::choice("Report", "kind", &kinds.map(|(_, name, _)| (name, name))))
-            (form::choice("Of", "site", &sites))
-            label { "Group" input name="group" placeholder="all" value=(request.group); }
-            label { "From" input name="from" placeholder="2027-01" value=(request.from); }
-            label { "To" input name="to" placeholder="2027-12" value=(request.to); }
-            button class="act second" { "Show" }
+    if let Ok(report) = &mut result {
+        put_names(&admin, report).await?;
+        if kind == ReportKind::Income
+            && param("unit") != "sats"
+            && income_in_currency(&admin, report).await?
+        {
+            columns = 2;
         }
-        @match &result {
-            Err(refusal) => p class="fault" role="status" { (refusal.message) },
-            Ok(result) => {
-                p class="quiet" id="about" { (result.notes.join(" ")) " Months of " (result.zone) ", up to height " (request.height) "." }
-                @if result.rows.is_empty() { p { "There is nothing to report." } } @else {
-                    (report::plot(result, columns))
-                    (report::table(result))
-                    div class="acts" { a class="act second" id="csv" download={(name) "-" (request.to) ".csv"} href=(data_url("text/csv", &report::spreadsheet(result))) { "Save as CSV" } }
+        if param("format") == "csv" {
+            return Ok(download(
+                &format!("{name}-{}.csv", request.to),
+                "text/csv; charset=utf-8",
+                report::spreadsheet(report),
+            ));
+        }
+    }
+    let kinds: Vec<_> = kinds
+        .map(|(_, name, _)| (name.to_owned(), text::name_of("report", name)))
+        .collect();
+    let main = html! {
+        (filters(&admin, &kinds, name, &request))
+        (content(&result, columns))
+    };
+    let buttons = html! {
+    @if kind == ReportKind::Income && columns == 2 { (parts::link(&t!("reports-show-in-sats"), &admin.link(&[("unit", "sats")]))) }
+    @if result.is_ok() { (parts::link(&t!("common-export"), &admin.link(&[("format", "csv")]))) } };
+    let subtitle = html! { (text::name_of("report", name)) ", " (date::month(&request.from)) " – " (date::month(&request.to)) };
+    Ok(admin.show_below(&t!("menu-reports"), &subtitle, &buttons, &main))
+}
+
+/// Replaces the ids of members, products and machines in a report's labels.
+async fn put_names(admin: &Admin, report: &mut Report) -> Result<(), Refusal> {
+    for (column, label) in report.labels.iter().enumerate() {
+        let cells = report
+            .rows
+            .iter_mut()
+            .filter_map(|row| row.labels.get_mut(column));
+        match label.as_str() {
+            "member" | "operator" => {
+                let names = admin.people().await?.names;
+                cells.for_each(|id| *id = names.of(&id.as_str().into()).to_owned());
+            }
+            "product" => {
+                let cells: Vec<&mut String> = cells.collect();
+                let products = admin
+                    .site()
+                    .products(cells.iter().map(|id| (*id).clone()).collect())
+                    .await?;
+                for id in cells {
+                    *id = products
+                        .get(id)
+                        .map_or(&*id, |product| &product.name)
+                        .clone();
                 }
             }
+            "machine" => cells.for_each(|id| *id = names::from_id(id)),
+            _ => {}
         }
+    }
+    Ok(())
+}
+
+fn content(result: &Result<Report, Refusal>, columns: usize) -> maud::Markup {
+    html! {
+        @match result {
+            Err(refusal) => p class="fault" role="status" { (refusal.message) },
+            Ok(result) if result.rows.is_empty() => p id="about" { (t!("reports-there-is-nothing-to")) },
+            Ok(result) => {
+                p class="quiet" id="about" { (result.notes.join(" ")) }
+                @let plot = report::plot(result, columns);
+                @if !plot.0.is_empty() { section { (plot) } }
+                (report::table(result))
+            }
+        }
+    }
+}
+
+fn filters(
+    admin: &Admin,
+    kinds: &[(String, String)],
+    name: &str,
+    request: &GetReportRequest,
+) -> maud::Markup {
+    let scopes = [
+        (String::new(), admin.site_name().to_owned()),
+        (WHOLE.to_owned(), t!("reports-whole-federation")),
+    ];
+    let (is_officer, is_whole) = (admin.caller.is_officer(), request.site_id.is_empty());
+    html! {
+        div class="bar" { form method="get" {
+            label { (t!("reports-report")) (forms::select("kind", kinds, name, false, false)) }
+            @if is_officer && admin.can(Permission::Read) { label { (t!("common-for")) (forms::select("of", &scopes, if is_whole { WHOLE } else { "" }, false, false)) } }
+            label { (t!("reports-from")) input type="month" name="from" value=(request.from); }
+            label { (t!("reports-until")) input type="month" name="to" value=(request.to); }
+            (form::line(&t!("reports-only-this-group"), "group", &request.group))
+            button class="act second" { (t!("common-show")) }
+        } }
+    }
+}
+
+/// Reduces the income report to dues and sales in the club's currency, if it has one and a rate.
+async fn income_in_currency(admin: &Admin, report: &mut Report) -> Result<bool, Refusal> {
+    let (rates, club) = (
+        admin.own_status().await?.rates,
+        admin.club().cloned().unwrap_or_default(),
+    );
+    let names = [
+        format!("dues_paid_{}", club.currency),
+        "sales".to_owned(),
+        format!("dues_billed_{}", club.currency),
+    ];
+    let columns = names.map(|name| report.numbers.iter().position(|it| *it == name));
+    let ([Some(paid), Some(sales), Some(billed)], Some(_)) = (columns, admin.worth(0, &rates))
+    else {
+        return Ok(false);
     };
-    Ok(user.page("Reports", &main))
+    for row in &mut report.rows {
+        row.numbers = vec![
+            row.numbers[paid],
+            admin.worth(row.numbers[sales], &rates).unwrap_or_default(),
+            row.numbers[billed],
+        ];
+    }
+    report.totals = (0..3)
+        .map(|at| report.rows.iter().map(|row| row.numbers[at]).sum())
+        .collect();
+    report.numbers = ["dues_received", "sales_at_todays_rate", "dues_invoiced"]
+        .map(str::to_owned)
+        .into();
+    report.decimals = vec![club.decimals; 3];
+    report.notes = vec![t!("reports-in-sales-are-booked", currency = club.currency)];
+    Ok(true)
 }

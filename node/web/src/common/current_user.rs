@@ -15,21 +15,26 @@ use dctrl_proto::{
     site::{Permission, is_admin_role, permits},
     v1::{
         CallerReply, GetCallerRequest, GetFacts, MachineView, Member, MemberId, Refusal,
-        RefusalCode, SiteId, dctrl_server::Dctrl,
+        RefusalCode, SiteId, bus_body::Event, dctrl_server::Dctrl,
     },
 };
-use dctrl_ui::{components::form, features::names::Names};
+use dctrl_ui::{
+    components::{form, page::Page},
+    features::names::Names,
+};
 use maud::{Markup, html};
 use tonic::{Request, Status, metadata::MetadataMap};
 
 use super::{
     error::ErrorPage,
     records::Records,
+    response,
     service::{reply_or_refusal, with_credentials},
 };
 use crate::{
     AppState, Service, Site,
-    identity::{pairing, session::Session, sign_form},
+    identity::{pairing, pass, session::Session},
+    signing,
 };
 
 /// The person who requests a page.
@@ -42,6 +47,7 @@ pub(crate) enum Visitor {
 }
 
 /// The signed-in member. A handler that takes one is for members only; others see how to sign in.
+#[derive(Clone)]
 pub(crate) struct CurrentUser {
     pub(crate) app: Arc<AppState>,
     pub(crate) key: [u8; 32],
@@ -50,28 +56,32 @@ pub(crate) struct CurrentUser {
     pub(crate) caller: CallerReply,
     /// The session id, if they signed in with a password.
     pub(crate) session: Option<String>,
-    credentials: MetadataMap,
-    /// A form redirected here, so the page confirms that it worked.
-    is_done: bool,
-    /// The last action has only made an offer or a proposal.
-    is_pending: bool,
+    /// The refresh token of that session.
+    pub(crate) refresh: Option<Session>,
+    pub(crate) credentials: MetadataMap,
 }
 
 impl FromRequestParts<Arc<AppState>> for Visitor {
     type Rejection = ErrorPage;
 
     async fn from_request_parts(parts: &mut Parts, app: &Arc<AppState>) -> Result<Self, ErrorPage> {
-        let Some(value) = parts.headers.get(header::AUTHORIZATION) else {
-            return Ok(Self::Anonymous);
-        };
-        let credentials = MetadataMap::from_headers(HeaderMap::from_iter([(
-            header::AUTHORIZATION,
-            value.clone(),
-        )]));
-        let text = dctrl_proto::bearer::token(&credentials).unwrap_or_default();
-        let token::TokenOwner { key, terms, .. } =
-            token::owner(text, app.site.cluster(), clock::now())?;
-        let session = parts.extensions.get::<Session>().map(|_| terms.session);
+        let refresh = parts.extensions.get::<Session>().cloned();
+        let (key, credentials, session) =
+            if let Some(value) = parts.headers.get(header::AUTHORIZATION) {
+                let headers = HeaderMap::from_iter([(header::AUTHORIZATION, value.clone())]);
+                let credentials = MetadataMap::from_headers(headers);
+                let text = dctrl_proto::bearer::token(&credentials).unwrap_or_default();
+                let owner = token::owner(text, app.site.cluster(), clock::now())?;
+                (
+                    owner.key,
+                    credentials,
+                    refresh.as_ref().map(|_| owner.terms.session),
+                )
+            } else if let Some(key) = pass::key_of(&app.site, parts) {
+                (key, dctrl_api::vouch_for(&key), None)
+            } else {
+                return Ok(Self::Anonymous);
+            };
         let request = with_credentials(GetCallerRequest::default(), &credentials);
         let mut caller = match reply_or_refusal(app.site.service.get_caller(request).await) {
             Err(refusal) if refusal.code() == RefusalCode::Unauth => CallerReply::default(),
@@ -86,9 +96,8 @@ impl FromRequestParts<Arc<AppState>> for Visitor {
                     member,
                     caller,
                     session,
+                    refresh,
                     credentials,
-                    is_done: parts.uri.query() == Some("done"),
-                    is_pending: parts.uri.query() == Some("pending"),
                 }))
             }
             None if session.is_some() => Self::Anonymous,
@@ -110,6 +119,12 @@ impl FromRequestParts<Arc<AppState>> for CurrentUser {
     }
 }
 
+impl AsRef<Self> for CurrentUser {
+    fn as_ref(&self) -> &Self {
+        self
+    }
+}
+
 impl CurrentUser {
     pub(crate) fn site(&self) -> &Site {
         &self.app.site
@@ -117,23 +132,60 @@ impl CurrentUser {
 
     /// Renders a page whose forms are signed by the browser's key, or by the node for a session.
     pub(crate) fn page(&self, title: &str, main: &Markup) -> Response {
-        let main = &html! {
-            @if self.is_done { p class="mark take" role="status" id="done" { "That is done." } }
-            @if self.is_pending {
-                p class="mark seen" role="status" id="pending" {
-                    "That needs the consent of the member, or of the other operators. They have "
-                    "been asked, and it takes effect when they agree."
-                }
-            }
-            (self.custodian_notice())
-            (main)
-        };
+        self.page_with(title, None, main)
+    }
+
+    /// The same, with the side bar of the admin pages.
+    pub(crate) fn page_with(
+        &self,
+        title: &str,
+        side_bar: Option<&Markup>,
+        main: &Markup,
+    ) -> Response {
+        let main = html! { (signing::notice(self)) (self.custodian_notice()) (main) };
         match self.session {
-            Some(_) => self
-                .site()
-                .page(title, &form::stamped(main, &sign_form::stamp())),
-            None => self.site().page_with_key(title, main),
+            Some(_) => {
+                let page = Page {
+                    title,
+                    site: self.site().name(),
+                    side_bar,
+                    ..Page::default()
+                };
+                response::page(&page, &form::stamped(&main, &signing::stamp()))
+            }
+            None => self.site().page_with_key(title, side_bar, &main),
         }
+    }
+
+    /// Stands for the member, with all their keys, in the node's [`super::memory::Memory`].
+    pub(crate) fn owner(&self) -> [u8; 32] {
+        super::memory::owner(&self.member.id)
+    }
+
+    /// What to call the user.
+    pub(crate) fn name(&self) -> &str {
+        let name = &self.member.name;
+        if name.is_empty() || dctrl_proto::text::is_withheld(name) {
+            &self.member.id
+        } else {
+            name
+        }
+    }
+
+    /// Like [`Self::names`], but prefers the full names in the members' personal details. Each is a
+    /// read of its own, so this is for a few.
+    pub(crate) async fn full_names(&self, ids: BTreeSet<MemberId>) -> Result<Names, Refusal> {
+        let mut names = self.names(&ids).await?;
+        for id in ids.into_iter().filter(|id| !id.is_empty()) {
+            let reply = self.membership(&id, true).await.ok();
+            let details = reply.and_then(|reply| reply.view?.details);
+            names.0.extend(
+                details
+                    .filter(|it| !it.name.is_empty())
+                    .map(|it| (id, it.name)),
+            );
+        }
+        Ok(names)
     }
 
     /// Says where to go, if this node cannot decrypt the personal data of the user's club.
@@ -328,7 +380,17 @@ impl CurrentUser {
 
     /// Loads all records of these topics that the user may see. This scans their whole tables.
     pub(crate) async fn records(&self, topics: &[&str]) -> Result<Records, Refusal> {
-        let (mut records, mut cursor) = (Records::default(), Vec::new());
+        let mut records = Records::default();
+        self.events(topics)
+            .await?
+            .into_iter()
+            .for_each(|event| records.add(event));
+        Ok(records)
+    }
+
+    /// The same, not sorted by type.
+    pub(crate) async fn events(&self, topics: &[&str]) -> Result<Vec<Event>, Refusal> {
+        let (mut events, mut cursor) = (Vec::new(), Vec::new());
         loop {
             let topics = topics.iter().map(ToString::to_string).collect();
             let request = GetFacts {
@@ -337,11 +399,9 @@ impl CurrentUser {
                 events_max: 0,
             };
             let page = self.call(request, |api, it| api.get_facts(it)).await?;
-            for event in page.events.into_iter().filter_map(|body| body.event) {
-                records.add(event);
-            }
+            events.extend(page.events.into_iter().filter_map(|body| body.event));
             if !page.more {
-                return Ok(records);
+                return Ok(events);
             }
             cursor = page.cursor;
         }

@@ -6,6 +6,22 @@ use dctrl_proto::v1::{Refusal, RefusalCode};
 use dctrl_ui::components::page::Page;
 use maud::html;
 
+/// Refuses what somebody has entered.
+pub(crate) fn invalid(message: impl Into<String>) -> Refusal {
+    Refusal::rule(RefusalCode::Invalid, "form.field", message.into())
+}
+
+/// Refuses a form that would overwrite what somebody else has saved in the meantime.
+pub(crate) fn changed_meanwhile() -> Refusal {
+    let message = t!("error-somebody-else-has-changed");
+    Refusal::rule(RefusalCode::Aborted, "form.changed", message)
+}
+
+/// Says that a page has nothing to show.
+pub(crate) fn not_found(message: impl Into<String>) -> Refusal {
+    Refusal::rule(RefusalCode::Notfound, "http.path", message.into())
+}
+
 /// A refusal, shown as a page.
 pub(crate) struct ErrorPage {
     refusal: Refusal,
@@ -73,8 +89,11 @@ impl IntoResponse for ErrorPage {
         };
         let main = html! {
             h1 { (title) }
-            p { (self.refusal.message) }
-            p class="quiet" { (self.money) (advice) }
+            p id="problem" {
+                (self.refusal.message)
+                @if self.refusal.code() == RefusalCode::Unavailable { " " (self.money) }
+            }
+            p class="quiet" { @if self.refusal.code() != RefusalCode::Unavailable { (self.money) } (advice) }
             div class="acts" { a class="act" href=(self.back) { "Back" } }
         };
         let headers = [("content-type", "text/html; charset=utf-8")];

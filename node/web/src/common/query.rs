@@ -11,21 +11,48 @@ use dctrl_proto::{
 use dctrl_ui::format::number::decimal;
 
 /// The parameters of the query string.
+#[derive(Clone)]
 pub(crate) struct QueryParams(Vec<(String, String)>);
 
 impl<S: Sync> FromRequestParts<S> for QueryParams {
     type Rejection = Infallible;
 
     async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Infallible> {
-        Ok(Self(
-            form_urlencoded::parse(parts.uri.query().unwrap_or_default().as_bytes())
-                .into_owned()
-                .collect(),
-        ))
+        Ok(Self::parse(parts.uri.query().unwrap_or_default()))
     }
 }
 
 impl QueryParams {
+    pub(crate) fn parse(query: &str) -> Self {
+        Self(
+            form_urlencoded::parse(query.as_bytes())
+                .into_owned()
+                .collect(),
+        )
+    }
+
+    /// All names with their values.
+    pub(crate) fn pairs(&self) -> impl Iterator<Item = (&str, &str)> {
+        self.0
+            .iter()
+            .map(|(name, value)| (name.as_str(), value.as_str()))
+    }
+
+    /// The query string with some values replaced. An empty value removes the parameter.
+    pub(crate) fn with(&self, changes: &[(&str, &str)]) -> String {
+        let kept = self
+            .pairs()
+            .filter(|(name, _)| changes.iter().all(|(changed, _)| changed != name));
+        let changes = changes
+            .iter()
+            .copied()
+            .filter(|(_, value)| !value.is_empty());
+        form_urlencoded::Serializer::new(String::new())
+            .extend_pairs(kept)
+            .extend_pairs(changes)
+            .finish()
+    }
+
     /// The value of a field, or empty if it is missing.
     pub(crate) fn text(&self, name: &str) -> &str {
         self.0

@@ -7,7 +7,7 @@ use dctrl_proto::v1::{
 };
 
 /// The records of some topics.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct Records {
     pub(crate) open: Vec<OpenDecision>,
     pub(crate) rules: FederationRules,
@@ -15,6 +15,7 @@ pub(crate) struct Records {
     pub(crate) roles: Vec<SiteMember>,
     pub(crate) invitations: Vec<IssuedInvitation>,
     pub(crate) offers: Vec<Offer>,
+    pub(crate) members: Vec<dctrl_proto::v1::Member>,
     pub(crate) lightning: Vec<LightningNode>,
     pub(crate) invoices: Vec<LightningInvoice>,
     pub(crate) clubs: Vec<Club>,
@@ -37,6 +38,7 @@ impl Records {
             Event::Invitation(it) => self.invitations.extend(it.invitation),
             Event::LightningNode(it) => self.lightning.extend(it.node),
             Event::Invoice(it) => self.invoices.extend(it.invoice),
+            Event::Member(it) => self.members.extend(it.member),
             Event::Offer(it) => self.offers.push(it),
             Event::Club(it) => self.clubs.push(it),
             Event::Program(it) => self.programs.push(it),

@@ -28,13 +28,20 @@ impl Site {
     }
 
     /// Renders a page whose script sends the browser's own key and signs with it.
-    pub(crate) fn page_with_key(&self, title: &str, main: &Markup) -> Response {
+    pub(crate) fn page_with_key(
+        &self,
+        title: &str,
+        side_bar: Option<&Markup>,
+        main: &Markup,
+    ) -> Response {
         let cluster = &hex::encode(self.cluster());
         page(
             &Page {
                 title,
                 site: self.name(),
                 cluster,
+                node: &hex::encode(self.identity.public_key()),
+                side_bar,
                 ..Page::default()
             },
             main,
@@ -47,7 +54,38 @@ pub(crate) fn redirect(location: &str) -> Response {
     (StatusCode::SEE_OTHER, location).into_response()
 }
 
-/// Puts a file into a link, because a browser does not send its key when it follows a link.
+/// A file to save. `name` has only letters, digits, dots and hyphens.
+pub(crate) fn download(
+    name: &str,
+    media_type: &'static str,
+    bytes: impl Into<Vec<u8>>,
+) -> Response {
+    let disposition = [(
+        header::CONTENT_DISPOSITION,
+        format!("attachment; filename=\"{name}\""),
+    )];
+    (
+        [(header::CONTENT_TYPE, media_type)],
+        disposition,
+        bytes.into(),
+    )
+        .into_response()
+}
+
+/// The address of these pages: from the settings, or else as the browser has used it.
+pub(crate) fn origin(site: &Site, headers: &axum::http::HeaderMap) -> String {
+    let host = headers
+        .get(header::HOST)
+        .and_then(|host| host.to_str().ok())
+        .unwrap_or_default();
+    let is_here = ["127.", "localhost", "[::1]"]
+        .iter()
+        .any(|here| host.starts_with(here));
+    let used = || format!("{}://{host}", if is_here { "http" } else { "https" });
+    site.url.clone().unwrap_or_else(used)
+}
+
+/// Puts a file into a link.
 pub(crate) fn data_url(media_type: &str, content: &str) -> String {
     let text: String = form_urlencoded::byte_serialize(content.as_bytes()).collect();
     format!(

@@ -219,6 +219,33 @@ impl Site {
     }
 }
 
+/// Treats what the user may not read, or what does not exist, as empty.
+pub(crate) fn or_empty<T: Default>(answer: Result<T, Refusal>) -> Result<T, Refusal> {
+    match answer {
+        Err(refusal) if matches!(refusal.code(), RefusalCode::Denied | RefusalCode::Notfound) => {
+            Ok(T::default())
+        }
+        answer => answer,
+    }
+}
+
+/// Loads all pages of a list, such as `all_pages!(user, list_products, products)`.
+macro_rules! all_pages {
+    ($user:expr, $method:ident, $rows:ident) => {{
+        let (mut all, mut request) = (Vec::new(), $crate::common::service::list_request());
+        loop {
+            let page = $user.call(request.clone(), |api, it| api.$method(it)).await;
+            let page = $crate::common::service::or_empty(page)?;
+            all.extend(page.$rows);
+            if page.next.is_empty() {
+                break all;
+            }
+            request.after = page.next;
+        }
+    }};
+}
+pub(crate) use all_pages;
+
 pub(crate) fn list_request() -> ListRequest {
     ListRequest {
         limit: PAGE_ROWS,

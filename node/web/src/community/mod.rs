@@ -11,7 +11,7 @@ use std::sync::Arc;
 use axum::{Router, routing::get};
 use maud::{Markup, html};
 
-use crate::{AppState, hosting::files, identity::sign_form};
+use crate::{AppState, hosting::files, signing};
 
 const PAGES: [(&str, &str); 6] = [
     (tasks::PATH, "Lists"),
@@ -25,25 +25,22 @@ const PAGES: [(&str, &str); 6] = [
 /// The routes for members who are signed in.
 pub(crate) fn member_routes() -> Router<Arc<AppState>> {
     Router::new()
-        .route(tasks::PATH, get(tasks::page).post(sign_form::submit))
+        .route(tasks::PATH, get(tasks::page).post(signing::submit))
         .route(
             "/me/lists/{list}",
-            get(tasks::list::page).post(sign_form::submit),
+            get(tasks::list::page).post(signing::submit),
         )
         .route(contracts::PATH, get(contracts::page))
         .route(
             contracts::draft::PATH,
-            get(contracts::draft::page).post(sign_form::submit),
+            get(contracts::draft::page).post(signing::submit),
         )
         .route(
             "/me/contracts/{id}",
-            get(contracts::detail::page).post(sign_form::submit),
+            get(contracts::detail::page).post(signing::submit),
         )
-        .route(messages::PATH, get(messages::page).post(sign_form::submit))
-        .route(
-            equipment::PATH,
-            get(equipment::page).post(sign_form::submit),
-        )
+        .route(messages::PATH, get(messages::page).post(signing::submit))
+        .route(equipment::PATH, get(equipment::page).post(signing::submit))
         .route(search::PATH, get(search::page))
 }
 

@@ -71,6 +71,14 @@ fn url(user: &CurrentUser, hit: &SearchHit) -> Option<String> {
         "promise" => format!("{}/{of}#promise-{id}", tasks::PATH),
         "message" => format!("{}?site={of}&before={}", messages::PATH, hit.time_ms + 1),
         "asset" => format!("{}#asset-{id}", equipment::PATH),
+        "product"
+            if user
+                .sites(dctrl_proto::site::Permission::Prices)
+                .next()
+                .is_some() =>
+        {
+            format!("/desk/products/{id}")
+        }
         "product" => "/me/buy".to_owned(),
         "member" if user.has_admin_access() => format!("/desk/members/{id}"),
         _ => return None,

@@ -1,114 +1,182 @@
-//! The admin sections for approving decisions, and for pausing and resuming services.
+//! The admin cards for proposing and approving decisions, and for pausing and resuming services.
 
 use dctrl_proto::v1::{
-    FederationPart, FederationPaused, FederationRules, OpenDecision, decision::Kind,
+    DecisionApprove, DecisionPropose, DecisionWithdraw, FederationPause, FederationPaused,
+    OpenDecision, decision::Kind,
 };
-use dctrl_ui::{components::form, features::decisions};
+use dctrl_ui::features::{decisions, names::Names};
 use maud::{Markup, html};
 use serde_json::json;
 
-use crate::common::{current_user::CurrentUser, time};
+use crate::{
+    admin::{Admin, parts},
+    common::{error::invalid, posted_form::PostedForm},
+    common::{records::Records, time},
+    forms,
+    forms::Choices,
+    signing::Plan,
+};
+use dctrl_proto::v1::{Decision, MemberChange, Refusal};
 
-/// For how many days a proposal from this page can be approved.
+/// For how many days a proposal from these pages can be approved.
 pub(crate) const PROPOSAL_DAYS: u64 = 7;
 
-pub(crate) fn paused(
+/// The button that proposes a decision of one kind, such as `release`.
+pub(crate) fn propose(admin: &Admin, kind: &str, title: &str, choices: &Choices) -> Markup {
+    let form = admin.form::<DecisionPropose>(
+        json!({"decision": {"expires_at_ms": time::in_days(PROPOSAL_DAYS)}}),
+    );
+    let form = form.note(t!("decisions-it-takes-effect-when"));
+    form.fields(
+        &[&format!("decision.kind.{kind}."), "decision.reason"],
+        choices,
+    )
+    .dialog(title, title, &t!("common-propose"))
+}
+
+pub(super) fn proposals(admin: &Admin, choices: &Choices) -> Markup {
+    let kinds = [
+        (
+            "site",
+            t!("decisions-make-one-operator-only"),
+            t!("decisions-assign-site"),
+        ),
+        (
+            "release",
+            t!("decisions-end-members-roles-suspension"),
+            t!("decisions-release-member"),
+        ),
+        (
+            "lightning",
+            t!("decisions-let-node-take-lightning"),
+            t!("decisions-set-up-lightning"),
+        ),
+    ];
+    let pause = admin
+        .form::<FederationPause>(json!({}))
+        .grave(t!("decisions-you-can-do-this"));
+    let rows = html! {
+        div class="list" {
+            (parts::row(&t!("decisions-make-somebody-operator-copayer"), "", &role_form(admin, choices)))
+            @for (kind, text, title) in &kinds { (parts::row(text, "", &propose(admin, kind, title, choices))) }
+            (parts::row(&t!("decisions-stop-all-sales-payouts"), "", &pause.fields(&[""], choices).titled()))
+        }
+    };
+    parts::card(&t!("decisions-propose-decision"), &html! {}, &rows)
+}
+
+fn role_form(admin: &Admin, choices: &Choices) -> Markup {
+    let roles = ["operator", "copayer", "auditor", "staff"]
+        .map(|role| (role.to_owned(), dctrl_ui::text::name_of("choice", role)));
+    let changes = [
+        ("give".to_owned(), t!("decisions-give-them-this-role")),
+        ("take".to_owned(), t!("decisions-take-this-role-away")),
+    ];
+    let fields = html! {
+        label { (t!("common-member")) (forms::select("member", &choices.members, "", true, true)) }
+        label { (t!("common-role")) (forms::select("role", &roles, "", true, true)) }
+        label { (t!("common-change")) small { (t!("decisions-their-other-roles-stay")) } (forms::select("change", &changes, "", false, true)) }
+        (forms::inputs("Decision", &["reason"], &json!({}), choices))
+    };
+    let (title, form) = (
+        t!("decisions-change-federation-roles"),
+        admin.composed::<DecisionPropose>("federation-role", json!({})),
+    );
+    form.note(t!("decisions-it-takes-effect-when"))
+        .with(&fields)
+        .dialog(&title, &title, &t!("common-propose"))
+}
+
+/// `POST /desk/do/federation-role`. It proposes to give or take one role, and keeps the others.
+pub(super) async fn change_role(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
+    let (people, role) = (admin.federation_people().await?, posted.text("role"));
+    let person = people
+        .all
+        .into_iter()
+        .find(|one| one.id == *posted.text("member"));
+    let person = person.ok_or_else(|| invalid(t!("roles-choose-member")))?;
+    let mut roles: Vec<String> = person.roles.into_iter().filter(|it| it != role).collect();
+    match posted.text("change") {
+        "give" => roles.push(role.to_owned()),
+        _ if roles.is_empty() => roles.push("member".to_owned()),
+        _ => {}
+    }
+    let change = MemberChange {
+        member_id: person.id,
+        roles,
+        ..MemberChange::default()
+    };
+    let decision = Decision {
+        kind: Some(Kind::Member(change)),
+        expires_at_ms: time::in_days(PROPOSAL_DAYS),
+        ..Decision::default()
+    };
+    Ok(Plan::of(&DecisionPropose {
+        decision: Some(forms::read("Decision", &posted, &decision)?),
+    }))
+}
+
+pub(super) fn paused(
+    admin: &Admin,
     pause: &FederationPaused,
-    user: &CurrentUser,
-    open: &[OpenDecision],
+    records: &Records,
+    names: &Names,
 ) -> Markup {
     let part = decisions::part(pause.part());
-    let mut kinds = open
+    let mut kinds = records
+        .open
         .iter()
         .filter_map(|one| one.decision.as_ref()?.kind.as_ref());
     let is_proposed = kinds.any(|kind| matches!(kind, Kind::Resume(it) if it.part == pause.part));
-    let resume =
-        json!({"kind": {"resume": {"part": part}}, "expires_at_ms": time::in_days(PROPOSAL_DAYS)});
-    html! {
-        section id={"paused-" (part)} {
-            h2 { "All " (part) " are paused" }
-            p { (pause.by) ": " (pause.reason) }
-            p class="quiet" { "More than half of the operators let them go on." }
-            @if user.is("operator") && !is_proposed {
-                (form::button("decision.propose", &json!({"decision": resume}), "Propose to go on"))
-            }
-        }
-    }
+    let resume = json!({"decision": {"kind": {"resume": {"part": part}}, "expires_at_ms": time::in_days(PROPOSAL_DAYS)}});
+    let buttons = html! { @if admin.is("operator") && !is_proposed { (admin.form::<DecisionPropose>(resume).inline(&t!("decisions-propose-to-resume"))) } };
+    parts::card(
+        &t!("to-do-all-are-paused", part = part),
+        &buttons,
+        &html! { p { (names.of(&pause.by)) ": " (pause.reason) } },
+    )
 }
 
-pub(crate) fn decision(open: &OpenDecision, user: &CurrentUser, rules: &FederationRules) -> Markup {
+pub(super) fn open(admin: &Admin, open: &OpenDecision, records: &Records, names: &Names) -> Markup {
     let decision = open.decision.clone().unwrap_or_default();
-    let genesis = &user.site().service.gateway().identity.genesis;
-    let lines = decisions::lines(&decision, rules, genesis);
-    let approved = open
+    let lines = decisions::lines(
+        &decision,
+        &records.rules,
+        &admin.site().service.gateway().identity.genesis,
+    );
+    let lines: Vec<String> = lines.iter().map(|line| names.in_sentence(line)).collect();
+    let approvals: Vec<&str> = open
         .approvals
         .iter()
-        .any(|one| one.member_id == user.member.id);
-    let approved_by: Vec<&str> = open
-        .approvals
-        .iter()
-        .map(|one| one.member_id.as_str())
+        .map(|one| names.of(&one.member_id))
         .collect();
     let body = json!({"decision_id": open.id});
-    html! {
-        section {
-            h2 { "To decide" }
-            ul class="rows" { @for line in lines { li { span class="what" { (line) } } } }
-            p {
-                @if !decision.reason.is_empty() { "“" (decision.reason) "” " }
-                "Approved by " (approved_by.join(", ")) "."
-            }
-            @if user.is("operator") && open.effective_at_ms == 0 {
-                div class="acts" {
-                    @if approved { (form::button("decision.withdraw", &body, "Take back")) }
-                    @else { (form::button("decision.approve", &body, "Approve")) }
-                }
+    let buttons = html! {
+        @if admin.is("operator") && open.effective_at_ms == 0 {
+            @if open.approvals.iter().any(|one| one.member_id == admin.member.id) {
+                (admin.form::<DecisionWithdraw>(body).inline(&t!("common-take-back")))
+            } @else {
+                (admin.form::<DecisionApprove>(body).note(lines.join("; ")).main().dialog(&t!("common-approve"), &t!("decisions-approve-this-decision"), &t!("common-approve")))
             }
         }
-    }
-}
-
-/// The form that proposes to free a member from a site.
-pub(crate) fn release() -> Markup {
-    let body = json!({"decision": {"expires_at_ms": time::in_days(PROPOSAL_DAYS)}});
-    html! {
-        details {
-            summary { "Release a member from a site" }
-            p class="quiet" {
-                "Their roles, suspension and membership there end, and open invoices are waived. "
-                "More than half of the operators have to approve."
-            }
-            (form::signed("decision.propose", &body, &html! {
-                (form::id("Member id", "decision.kind.release.member_id"))
-                (form::id("Site id", "decision.kind.release.site_id"))
-                (form::note("Id of their new home, if any", "decision.kind.release.home_site_id"))
-                (form::text("Why", "decision.reason"))
-                div class="acts" { button class="act second" id="propose-release" { "Propose" } }
-            }))
-        }
-    }
-}
-
-pub(crate) fn stop(rules: &FederationRules) -> Markup {
-    let runs = |part: &FederationPart| !rules.paused.iter().any(|one| one.part() == *part);
-    let parts = [
-        FederationPart::Sales,
-        FederationPart::Payouts,
-        FederationPart::SignIns,
-    ];
-    html! {
-        @for part in parts.into_iter().filter(runs) {
-            @let name = decisions::part(part);
-            details {
-                summary id={"switch-" (name)} { "Stop all " (name) }
-                p class="quiet" {
-                    "You can do this alone. To go on takes more than half of the operators."
-                }
-                (form::signed("federation.pause", &json!({"part": name}), &html! {
-                    (form::text("Why", "reason"))
-                    div class="acts" { button class="act second" id={"stop-" (name)} { "Stop all " (name) } }
-                }))
-            }
-        }
-    }
+    };
+    let content = html! {
+        ul class="rows" { @for line in &lines { li { span class="what" { (line) } } } }
+        (parts::facts(&[
+            (t!("decisions-reason"), decision.reason.clone()),
+            (t!("decisions-approved-by"), approvals.join(", ")),
+            match open.effective_at_ms {
+                0 => (t!("decisions-expires"), admin.time(decision.expires_at_ms)),
+                at_ms => (t!("decisions-takes-effect"), admin.time(at_ms)),
+            },
+        ]))
+    };
+    parts::card(
+        &t!(
+            "to-do-proposes-decision",
+            name = names.of(&open.proposed_by)
+        ),
+        &buttons,
+        &content,
+    )
 }

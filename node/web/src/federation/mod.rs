@@ -2,19 +2,25 @@
 
 pub(crate) mod decisions;
 pub(crate) mod explorer;
-pub(crate) mod partners;
+mod overview;
+mod partners;
 pub(crate) mod visits;
 
 use std::sync::Arc;
 
 use axum::{Router, routing::get};
 
-use crate::{AppState, identity::sign_form};
+use crate::{AppState, signing};
 
 /// The routes for members who are signed in.
 pub(crate) fn member_routes() -> Router<Arc<AppState>> {
     Router::new()
-        .route(partners::PATH, get(partners::page).post(sign_form::submit))
-        .route(visits::PATH, get(visits::page).post(sign_form::submit))
+        .route("/desk/federation", get(overview::page))
+        .route(
+            "/desk/do/federation-role",
+            signing::composed(decisions::change_role),
+        )
+        .route("/desk/partners", get(partners::page))
+        .route(visits::PATH, get(visits::page).post(signing::submit))
         .merge(explorer::routes())
 }

@@ -4,62 +4,53 @@ use axum::response::Response;
 use dctrl_host::clock::now_ms;
 use dctrl_proto::{
     site::Permission,
-    v1::{Partner, Sats},
+    v1::{Partner, PartnerAsk, PartnerEnd, PartnerOpen, PartnerPay, PartnerSettle, Sats},
 };
-use dctrl_ui::{components::form, features::partner};
+use dctrl_ui::features::partner;
 use maud::{Markup, html};
 use serde_json::json;
 
 use crate::{
-    admin::{navigation, require_admin},
-    common::{confirm, current_user::CurrentUser, error::ErrorPage, records::Records},
+    admin::{Admin, parts},
+    common::error::ErrorPage,
 };
 
-pub(crate) const PATH: &str = "/desk/partners";
-
 /// `GET /desk/partners`
-pub(crate) async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
-    require_admin(&user)?;
-    let records = user.records_with_sites(&["partner"]).await?;
-    let main = html! {
-        h1 { "Partners" }
-        (navigation(&user, PATH))
-        @if records.partners.is_empty() { p { "There are none. By a contract with another federation, its members are guests here, and yours there." } }
-        @for it in &records.partners { (section(&user, it, &records)) }
-        p class="quiet" { code { "dctrl partners propose" } " proposes a contract, or other terms." }
+pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
+    let partners = admin.records_with_sites(&["partner"]).await?.partners;
+    let content = html! {
+        @if partners.is_empty() {
+            (parts::empty(&t!("partners-there-are-no-partners"), &html! {}))
+        }
+        @for it in &partners { (card(&admin, it)) }
     };
-    Ok(user.page("Partners", &main))
+    Ok(admin.show(&t!("common-partners"), &html! {}, &content))
 }
 
-pub(crate) fn alerts(records: &Records) -> Markup {
-    html! {
-        @for it in &records.partners { @for need in partner::needs(it, now_ms()) {
-            p class="fault alert" { a href=(PATH) { "Partner " (it.id) } ": " (need) }
-        } }
-    }
-}
-
-fn section(user: &CurrentUser, it: &Partner, records: &Records) -> Markup {
-    let body = json!({"partner_id": it.id});
-    html! {
-        section id={"partner-" (it.id)} {
-            h2 { (it.name()) " (" (it.id) ")" }
-            dl { @for (name, words) in partner::rows(it) { dt { (name) } dd { (words) } } }
+fn card(admin: &Admin, it: &Partner) -> Markup {
+    let (body, is_operator) = (json!({"partner_id": it.id}), admin.is("operator"));
+    let facts = partner::rows(it);
+    let end = admin
+        .form::<PartnerEnd>(body.clone())
+        .grave(t!("partners-guests-are-shut-out"));
+    let content = html! {
+        div id={"partner-" (it.id)} {
+            (parts::facts(&facts))
             @for need in partner::needs(it, now_ms()) { p class="fault" { (need) } }
-            ul class="rows" { @for site in user.sites(Permission::Manage) {
+            @for site in admin.sites(Permission::Manage) {
                 @let close = it.site_ids.iter().any(|id| id == site);
-                li class="site" {
-                    span { (records.name_of(site)) }
-                    (form::button("partner.open", &json!({"partner_id": it.id, "site_id": site, "close": close}), if close { "Close to its members" } else { "Open to its members" }))
-                }
-            } }
-            div class="acts" {
-                @if it.due_to_them_sats > Sats::ZERO && (user.is("operator") || user.is("copayer")) { (form::button("partner.pay", &body, "Propose the payout")) }
-                @if user.is("operator") { (form::button("partner.settle", &body, "Make a statement now")) }
+                @let form = admin.form::<PartnerOpen>(json!({"partner_id": it.id, "site_id": site, "close": close}));
+                (parts::row(admin.own.name_of(site), "", &form.inline(&if close { t!("partners-close-to-its-members") } else { t!("partners-open-to-its-members") })))
             }
-            @if user.is("operator") && it.ended_by.is_empty() {
-                div class="end" { (confirm::button_with_warning("End the contract", "Guests are shut out on both sides, and their purses go home. To begin again takes a decision.", "partner.end", &body)) }
+            div class="acts" {
+                @if it.due_to_them_sats > Sats::ZERO && (is_operator || admin.is("copayer")) {
+                    (admin.form::<PartnerPay>(body.clone()).inline(&t!("partners-propose-payout")))
+                }
+                (admin.form::<PartnerAsk>(body.clone()).inline(&t!("partners-ask-for-its-figures")))
+                @if is_operator { (admin.form::<PartnerSettle>(body.clone()).inline(&t!("partners-make-statement-now"))) }
+                @if is_operator && it.ended_by.is_empty() { (end.fields(&["reason"], &admin.choices()).titled()) }
             }
         }
-    }
+    };
+    parts::card(it.name(), &html! {}, &content)
 }

@@ -4,129 +4,138 @@ use axum::{extract::Path, response::Response};
 use dctrl_proto::{
     site::Permission,
     v1::{
-        Addon, AddonName, MemberId, Release, ReleaseName, ReleaseState, SiteId, local_server::Local,
+        Addon, AddonName, AddonRemove, AddonSet, MemberId, Release, ReleaseName, ReleaseState,
+        ReleaseUndo, SiteId, local_server::Local,
     },
 };
-use dctrl_ui::{components::form, features::program};
+use dctrl_ui::features::program;
 use maud::{Markup, html};
 use serde_json::json;
 
 use crate::{
-    admin::{navigation, require_admin},
-    common::{current_user::CurrentUser, error::ErrorPage, records::Records, time},
+    admin::{Admin, parts},
+    common::{error::ErrorPage, records::Records},
+    forms::Choices,
 };
 
-pub(crate) const PATH: &str = "/desk/addons";
-
 /// `GET /desk/addons`
-pub(crate) async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
-    require_admin(&user)?;
-    let records = user.records_with_sites(&["addon", "release"]).await?;
-    let mut all = Vec::new();
+pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
+    let records = admin.records_with_sites(&["addon", "release"]).await?;
+    let mut cards = Vec::new();
     for addon in &records.addons {
-        all.push(section(
-            addon,
-            user.site()
-                .hosting
-                .addon_link(&user.link_subject(), addon)
-                .await,
-            &user,
-            &records,
-        ));
+        let link = admin
+            .site()
+            .hosting
+            .addon_link(&admin.link_subject(), addon)
+            .await;
+        cards.push(card(&admin, addon, link, &records));
     }
-    let main = html! {
-        h1 { "Add-ons" }
-        (navigation(&user, PATH))
-        @if all.is_empty() { p { "Your sites have none. An add-on is a container or a small virtual machine that a node runs for a site." } }
-        @for one in all { (one) }
-        p class="quiet" { code { "dctrl addons set" } " makes one, and " code { "dctrl releases publish" } " gives it something to run." }
+    let choices = Choices {
+        members: admin.federation_people().await?.options(),
+        nodes: admin.node_choices().await?,
+        ..admin.choices()
     };
-    Ok(user.page("Add-ons", &main))
+    let add = admin
+        .form::<AddonSet>(json!({"site_id": admin.site_id}))
+        .fields(&["id", "node", "publisher_id", "shown_to"], &choices);
+    let add = html! { @if admin.can(Permission::Manage) { (add.main().titled()) } };
+    let content = html! {
+        @if cards.is_empty() { (parts::empty(&t!("addons-add-on-is-container"), &add)) }
+        @for card in &cards { (card) }
+    };
+    Ok(admin.show(
+        &t!("common-add-ons"),
+        &html! { @if !cards.is_empty() { (add) } },
+        &content,
+    ))
 }
 
-/// Alerts about the user's add-ons that are not running.
-pub(crate) fn alerts(user: &CurrentUser, records: &Records) -> Markup {
-    html! {
-        @for it in records.addons.iter().filter(|it| user.has(Permission::Manage, &it.site_id) && program::is_unwell(it)) {
-            p class="fault alert" { a href=(PATH) { "Add-on " (it.id) " of " (it.site_id) } ": " (program::health(it)) }
-        }
-    }
-}
-
-fn section(it: &Addon, link: Option<String>, user: &CurrentUser, records: &Records) -> Markup {
+fn card(admin: &Admin, it: &Addon, link: Option<String>, records: &Records) -> Markup {
     let releases = records
         .releases
         .iter()
         .rev()
         .filter(|one| one.publisher_id == it.publisher_id && one.addon_id == it.id);
+    let manages = admin.has(Permission::Manage, &it.site_id);
+    let remove = admin
+        .form::<AddonRemove>(json!({"site_id": it.site_id, "id": it.id}))
+        .grave(t!("addons-it-stops-running-for"));
+    let buttons = html! {
+        @if let Some(link) = link { a class="act" href=(link) { (t!("common-open")) } }
+        @if it.release > 0 && manages { (parts::link(&t!("common-log"), &format!("/desk/addons/{}/{}", it.site_id, it.id))) }
+        @if manages { (remove.titled()) }
+    };
+    let content = html! {
+        p id={"addon-" (it.id)} class=[program::is_unwell(it).then_some("fault")] { (program::health(it)) }
+        (parts::facts(&[
+            (t!("addons-publisher"), it.publisher_id.to_string()),
+            (t!("addons-its-pages-are-for"), if it.has_pages { program::shown_to(it.shown_to()).to_owned() } else { String::new() }),
+        ]))
+        ul class="rows" { @for one in releases { (release(admin, one)) } }
+    };
+    parts::card(
+        &t!(
+            "common-id-at-site",
+            id = it.id,
+            site = records.name_of(&it.site_id)
+        ),
+        &buttons,
+        &content,
+    )
+}
+
+fn release(admin: &Admin, it: &Release) -> Markup {
     html! {
-        section id={"addon-" (it.id)} {
-            h2 { (it.id) " at " (records.name_of(&it.site_id)) }
-            p class=[program::is_unwell(it).then_some("fault")] { (program::health(it)) }
-            p class="quiet" { "Published by " (it.publisher_id) @if it.has_pages { "; its pages are for " (program::shown_to(it.shown_to())) } }
-            ul class="rows" { @for one in releases { (release(one, user)) } }
-            div class="acts" {
-                @if let Some(link) = link { a class="act" href=(link) { "Open" } }
-                @if it.release > 0 && user.has(Permission::Manage, &it.site_id) { a class="act second" href={(PATH) "/" (it.site_id) "/" (it.id)} { "Log" } }
+        li {
+            span class="what" {
+                a href={"/desk/releases/" (it.publisher_id) "/" (it.addon_id) "/" (it.number)} { (t!("addons-release", number = it.number, version = it.version)) }
+                small { (admin.time(it.time_ms)) " · " (program::progress(it)) }
             }
-            @if user.has(Permission::Manage, &it.site_id) {
-                details {
-                    summary { "Stop for good" }
-                    div class="acts" { (form::button("addon.remove", &json!({"site_id": it.site_id, "id": it.id}), "Remove the add-on")) }
-                }
+            @if it.publisher_id == admin.member.id && it.state() != ReleaseState::RolledBack {
+                (admin.form::<ReleaseUndo>(json!({"addon_id": it.addon_id, "number": it.number})).inline(&t!("addons-roll-back")))
             }
         }
     }
 }
 
-fn release(it: &Release, user: &CurrentUser) -> Markup {
-    html! { li {
-        span class="what" {
-            a href={"/desk/releases/" (it.publisher_id) "/" (it.addon_id) "/" (it.number)} { "Release " (it.number) ": " (it.version) }
-            small { (time::relative(it.time_ms)) " · " (program::progress(it)) }
-        }
-        @if it.publisher_id == user.member.id && it.state() != ReleaseState::RolledBack {
-            (form::button("release.undo", &json!({"addon_id": it.addon_id, "number": it.number}), "Take back"))
-        }
-    } }
-}
-
 /// `GET /desk/addons/SITE/ID`
-pub(crate) async fn log(
-    user: CurrentUser,
+pub(super) async fn log(
+    admin: Admin,
     Path((site_id, id)): Path<(SiteId, String)>,
 ) -> Result<Response, ErrorPage> {
-    let title = format!("Log of {id}");
-    let log = user
+    let title = t!("addons-log-of", id = id);
+    let log = admin
         .call_hosting(AddonName { site_id, id }, |api, it| api.get_addon_log(it))
         .await?;
-    Ok(text(&user, &title, &log.text))
+    Ok(text(&admin, &title, &log.text))
 }
 
 /// `GET /desk/releases/PUBLISHER/ADDON/NUMBER`
-pub(crate) async fn build_log(
-    user: CurrentUser,
+pub(super) async fn build_log(
+    user: crate::common::current_user::CurrentUser,
     Path((publisher_id, addon_id, number)): Path<(MemberId, String, u64)>,
 ) -> Result<Response, ErrorPage> {
-    let title = format!("Build log of release {number} of {addon_id}");
+    let title = t!(
+        "addons-build-log-of-release",
+        number = number,
+        addon_id = addon_id
+    );
+    let name = ReleaseName {
+        publisher_id,
+        addon_id,
+        number,
+    };
     let log = user
-        .call_hosting(
-            ReleaseName {
-                publisher_id,
-                addon_id,
-                number,
-            },
-            |api, it| api.get_build_log(it),
-        )
+        .call_hosting(name, |api, it| api.get_build_log(it))
         .await?;
-    Ok(text(&user, &title, &log.text))
+    // A publisher need not be an admin.
+    Ok(user.page(&title, &html! { h1 { (title) } (lines(&log.text)) }))
 }
 
-fn text(user: &CurrentUser, title: &str, text: &str) -> Response {
-    let main = html! {
-        h1 { (title) }
-        (navigation(user, PATH))
-        @if text.is_empty() { p { "It is empty." } } @else { pre class="log" { (text) } }
-    };
-    user.page(title, &main)
+fn text(admin: &Admin, title: &str, text: &str) -> Response {
+    admin.show(title, &html! {}, &lines(text))
+}
+
+fn lines(text: &str) -> Markup {
+    html! { @if text.is_empty() { p { (t!("addons-it-is-empty")) } } @else { pre class="log" { (text) } } }
 }

@@ -3,15 +3,24 @@
 use axum::{extract::RawQuery, response::Response};
 use dctrl_proto::{
     action::Payload,
-    v1::{FileRemove, SiteFile},
+    v1::{FileName, FilePut, FileRemove, Refusal, ShownTo, SiteFile},
 };
 use dctrl_ui::{components::form, features::program, format::number};
 use maud::{Markup, html};
 use serde_json::json;
 
 use crate::{
-    common::{current_user::CurrentUser, error::ErrorPage, query::field, records::Records, time},
+    common::{
+        current_user::CurrentUser,
+        error::{ErrorPage, invalid},
+        posted_form::PostedForm,
+        query::field,
+        records::Records,
+        time,
+    },
     community::navigation,
+    forms::{self, Form},
+    signing::Plan,
 };
 
 pub(crate) const PATH: &str = "/me/files";
@@ -49,7 +58,7 @@ pub(crate) async fn page(
             ul class="rows" { @for file in rest.iter().take(FILES_MAX) { (row(file, &user, &records)) } }
         }
         @if rest.len() > FILES_MAX { p { a href={(PATH) "?from=" (from + FILES_MAX)} { "Older files" } } }
-        @if user.has_admin_access() { p class="quiet" { code { "dctrl files put" } " brings one." } }
+        (upload(&user, &records))
         @if !pages.is_empty() {
             h2 { "Add-ons" }
             ul class="rows" { @for (addon, link) in pages { li {
@@ -78,4 +87,50 @@ fn row(file: &SiteFile, user: &CurrentUser, records: &Records) -> Markup {
             }
         }
     } }
+}
+
+fn upload(user: &CurrentUser, records: &Records) -> Markup {
+    let sites = user
+        .sites(FilePut::ACTION.permission)
+        .map(|id| (id.to_string(), records.name_of(id).to_owned()));
+    let sites: Vec<_> = sites.collect();
+    let readers = ["Members", "Staff", "Everybody"]
+        .map(|who| (who.to_owned(), dctrl_ui::text::name_of("choice", who)));
+    let fields = html! {
+        label { (t!("common-site")) (forms::select("site_id", &sites, "", false, true)) }
+        label { (t!("files-who-can-open-it")) (forms::select("shown_to", &readers, "", false, true)) }
+    };
+    let form = Form::new::<FilePut>(PATH, json!({}))
+        .to("/me/do/file".to_owned())
+        .file(&t!("files-file"), "")
+        .with(&fields);
+    html! { @if !sites.is_empty() { div class="acts" { (form.titled()) } } }
+}
+
+/// `POST /me/do/file`
+pub(super) async fn put(user: CurrentUser, mut posted: PostedForm) -> Result<Plan, Refusal> {
+    let file = posted
+        .file
+        .take()
+        .ok_or_else(|| invalid(t!("common-choose-file-first")))?;
+    let who = user
+        .site()
+        .service
+        .who(&user.credentials, "", "file")
+        .await?;
+    let name = FileName {
+        site_id: posted.text("site_id").into(),
+        name: file.name,
+    };
+    let mut put = user
+        .site()
+        .hosting
+        .take_bytes(&who, name, file.bytes, None)
+        .await?;
+    put.set_shown_to(match posted.text("shown_to") {
+        "Everybody" => ShownTo::Everybody,
+        "Members" => ShownTo::Members,
+        _ => ShownTo::Staff,
+    });
+    Ok(Plan::of(&put))
 }

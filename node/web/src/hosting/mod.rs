@@ -1,11 +1,11 @@
 //! Pages for a site's files, add-ons, pricing scripts and webhooks, and for the node's log.
 
-pub(crate) mod addons;
+mod addons;
 mod content;
 pub(crate) mod files;
-pub(crate) mod log;
-pub(crate) mod programs;
-pub(crate) mod webhooks;
+mod log;
+mod programs;
+mod webhooks;
 
 use std::sync::Arc;
 
@@ -14,7 +14,7 @@ use axum::{
     routing::{any, get},
 };
 
-use crate::{AppState, identity::sign_form};
+use crate::{AppState, signing};
 
 /// The routes that need no sign-in.
 pub(crate) fn public_routes() -> Router<Arc<AppState>> {
@@ -26,14 +26,19 @@ pub(crate) fn public_routes() -> Router<Arc<AppState>> {
 /// The routes for members who are signed in.
 pub(crate) fn member_routes() -> Router<Arc<AppState>> {
     Router::new()
-        .route(files::PATH, get(files::page).post(sign_form::submit))
-        .route(addons::PATH, get(addons::page).post(sign_form::submit))
+        .route(files::PATH, get(files::page).post(signing::submit))
+        .route("/desk/addons", get(addons::page))
+        .route(
+            "/me/do/file",
+            signing::with_file(signing::composed(files::put)),
+        )
+        .route("/desk/do/webhook", signing::composed(webhooks::save))
         .route("/desk/addons/{site}/{id}", get(addons::log))
         .route(
             "/desk/releases/{publisher}/{addon}/{number}",
             get(addons::build_log),
         )
-        .route(programs::PATH, get(programs::page).post(sign_form::submit))
-        .route(webhooks::PATH, get(webhooks::page).post(sign_form::submit))
+        .route("/desk/programs", get(programs::page))
+        .route("/desk/webhooks", get(webhooks::page))
         .route(log::PATH, get(log::page))
 }

@@ -1,94 +1,106 @@
-//! The admin page for checking and pausing webhooks.
+//! The admin page for adding, checking and pausing webhooks.
 
 use axum::response::Response;
+use dctrl_auth::webhook::Secret;
 use dctrl_proto::{
     site::Permission,
-    v1::{ListWebhooksRequest, Refusal, Webhook, dctrl_server::Dctrl},
+    v1::{ListNodesRequest, Refusal, Webhook, WebhookSet, WebhookSwitch, dctrl_server::Dctrl},
 };
-use dctrl_ui::{components::form, features::webhook};
+use dctrl_ui::features::webhook;
 use maud::{Markup, html};
 use serde_json::json;
 
 use crate::{
-    admin::{navigation, require_admin},
-    common::{current_user::CurrentUser, error::ErrorPage, time},
+    admin::{Admin, parts},
+    common::{error::ErrorPage, posted_form::PostedForm},
+    forms,
+    signing::Plan,
 };
 
-pub(crate) const PATH: &str = "/desk/webhooks";
-
-/// Loads the webhooks of the sites that the user manages.
-async fn own(user: &CurrentUser) -> Result<Vec<Webhook>, Refusal> {
-    let (mut all, sites) = (
-        Vec::new(),
-        user.sites(Permission::Manage).cloned().collect::<Vec<_>>(),
-    );
-    for site_id in sites {
-        all.extend(
-            user.call(ListWebhooksRequest { site_id }, |to, it| {
-                to.list_webhooks(it)
-            })
-            .await?
-            .webhooks,
-        );
-    }
-    Ok(all)
-}
-
 /// `GET /desk/webhooks`
-pub(crate) async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
-    require_admin(&user)?;
-    let all = own(&user).await?;
-    let named = all.iter().map(|hook| hook.site_id.clone()).collect();
-    let records = user.own_sites(named).await?;
-    let main = html! {
-        h1 { "Webhooks" }
-        (navigation(&user, PATH))
-        @if all.is_empty() { p { "Your sites have none. A webhook sends what happens at a site to a program of yours." } }
-        @for hook in &all { (section(hook, records.name_of(&hook.site_id))) }
-        p class="quiet" { code { "dctrl webhooks set" } " makes or changes one, and prints its secret." }
+pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
+    let mut all = Vec::new();
+    for site_id in admin.sites(Permission::Manage).cloned().collect::<Vec<_>>() {
+        all.extend(admin.site_webhooks(&site_id).await?);
+    }
+    let add = admin
+        .composed::<WebhookSet>("webhook", json!({}))
+        .note(t!("webhooks-this-node-sends-events"));
+    let add = html! { @if admin.can(Permission::Manage) { (add.fields(&[""], &admin.choices()).main().titled()) } };
+    let content = html! {
+        @if all.is_empty() { (parts::empty(&t!("webhooks-webhook-sends-what-happens"), &add)) }
+        @for hook in &all { (card(&admin, hook)) }
     };
-    Ok(user.page("Webhooks", &main))
+    Ok(admin.show(
+        &t!("common-webhooks"),
+        &html! { @if !all.is_empty() { (add) } },
+        &content,
+    ))
 }
 
-/// Alerts about webhooks that have stopped by themselves.
-pub(crate) async fn alerts(user: &CurrentUser) -> Result<Markup, Refusal> {
-    let all = own(user).await?;
-    Ok(html! {
-        @for hook in all.iter().filter(|hook| webhook::needs_a_person(hook)) {
-            p class="fault alert" { a href=(PATH) { "Webhook " (hook.id) " of " (hook.site_id) } ": " (webhook::state(hook)) }
-        }
-    })
+/// `POST /desk/do/webhook`
+pub(super) async fn save(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
+    let mut set = forms::read(
+        "WebhookSet",
+        &posted,
+        &WebhookSet {
+            site_id: admin.site_id.clone(),
+            ..WebhookSet::default()
+        },
+    )?;
+    let roster = admin
+        .call(ListNodesRequest {}, |api, it| api.list_nodes(it))
+        .await?
+        .roster
+        .unwrap_or_default();
+    let own = roster
+        .nodes
+        .into_iter()
+        .filter_map(|one| one.node)
+        .filter(|node| node.key == admin.site().identity.public_key());
+    let secret;
+    (secret, set.senders) = Secret::fresh(&set.site_id, &set.id, &Vec::from_iter(own));
+    Ok(Plan::of(&set).saying(t!(
+        "webhooks-saved-webhook-give-its",
+        secret = secret.text()
+    )))
 }
 
-fn section(hook: &Webhook, site: &str) -> Markup {
-    let step = |step: &str, word| {
-        form::button(
-            "webhook.switch",
-            &json!({"site_id": hook.site_id, "id": hook.id, "step": step}),
-            word,
-        )
+fn card(admin: &Admin, hook: &Webhook) -> Markup {
+    let step = |step: &str| {
+        admin.form::<WebhookSwitch>(json!({"site_id": hook.site_id, "id": hook.id, "step": step}))
     };
     let is_failing = hook.failures > 0 || webhook::needs_a_person(hook);
-    html! {
-        section id={"webhook-" (hook.site_id) "-" (hook.id)} {
-            h2 { (hook.id) " at " (site) }
+    let is_due = hook.failures > 0 && !hook.paused && !hook.taken;
+    let content = html! {
+        div id={"webhook-" (hook.site_id) "-" (hook.id)} {
             p class="prose" { code { (hook.url) } }
-            p class=[is_failing.then_some("fault")] {
-                (webhook::state(hook))
-                @if hook.failures > 0 && !hook.paused && !hook.taken { " Next: " (time::relative(hook.due_ms)) }
-            }
-            p class="quiet" { (webhook::scope(hook)) @if hook.delivered > 0 { ", the last on " (time::relative(hook.delivered_ms)) } }
+            p class=[is_failing.then_some("fault")] { (webhook::state(hook)) }
+            p class="quiet" { (webhook::scope(hook)) }
+            (parts::facts(&[
+                (t!("webhooks-next-try"), if is_due { admin.time(hook.due_ms) } else { String::new() }),
+                (t!("webhooks-last-delivery"), if hook.delivered > 0 { admin.time(hook.delivered_ms) } else { String::new() }),
+            ]))
             div class="acts" {
-                @if hook.paused { (step("Resume", "Go on")) } @else {
-                    @if is_failing { (step("Resume", "Try now")) }
-                    (step("Pause", "Pause"))
+                @if hook.paused {
+                    (step("Resume").inline(&t!("webhooks-resume")))
+                } @else {
+                    @if is_failing { (step("Resume").inline(&t!("webhooks-try-now"))) }
+                    (step("Pause").inline(&t!("webhooks-pause")))
                 }
-            }
-            details {
-                summary { "Give up" }
-                p { "What waits is then never sent." }
-                div class="acts" { (step("Skip", "Go on with new events")) (step("Remove", "Remove the webhook")) }
+                @let warning = t!("webhooks-events-that-wait-are");
+                (step("Skip").grave(warning.clone()).dialog(&t!("webhooks-skip-to-new-events"), &t!("webhooks-skip-to-new-events"), &t!("common-skip")))
+                (step("Remove").grave(warning).dialog(&t!("common-remove"), &t!("common-remove-name-question", name = hook.id), &t!("common-remove")))
             }
         }
-    }
+    };
+    parts::card(
+        &t!(
+            "common-id-at-site",
+            id = hook.id,
+            site = admin.own.name_of(&hook.site_id)
+        ),
+        &html! {},
+        &content,
+    )
 }

@@ -14,12 +14,10 @@ pub(crate) const PATH: &str = "/me/data";
 /// Leads to the page, for the member or for their club's staff.
 pub(crate) fn link(user: &CurrentUser, member_id: &MemberId) -> Markup {
     html! {
-        div class="acts" {
-            @if *member_id == user.member.id {
-                a class="act third" id="data" href=(PATH) { "All data about me" }
-            } @else {
-                a class="act third" id="data" href={(PATH) "?member=" (member_id)} { "All data about this member" }
-            }
+        @if *member_id == user.member.id {
+            a class="act third" id="data" href=(PATH) { (t!("data-copy-all-data-about-me")) }
+        } @else {
+            a class="act third" id="data" href={(PATH) "?member=" (member_id)} { (t!("data-copy-all-data-about-this")) }
         }
     }
 }

@@ -10,7 +10,7 @@ use axum::{
 use dctrl_auth::invitation;
 use dctrl_host::clock::now_ms;
 use dctrl_proto::member_key::opaque_member_id;
-use dctrl_proto::v1::{Invitation, InvitationAccept};
+use dctrl_proto::v1::{Invitation, InvitationAccept, MemberId};
 use dctrl_ui::components::form;
 use maud::{Markup, html};
 
@@ -25,12 +25,12 @@ use crate::{
     },
 };
 
-/// The role that an invitation grants, such as `staff at lab`.
+/// The role that an invitation grants, such as `staff`.
 pub(crate) fn granted_role(invitation: &Invitation) -> String {
     match invitation.site_id.as_str() {
         "" if invitation.operator => "operator".to_owned(),
         "" => "member".to_owned(),
-        site => format!("{} at {site}", invitation.roles.join(" and ")),
+        _ => invitation.roles.join(" and "),
     }
 }
 
@@ -47,20 +47,33 @@ pub(crate) async fn page(
         .service
         .custodians_elsewhere(invitation.site_id.clone())
         .await?;
+    let found = site
+        .service
+        .records(
+            "site",
+            tonic::Request::new([invitation.site_id.to_string()].into()),
+        )
+        .await;
+    let name = match reply_or_refusal(found)?.pop() {
+        Some(dctrl_proto::v1::bus_body::Event::Site(it)) => it.site.unwrap_or_default().name,
+        _ => site.name().to_owned(),
+    };
     let main = html! {
         h1 { "You are invited" }
-        p { "Join " (site.name()) " as " strong { (granted_role(&invitation)) } "." }
+        p { "Join " (name) " as " strong { (granted_role(&invitation)) } "." }
         @match visitor {
             Visitor::Anonymous | Visitor::UnknownKey(_) if !elsewhere.is_empty() => p class="notice" id="custodians" {
                 "The club keeps its members' data at another node. Open this invitation at "
                 (custodians::links(&elsewhere, &format!("/join/{code}"))) "."
             },
-            Visitor::Anonymous => noscript {
+            Visitor::Anonymous => { div data-anonymous {} noscript {
                 p {
                     "To join, your browser makes a key, and that takes scripts, this once. Or run this "
                     "on a computer:"
                 }
-                code class="code" { "dctrl invitations accept " (code) @if invitation.member_id.is_empty() { " --name NAME" } @else { " --member " (invitation.member_id) } }
+                code class="code" { "dctrl invitations accept " (code) @if invitation.member_id.is_empty() { " --name NAME" } @else { " --member " (invitation.member_id) } } } }
+            Visitor::Member(user) if ![&MemberId::NONE, &user.member.id].contains(&&invitation.member_id) => p {
+                (t!("join-this-invitation-is-for", name = user.name()))
             },
             Visitor::Member(user) if user.is_limited() => p {
                 "This browser's key has limits. Open the link in the one with which you joined."
@@ -73,7 +86,7 @@ pub(crate) async fn page(
             Visitor::UnknownKey(own) => (accepting(&key, &newcomer(&invitation, &own))),
         }
     };
-    Ok(site.page_with_key("You are invited", &main))
+    Ok(site.page_with_key("You are invited", None, &main))
 }
 
 fn newcomer(invitation: &Invitation, own_key: &[u8; 32]) -> Markup {

@@ -1,14 +1,18 @@
 //! The part of a member's page that lists their keys and password sessions, and adds a key.
 
 use dctrl_auth::key_code;
-use dctrl_proto::v1::MemberKey;
+use dctrl_proto::v1::{KeyRevoke, MemberKey};
 use dctrl_ui::{components::form, format::money};
 use dctrl_vault::sign_in::Overview;
 use maud::{Markup, html};
 use serde_json::json;
 
 use super::{pairing::PairingRequest, session::sign_out_button};
-use crate::common::{current_user::CurrentUser, time};
+use crate::{
+    common::{current_user::CurrentUser, time},
+    forms::{self, Form},
+    signing,
+};
 
 /// For how many days the key behind a password is valid.
 const PASSWORD_DAYS: u64 = 365;
@@ -17,7 +21,7 @@ pub(crate) fn devices(user: &CurrentUser) -> Markup {
     let member = &user.member;
     let first = MemberKey {
         key: member.key.clone(),
-        label: "first key".to_owned(),
+
         ..MemberKey::default()
     };
     let can_go = |key: &MemberKey| match user.is_limited() {
@@ -31,24 +35,70 @@ pub(crate) fn devices(user: &CurrentUser) -> Markup {
                 @for key in [&first].into_iter().chain(&member.keys) {
                     li {
                         span class="what" {
-                            @if key.label.is_empty() { "a key" } @else { (key.label) }
+                            (name(key))
                             @if key.key == user.key { " (in use here)" }
                             @if let Some(limits) = &key.limits {
                                 small {
                                     "Up to " (money::sats(limits.day_sats_max)) " a day"
-                                    @if limits.desk { ", and the desk" }
+                                    @if limits.desk { ", and the admin pages" }
                                     @if limits.expires_at_ms > 0 { ". End: " (time::relative(limits.expires_at_ms)) }
                                 }
                             }
                         }
                         @if can_go(key) {
-                            (form::button("key.revoke", &json!({"key": hex::encode(&key.key)}), "Revoke"))
+                            (revoke(user, key))
                         }
                     }
                 }
             }
+            @if user.session.is_none() && !user.is_limited() { div class="acts" { (key_file(user)) } }
         }
     }
+}
+
+/// A key's label. The first key has none, and which one is first can change, so a key without a
+/// label goes by its code.
+fn name(key: &MemberKey) -> String {
+    match <[u8; 32]>::try_from(key.key.as_slice()) {
+        Ok(bytes) if key.label.is_empty() => t!("keys-key", code = key_code::of(&bytes)),
+        _ => key.label.clone(),
+    }
+}
+
+fn revoke(user: &CurrentUser, key: &MemberKey) -> Markup {
+    let consequences = match key.key == user.key {
+        true => t!("keys-this-is-key-that"),
+        false => t!("keys-device-or-key-file"),
+    };
+    let form =
+        Form::new::<KeyRevoke>("/me", json!({"key": hex::encode(&key.key)})).grave(consequences);
+    form.dialog(
+        &t!("keys-revoke"),
+        &t!("keys-revoke-question", name = name(key)),
+        &t!("keys-revoke"),
+    )
+}
+
+/// The page's script makes the key, fills in the hidden fields, and saves the file.
+fn key_file(user: &CurrentUser) -> Markup {
+    let title = t!("keys-add-key-file");
+    // A label is personal, so only a data custodian takes one.
+    let label = if user.caller.custodians_elsewhere.is_empty() {
+        t!("keys-key-file")
+    } else {
+        String::new()
+    };
+    forms::dialog(&title, "second", &title, &title, |cancel| {
+        html! {
+            form method="post" action=(signing::PATH) data-key-file=(user.member.id) {
+                (form::hidden(form::ACTION, "key.add"))
+                (form::hidden(form::BODY, &json!({"key": {"label": label}}).to_string()))
+                @for name in [form::STAMP, "key.key", "proof"] { (form::hidden(name, "")) }
+                p { (t!("keys-key-file-lets-you")) }
+                div class="acts" { (cancel) button class="act" { (t!("keys-create-and-download")) } }
+            }
+        }
+    })
 }
 
 /// The section about the member's password. It is empty if the node has no vault.
@@ -147,13 +197,13 @@ pub(crate) fn admit(user: &CurrentUser, pairing: &PairingRequest, then: &str) ->
                 small { "Without any limit it can do all that you can, and revoke your other keys." }
                 input name="key.limits.day_sats_max" type="number" inputmode="numeric" min="0" value="20000";
             }
+            (form::hidden(form::NUMBER, "key.limits.day_sats_max"))
         }
         @if user.has_admin_access() {
-            label class="tick" {
-                input type="checkbox" name="key.limits.desk";
-                "It works at the desk, too."
-                @if pairing.is_password { " Whoever runs this node could then approve in your name." }
-            }
+            (form::switch(&match pairing.is_password {
+                true => t!("keys-it-works-on-admin"),
+                false => t!("keys-it-works-on-admin-pages"),
+            }, "key.limits.desk", false))
         }
         div class="acts" {
             button class="act" id="admit" { "Allow it" }

@@ -1,17 +1,20 @@
 //! Pages for signing in, keys, invitations, sites and personal data.
 
 pub(crate) mod data_copy;
+mod invite;
 mod join;
 pub(crate) mod keys;
 pub(crate) mod offers;
 pub(crate) mod pairing;
+pub(crate) mod pass;
 pub(crate) mod personal_data;
 pub(crate) mod recovery;
-pub(crate) mod register;
+mod register;
+pub(crate) mod roles;
 pub(crate) mod session;
-pub(crate) mod sign_form;
+
 pub(crate) mod sign_in;
-mod sites;
+
 mod vault_api;
 
 use std::sync::Arc;
@@ -21,13 +24,16 @@ use axum::{
     routing::{get, post},
 };
 
-use crate::AppState;
+use crate::{
+    AppState,
+    signing::{self, composed},
+};
 
 /// The routes that need no sign-in.
 pub(crate) fn public_routes() -> Router<Arc<AppState>> {
     Router::new()
         .route("/me/knock", post(pairing::create))
-        .route("/me/seal", post(personal_data::seal_for_script))
+        .route("/me/seal", post(personal_data::seal_for_program))
         .route("/join/{code}", get(join::page).post(join::accept))
         .merge(sign_in::routes())
         .merge(vault_api::routes())
@@ -38,9 +44,13 @@ pub(crate) fn member_routes() -> Router<Arc<AppState>> {
     Router::new()
         .route(
             "/me/details",
-            get(personal_data::page).post(sign_form::submit),
+            get(personal_data::page).post(signing::submit),
         )
         .route(data_copy::PATH, get(data_copy::page))
-        .route("/desk/people", get(sites::page).post(sign_form::submit))
-        .route("/desk/invite", get(sites::invite).post(sign_form::submit))
+        .route("/me/do/details", composed(personal_data::save))
+        .route("/desk/people", get(roles::page))
+        .route("/desk/invite", get(invite::page))
+        .route("/desk/register", get(register::page))
+        .route("/desk/do/hand-over", composed(roles::hand_over))
+        .route("/desk/do/register", composed(register::run))
 }

@@ -1,6 +1,6 @@
 //! Offers that wait for a member's consent, as the member and the site see them.
 
-use dctrl_proto::v1::{Offer, Refusal};
+use dctrl_proto::v1::Refusal;
 use dctrl_ui::components::form;
 use dctrl_ui::features::offer;
 use maud::{Markup, html};
@@ -26,16 +26,4 @@ pub(crate) async fn to_answer(user: &CurrentUser) -> Result<Markup, Refusal> {
             }
         }
     })
-}
-
-/// The offers that a site has made, each with a button to take it back.
-pub(crate) fn waiting<'o>(offers: impl Iterator<Item = &'o Offer>) -> Markup {
-    html! {
-        @for one in offers.filter(|one| !one.accepted) {
-            li {
-                span class="what" { (offer::terms(one)) small { "Waits for " (one.member_id) " to accept." } }
-                (form::button("offer.decline", &json!({"offer_id": one.id, "member_id": one.member_id}), "Take back"))
-            }
-        }
-    }
 }

@@ -144,15 +144,17 @@ pub(crate) async fn create(
 
 /// The page for a browser that has sent no credentials.
 pub(crate) fn anonymous_page(app: &AppState) -> Response {
+    let title = t!("common-sign-in");
     let main = html! {
-        h1 { "Who are you?" }
-        p class="quiet" { "A browser with scripts now shows its own key." }
-        (password(app, "act"))
-        @if app.site.vault.is_none() {
-            noscript { p { "This node has no passwords. Use " code { "dctrl" } ", or buy as a guest." } }
+        div data-anonymous {
+            h1 { (title) }
+            (password(app, "act"))
+            @if app.site.vault.is_none() {
+                noscript { p { (t!("pairing-this-node-has-no")) } }
+            }
         }
     };
-    app.site.page_with_key("Who are you?", &main)
+    app.site.page_with_key(&title, None, &main)
 }
 
 fn password(app: &AppState, class: &str) -> Markup {
@@ -190,7 +192,7 @@ pub(crate) fn unknown_key_page(app: &AppState, key: &[u8; 32]) -> Response {
             }
         }
     };
-    app.site.page_with_key("Let this browser in", &main)
+    app.site.page_with_key("Let this browser in", None, &main)
 }
 
 fn code_section(key: &[u8; 32], pairing: &PairingRequest) -> Markup {
@@ -202,8 +204,8 @@ fn code_section(key: &[u8; 32], pairing: &PairingRequest) -> Markup {
         } @else {
             p {
                 "Type it on " (pairing.member_id) "'s page in a browser that is signed in, under "
-                em { "Let another browser in" } ". It is good for 15 minutes."
-            }
+                em { "Let another browser in" } ". It is good for 15 minutes." }
+            p { (t!("pairing-if-you-have-lost")) }
             details {
                 summary { "If you are signed in at another node" }
                 p { "Paste this long code there instead:" }

@@ -2,103 +2,130 @@
 
 use axum::{body::Bytes, response::Response};
 use dctrl_auth::sealed;
-use dctrl_proto::v1::{MembershipReply, Refusal};
+use dctrl_proto::v1::{
+    MemberId, MembershipReply, PersonErase, PersonSet, PersonalDetails, Refusal,
+};
 use dctrl_ui::components::form;
 use maud::{Markup, html};
-use serde_json::{Value, json};
+use serde::Deserialize;
+use serde_json::json;
 
 use super::data_copy;
-use crate::common::{
-    confirm,
-    current_user::CurrentUser,
-    error::ErrorPage,
-    json::{self, Problem},
+use crate::{
+    common::{
+        current_user::CurrentUser,
+        error::{ErrorPage, changed_meanwhile},
+        json::{self, Problem},
+        posted_form::PostedForm,
+    },
+    forms::{self, Choices, Form},
+    signing::Plan,
 };
 
-/// The form field that holds the data to encrypt.
-pub(crate) const PLAIN: &str = "plain";
+const PATH: &str = "/me/details";
 
-/// `GET /me/details`
+/// `GET /me/details`. It has no live updates, because every read is audited.
 pub(crate) async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
-    let reply = user.membership(&user.member.id, true).await?;
-    let main = html! { h1 { "My details" } (section(&reply, "/me/details?done")) (data_copy::link(&user, &user.member.id)) };
-    Ok(user.page("My details", &main))
-}
-
-fn input(name: &str, value: &str) -> Markup {
-    let (label, kind) = match name {
-        "number" => return form::hidden("plain.number", value),
-        "name" => ("Full name", "text"),
-        "mail" => ("Mail address", "email"),
-        "phone" => ("Telephone", "tel"),
-        "address" => ("Postal address", "text"),
-        "born_on" => ("Date of birth", "date"),
-        "iban" => ("IBAN from which dues are paid", "text"),
-        _ => ("Notes, for the member and the club", "text"),
-    };
-    html! { label { (label) input name={(PLAIN) "." (name)} type=(kind) value=(value); } }
-}
-
-/// The form for personal data. It turns off live updates, because every read is audited.
-pub(crate) fn section(reply: &MembershipReply, then: &str) -> Markup {
-    let view = reply.view.clone().unwrap_or_default();
-    let (person, details) = (
-        view.person.unwrap_or_default(),
-        view.details.unwrap_or_default(),
+    let (reply, title) = (
+        user.membership(&user.member.id, true).await?,
+        t!("personal-data-my-details"),
     );
+    let main = html! {
+        h1 data-still { (title) }
+        (sections(&reply))
+        div class="acts" { (data_copy::link(&user, &user.member.id)) }
+    };
+    Ok(user.page(&title, &main))
+}
+
+/// The form with a member's present details. It leads to the page `then`.
+pub(crate) fn form(reply: &MembershipReply, then: &str) -> Form {
+    let view = reply.view.clone().unwrap_or_default();
+    let person = view.person.unwrap_or_default();
+    // The club gives the number, so members do not change it on their own page.
+    let paths = [
+        "name", "mail", "phone", "address", "born_on", "iban", "notes", "number",
+    ];
+    let paths = &paths[..paths.len() - usize::from(then == PATH)];
+    let inputs = forms::inputs(
+        "PersonalDetails",
+        paths,
+        &json!(view.details),
+        &Choices::default(),
+    );
+    let form = Form::new::<PersonSet>(then, json!({})).to("/me/do/details".to_owned());
+    form.hidden("member", &person.member_id)
+        .hidden("seen", person.version)
+        .with(&inputs)
+}
+
+fn sections(reply: &MembershipReply) -> Markup {
+    let view = reply.view.clone().unwrap_or_default();
+    let person = view.person.unwrap_or_default();
     let custodians: Vec<&str> = reply.keepers.iter().map(|one| one.node.as_str()).collect();
     let (id, is_member) = (
         &person.member_id,
         view.membership.is_some_and(|one| one.standing().runs()),
     );
+    let choose = json!({"member_id": id, "only_essential": !person.only_essential});
+    let erase = Form::new::<PersonErase>("/me", json!({"member_id": id}));
+    let erase = erase.grave(t!("personal-data-this-erases-your-details"));
     html! {
-        section id="details" data-still {
-            h2 { "Personal data" }
-            @if !view.withheld.is_empty() { p role="status" { (view.withheld) } }
-            @else if custodians.is_empty() { p { "No node keeps personal data yet." } }
-            @else {
-                p class="quiet" {
-                    "All of it is optional, and kept sealed. The club's staff can read it, and whoever runs "
-                    (custodians.join(" or ")) "."
-                }
-                @if person.bounced { p class="fault" { "Mail to this address has come back. Check it, and save." } }
-                (form::signed_then("person.set", &json!({"member_id": id, PLAIN: {}}), then, &html! {
-                    @for (name, value) in details.fields() { (input(name, value)) }
-                    div class="acts" { button class="act" id="save" { "Save" } }
-                }))
+        section id="details" {
+            h2 { (t!("personal-data-personal-data")) }
+            @if !view.withheld.is_empty() {
+                p role="status" { (view.withheld) }
+            } @else if custodians.is_empty() {
+                p { (t!("personal-data-no-node-keeps-personal")) }
+            } @else {
+                p class="quiet" { (t!("personal-data-all-of-it-is", nodes = custodians.join(", "))) }
+                @if person.bounced { p class="fault" { (t!("common-email-to-this-address-has")) } }
+                (form(reply, PATH).main().inline(&t!("common-save")))
             }
         }
         @if person.details.is_some() {
             section {
-                h2 { "Mail" }
-                p { "Invoices and warnings always come. News, reminders and receipts " @if person.only_essential { "do not." } @else { "do, too." } }
-                (form::button(
-                    "mail.choose",
-                    &json!({"member_id": id, "only_essential": !person.only_essential}),
-                    if person.only_essential { "Get all mail" } else { "Get only essential mail" },
-                ))
+                h2 { (t!("menu-email")) }
+                @if person.only_essential {
+                    p { (t!("personal-data-you-get-invoices-and")) }
+                    (form::button("mail.choose", &choose, &t!("personal-data-get-all-email")))
+                } @else {
+                    p { (t!("personal-data-you-get-invoices-and-warnings")) }
+                    (form::button("mail.choose", &choose, &t!("personal-data-get-only-essential-email")))
+                }
             }
-            }
-        @if !is_member {
-            (confirm::button_with_warning(
-                "Erase personal data",
-                "This erases the details, the name, messages and other texts, fobs and door entries, and a password. Nobody can bring them back. The id and the amounts in the books stay.",
-                "person.erase",
-                &json!({"member_id": id}),
-            ))
         }
+        @if !is_member { div class="acts" { (erase.titled()) } }
     }
 }
 
-/// Encrypts the form's data, and returns the payload of `person.set`.
-pub(crate) async fn seal(user: &CurrentUser, body: &Value) -> Result<Value, Refusal> {
-    let member_id = body["member_id"].as_str().unwrap_or_default();
-    let details = json::read(body[PLAIN].to_string().as_bytes())?;
-    let custodians = user.membership(&member_id.into(), false).await?.keepers;
-    Ok(json!({"member_id": member_id, "details": sealed::seal(member_id, details, &custodians)?}))
+/// `POST /me/do/details`
+pub(crate) async fn save(user: CurrentUser, posted: PostedForm) -> Result<Plan, Refusal> {
+    let member_id = posted.text("member").into();
+    let reply = user.membership(&member_id, true).await?;
+    let view = reply.view.unwrap_or_default();
+    if view.person.unwrap_or_default().version.to_string() != posted.text("seen") {
+        return Err(changed_meanwhile());
+    }
+    let details = forms::read(
+        "PersonalDetails",
+        &posted,
+        &view.details.unwrap_or_default(),
+    )?;
+    let details = Some(sealed::seal(&member_id, details, &reply.keepers)?);
+    Ok(Plan::of(&PersonSet { member_id, details }))
 }
 
-/// `POST /me/seal`, for a browser that signs with its own key.
-pub(crate) async fn seal_for_script(user: CurrentUser, body: Bytes) -> Result<Response, Problem> {
-    json::answer(seal(&user, &json::read(&body)?).await)
+#[derive(Deserialize)]
+struct Unsealed {
+    member_id: MemberId,
+    plain: PersonalDetails,
+}
+
+/// `POST /me/seal` encrypts details for a program that signs `person.set` itself.
+pub(crate) async fn seal_for_program(user: CurrentUser, body: Bytes) -> Result<Response, Problem> {
+    let Unsealed { member_id, plain } = json::read(&body)?;
+    let custodians = user.membership(&member_id, false).await?.keepers;
+    let details = sealed::seal(&member_id, plain, &custodians)?;
+    json::answer(Ok(json!({"member_id": member_id, "details": details})))
 }

@@ -8,7 +8,7 @@ use std::{sync::Arc, time::Duration};
 use axum::{
     Extension,
     extract::{Request, State},
-    http::{HeaderMap, HeaderValue, header},
+    http::{HeaderMap, HeaderValue, Method, header},
     middleware::Next,
     response::{IntoResponse, Response},
 };
@@ -25,7 +25,10 @@ use maud::{Markup, html};
 use crate::{
     AppState, Site,
     common::{
-        current_user::CurrentUser, error::ErrorPage, posted_form::PostedForm, response::redirect,
+        current_user::CurrentUser,
+        error::ErrorPage,
+        posted_form::{PostedForm, require_same_origin},
+        response::redirect,
     },
 };
 
@@ -82,6 +85,13 @@ impl CookieJar {
         }
     }
 
+    /// Reads a cookie that a script has set. Scripts add the prefix whenever the page has TLS.
+    pub(crate) fn get_of_script(self, headers: &HeaderMap, name: &str) -> Option<Secret> {
+        Self { is_secure: true }
+            .get(headers, name)
+            .or_else(|| self.get(headers, name))
+    }
+
     /// Stores a session in the browser, or removes it if `tokens` is `None`.
     pub(crate) fn set_session(self, mut response: Response, tokens: Option<&Tokens>) -> Response {
         self.set(&mut response, TOKEN, tokens.map(|tokens| &tokens.token));
@@ -98,6 +108,9 @@ pub(crate) async fn authenticate(
     next: Next,
 ) -> Response {
     let (site, headers) = (&app.site, request.headers());
+    if let (&Method::POST, Err(refusal)) = (request.method(), require_same_origin(headers)) {
+        return ErrorPage::from(refusal).into_response();
+    }
     let jar = CookieJar::of(site, client);
     let Some(refresh) = jar
         .get(headers, REFRESH)

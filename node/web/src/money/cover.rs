@@ -1,89 +1,85 @@
-//! The admin sections about the wallet's cover and operators' debts.
+//! The admin cards about what operators owe the wallet, and about Lightning.
 
-use dctrl_proto::v1::{Cover, GetBalancesRequest, Refusal, Sats, dctrl_server::Dctrl};
-use dctrl_ui::components::form;
-use dctrl_ui::features::cover;
-use dctrl_ui::format::money;
+use dctrl_proto::v1::{Cover, DebtSettle, LightningSettle, Refusal, Sats};
+use dctrl_ui::{
+    features::{cover, lightning},
+    format::money,
+    table::Table,
+};
 use maud::{Markup, html};
 use serde_json::json;
 
-use crate::common::{current_user::CurrentUser, time};
-use crate::federation::decisions::PROPOSAL_DAYS;
+use crate::{
+    admin::{Admin, parts, people::People},
+    federation::decisions,
+    forms::{Choices, Form},
+};
 
-/// The cover, if the user may see it and there are several operators whose debts it limits.
-pub(crate) async fn load(user: &CurrentUser) -> Result<Option<Cover>, Refusal> {
-    if !user.caller.is_officer() {
-        return Ok(None);
+pub(super) async fn cards(
+    admin: &Admin,
+    cover: Option<&Cover>,
+    people: &People,
+) -> Result<Markup, Refusal> {
+    // Debts only matter where there are several operators, whose debts are limited.
+    let (cover, nodes) = (
+        cover.filter(|it| it.limited),
+        admin.records_with_sites(&["lightning."]).await?.lightning,
+    );
+    let owes = nodes
+        .iter()
+        .any(|node| node.operator_id == admin.member.id && node.debt_sats > Sats::ZERO);
+    let buttons = html! { @if owes && cover.is_none() { (settle(admin, admin.form::<LightningSettle>(json!({})))) } };
+    let content = html! { div id="lightning" { @for node in &nodes { p { (people.names.in_sentence(&lightning::node(node))) } } } };
+    Ok(html! {
+        @if let Some(it) = cover { (debts(admin, it, people)) }
+        @if !nodes.is_empty() { (parts::card(&t!("cover-lightning"), &buttons, &content)) }
+    })
+}
+
+fn settle(admin: &Admin, form: Form) -> Markup {
+    let form = form.note(t!("cover-it-is-paid-from"));
+    form.fields(&["sats"], &admin.choices()).dialog(
+        &t!("cover-pay-what-you-owe"),
+        &t!("cover-pay-what-you-owe"),
+        &t!("cover-pay"),
+    )
+}
+
+fn debts(admin: &Admin, it: &Cover, people: &People) -> Markup {
+    let name = |id| people.names.in_sentence(cover::debtor(id));
+    let mut table = Table::new(&[
+        t!("cover-owed-by"),
+        t!("common-for"),
+        parts::right(&t!("cover-debt")),
+        parts::right(&t!("cover-limit")),
+    ]);
+    for debt in &it.debts {
+        table.row([
+            name(&debt.operator_id),
+            cover::parts(debt),
+            money::sats(debt.total_sats()),
+            debt.limit_sats.map(money::sats).unwrap_or_default(),
+        ]);
     }
-    let request = GetBalancesRequest {
-        prefix: "asset:bitcoin".to_owned(),
+    let debtors = it.debts.iter().filter(|debt| !debt.operator_id.is_empty());
+    let choices = Choices {
+        members: debtors
+            .map(|debt| (debt.operator_id.to_string(), name(&debt.operator_id)))
+            .collect(),
+        ..Choices::default()
     };
-    let balances = user.call(request, |api, it| api.get_balances(it)).await?;
-    Ok(balances.cover.filter(|it| it.limited))
-}
-
-pub(crate) fn alerts(it: &Cover) -> Markup {
-    html! { @for alert in cover::alerts(it) { p class="fault alert" { (alert) } } }
-}
-
-pub(crate) fn section(user: &CurrentUser, it: &Cover) -> Markup {
-    let own = it
+    let owes = it
         .debts
         .iter()
-        .find(|debt| debt.operator_id == user.member.id);
-    html! {
-        section id="cover" {
-            h2 { "Wallet and debts" }
-            p { (cover::summary(it)) }
-            p class="quiet" {
-                "The cover is what the wallet has beyond the balances that were paid into it. Sales "
-                "add to it, and fees take from it. Proposed payouts count as paid."
-            }
-            ul class="rows" {
-                @for debt in &it.debts {
-                    li {
-                        span class="what" {
-                            "Owed by " (cover::debtor(&debt.operator_id))
-                            small { (cover::parts(debt)) }
-                        }
-                        span {
-                            (money::sats(debt.total_sats()))
-                            @if let Some(limit) = debt.limit_sats { " of " (money::sats(limit)) }
-                        }
-                    }
-                }
-            }
-            @if own.is_some_and(|debt| debt.due_sats() > Sats::ZERO) { (settle()) }
-            @if user.is("operator") { (propose_limit(it)) }
-        }
-    }
-}
-
-fn settle() -> Markup {
-    html! {
-        details {
-            summary { "Pay what you owe from your tab" }
-            p class="quiet" { "Top up your tab on the chain first. Only sats that have reached the wallet count." }
-            (form::signed("debt.settle", &json!({}), &html! {
-                (form::number("How many sats", "sats"))
-                div class="acts" { button class="act second" id="settle" { "Pay" } }
-            }))
-        }
-    }
-}
-
-fn propose_limit(it: &Cover) -> Markup {
-    let debtors = it.debts.iter().map(|debt| &debt.operator_id);
-    let debtors: Vec<(&str, &str)> = debtors.map(|id| (id.as_str(), cover::debtor(id))).collect();
-    let body = json!({"decision": {"expires_at_ms": time::in_days(PROPOSAL_DAYS)}});
-    html! {
-        details {
-            summary { "Propose another limit" }
-            (form::signed("decision.propose", &body, &html! {
-                (form::choice("For", "decision.kind.debt_limit.operator_id", &debtors))
-                (form::number("Limit in sats", "decision.kind.debt_limit.sats_max"))
-                div class="acts" { button class="act second" id="propose-limit" { "Propose" } }
-            }))
-        }
-    }
+        .any(|debt| debt.operator_id == admin.member.id && debt.due_sats() > Sats::ZERO);
+    let buttons = html! {
+        @if owes { (settle(admin, admin.form::<DebtSettle>(json!({})))) }
+        @if admin.is("operator") { (decisions::propose(admin, "debt_limit", &t!("cover-propose-another-limit"), &choices)) }
+    };
+    let content = html! {
+        p id="cover" { (cover::summary(it)) }
+        @for alert in cover::alerts(it) { p class="fault" { (people.names.in_sentence(&alert)) } }
+        (parts::table_or(&table, ""))
+    };
+    parts::card(&t!("cover-what-operators-owe"), &buttons, &content)
 }

@@ -72,7 +72,7 @@ fn to_somebody(title: &str, action: &str, field: &str, word: &str) -> Markup {
     html! {
         details {
             summary { (title) }
-            (form::signed_then(action, &json!({}), "/me?done", &html! {
+            (form::signed_then(action, &json!({}), "/me", &html! {
                 (form::id("Their member id", field))
                 (form::number("How many sats", "sats"))
                 div class="acts" { button class="act second" { (word) } }

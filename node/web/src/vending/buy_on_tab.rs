@@ -57,10 +57,10 @@ pub(crate) async fn page(
     let main = html! {
         h1 { "Buy on the tab" }
         @for view in machines.iter().filter(|view| view.door.is_none()) {
-            h2 { "Machine " (view.machine.as_ref().map_or("", |one| one.id.as_str())) }
+            h2 { (dctrl_ui::features::names::machine(view)) }
             @if !view.not_sellable.is_empty() { p role="status" { (view.not_sellable) } }
             ul class="goods" {
-                @for (slot, good) in shop::goods(site, view, &products, &status) {
+                @for (slot, good) in shop::goods(&site.photos_in(view).await?, view, &products, &status) {
                     li { (on_tab(&slot, &good, &member.id)) }
                 }
             }

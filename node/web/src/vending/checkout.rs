@@ -82,8 +82,7 @@ pub(crate) async fn page(
         live: &live,
         others: &others,
         again_s: if ended { AGAIN_LATE_S } else { AGAIN_S },
-        is_screen: false,
-        cluster: "",
+        ..Page::default()
     };
     let main = html! {
         (stage.mark())
@@ -132,8 +131,8 @@ fn claim(code: &str, worth: &str) -> Markup {
     html! {
         h2 { "Your claim code" }
         p {
-            (worth) " Keep it, and show it to nobody but whoever pays you back. Members put the "
-            "money on their tab with " code { "dctrl claim redeem" } "."
+            (worth) " Keep it, and show it to nobody but whoever pays you back. Members can "
+            a href="/me/claim" { "put the money on their balance" } "."
         }
         code class="code" id="claim" { (code) }
     }

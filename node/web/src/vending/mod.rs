@@ -4,10 +4,14 @@ mod buy;
 mod buy_on_tab;
 mod checkout;
 mod live;
-pub(crate) mod machine_alerts;
+mod machine;
+pub(crate) mod machines;
 pub(crate) mod open_quotes;
-pub(crate) mod pick_list;
-pub(crate) mod price_lists;
+pub(crate) mod pairing;
+mod photos;
+mod pick_list;
+mod price_lists;
+mod products;
 pub(crate) mod purchases;
 mod restock;
 mod shop;
@@ -19,13 +23,15 @@ use axum::{
     routing::{get, post},
 };
 
-use crate::{AppState, identity::sign_form};
+use crate::{AppState, signing};
 
 /// The routes that need no sign-in.
 pub(crate) fn public_routes() -> Router<Arc<AppState>> {
     Router::new()
         .route("/", get(shop::home))
         .route("/m/{machine}", get(shop::machine))
+        .route("/m/{machine}/photos", get(photos::of_machine))
+        .route(dctrl_auth::machine_pairing::PATH, post(pairing::announce))
         .route("/m/{machine}/buy", post(buy::choose))
         .route("/pay/{vend}", get(checkout::page))
         .route("/pay/{vend}/live", get(live::changes))
@@ -36,18 +42,23 @@ pub(crate) fn public_routes() -> Router<Arc<AppState>> {
 /// The routes for members who are signed in.
 pub(crate) fn member_routes() -> Router<Arc<AppState>> {
     Router::new()
-        .route("/me/buy", get(buy_on_tab::page).post(sign_form::submit))
+        .route("/me/buy", get(buy_on_tab::page).post(signing::submit))
         .route(
             "/me/buy/{machine}",
-            get(buy_on_tab::page).post(sign_form::submit),
+            get(buy_on_tab::page).post(signing::submit),
         )
-        .route("/desk/stock", get(pick_list::page).post(sign_form::submit))
+        .route("/desk/products", get(products::page))
+        .route("/desk/products/{product}", get(products::one))
+        .route("/desk/machines", get(machines::page))
+        .route("/desk/machines/{machine}", get(machine::page))
+        .route("/desk/pair", get(pairing::page))
+        .route("/desk/stock", get(pick_list::page))
+        .route("/desk/stock/{machine}", get(restock::page))
+        .route("/desk/prices", get(price_lists::page))
         .route(
-            "/desk/stock/{machine}",
-            get(restock::page).post(sign_form::submit),
+            "/desk/do/product",
+            signing::with_file(signing::composed(products::save)),
         )
-        .route(
-            price_lists::PATH,
-            get(price_lists::page).post(sign_form::submit),
-        )
+        .route("/desk/do/pair", signing::composed(pairing::pair))
+        .route("/desk/do/prices", signing::composed(price_lists::save))
 }

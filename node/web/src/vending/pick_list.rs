@@ -1,125 +1,115 @@
 //! The admin page that lists what to take from the store to each machine.
 
-use axum::{extract::RawQuery, response::Response};
+use axum::response::Response;
 use dctrl_proto::{
     action::Payload,
     v1::{
-        GetPickListRequest, MachineId, PickList, PickSlot, PickStop, Refusal, SlotVisit,
+        GetPickListRequest, MachineId, PickList, PickSlot, PickStop, Refusal, RouteSet, SlotVisit,
         dctrl_server::Dctrl,
     },
 };
-use dctrl_ui::components::form;
+use dctrl_ui::{components::form, features::names};
 use maud::{Markup, html};
 use serde_json::json;
 
 use crate::{
-    admin::{navigation, require_admin},
-    common::{current_user::CurrentUser, error::ErrorPage, query::field, records::Records},
+    admin::{Admin, parts},
+    common::error::ErrorPage,
+    forms,
 };
 
-pub(crate) const PATH: &str = "/desk/stock";
+pub(super) const PATH: &str = "/desk/stock";
+/// How many stops the form for a route has.
+const STOPS_MAX: usize = 20;
 
-/// Loads the stops that the user may restock, with their sites. The API may return more.
-pub(crate) async fn own(
-    user: &CurrentUser,
-    request: GetPickListRequest,
-) -> Result<(PickList, Records), Refusal> {
-    let mut list = user.call(request, |api, it| api.get_pick_list(it)).await?;
-    let named = list
-        .stops
-        .iter()
-        .map(|stop| stop.site.to_string())
-        .collect();
-    let records = user.records_by_id("site", named).await?;
+/// Loads the stops that the user may restock. The API may return more.
+pub(super) async fn own(admin: &Admin, request: GetPickListRequest) -> Result<PickList, Refusal> {
+    let mut list = admin.call(request, |api, it| api.get_pick_list(it)).await?;
+    let records = admin
+        .records_by_id(
+            "site",
+            list.stops
+                .iter()
+                .map(|stop| stop.site.to_string())
+                .collect(),
+        )
+        .await?;
     list.stops
-        .retain(|stop| user.may(SlotVisit::ACTION, &stop.site, &records));
-    Ok((list, records))
-}
-
-fn units(stop: &PickStop, of: fn(&PickSlot) -> u32) -> u32 {
-    stop.slots.iter().map(of).sum()
-}
-
-/// The alerts about expired goods, for the admin start page.
-pub(crate) async fn past_their_date(user: &CurrentUser) -> Result<Markup, Refusal> {
-    let (list, _) = own(user, GetPickListRequest::default()).await?;
-    Ok(html! {
-        @for stop in list.stops.iter().filter(|stop| units(stop, |one| one.expired) > 0) {
-            section {
-                h2 { "Past their date in " (stop.machine_id) ": " (units(stop, |one| one.expired)) }
-                div class="acts" { a class="act second" href={(PATH) "/" (stop.machine_id)} { "Take them out" } }
-            }
-        }
-    })
+        .retain(|stop| admin.may(SlotVisit::ACTION, &stop.site, &records));
+    Ok(list)
 }
 
 /// `GET /desk/stock`
-pub(crate) async fn page(
-    user: CurrentUser,
-    RawQuery(query): RawQuery,
-) -> Result<Response, ErrorPage> {
-    require_admin(&user)?;
-    let route = field(query.unwrap_or_default().as_bytes(), "route").unwrap_or_default();
-    let (list, records) = own(
-        &user,
+pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
+    let route = admin.params.text("route");
+    let list = own(
+        &admin,
         GetPickListRequest {
-            route_id: route.clone(),
+            route_id: route.to_owned(),
             machine_id: MachineId::NONE,
         },
     )
     .await?;
     let totals = list.totals();
-    let main = html! {
-        h1 data-still { "Pick list" }
-        (navigation(&user, PATH))
-        @if !list.routes.is_empty() {
-            nav aria-label="Routes" {
-                a href=(PATH) aria-current=[route.is_empty().then_some("page")] { "All machines" }
-                @for one in &list.routes {
-                    a id={"route-" (one.id)} href={(PATH) "?route=" (one.id)} aria-current=[(one.id == route).then_some("page")] { (one.id) }
-                }
+    let bring = html! {
+        div id="bring" {
+            @if list.stops.is_empty() { p { (t!("pick-list-there-is-no-machine")) } } @else if totals.is_empty() { p { (t!("pick-list-nothing-all-slots-are")) } }
+            @for (name, units) in &totals {
+                label class="tick" { input type="checkbox"; span { strong { (units) } " × " (name) } }
             }
         }
-        @if list.more { p class="fault" { "Not all machines fit on one list: choose a route." } }
-        section id="bring" {
-            h2 { "Take along" }
-            @if list.stops.is_empty() { p { "There is no machine that you fill." } }
-            @else if totals.is_empty() { p { "Nothing: all slots are full." } }
-            @for (name, units) in &totals { label class="tick" { input type="checkbox"; span { strong { (units) } " × " (name) } } }
-        }
-        @for stop in &list.stops {
-            section {
-                h2 { (stop.machine_id) " at " (records.name_of(&stop.site)) }
-                p {
-                    (units(stop, |one| one.bring)) " to put in"
-                    @if let expired @ 1.. = units(stop, |one| one.expired) { ", " (expired) " past their date" } "."
-                }
-                div class="acts" {
-                    a class="act second" id={"fill-" (stop.machine_id)} href={(PATH) "/" (stop.machine_id) "?route=" (route)} { "Count and fill " (stop.machine_id) }
-                }
-            }
-        }
-        @if route.is_empty() && list.stops.len() > 1 { (new_route(&list.stops)) }
     };
-    Ok(user.page("Pick list", &main))
+    let content = html! {
+        @if !list.routes.is_empty() {
+            nav class="chips" aria-label=(t!("pick-list-routes")) {
+                a href=(PATH) aria-current=[route.is_empty().then_some("page")] { (t!("pick-list-all-machines")) }
+                @for one in &list.routes {
+                    a id={"route-" (one.id)} href={(PATH) "?route=" (one.id)} aria-current=[(one.id == route).then_some("page")] { (names::from_id(&one.id)) }
+                }
+            }
+        }
+        @if list.more { p class="fault" { (t!("pick-list-not-all-machines-fit")) } }
+        div class="columns" {
+            (parts::card(&t!("pick-list-take-along"), &html! {}, &bring))
+            (parts::card(&t!("menu-machines"), &html! {}, &html! { div class="list" { @for one in &list.stops { (stop(one, route)) } } }))
+        }
+    };
+    let buttons =
+        html! { @if route.is_empty() && list.stops.len() > 1 { (new_route(&admin, &list.stops)) } };
+    Ok(admin.show(&t!("common-pick-list"), &buttons, &content))
 }
 
-fn new_route(stops: &[PickStop]) -> Markup {
-    /// Longer routes need the command line.
-    const STOPS_MAX: usize = 20;
-    let machines = stops
+fn stop(stop: &PickStop, route: &str) -> Markup {
+    let units = |of: fn(&PickSlot) -> u32| stop.slots.iter().map(of).sum::<u32>();
+    let detail = match (units(|one| one.bring), units(|one| one.expired)) {
+        (bring, 0) => t!("pick-list-to-put-in", bring = bring),
+        (bring, expired) => t!("pick-list-to-put-in-past", bring = bring, expired = expired),
+    };
+    let id = &stop.machine_id;
+    let link = html! { a class="act second" id={"fill-" (id)} href={(PATH) "/" (id) "?route=" (route)} { (t!("common-count-and-fill")) } };
+    parts::row(&names::from_id(id), &detail, &link)
+}
+
+fn new_route(admin: &Admin, stops: &[PickStop]) -> Markup {
+    let machines: Vec<_> = stops
         .iter()
-        .map(|stop| (stop.machine_id.as_str(), stop.machine_id.as_str()));
-    let choices: Vec<_> = [("", "None")].into_iter().chain(machines).collect();
-    html! {
-        details id="route" {
-            summary { "Make or change a route" }
-            (form::signed("route.set", &json!({"machine_ids": []}), &html! {
-                (form::id("Its name, such as monday: a-z, 0-9 and -", "id"))
-                @for number in 1..=stops.len().min(STOPS_MAX) { (form::choice(&format!("Stop {number}"), "machine_ids", &choices)) }
-                p class="quiet" { "A route without stops is removed." }
-                div class="acts" { button class="act second" { "Keep" } }
-            }))
-        }
-    }
+        .map(|stop| {
+            (
+                stop.machine_id.to_string(),
+                names::from_id(&stop.machine_id),
+            )
+        })
+        .collect();
+    let fields = html! {
+        (form::id(&t!("pick-list-short-name-such-as"), "id"))
+        @for number in 1..=stops.len().min(STOPS_MAX) { label { (t!("pick-list-stop", number = number)) (forms::select("machine_ids", &machines, "", true, false)) } }
+    };
+    let form = admin
+        .form::<RouteSet>(json!({"machine_ids": []}))
+        .note(t!("pick-list-use-name-of-route"));
+    form.with(&fields).dialog(
+        &t!("pick-list-plan-route"),
+        &t!("pick-list-plan-route"),
+        &t!("common-save"),
+    )
 }

@@ -1,109 +1,110 @@
-//! The admin page for a site's price lists. A list is typed, reviewed and then signed.
+//! The admin page for a site's price lists, which stand in front of the products' own prices.
 
 use std::collections::BTreeMap;
 
 use axum::response::Response;
-use dctrl_proto::{
-    site::Permission,
-    v1::{
-        Cost, GetPricesRequest, ListedPrice, MemberId, PriceList, Product, Refusal,
-        dctrl_server::Dctrl,
-    },
+use dctrl_proto::v1::{
+    Cost, GetPricesRequest, ListedPrice, MemberId, PriceList, PriceListSet, Product, Refusal,
+    dctrl_server::Dctrl,
 };
-use dctrl_ui::{components::form, features::inventory, format::money};
+use dctrl_ui::{
+    components::form,
+    features::{inventory, names},
+    format::money,
+    table::Table,
+};
 use maud::{Markup, html};
 use serde_json::json;
 
+use super::products;
 use crate::{
-    admin::{navigation, require_admin},
+    admin::{Admin, fresh_id, parts},
     common::{
-        confirm::button_with_warning,
-        current_user::CurrentUser,
-        error::ErrorPage,
-        query::{QueryParams, typed},
+        error::{ErrorPage, invalid},
+        posted_form::PostedForm,
+        query::typed,
         service::product_ids,
     },
+    forms::Form,
+    signing::Plan,
 };
-
-pub(crate) const PATH: &str = "/desk/prices";
 
 type Products = BTreeMap<String, Product>;
 
-/// `GET /desk/prices`. The query names a `site`, and either has a typed list to review (`id` and
-/// its fields) or names a list to `edit`.
-pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Response, ErrorPage> {
-    require_admin(&user)?;
-    let (records, sites) = (
-        user.own_sites([].into()).await?,
-        user.sites(Permission::Prices).collect::<Vec<_>>(),
-    );
-    let site_id = sites
-        .iter()
-        .find(|id| **id == params.text("site"))
-        .or(sites.first())
-        .copied()
-        .unwrap_or_default();
+/// The site's lists, and the products that its machines sell or that a list names.
+async fn load(admin: &Admin) -> Result<(Vec<PriceList>, Products), Refusal> {
     let request = GetPricesRequest {
-        site_id: site_id.clone(),
+        site_id: admin.site_id.clone(),
         member_id: MemberId::NONE,
     };
-    let prices = user.call(request, |api, it| api.get_prices(it)).await?;
-    let products = offered(&user, &prices.lists).await?;
-    let edited = prices
-        .lists
-        .iter()
-        .find(|list| list.id == params.text("edit"));
-    let mut list = edited.cloned().unwrap_or_else(|| PriceList {
-        site_id: site_id.clone(),
-        ..PriceList::default()
-    });
-    let is_typed = !params.text("id").is_empty();
-    if is_typed {
-        read(&params, &products, &mut list)
-            .map_err(|refusal| ErrorPage::before_payment(refusal, PATH))?;
+    let lists = admin
+        .call(request, |api, it| api.get_prices(it))
+        .await?
+        .lists;
+    let mut ids = product_ids(&admin.site_machines().await?);
+    ids.extend(
+        lists
+            .iter()
+            .flat_map(|list| &list.prices)
+            .map(|one| one.product_id.clone()),
+    );
+    Ok((lists, admin.site().products(ids).await?))
+}
+
+/// `GET /desk/prices`
+pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
+    let title = t!("common-price-lists");
+    if admin.site_id.is_empty() {
+        return Ok(admin.show(
+            &title,
+            &html! {},
+            &html! { p { (t!("price-lists-you-set-prices-at")) } },
+        ));
     }
-    let here = format!("{PATH}?site={site_id}");
-    let main = html! {
-        h1 data-still { "Prices" }
-        (navigation(&user, PATH))
-        @if sites.len() > 1 {
-            nav aria-label="Sites" {
-                @for id in &sites { a href={(PATH) "?site=" (id)} aria-current=[(*id == site_id).then_some("page")] { (records.name_of(id)) } }
-            }
-        }
-        @if site_id.is_empty() { p { "You set prices at no site." } } @else if is_typed {
-            section id="review" {
-                (summary(&list, &products))
-                @let body = json!({"list": list, "expected_version": list.version});
-                (form::signed_then("prices.set", &body, &here, &html! { div class="acts" { button class="act" id="set" { "Set these prices" } } }))
-                details { summary { "Change them" } (fields(&list, &products)) }
-            }
-        } @else {
-            @for one in prices.lists.iter().filter(|_| edited.is_none()) {
-                section id={"list-" (one.id)} {
-                    (summary(one, &products))
-                    a class="act third" href={(here) "&edit=" (one.id)} { "Change" }
-                    @let body = json!({"list": {"site_id": site_id, "id": one.id, "removed": true}, "expected_version": one.version});
-                    (button_with_warning("Remove it", "Quotes that are open keep their price.", "prices.set", &body))
-                }
-            }
-            section { h2 { @if edited.is_some() { (list.id) } @else { "A new price list" } } (fields(&list, &products)) }
-        }
+    let (lists, products) = load(&admin).await?;
+    let add = editor(&admin, &PriceList::default(), &products)
+        .main()
+        .dialog(
+            &t!("price-lists-add-price-list"),
+            &t!("price-lists-add-price-list"),
+            &t!("common-save"),
+        );
+    let content = html! {
+        @if lists.is_empty() { (parts::empty(&t!("price-lists-price-list-gives-members"), &add)) }
+        @for list in &lists { (card(&admin, list, &products)) }
     };
-    Ok(user.page("Prices", &main))
+    Ok(admin.show(&title, &html! { @if !lists.is_empty() { (add) } }, &content))
 }
 
-/// Loads the products that the user's machines sell or that a list names.
-async fn offered(user: &CurrentUser, lists: &[PriceList]) -> Result<Products, ErrorPage> {
-    let mut ids = product_ids(&user.own_machines(&[Permission::Prices], false).await?);
-    for list in lists {
-        ids.extend(list.prices.iter().map(|one| one.product_id.clone()));
+fn card(admin: &Admin, list: &PriceList, products: &Products) -> Markup {
+    let (name, mut table) = (
+        names::from_id(&list.id),
+        Table::new(&[t!("common-product"), parts::right(&t!("common-price"))]),
+    );
+    for one in &list.prices {
+        let product = products
+            .get(&one.product_id)
+            .cloned()
+            .unwrap_or_default()
+            .at(one.price.as_ref());
+        table.row([
+            product.name.clone().into(),
+            products::price_cell(product.price.as_ref()),
+        ]);
     }
-    Ok(user.site().products(ids).await?)
+    let removed = json!({"list": {"site_id": list.site_id, "id": list.id, "removed": true}, "expected_version": list.version});
+    let buttons = html! {
+        (editor(admin, list, products).dialog(&t!("common-change"), &name, &t!("common-save")))
+        (admin.form::<PriceListSet>(removed).grave(t!("price-lists-purchases-that-are-under")).dialog(&t!("common-remove"), &t!("common-remove-name-question", name = name), &t!("common-remove")))
+    };
+    parts::card(
+        &name,
+        &buttons,
+        &html! { p class="quiet" { (inventory::price_list(list)) "." } (parts::table_or(&table, "")) },
+    )
 }
 
-/// A product's amount and currency in the form. The currency is the list's, or else the
-/// catalogue's.
+/// A product's amount and currency in the form. The currency is the list's, or else the product's.
 fn typed_for(list: &PriceList, product: &Product) -> (String, String) {
     let listed = list
         .prices
@@ -121,55 +122,65 @@ fn typed_for(list: &PriceList, product: &Product) -> (String, String) {
     )
 }
 
-fn read(params: &QueryParams, products: &Products, list: &mut PriceList) -> Result<(), Refusal> {
+fn editor(admin: &Admin, list: &PriceList, products: &Products) -> Form {
+    let fields = html! {
+        @if list.id.is_empty() { (form::text(&t!("price-lists-name-such-as-summer"), "name")) }
+        (form::line(&t!("price-lists-for-whom-empty-for"), "class", &list.class))
+        div class="choices" {
+            (form::day(&t!("price-lists-first-day-if-not"), "from_on", &list.from_on))
+            (form::day(&t!("price-lists-last-day-if-it"), "until_on", &list.until_on))
+            @for product in products.values() {
+                @let label = t!("price-lists-instead-of", name = product.name, price = money::price(product));
+                (form::line(&label, &format!("of-{}", product.id), &typed_for(list, product).0))
+            }
+        }
+        (form::count(&t!("price-lists-for-members-or-group"), "percent_off", list.percent_off.into()))
+    };
+    admin
+        .composed::<PriceListSet>("prices", json!({}))
+        .hidden("list", &list.id)
+        .hidden("seen", list.version)
+        .with(&fields)
+}
+
+/// `POST /desk/do/prices`
+pub(super) async fn save(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
+    let (lists, products) = load(&admin).await?;
+    let before = lists
+        .iter()
+        .find(|list| list.id == posted.text("list"))
+        .cloned()
+        .unwrap_or_default();
     let mut prices = Vec::new();
-    for (id, product) in products {
-        let price = params.cost(&format!("of-{id}"), &typed_for(list, product).1)?;
-        prices.extend(price.map(|price| ListedPrice {
-            product_id: id.clone(),
-            price: Some(price),
-        }));
-    }
-    list.prices = prices;
-    [list.id, list.class, list.from_on, list.until_on] =
-        ["id", "class", "from_on", "until_on"].map(|name| params.id(name));
-    (list.percent_off, list.version) = (
-        params.number("percent_off", 0)?,
-        params.number("version", 0)?,
-    );
-    Ok(())
-}
-
-fn summary(list: &PriceList, products: &Products) -> Markup {
-    html! {
-        h2 { (list.id) }
-        p class="quiet" { (inventory::price_list(list)) "." }
-        ul class="rows" {
-            @for one in &list.prices {
-                li { span { (products.get(&one.product_id).map_or(&one.product_id, |it| &it.name)) } span { @if let Some(price) = &one.price { (money::cost(price)) } } }
-            }
+    for (id, product) in &products {
+        let text = posted.text(&format!("of-{id}")).trim();
+        if !text.is_empty() {
+            let price = products::read_price(text, &typed_for(&before, product).1)?;
+            prices.push(ListedPrice {
+                product_id: id.clone(),
+                price: Some(price.into()),
+            });
         }
     }
-}
-
-fn fields(list: &PriceList, products: &Products) -> Markup {
-    html! {
-        form method="get" action=(PATH) {
-            (form::hidden("site", &list.site_id)) (form::hidden("version", &list.version.to_string()))
-            @if list.version > 0 { (form::hidden("edit", &list.id)) (form::hidden("id", &list.id)) }
-            @else { label { "Its name, such as summer" input name="id" value=(list.id) autocomplete="off" autocapitalize="none" required; } }
-            (form::line("For whom: empty for everybody, “member”, or a group of the club", "class", &list.class))
-            div class="choices" {
-                (form::day("From, if not today", "from_on", &list.from_on))
-                (form::day("Until, if it ends", "until_on", &list.until_on))
-                @for product in products.values() {
-                    @let (amount, currency) = typed_for(list, product);
-                    @let label = format!("{} in {}, if not {}", product.name, if currency.is_empty() { "sats" } else { &currency }, money::price(product));
-                    (form::amount(&label, &format!("of-{}", product.id), &amount))
-                }
-            }
-            (form::amount("For members or a group: percent off all the rest", "percent_off", &list.percent_off.to_string()))
-            div class="acts" { button class="act second" id="next" { "Go on" } }
-        }
-    }
+    let percent = Some(posted.text("percent_off").trim())
+        .filter(|text| !text.is_empty())
+        .map_or(Ok(0), str::parse);
+    let list = PriceList {
+        site_id: admin.site_id.clone(),
+        id: Some(before.id)
+            .filter(|id| !id.is_empty())
+            .unwrap_or_else(|| {
+                fresh_id(posted.text("name"), |id| lists.iter().any(|it| it.id == id))
+            }),
+        class: posted.text("class").trim().to_lowercase(),
+        from_on: posted.text("from_on").to_owned(),
+        until_on: posted.text("until_on").to_owned(),
+        percent_off: percent.map_err(|_| invalid(t!("price-lists-write-percent-as-whole")))?,
+        prices,
+        ..PriceList::default()
+    };
+    Ok(Plan::of(&PriceListSet {
+        list: Some(list),
+        expected_version: posted.text("seen").parse().unwrap_or_default(),
+    }))
 }

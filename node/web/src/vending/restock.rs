@@ -1,140 +1,137 @@
 //! The admin page for counting and filling a machine, one slot at a time.
 
-use axum::{
-    extract::{Path, RawQuery},
-    response::Response,
-};
-use dctrl_proto::v1::{GetPickListRequest, MachineId, PickSlot, Refusal, RefusalCode, Visit};
+use axum::{extract::Path, response::Response};
+use dctrl_proto::v1::{GetPickListRequest, MachineId, PickSlot, SlotVisit};
 use dctrl_ui::{
-    components::form,
-    features::{cash, stock},
+    features::{cash, names, stock},
+    table::{Table, sort_key},
 };
 use maud::{Markup, html};
 use serde_json::json;
 
 use super::pick_list::{self, PATH};
 use crate::{
-    admin::require_admin,
-    common::{current_user::CurrentUser, error::ErrorPage, query::field, time},
+    admin::{Admin, parts},
+    common::error::{ErrorPage, not_found},
+    forms::{self, Form},
 };
 
-const VISITS: usize = 20;
+const VISITS_SHOWN: usize = 20;
 
 fn name(one: &PickSlot) -> &str {
     one.slot.as_ref().map_or("", |slot| &slot.slot)
 }
 
 /// `GET /desk/stock/{machine}`. An empty `slot` means that all slots are done.
-pub(crate) async fn page(
-    user: CurrentUser,
-    Path(id): Path<MachineId>,
-    RawQuery(query): RawQuery,
-) -> Result<Response, ErrorPage> {
-    require_admin(&user)?;
-    let query = query.unwrap_or_default();
-    let request = GetPickListRequest {
-        machine_id: id.clone(),
-        route_id: String::new(),
-    };
-    let (mut list, _) = pick_list::own(&user, request).await?;
-    let mut stop = list.stops.pop().ok_or_else(|| {
-        Refusal::rule(
-            RefusalCode::Notfound,
-            "machine",
-            "You fill no such machine.",
-        )
-    })?;
-    // A2 before A10, as in the machine.
-    stop.slots.sort_by_cached_key(|one| {
-        (
-            name(one)
-                .trim_end_matches(|sign: char| sign.is_ascii_digit())
-                .to_owned(),
-            name(one).len(),
-        )
-    });
-    let route = field(query.as_bytes(), "route")
+pub(super) async fn page(admin: Admin, Path(id): Path<MachineId>) -> Result<Response, ErrorPage> {
+    let mut list = pick_list::own(
+        &admin,
+        GetPickListRequest {
+            machine_id: id.clone(),
+            route_id: String::new(),
+        },
+    )
+    .await?;
+    let mut stop = list
+        .stops
+        .pop()
+        .ok_or_else(|| not_found(t!("restock-you-fill-no-such")))?;
+    stop.slots.sort_by_cached_key(|one| sort_key(name(one)));
+    let route = Some(admin.params.text("route"))
         .filter(|id| list.routes.iter().any(|one| one.id == *id))
         .unwrap_or_default();
-    let at = field(query.as_bytes(), "slot").map_or(Some(0), |slot| {
+    let asked = admin.params.pairs().find(|(name, _)| *name == "slot");
+    let at = asked.map_or(Some(0), |(_, slot)| {
         stop.slots.iter().position(|one| name(one) == slot)
     });
     let link = |slot: &str| format!("{PATH}/{id}?route={route}&slot={slot}");
-    let condition = user
+    let condition = admin
         .machines(&id)
         .await?
         .pop()
         .and_then(|view| view.condition)
         .unwrap_or_default();
-    let main = html! {
-        h1 data-still { "Fill " (id) }
-        @if let Some(at) = at { (visit(&stop.slots[at], &link(stop.slots.get(at + 1).map_or("", name)))) }
-        @else { p class="mark take" role="status" id="done" { "That was the last slot." } }
-        div class="acts" { a class={"act" @if at.is_some() { " third" }} id="back" href={(PATH) "?route=" (route)} { "Back to the pick list" } }
-        section {
-            h2 { "In the machine" }
-            ul class="rows" {
-                @for one in &stop.slots {
-                    @let slot = one.slot.clone().unwrap_or_default();
-                    li { a href=(link(&slot.slot)) { (slot.slot) " " (one.product_name) } span { (slot.stock + slot.held) " of " (slot.capacity) } }
-                }
-                @for one in &condition.readings { li class=[one.alarm.then_some("fault")] { (one.words) } }
-                @for one in &condition.cash { li { (cash::inside(one)) } }
+    let inside = html! {
+        ul class="rows" {
+            @for one in &stop.slots {
+                @let slot = one.slot.clone().unwrap_or_default();
+                li { a href=(link(&slot.slot)) { (slot.slot) " " (one.product_name) } span { (t!("common-up-of-all", up = slot.stock + slot.held, all = slot.capacity)) } }
             }
+            @for one in &condition.readings { li class=[one.alarm.then_some("fault")] { (one.words) } }
+            @for one in &condition.cash { li { (cash::inside(one)) } }
         }
-        @if !stop.visits.is_empty() { (history(&stop.visits)) }
     };
-    Ok(user.page(&format!("Fill {id}"), &main))
+    let visits = &stop.visits[..stop.visits.len().min(VISITS_SHOWN)];
+    let table = history(&admin, visits).await?;
+    let content = html! {
+        div class="columns" {
+            @if let Some((at, one)) = at.and_then(|at| Some((at, stop.slots.get(at)?))) {
+                (visit(&admin, one, &link(stop.slots.get(at + 1).map_or("", name))))
+            } @else {
+                p class="note" role="status" id="last" { (t!("restock-that-was-last-slot")) }
+            }
+            (parts::card(&t!("restock-in-machine"), &html! {}, &inside))
+        }
+        @if !visits.is_empty() { div id="visits" { (parts::card(&t!("restock-last-counts"), &html! {}, &parts::table_or(&table, ""))) } }
+    };
+    let back = html! { a class="act second" id="back" href={(PATH) "?route=" (route)} { (t!("restock-back-to-pick-list")) } };
+    Ok(admin.show(
+        &t!("restock-fill", machine = names::from_id(&id)),
+        &back,
+        &content,
+    ))
 }
 
-fn visit(one: &PickSlot, next: &str) -> Markup {
+fn visit(admin: &Admin, one: &PickSlot, next: &str) -> Markup {
     let slot = one.slot.clone().unwrap_or_default();
     let expected = slot.stock + slot.held;
-    let body = json!({"machine_id": slot.machine_id, "slot": slot.slot, "expected": expected});
-    html! {
-        section id={"slot-" (slot.slot)} {
-            h2 { (slot.slot) " " (one.product_name) }
-            p class="quiet" {
-                "Expected: " (expected) " of " (slot.capacity) "."
-                @if one.lots.iter().any(|lot| !lot.name.is_empty() || !lot.best_before.is_empty()) {
-                    @for lot in &one.lots { " " (stock::lot(lot)) "." }
-                }
-                @if slot.held > 0 { " Held for purchases that have not ended: " (slot.held) ". Count those as there." }
-            }
-            @if one.expired > 0 { p class="fault" { "Past their date: " (one.expired) ". Take them out." } }
-            (form::signed_then("slot.visit", &body, next, &html! {
-                div class="choices" {
-                    (form::count("I find", "counted", expected.into()))
-                    (form::count("I take out", "discarded", one.expired.into()))
-                }
-                (form::note("Why, if some are missing or spoilt", "reason"))
-                div class="choices" {
-                    (form::count("I put in", "added", one.bring.into()))
-                    (form::note("Their lot", "lot"))
-                }
-                label { "Best before" input type="date" name="best_before"; }
-                div class="acts" {
-                    button class="act" id="keep" { "Done" }
-                    a class="act third" id="skip" href=(next) { "Skip" }
-                }
-            }))
+    let body = json!({
+        "machine_id": slot.machine_id, "slot": slot.slot, "expected": expected,
+        "counted": expected, "discarded": one.expired, "added": one.bring,
+    });
+    let fields = |paths: &[&str]| forms::inputs("SlotVisit", paths, &body, &admin.choices());
+    let fields = html! {
+        div class="choices" { (fields(&["counted", "discarded"])) }
+        (fields(&["reason"]))
+        div class="choices" { (fields(&["added", "lot", "best_before"])) }
+    };
+    let content = html! {
+        p class="quiet" id={"slot-" (slot.slot)} {
+            (t!("restock-expected-of", expected = expected, capacity = slot.capacity))
+            @if one.lots.iter().any(|lot| !lot.name.is_empty() || !lot.best_before.is_empty()) { @for lot in &one.lots { " " (stock::lot(lot)) "." } }
+            @if slot.held > 0 { " " (t!("restock-are-held-for-purchases", count = slot.held)) }
         }
-    }
+        @if one.expired > 0 { p class="fault" { (t!("restock-past-their-date-take", count = one.expired)) } }
+        (Form::new::<SlotVisit>(next, body.clone()).with(&fields).main().inline(&t!("restock-save-and-go-on")))
+    };
+    parts::card(
+        &format!("{} {}", slot.slot, one.product_name),
+        &parts::link(&t!("common-skip"), next),
+        &content,
+    )
 }
 
-fn history(visits: &[Visit]) -> Markup {
-    html! {
-        section id="visits" {
-            h2 { "Last counts" }
-            ul class="rows" {
-                @for one in visits.iter().take(VISITS) {
-                    @let recorded = one.said.clone().unwrap_or_default();
-                    li {
-                        span class="what" { (recorded.slot) ": " (stock::visit(&recorded)) }
-                        span class="quiet" { (one.member_id) ", " (time::relative(one.time_ms)) }
-                    }
-                }
-            }
-        }
+async fn history(
+    admin: &Admin,
+    visits: &[dctrl_proto::v1::Visit],
+) -> Result<Table, dctrl_proto::v1::Refusal> {
+    let people = admin
+        .full_names(visits.iter().map(|one| one.member_id.clone()).collect())
+        .await?;
+    let mut table = Table::new(&[
+        t!("common-time"),
+        t!("common-slot"),
+        t!("common-what-happened"),
+        t!("common-who"),
+    ]);
+    for one in visits {
+        let said = one.said.clone().unwrap_or_default();
+        table.row([
+            admin.time(one.time_ms),
+            said.slot.clone(),
+            stock::visit(&said),
+            people.of(&one.member_id).to_owned(),
+        ]);
     }
+    Ok(table)
 }

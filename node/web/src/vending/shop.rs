@@ -10,8 +10,9 @@ use dctrl_proto::v1::{MachineView, Product, Refusal, RefusalCode, Slot, Status};
 use dctrl_ui::components::goods::{self, Good};
 use maud::{Markup, html};
 
+use super::photos::Photos;
 use crate::{
-    AppState, Site,
+    AppState,
     common::{error::ErrorPage, response::redirect, service::product_ids},
 };
 
@@ -51,7 +52,7 @@ fn machine_card(view: &MachineView) -> Markup {
 
 /// Describes what each slot of a machine offers now.
 pub(crate) fn goods(
-    site: &Site,
+    photos: &Photos,
     view: &MachineView,
     products: &BTreeMap<String, Product>,
     status: &Status,
@@ -69,14 +70,11 @@ pub(crate) fn goods(
             (_, _, false) => "Not now",
             _ => "",
         };
-        let has_picture = |id: &str| site.pictures.has(id);
-        Good::new(
-            &slot.slot,
-            &slot.offers(product),
-            &status.rates,
-            has_picture,
-        )
-        .but(missing)
+        let good = Good::new(&slot.slot, &slot.offers(product), &status.rates, |_| false);
+        Good {
+            picture: photos.get(&product.id).cloned().unwrap_or_default(),
+            ..good.but(missing)
+        }
     };
     let slots = view.slots.iter();
     slots.map(|slot| (slot.clone(), good(slot))).collect()
@@ -98,7 +96,7 @@ pub(crate) async fn machine(
     }
     let ids = product_ids(std::slice::from_ref(&view));
     let (status, products) = (site.status().await?, site.products(ids).await?);
-    let goods = goods(site, &view, &products, &status).into_iter();
+    let goods = goods(&site.photos_in(&view).await?, &view, &products, &status).into_iter();
     let goods: Vec<Good> = goods.map(|(_, good)| good).collect();
     let main = html! {
         h1 { "What would you like?" }

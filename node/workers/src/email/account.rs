@@ -18,6 +18,13 @@ pub(super) struct Written {
 /// `federation` is the federation's name, and `url` the address of this node's pages.
 pub(super) fn write(email: &AccountEmail, federation: &str, url: &str) -> Written {
     let (subject, text) = match &email.reason {
+        EmailReason::Written { subject, text } => {
+            return Written {
+                subject: subject.clone(),
+                text: text.clone(),
+                is_urgent: false,
+            };
+        }
         EmailReason::Code(code) => (
             "Your code",
             format!(

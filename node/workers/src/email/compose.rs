@@ -9,10 +9,14 @@ use dctrl_ledger::query;
 use dctrl_proto::email_template::message_id;
 use dctrl_proto::text::Encrypted;
 use dctrl_proto::v1::{
-    GetReportRequest, MailKind, MailTemplate, MemberId, MemberMail, Payout, Person,
-    PersonalDetails, ReportKind, Vend,
+    GetReportRequest, MailKind, MailTemplate, MemberId, MemberMail, Person, PersonalDetails,
+    ReportKind,
 };
-use dctrl_ui::{features::report, format::money};
+use dctrl_ui::features::report;
+use dctrl_ui::{
+    features::names::Names,
+    todo::{self, Todo},
+};
 
 use super::delivery::Email;
 
@@ -31,7 +35,7 @@ pub(super) struct Draft {
     template: MailTemplate,
     values: Values,
     /// The page that it leads to, for who can sign in.
-    path: Option<&'static str>,
+    path: Option<String>,
     tables: Vec<(String, String)>,
 }
 
@@ -57,18 +61,26 @@ pub(super) fn draft(
             Encrypted::parse(&template.text).is_none_or(|it| texts.content(&it).is_ok());
         is_readable.then(|| texts.all(template))?;
     }
+    let quoted = |todo: Todo| (todo.path.clone(), todo.text());
+    let about = |path: &str| (path.to_owned(), mail.about.clone());
     let (path, what) = match mail.kind() {
-        MailKind::Payout => ("/desk", payout(&query::payout(state, &mail.about).ok()?)),
-        MailKind::Alarm => ("/desk", mail.about.clone()),
-        MailKind::Contract => ("/me/contracts", mail.about.clone()),
-        MailKind::Promise => ("/me/lists", mail.about.clone()),
-        MailKind::Webhook => ("/desk/webhooks", mail.about.clone()),
-        MailKind::Addon => ("/desk/addons", mail.about.clone()),
-        MailKind::Loan => ("/me/things", mail.about.clone()),
-        MailKind::Uncertain => ("/desk", uncertain(&query::vend(state, &mail.about).ok()?)),
-        MailKind::Report => ("/desk/reports", reports(&texts, &mail, &mut tables)),
-        MailKind::News => ("/me", String::new()),
-        _ => ("/me/dues", String::new()),
+        MailKind::Payout => quoted(todo::payout(
+            &query::payout(state, &mail.about).ok()?,
+            &Names::default(),
+        )),
+        MailKind::Uncertain => quoted(todo::uncertain(&query::vend(state, &mail.about).ok()?)),
+        MailKind::Alarm => about("/desk"),
+        MailKind::Contract => about("/me/contracts"),
+        MailKind::Promise => about("/me/lists"),
+        MailKind::Webhook => about("/desk/webhooks"),
+        MailKind::Addon => about("/desk/addons"),
+        MailKind::Loan => about("/me/things"),
+        MailKind::Report => (
+            "/desk/reports".to_owned(),
+            reports(&texts, &mail, &mut tables),
+        ),
+        MailKind::News => ("/me".to_owned(), String::new()),
+        _ => ("/me/dues".to_owned(), String::new()),
     };
     let mut values = matter
         .invoice
@@ -85,43 +97,6 @@ pub(super) fn draft(
         values,
         tables,
     })
-}
-
-fn payout(payout: &Payout) -> String {
-    let Payout {
-        id,
-        creator,
-        purpose,
-        awaits,
-        ..
-    } = payout;
-    let (sats, awaits) = (
-        money::sats(payout.amount_sats),
-        if awaits.is_empty() {
-            "nothing any more"
-        } else {
-            awaits
-        },
-    );
-    format!(
-        "{creator} proposes to pay out {sats}: {purpose}\n\nIt waits for {awaits}. Check it before you agree:\ndctrl payout review {id}"
-    )
-}
-
-fn uncertain(vend: &Vend) -> String {
-    let (
-        Vend {
-            id,
-            machine_id,
-            slot,
-            reason,
-            ..
-        },
-        price,
-    ) = (vend, dctrl_ui::features::cash::price(vend));
-    format!(
-        "Nobody knows whether vend {id} for {price} has come out. {reason}\n\nLook into slot {slot} of machine {machine_id}, and say it at the desk."
-    )
 }
 
 /// Attaches all that a site has, and gives the main figures in words.
@@ -178,7 +153,7 @@ impl Draft {
         };
         self.values.extend([
             ("name", name.to_owned()),
-            ("link", self.path.map(link).unwrap_or_default()),
+            ("link", self.path.as_deref().map(link).unwrap_or_default()),
         ]);
         let Rendered {
             subject,
@@ -195,41 +170,5 @@ impl Draft {
             opt_out,
             tables: self.tables,
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use dctrl_proto::v1::Sats;
-
-    use super::*;
-
-    #[test]
-    fn a_payout_and_an_uncertain_vend_are_described_in_exactly_these_words() {
-        let proposed = Payout {
-            id: "p1".to_owned(),
-            creator: "olga".into(),
-            purpose: "Rent".to_owned(),
-            amount_sats: Sats(500),
-            ..Payout::default()
-        };
-        assert_eq!(
-            payout(&proposed),
-            "olga proposes to pay out 500\u{a0}sats: Rent\n\nIt waits for nothing any more. \
-             Check it before you agree:\ndctrl payout review p1"
-        );
-        let vend = Vend {
-            id: "v1".to_owned(),
-            machine_id: "mate".into(),
-            slot: "2".to_owned(),
-            reason: "The power failed.".to_owned(),
-            price_sats: Sats(500),
-            ..Vend::default()
-        };
-        assert_eq!(
-            uncertain(&vend),
-            "Nobody knows whether vend v1 for 500\u{a0}sats has come out. The power failed.\n\n\
-             Look into slot 2 of machine mate, and say it at the desk."
-        );
     }
 }

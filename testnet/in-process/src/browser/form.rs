@@ -7,6 +7,8 @@ use url::Url;
 use super::dom::Element;
 use crate::{Response, Rest};
 
+const BOUNDARY: &str = "between-the-parts-of-a-form";
+
 /// A form that has been filled in.
 #[derive(Clone, Debug)]
 pub struct Form {
@@ -15,6 +17,11 @@ pub struct Form {
     pub(super) fields: Vec<Field>,
     /// The key of the invitation that this form accepts.
     pub(super) invitation: Option<String>,
+    /// The member whom this form signs in by a link.
+    pub(super) signs_in: Option<String>,
+    /// The name and the contents of the chosen file.
+    pub file: Option<(String, Vec<u8>)>,
+    is_multipart: bool,
     /// Whether this form asks for the browser to be paired with a member.
     pub(super) is_pairing_request: bool,
     /// The header `Sec-Fetch-Site`, by which a browser says where the form came from.
@@ -25,8 +32,6 @@ pub struct Form {
 pub(super) struct Field {
     pub(super) name: String,
     pub(super) value: String,
-    /// The `type` of an `input`.
-    pub(super) kind: String,
 }
 
 impl Form {
@@ -61,6 +66,9 @@ impl Form {
             is_post: form.attribute("method") == Some("post"),
             fields,
             invitation: form.attribute("data-join").map(str::to_owned),
+            signs_in: form.attribute("data-sign-in").map(str::to_owned),
+            file: None,
+            is_multipart: form.has("enctype"),
             is_pairing_request: form.has("data-knock"),
             fetch_site: "same-origin",
         })
@@ -80,10 +88,40 @@ impl Form {
 
     #[track_caller]
     pub(super) fn post(&self, client: &Rest, path: &str) -> Response {
+        let (kind, body) = match self.is_multipart {
+            true => (
+                format!("multipart/form-data; boundary={BOUNDARY}"),
+                self.multipart(),
+            ),
+            false => (
+                "application/x-www-form-urlencoded".to_owned(),
+                self.encoded().into_bytes(),
+            ),
+        };
         client
-            .with_header("content-type", "application/x-www-form-urlencoded")
+            .with_header("content-type", &kind)
             .with_header("sec-fetch-site", self.fetch_site)
-            .request("POST", path, &self.encoded())
+            .request("POST", path, body)
+    }
+
+    fn multipart(&self) -> Vec<u8> {
+        let part = |names: String, contents: &[u8]| {
+            let head = format!("--{BOUNDARY}\r\nContent-Disposition: form-data; {names}\r\n\r\n");
+            [head.as_bytes(), contents, b"\r\n"].concat()
+        };
+        let fields = self
+            .fields
+            .iter()
+            .map(|field| part(format!("name={:?}", field.name), field.value.as_bytes()));
+        let file = self
+            .file
+            .iter()
+            .map(|(name, bytes)| part(format!("name=\"file\"; filename=\"{name}\""), bytes));
+        fields
+            .chain(file)
+            .flatten()
+            .chain(format!("--{BOUNDARY}--\r\n").into_bytes())
+            .collect()
     }
 }
 
@@ -106,7 +144,11 @@ fn nearest<'e>(
 }
 
 fn find_button<'e>(form: &'e Element, text: &str) -> Option<&'e Element> {
-    let is_usable = |element: &Element| element.name == "button" && !element.has("disabled");
+    let is_usable = |element: &Element| {
+        element.name == "button"
+            && !element.has("disabled")
+            && element.attribute("type") != Some("button")
+    };
     best_match(form.find_all(is_usable), text)
 }
 
@@ -128,7 +170,8 @@ fn best_match<'e>(elements: Vec<&'e Element>, text: &str) -> Option<&'e Element>
 
 /// What a browser sends for an element, if anything.
 fn field(element: &Element, typed: Option<&str>) -> Result<Option<Field>, String> {
-    let Some(name) = element.attribute("name") else {
+    let is_file = element.attribute("type") == Some("file");
+    let Some(name) = element.attribute("name").filter(|_| !is_file) else {
         return Ok(None);
     };
     let preset = element.attribute("value");
@@ -150,7 +193,6 @@ fn field(element: &Element, typed: Option<&str>) -> Result<Option<Field>, String
     Ok(value.map(|value| Field {
         name: name.to_owned(),
         value,
-        kind: element.attribute("type").unwrap_or_default().to_owned(),
     }))
 }
 

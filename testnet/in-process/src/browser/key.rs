@@ -2,11 +2,12 @@
 //!
 //! Keep the two in step. The journeys test the script itself.
 
-use dctrl_auth::Identity;
-use dctrl_proto::consent::Pending;
-use serde_json::{Value, json};
+use dctrl_auth::{Identity, fresh_request_id};
+use dctrl_host::clock::now_ms;
+use serde_json::json;
+use url::Position;
 
-use super::Form;
+use super::{Form, dom};
 use crate::{Response, Rest};
 
 /// Submits a form that the script would handle, and returns the page to open next or the message
@@ -17,8 +18,10 @@ pub(super) fn submit(
     cluster: &[u8; 32],
     form: &Form,
 ) -> Option<Result<String, String>> {
-    let consent = |domain: &str, invitation: &str| {
-        let member_id = form.value("member_id").to_lowercase();
+    if form.fields.iter().any(|field| field.name == "_stamp") {
+        return Some(sign(client, key, form));
+    }
+    let consent = |domain: &str, invitation: &str, member_id: &str| {
         let domain = format!("dctrl/{domain}/1\0");
         let invitation = hex::decode(invitation).expect("an invitation's key");
         let bytes = [
@@ -32,61 +35,50 @@ pub(super) fn submit(
             "member_id": member_id,
             "key": hex::encode(key.public_key()),
             "proof": hex::encode(key.sign(&bytes)),
+            "name": form.value("name"),
         })
     };
-    let response = if !form.value("_action").is_empty() {
-        sign(client, key, form)
-    } else if let Some(invitation) = &form.invitation {
-        let mut body = consent("invitation", invitation);
-        body["name"] = form.value("name").into();
-        client.post(form.target.path(), &body)
+    let (here, member_id) = (form.target.path(), form.value("member_id").to_lowercase());
+    let response = if let Some(invitation) = &form.invitation {
+        client.post(here, &consent("invitation", invitation, &member_id))
+    } else if let Some(member_id) = &form.signs_in {
+        client.post(here, &consent("key", "", member_id))
     } else if form.is_pairing_request {
-        client.post("/me/knock", &consent("key", ""))
+        client.post("/me/knock", &consent("key", "", &member_id))
     } else {
         return None;
     };
-    let is_pending = || {
-        let reply: Value = serde_json::from_str(&response.body).unwrap_or_default();
-        reply["receipt"]["subject"]
-            .as_str()
-            .and_then(Pending::of)
-            .is_some()
-    };
     Some(match response.status {
-        200..300 if is_pending() => Ok("?pending".to_owned()),
-        200..300 => Ok(form.value("_then").to_owned()),
+        200 => Ok(form.value("_then").to_owned()),
         _ => Err(response.field("detail")),
     })
 }
 
-fn sign(client: &Rest, key: &Identity, form: &Form) -> Response {
-    let mut payload = payload(form);
-    if payload.get("plain").is_some() {
-        // The node encrypts personal data before it is signed.
-        let sealed = client.post("/me/seal", &payload);
-        if sealed.status != 200 {
-            return sealed;
-        }
-        payload = sealed.json();
+/// Has the node turn the form into actions, and signs them.
+fn sign(client: &Rest, key: &Identity, form: &Form) -> Result<String, String> {
+    let mut form = form.clone();
+    for stamp in form
+        .fields
+        .iter_mut()
+        .filter(|field| field.name == "_stamp")
+    {
+        stamp.value = format!("{}.{}", now_ms() + 600_000, hex::encode(fresh_request_id()));
     }
-    client.act(key, form.value("_action"), &payload)
+    let draft = accepted(form.post(client, &form.target[Position::BeforePath..]))?;
+    let all: Vec<String> = serde_json::from_value(draft.json()["sign"].take()).expect("a list");
+    let sign = |bytes: &String| hex::encode(key.sign(&hex::decode(bytes).expect("bytes to sign")));
+    let body = format!("signatures={}", all.iter().map(sign).collect::<String>());
+    Ok(accepted(client.request("POST", &draft.field("finish"), body))?.field("then"))
 }
 
-/// The form's fixed body, with each field at the path that its name gives.
-fn payload(form: &Form) -> Value {
-    let mut body = serde_json::from_str(form.value("_body")).unwrap_or_else(|_| json!({}));
-    let fields = form.fields.iter();
-    for field in fields.filter(|field| !field.name.starts_with('_') && !field.value.is_empty()) {
-        let value = match field.kind.as_str() {
-            "number" => serde_json::from_str(&field.value).unwrap_or_default(),
-            "checkbox" => Value::Bool(true),
-            _ => field.value.trim().replace("\r\n", "\n").into(),
-        };
-        let path = field.name.split('.');
-        match path.fold(&mut body, |parent: &mut Value, name| &mut parent[name]) {
-            Value::Array(list) => list.push(value),
-            other => *other = value,
-        }
+/// The response, or what its error page says.
+fn accepted(response: Response) -> Result<Response, String> {
+    if response.status == 200 {
+        return Ok(response);
     }
-    body
+    let page = dom::parse(&response.body, true);
+    let problem = page.find_all(|element| element.attribute("id") == Some("problem"));
+    Err(problem
+        .first()
+        .map_or(response.to_string(), |element| element.text()))
 }

@@ -4,6 +4,7 @@
 //! | --- | --- |
 //! | `# Title`, `- item`, `[text](/path)` | heading, list item, link |
 //! | `> Summary` | a part that unfolds, with its content indented |
+//! | `dialog Title` | a dialog that the button before it opens, with its content indented |
 //! | `form tab.transfer` | a form and the action that it signs, with its content indented |
 //! | `Label [value]`, `Label {*one, two}`, `[x]` | field, list with its chosen option, checkbox |
 //! | `[[Text]]` | button |
@@ -11,6 +12,9 @@
 //! | `(menu)` | a menu, whose entries [`menus`] lists |
 
 use super::dom::{Child, Element, one_line};
+
+/// Of a longer list, only the chosen option is shown.
+const OPTIONS_MAX: usize = 12;
 
 /// Elements that begin a line, besides those that [`Writer::element`] treats specially.
 const BLOCKS: [&str; 15] = [
@@ -42,7 +46,9 @@ pub(super) fn menus(document: &Element) -> String {
 /// a new entry does not change every snapshot.
 fn is_menu(element: &Element) -> bool {
     let is_filter = |link: &Element| link.attribute("href").is_some_and(|to| to.contains('?'));
-    element.name == "nav" && element.find_all(is_filter).is_empty()
+    let has_filters =
+        element.attribute("class") == Some("chips") || !element.find_all(is_filter).is_empty();
+    element.name == "nav" && (element.has("popover") || !has_filters)
 }
 
 #[derive(Default)]
@@ -61,6 +67,8 @@ impl Writer {
         match element.name.as_str() {
             _ if element.has("hidden") || element.attribute("type") == Some("hidden") => {}
             _ if element.is_field() => self.word(&field(element)),
+            _ if element.attribute("role") == Some("dialog") => self.dialog(element),
+            "button" if element.attribute("popovertargetaction") == Some("hide") => {}
             "script" | "style" | "template" => {}
             "svg" | "img" => {
                 let label = element.attribute("aria-label").or(element.attribute("alt"));
@@ -135,6 +143,22 @@ impl Writer {
         self.marker.clear();
     }
 
+    fn dialog(&mut self, dialog: &Element) {
+        self.end_line();
+        self.word(&format!(
+            "dialog {}",
+            dialog.attribute("aria-label").unwrap_or_default()
+        ));
+        self.end_line();
+        self.depth += 1;
+        dialog
+            .elements()
+            .filter(|it| it.name != "h2")
+            .for_each(|it| self.element(it));
+        self.end_line();
+        self.depth -= 1;
+    }
+
     fn form(&mut self, form: &Element) {
         let action = form.find_all(|field| field.attribute("name") == Some("_action"));
         let action = action.first().and_then(|field| field.attribute("value"));
@@ -170,6 +194,15 @@ impl Writer {
 
 fn field(element: &Element) -> String {
     match element.name.as_str() {
+        "select" if element.options().len() > OPTIONS_MAX => {
+            format!(
+                "{{*{}, …}}",
+                element
+                    .selected_option()
+                    .map(Element::text)
+                    .unwrap_or_default()
+            )
+        }
         "select" => {
             let selected = element.selected_option();
             let options = element.options().into_iter().map(|option| {

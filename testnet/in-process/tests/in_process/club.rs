@@ -6,7 +6,7 @@ use dctrl_proto::calendar::Zone;
 
 /// A time zone in which today is not the last day of a month. On that day a new member would get
 /// next month's invoice too, and the snapshots would differ.
-fn time_zone() -> &'static str {
+pub(crate) fn time_zone() -> &'static str {
     let west = Zone::default().day(now_ms() - 12 * 3_600_000);
     if west.plus(1) == west.first(1) {
         "Etc/GMT-14"
@@ -16,7 +16,7 @@ fn time_zone() -> &'static str {
 }
 
 /// The site `alpha` as a club with one plan, of which Carla is a member.
-fn start_club() -> Federation {
+pub(crate) fn start_club() -> Federation {
     let federation = Federation::start();
     federation.add_site();
     let operator = federation.operator();
@@ -41,7 +41,7 @@ fn an_applicant_is_taken_in_gets_an_invoice_and_pays_in_cash() {
     let mut phone = alice.browser();
     let mut details = [
         ("Full name", "Alice"),
-        ("Mail", "alice@example.org"),
+        ("Email", "alice@example.org"),
         ("IBAN", "de89 3704 0044 0532 0130 0"),
     ];
     phone
@@ -53,12 +53,12 @@ fn an_applicant_is_taken_in_gets_an_invoice_and_pays_in_cash() {
 
     alice.cli("members apply alpha full");
     let mut admin = operator.browser();
-    admin
-        .open("/desk/members/alice")
-        .submit("Take them in", &[]);
+    admin.open("/desk/members/alice").submit("Accept", &[]);
     snapshot!("admin_member", admin);
     snapshot!("me_dues", phone.open("/me/dues"));
-    admin.submit("23.50 EUR came in cash", &[]);
+    admin
+        .submit("Record a payment", &[])
+        .assert_shows("Recorded the payment of Alice.");
     snapshot!("admin_members", admin.open("/desk/members"));
     let report = admin.open("/desk/reports?kind=aging").to_string();
     snapshot!("admin_report", report.replace(time_zone(), "<zone>"));

@@ -17,6 +17,7 @@ fn a_member_sees_a_fob_and_the_operator_sees_the_door() {
         operator.cli(line);
     }
     snapshot!("admin_doors", operator.browser().open("/desk/doors"));
+    snapshot!("admin_fobs", operator.browser().open("/desk/fobs"));
     snapshot!(
         "me_fobs",
         federation.user("alice").browser().open("/me/fobs")

@@ -86,5 +86,5 @@ fn the_log_explains_a_wrong_filter_and_is_for_operators_only() {
     let mut phone = federation.user("alice").browser();
     phone
         .open("/desk/log")
-        .assert_shows("The log is for the operators");
+        .assert_shows("These pages are for the people who run a club");
 }

@@ -5,6 +5,10 @@
     reason = "this is test code, outside a test module"
 )]
 
+mod admin_access;
+mod admin_members;
+mod admin_money;
+mod admin_shop;
 mod chain;
 mod club;
 mod commands;

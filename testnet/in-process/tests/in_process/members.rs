@@ -15,9 +15,11 @@ fn a_newcomer_becomes_a_member_buys_and_pairs_a_second_browser() {
     let code = phone.text_of("code").to_lowercase();
     let mut admin = operator.browser();
     snapshot!("admin_home", admin.open("/desk"));
-    admin.submit("Go on", &[("The code", &code)]);
+    admin
+        .open("/desk/register")
+        .submit("Continue", &[("Code", &code)]);
     snapshot!("admin_new_member", admin);
-    let bob = admin.word_after("Their member id will be").replace('.', "");
+    let bob = admin.text_of("member-id");
     admin.submit("Make them a member", &[("Name", "Bob")]);
 
     phone.reload().follow("Buy on the tab");
@@ -56,8 +58,8 @@ fn an_invitation_counts_once_and_roles_and_suspensions_apply_at_once() {
     let mut admin = federation.operator().browser();
     snapshot!("admin_people", admin.open("/desk/people"));
     snapshot!("menu_of_an_operator", admin.menus());
-    admin.submit("Go on", &[("As", "member"), ("Good for", "a month")]);
-    snapshot!("admin_invitation", admin.submit("Make the link", &[]));
+    admin.submit("Continue", &[("Role", "Member"), ("Works for", "A month")]);
+    snapshot!("admin_invitation", admin.submit("Create the link", &[]));
     let link = admin.text_of("link");
 
     snapshot!("join_without_scripts", federation.browser().open(&link));
@@ -70,26 +72,19 @@ fn an_invitation_counts_once_and_roles_and_suspensions_apply_at_once() {
     snapshot!("menu_of_a_member", phone.menus());
     admin.open(&link).assert_shows("has been used");
 
-    let cash = [
-        ("Member", bob.as_str()),
-        ("How many", "900"),
-        ("What", "1 euro"),
-    ];
     admin
-        .open("/desk/people")
-        .submit_near("A member pays in", "Record it", &cash)
-        .assert_shows("That is done");
+        .open("/desk/members")
+        .follow("Bob <b>Müller</b>")
+        .submit("Record cash", &[("Amount", "900"), ("What", "1 euro")])
+        .assert_shows("Recorded 900 sats paid in by Bob");
     snapshot!("admin_denied", phone.open("/desk"));
-    let role = [("Member", bob.as_str()), ("Is from now on", "restocker")];
     admin
-        .submit("Change it", &role)
-        .assert_shows(&format!("({bob}): restocker"));
+        .submit("Save", &[("Restocker", "yes")])
+        .assert_shows("Saved the roles of Bob");
     snapshot!("admin_home_of_a_restocker", phone.reload());
     snapshot!("menu_of_a_restocker", phone.menus());
 
-    admin
-        .submit("Suspend a member", &[("Member", bob.as_str())])
-        .assert_shows("That is done");
+    admin.submit("Suspend", &[]).assert_shows("Suspended Bob");
     phone.open("/me").assert_shows("membership is suspended");
     assert_eq!(phone.text_of("balance"), "900 sats");
 }

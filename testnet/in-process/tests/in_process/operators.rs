@@ -2,7 +2,9 @@
 
 use dctrl_in_process::{Federation, Options, User, snapshot};
 
-const ADDRESS: &str = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
+use serde_json::json;
+
+pub(crate) const ADDRESS: &str = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
 
 /// Adds a second operator, who runs the site `south`.
 fn add_mallory(federation: &Federation) -> User<'_> {
@@ -14,7 +16,7 @@ fn add_mallory(federation: &Federation) -> User<'_> {
     mallory
 }
 
-fn deposit(federation: &Federation, user: &User<'_>, sats: u64) {
+pub(crate) fn deposit(federation: &Federation, user: &User<'_>, sats: u64) {
     let top_up = &user.json("tab top-up")["top_up"];
     federation.pay(top_up["address"].as_str().unwrap(), sats);
     federation.mine(7);
@@ -30,12 +32,13 @@ fn recorded_cash_is_a_debt_that_is_refunded_once_its_operator_has_paid_it() {
     let mallory = add_mallory(&federation);
     deposit(&federation, &mallory, 500_000);
     let mut admin = operator.browser();
-    let limit = [("For", "mallory"), ("Limit in sats", "100000")];
-    admin.open("/desk").submit("Propose", &limit);
+    let limit = [("Operator", "mallory"), ("New limit", "100000")];
+    admin.open("/desk/bitcoin").submit("Propose", &limit);
     mallory
         .browser()
         .open("/desk")
-        .assert_shows("the limit on what mallory may owe")
+        .follow("Review")
+        .assert_shows("the limit on what Mallory may owe")
         .submit("Approve", &[]);
 
     mallory.cli("tab cash alice --sats 90000 --reason counter");
@@ -53,19 +56,18 @@ fn recorded_cash_is_a_debt_that_is_refunded_once_its_operator_has_paid_it() {
     ];
     snapshot!("cli_debts", mallory.transcript(&commands));
     let mut own_page = mallory.browser();
-    snapshot!("admin_debts", own_page.open("/desk"));
+    snapshot!("admin_debts", own_page.open("/desk/bitcoin"));
 
-    own_page.submit_near("Pay what you owe", "Pay", &[("How many sats", "90000")]);
+    own_page.submit_near("Pay what you owe", "Pay", &[("Amount", "90000")]);
     let payout = operator.create("payout propose --refunds");
     let copayer = federation.user("copayer-1");
     let review = copayer.cli(&format!("payout review {payout}"));
     review.assert_prints("Refund for alice. All of it was paid into the wallet.");
     review.assert_prints("to spare before");
-    snapshot!("admin_refund_to_approve", copayer.browser().open("/desk"));
-    let mut page = copayer.browser();
-    page.open("/desk")
-        .submit("Approve", &[])
-        .assert_shows("It is approved. Sign it");
+    snapshot!(
+        "admin_refund_to_approve",
+        copayer.browser().open("/desk").follow("Review")
+    );
 }
 
 #[test]
@@ -101,16 +103,14 @@ fn the_admin_pages_say_that_a_role_waits_for_consent_and_release_a_member() {
     federation.add_site();
     let mallory = add_mallory(&federation);
     let mut admin = mallory.browser();
-    let role = [("member_id", "alice"), ("roles", "staff")];
+
+    let role = json!({"site_id": "south", "member_id": "alice", "roles": ["staff"]});
+    mallory.cli(&format!("submit site.grant '{role}'"));
     admin
         .open("/desk/people")
-        .submit_near("Change a role", "Change it", &role);
-    admin
-        .assert_shows("That needs the consent")
-        .assert_shows("Waits for alice to accept.");
-    admin
+        .assert_shows("Waits for their consent")
         .submit("Take back", &[])
-        .assert_lacks("Waits for alice");
+        .assert_lacks("Waits for their consent");
 
     let operator = federation.operator();
     operator.cli("club set alpha --keepers alpha");
@@ -123,15 +123,15 @@ fn the_admin_pages_say_that_a_role_waits_for_consent_and_release_a_member() {
         .submit("Accept", &[]);
     let release = [
         ("Member", "alice"),
-        ("Site id", "alpha"),
-        ("Why", "she has asked for it"),
+        ("Release from", "alpha"),
+        ("Reason", "she has asked for it"),
     ];
     admin
-        .open("/desk")
+        .open("/desk/federation")
         .submit_near("Release a member", "Propose", &release);
     let mut club = operator.browser();
-    club.open("/desk")
-        .assert_shows("alice is released from alpha")
+    club.open("/desk/federation")
+        .assert_shows("Alice is released from alpha")
         .submit("Approve", &[]);
     club.open("/desk/members")
         .assert_lacks("That does not work");
@@ -160,6 +160,32 @@ fn on_protocol_version_1_doctor_says_that_the_holes_are_open() {
     }
     operator
         .browser()
-        .open("/desk")
-        .assert_lacks("Wallet and debts");
+        .open("/desk/bitcoin")
+        .assert_shows("In the wallet")
+        .assert_lacks("What operators owe");
+}
+
+#[test]
+fn giving_a_federation_role_keeps_the_others_and_says_whether_it_is_decided() {
+    let federation = Federation::start();
+    let mut admin = federation.operator().browser();
+    let fields = [
+        ("Member", "Copayer 1"),
+        ("Role", "Operator"),
+        ("Change", "Give"),
+    ];
+    admin
+        .open("/desk/federation")
+        .submit("Propose", &fields)
+        .assert_shows("has taken effect")
+        .assert_shows("Copayer 1\nCopayer Operator");
+    let fields = [
+        ("Member", "Copayer 1"),
+        ("Role", "Operator"),
+        ("Change", "Take"),
+    ];
+    admin
+        .submit("Propose", &fields)
+        .assert_shows("Proposed it.")
+        .assert_shows("from then on: copayer\n");
 }

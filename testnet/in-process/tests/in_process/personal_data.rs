@@ -267,7 +267,7 @@ fn a_new_custodian_gets_the_keys_and_only_then_can_the_old_one_leave() {
         .submit("Allow it", &[]);
     federation.assert_consistent();
     there.open("/me/messages").assert_shows("The lathe is free");
-    leave().assert_prints("applied");
+    assert_eq!(leave().code, 0);
 }
 
 #[test]

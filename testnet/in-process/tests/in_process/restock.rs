@@ -15,20 +15,25 @@ fn a_restocker_takes_a_route_and_must_explain_what_is_missing() {
     let mut phone = federation.user("alice").browser();
     snapshot!("admin_pick_list", phone.open("/desk/stock"));
     phone
-        .submit("Keep", &[("Its name", "monday"), ("Stop 1", "m1")])
-        .follow("monday")
+        .submit("Save", &[("Short name", "monday"), ("Stop 1", "m1")])
+        .follow("Monday")
         .assert_shows("15 × Cookies")
-        .follow("Count and fill m1");
+        .follow("Count and fill");
     let mut count = vec![
-        ("I find", "18"),
-        ("I put in", "2"),
-        ("Their lot", "L-17"),
+        ("Units found", "18"),
+        ("Units put in", "2"),
+        ("Lot", "L-17"),
         ("Best before", "2098-11-11"),
     ];
-    snapshot!("admin_count_without_reason", phone.submit("Done", &count));
-    count.push(("Why", "Two burst in the frost"));
-    phone.submit("Done", &count).submit("Done", &[]);
-    snapshot!("admin_count_done", phone.submit("Done", &[]));
+    snapshot!(
+        "admin_count_without_reason",
+        phone.submit("Save and go on", &count)
+    );
+    count.push(("Reason", "Two burst in the frost"));
+    phone
+        .submit("Save and go on", &count)
+        .submit("Save and go on", &[]);
+    snapshot!("admin_count_done", phone.submit("Save and go on", &[]));
     phone
         .follow("Back to the pick list")
         .assert_shows("all slots are full");
@@ -43,9 +48,10 @@ fn a_price_list_changes_what_the_machine_asks() {
     let federation = Federation::start();
     federation.add_site();
     let mut admin = federation.operator().browser();
-    let prices = [("Its name", "Gala"), ("Club-Mate", "200000")];
-    admin.open("/desk/prices").submit("Go on", &prices);
-    snapshot!("admin_prices_review", admin);
-    snapshot!("admin_prices", admin.submit("Set these prices", &[]));
+    let prices = [("Name", "Gala"), ("Club-Mate", "200000")];
+    snapshot!(
+        "admin_prices",
+        admin.open("/desk/prices").submit("Save", &prices)
+    );
     federation.browser().open("/m/m1").assert_shows("200 000");
 }

@@ -1,4 +1,4 @@
-//! Every page has a snapshot.
+//! Every page has a snapshot, and every action that people sign has a page.
 //!
 //! A router cannot list its routes, so they are read from the source of `node/web`.
 
@@ -7,13 +7,17 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use dctrl_proto::action::{ACTIONS, Description};
 use regex_lite::Regex;
 
 /// GET routes that need no snapshot with the status 200.
-const EXCEPTIONS: [&str; 6] = [
+const EXCEPTIONS: [&str; 9] = [
     // Not pages of their own.
     "/chain/find",
+    "/desk/bitcoin/{payout}/psbt",
+    "/start",
     "/files/{site}/{name}",
+    "/m/{machine}/photos",
     "/pay/{vend}/live",
     "/sign-in/code",
     "/vault/secrets/{*path}",
@@ -110,4 +114,34 @@ fn every_page_has_a_snapshot() {
         missing.is_empty(),
         "these pages have no snapshot: {missing:?}"
     );
+}
+
+#[test]
+fn every_action_that_people_sign_has_a_form() {
+    let here = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let sources = read_all(&here.join("../../node/web/src"), "rs");
+    let pages: String = sources
+        .iter()
+        .filter_map(|(_, text)| text.split("#[cfg(test)]").next())
+        .collect();
+
+    let has_form = |Description { name, payload, .. }: &Description| {
+        let ways = [
+            format!("\"{name}\""),
+            format!("form::<{payload}>("),
+            format!("composed::<{payload}>("),
+            format!("Form::new::<{payload}>("),
+            // An entry of the list "More actions".
+            format!("v1::{payload}::ACTION,"),
+        ];
+        // These have buttons on public pages, for which the node builds the action.
+        ["invitation.accept", "vend.cancel"].contains(name)
+            || ways.iter().any(|way| pages.contains(way))
+    };
+    let missing: Vec<_> = ACTIONS
+        .iter()
+        .filter(|action| action.is_signed_by_people() && !has_form(action))
+        .map(|action| action.name)
+        .collect();
+    assert!(missing.is_empty(), "no page leads to {missing:?}");
 }

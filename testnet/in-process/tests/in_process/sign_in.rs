@@ -82,7 +82,7 @@ fn a_session_buys_once_per_form_within_its_limit_until_it_is_signed_out() {
         .open("/me")
         .submit("Sign out", &[])
         .assert_shows("Nobody is signed in");
-    plain.reload().assert_shows("Who are you?");
+    plain.reload().assert_shows("Sign in with a password");
 }
 
 #[test]
@@ -92,25 +92,28 @@ fn an_operator_shows_the_second_factor_again_for_what_matters() {
     let (operator, rest) = (federation.operator(), federation.rest());
     let codes = operator.set_password("--desk");
     let mut admin = federation.browser();
-    admin.sign_in("operator", &codes[0]).follow("The desk");
-    admin.submit("Filled", &[("Put in", "5")]);
-    let calm = admin.text_of("calm");
-    let machines = rest.get("machines").json();
-    assert_eq!(machines["machines"][0]["slots"][2]["stock"], 5);
+    admin.sign_in("operator", &codes[0]).follow("Admin pages");
+    admin.follow("Fill").submit("Save and go on", &[]);
 
-    admin.submit("Stop all sign-ins", &[("Why", "a leak")]);
+    let machines = rest.get("machines").json();
+    assert_eq!(machines["machines"][0]["slots"][2]["stock"], 15);
+
+    admin.follow("Federation").submit(
+        "Pause",
+        &[("What to pause", "Sign-ins"), ("Reason", "a leak")],
+    );
     snapshot!(
         "second_factor_wrong",
         admin.submit("Sign", &[("Code", "0")])
     );
     assert_eq!(try_password(&rest, "operator", PASSWORD).status, 200);
     snapshot!("admin_paused", admin.submit("Sign", &[("Code", &codes[1])]));
-    admin.submit("Propose to go on", &[]);
+    admin.submit("Propose to resume", &[]);
     let refused = try_password(&rest, "operator", PASSWORD);
     assert_eq!(refused.field("rule"), "federation.paused");
     admin
         .submit("Sign", &[("Code", &codes[2])])
-        .assert_shows(&calm);
+        .assert_lacks("are paused");
 
     // The node encrypts what the form says, and signs it after the code.
     admin
@@ -118,7 +121,7 @@ fn an_operator_shows_the_second_factor_again_for_what_matters() {
         .wait_for("[[Save]]")
         .submit("Save", &[("Full name", "Olga Örn")])
         .submit("Sign", &[("Code", &codes[3])])
-        .assert_shows("That is done")
+        .assert_shows("Saved the details of Olga Örn.")
         .assert_shows("[Olga Örn]");
 
     admin.open("/me").submit("Sign out", &[]);

@@ -1,4 +1,4 @@
-//! A node's vault, as its operator uses it.
+//! A node's vault and sign-in links, as its operator uses them.
 
 use std::{process::Stdio, time::Duration};
 
@@ -17,7 +17,27 @@ impl Federation {
         self.vault_of(0, words, input).await
     }
 
-    /// The same at any node.
+    /// The link that `dctrl-node sign-in` prints for the holder of `keys/ID.key`.
+    pub(crate) async fn sign_in_link(&self, node: usize, member_id: &str) -> Result<String> {
+        let mut command = Command::new(self.programs().node());
+        command
+            .args([
+                "sign-in", "--hours", "23", "--member", member_id, "--config",
+            ])
+            .arg(self.node_dir(node).join("node.toml"));
+        let said = command
+            .arg("--key")
+            .arg(self.dir().join(format!("keys/{member_id}.key")))
+            .output()
+            .await?;
+        let link = str::from_utf8(&said.stdout)?
+            .lines()
+            .find(|line| line.starts_with("http"));
+        link.map(str::to_owned)
+            .with_context(|| format!("no sign-in link: {}", String::from_utf8_lossy(&said.stderr)))
+    }
+
+    /// [`Self::vault`] at any node.
     pub(crate) async fn vault_of(&self, node: usize, words: &str, input: &str) -> Result<String> {
         let mut command = Command::new(self.programs().node());
         command

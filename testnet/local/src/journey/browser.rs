@@ -1,5 +1,7 @@
 //! A real Chromium, driven by Debian's ChromeDriver, and what it sees.
 
+mod labels;
+
 use std::{
     cell::RefCell,
     fs,
@@ -45,6 +47,11 @@ pub(super) struct Kind {
 /// The machine's own: a 7-inch touch screen.
 pub(super) const KIOSK: Kind = Kind {
     size: (1024, 600),
+    scripts: true,
+};
+/// A laptop.
+pub(super) const LAPTOP: Kind = Kind {
+    size: (1280, 800),
     scripts: true,
 };
 /// A phone.
@@ -141,7 +148,10 @@ impl Studio {
 
 /// Another size of the window, which can be no narrower than 500 pixels by itself.
 fn window((width, height): (u32, u32)) -> Cdp {
-    let size = json!({"width": width, "height": height, "deviceScaleFactor": 2, "mobile": false});
+    // Wide pictures are sharp enough as they are, and take long.
+    let scale = if width < LAPTOP.size.0 { 2 } else { 1 };
+    let size =
+        json!({"width": width, "height": height, "deviceScaleFactor": scale, "mobile": false});
     Cdp("Emulation.setDeviceMetricsOverride", size)
 }
 
@@ -190,6 +200,41 @@ fn capabilities(profile: &Path) -> Result<fantoccini::wd::Capabilities> {
 impl Browser<'_> {
     pub(super) async fn open(&self, url: &str) -> Result<()> {
         Ok(self.client.goto(url).await?)
+    }
+
+    pub(super) async fn reload(&self) -> Result<()> {
+        Ok(self.client.refresh().await?)
+    }
+
+    /// Opens an address again and again, until its page has these words.
+    pub(super) async fn open_until(&self, url: &str, words: &str) -> Result<()> {
+        until(SHOWN_LIMIT, format!("{words:?} at {url}"), async || {
+            self.open(url).await?;
+            let text = self.text().await?;
+            ensure!(text.contains(words), "{text}");
+            Ok(Some(()))
+        })
+        .await
+    }
+
+    /// The same for the page that is open.
+    pub(super) async fn reload_until(&self, words: &str) -> Result<()> {
+        self.open_until(&self.address().await?, words).await
+    }
+
+    /// Saves downloads in this folder from now on.
+    pub(super) async fn download_to(&self, folder: &Path) -> Result<()> {
+        let terms = json!({"behavior": "allow", "downloadPath": std::path::absolute(folder)?});
+        self.client
+            .issue_cmd(Cdp("Browser.setDownloadBehavior", terms))
+            .await?;
+        Ok(())
+    }
+
+    /// Whether the page has a picture that has loaded.
+    pub(super) async fn has_picture(&self) -> Result<bool> {
+        let script = "return [...document.images].some((image) => image.naturalWidth > 0)";
+        Ok(self.client.execute(script, Vec::new()).await? == true)
     }
 
     /// Touches what a selector finds, once it is there.
@@ -300,6 +345,12 @@ impl Browser<'_> {
     /// Takes pictures by day, by night and narrow, and checks the page by the rules of WCAG 2.2 AA.
     /// If scripts are off, axe is, too; the same page was looked at with them.
     pub(super) async fn check_page(&self, name: &str) -> Result<()> {
+        let checked = self.check_sizes(name).await;
+        self.client.issue_cmd(window(self.kind.size)).await?;
+        checked
+    }
+
+    async fn check_sizes(&self, name: &str) -> Result<()> {
         for scheme in ["dark", "light"] {
             let features = json!([{"name": "prefers-color-scheme", "value": scheme}]);
             let media = Cdp("Emulation.setEmulatedMedia", json!({"features": features}));
@@ -313,10 +364,14 @@ impl Browser<'_> {
                     "{name} is not accessible when {scheme}: {all}"
                 );
             }
+            if self.kind.size == LAPTOP.size {
+                self.whole((360, 740), name, &format!("phone-{scheme}"))
+                    .await?;
+                self.client.issue_cmd(window(self.kind.size)).await?;
+            }
         }
         self.whole(self.kind.size, name, "whole").await?;
         self.whole(PLAIN.size, name, "narrow").await?;
-        self.client.issue_cmd(window(self.kind.size)).await?;
         let (width, height) = self.kind.size;
         self.studio
             .seen
@@ -339,6 +394,8 @@ impl Browser<'_> {
 
     /// Keeps a picture of a page that is no wider than its window.
     async fn picture(&self, name: &str, how: &str) -> Result<()> {
+        let file = self.studio.pictures.join(format!("{name}-{how}.png"));
+        fs::write(file, self.client.screenshot().await?)?;
         let wide = self.client.execute(
             "return document.documentElement.scrollWidth > document.documentElement.clientWidth",
             Vec::new(),
@@ -347,9 +404,7 @@ impl Browser<'_> {
             wide.await? == json!(false),
             "{name} is wider than the window when {how}"
         );
-        let picture = self.client.screenshot().await?;
-        let file = self.studio.pictures.join(format!("{name}-{how}.png"));
-        Ok(fs::write(file, picture)?)
+        Ok(())
     }
 
     async fn violations(&self) -> Result<Vec<String>> {

@@ -67,7 +67,7 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     story.step("Somebody leaves by the button and holds the door; then it is forced");
     leave_and_force(federation, &mut front).await?;
     admin_browser.open(&format!("{home}desk")).await?;
-    admin_browser.shows("front: forced open").await?;
+    admin_browser.shows("Workshop: forced open").await?;
     admin_browser.check_page("door-alarm").await?;
     front.sensors.say("contact 0")?;
 
@@ -111,20 +111,20 @@ async fn fit(federation: &Federation) -> Result<Front> {
 
 async fn give(federation: &Federation, admin_browser: &Browser<'_>, home: &str) -> Result<()> {
     prints(federation, LOG, "An unknown fob").await?;
-    admin_browser.open(&format!("{home}desk/doors")).await?;
-    admin_browser.touch(".give summary").await?;
-    admin_browser.fill("member_id", "alice").await?;
-    admin_browser.fill("label", "<b>blue").await?;
+    admin_browser.open(&format!("{home}desk/fobs")).await?;
+    admin_browser.press("Give it to a member").await?;
+    admin_browser
+        .enter(&[("Member", "Alice"), ("How it looks", "<b>blue")])
+        .await?;
     admin_browser.check_page("door-give").await?;
-    admin_browser.touch(".give button").await?;
+    admin_browser.press("Give").await?;
     admin_browser.read("#done").await.map(drop)
 }
 
 async fn block(federation: &Federation, admin_browser: &Browser<'_>) -> Result<()> {
-    admin_browser.fill("member", "Alice ").await?;
-    admin_browser.touch("#find").await?;
-    admin_browser.shows("<b>blue").await?;
-    admin_browser.touch(".rows button").await?;
+    admin_browser.press("Alice").await?;
+    admin_browser.press_near("<b>blue", "Block").await?;
+    admin_browser.press("Block").await?;
     prints(federation, "doors list", "on its list: 0").await
 }
 
@@ -133,7 +133,7 @@ async fn leave_and_force(federation: &Federation, front: &mut Front) -> Result<(
     prints(federation, "machines list", "neither forced nor held").await?;
     front.sensors.say("exit 1\ncontact 1")?;
     front.gives_way().await?;
-    prints(federation, "doctor", "front: held open").await?;
+    prints(federation, "doctor", "Workshop: held open").await?;
     front.sensors.say("contact 0")?;
     // Until nobody can have pulled it at the last moment.
     tokio::time::sleep(Duration::from_millis(1_500)).await;

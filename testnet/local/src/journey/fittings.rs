@@ -16,15 +16,15 @@ use crate::wait::until;
 pub(super) const LIMIT: Duration = Duration::from_secs(45);
 
 /// A FIFO in the place of a reader's serial port, or of sensors.
-pub(super) struct Wire(fs::File);
+pub(crate) struct Wire(fs::File);
 
 impl Wire {
-    pub(super) fn lay(path: &Path) -> Result<Self> {
+    pub(crate) fn lay(path: &Path) -> Result<Self> {
         nix::unistd::mkfifo(path, Mode::S_IRUSR | Mode::S_IWUSR)?;
         Ok(Self(fs::File::options().read(true).write(true).open(path)?))
     }
 
-    pub(super) fn say(&self, line: &str) -> Result<()> {
+    pub(crate) fn say(&self, line: &str) -> Result<()> {
         Ok((&self.0).write_all(format!("{line}\r\n").as_bytes())?)
     }
 

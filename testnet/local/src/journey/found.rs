@@ -10,7 +10,8 @@ use std::{path::Path, process::Command, time::Duration};
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 
-use super::lan::{self, COMMON, Clock, Computer};
+use super::lan::{self, COMMON, Computer};
+use crate::clock::Clock;
 use crate::{
     chaos,
     process::{Process, tail},

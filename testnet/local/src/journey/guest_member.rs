@@ -91,7 +91,7 @@ async fn open_the_site(south: &Federation, admin_browser: &Browser<'_>) -> Resul
     admin_browser
         .open(&format!("{}desk/partners", south.pages_url(0)))
         .await?;
-    admin_browser.touch("#partner-north .site button").await?;
+    admin_browser.press("Open to its members").await?;
     admin_browser.shows("Close to its members").await
 }
 
@@ -175,10 +175,10 @@ async fn end(north: &Federation, south: &Federation, admin_browser: &Browser<'_>
     admin_browser
         .open(&format!("{}desk/partners", north.pages_url(0)))
         .await?;
-    admin_browser.touch(".end summary").await?;
+    admin_browser.press("End the contract").await?;
     admin_browser.check_page("guest-desk").await?;
     let since = Instant::now();
-    admin_browser.touch(".end button").await?;
+    admin_browser.press("End the contract").await?;
     prints(south, "partners list", "ended by them").await?;
     let ended_ms = since.elapsed().as_millis();
     ensure!(ended_ms < 60_000, "it took {ended_ms} ms");

@@ -13,6 +13,7 @@ use serde_json::Value;
 
 use crate::{
     cli::{Cli, Said},
+    clock::Clock,
     namespace::{Namespace, ip},
     process::{Process, STOP_LIMIT},
     programs::Programs,
@@ -88,7 +89,7 @@ impl Computer {
     /// # Errors
     /// If it cannot be started.
     pub(super) async fn says(&self, clock: &Clock, arguments: &[&str]) -> Result<Said> {
-        let mut words = clock.words();
+        let mut words = [clock.variables(), vec!["nsenter".into()]].concat();
         words.extend(self.command(&self.programs.cli()));
         words.extend(arguments.iter().map(|one| (*one).into()));
         Cli::new("env".into()).run(&words).await
@@ -152,7 +153,9 @@ impl Computer {
         arguments: &[&str],
     ) -> Result<()> {
         let mut command = Command::new("env");
-        command.args(clock.words()).args(self.command(program));
+        command
+            .args([clock.variables(), vec!["nsenter".into()]].concat())
+            .args(self.command(program));
         command.args(arguments);
         let name = format!("{what} of {}", self.name);
         let log = self.log(what);
@@ -178,41 +181,5 @@ impl Computer {
         for mut process in self.running.drain(..) {
             process.stopped(STOP_LIMIT).await;
         }
-    }
-}
-
-/// What a process takes for the time.
-pub(super) enum Clock {
-    /// As it is.
-    Right,
-    /// So many seconds ahead, by libfaketime, in this file.
-    Ahead(i64, PathBuf),
-}
-
-impl Clock {
-    /// A clock that is wrong, if Debian's package `libfaketime` is installed.
-    pub(super) fn ahead(seconds: i64) -> Option<Self> {
-        let folders = fs::read_dir("/usr/lib").ok()?.flatten();
-        let files = folders.map(|one| one.path().join("faketime/libfaketimeMT.so.1"));
-        let file = files.into_iter().find(|file| file.exists())?;
-        Some(Self::Ahead(seconds, file))
-    }
-
-    /// For `env`, in front of a command: `nsenter` with its options follows.
-    fn words(&self) -> Vec<std::ffi::OsString> {
-        [self.variables(), vec!["nsenter".into()]].concat()
-    }
-
-    /// What `env` sets for it.
-    pub(super) fn variables(&self) -> Vec<std::ffi::OsString> {
-        let mut words = Vec::new();
-        if let Self::Ahead(seconds, file) = self {
-            let mut preload = std::ffi::OsString::from("LD_PRELOAD=");
-            preload.push(file);
-            words.push(preload);
-            words.push(format!("FAKETIME={seconds:+}").into());
-            words.push("FAKETIME_DONT_FAKE_MONOTONIC=1".into());
-        }
-        words
     }
 }

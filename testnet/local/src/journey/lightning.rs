@@ -156,16 +156,17 @@ async fn settle(
     admin_browser.shows("Topped up").await?;
     let balance = admin_browser.read("#balance").await?;
     ensure!(balance.starts_with("900"), "the tab has {balance}");
-    admin_browser.open(&format!("{home}desk")).await?;
-    admin_browser.touch("#lightning summary").await?;
-    admin_browser.write("#lightning [name=sats]", "900").await?;
+    admin_browser.open(&format!("{home}desk/bitcoin")).await?;
+    admin_browser.press("Pay what you owe").await?;
+    admin_browser.enter(&[("Amount", "900")]).await?;
     admin_browser.check_page("lightning-desk").await?;
-    admin_browser.touch("#settle").await?;
+    admin_browser.press("Pay").await?;
     until(LIMIT, "the debt to be as before", async || {
         Ok((owed().await? == before).then_some(()))
     })
     .await?;
-    admin_browser.touch(".loss button").await?;
+    admin_browser.open(&format!("{home}desk/machines")).await?;
+    admin_browser.press("I have seen it").await?;
     until(LIMIT, "the loss to be off the list", async || {
         Ok((!cli.line("doctor").await?.to_string().contains("dismiss")).then_some(()))
     })

@@ -114,6 +114,12 @@ impl Mailbox {
         .await
     }
 
+    /// The text of any email with these words, whenever it has come.
+    pub(super) async fn find(&mut self, words: &str) -> Result<String> {
+        self.seen = 0;
+        self.next(words).await
+    }
+
     /// The next code.
     pub(super) async fn code(&mut self) -> Result<String> {
         let mail = self.next("Your code").await?;

@@ -32,10 +32,9 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     phone.touch("#join").await?;
     let code = phone.read("#code").await?;
     phone.check_page("member-code").await?;
-    admin_browser.open(&format!("{home}/desk")).await?;
+    admin_browser.open(&format!("{home}/desk/register")).await?;
     let bob = register(&admin_browser, &code).await?;
-    phone.read("#balance").await?;
-
+    phone.reload_until("My tab").await?;
     story.step("Bob pays cash, and buys on the tab with one touch");
     let cash = ["tab", "cash", &bob, "--sats", "10000", "--reason", "cash"];
     federation.cli().json(&cash).await?;
@@ -56,9 +55,11 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     let code = second.read("#code").await?;
     admit(&phone, &code).await?;
     second.read("#balance").await?;
-    phone.read("#devices li:nth-child(2) button").await?;
+    phone.shows("Added the key.").await?;
+    phone.press_near("tablet", "Revoke").await?;
     phone.check_page("member-devices").await?;
-    phone.touch("#devices li:nth-child(2) button").await?;
+    phone.press("Revoke").await?;
+    phone.shows("Revoked the key.").await?;
     second.open(&me).await?;
     second.read("#knock").await?;
     for browser in [admin_browser, phone, second] {
@@ -88,8 +89,8 @@ async fn register(admin_browser: &Browser<'_>, code: &str) -> Result<String> {
         .await?;
     admin_browser.touch("#find").await?;
     let id = admin_browser.read("#member-id").await?;
-    admin_browser.write("[name='member.name']", "Bob").await?;
-    admin_browser.touch("#register").await?;
+    admin_browser.enter(&[("Name", "Bob")]).await?;
+    admin_browser.press("Make them a member").await?;
     Ok(id)
 }
 

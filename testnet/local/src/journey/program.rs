@@ -70,7 +70,7 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
         posted(federation).await? == LIST_PRICE,
         "one operator has set a price"
     );
-    admin_browser.open(&format!("{home}desk")).await?;
+    admin_browser.open(&(home + "desk/federation")).await?;
     admin_browser.shows("runs the module with SHA-256").await?;
     admin_browser.check_page("program-proposed").await?;
 
@@ -222,7 +222,7 @@ async fn looping(
         .await?;
     admin_browser.shows("it ran out of fuel").await?;
     admin_browser.check_page("program-fault").await?;
-    admin_browser.touch("#program-heat .rows button").await?;
+    admin_browser.press("Run version 1").await?;
     until(LIMIT, "version 1 to set the price again", async || {
         Ok(RULE_PRICES
             .contains(&posted(federation).await?)

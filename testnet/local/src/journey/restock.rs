@@ -68,7 +68,7 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
 
     story.step("She counts two fewer than expected, says why, and fills each slot");
     let refused = fill(&phone).await?;
-    prints(federation, "doctor", "m1: fridge is 11.5 °C").await?;
+    prints(federation, "doctor", "M1: fridge is 11.5 °C").await?;
     let slots = federation.client()?.machine(MACHINE).await?.slots;
     let shrinkage: u64 = slots.iter().map(|slot| slot.shrinkage).sum();
     ensure!(
@@ -91,11 +91,11 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
 /// Returns what is to be taken along.
 async fn pick(phone: &Browser<'_>, home: &str) -> Result<Vec<String>> {
     phone.open(&format!("{home}desk/stock")).await?;
-    phone.touch("#route summary").await?;
+    phone.press("Plan a route").await?;
     phone.fill("id", "monday").await?;
-    phone.write("#route select", MACHINE).await?;
+    phone.enter(&[("Stop 1", "M1")]).await?;
     phone.check_page("restock-route").await?;
-    phone.touch("#route button").await?;
+    phone.press("Save").await?;
     phone.touch("#route-monday").await?;
     phone.read("#route-monday[aria-current]").await?;
     phone.check_page("restock-pick").await?;
@@ -103,7 +103,6 @@ async fn pick(phone: &Browser<'_>, home: &str) -> Result<Vec<String>> {
         .read("#bring")
         .await?
         .lines()
-        .skip(1)
         .map(str::to_owned)
         .collect();
     ensure!(
@@ -120,15 +119,16 @@ async fn fill(phone: &Browser<'_>) -> Result<String> {
         phone.fill(name, text).await?;
     }
     phone.write("[name=best_before]", "11112098").await?;
-    phone.touch("#keep").await?;
+    phone.press("Save and go on").await?;
     let refused = phone.read("form .fault").await?;
     ensure!(refused.contains("20 were expected, not 18"), "{refused}");
     phone.fill("reason", "Two burst in the frost").await?;
     phone.check_page("restock-count").await?;
     for slot in ["A1", "A2", "A3"] {
-        phone.touch(&format!("#slot-{slot} #keep")).await?;
+        phone.read(&format!("#slot-{slot}")).await?;
+        phone.press("Save and go on").await?;
     }
-    phone.read("#done").await?;
+    phone.read("#last").await?;
     phone
         .shows("2 missing, 2 put in (Two burst in the frost)")
         .await?;

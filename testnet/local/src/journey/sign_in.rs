@@ -101,10 +101,10 @@ pub(super) async fn go(stage: Stage<'_>, mut mailbox: Mailbox) -> Result<Value> 
 /// The link, as a camera reads it.
 async fn invite(admin_browser: &Browser<'_>, home: &str) -> Result<String> {
     admin_browser.open(&format!("{home}desk/people")).await?;
-    admin_browser.touch("#site-alpha .invite summary").await?;
+    admin_browser.press("Create an invitation link").await?;
     admin_browser.check_page("sign-in-people").await?;
-    admin_browser.touch("#site-alpha .invite button").await?;
-    admin_browser.touch("#invite").await?;
+    admin_browser.press("Continue").await?;
+    admin_browser.press("Create the link").await?;
     admin_browser.read("#link").await?;
     admin_browser.check_page("sign-in-invitation").await?;
     admin_browser.scan().await

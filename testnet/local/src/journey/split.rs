@@ -133,13 +133,11 @@ async fn sign(federation: &Federation, id: &str, member: &str) -> Result<()> {
 
 async fn price(admin_browser: &Browser<'_>, home: &str) -> Result<()> {
     admin_browser.open(&format!("{home}desk/prices")).await?;
-    admin_browser.fill("id", "Gala").await?;
+    let list = [("Name", "Gala"), ("Club-Mate", &PRICE_SATS.to_string())];
     admin_browser
-        .fill("of-club-mate", &PRICE_SATS.to_string())
+        .dialog("Add a price list", &list, "Save")
         .await?;
-    admin_browser.touch("#next").await?;
-    admin_browser.touch("#set").await?;
-    admin_browser.read("#list-gala").await?;
+    admin_browser.shows("Saved the price list").await?;
     admin_browser.check_page("split-prices").await
 }
 

@@ -229,7 +229,7 @@ async fn outage(
     prints(
         stage,
         "doctor",
-        "add-on camera of alpha: Release 1 cannot run",
+        "add-on camera of alpha is not running. Release 1 cannot run",
     )
     .await?;
     stage.vend(SLOT_SATS).await?;

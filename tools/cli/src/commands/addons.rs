@@ -4,10 +4,9 @@ use std::io::{Read, Write};
 
 use clap::{Args, Subcommand};
 use dctrl_proto::v1::{
-    Addon, AddonName, AddonRemove, AddonSet, ConsoleInput, ExecRequest, MemberId, SiteId,
-    bus_body::Event,
+    Addon, AddonName, AddonSet, ConsoleInput, ExecRequest, MemberId, SiteId, bus_body::Event,
 };
-use dctrl_ui::{features::program::health, terminal::table::printable};
+use dctrl_ui::{features::program::health, terminal::safe::printable};
 use serde_json::json;
 use tokio::sync::mpsc;
 use tokio_stream::wrappers::ReceiverStream;
@@ -39,15 +38,6 @@ pub enum AddonsCommand {
         /// Who may open its pages; staff at first
         #[arg(long = "for", value_enum, ignore_case = true)]
         shown_to: Option<For>,
-        /// How to submit.
-        #[command(flatten)]
-        submit: SubmitArgs,
-    },
-    /// Stop one for good
-    Remove {
-        /// Which.
-        #[command(flatten)]
-        which: Which,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
@@ -107,17 +97,6 @@ pub async fn run(context: &mut Context, command: AddonsCommand) -> Result<(), Fa
                 ));
             }
             submit_and_show(context, &submit, &set).await
-        }
-        AddonsCommand::Remove { which, submit } => {
-            submit_and_show(
-                context,
-                &submit,
-                &AddonRemove {
-                    site_id: which.site,
-                    id: which.id,
-                },
-            )
-            .await
         }
         AddonsCommand::Log(which) => {
             let log = which

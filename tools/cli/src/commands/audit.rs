@@ -10,7 +10,7 @@ use clap::Args;
 use dctrl_ledger::{MemoryState, audit, query};
 use dctrl_proto::v1::{Account, JournalEntry, MemberId, Sats, SignedSats, TabView};
 use dctrl_ui::terminal::{
-    table::printable,
+    safe::printable,
     text::{sats, signed_sats, time},
 };
 use serde::Serialize;

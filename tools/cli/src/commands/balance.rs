@@ -2,7 +2,8 @@
 
 use clap::Args;
 use dctrl_proto::v1::{Balances, GetBalancesRequest};
-use dctrl_ui::terminal::{table::Table, text::grouped};
+use dctrl_ui::table::Table;
+use dctrl_ui::terminal::text::grouped;
 
 use crate::{context::Context, failure::Failure};
 
@@ -35,7 +36,7 @@ fn human(balances: &Balances) -> String {
         table.row([account.name.clone(), grouped(account.balance_sats.0)]);
     }
     table.row(["sum of these".to_owned(), grouped(balances.sum_sats.0)]);
-    format!("{table}at height {}\n", balances.height)
+    table.to_string()
 }
 
 #[cfg(test)]
@@ -63,7 +64,6 @@ ACCOUNT           SATS
 assets:bitcoin   1,500
 income:vends    -1,500
 sum of these         0
-at height 5
 ";
         assert_eq!(human(&balances), expected);
     }

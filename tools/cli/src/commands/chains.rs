@@ -6,14 +6,12 @@ use dctrl_proto::{
     genesis::cluster_id,
     side::{self, anchor_key},
     v1::{
-        Anchor, ChainsClose, ChainsCreate, GetReadingsRequest, MachineId, ReadingProof, Readings,
-        SideChain, SiteId, bus_body::Event,
+        Anchor, ChainsCreate, GetReadingsRequest, MachineId, ReadingProof, Readings, SideChain,
+        SiteId, bus_body::Event,
     },
 };
-use dctrl_ui::terminal::{
-    table::{Table, printable},
-    text::time,
-};
+use dctrl_ui::table::Table;
+use dctrl_ui::terminal::{safe::printable, text::time};
 use prost::Message;
 use serde_json::json;
 
@@ -34,14 +32,6 @@ pub enum ChainsCommand {
     Create(CreateArgs),
     /// List a machine's readings, newest first
     Readings(ReadingsArgs),
-    /// End one; its nodes keep its folder
-    Close {
-        /// The chain
-        name: String,
-        /// How to submit.
-        #[command(flatten)]
-        submit: SubmitArgs,
-    },
 }
 
 /// A new chain.
@@ -126,16 +116,6 @@ pub async fn run(context: &mut Context, command: ChainsCommand) -> Result<(), Fa
                     .unwrap_or(u32::MAX),
             };
             submit_and_show(context, &args.submit, &create).await
-        }
-        ChainsCommand::Close { name, submit } => {
-            submit_and_show(
-                context,
-                &submit,
-                &ChainsClose {
-                    name: folded(&name),
-                },
-            )
-            .await
         }
         ChainsCommand::Readings(args) => readings(context, args).await,
     }

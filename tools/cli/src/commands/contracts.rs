@@ -9,14 +9,15 @@ use clap::Subcommand;
 use dctrl_proto::genesis::cluster_id;
 use dctrl_proto::text;
 use dctrl_proto::v1::{
-    ContractDecline, ContractKind, ContractList, ContractNotice, ContractPropose, ContractReply,
-    ContractSign, ContractTerms, ContractVersion, GetContractRequest, ListContractsRequest,
-    MachineId, MemberId, SiteId,
+    ContractDecline, ContractKind, ContractList, ContractPropose, ContractReply, ContractSign,
+    ContractTerms, ContractVersion, GetContractRequest, ListContractsRequest, MachineId, MemberId,
+    SiteId,
 };
+use dctrl_ui::table::Table;
 use dctrl_ui::{
     features::contract as words,
     terminal::{
-        table::{Table, printable, prose},
+        safe::{printable, prose},
         text::or_dash,
     },
 };
@@ -82,14 +83,6 @@ pub enum ContractsCommand {
         /// Why
         #[arg(long)]
         reason: Option<String>,
-        /// How to submit.
-        #[command(flatten)]
-        submit: SubmitArgs,
-    },
-    /// End it as early as its terms allow
-    Notice {
-        /// The contract
-        id: String,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
@@ -188,9 +181,6 @@ pub async fn run(global: &Global, command: ContractsCommand) -> Result<(), Failu
                 },
             )
             .await
-        }
-        ContractsCommand::Notice { id, submit } => {
-            submit_and_show(context, &submit, &ContractNotice { contract_id: id }).await
         }
         ContractsCommand::Export { id, file, number } => {
             copy::export(context, &id, number, &file).await

@@ -2,31 +2,19 @@
 
 use clap::Subcommand;
 use dctrl_proto::consent::SINCE_VERSION;
-use dctrl_proto::v1::{Cover, DebtSettle, GetBalancesRequest, Sats};
+use dctrl_proto::v1::{Cover, GetBalancesRequest, Sats};
 use dctrl_ui::features::cover;
-use dctrl_ui::terminal::{
-    table::Table,
-    text::{grouped, plain},
-};
+use dctrl_ui::table::Table;
+use dctrl_ui::terminal::text::{grouped, plain};
 
 use crate::context::Context;
 use crate::failure::Failure;
-use crate::submit::{SubmitArgs, submit_and_show};
 
 /// What operators owe for cash, Lightning and credit.
 #[derive(Debug, Subcommand)]
 pub enum DebtsCommand {
     /// Show each operator's debt and limit, and whether the wallet covers what is owed
     List,
-    /// Pay off your debt from your tab, with sats that have reached the wallet
-    Settle {
-        /// How much
-        #[arg(long, value_parser = dctrl_ui::parse::sats)]
-        sats: Sats,
-        /// How to submit.
-        #[command(flatten)]
-        submit: SubmitArgs,
-    },
 }
 
 /// Runs `dctrl debts …`.
@@ -41,9 +29,6 @@ pub async fn run(context: &mut Context, command: DebtsCommand) -> Result<(), Fai
                 .await?;
             let cover = load(context).await?.unwrap_or_default();
             context.out.show(&cover, human)
-        }
-        DebtsCommand::Settle { sats, submit } => {
-            submit_and_show(context, &submit, &DebtSettle { sats }).await
         }
     }
 }

@@ -14,10 +14,9 @@ use dctrl_proto::{
     genesis::cluster_id,
     proposal::decision_id,
     v1::{
-        Decision, DecisionApprove, DecisionPropose, DecisionWithdraw, FederationPart,
-        FederationPause, FederationResume, FederationRules, KeyRecovery, LightningTerms, MachineId,
-        MemberChange, MemberId, OpenDecision, Sats, SiteId, SiteOwner, bus_body::Event,
-        decision::Kind,
+        Decision, DecisionApprove, DecisionPropose, FederationPart, FederationPause,
+        FederationResume, FederationRules, KeyRecovery, LightningTerms, MachineId, MemberChange,
+        MemberId, OpenDecision, Sats, SiteId, SiteOwner, bus_body::Event, decision::Kind,
     },
 };
 use dctrl_ui::features::decisions::present;
@@ -164,8 +163,6 @@ pub enum DecisionsCommand {
     },
     /// Approve a proposal; it holds as soon as enough have
     Approve(IdArgs),
-    /// Take back a proposal or your approval, or object to a new key for yourself
-    Withdraw(IdArgs),
     /// Stop all sales, payouts or sign-ins at once, alone; it takes a decision to go on
     Pause {
         /// What stops
@@ -281,10 +278,6 @@ pub async fn run(context: &mut Context, command: DecisionsCommand) -> Result<(),
             propose(context, Kind::Release(release), 0, args).await
         }
         DecisionsCommand::Approve(args) => approve(context, args).await,
-        DecisionsCommand::Withdraw(args) => {
-            let decision_id = args.id;
-            submit_and_show(context, &args.submit, &DecisionWithdraw { decision_id }).await
-        }
         DecisionsCommand::Pause {
             part,
             reason,

@@ -2,13 +2,11 @@
 
 use clap::{Args, Subcommand};
 use dctrl_proto::fob::short;
-use dctrl_proto::v1::{Door, DoorOpen, DoorSet, ListPassagesRequest, MachineId, PassageList};
+use dctrl_proto::v1::{DoorSet, ListPassagesRequest, MachineId, PassageList};
+use dctrl_ui::table::Table;
 use dctrl_ui::{
     features::door,
-    terminal::{
-        table::Table,
-        text::{or_dash, time},
-    },
+    terminal::text::{or_dash, time},
 };
 use serde_json::json;
 
@@ -25,14 +23,6 @@ pub enum DoorsCommand {
     List,
     /// Make a registered machine a door, or change one. What is not said stays
     Set(SetArgs),
-    /// Open one without a fob
-    Open {
-        /// The door
-        machine_id: MachineId,
-        /// How to submit.
-        #[command(flatten)]
-        submit: SubmitArgs,
-    },
     /// Who came, and whether it opened; of a vending machine the unknown fobs
     Log {
         /// The door or machine
@@ -75,9 +65,6 @@ pub async fn run(context: &mut Context, command: DoorsCommand) -> Result<(), Fai
     match command {
         DoorsCommand::List => list(context).await,
         DoorsCommand::Set(args) => set(context, args).await,
-        DoorsCommand::Open { machine_id, submit } => {
-            submit_and_show(context, &submit, &DoorOpen { machine_id }).await
-        }
         DoorsCommand::Log { machine_id, limit } => {
             let answer = passages(context, machine_id, limit).await?;
             let mut table = Table::new(&["TIME", "FOB", "MEMBER", "WHAT"]);
@@ -134,12 +121,7 @@ async fn set(context: &mut Context, args: SetArgs) -> Result<(), Failure> {
         .await?
         .pop()
         .and_then(|view| view.door);
-    let before = before.unwrap_or_else(|| Door {
-        name: args.machine_id.to_string(),
-        roles: vec!["member".to_owned()],
-        offline_hours: 72,
-        ..Door::default()
-    });
+    let before = before.unwrap_or_else(|| door::new_door(args.machine_id.to_string()));
     let roles = args.roles.unwrap_or(before.roles);
     let set = DoorSet {
         machine_id: args.machine_id,

@@ -5,24 +5,22 @@ mod statement;
 use clap::Subcommand;
 use dctrl_email_templates as templates;
 use dctrl_proto::v1::{
-    Club, DuesDecide, DuesDispute, DuesInvoice, DuesPay, DuesTransfer, MemberId, MembershipReply,
-    MembershipView, Sats, SiteId,
+    Club, DuesInvoice, DuesPay, DuesTransfer, MemberId, MembershipReply, MembershipView, Sats,
+    SiteId,
 };
+use dctrl_ui::table::Table;
 use dctrl_ui::{
     features::dues,
     format::money,
     parse,
-    terminal::{
-        table::{Table, printable},
-        text::or_dash,
-    },
+    terminal::{safe::printable, text::or_dash},
 };
 use serde_json::json;
 
+use crate::clubs;
 use crate::context::Context;
 use crate::failure::Failure;
 use crate::submit::{SubmitArgs, submit_and_show};
-use crate::{clubs, sheets};
 
 /// Invoices of a club's members.
 #[derive(Debug, Subcommand)]
@@ -60,33 +58,6 @@ pub enum DuesCommand {
         /// It has gone back, or was recorded by mistake
         #[arg(long)]
         returned: bool,
-        /// How to submit.
-        #[command(flatten)]
-        submit: SubmitArgs,
-    },
-    /// Object to an invoice of yours
-    Dispute {
-        /// The invoice's id
-        invoice_id: String,
-        /// How to submit.
-        #[command(flatten)]
-        submit: SubmitArgs,
-    },
-    /// Let off what is open of an invoice
-    Waive {
-        /// The invoice's id
-        invoice_id: String,
-        /// How to submit.
-        #[command(flatten)]
-        submit: SubmitArgs,
-    },
-    /// Give more time for an invoice; that ends its lock or dispute
-    Extend {
-        /// The invoice's id
-        invoice_id: String,
-        /// The day by which to pay [default: as for a new invoice]
-        #[arg(long, value_name = "DAY", value_parser = sheets::day)]
-        until: Option<String>,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
@@ -130,29 +101,6 @@ pub(crate) async fn run(context: &mut Context, command: DuesCommand) -> Result<(
                 amount,
                 id,
                 returned,
-            };
-            submit_and_show(context, &submit, &action).await
-        }
-        DuesCommand::Dispute { invoice_id, submit } => {
-            submit_and_show(context, &submit, &DuesDispute { invoice_id }).await
-        }
-        DuesCommand::Waive { invoice_id, submit } => {
-            let action = DuesDecide {
-                invoice_id,
-                waive: true,
-                pay_by: String::new(),
-            };
-            submit_and_show(context, &submit, &action).await
-        }
-        DuesCommand::Extend {
-            invoice_id,
-            until,
-            submit,
-        } => {
-            let action = DuesDecide {
-                invoice_id,
-                waive: false,
-                pay_by: until.unwrap_or_default(),
             };
             submit_and_show(context, &submit, &action).await
         }

@@ -1,22 +1,16 @@
 //! `dctrl assets`: equipment that sites lend to members.
 
 use clap::{Args, Subcommand};
-use dctrl_proto::v1::{
-    Asset, AssetLend, AssetMove, AssetReserve, AssetSet, GetInventoryRequest, Inventory, MemberId,
-    SiteId,
-};
+use dctrl_proto::v1::{Asset, AssetSet, GetInventoryRequest, Inventory, MemberId, SiteId};
 use dctrl_ui::features::names::Names;
+use dctrl_ui::table::Table;
 use dctrl_ui::{
     features::inventory,
-    terminal::{
-        table::{Table, printable},
-        text::time,
-    },
+    terminal::{safe::printable, text::time},
 };
 
 use crate::context::Context;
 use crate::failure::Failure;
-use crate::sheets;
 use crate::submit::{SubmitArgs, submit_and_show};
 
 /// Keys and tools that sites lend.
@@ -38,45 +32,6 @@ pub enum EquipmentCommand {
     },
     /// List one, or change what is named here
     Set(SetArgs),
-    /// Hand one out, or give more time
-    Lend {
-        /// Which.
-        #[command(flatten)]
-        which: Which,
-        /// Who gets it
-        member: MemberId,
-        /// The last day [default: none]
-        #[arg(long, value_name = "DAY", value_parser = sheets::day)]
-        until: Option<String>,
-    },
-    /// Take one back
-    Back(Which),
-    /// Reserve one for yourself
-    Reserve {
-        /// Which.
-        #[command(flatten)]
-        which: Which,
-        /// The first day
-        #[arg(value_parser = sheets::day)]
-        from: String,
-        /// The last day [default: the first]
-        #[arg(value_parser = sheets::day)]
-        until: Option<String>,
-        /// Cancel the reservation that begins on that day
-        #[arg(long)]
-        cancel: bool,
-    },
-    /// Send one to another site
-    Move {
-        /// Which.
-        #[command(flatten)]
-        which: Which,
-        /// The site
-        site: SiteId,
-        /// It has come there
-        #[arg(long)]
-        arrived: bool,
-    },
 }
 
 /// One asset.
@@ -126,51 +81,6 @@ pub async fn run(context: &mut Context, command: EquipmentCommand) -> Result<(),
             context.out.show(&found, history)
         }
         EquipmentCommand::Set(args) => set(context, args).await,
-        EquipmentCommand::Lend {
-            which,
-            member,
-            until,
-        } => {
-            let lend = AssetLend {
-                asset_id: which.id,
-                member_id: member,
-                until_on: until.unwrap_or_default(),
-            };
-            submit_and_show(context, &which.submit, &lend).await
-        }
-        EquipmentCommand::Back(which) => {
-            let back = AssetLend {
-                asset_id: which.id,
-                ..AssetLend::default()
-            };
-            submit_and_show(context, &which.submit, &back).await
-        }
-        EquipmentCommand::Reserve {
-            which,
-            from,
-            until,
-            cancel,
-        } => {
-            let reserve = AssetReserve {
-                asset_id: which.id,
-                from_on: from,
-                until_on: until.unwrap_or_default(),
-                cancel,
-            };
-            submit_and_show(context, &which.submit, &reserve).await
-        }
-        EquipmentCommand::Move {
-            which,
-            site,
-            arrived,
-        } => {
-            let moved = AssetMove {
-                asset_id: which.id,
-                site_id: site,
-                arrived,
-            };
-            submit_and_show(context, &which.submit, &moved).await
-        }
     }
 }
 

@@ -7,7 +7,7 @@ use dctrl_proto::v1::{BusBody, GetStatusRequest, Payment, Refund, TabView, bus_b
 use dctrl_ui::{
     features::program::{health, state},
     terminal::{
-        table::printable,
+        safe::printable,
         text::{self, payment_state, sats, short, signed_sats, time, vend_state, words},
     },
 };

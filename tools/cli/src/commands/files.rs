@@ -5,13 +5,10 @@ use std::{fs::File, io::Write, path::PathBuf};
 use clap::Subcommand;
 use dctrl_proto::{
     program::digest,
-    v1::{FileName, FilePiece, FileRemove, SiteFile, SiteId, bus_body::Event},
+    v1::{FileName, FilePiece, SiteFile, SiteId, bus_body::Event},
 };
-use dctrl_ui::{
-    features::program::shown_to,
-    format::number::size,
-    terminal::{table::Table, text},
-};
+use dctrl_ui::table::Table;
+use dctrl_ui::{features::program::shown_to, format::number::size, terminal::text};
 use serde_json::json;
 
 use super::records;
@@ -60,16 +57,6 @@ pub enum FilesCommand {
         /// Where it is written; nothing is overwritten
         #[arg(long, value_name = "FILE")]
         to: Option<PathBuf>,
-    },
-    /// Remove one
-    Remove {
-        /// The site
-        site: SiteId,
-        /// Its name there
-        name: String,
-        /// How to submit.
-        #[command(flatten)]
-        submit: SubmitArgs,
     },
 }
 
@@ -130,17 +117,6 @@ pub async fn run(context: &mut Context, command: FilesCommand) -> Result<(), Fai
             submit_and_show(context, &submit, &put).await
         }
         FilesCommand::Get { site, name, to } => get(context, &site, &name, to).await,
-        FilesCommand::Remove { site, name, submit } => {
-            submit_and_show(
-                context,
-                &submit,
-                &FileRemove {
-                    site_id: site,
-                    name,
-                },
-            )
-            .await
-        }
     }
 }
 

@@ -10,13 +10,11 @@ use dctrl_proto::fob::short;
 use dctrl_proto::v1::{
     Fob, FobAdd, FobAllow, FobRevoke, FobSet, ListFobsRequest, MachineId, MemberId, Sats, SiteId,
 };
+use dctrl_ui::table::Table;
 use dctrl_ui::{
     features::door,
     parse::{self, Digits},
-    terminal::{
-        table::Table,
-        text::{or_dash, time},
-    },
+    terminal::text::{or_dash, time},
 };
 use serde_json::json;
 

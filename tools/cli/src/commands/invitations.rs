@@ -8,16 +8,14 @@ use dctrl_proto::{
     genesis::cluster_id,
     member_key::{invitation_id, invitation_proof_bytes, opaque_member_id},
     v1::{
-        Decision, DecisionPropose, Invitation, InvitationAccept, InvitationCancel, InvitationMake,
-        IssuedInvitation, MemberId, SiteId, bus_body::Event, decision::Kind,
+        Decision, DecisionPropose, Invitation, InvitationAccept, InvitationMake, IssuedInvitation,
+        MemberId, SiteId, bus_body::Event, decision::Kind,
     },
 };
+use dctrl_ui::table::Table;
 use dctrl_ui::{
     components::qr,
-    terminal::{
-        table::Table,
-        text::{or_dash, time},
-    },
+    terminal::text::{or_dash, time},
 };
 use prost::Message;
 use serde_json::json;
@@ -26,7 +24,7 @@ use super::{decisions::DAY_MS, records, sites};
 use crate::{
     context::Context,
     failure::Failure,
-    submit::{SubmitArgs, describe, submit, submit_and_show, submit_as},
+    submit::{SubmitArgs, describe, submit, submit_as},
 };
 
 /// Days for which the other operators can approve an invitation at most.
@@ -39,14 +37,6 @@ pub enum InvitationsCommand {
     List,
     /// Print a link and its QR code
     Make(MakeArgs),
-    /// Take one back
-    Cancel {
-        /// Its id
-        invitation_id: String,
-        /// How to submit.
-        #[command(flatten)]
-        submit: SubmitArgs,
-    },
     /// Join with your key file
     Accept {
         /// The link, or the code at its end
@@ -112,10 +102,6 @@ pub async fn run(context: &mut Context, command: InvitationsCommand) -> Result<(
                 .show(&json!({"invitations": all}), |_| human(&all))
         }
         InvitationsCommand::Make(args) => make(context, args).await,
-        InvitationsCommand::Cancel {
-            invitation_id,
-            submit,
-        } => submit_and_show(context, &submit, &InvitationCancel { invitation_id }).await,
         InvitationsCommand::Accept {
             link,
             member,

@@ -11,7 +11,7 @@ use std::{
 
 use clap::Subcommand;
 use dctrl_auth::Identity;
-use dctrl_proto::v1::{KeyRevoke, TokenRevoke};
+use dctrl_proto::v1::KeyRevoke;
 use serde::Serialize;
 
 use crate::{
@@ -50,14 +50,6 @@ pub enum KeyCommand {
         #[arg(long)]
         once: bool,
     },
-    /// End a token of yours at every node, with its streams
-    RevokeToken {
-        /// Its id, as `token --json` prints it
-        id: String,
-        /// How to submit.
-        #[command(flatten)]
-        submit: SubmitArgs,
-    },
     /// Show the public keys of a key file
     Show {
         /// The key file
@@ -86,9 +78,6 @@ pub async fn run(global: &Global, command: KeyCommand) -> Result<(), Failure> {
         }
         KeyCommand::Token { scopes, once } => {
             return token::show(&mut Context::new(global)?, scopes, once);
-        }
-        KeyCommand::RevokeToken { id, submit } => {
-            return submit_and_show(&mut Context::new(global)?, &submit, &TokenRevoke { id }).await;
         }
         KeyCommand::New { file } => {
             let identity = Identity::generate().map_err(anyhow::Error::from)?;
@@ -123,7 +112,9 @@ impl FromStr for KeyArg {
 
     fn from_str(text: &str) -> Result<Self, String> {
         let mut public = [0; 32];
-        if hex::decode_to_slice(text, &mut public).is_ok() {
+        // A browser's long code is its key, followed by a proof.
+        let digits = text.get(..64).filter(|_| text.len() == 192).unwrap_or(text);
+        if hex::decode_to_slice(digits, &mut public).is_ok() {
             return Ok(Self {
                 public,
                 curve: None,

@@ -4,11 +4,8 @@ mod own;
 mod top_up;
 
 use clap::Subcommand;
-use dctrl_proto::v1::{
-    LightningDismiss, LightningInvoice, LightningNode, LightningProve, LightningSettle, Sats,
-    bus_body::Event,
-};
-use dctrl_ui::{features::lightning as words, parse, terminal::table::printable};
+use dctrl_proto::v1::{LightningInvoice, LightningNode, LightningProve, bus_body::Event};
+use dctrl_ui::{features::lightning as words, terminal::safe::printable};
 use serde::Serialize;
 
 use crate::{
@@ -26,23 +23,6 @@ pub enum LightningCommand {
     Own(own::OwnCommand),
     /// Which nodes take payments, what their operators owe, and the invoices that go on
     List,
-    /// Pay from your tab what you owe for payments that your node has taken
-    Settle {
-        /// How much
-        #[arg(long, value_parser = parse::sats)]
-        sats: Sats,
-        /// How to submit.
-        #[command(flatten)]
-        submit: SubmitArgs,
-    },
-    /// Take a vend whose goods came out unpaid off the operators' list
-    Dismiss {
-        /// The vend's id
-        vend: String,
-        /// How to submit.
-        #[command(flatten)]
-        submit: SubmitArgs,
-    },
     /// Ask for an invoice whose payment is credited to your tab
     TopUp(top_up::TopUpArgs),
     /// Get a top-up that your wallet has paid and that is not on your tab
@@ -80,17 +60,6 @@ pub async fn run(global: &Global, command: LightningCommand) -> Result<(), Failu
             let mut context = context()?;
             let known = known(&context).await?;
             context.out.show(&known, list)
-        }
-        LightningCommand::Settle { sats, submit } => {
-            submit_and_show(&mut context()?, &submit, &LightningSettle { sats }).await
-        }
-        LightningCommand::Dismiss { vend, submit } => {
-            submit_and_show(
-                &mut context()?,
-                &submit,
-                &LightningDismiss { invoice_id: vend },
-            )
-            .await
         }
         LightningCommand::TopUp(args) => top_up::run(&mut context()?, args).await,
         LightningCommand::Prove { preimage, submit } => {

@@ -4,15 +4,15 @@ use clap::Subcommand;
 use dctrl_host::clock::now_ms;
 use dctrl_proto::task_list::Replica;
 use dctrl_proto::v1::{
-    BudgetMove, ListLeave, ListPromiseListsRequest, ListSet, MemberId, Promise, PromiseChanges,
-    PromiseLists, Sats, SiteId,
+    ListLeave, ListPromiseListsRequest, ListSet, MemberId, Promise, PromiseChanges, PromiseLists,
+    SiteId,
 };
 use dctrl_ui::features::names::Names;
+use dctrl_ui::table::Table;
 use dctrl_ui::{
     features::task as words,
-    parse,
     terminal::{
-        table::{Table, printable},
+        safe::printable,
         text::{or_dash, sats},
     },
 };
@@ -62,20 +62,6 @@ pub enum ListsCommand {
         /// Remove one of your own for good, with all that has ended on it
         #[arg(long)]
         remove: bool,
-        /// How to submit.
-        #[command(flatten)]
-        submit: SubmitArgs,
-    },
-    /// Put sats from your tab into a site's budget for rewards
-    Budget {
-        /// The site
-        site: SiteId,
-        /// How many
-        #[arg(value_parser = parse::sats)]
-        sats: Sats,
-        /// Take them out, as the site's operator
-        #[arg(long)]
-        out: bool,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
@@ -153,23 +139,6 @@ pub async fn run(context: &mut Context, command: ListsCommand) -> Result<(), Fai
         } => {
             let list_id = id(context, &list).await?;
             submit_and_show(context, &submit, &ListLeave { list_id, remove }).await
-        }
-        ListsCommand::Budget {
-            site,
-            sats,
-            out,
-            submit,
-        } => {
-            submit_and_show(
-                context,
-                &submit,
-                &BudgetMove {
-                    site_id: site,
-                    sats,
-                    out,
-                },
-            )
-            .await
         }
     }
 }

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use clap::Args;
 use dctrl_proto::v1::{LogLine, LogPage, LogRequest};
-use dctrl_ui::{format::date, terminal::table::printable};
+use dctrl_ui::{format::date, terminal::safe::printable};
 use serde_json::json;
 
 use crate::{context::Context, failure::Failure, local};

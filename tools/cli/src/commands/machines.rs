@@ -7,12 +7,10 @@ use dctrl_auth::Identity;
 use dctrl_proto::v1::{
     ListRequest, Machine, MachineId, MachineList, MachineReset, MachineSet, MachineView, SiteId,
 };
+use dctrl_ui::table::Table;
 use dctrl_ui::{
     features::cash,
-    terminal::{
-        table::Table,
-        text::{or_dash, short_text, time},
-    },
+    terminal::text::{or_dash, short_text, time},
 };
 
 use super::{find_row, status::yes};
@@ -208,7 +206,7 @@ fn conditions(list: &MachineList) -> String {
             .map(|words| format!("ALARM: {words}"));
         for words in needs.chain(calm).chain(one.cash.iter().map(cash::inside)) {
             lines +=
-                &(dctrl_ui::terminal::table::printable(&format!("{}: {words}", one.machine_id))
+                &(dctrl_ui::terminal::safe::printable(&format!("{}: {words}", one.machine_id))
                     + "\n");
         }
     }
@@ -269,9 +267,8 @@ fn human(list: &MachineList) -> String {
         }
     }
     format!(
-        "{machines}\n{slots}{}at height {}\n{}",
+        "{machines}\n{slots}{}{}",
         conditions(list),
-        list.height,
         more(&list.next)
     )
 }
@@ -317,7 +314,6 @@ m1       alpha  no: no heartbeat  -          -         0    1
 
 MACHINE  SLOT  PRODUCT    STOCK  HELD  SOLD  SHRINKAGE  OF  SERVED
 m1       A1    club-mate     19     0     1          0  20  -
-at height 9
 more with --after m1
 ";
         assert_eq!(human(&list), expected);

@@ -9,8 +9,7 @@ use std::path::{Path, PathBuf};
 use clap::{Args, Subcommand};
 use dctrl_email_templates as templates;
 use dctrl_proto::v1::{
-    ClubReply, DuesInvoice, MailChoose, MailKind, MailNews, MailTemplate, MailTemplateSet,
-    MemberId, MembershipView, Sats, SiteId,
+    ClubReply, MailChoose, MailKind, MailNews, MailTemplate, MailTemplateSet, MemberId, SiteId,
 };
 
 use crate::context::Context;
@@ -226,37 +225,8 @@ fn preview(
     template: &MailTemplate,
     html: bool,
 ) -> Result<(), Failure> {
-    let club = reply.club.unwrap_or_default();
-    let (from, amount) = (
-        club.clocks().day(now_ms()).first(1),
-        club.plans.first().map_or(0, |plan| plan.amount).max(1),
-    );
-    let invoice = DuesInvoice {
-        id: "example.0001".to_owned(),
-        from_on: from.to_string(),
-        to_on: from.first(1).plus(-1).to_string(),
-        pay_by: from.to_string(),
-        lock_on: from.plus(22).to_string(),
-        amount,
-        sats: if club.currency.is_empty() {
-            Sats(amount)
-        } else {
-            Sats(21_000)
-        },
-        currency: club.currency.clone(),
-        decimals: club.decimals,
-        address: "ADDRESS".to_owned(),
-        ..DuesInvoice::default()
-    };
-    let mut values = templates::invoice_values(&club, &MembershipView::default(), &invoice);
-    values.extend([
-        ("name", "Alex Example".to_owned()),
-        ("club", reply.name),
-        ("link", "https://example.org/me".to_owned()),
-    ]);
-    let opt_out = (!template.kind().is_essential()).then_some("https://example.org/mail/off");
     context.out.show(
-        &templates::render(template, &values, opt_out),
+        &templates::example(&reply, template, now_ms()),
         |it| match html {
             true => format!("{}\n", it.html),
             false => format!("Subject: {}\n\n{}", it.subject, it.text),

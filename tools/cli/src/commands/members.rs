@@ -7,13 +7,9 @@ mod records;
 
 use clap::{Subcommand, ValueEnum};
 use dctrl_proto::consent::SINCE_VERSION;
-use dctrl_proto::v1::{
-    Member, MemberId, MemberList, MemberSet, MemberStatus, MemberSuspend, SiteId,
-};
-use dctrl_ui::terminal::{
-    table::Table,
-    text::{or_dash, short, words},
-};
+use dctrl_proto::v1::{Member, MemberId, MemberList, MemberSet, MemberStatus, SiteId};
+use dctrl_ui::table::Table;
+use dctrl_ui::terminal::text::{or_dash, short, words};
 
 use super::find_row;
 use crate::{
@@ -29,17 +25,6 @@ use crate::{
 pub enum MembersCommand {
     /// Members in order of their ids
     List(PageArgs),
-    /// Suspend a member of your site
-    Suspend {
-        /// The member's id
-        member_id: MemberId,
-        /// End the suspension
-        #[arg(long)]
-        lift: bool,
-        /// How to submit.
-        #[command(flatten)]
-        submit: SubmitArgs,
-    },
     /// Register a member, or change what is named here and keep the rest
     Set {
         /// The member's id
@@ -119,11 +104,6 @@ pub async fn run(context: &mut Context, command: MembersCommand) -> Result<(), F
                 .await?;
             context.out.answer(&answer, human)
         }
-        MembersCommand::Suspend {
-            member_id,
-            lift,
-            submit,
-        } => submit_and_show(context, &submit, &MemberSuspend { member_id, lift }).await,
         MembersCommand::Set {
             id,
             name,
@@ -191,5 +171,5 @@ fn human(list: &MemberList) -> String {
             short(&member.key),
         ]);
     }
-    format!("{table}at height {}\n{}", list.height, more(&list.next))
+    format!("{table}{}", more(&list.next))
 }

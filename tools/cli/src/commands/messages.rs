@@ -6,7 +6,7 @@ use dctrl_proto::v1::{
 };
 use dctrl_ui::features::{message, names::Names};
 use dctrl_ui::terminal::{
-    table::{printable, prose},
+    safe::{printable, prose},
     text::time,
 };
 

@@ -1,43 +1,23 @@
 //! `dctrl offers`
 
 use clap::Subcommand;
+use dctrl_proto::v1::Offer;
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{MemberId, Offer, OfferAccept, OfferDecline};
 use dctrl_ui::features::offer;
 use dctrl_ui::terminal::{
-    table::printable,
+    safe::printable,
     text::{plain, time},
 };
 
 use super::records;
 use crate::context::Context;
 use crate::failure::Failure;
-use crate::submit::{SubmitArgs, submit_and_show};
 
 /// Roles, memberships, credit and moves of machines that wait for a member's consent.
 #[derive(Debug, Subcommand)]
 pub enum OffersCommand {
     /// The offers to you, and those that your sites have made
     List,
-    /// Agree to an offer
-    Accept {
-        /// The offer's id
-        offer: String,
-        /// How to submit.
-        #[command(flatten)]
-        submit: SubmitArgs,
-    },
-    /// Turn an offer down, or take back one that your site has made
-    Decline {
-        /// The offer's id
-        offer: String,
-        /// Whom your site has made it to [default: yourself]
-        #[arg(long, value_name = "ID")]
-        member: Option<MemberId>,
-        /// How to submit.
-        #[command(flatten)]
-        submit: SubmitArgs,
-    },
 }
 
 /// Runs `dctrl offers …`.
@@ -55,20 +35,6 @@ pub async fn run(context: &mut Context, command: OffersCommand) -> Result<(), Fa
                     .map(|one| printable(&line(one)) + "\n")
                     .collect(),
             })
-        }
-        OffersCommand::Accept { offer, submit } => {
-            submit_and_show(context, &submit, &OfferAccept { offer_id: offer }).await
-        }
-        OffersCommand::Decline {
-            offer,
-            member,
-            submit,
-        } => {
-            let decline = OfferDecline {
-                offer_id: offer,
-                member_id: member.unwrap_or_default(),
-            };
-            submit_and_show(context, &submit, &decline).await
         }
     }
 }

@@ -8,14 +8,14 @@ use dctrl_ledger::replay;
 use dctrl_proto::{
     genesis::cluster_id,
     v1::{
-        ListNodesRequest, Partner, PartnerAgree, PartnerAsk, PartnerCard, PartnerEnd, PartnerOpen,
-        PartnerPay, PartnerSettle, PartnerTerms, Sats, SiteId, bus_body::Event, decision::Kind,
+        ListNodesRequest, Partner, PartnerAgree, PartnerAsk, PartnerCard, PartnerTerms, Sats,
+        SiteId, bus_body::Event, decision::Kind,
     },
 };
 use dctrl_ui::{
     features::partner,
     parse,
-    terminal::{table::printable, text::sats},
+    terminal::{safe::printable, text::sats},
 };
 use serde_json::json;
 
@@ -27,7 +27,7 @@ use crate::{
     context::Context,
     failure::Failure,
     follow::{Wanted, follow},
-    submit::{SubmitArgs, submit, submit_and_show},
+    submit::{SubmitArgs, submit},
 };
 
 /// Other federations, whose members are guests here while ours are guests there.
@@ -39,25 +39,8 @@ pub enum PartnersCommand {
     Card(CardArgs),
     /// Propose this side's half of a contract, or other terms
     Propose(AgreeArgs),
-    /// Open your site to its members
-    Open(AtSite),
-    /// Close your site to them
-    Close(AtSite),
     /// Ask what its books say, and wait for the answer or the deadline
     Ask(Which),
-    /// Have a statement made now, not when the month ends
-    Settle(Which),
-    /// Propose a payout of what is due to it
-    Pay(Which),
-    /// End the contract; what is owed stays owed
-    End {
-        /// Which.
-        #[command(flatten)]
-        which: Which,
-        /// Why, for the other operators
-        #[arg(long, default_value = "", hide_default_value = true)]
-        reason: String,
-    },
 }
 
 /// One partner.
@@ -123,11 +106,6 @@ pub(super) fn id(text: &str) -> Result<String, std::convert::Infallible> {
 /// # Errors
 /// A refusal, a deadline, or no node.
 pub async fn run(context: &mut Context, command: PartnersCommand) -> Result<(), Failure> {
-    let open = |it: &AtSite, close| PartnerOpen {
-        partner_id: it.which.partner.clone(),
-        site_id: it.site.clone(),
-        close,
-    };
     match command {
         PartnersCommand::List => {
             let all = all(context).await?;
@@ -141,44 +119,7 @@ pub async fn run(context: &mut Context, command: PartnersCommand) -> Result<(), 
         }
         PartnersCommand::Card(args) => card(context, args).await,
         PartnersCommand::Propose(args) => agree(context, args).await,
-        PartnersCommand::Open(it) => {
-            submit_and_show(context, &it.which.submit, &open(&it, false)).await
-        }
-        PartnersCommand::Close(it) => {
-            submit_and_show(context, &it.which.submit, &open(&it, true)).await
-        }
         PartnersCommand::Ask(it) => ask(context, it).await,
-        PartnersCommand::Settle(it) => {
-            submit_and_show(
-                context,
-                &it.submit,
-                &PartnerSettle {
-                    partner_id: it.partner,
-                },
-            )
-            .await
-        }
-        PartnersCommand::Pay(it) => {
-            submit_and_show(
-                context,
-                &it.submit,
-                &PartnerPay {
-                    partner_id: it.partner,
-                },
-            )
-            .await
-        }
-        PartnersCommand::End { which, reason } => {
-            submit_and_show(
-                context,
-                &which.submit,
-                &PartnerEnd {
-                    partner_id: which.partner,
-                    reason,
-                },
-            )
-            .await
-        }
     }
 }
 
@@ -200,7 +141,7 @@ pub(super) async fn all(context: &Context) -> Result<Vec<Partner>, Failure> {
 fn human(it: &Partner) -> String {
     let needs = partner::needs(it, now_ms())
         .into_iter()
-        .map(|words| ("Needs you", words));
+        .map(|words| ("Needs you".to_owned(), words));
     let rows = partner::rows(it)
         .into_iter()
         .chain(needs)

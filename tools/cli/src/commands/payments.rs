@@ -2,10 +2,8 @@
 
 use clap::Subcommand;
 use dctrl_proto::v1::{Payment, PaymentList};
-use dctrl_ui::terminal::{
-    table::Table,
-    text::{grouped, payment_state, short, short_text},
-};
+use dctrl_ui::table::Table;
+use dctrl_ui::terminal::text::{grouped, payment_state, short, short_text};
 
 use crate::{
     context::Context,
@@ -47,7 +45,7 @@ fn human(list: &PaymentList) -> String {
             short_text(&payment.vend_id),
         ]);
     }
-    format!("{table}at height {}\n{}", list.height, more(&list.next))
+    format!("{table}{}", more(&list.next))
 }
 
 fn outpoint(payment: &Payment) -> String {

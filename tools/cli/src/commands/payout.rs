@@ -7,21 +7,20 @@
 mod dossier;
 mod handed;
 mod hwi;
-mod parts;
+
 mod psbt;
 mod refunds;
 mod review;
 mod seed;
 mod show;
 mod sign;
-mod spelled;
 
 use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
 use dctrl_proto::v1::{
-    GetPayoutRequest, Payout, PayoutAllow, PayoutApprove, PayoutBump, PayoutCancel, PayoutLift,
-    PayoutPropose, PayoutRecipient, PayoutReject, Sats,
+    GetPayoutRequest, Payout, PayoutApprove, PayoutBump, PayoutLift, PayoutPropose,
+    PayoutRecipient, Sats,
 };
 use dctrl_ui::parse;
 
@@ -90,17 +89,6 @@ pub enum PayoutCommand {
         #[command(flatten)]
         submit: SubmitArgs,
     },
-    /// Reject a proposal with a copayer's member key
-    Reject {
-        /// Its id
-        id: String,
-        /// Why, for people
-        #[arg(long, default_value = "", hide_default_value = true)]
-        reason: String,
-        /// How to submit.
-        #[command(flatten)]
-        submit: SubmitArgs,
-    },
     /// Sign with a seed file, and hand the signatures in or write them to a file
     Sign(sign::SignArgs),
     /// Write the PSBT for another signer, or the certified payout for a machine without network
@@ -117,32 +105,6 @@ pub enum PayoutCommand {
         /// Lift what waits by a child that spends its change back to the wallet
         #[arg(long)]
         child: bool,
-        /// How to submit.
-        #[command(flatten)]
-        submit: SubmitArgs,
-    },
-    /// Drop a payout; once approved, by a transaction back to the wallet
-    Cancel {
-        /// Its id
-        id: String,
-        /// Why, for people
-        #[arg(long, default_value = "", hide_default_value = true)]
-        reason: String,
-        /// How to submit.
-        #[command(flatten)]
-        submit: SubmitArgs,
-    },
-    /// Put an address onto the list of those that may be paid
-    Allow {
-        /// The address
-        #[arg(value_parser = parse::address)]
-        address: String,
-        /// Whose it is
-        #[arg(long, default_value = "", hide_default_value = true)]
-        name: String,
-        /// Take it off the list instead
-        #[arg(long)]
-        remove: bool,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
@@ -256,10 +218,6 @@ async fn decide(context: &mut Context, command: PayoutCommand) -> Result<(), Fai
             };
             submit_and_show(context, &submit, &approve).await
         }
-        PayoutCommand::Reject { id, reason, submit } => {
-            let payout_id = id;
-            submit_and_show(context, &submit, &PayoutReject { payout_id, reason }).await
-        }
         PayoutCommand::Bump {
             id,
             fee_rate,
@@ -279,23 +237,6 @@ async fn decide(context: &mut Context, command: PayoutCommand) -> Result<(), Fai
                 fee_rate,
             };
             submit_and_show(context, &submit, &bump).await
-        }
-        PayoutCommand::Cancel { id, reason, submit } => {
-            let payout_id = id;
-            submit_and_show(context, &submit, &PayoutCancel { payout_id, reason }).await
-        }
-        PayoutCommand::Allow {
-            address,
-            name,
-            remove,
-            submit,
-        } => {
-            let allow = PayoutAllow {
-                address,
-                name,
-                remove,
-            };
-            submit_and_show(context, &submit, &allow).await
         }
         _ => Ok(()),
     }

@@ -1,15 +1,10 @@
 //! `dctrl present`
 
 use clap::Subcommand;
-use dctrl_proto::v1::{ListPresentRequest, PresenceSet, PresentList, SiteId};
-use dctrl_ui::terminal::table::printable;
+use dctrl_proto::v1::{ListPresentRequest, PresentList, SiteId};
+use dctrl_ui::terminal::safe::printable;
 
-use crate::{
-    context::Context,
-    failure::Failure,
-    nodes::QUERY_TIMEOUT,
-    submit::{SubmitArgs, submit_and_show},
-};
+use crate::{context::Context, failure::Failure, nodes::QUERY_TIMEOUT};
 
 /// Who is connected.
 #[derive(Debug, Subcommand)]
@@ -19,10 +14,6 @@ pub enum PresentCommand {
         /// The site
         site: SiteId,
     },
-    /// Let nobody see that you are connected
-    Hide(SubmitArgs),
-    /// Let the members of your sites see it
-    Show(SubmitArgs),
 }
 
 /// Runs `dctrl present …`.
@@ -31,12 +22,6 @@ pub enum PresentCommand {
 /// A refusal, or no node.
 pub async fn run(context: &mut Context, command: PresentCommand) -> Result<(), Failure> {
     let request = match command {
-        PresentCommand::Hide(submit) => {
-            return submit_and_show(context, &submit, &PresenceSet { hidden: true }).await;
-        }
-        PresentCommand::Show(submit) => {
-            return submit_and_show(context, &submit, &PresenceSet { hidden: false }).await;
-        }
         PresentCommand::List { site } => ListPresentRequest { site_id: site },
     };
     let first = context

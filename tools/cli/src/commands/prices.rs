@@ -4,13 +4,11 @@ use clap::{Args, Subcommand};
 use dctrl_proto::v1::{
     Cost, GetPricesRequest, ListedPrice, MemberId, PriceListSet, Prices, SiteId,
 };
+use dctrl_ui::table::Table;
 use dctrl_ui::{
     features::inventory,
     parse,
-    terminal::{
-        table::{Table, printable},
-        text,
-    },
+    terminal::{safe::printable, text},
 };
 
 use crate::context::Context;

@@ -4,12 +4,10 @@ use clap::Subcommand;
 use dctrl_proto::v1::{
     GetProductRequest, Product, ProductList, ProductReply, ProductSet, product::Price,
 };
+use dctrl_ui::table::Table;
 use dctrl_ui::{
     parse,
-    terminal::{
-        table::Table,
-        text::{price, time},
-    },
+    terminal::text::{price, time},
 };
 
 use super::find_row;
@@ -120,7 +118,7 @@ fn human(list: &ProductList) -> String {
             product.version.to_string(),
         ]);
     }
-    format!("{table}at height {}\n{}", list.height, more(&list.next))
+    format!("{table}{}", more(&list.next))
 }
 
 fn versions(reply: &ProductReply) -> String {
@@ -157,7 +155,6 @@ mod tests {
         let expected = "\
 ID         NAME                  PRICE  VERSION
 club-mate  Club-Mate 0.5 l  1,500 sats        1
-at height 3
 ";
         assert_eq!(human(&list), expected);
     }

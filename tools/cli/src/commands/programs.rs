@@ -8,7 +8,7 @@ use dctrl_proto::v1::{
 };
 use dctrl_ui::{
     features::program,
-    terminal::{table::printable, text},
+    terminal::{safe::printable, text},
 };
 use dctrl_wasm::{Entry, Module, Number, Text, World};
 use serde_json::json;

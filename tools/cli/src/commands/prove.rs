@@ -6,7 +6,7 @@ use dctrl_proto::v1::{
     Account, GetProofRequest, Member, Payout, Product, RowProof, SignedSats, Vend,
 };
 use dctrl_ui::terminal::{
-    table::printable,
+    safe::printable,
     text::{signed_sats, time},
 };
 use prost::Message;

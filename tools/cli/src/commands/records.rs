@@ -2,7 +2,7 @@
 
 use clap::Args;
 use dctrl_proto::v1::{GetFacts, bus_body::Event};
-use dctrl_ui::terminal::table::printable;
+use dctrl_ui::terminal::safe::printable;
 use serde::Serialize;
 
 use crate::{context::Context, failure::Failure, output::Answered};

@@ -6,12 +6,10 @@ use clap::{Args, Subcommand};
 use dctrl_host::settings::spelling;
 use dctrl_proto::v1::{
     Container, Manifest, MemberId, MicroVm, Release, ReleaseName, ReleasePublish, ReleaseStage,
-    ReleaseUndo, SiteId, bus_body::Event, manifest::Cage,
+    SiteId, bus_body::Event, manifest::Cage,
 };
-use dctrl_ui::{
-    features::program::progress,
-    terminal::{table::Table, text},
-};
+use dctrl_ui::table::Table;
+use dctrl_ui::{features::program::progress, terminal::text};
 use serde::Deserialize;
 use serde_json::json;
 
@@ -32,16 +30,6 @@ pub enum ReleasesCommand {
     List,
     /// Sign a manifest, and roll it out
     Publish(PublishArgs),
-    /// Take one of yours back
-    Undo {
-        /// The add-on
-        addon: String,
-        /// The release's number
-        number: u64,
-        /// How to submit.
-        #[command(flatten)]
-        submit: SubmitArgs,
-    },
     /// The build log of one
     Log {
         /// Its publisher
@@ -129,21 +117,6 @@ pub async fn run(context: &mut Context, command: ReleasesCommand) -> Result<(), 
             context.out.show(&json!({"releases": all}), |_| human(&all))
         }
         ReleasesCommand::Publish(args) => publish(context, args).await,
-        ReleasesCommand::Undo {
-            addon,
-            number,
-            submit,
-        } => {
-            submit_and_show(
-                context,
-                &submit,
-                &ReleaseUndo {
-                    addon_id: addon,
-                    number,
-                },
-            )
-            .await
-        }
         ReleasesCommand::Log {
             publisher,
             addon,

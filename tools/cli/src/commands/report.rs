@@ -1,11 +1,8 @@
 //! `dctrl report`. What it prints names no node, so that two nodes' reports can be compared.
 
 use clap::builder::PossibleValuesParser;
-use dctrl_ui::{
-    csv::Dialect,
-    features::report,
-    terminal::table::{Table, printable},
-};
+use dctrl_ui::table::Table;
+use dctrl_ui::{csv::Dialect, features::report, terminal::safe::printable};
 use std::time::Duration;
 
 use clap::Args;

@@ -2,7 +2,8 @@
 
 use clap::Args;
 use dctrl_proto::v1::{SearchReply, SearchRequest};
-use dctrl_ui::terminal::table::{Table, printable};
+use dctrl_ui::table::Table;
+use dctrl_ui::terminal::safe::printable;
 
 use crate::context::Context;
 use crate::failure::Failure;

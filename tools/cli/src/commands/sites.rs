@@ -3,15 +3,17 @@
 use clap::{Subcommand, builder::PossibleValuesParser, builder::TypedValueParser};
 use dctrl_proto::{
     site::ROLES,
-    v1::{
-        MemberId, Site, SiteGrant, SiteId, SiteLeave, SiteMember, SiteRemove, SiteSet,
-        bus_body::Event,
-    },
+    v1::{MemberId, Site, SiteGrant, SiteId, SiteMember, SiteSet, bus_body::Event},
 };
-use dctrl_ui::terminal::{table::Table, text::or_dash};
+use dctrl_ui::table::Table;
+use dctrl_ui::terminal::text::or_dash;
 use serde::Serialize;
 
 use super::{records, status::yes};
+use dctrl_proto::consent::Pending;
+use dctrl_ui::terminal::safe::printable;
+
+use crate::submit::describe;
 use crate::{
     context::Context,
     failure::Failure,
@@ -56,19 +58,6 @@ pub enum SitesCommand {
         #[command(flatten)]
         submit: SubmitArgs,
     },
-    /// Give up your own roles at a site
-    Leave(SiteArgs),
-    /// Remove a site that is empty
-    Remove(SiteArgs),
-}
-
-/// Which site.
-#[derive(Debug, clap::Args)]
-pub struct SiteArgs {
-    /// The site's id
-    site_id: SiteId,
-    #[command(flatten)]
-    submit: SubmitArgs,
 }
 
 /// Reads a role at a site.
@@ -116,17 +105,31 @@ pub async fn run(context: &mut Context, command: SitesCommand) -> Result<(), Fai
                 .sites
                 .into_iter()
                 .find(|site| site.id == id);
+            let is_new = before.is_none();
             let before = before.unwrap_or_else(|| Site {
                 name: id.to_string(),
                 ..Site::default()
             });
-            let site = Some(Site {
+            let site = Site {
                 id,
                 name: name.unwrap_or(before.name),
                 parent: parent.unwrap_or(before.parent),
                 private: private.unwrap_or(before.private),
-            });
-            submit_and_show(context, &submit, &SiteSet { site }).await
+            };
+            let created = t!(
+                "sites-created-site",
+                name = printable(&site.name),
+                id = site.id
+            );
+            let mut outcome =
+                crate::submit::submit(context, &submit, &SiteSet { site: Some(site) }).await?;
+            let receipt = outcome.reply.reply.receipt.as_ref();
+            if is_new && receipt.is_some_and(|it| Pending::of(&it.subject).is_none()) {
+                outcome.reply.sentence = created;
+            }
+            context
+                .out
+                .answer(&outcome, |outcome| describe("site.set", outcome))
         }
         SitesCommand::Grant {
             site,
@@ -141,12 +144,6 @@ pub async fn run(context: &mut Context, command: SitesCommand) -> Result<(), Fai
                 roles: role,
             };
             submit_and_show(context, &submit, &grant).await
-        }
-        SitesCommand::Leave(SiteArgs { site_id, submit }) => {
-            submit_and_show(context, &submit, &SiteLeave { site_id }).await
-        }
-        SitesCommand::Remove(SiteArgs { site_id, submit }) => {
-            submit_and_show(context, &submit, &SiteRemove { site_id }).await
         }
     }
 }

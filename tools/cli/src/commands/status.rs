@@ -1,8 +1,9 @@
 //! `dctrl status`
 
 use dctrl_proto::v1::{GetStatusRequest, Status};
+use dctrl_ui::table::Table;
 use dctrl_ui::terminal::{
-    table::{Table, printable},
+    safe::printable,
     text::{self, short, time},
 };
 

@@ -2,17 +2,12 @@
 
 use clap::{Args, Subcommand};
 use dctrl_proto::currency::decimals;
-use dctrl_proto::v1::{
-    CashCount, GetPickListRequest, MachineId, PickList, RouteSet, SiteId, SlotVisit, StockReceive,
-    StockSend,
-};
+use dctrl_proto::v1::{CashCount, GetPickListRequest, MachineId, PickList, RouteSet};
+use dctrl_ui::table::Table;
 use dctrl_ui::{
     features::stock,
     parse,
-    terminal::{
-        table::Table,
-        text::{or_dash, time},
-    },
+    terminal::text::{or_dash, time},
 };
 
 use crate::context::Context;
@@ -47,30 +42,8 @@ pub enum StockCommand {
         #[command(flatten)]
         submit: SubmitArgs,
     },
-    /// Count a slot, take out what is spoilt, and fill it
-    Visit(VisitArgs),
     /// Count the coins and notes in a machine
     Cash(CashArgs),
-    /// Take goods out of a slot for another machine; `dctrl assets list` shows what is on its way
-    Send {
-        /// Where they are taken from.
-        #[command(flatten)]
-        from: SlotArgs,
-        /// How many
-        units: u32,
-        /// The site that they go to
-        site: SiteId,
-    },
-    /// Put goods that were sent into a slot
-    Receive {
-        /// Where they are put.
-        #[command(flatten)]
-        into: SlotArgs,
-        /// As `send` has printed it
-        shipment: String,
-        /// How many [default: all that are left]
-        units: Option<u32>,
-    },
 }
 
 /// One slot.
@@ -155,43 +128,7 @@ pub async fn run(context: &mut Context, command: StockCommand) -> Result<(), Fai
             submit,
             ..
         } => submit_and_show(context, &submit, &RouteSet { id, machine_ids }).await,
-        StockCommand::Visit(args) => {
-            let visit = SlotVisit {
-                machine_id: args.machine_id,
-                slot: args.slot,
-                expected: None,
-                counted: args.counted,
-                discarded: args.discarded,
-                added: args.added,
-                lot: args.lot.unwrap_or_default(),
-                best_before: args.best_before.unwrap_or_default(),
-                reason: args.reason.unwrap_or_default(),
-            };
-            submit_and_show(context, &args.submit, &visit).await
-        }
         StockCommand::Cash(args) => count_cash(context, args).await,
-        StockCommand::Send { from, units, site } => {
-            let send = StockSend {
-                machine_id: from.machine_id,
-                slot: from.slot,
-                units,
-                to_site_id: site,
-            };
-            submit_and_show(context, &from.submit, &send).await
-        }
-        StockCommand::Receive {
-            into,
-            shipment,
-            units,
-        } => {
-            let receive = StockReceive {
-                shipment_id: shipment,
-                machine_id: into.machine_id,
-                slot: into.slot,
-                units: units.unwrap_or_default(),
-            };
-            submit_and_show(context, &into.submit, &receive).await
-        }
     }
 }
 

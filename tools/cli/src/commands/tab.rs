@@ -2,15 +2,12 @@
 
 use clap::Subcommand;
 use dctrl_proto::v1::{
-    GetTabRequest, MemberId, RefundRequest, RefundWithdraw, Sats, TabCash, TabLimit, TabList,
-    TabReply, TabTopUp, TabTransfer, TabView,
+    GetTabRequest, MemberId, RefundRequest, Sats, TabList, TabReply, TabTopUp, TabView,
 };
+use dctrl_ui::table::Table;
 use dctrl_ui::{
     parse::{self, Payee},
-    terminal::{
-        table::Table,
-        text::{grouped, or_dash, sats, signed_sats},
-    },
+    terminal::text::{grouped, or_dash, sats, signed_sats},
 };
 
 use crate::{
@@ -40,55 +37,6 @@ pub enum TabCommand {
         #[command(flatten)]
         submit: SubmitArgs,
     },
-    /// Give another member what you have
-    Transfer {
-        /// The other member
-        #[arg(long, value_name = "ID")]
-        to: MemberId,
-        /// How much
-        #[arg(long, value_parser = parse::sats)]
-        sats: Sats,
-        /// What for, in the journal
-        #[arg(long, default_value = "", hide_default_value = true)]
-        text: String,
-        /// How to submit.
-        #[command(flatten)]
-        submit: SubmitArgs,
-    },
-    /// Record that a member has paid you in cash, or that you have paid them
-    Cash {
-        /// The member
-        member: MemberId,
-        /// How much
-        #[arg(long, value_parser = parse::sats)]
-        sats: Sats,
-        /// You gave the cash
-        #[arg(long)]
-        paid_out: bool,
-        /// What happened
-        #[arg(long)]
-        reason: String,
-        /// How to submit.
-        #[command(flatten)]
-        submit: SubmitArgs,
-    },
-    /// Set what a member may owe, and risk with unconfirmed payments
-    Limit {
-        /// The member
-        member: MemberId,
-        /// How far the balance may be below 0
-        #[arg(long, value_name = "SATS", value_parser = parse::sats)]
-        credit: Sats,
-        /// Largest price that is sold on an unconfirmed payment; the site's without
-        #[arg(long, value_name = "SATS", value_parser = parse::sats)]
-        zero_conf: Option<Sats>,
-        /// Why
-        #[arg(long, default_value = "", hide_default_value = true)]
-        reason: String,
-        /// How to submit.
-        #[command(flatten)]
-        submit: SubmitArgs,
-    },
     /// Ask to have some of it paid to an address
     Refund {
         /// How much
@@ -97,14 +45,6 @@ pub enum TabCommand {
         /// Where to
         #[arg(long, value_parser = parse::payee)]
         address: Payee,
-        /// How to submit.
-        #[command(flatten)]
-        submit: SubmitArgs,
-    },
-    /// Take back a refund that nobody has paid yet
-    Withdraw {
-        /// The refund's id
-        refund: String,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
@@ -123,49 +63,6 @@ pub async fn run(context: &mut Context, command: TabCommand) -> Result<(), Failu
             let outcome = submit(context, &args, &TabTopUp {}).await?;
             top_up::show(context, &outcome, qr).await
         }
-        TabCommand::Transfer {
-            to,
-            sats,
-            text,
-            submit,
-        } => {
-            let payload = TabTransfer {
-                to_member_id: to,
-                sats,
-                text,
-            };
-            submit_and_show(context, &submit, &payload).await
-        }
-        TabCommand::Cash {
-            member,
-            sats,
-            paid_out,
-            reason,
-            submit,
-        } => {
-            let payload = TabCash {
-                member_id: member,
-                sats,
-                paid_out,
-                reason,
-            };
-            submit_and_show(context, &submit, &payload).await
-        }
-        TabCommand::Limit {
-            member,
-            credit,
-            zero_conf,
-            reason,
-            submit,
-        } => {
-            let payload = TabLimit {
-                member_id: member,
-                credit_limit_sats: credit,
-                zero_conf_sats_max: zero_conf,
-                reason,
-            };
-            submit_and_show(context, &submit, &payload).await
-        }
         TabCommand::Refund {
             sats,
             address,
@@ -176,10 +73,6 @@ pub async fn run(context: &mut Context, command: TabCommand) -> Result<(), Failu
                 address: address.paid(sats)?,
                 ..RefundRequest::default()
             };
-            submit_and_show(context, &submit, &payload).await
-        }
-        TabCommand::Withdraw { refund, submit } => {
-            let payload = RefundWithdraw { refund_id: refund };
             submit_and_show(context, &submit, &payload).await
         }
     }
@@ -219,14 +112,13 @@ fn describe(reply: &TabReply) -> String {
     };
     format!(
         "member       {}\nbalance      {}\nowed         {}\ncredit limit {}\ncan spend    {}\n\
-         unconfirmed  {zero_conf}\ntop-up       {}\n{unbacked}at height {}\n",
+         unconfirmed  {zero_conf}\ntop-up       {}\n{unbacked}",
         tab.member_id,
         signed_sats(view.balance_sats),
         sats(view.debt_sats),
         sats(tab.credit_limit_sats),
         sats(view.available_sats),
         or_dash(&tab.address),
-        reply.height,
     )
 }
 
@@ -249,7 +141,7 @@ fn human(list: &TabList) -> String {
             number(*available_sats),
         ]);
     }
-    format!("{table}at height {}\n{}", list.height, more(&list.next))
+    format!("{table}{}", more(&list.next))
 }
 
 #[cfg(test)]
@@ -283,7 +175,6 @@ credit limit 1,000 sats
 can spend    600 sats
 unconfirmed  as the site allows
 top-up       -
-at height 7
 ";
         assert_eq!(describe(&reply), expected);
     }

@@ -7,14 +7,12 @@ use dctrl_proto::consent::SINCE_VERSION;
 use dctrl_proto::v1::{
     GetVendRequest, MachineId, MemberId, Sats, Vend, VendQuote, VendReply, VendResolve, VendState,
 };
+use dctrl_ui::table::Table;
 use dctrl_ui::{
     components::qr,
     features::lightning,
     format::money,
-    terminal::{
-        table::Table,
-        text::{or_dash, sats, time, vend_state},
-    },
+    terminal::text::{or_dash, sats, time, vend_state},
 };
 use serde::Serialize;
 
@@ -312,13 +310,13 @@ fn describe(reply: &VendReply) -> String {
     if let Some(invoice) = &vend.lightning {
         text += &format!(
             "invoice  {}\n",
-            dctrl_ui::terminal::table::printable(&lightning::invoice(invoice))
+            dctrl_ui::terminal::safe::printable(&lightning::invoice(invoice))
         );
     }
     if !vend.reason.is_empty() {
         text += &format!(
             "reason   {}\n",
-            dctrl_ui::terminal::table::printable(&vend.reason)
+            dctrl_ui::terminal::safe::printable(&vend.reason)
         );
     }
     let mut table = Table::new(&["STATE", "TIME", ">HEIGHT", "DETAIL"]);
@@ -330,7 +328,7 @@ fn describe(reply: &VendReply) -> String {
             or_dash(&step.detail).to_owned(),
         ]);
     }
-    format!("{text}{table}at height {}\n", reply.height)
+    format!("{text}{table}")
 }
 
 #[cfg(test)]
@@ -370,7 +368,6 @@ state    Dispatched
 STATE       TIME                      HEIGHT  DETAIL
 Quoted      2025-06-15T15:06:40.000Z       4  -
 Dispatched  2025-06-15T15:06:40.000Z       8  -
-at height 9
 ";
         assert_eq!(describe(&reply), expected);
     }

@@ -2,10 +2,8 @@
 
 use clap::Subcommand;
 use dctrl_proto::v1::{HeldReason, VendList};
-use dctrl_ui::terminal::{
-    table::Table,
-    text::{grouped, or_dash, time, vend_state},
-};
+use dctrl_ui::table::Table;
+use dctrl_ui::terminal::text::{grouped, or_dash, time, vend_state};
 
 use crate::{
     context::Context,
@@ -60,7 +58,7 @@ fn uncertain(list: &VendList) -> String {
             or_dash(&vend.reason).to_owned(),
         ]);
     }
-    format!("{table}at height {}\n{}", list.height, more(&list.next))
+    format!("{table}{}", more(&list.next))
 }
 
 /// Why the price is held, for people.
@@ -91,5 +89,5 @@ fn human(list: &VendList) -> String {
             time(vend.history.last().map_or(0, |step| step.time_ms)),
         ]);
     }
-    format!("{table}at height {}\n{}", list.height, more(&list.next))
+    format!("{table}{}", more(&list.next))
 }

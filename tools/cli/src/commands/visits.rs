@@ -1,11 +1,11 @@
 //! `dctrl visits`
 
 use clap::Subcommand;
-use dctrl_proto::v1::{Sats, VisitBegin, VisitEnd, bus_body::Event};
+use dctrl_proto::v1::{Sats, VisitBegin, bus_body::Event};
 use dctrl_ui::{
     parse,
     terminal::{
-        table::printable,
+        safe::printable,
         text::{sats, time},
     },
 };
@@ -34,15 +34,6 @@ pub enum VisitsCommand {
         /// The most that may leave your tab for it in a day; by default three times `--purse`
         #[arg(long, value_name = "SATS", value_parser = parse::sats, requires = "prepaid")]
         day: Option<Sats>,
-        /// How to submit.
-        #[command(flatten)]
-        submit: SubmitArgs,
-    },
-    /// Be a guest no longer; what you took along comes back
-    End {
-        /// The other federation's id here
-        #[arg(value_parser = id)]
-        partner: String,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
@@ -79,16 +70,6 @@ pub async fn run(context: &mut Context, command: VisitsCommand) -> Result<(), Fa
                 invitation_key: Vec::new(),
             };
             submit_and_show(context, &submit, &begin).await
-        }
-        VisitsCommand::End { partner, submit } => {
-            submit_and_show(
-                context,
-                &submit,
-                &VisitEnd {
-                    partner_id: partner,
-                },
-            )
-            .await
         }
     }
 }

@@ -9,7 +9,7 @@ use dctrl_proto::v1::{
 };
 use dctrl_ui::{
     features::webhook::{scope, state},
-    terminal::table::printable,
+    terminal::safe::printable,
 };
 use serde_json::json;
 

@@ -61,7 +61,7 @@ fn an_approval_is_for_the_words_that_are_shown_and_no_others() {
     let shown = dctrl(workdir.path(), &["decisions", "approve", &id, "--json"]);
     let printed = String::from_utf8(shown.stderr).unwrap();
     assert!(
-        printed.contains("bob is operator and nothing else"),
+        printed.contains("bob has exactly these roles from then on: operator"),
         "{printed}"
     );
     assert_eq!(last::<DecisionApprove>(&honest).decision_id, id);

@@ -66,7 +66,7 @@ const QUOTE: [&str; 6] = ["vend", "quote", "--machine", "m1", "--slot", "A1"];
 fn a_dead_node_is_passed_over_and_the_answer_names_the_living_one() {
     let living = url(serve(Script::default()));
     let folder = folder(&federation().genesis, &[dead_url(), living.clone()]);
-    let shown = dctrl(folder.path(), &["status"]);
+    let shown = dctrl(folder.path(), &["status", "--verbose"]);
     assert!(shown.status.success(), "{}", text(&shown.stderr));
     assert!(text(&shown.stdout).ends_with(&format!("from {living}\n")));
 

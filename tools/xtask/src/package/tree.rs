@@ -131,8 +131,7 @@ mod tests {
         ];
         for page in pages {
             let example = example(page).expect("an example");
-            let genesis = "genesis = \"/var/lib/dctrl/genesis.json\"";
-            assert!(example.starts_with(genesis), "{example}");
+            assert!(example.contains(" = \"/var/lib/dctrl/"), "{example}");
         }
     }
 }

@@ -175,6 +175,7 @@ pub(super) const STAGES: &[Stage] = &[
 
 /// The journeys with pages.
 const JOURNEYS: &[&str] = &[
+    "admin",
     "audit",
     "chores",
     "door",
@@ -188,6 +189,7 @@ const JOURNEYS: &[&str] = &[
     "restock",
     "sign-in",
     "split",
+    "tour",
 ];
 
 /// What the stages share.

@@ -1,6 +1,5 @@
-//! Forms that name an action. The script in [`page::KEY`](crate::components::page::KEY) signs it with the
-//! browser's own key. Without that script the form is sent to its page's address, where the node
-//! signs for a session.
+//! Forms that name an action. They are sent to the node, which turns them into that action. The
+//! browser signs it with its own key, or else the node does for a password session.
 
 use crate::features::names::Names;
 use maud::{Markup, PreEscaped, html};
@@ -12,9 +11,12 @@ pub const ACTION: &str = "_action";
 pub const THEN: &str = "_then";
 /// The field by which a form that is sent twice is known; see [`stamped`].
 pub const STAMP: &str = "_stamp";
-const BODY: &str = "_body";
+/// The field with the values that the page itself gives, as JSON.
+pub const BODY: &str = "_body";
+/// Names a field that is a checkbox.
+const SWITCH: &str = "_switch";
 /// Names a field that holds a number.
-const NUMBER: &str = "_number";
+pub const NUMBER: &str = "_number";
 /// Parts of a field's path.
 const DEPTH_MAX: usize = 8;
 
@@ -60,7 +62,11 @@ pub fn payload(fields: &[(&str, &str)]) -> Option<Value> {
             .parse::<u64>()
             .ok()
             .filter(|_| fields.contains(&(NUMBER, name)));
-        let value = number.map_or_else(|| json!(text.replace("\r\n", "\n")), Value::from);
+        let value = match number {
+            Some(number) => number.into(),
+            None if fields.contains(&(SWITCH, name)) => true.into(),
+            None => json!(text.replace("\r\n", "\n")),
+        };
         let mut target = &mut body;
         for part in name.splitn(DEPTH_MAX, '.') {
             target = target
@@ -129,6 +135,15 @@ pub fn members(names: &Names) -> Markup {
     }
 }
 
+/// A checkbox.
+#[must_use]
+pub fn switch(label: &str, name: &str, is_on: bool) -> Markup {
+    html! {
+        label class="tick" { input type="checkbox" name=(name) checked[is_on]; (label) }
+        (hidden(SWITCH, name))
+    }
+}
+
 /// An amount or count.
 #[must_use]
 pub fn number(label: &str, name: &str) -> Markup {
@@ -182,15 +197,6 @@ pub fn amount(label: &str, name: &str, value: &str) -> Markup {
 #[must_use]
 pub fn later(key: &str, words: &str) -> Markup {
     html! { (hidden("_later", key)) (hidden("_words", words)) }
-}
-
-/// 0 to 100, with what it is now.
-#[must_use]
-pub fn percent(label: &str, name: &str, value: u32) -> Markup {
-    html! {
-        label { (label) input name=(name) type="number" inputmode="numeric" min="0" max="100" value=(value); }
-        (hidden(NUMBER, name))
-    }
 }
 
 /// One of some values, each with its words. The first one is chosen.

@@ -7,7 +7,8 @@ pub const STYLE: &str = concat!(
     include_str!("../../assets/style.css"),
     include_str!("../../assets/report.css"),
     include_str!("../../assets/community.css"),
-    include_str!("../../assets/keypad.css")
+    include_str!("../../assets/keypad.css"),
+    include_str!("../../assets/admin.css")
 );
 /// What is live where scripts run. Everything works without it.
 pub const SCRIPT: &str = include_str!("../../assets/live.js");
@@ -63,6 +64,10 @@ pub struct Page<'a> {
     pub is_screen: bool,
     /// For who has a key: the federation's identity in hexadecimal. Else empty.
     pub cluster: &'a str,
+    /// With `cluster`: the node's key in hexadecimal, for which the browser signs its cookie.
+    pub node: &'a str,
+    /// The side bar of an admin page, which takes the place of the usual header.
+    pub side_bar: Option<&'a Markup>,
 }
 
 impl Page<'_> {
@@ -88,12 +93,16 @@ impl Page<'_> {
                         noscript { meta http-equiv="refresh" content=(self.again_s); }
                     }
                 }
-                body class=[self.is_screen.then_some("screen")] {
+                body class=[self.is_screen.then_some("screen").or(self.side_bar.map(|_| "admin"))] {
                     header {
-                        a href="/" { (self.site) }
-                        @if !self.is_screen { a href="/me" { "My page" } }
+                        @if let Some(side_bar) = self.side_bar {
+                            (side_bar)
+                        } @else {
+                            a href="/" { (self.site) }
+                            @if !self.is_screen { a href="/me" { "My page" } }
+                        }
                     }
-                    main data-live=[live] data-others=[others] data-cluster=[cluster] { (main) }
+                    main data-live=[live] data-others=[others] data-cluster=[cluster] data-node=[cluster.map(|_| self.node)] { (main) }
                 }
             }
         }

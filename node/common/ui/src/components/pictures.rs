@@ -4,6 +4,7 @@ use std::{
     collections::BTreeMap,
     fs, io,
     path::{Path, PathBuf},
+    sync::{Arc, RwLock},
 };
 
 use thiserror::Error;
@@ -27,7 +28,10 @@ const KINDS: [(&str, &str); 6] = [
 
 /// Pictures by the id of their product.
 #[derive(Clone, Debug, Default)]
-pub struct Pictures(BTreeMap<String, (&'static str, Vec<u8>)>);
+pub struct Pictures(Arc<RwLock<BTreeMap<String, Picture>>>);
+
+/// A media type and the bytes.
+type Picture = (&'static str, Vec<u8>);
 
 /// Why a folder of pictures is of no use.
 #[derive(Debug, Error)]
@@ -81,20 +85,33 @@ impl Pictures {
                 return Err(PictureError::Many(folder.to_owned()));
             }
         }
-        Ok(Self(pictures))
+        Ok(Self(Arc::new(RwLock::new(pictures))))
     }
 
     /// Whether there is one of this product.
     #[must_use]
     pub fn has(&self, product_id: &str) -> bool {
-        self.0.contains_key(product_id)
+        self.0.read().is_ok_and(|all| all.contains_key(product_id))
     }
 
     /// Its media type and bytes.
     #[must_use]
-    pub fn get(&self, product_id: &str) -> Option<(&'static str, &[u8])> {
-        let (kind, bytes) = self.0.get(product_id)?;
-        Some((kind, bytes))
+    pub fn get(&self, product_id: &str) -> Option<Picture> {
+        self.0.read().ok()?.get(product_id).cloned()
+    }
+
+    /// Adds or replaces a picture, which is a PNG or else a JPEG.
+    pub fn put(&self, product_id: &str, bytes: Vec<u8>) {
+        let kind = if bytes.starts_with(b"\x89PNG") {
+            "image/png"
+        } else {
+            "image/jpeg"
+        };
+        if let Ok(mut all) = self.0.write()
+            && (all.len() < PICTURES_MAX || all.contains_key(product_id))
+        {
+            all.insert(product_id.to_owned(), (kind, bytes));
+        }
     }
 }
 
@@ -112,7 +129,7 @@ mod tests {
         let pictures = Pictures::read(folder.path()).unwrap();
         assert_eq!(
             pictures.get("club-mate"),
-            Some(("image/webp", b"1".as_slice()))
+            Some(("image/webp", b"1".to_vec()))
         );
         assert!(pictures.has("cookies") && !pictures.has("readme"));
         file("huge.png", &vec![0; 300 * 1024]);

@@ -36,15 +36,18 @@ pub fn inside(it: &CashBox) -> String {
             amount(&it.currency, units.unsigned_abs())
         )
     };
-    let mut words = format!(
-        "Cash: {} inside, {} sold in all.",
-        signed(it.inside),
-        amount(&it.currency, it.sold)
+    let mut words = t!(
+        "cash-cash-inside-sold-in",
+        inside = signed(it.inside),
+        sold = amount(&it.currency, it.sold)
     );
     if it.difference != 0 {
         words += &format!(
-            " All counts together differed by {}.",
-            signed(it.difference)
+            " {}",
+            t!(
+                "cash-all-counts-together-differed",
+                difference = signed(it.difference)
+            )
         );
     }
     words
@@ -61,9 +64,9 @@ pub fn needs(condition: &Condition) -> Vec<String> {
     let owed = condition.cash.iter().filter(|it| it.owed > 0);
     alarms
         .chain(owed.map(|it| {
-            format!(
-                "{} of change did not come out",
-                amount(&it.currency, it.owed)
+            t!(
+                "cash-of-change-did-not",
+                owed = amount(&it.currency, it.owed)
             )
         }))
         .collect()

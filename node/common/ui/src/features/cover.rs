@@ -17,8 +17,12 @@ pub fn debtor(operator_id: &MemberId) -> &str {
 /// A surplus such as `500 sats to spare`, or a gap such as `500 sats short`.
 #[must_use]
 pub fn surplus(amount: SignedSats) -> String {
-    let word = if amount.0 < 0 { "short" } else { "to spare" };
-    format!("{} {word}", sats(amount.unsigned_abs()))
+    let size = sats(amount.unsigned_abs());
+    if amount.0 < 0 {
+        t!("cover-short", size = size)
+    } else {
+        t!("cover-to-spare", size = size)
+    }
 }
 
 /// The cover in two or three sentences.
@@ -27,26 +31,32 @@ pub fn summary(cover: &Cover) -> String {
     let [has, owes] = [cover.wallet_sats, cover.owed_sats].map(|it| sats(it.positive_part()));
     let unbacked = match cover.unbacked_sats {
         Sats::ZERO => String::new(),
-        part => format!(" Operators have yet to pay in {} of that.", sats(part)),
+        part => format!(" {}", t!("cover-operators-have-yet-to", part = sats(part))),
     };
     let left = surplus(cover.surplus_sats);
-    format!("The wallet holds {has}, and the federation owes {owes}.{unbacked} Cover: {left}.")
+    t!(
+        "cover-wallet-holds-and-federation",
+        has = has,
+        owes = owes,
+        unbacked = unbacked,
+        left = left
+    )
 }
 
 /// What a debt is made of, such as `500 sats of cash, 20 sats of credit limits`.
 #[must_use]
 pub fn parts(debt: &OperatorDebt) -> String {
     let all = [
-        (debt.cash_sats, "cash"),
+        (debt.cash_sats, t!("cover-cash")),
         (
             debt.lightning_sats.saturating_add(debt.held_sats),
-            "Lightning payments",
+            t!("cover-lightning-payments"),
         ),
-        (debt.credit_sats, "credit limits"),
+        (debt.credit_sats, t!("cover-credit-limits")),
     ];
     let named = all.into_iter().filter(|(amount, _)| *amount > Sats::ZERO);
     let named: Vec<String> = named
-        .map(|(it, what)| format!("{} of {what}", sats(it)))
+        .map(|(it, what)| t!("cover-of", what = what, value = sats(it)))
         .collect();
     named.join(", ")
 }
@@ -58,21 +68,22 @@ pub fn alerts(cover: &Cover) -> Vec<String> {
         return Vec::new();
     }
     if cover.upgrading {
-        let words = "The federation is going through its books after the upgrade. Cash, credit \
-                     limits and payouts may have to wait a few minutes.";
-        return vec![words.to_owned()];
+        return vec![t!("cover-federation-is-going-through")];
     }
     let gap = (cover.surplus_sats.0 < 0).then(|| {
         let lacks = sats(cover.surplus_sats.unsigned_abs());
-        format!("The wallet lacks {lacks} to cover what the federation owes.")
+        t!("cover-wallet-lacks-to-cover", lacks = lacks)
     });
     let near_limit = cover.debts.iter().filter_map(|debt| {
         let (total, limit) = (debt.total_sats(), debt.limit_sats?);
         (total > Sats::ZERO && debt.room_sats() <= limit / 5).then(|| {
             let (who, parts, limit) = (debtor(&debt.operator_id), parts(debt), sats(limit));
-            format!(
-                "The debt of {who} is {} ({parts}). The limit is {limit}.",
-                sats(total)
+            t!(
+                "cover-debt-of-is-limit",
+                who = who,
+                parts = parts,
+                limit = limit,
+                total = sats(total)
             )
         })
     });
@@ -82,11 +93,10 @@ pub fn alerts(cover: &Cover) -> Vec<String> {
 /// The warning for a federation whose protocol version does not protect it from insiders.
 #[must_use]
 pub fn unprotected(protocol_version: u32) -> String {
-    format!(
-        "On protocol version {protocol_version}, one operator alone can turn false cash into bitcoin, \
-         bill or take over other operators' members, escape a contract, and use up shared quotas. A \
-         banned member keeps their office. These holes are open until the upgrade to version {}.",
-        consent::SINCE_VERSION
+    t!(
+        "cover-on-protocol-version-one",
+        protocol_version = protocol_version,
+        since_version = consent::SINCE_VERSION
     )
 }
 
@@ -97,26 +107,28 @@ pub fn origin(payout: &Payout, position: usize) -> Option<String> {
     let account = payout.accounts.get(position)?;
     let (who, home) = (&funds.member_id, &funds.home_site_id);
     let whose = match account.split(':').nth(1).unwrap_or_default() {
-        "refund" if who.is_empty() => "A guest's refund".to_owned(),
-        "refund" if home.is_empty() => format!("Refund for {who}"),
-        "refund" => format!("Refund for {who} of {home}"),
-        "share" => format!("Shares of {who}"),
-        _ => return Some("Owed to a partner federation.".to_owned()),
+        "refund" if who.is_empty() => t!("cover-guests-refund"),
+        "refund" if home.is_empty() => t!("cover-refund-for", who = who),
+        "refund" => t!("cover-refund-for-of", who = who, home = home),
+        "share" => t!("cover-shares-of", who = who),
+        _ => return Some(t!("cover-owed-to-partner-federation")),
     };
-    let source =
-        unbacked(funds).unwrap_or_else(|| "All of it was paid into the wallet.".to_owned());
+    let source = unbacked(funds).unwrap_or_else(|| t!("cover-all-of-it-was"));
     Some(format!("{whose}. {source}"))
 }
 
 fn unbacked(funds: &PayoutFunds) -> Option<String> {
     let all = funds.unbacked.iter().map(|part| {
         let (amount, who) = (sats(part.sats), debtor(&part.operator_id));
-        let origin = if part.credit {
-            "credit granted"
+        if part.credit {
+            t!("cover-never-reached-wallet-it", amount = amount, who = who)
         } else {
-            "cash or Lightning owed"
-        };
-        format!("{amount} never reached the wallet: it is {origin} by {who}.")
+            t!(
+                "cover-never-reached-wallet-it-is",
+                amount = amount,
+                who = who
+            )
+        }
     });
     Some(all.collect::<Vec<_>>().join(" ")).filter(|words| !words.is_empty())
 }
@@ -125,12 +137,12 @@ fn unbacked(funds: &PayoutFunds) -> Option<String> {
 #[must_use]
 pub fn change(payout: &Payout) -> String {
     payout.cover.as_ref().map_or_else(
-        || "not known before protocol version 2".to_owned(),
+        || t!("cover-not-known-before-protocol"),
         |it| {
-            format!(
-                "{} before, {} after",
-                surplus(it.before_sats),
-                surplus(it.after_sats)
+            t!(
+                "cover-before-after",
+                before = surplus(it.before_sats),
+                after = surplus(it.after_sats)
             )
         },
     )
@@ -145,14 +157,12 @@ pub fn warnings(payout: &Payout) -> Vec<String> {
     let mut all = Vec::new();
     if cover.after_sats.0 < 0 {
         let lacks = sats(cover.after_sats.unsigned_abs());
-        all.push(format!(
-            "Afterwards the wallet lacks {lacks} to cover what is owed."
-        ));
+        all.push(t!("cover-afterwards-wallet-lacks-to", lacks = lacks));
     }
     for funds in &cover.funds {
         all.extend(unbacked(funds));
         if funds.inactive {
-            all.push(format!("{} is suspended, or has left.", funds.member_id));
+            all.push(t!("cover-is-suspended-or-has", member = funds.member_id));
         }
     }
     all

@@ -20,57 +20,60 @@ pub fn present(rules: &FederationRules, genesis: &Genesis) -> (Policy, PayoutRul
 pub fn lines(decision: &Decision, rules: &FederationRules, genesis: &Genesis) -> Vec<String> {
     let (policy, payouts) = present(rules, genesis);
     match &decision.kind {
-        None => vec!["nothing that this version knows".to_owned()],
+        None => vec![t!("decisions-nothing-that-this-version")],
         Some(Kind::Policy(new)) => changes("policy", &policy, new),
         Some(Kind::Payouts(new)) => changes("payouts", &payouts, new),
         Some(Kind::Member(change)) => vec![member(change)],
-        Some(Kind::Recovery(it)) => vec![format!(
-            "{} has lost all keys, and signs with {} from then on",
-            it.member_id,
-            hex::encode(&it.key)
+        Some(Kind::Recovery(it)) => vec![t!(
+            "decisions-has-lost-all-keys",
+            member = it.member_id,
+            key = hex::encode(&it.key)
         )],
         Some(Kind::Site(it)) => {
             let (site, operator) = (&it.site_id, &it.operator_id);
             let moved = it
                 .machine_ids
                 .iter()
-                .map(|id| format!("machine {id} stands at {site}"));
-            [format!(
-                "{operator} alone runs site {site}: all other offices there end"
+                .map(|id| t!("decisions-machine-stands-at", id = id, site = site));
+            [t!(
+                "decisions-alone-runs-site-all",
+                operator = operator,
+                site = site
             )]
             .into_iter()
             .chain(moved)
             .collect()
         }
-        Some(Kind::Invitation(it)) => vec![format!(
-            "whoever gets the proposer's link becomes the operator {}",
-            it.member_id
+        Some(Kind::Invitation(it)) => vec![t!(
+            "decisions-whoever-gets-proposers-link",
+            member = it.member_id
         )],
         Some(Kind::Product(it)) => {
             let product = it.product.clone().unwrap_or_default();
             let price = crate::format::money::price(&product);
-            vec![format!(
-                "{} is called {} and costs {price}, wherever it is sold",
-                product.id, product.name
+            vec![t!(
+                "decisions-is-called-and-costs",
+                price = price,
+                id = product.id,
+                name = product.name
             )]
         }
         Some(Kind::Lightning(it)) => vec![crate::features::lightning::terms(it)],
         Some(Kind::Program(it)) => crate::features::program::deploy(it),
         Some(Kind::Partner(it)) => crate::features::partner::agree(it),
-        Some(Kind::DebtLimit(it)) => vec![format!(
-            "the limit on what {} may owe for cash, Lightning and credit changes to {}",
-            crate::features::cover::debtor(&it.operator_id),
-            crate::format::money::sats(it.sats_max)
+        Some(Kind::DebtLimit(it)) => vec![t!(
+            "decisions-limit-on-what-may",
+            operator = crate::features::cover::debtor(&it.operator_id),
+            sats_max = crate::format::money::sats(it.sats_max)
         )],
         Some(Kind::Release(it)) => {
             let (who, site, home) = (&it.member_id, &it.site_id, &it.home_site_id);
-            let ends = format!(
-                "{who} is released from {site}: their roles, suspension and membership there end, and open invoices are waived"
-            );
-            let moves = (!home.is_empty()).then(|| format!("{home} becomes the home of {who}"));
+            let ends = t!("decisions-is-released-from-their", who = who, site = site);
+            let moves =
+                (!home.is_empty()).then(|| t!("decisions-becomes-home-of", home = home, who = who));
             [ends].into_iter().chain(moves).collect()
         }
-        Some(Kind::Resume(it)) => vec![format!("{} go on", part(it.part()))],
+        Some(Kind::Resume(it)) => vec![t!("decisions-go-on", part = part(it.part()))],
     }
 }
 
@@ -88,17 +91,23 @@ pub fn part(part: FederationPart) -> &'static str {
 fn member(change: &MemberChange) -> String {
     let mut parts = Vec::new();
     if !change.name.is_empty() {
-        parts.push(format!("is called {}", change.name));
+        parts.push(t!("decisions-is-called", name = change.name));
     }
     if !change.roles.is_empty() {
-        parts.push(format!("is {} and nothing else", change.roles.join(", ")));
+        parts.push(t!(
+            "decisions-has-exactly-these-roles",
+            roles = change.roles.join(", ")
+        ));
     }
     if change.status() != MemberStatus::Unspecified {
         let status = change.status().as_str_name().to_lowercase();
-        parts.push(format!("is {status}"));
+        parts.push(t!("decisions-is", status = status));
     }
     if !change.key.is_empty() {
-        parts.push(format!("signs with {} only", hex::encode(&change.key)));
+        parts.push(t!(
+            "decisions-signs-with-only",
+            key = hex::encode(&change.key)
+        ));
     }
     format!("{} {}", change.member_id, parts.join(", "))
 }

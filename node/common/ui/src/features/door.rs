@@ -3,34 +3,48 @@
 use crate::format::money::sats;
 use dctrl_proto::v1::{Door, Fob, Passage, Sats, Verdict};
 
-fn why(verdict: Verdict) -> &'static str {
+/// A door with the defaults of its fields.
+#[must_use]
+pub fn new_door(name: String) -> Door {
+    let reader = crate::parse::FieldReader {
+        currency: "",
+        decimals: 0,
+        day: |day| Ok(day.to_owned()),
+    };
+    let defaults = serde_json::from_value(reader.defaults("DoorSet"));
+    Door {
+        name,
+        ..defaults.expect("the defaults fit their fields")
+    }
+}
+
+fn why(verdict: Verdict) -> String {
     match verdict {
-        Verdict::Open => "Opened",
-        Verdict::Unknown | Verdict::Unspecified => "An unknown fob",
-        Verdict::Revoked => "Closed: the fob is blocked",
-        Verdict::NoRole => "Closed: the door is for other roles",
-        Verdict::Locked => "Closed: dues are unpaid",
-        Verdict::Suspended => "Closed: the membership is suspended or over",
-        Verdict::Unconfirmed => "Closed: the fob is from another site, and not confirmed",
-        Verdict::SwitchedOff => "Closed: the door is switched off",
-        Verdict::NotListed => "Closed: the fob was not on the list yet",
-        Verdict::ListTooOld => "Closed: the list was too old",
-        Verdict::NoList => "Closed: the door had no list",
-        Verdict::NoTime => "Closed: the door did not know the time",
-        Verdict::Forced => "Forced open",
-        Verdict::HeldOpen => "Held open",
+        Verdict::Open => t!("door-opened"),
+        Verdict::Unknown | Verdict::Unspecified => t!("door-unknown-fob"),
+        Verdict::Revoked => t!("door-closed-fob-is-blocked"),
+        Verdict::NoRole => t!("door-closed-door-is-for"),
+        Verdict::Locked => t!("door-closed-dues-are-unpaid"),
+        Verdict::Suspended => t!("door-closed-membership-is-suspended"),
+        Verdict::Unconfirmed => t!("door-closed-fob-is-from"),
+        Verdict::SwitchedOff => t!("door-closed-door-is-switched"),
+        Verdict::NotListed => t!("door-closed-fob-was-not"),
+        Verdict::ListTooOld => t!("door-closed-list-was-too"),
+        Verdict::NoList => t!("door-closed-door-had-no"),
+        Verdict::NoTime => t!("door-closed-door-did-not"),
+        Verdict::Forced => t!("door-forced-open"),
+        Verdict::HeldOpen => t!("door-held-open"),
     }
 }
 
 /// Describes an access log entry for the member and for staff.
 #[must_use]
 pub fn log_entry(one: &Passage) -> String {
-    let how = match one.verdict() {
-        _ if one.offline => " (without a network)",
-        Verdict::Open if one.fob_id.is_empty() => " by phone",
-        _ => "",
-    };
-    format!("{}{how}", why(one.verdict()))
+    match one.verdict() {
+        verdict if one.offline => t!("door-without-network", what = why(verdict)),
+        Verdict::Open if one.fob_id.is_empty() => t!("door-opened-by-phone"),
+        verdict => why(verdict),
+    }
 }
 
 /// For whoever stands there, who may have found the fob: nothing of a person.

@@ -11,6 +11,25 @@ use crate::{
     format::{date, money},
 };
 
+/// A club with the defaults of its fields, and without plans or data custodians.
+#[must_use]
+pub fn new_club(site_id: dctrl_proto::v1::SiteId) -> Club {
+    let reader = crate::parse::FieldReader {
+        currency: "",
+        decimals: 0,
+        day: |day| Ok(day.to_owned()),
+    };
+    let defaults: Club =
+        serde_json::from_value(reader.defaults("Club")).expect("the defaults fit their fields");
+    let (zone, zone_rule) = crate::parse::zone(&defaults.zone).expect("the default is a zone");
+    Club {
+        site_id,
+        zone,
+        zone_rule,
+        ..defaults
+    }
+}
+
 /// An amount in a club's currency.
 #[must_use]
 pub fn amount(club: &Club, units: u64) -> String {
@@ -43,10 +62,10 @@ pub fn period(invoice: &DuesInvoice) -> String {
         {
             from.0.strftime("%B %Y").to_string()
         }
-        _ => format!(
-            "{} to {}",
-            date::day(&invoice.from_on),
-            date::day(&invoice.to_on)
+        _ => t!(
+            "dues-to",
+            from = date::day(&invoice.from_on),
+            to = date::day(&invoice.to_on)
         ),
     }
 }
@@ -55,9 +74,9 @@ pub fn period(invoice: &DuesInvoice) -> String {
 #[must_use]
 pub fn plan(club: &Club, plan: &DuesPlan) -> String {
     let each = match plan.months {
-        1 => "a month".to_owned(),
-        12 => "a year".to_owned(),
-        months => format!("for {months} months"),
+        1 => t!("dues-each-month"),
+        12 => t!("dues-each-year"),
+        months => t!("dues-each-period", months = months),
     };
     format!("{}, {} {each}", plan.name, amount(club, plan.amount))
 }
@@ -68,13 +87,12 @@ pub fn terms(club: &Club, membership: &Membership) -> String {
     let terms = membership.terms.clone().unwrap_or_default();
     let parts = [
         club.plan(&terms.plan_id).map(|it| plan(club, it)),
-        (!terms.payer_id.is_empty()).then(|| format!("Paid by {}", terms.payer_id)),
-        (terms.reduction_percent > 0).then(|| format!("{}% less", terms.reduction_percent)),
+        (!terms.payer_id.is_empty()).then(|| t!("dues-paid-by", payer = terms.payer_id)),
+        (terms.reduction_percent > 0)
+            .then(|| t!("dues-less", reduction_percent = terms.reduction_percent)),
         (!membership.family.is_empty())
-            .then(|| format!("also pays for {}", membership.family.join(", "))),
-        terms
-            .by_biller
-            .then(|| "collected by the biller".to_owned()),
+            .then(|| t!("dues-also-pays-for", family = membership.family.join(", "))),
+        terms.by_biller.then(|| t!("dues-collected-by-biller")),
     ];
     parts.into_iter().flatten().collect::<Vec<_>>().join("; ")
 }
@@ -130,15 +148,16 @@ pub fn state(invoice: &DuesInvoice) -> Stage {
 /// What has become of an email that did not arrive.
 #[must_use]
 pub fn unsent(mail: &MemberMail) -> String {
-    let what = match mail.code {
-        0 => "could be sent by no keeper".to_owned(),
-        code => format!("was refused by the server ({code})"),
-    };
-    format!(
-        "A mail ({}) to {} {what}.",
-        mail.kind().word(),
-        mail.member_id
-    )
+    let (kind, who) = (mail.kind().word(), &mail.member_id);
+    match mail.code {
+        0 => t!("dues-email-to-could-not", kind = kind, who = who),
+        code => t!(
+            "dues-email-to-was-refused",
+            kind = kind,
+            who = who,
+            code = code
+        ),
+    }
 }
 
 /// Lists the problems with a club's data custodians.
@@ -148,17 +167,15 @@ pub fn troubles(reply: &ClubReply) -> Vec<String> {
     let of_one =
         named.filter_map(
             |name| match reply.keepers.iter().find(|one| one.node == *name) {
-                None => Some(format!(
-                    "Node {name} keeps nothing: it needs an unsealed vault."
-                )),
-                Some(one) if one.owes_renewal => Some(format!(
-                    "Node {name} has not destroyed the keys to erased data yet."
-                )),
+                None => Some(t!("dues-node-keeps-nothing-it", name = name)),
+                Some(one) if one.owes_renewal => {
+                    Some(t!("dues-node-has-not-destroyed", name = name))
+                }
                 Some(_) => None,
             },
         );
     let is_stuck = reply.mails_waiting > 0 && !reply.keepers.iter().any(|one| one.sends_mail);
     of_one
-        .chain(is_stuck.then(|| "Mail waits, and no data custodian has a mail server.".to_owned()))
+        .chain(is_stuck.then(|| t!("dues-mail-waits-and-no")))
         .collect()
 }

@@ -14,10 +14,14 @@ pub fn whereabouts(asset: &Asset, names: &Names) -> String {
         asset.to_site_id.as_str(),
     ) {
         _ if asset.retired => "Retired".to_owned(),
-        ("", _, "") => format!("At {}", asset.site_id),
-        ("", _, to) => format!("On its way from {} to {to}", asset.site_id),
-        (borrower, "", _) => format!("Lent to {borrower}"),
-        (borrower, until, _) => format!("Lent to {borrower} until {}", day(until)),
+        ("", _, "") => t!("inventory-at", site = asset.site_id),
+        ("", _, to) => t!("inventory-on-its-way-from", to = to, site = asset.site_id),
+        (borrower, "", _) => t!("inventory-lent-to", borrower = borrower),
+        (borrower, until, _) => t!(
+            "inventory-lent-to-until",
+            borrower = borrower,
+            until = day(until)
+        ),
     }
 }
 
@@ -27,12 +31,13 @@ pub fn reservation(it: &Reservation, names: &Names) -> String {
     let until = if it.until_on == it.from_on {
         String::new()
     } else {
-        format!(" to {}", day(&it.until_on))
+        format!(" {}", t!("inventory-to", until = day(&it.until_on)))
     };
-    format!(
-        "Reserved by {} for {}{until}",
-        names.of(&it.member_id),
-        day(&it.from_on)
+    t!(
+        "inventory-reserved-by-for",
+        until = until,
+        member = names.of(&it.member_id),
+        from = day(&it.from_on)
     )
 }
 
@@ -40,9 +45,12 @@ pub fn reservation(it: &Reservation, names: &Names) -> String {
 #[must_use]
 pub fn shipment(it: &Shipment) -> String {
     let units: u32 = it.lots.iter().map(|lot| lot.units).sum();
-    format!(
-        "{units} × {} from {} to {}",
-        it.product_id, it.from_site_id, it.to_site_id
+    t!(
+        "inventory-from-to",
+        units = units,
+        product = it.product_id,
+        from_site = it.from_site_id,
+        to_site = it.to_site_id
     )
 }
 
@@ -50,24 +58,26 @@ pub fn shipment(it: &Shipment) -> String {
 #[must_use]
 pub fn price_list(list: &PriceList) -> String {
     let whom = match list.class.as_str() {
-        "" => "everybody".to_owned(),
-        "member" => "members".to_owned(),
-        group => format!("the group {group}"),
-    };
-    let until = if list.until_on.is_empty() {
-        " on".to_owned()
-    } else {
-        format!(" to {}", day(&list.until_on))
-    };
-    let off = if list.percent_off > 0 {
-        format!(", {}\u{a0}% off what it does not name", list.percent_off)
-    } else {
-        String::new()
+        "" => t!("inventory-everybody"),
+        "member" => t!("inventory-members"),
+        group => t!("inventory-group", group = group),
     };
     let from = if list.from_on.is_empty() {
-        "today".to_owned()
+        t!("inventory-today")
     } else {
         day(&list.from_on)
     };
-    format!("For {whom} from {from}{until}{off}")
+    let span = match list.until_on.as_str() {
+        "" => t!("inventory-for-from-on", whom = whom, from = from),
+        last => t!(
+            "inventory-for-from-to",
+            whom = whom,
+            from = from,
+            until = day(last)
+        ),
+    };
+    match list.percent_off {
+        0 => span,
+        percent => t!("inventory-off-what-it-does", span = span, percent = percent),
+    }
 }

@@ -8,8 +8,8 @@ use crate::format::money::sats;
 
 fn purposes(sites: &[SiteId]) -> String {
     match sites {
-        [] => "top-ups only".to_owned(),
-        sites => format!("top-ups and the machines at {}", sites.join(", ")),
+        [] => t!("lightning-top-ups-only"),
+        sites => t!("lightning-top-ups-and-machines", sites = sites.join(", ")),
     }
 }
 
@@ -18,10 +18,13 @@ fn purposes(sites: &[SiteId]) -> String {
 pub fn terms(it: &LightningTerms) -> String {
     let (node, operator, purposes) = (&it.node, &it.operator_id, purposes(&it.sites));
     match it.debt_sats_max {
-        Sats::ZERO => format!("node {node} takes no Lightning any more"),
-        most => format!(
-            "node {node} takes Lightning for {purposes}; {operator} may owe {} for it",
-            sats(most)
+        Sats::ZERO => t!("lightning-node-takes-no-lightning", node = node),
+        most => t!(
+            "lightning-node-takes-lightning-for",
+            node = node,
+            purposes = purposes,
+            operator = operator,
+            most = sats(most)
         ),
     }
 }
@@ -30,13 +33,19 @@ pub fn terms(it: &LightningTerms) -> String {
 #[must_use]
 pub fn node(it: &LightningNode) -> String {
     let takes = match it.inbound_sats.min(it.room_sats()) {
-        Sats::ZERO => "nothing now".to_owned(),
-        most => format!("payments up to {}", sats(most)),
+        Sats::ZERO => t!("lightning-nothing-now"),
+        most => t!("lightning-payments-up-to", most = sats(most)),
     };
     let (owed, most) = (sats(it.debt_sats), sats(it.debt_sats_max));
     let (name, operator, purposes) = (&it.id, &it.operator_id, purposes(&it.sites));
-    format!(
-        "Node {name} takes {takes}, for {purposes}. Owed by {operator}: {owed} of at most {most}."
+    t!(
+        "lightning-node-takes-for-owed",
+        name = name,
+        takes = takes,
+        purposes = purposes,
+        operator = operator,
+        owed = owed,
+        most = most
     )
 }
 
@@ -69,8 +78,11 @@ pub fn invoice(it: &LightningInvoice) -> String {
 #[must_use]
 pub fn loss(it: &LightningInvoice) -> String {
     let (machine, price) = (&it.machine_id, sats(it.sats));
-    format!(
-        "Machine {machine} has dispensed, and the buyer has got the {price} back. {} The price is owed by {}.",
-        it.loss, it.operator_id
+    t!(
+        "lightning-machine-has-dispensed-and",
+        machine = machine,
+        price = price,
+        loss = it.loss,
+        operator = it.operator_id
     )
 }

@@ -1,5 +1,6 @@
 //! Describes each feature's records in words, so that pages and commands say the same thing.
 
+pub mod actions;
 pub mod cash;
 pub mod contract;
 pub mod cover;

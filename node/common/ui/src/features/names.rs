@@ -8,7 +8,40 @@ use dctrl_proto::v1::MemberId;
 #[derive(Debug, Default)]
 pub struct Names(pub BTreeMap<MemberId, String>);
 
+/// What people call a machine: a door's name, or else its id as words.
+#[must_use]
+pub fn machine(view: &dctrl_proto::v1::MachineView) -> String {
+    match &view.door {
+        Some(door) => door.name.clone(),
+        None => from_id(view.machine.as_ref().map_or("", |machine| &machine.id)),
+    }
+}
+
+/// Turns `drinks-machine` into `Drinks machine`.
+#[must_use]
+pub fn from_id(id: &str) -> String {
+    let mut letters = id
+        .chars()
+        .map(|one| if one == '-' || one == '_' { ' ' } else { one });
+    let first = letters.next().into_iter().flat_map(char::to_uppercase);
+    first.chain(letters).collect()
+}
+
 impl Names {
+    /// A sentence from the ledger, with each known id replaced by the name.
+    #[must_use]
+    pub fn in_sentence(&self, sentence: &str) -> String {
+        let is_in_id = |one: char| one.is_alphanumeric() || one == '-';
+        let pieces = sentence.split_inclusive(|one| !is_in_id(one));
+        pieces
+            .map(|piece| {
+                let word = piece.trim_end_matches(|one| !is_in_id(one));
+                let name = self.0.get(word).map_or(word, String::as_str);
+                format!("{name}{}", &piece[word.len()..])
+            })
+            .collect()
+    }
+
     /// A member's name, or else their id.
     #[must_use]
     pub fn of<'n>(&'n self, id: &'n MemberId) -> &'n str {

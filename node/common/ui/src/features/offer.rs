@@ -10,17 +10,25 @@ use crate::format::money::sats;
 pub fn terms(offer: &Offer) -> String {
     let (who, site) = (&offer.member_id, &offer.site_id);
     if !offer.machine_id.is_empty() {
-        return format!(
-            "Machine {} moves from {site} to {}, where the contract with {who} no longer covers it.",
-            offer.machine_id, offer.to_site_id
+        return t!(
+            "offer-machine-moves-from-to",
+            site = site,
+            who = who,
+            machine = offer.machine_id,
+            to_site = offer.to_site_id
         );
     }
     if let Some(limits) = &offer.limits {
         let (credit, by) = (sats(limits.credit_limit_sats), &offer.offered_by);
-        return format!("{who} may owe up to {credit} on their tab, as credit from {by}.");
+        return t!("offer-may-owe-up-to", who = who, credit = credit, by = by);
     }
     let Some(membership) = &offer.membership else {
-        return format!("{who} becomes {} at {site}.", offer.roles.join(" and "));
+        return t!(
+            "offer-becomes-at",
+            who = who,
+            site = site,
+            roles = offer.roles.join(" and ")
+        );
     };
     let terms = membership.terms.clone().unwrap_or_default();
     let club = Club {
@@ -29,12 +37,18 @@ pub fn terms(offer: &Offer) -> String {
         ..Club::default()
     };
     let price = match (&offer.plan, terms.reduction_percent) {
-        (None, _) => format!("{} pays the dues", terms.payer_id),
+        (None, _) => t!("offer-pays-dues", payer = terms.payer_id),
         (Some(plan), 0) => dues::plan(&club, plan),
-        (Some(plan), percent) => format!("{}, less {percent} %", dues::plan(&club, plan)),
+        (Some(plan), percent) => t!(
+            "offer-less",
+            percent = percent,
+            plan = dues::plan(&club, plan)
+        ),
     };
-    format!(
-        "{who} joins the club at {site} ({price}), and is billed from the day of accepting. The club \
-         can then see their personal data, and becomes their home if they have none."
+    t!(
+        "offer-joins-club-at-and",
+        who = who,
+        site = site,
+        price = price
     )
 }

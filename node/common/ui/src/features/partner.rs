@@ -10,11 +10,11 @@ use crate::format::money::sats;
 const SILENT_MS: u64 = 300_000;
 
 fn terms(terms: &PartnerTerms) -> String {
-    format!(
-        "it may owe {}; answers are waited for {} s; its members are shut out after {} s of silence",
-        sats(terms.credit_sats_max),
-        terms.deadline_ms() / 1000,
-        terms.silence_ms() / 1000
+    t!(
+        "partner-it-may-owe-answers",
+        credit = sats(terms.credit_sats_max),
+        deadline = terms.deadline_ms() / 1000,
+        silence = terms.silence_ms() / 1000
     )
 }
 
@@ -23,15 +23,15 @@ fn terms(terms: &PartnerTerms) -> String {
 pub fn agree(agree: &PartnerAgree) -> Vec<String> {
     let card = agree.card.clone().unwrap_or_default();
     vec![
-        format!(
-            "{} is the partner {}, at {}",
-            card.name,
-            agree.id,
-            card.endpoints.join(", ")
+        t!(
+            "partner-is-partner-at",
+            name = card.name,
+            id = agree.id,
+            endpoints = card.endpoints.join(", ")
         ),
-        format!(
-            "its card has the fingerprint {}: compare it with theirs",
-            card.fingerprint()
+        t!(
+            "partner-its-card-has-fingerprint",
+            fingerprint = card.fingerprint()
         ),
         terms(&agree.terms.unwrap_or_default()),
     ]
@@ -41,59 +41,65 @@ pub fn agree(agree: &PartnerAgree) -> Vec<String> {
 #[must_use]
 pub fn state(it: &Partner) -> String {
     match &it.theirs {
-        _ if !it.ended_by.is_empty() => format!("ended by {} {}", it.ended_by, it.reason)
-            .trim_end()
-            .to_owned(),
-        None => "waits for their half".to_owned(),
-        Some(offer) if offer.ended => "ended by them".to_owned(),
-        Some(_) => "in force".to_owned(),
+        _ if !it.ended_by.is_empty() => t!(
+            "partner-ended-by",
+            ended_by = it.ended_by,
+            reason = it.reason
+        )
+        .trim_end()
+        .to_owned(),
+        None => t!("partner-waits-for-their-half"),
+        Some(offer) if offer.ended => t!("partner-ended-by-them"),
+        Some(_) => t!("partner-in-force"),
     }
 }
 
 /// All that there is to say, by name.
 #[must_use]
-pub fn rows(it: &Partner) -> Vec<(&'static str, String)> {
-    let shut = if it.guests > 0 && !it.welcomes {
-        ", shut out until it vouches for them"
+pub fn rows(it: &Partner) -> Vec<(String, String)> {
+    let guests = if it.guests > 0 && !it.welcomes {
+        t!("partner-shut-out-until-it", count = it.guests)
     } else {
-        ""
+        it.guests.to_string()
     };
     let sites = if it.site_ids.is_empty() {
-        "no site".to_owned()
+        t!("partner-no-site")
     } else {
         it.site_ids.join(", ")
     };
     let mut rows = vec![
-        ("Contract", state(it)),
-        ("Terms", terms(&it.terms())),
-        ("Open", sites),
-        ("Guests", format!("{}{shut}", it.guests)),
+        (t!("partner-contract"), state(it)),
+        (t!("partner-terms"), terms(&it.terms())),
+        (t!("common-open"), sites),
+        (t!("partner-guests"), guests),
         (
-            "In all",
-            format!(
-                "{} sent, {} received",
-                sats(it.sent_sats),
-                sats(it.received_sats)
+            t!("partner-in-all"),
+            t!(
+                "partner-sent-received",
+                sent = sats(it.sent_sats),
+                received = sats(it.received_sats)
             ),
         ),
     ];
     rows.extend(it.statement.map(|last| {
         (
-            "Due",
-            format!(
-                "by statement {}: {} to them, {} from them",
-                last.number,
-                sats(it.due_to_them_sats),
-                sats(it.due_from_them_sats)
+            t!("common-due"),
+            t!(
+                "partner-by-statement-to-them",
+                number = last.number,
+                due_to_them = sats(it.due_to_them_sats),
+                due_from_them = sats(it.due_from_them_sats)
             ),
         )
     }));
     if it.deadlines + it.late_answers + it.unfit_letters > 0 {
         rows.push((
-            "Missed",
-            format!(
-                "{} deadlines; {} late answers; {} letters without sense",
-                it.deadlines, it.late_answers, it.unfit_letters
+            t!("partner-missed"),
+            t!(
+                "partner-deadlines-late-answers-letters",
+                deadlines = it.deadlines,
+                late_answers = it.late_answers,
+                unfit_letters = it.unfit_letters
             ),
         ));
     }
@@ -110,20 +116,21 @@ pub fn needs(it: &Partner, now_ms: u64) -> Vec<String> {
     let all = [
         (
             it.due_to_them_sats > Sats::ZERO,
-            format!("{} are due to them", sats(it.due_to_them_sats)),
-        ),
-        (
-            it.held_sats > Sats::ZERO,
-            format!(
-                "{} are held: they are beyond its credit",
-                sats(it.held_sats)
+            t!(
+                "partner-are-due-to-them",
+                due_to_them = sats(it.due_to_them_sats)
             ),
         ),
         (
+            it.held_sats > Sats::ZERO,
+            t!("partner-are-held-they-are", held = sats(it.held_sats)),
+        ),
+        (
             waiting > 0 && silent_ms > SILENT_MS,
-            format!(
-                "it has taken no letter for {} minutes; {waiting} wait",
-                silent_ms / 60_000
+            t!(
+                "partner-it-has-taken-no",
+                waiting = waiting,
+                minutes = silent_ms / 60_000
             ),
         ),
     ];
@@ -136,10 +143,14 @@ pub fn needs(it: &Partner, now_ms: u64) -> Vec<String> {
 #[must_use]
 pub fn fault(it: &ExecutorFault) -> String {
     match it.kind() {
-        ExecutorFaultKind::Differed => format!("{}: differed in {}", it.errand, it.keys.join(", ")),
-        ExecutorFaultKind::Late => format!("{}: answered late", it.errand),
+        ExecutorFaultKind::Differed => t!(
+            "partner-differed-in",
+            errand = it.errand,
+            keys = it.keys.join(", ")
+        ),
+        ExecutorFaultKind::Late => t!("partner-answered-late", errand = it.errand),
         ExecutorFaultKind::Silent | ExecutorFaultKind::Unspecified => {
-            format!("{}: took it and fell silent", it.errand)
+            t!("partner-took-it-and-fell", errand = it.errand)
         }
     }
 }

@@ -9,9 +9,11 @@ use dctrl_proto::v1::{
 pub fn deploy(it: &ProgramDeploy) -> Vec<String> {
     let digest = hex::encode(dctrl_proto::program::digest(&it.module));
     vec![
-        format!(
-            "program {} at {} runs the module with SHA-256 {digest}",
-            it.id, it.site_id
+        t!(
+            "program-program-at-runs-module",
+            digest = digest,
+            id = it.id,
+            site = it.site_id
         ),
         terms(&it.terms.clone().unwrap_or_default()),
     ]
@@ -20,20 +22,31 @@ pub fn deploy(it: &ProgramDeploy) -> Vec<String> {
 /// What a version may do.
 #[must_use]
 pub fn terms(it: &ProgramTerms) -> String {
-    let mut words = format!(
-        "prices are {} to {} % of the list price",
-        it.percent_min, it.percent_max
+    let mut words = t!(
+        "program-prices-are-to-of",
+        percent_min = it.percent_min,
+        percent_max = it.percent_max
     );
     if it.every_s > 0 {
-        words += &format!("; it runs beside the chain every {} s", it.every_s);
-        words += if it.agreed {
-            ", where nodes must agree"
-        } else {
-            ", by the word of one node"
+        words = match it.agreed {
+            true => t!(
+                "program-it-runs-off-chain",
+                prices = words,
+                seconds = it.every_s
+            ),
+            false => t!(
+                "program-it-runs-off-chain-every",
+                prices = words,
+                seconds = it.every_s
+            ),
         };
     }
     if !it.urls.is_empty() {
-        words += &format!(", and may ask {}", it.urls.join(" "));
+        words = t!(
+            "program-and-may-ask",
+            terms = words,
+            urls = it.urls.join(" ")
+        );
     }
     words
 }
@@ -42,12 +55,12 @@ pub fn terms(it: &ProgramTerms) -> String {
 #[must_use]
 pub fn state(it: &Program) -> String {
     it.running().map_or_else(
-        || "Off.".to_owned(),
+        || t!("program-off"),
         |running| {
-            format!(
-                "Version {} runs: {}.",
-                running.number,
-                running.entries.join(", ")
+            t!(
+                "program-version-runs",
+                number = running.number,
+                entries = running.entries.join(", ")
             )
         },
     )
@@ -70,11 +83,11 @@ pub fn memos(it: &Program) -> String {
     if memos.is_empty() && it.words.is_empty() {
         return String::new();
     }
-    format!(
-        "Last run at {}: {} {}",
-        it.reported_by,
-        memos.join(", "),
-        it.words
+    t!(
+        "program-last-run-at",
+        reported_by = it.reported_by,
+        memos = memos.join(", "),
+        words = it.words
     )
     .trim_end()
     .to_owned()
@@ -92,32 +105,58 @@ pub fn is_unwell(it: &Addon) -> bool {
 /// How an add-on fares.
 #[must_use]
 pub fn health(it: &Addon) -> String {
-    let word = match it.health() {
-        _ if it.release == 0 => return format!("It waits for a release by {}.", it.publisher_id),
-        AddonHealth::Starting => "starts",
-        AddonHealth::Healthy => {
-            return format!("Release {} is healthy at node {}.", it.release, it.node);
+    let (release, node) = (it.release, &it.node);
+    let state = match it.health() {
+        _ if release == 0 => {
+            return t!("program-it-waits-for-release", publisher = it.publisher_id);
         }
-        AddonHealth::Failing => "fails",
-        AddonHealth::Ended => "has ended",
-        AddonHealth::Refused => "is refused",
-        AddonHealth::Unavailable => "cannot run",
+        AddonHealth::Healthy => {
+            return t!(
+                "program-release-is-healthy-at",
+                release = release,
+                node = node
+            );
+        }
+        AddonHealth::Starting => t!(
+            "program-release-starts-at-node",
+            release = release,
+            node = node
+        ),
+        AddonHealth::Failing => t!(
+            "program-release-fails-at-node",
+            release = release,
+            node = node
+        ),
+        AddonHealth::Ended => t!(
+            "program-release-has-ended-at",
+            release = release,
+            node = node
+        ),
+        AddonHealth::Refused => t!(
+            "program-release-is-refused-at",
+            release = release,
+            node = node
+        ),
+        AddonHealth::Unavailable => t!(
+            "program-release-cannot-run-at",
+            release = release,
+            node = node
+        ),
     };
-    format!(
-        "Release {} {word} at node {}. {}",
-        it.release, it.node, it.words
-    )
-    .trim_end()
-    .to_owned()
+    format!("{state} {}", it.words).trim_end().to_owned()
 }
 
 /// How far a release has come.
 #[must_use]
 pub fn progress(it: &Release) -> String {
     match it.state() {
-        ReleaseState::Rolling => format!("At stage {} of {}.", it.stage, it.stages.len()),
-        ReleaseState::Done => "Done.".to_owned(),
-        ReleaseState::RolledBack => format!("Rolled back. {}", it.reason),
+        ReleaseState::Rolling => t!(
+            "program-at-stage-of",
+            stage = it.stage,
+            stages = it.stages.len()
+        ),
+        ReleaseState::Done => t!("program-done"),
+        ReleaseState::RolledBack => t!("program-rolled-back", reason = it.reason),
     }
 }
 

@@ -4,8 +4,9 @@ use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::{Report, ReportKind, ReportRow};
 use maud::{Markup, html};
 
+use crate::table::Table;
 use crate::{
-    csv::{Cell, Dialect},
+    csv::{Dialect, Field},
     format::{money, number},
 };
 
@@ -38,8 +39,8 @@ pub fn csv(report: &Report, dialect: Dialect) -> String {
         .collect();
     // To a spreadsheet a month is its first day.
     let label = |text: &String| match dialect.spreadsheet && report.labels == ["month"] {
-        true => Cell::Day(Day::parse(&format!("{text}-01"))),
-        false => Cell::text(text),
+        true => Field::Day(Day::parse(&format!("{text}-01"))),
+        false => Field::text(text),
     };
     let cells = |row: &ReportRow| {
         row.labels
@@ -49,7 +50,7 @@ pub fn csv(report: &Report, dialect: Dialect) -> String {
                 row.numbers
                     .iter()
                     .zip(&report.decimals)
-                    .map(|(one, decimals)| Cell::Decimal(*one, *decimals)),
+                    .map(|(one, decimals)| Field::Decimal(*one, *decimals)),
             )
             .collect()
     };
@@ -114,45 +115,68 @@ pub fn plot(report: &Report, columns: usize) -> Markup {
             figure class="plot" {
                 figcaption {
                     @for (at, name) in report.numbers.iter().take(columns).enumerate() {
-                        span class={"part-" (at)} { (name.replace('_', " ")) }
+                        span class={"part-" (at)} { (heading(name)) }
                     }
                     @if is_cut { small { (BARS_MAX) " of " (report.rows.len()) " rows" } }
                 }
                 @for row in rows {
-                    span { (row.labels.join(" ")) }
+                    span { (labels(report, row).join(" ")) }
                     svg viewBox="0 0 1000 10" preserveAspectRatio="none" aria-hidden="true" {
                         @for at in 0..columns {
                             @let [from, to] = [at, at + 1].map(|it| reach(row, it) * 1000 / most);
                             @if from < to { rect class={"part-" (at)} x=(from) width=(to - from) height="10" {} }
                         }
                     }
-                    span class="number" { (signed(row.numbers.iter().take(columns).sum(), 0)) }
+                    span class="number" { (signed(row.numbers.iter().take(columns).sum(), report.decimals.first().copied().unwrap_or(0))) }
                 }
             }
         }
     }
 }
 
-/// All its numbers.
+fn heading(name: &str) -> String {
+    crate::text::name_of("report-column", name)
+}
+
+fn labels(report: &Report, row: &ReportRow) -> Vec<String> {
+    let named = report.labels.iter().zip(&row.labels);
+    named
+        .map(|(name, label)| {
+            if name == "month" {
+                crate::format::date::month(label)
+            } else {
+                label.clone()
+            }
+        })
+        .collect()
+}
+
+/// All its numbers, with their sums in the last row.
 #[must_use]
 pub fn table(report: &Report) -> Markup {
-    let cells =
-        |row: &[i64]| html! { @for one in numbers(report, row) { td class="number" { (one) } } };
+    let right = report
+        .numbers
+        .iter()
+        .map(|name| format!(">{}", heading(name)));
+    let mut table = Table::new(&Vec::from_iter(
+        report.labels.iter().map(|name| heading(name)).chain(right),
+    ));
+    for row in report.rows.iter().take(ROWS_MAX) {
+        table.cells(
+            labels(report, row)
+                .into_iter()
+                .chain(numbers(report, &row.numbers)),
+        );
+    }
+    if !report.totals.is_empty() {
+        let mut first = vec![t!("report-total")];
+        first.resize(report.labels.len(), String::new());
+        table.cells(first.into_iter().chain(numbers(report, &report.totals)));
+    }
     html! {
-        div class="sheet" role="region" aria-label="The report's numbers" tabindex="0" {
-            table {
-                thead { tr {
-                    @for name in &report.labels { th { (name) } }
-                    @for name in &report.numbers { th class="number" { (name.replace('_', " ")) } }
-                } }
-                tbody { @for row in report.rows.iter().take(ROWS_MAX) {
-                    tr { @for label in &row.labels { td { (label) } } (cells(&row.numbers)) }
-                } }
-                @if !report.totals.is_empty() {
-                    tfoot { tr { th scope="row" colspan=(report.labels.len()) { "in all" } (cells(&report.totals)) } }
-                }
-            }
+        div class="sheet" role="region" aria-label=(t!("report-reports-numbers")) tabindex="0" { (table.html()) }
+        @if report.rows.len() > ROWS_MAX {
+            p class="quiet" { (t!("report-this-shows-rows-export", shown = ROWS_MAX, count = report.rows.len())) }
         }
-        @if report.rows.len() > ROWS_MAX { p class="quiet" { "The file has all " (report.rows.len()) " rows." } }
     }
 }

@@ -6,14 +6,13 @@ use dctrl_proto::v1::{Lot, SlotVisit};
 /// Such as `4 of lot L7, best before 31 January 2027`.
 #[must_use]
 pub fn lot(lot: &Lot) -> String {
-    let name = if lot.name.is_empty() {
-        String::new()
-    } else {
-        format!(" of lot {}", lot.name)
+    let what = match lot.name.as_str() {
+        "" => lot.units.to_string(),
+        name => t!("stock-of-lot", name = name, units = lot.units),
     };
     match lot.best_before.as_str() {
-        "" => format!("{}{name} without a date", lot.units),
-        date => format!("{}{name}, best before {}", lot.units, day(date)),
+        "" => t!("stock-without-date", what = what),
+        date => t!("stock-best-before", what = what, day = day(date)),
     }
 }
 
@@ -21,19 +20,26 @@ pub fn lot(lot: &Lot) -> String {
 #[must_use]
 pub fn visit(said: &SlotVisit) -> String {
     let (expected, counted) = (said.expected(), said.counted.unwrap_or(said.expected()));
+    let (missing, extra) = (
+        expected.saturating_sub(counted),
+        counted.saturating_sub(expected),
+    );
     let numbers = [
-        (expected.saturating_sub(counted), "missing"),
-        (counted.saturating_sub(expected), "too many"),
-        (said.discarded, "taken out"),
-        (said.added, "put in"),
+        (missing, t!("stock-missing", count = missing)),
+        (extra, t!("stock-too-many", count = extra)),
+        (
+            said.discarded,
+            t!("stock-taken-out", count = said.discarded),
+        ),
+        (said.added, t!("stock-put-in", count = said.added)),
     ];
     let parts = numbers
-        .iter()
+        .into_iter()
         .filter(|(units, _)| *units > 0)
-        .map(|(units, what)| format!("{units} {what}"));
+        .map(|(_, words)| words);
     let parts: Vec<String> = said
         .counted
-        .map(|units| format!("{units} counted"))
+        .map(|units| t!("stock-counted", units = units))
         .into_iter()
         .chain(parts)
         .collect();

@@ -14,12 +14,16 @@ pub fn state(hook: &Webhook) -> String {
     let trouble = &hook.trouble;
     match (hook.paused, hook.failures) {
         _ if hook.senders.is_empty() => {
-            "None of its senders is a node any more: name others with `dctrl webhooks set --sender`.".to_owned()
+            t!("webhook-none-of-its-senders")
         }
-        (true, _) if trouble.is_empty() => "Paused. Its events wait.".to_owned(),
-        (true, _) => format!("Paused ({trouble}). Its events wait."),
-        (false, 0) => "Running.".to_owned(),
-        (false, tries) => format!("Try {tries} has failed ({trouble}). It is tried again."),
+        (true, _) if trouble.is_empty() => t!("webhook-paused-its-events-wait"),
+        (true, _) => t!("webhook-paused-after-trouble", trouble = trouble),
+        (false, 0) => t!("webhook-running"),
+        (false, tries) => t!(
+            "webhook-try-has-failed-it",
+            tries = tries,
+            trouble = trouble
+        ),
     }
 }
 
@@ -27,14 +31,15 @@ pub fn state(hook: &Webhook) -> String {
 #[must_use]
 pub fn scope(hook: &Webhook) -> String {
     let topics = if hook.topics.is_empty() {
-        "All topics".to_owned()
+        t!("webhook-all-topics")
     } else {
-        format!("Topics {}", hook.topics.join(" "))
+        t!("webhook-topics", topics = hook.topics.join(" "))
     };
     let senders: Vec<&str> = hook.senders.iter().map(|wrap| wrap.node.as_str()).collect();
-    format!(
-        "{topics} · sent by {} · {} delivered",
-        senders.join(", "),
-        hook.delivered
+    t!(
+        "webhook-sent-by-delivered",
+        topics = topics,
+        senders = senders.join(", "),
+        delivered = hook.delivered
     )
 }

@@ -1,4 +1,4 @@
-//! Dates and times. Times are milliseconds since the Unix epoch, and are shown in UTC.
+//! Dates and times. Times are milliseconds since the Unix epoch.
 
 use std::time::{Duration, UNIX_EPOCH};
 
@@ -15,6 +15,22 @@ pub fn day(written: &str) -> String {
     Day::parse(written)
         .map(|day| day.0.strftime("%-d %b %Y").to_string())
         .unwrap_or_default()
+}
+
+/// A time as the clocks of a zone show it: `31 Jan 2027, 18:05`.
+#[must_use]
+pub fn local(time_ms: u64, zone: &dctrl_proto::calendar::Zone) -> String {
+    zone.local(time_ms).strftime("%-d %b %Y, %H:%M").to_string()
+}
+
+/// Turns `2027-01` into `Jan 2027`.
+#[must_use]
+pub fn month(written: &str) -> String {
+    let first = Day::parse(&format!("{written}-01"));
+    first.map_or_else(
+        || written.to_owned(),
+        |day| day.0.strftime("%b %Y").to_string(),
+    )
 }
 
 /// A time in RFC 3339 with milliseconds: `2000-02-29T00:00:00.123Z`. It stops at the year 9999.

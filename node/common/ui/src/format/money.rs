@@ -49,6 +49,31 @@ pub fn fiat(price: &FiatPrice) -> String {
     )
 }
 
+/// An amount as the admin pages write it: `€1,234.50`, `CHF 20.00`, or sats for no currency.
+#[must_use]
+pub fn local(currency: &str, decimals: u32, units: i64) -> String {
+    let (sign, whole, fraction) = parts(units, decimals);
+    let sign = sign.replace('-', "−");
+    let number = format!("{}{fraction}", super::number::grouped_by(whole, ','));
+    match currency {
+        "" => format!("{sign}{}", sats(Sats(whole))),
+        "EUR" => format!("{sign}€{number}"),
+        "GBP" => format!("{sign}£{number}"),
+        "USD" => format!("{sign}${number}"),
+        _ => format!("{sign}{currency}\u{a0}{number}"),
+    }
+}
+
+/// What an amount of sats is worth at a rate, in units with these decimals.
+#[must_use]
+pub fn worth(sats: i64, rate: &Rate, decimals: u32) -> i64 {
+    let scaled = i128::from(sats) * i128::from(rate.minor_per_bitcoin);
+    let scaled = scaled.saturating_mul(10_i128.pow(decimals.min(DECIMALS_MAX)));
+    let per_unit = SATS_PER_BITCOIN.cast_signed() * 10_i128.pow(RATE_DECIMALS);
+    let rounded = scaled.saturating_add(scaled.signum() * per_unit / 2) / per_unit;
+    i64::try_from(rounded).unwrap_or(i64::MAX)
+}
+
 /// In sats or in its currency.
 #[must_use]
 pub fn cost(cost: &Cost) -> String {

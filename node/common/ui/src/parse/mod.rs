@@ -5,15 +5,19 @@
 //! readings.
 
 mod amount;
+mod field;
 mod fob;
 mod number;
 mod payee;
 mod price;
+mod zone;
 
 pub use amount::amount;
+pub use field::{FieldReader, insert};
 pub use fob::{Digits, fob};
 pub use payee::{AmountError, Payee, address, payee, recipient};
 pub use price::price;
+pub use zone::{zone, zones};
 
 use bitcoin::{Amount, Denomination};
 use dctrl_proto::v1::Sats;

@@ -131,7 +131,7 @@ fn review(before: &Contract, terms: &ContractTerms) -> Markup {
         section id="review" {
             h2 { (terms.title) }
             (detail::terms(&contract::terms(terms)))
-            (form::signed_then("contract.propose", &body, "/me/contracts?done", &html! {
+            (form::signed_then("contract.propose", &body, "/me/contracts", &html! {
                 (form::lines("Whatever else is agreed", "terms.text", &terms.text, 8))
                 p class="quiet" { "This binds nobody yet. All parties sign it next, you too." }
                 div class="acts" { button class="act" id="propose" { "Propose it" } }

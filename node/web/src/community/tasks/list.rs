@@ -1,10 +1,16 @@
 //! The page of one task list: open and finished tasks, the trash, and sharing.
 
-use axum::{extract::Path, response::Response};
+use axum::{
+    extract::Path,
+    http::StatusCode,
+    response::{IntoResponse, Response},
+};
 use dctrl_proto::{
     site::Permission,
     task_list::Replica,
-    v1::{MemberId, Promise, PromiseFields, PromiseList, dctrl_server::Dctrl},
+    v1::{
+        MemberId, Promise, PromiseFields, PromiseList, Refusal, RefusalCode, dctrl_server::Dctrl,
+    },
 };
 use dctrl_ui::{components::form, features::task as words, format::money};
 use maud::{Markup, html};
@@ -29,17 +35,37 @@ fn involved<'l>(list: &'l PromiseList, tasks: &[&'l Promise]) -> Vec<&'l MemberI
     ids
 }
 
+async fn load(user: &CurrentUser, id: &str) -> Result<Replica, Refusal> {
+    let mut replica = Replica::default();
+    while replica.hear(
+        user.call(replica.question(id), |api, it| api.get_promises(it))
+            .await?,
+    ) {}
+    Ok(replica)
+}
+
+/// Unlike an error page, this has the script that makes the browser forget its copy of the list.
+fn gone(user: &CurrentUser, refusal: &Refusal) -> Response {
+    let main = html! { h1 { (t!("list-there-is-no-such")) } p { (refusal.message) } (navigation(tasks::PATH)) };
+    (
+        StatusCode::NOT_FOUND,
+        user.page(&t!("list-there-is-no-such"), &main),
+    )
+        .into_response()
+}
+
 /// `GET /me/lists/{list}`. The query can name a `tag`, and an offset `from`.
 pub(crate) async fn page(
     user: CurrentUser,
     Path(id): Path<String>,
     params: QueryParams,
 ) -> Result<Response, ErrorPage> {
-    let mut replica = Replica::default();
-    while replica.hear(
-        user.call(replica.question(&id), |api, it| api.get_promises(it))
-            .await?,
-    ) {}
+    let replica = match load(&user, &id).await {
+        Err(refusal) if refusal.code() == RefusalCode::Notfound => {
+            return Ok(gone(&user, &refusal));
+        }
+        replica => replica?,
+    };
     let (last, tag, from) = (
         &replica.last,
         params.text("tag"),

@@ -17,9 +17,8 @@ use tonic::{Request, Status, metadata::MetadataMap};
 
 use crate::{
     AppState, Service,
-    admin::navigation,
+    admin::Admin,
     common::{
-        current_user::CurrentUser,
         error::ErrorPage,
         service::{reply_or_refusal, with_credentials},
     },
@@ -35,7 +34,7 @@ const PAGES: [(&str, &str); 5] = [
 
 /// The layout around a page.
 enum Frame {
-    Admin(Box<CurrentUser>),
+    Admin(Box<Admin>),
     Site(Arc<AppState>),
     ReadOnly,
 }
@@ -109,8 +108,9 @@ impl FromRequestParts<Arc<AppState>> for Officer {
     async fn from_request_parts(parts: &mut Parts, app: &Arc<AppState>) -> Result<Self, Response> {
         let Ok(mut viewer) = Viewer::from_request_parts(parts, app).await;
         if !viewer.wants_json {
-            viewer.frame =
-                Frame::Admin(Box::new(CurrentUser::from_request_parts(parts, app).await?));
+            let admin = Admin::from_request_parts(parts, app).await?;
+            viewer.credentials = admin.credentials.clone();
+            viewer.frame = Frame::Admin(Box::new(admin));
         }
         Ok(Self(viewer))
     }
@@ -142,15 +142,14 @@ impl Viewer {
             return Json(value).into_response();
         }
         let main = html! {
-            h1 data-still { (title) }
-            @if let Frame::Admin(user) = &self.frame { (navigation(user, "/chain")) }
+            @if !matches!(self.frame, Frame::Admin(_)) { h1 data-still { (title) } }
             nav aria-label="The chain" {
                 @for (path, name) in PAGES { a href=(path) aria-current=[(path == self.path).then_some("page")] { (name) } }
             }
             (main)
         };
         match &self.frame {
-            Frame::Admin(user) => user.page(title, &main),
+            Frame::Admin(admin) => admin.show(title, &html! {}, &main),
             Frame::Site(app) => app.site.page(title, &main),
             Frame::ReadOnly => {
                 let site = &self.service.gateway().identity.genesis.name;

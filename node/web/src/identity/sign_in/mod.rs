@@ -1,6 +1,7 @@
 //! Signing in with a password and a one-time code. These pages need no scripts.
 
 mod api;
+mod link;
 mod reset;
 mod set_up;
 
@@ -40,6 +41,7 @@ pub(crate) fn routes() -> Router<Arc<AppState>> {
         .route("/sign-in/set-up", get(set_up::step).post(set_up::confirm))
         .route("/sign-in/forgot", get(reset::first).post(reset::forgot))
         .route("/sign-in/reset", get(reset::linked).post(reset::reset))
+        .route("/sign-in/link/{code}", get(link::page).post(link::accept))
         .route("/sign-out", post(session::sign_out))
         .route("/auth/{step}", post(api::step))
 }
@@ -50,6 +52,26 @@ impl Site {
         self.vault
             .as_ref()
             .ok_or_else(|| Refusal::rule(RefusalCode::Notfound, "vault.none", message))
+    }
+
+    /// Queues an email at this node's own mail server.
+    pub(crate) async fn send_email(
+        &self,
+        email: dctrl_vault::sign_in::AccountEmail,
+    ) -> Result<(), Refusal> {
+        self.require_mail()?;
+        self.sign_in(move |it| {
+            it.send(email);
+            Ok(())
+        })
+        .await
+    }
+
+    pub(crate) fn require_mail(&self) -> Result<(), Refusal> {
+        let message = t!("sign-in-this-node-has-no");
+        self.has_mail
+            .then_some(())
+            .ok_or_else(|| Refusal::rule(RefusalCode::Precond, "mail.none", message))
     }
 
     /// Runs `work` on the vault's accounts.

@@ -6,7 +6,9 @@
 use std::collections::BTreeMap;
 
 use dctrl_proto::email_template::fill;
-use dctrl_proto::v1::{Billing, Club, DuesInvoice, MailKind, MailTemplate, MembershipView, Sats};
+use dctrl_proto::v1::{
+    Billing, Club, ClubReply, DuesInvoice, MailKind, MailTemplate, MembershipView, Sats,
+};
 use dctrl_ui::features::dues;
 use dctrl_ui::format::{date, money};
 use maud::{DOCTYPE, Markup, html};
@@ -122,6 +124,39 @@ pub fn invoice_values(club: &Club, view: &MembershipView, invoice: &DuesInvoice)
         ("how_to_pay", ways.join("\n\n")),
         ("lock", lock.unwrap_or_default()),
     ])
+}
+
+/// A template filled in with a member and an invoice that are made up, for a preview.
+#[must_use]
+pub fn example(reply: &ClubReply, template: &MailTemplate, now_ms: u64) -> Rendered {
+    let club = reply.club.clone().unwrap_or_default();
+    let from = club.clocks().day(now_ms).first(1);
+    let amount = club.plans.first().map_or(0, |plan| plan.amount).max(1);
+    let invoice = DuesInvoice {
+        id: "example.0001".to_owned(),
+        from_on: from.to_string(),
+        to_on: from.first(1).plus(-1).to_string(),
+        pay_by: from.to_string(),
+        lock_on: from.plus(22).to_string(),
+        amount,
+        sats: Sats(if club.currency.is_empty() {
+            amount
+        } else {
+            21_000
+        }),
+        currency: club.currency.clone(),
+        decimals: club.decimals,
+        address: "ADDRESS".to_owned(),
+        ..DuesInvoice::default()
+    };
+    let mut values = invoice_values(&club, &MembershipView::default(), &invoice);
+    values.extend([
+        ("name", "Alex Example".to_owned()),
+        ("club", reply.name.clone()),
+        ("link", "https://example.org/me".to_owned()),
+    ]);
+    let opt_out = (!template.kind().is_essential()).then_some("https://example.org/mail/off");
+    render(template, &values, opt_out)
 }
 
 /// Fills in a template that was checked. An opt-out link goes at the end.

@@ -17,15 +17,15 @@ pub(super) async fn pay(
     open_admin_browser(testbed.federation, admin_browser, &format!("{home}me")).await?;
     admin_browser.open(&format!("{home}desk/members")).await?;
     admin_browser.write("[name=find]", "locked").await?;
-    admin_browser.touch("#find").await?;
+    admin_browser.press("Search").await?;
     admin_browser.read("[name=find][value=locked]").await?;
     admin_browser.shows("Bob Müller").await?;
     admin_browser.check_page("dues-members").await?;
     admin_browser.touch(&format!("[href$='/{BOB}']")).await?;
-    admin_browser.read("#standing.locked").await?;
+    admin_browser.shows("Signing in").await?;
     admin_browser.check_page("dues-member").await?;
     admin_browser.touch("#first-key").await?;
-    admin_browser.touch("#invite").await?;
+    admin_browser.press("Create the link").await?;
     phone.open(&admin_browser.read("#link").await?).await?;
     phone.write("[name=name]", "Bob").await?;
     phone.touch("#accept").await?;
@@ -74,12 +74,12 @@ pub(super) async fn admin(
     let home = testbed.federation.pages_url(0);
     phone.open(&format!("{home}me/details")).await?;
     phone
-        .write("[name='plain.iban']", "de89 3704 0044 0532 0130 0")
+        .write("[name=iban]", "de89 3704 0044 0532 0130 0")
         .await?;
-    phone.touch("#save").await?;
+    phone.press("Save").await?;
     phone.shows("is mistyped").await?;
-    phone.write("[name='plain.iban']", "0").await?;
-    phone.touch("#save").await?;
+    phone.write("[name=iban]", "0").await?;
+    phone.press("Save").await?;
     phone.read("#done").await?;
     phone.check_page("dues-details").await?;
     let details = testbed.run(&format!("members details {BOB}")).await?;
@@ -92,18 +92,17 @@ pub(super) async fn admin(
         .run("members apply lab full --key keys/alice.key")
         .await?;
     admin_browser.open(&format!("{home}desk")).await?;
-    admin_browser.shows("to lab-3 has come back").await?;
+    admin_browser.shows("has come back").await?;
     admin_browser.check_page("dues-desk").await?;
-    admin_browser.touch("#club-lab [href$='/alice']").await?;
-    admin_browser.touch("#take-in").await?;
-    admin_browser.read("#standing.pending_payment").await?;
+    admin_browser.touch("[href$='/members/alice']").await?;
     admin_browser
-        .touch("#invoices li:last-child summary")
+        .dialog("Accept the application", &[], "Accept")
         .await?;
+    admin_browser.shows("First payment open").await?;
     admin_browser
-        .touch("#invoices li:last-child button")
+        .dialog("Record a payment", &[], "Record a payment")
         .await?;
-    admin_browser.read("#standing.active").await?;
+    admin_browser.shows("Active").await?;
     for kind in ["income", "members", "aging"] {
         admin_browser
             .open(&format!("{home}desk/reports?kind={kind}"))

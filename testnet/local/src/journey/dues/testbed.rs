@@ -1,7 +1,5 @@
 //! A federation with mail and a biller, whose clocks begin in the past and are set forward.
 
-use std::os::unix::fs::PermissionsExt;
-
 use serde::de::DeserializeOwned;
 use std::fs;
 use std::time::Duration;
@@ -12,9 +10,10 @@ use dctrl_proto::v1::{DuesInvoice, DuesState, MembershipReply};
 use serde_json::Value;
 
 use super::biller::{self, Biller};
+use crate::clock::programs_at;
 use crate::federation::Federation;
+use crate::journey::mailbox::PASSWORD;
 use crate::journey::mailbox::{Email, Mailbox};
-use crate::journey::{lan::Clock, mailbox::PASSWORD};
 use crate::programs::Programs;
 use crate::trace::now_ms;
 use crate::wait::until;
@@ -97,23 +96,8 @@ impl<'f> Testbed<'f> {
 
     /// All nodes are away until this time.
     pub(super) async fn travel(&mut self, to_ms: u64) -> Result<()> {
-        let clock = Clock::ahead((to_ms.cast_signed() - now_ms().cast_signed()) / 1000)
-            .context("this takes libfaketime")?;
-        let folder = self.federation.dir().join(format!("programs-{to_ms}"));
-        fs::create_dir(&folder)?;
-        for program in [self.real.node(), self.real.cli(), self.real.agent()] {
-            let file = folder.join(program.file_name().context("a program has a name")?);
-            let words = clock
-                .variables()
-                .into_iter()
-                .chain([std::path::absolute(program)?.into()]);
-            let words: String = words
-                .map(|word| format!("'{}' ", word.to_string_lossy().replace('\'', "'\\''")))
-                .collect();
-            fs::write(&file, format!("#!/bin/sh\nexec env {words}\"$@\"\n"))?;
-            fs::set_permissions(file, fs::Permissions::from_mode(0o755))?;
-        }
-        self.restart(Programs::new(folder)?).await
+        self.restart(programs_at(&self.real, to_ms, self.federation.dir())?)
+            .await
     }
 
     /// The clocks are right from now on, and the machine sells.

@@ -12,7 +12,8 @@ use serde_json::Value;
 use super::{CHAIN_PORT, CHARLIE, DELTA, NAMES, RULES, Stage, gathering};
 use crate::{
     cli::Cli,
-    journey::lan::{COMMON, Clock, Computer},
+    clock::Clock,
+    journey::lan::{COMMON, Computer},
     programs::Programs,
 };
 

@@ -7,7 +7,7 @@ use anyhow::{Result, ensure};
 use serde_json::Value;
 
 use super::{CHARLIE, DELTA, LIMIT, RULES, Stage, gathering};
-use crate::{journey::lan::Clock, wait::until};
+use crate::{clock::Clock, wait::until};
 
 impl Stage<'_> {
     /// Both sides name who has the other genesis, and that node orders nothing.

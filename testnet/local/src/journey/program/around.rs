@@ -45,7 +45,7 @@ pub(super) async fn go(
         .shows("does not have alpha in `addons.sites`")
         .await?;
     admin_browser.check_page("program-addons").await?;
-    admin_browser.touch("#addon-camera .rows a").await?;
+    admin_browser.press("Release 1").await?;
     admin_browser.shows("Compiling <b>camera</b>").await?;
     admin_browser.check_page("program-build-log").await?;
 
@@ -68,7 +68,9 @@ pub(super) async fn go(
         .await?;
     admin_browser.shows("At column").await?;
     phone.open(&format!("{home}desk/log")).await?;
-    phone.shows("The log is for the operators").await
+    phone
+        .shows("These pages are for the people who run a club")
+        .await
 }
 
 async fn files(federation: &Federation, phone: &Browser<'_>, home: &str) -> Result<()> {

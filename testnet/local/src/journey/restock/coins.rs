@@ -73,7 +73,7 @@ pub(super) async fn go(
     fs::rename(&there, &away)?;
     let killed = federation.agent().context("no agent")?.kill_children()?;
     ensure!(killed == 1, "{killed} drivers");
-    prints(federation, "doctor", "m1: degraded, driver-coins").await?;
+    prints(federation, "doctor", "M1: degraded, driver-coins").await?;
     fs::rename(away, there)?;
     choose(screen).await?;
     ensure!(bus.insert_note(500), "the note is not taken");

@@ -31,7 +31,7 @@ pub(super) async fn without_scripts(
     confirm(plain, "code", &mailbox.code().await?).await?;
 
     plain.touch("[href='/desk']").await?;
-    plain.read("[name=added]").await?;
+    plain.shows("Needs you").await?;
     plain.check_page("sign-in-desk").await?;
     details(plain, mailbox).await?;
     plain.touch("[href='/me']").await?;
@@ -43,13 +43,15 @@ pub(super) async fn without_scripts(
 
 /// The node seals what the form says, and signs it after the code.
 async fn details(plain: &Browser<'_>, mailbox: &mut Mailbox) -> Result<()> {
-    plain.touch("[href='/desk/reports']").await?;
-    plain.read("#csv").await?;
+    plain.press("Menu").await?;
+    plain.press("Reports").await?;
+    plain.shows("Only this group").await?;
     plain.check_page("sign-in-report").await?;
+    plain.press("Menu").await?;
     plain.touch("[href='/me']").await?;
     plain.touch("#my-details").await?;
-    plain.write("[name='plain.name']", "Olga Örn").await?;
-    plain.touch("#save").await?;
+    plain.enter(&[("Full name", "Olga Örn")]).await?;
+    plain.press("Save").await?;
     let code = mailbox.code().await?;
     confirm(plain, "_code", "0").await?;
     plain.shows("That code is wrong").await?;
@@ -82,7 +84,8 @@ pub(super) async fn with_scripts(
     );
     federation.vault("unseal", "").await?;
 
-    admin_browser.touch("[href='/chain']").await?;
+    admin_browser.press("Federation").await?;
+    admin_browser.press("Explorer").await?;
     admin_browser.read("#events a").await?;
     admin_browser.check_page("sign-in-chain").await?;
     admin_browser.touch("#tip").await?;

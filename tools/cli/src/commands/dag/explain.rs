@@ -7,7 +7,8 @@ use dctrl_consensus::{
     Profile,
     explain::{self, Explained, Explanation, Graph, Relation},
 };
-use dctrl_ui::terminal::table::Table;
+
+use dctrl_ui::table::Table;
 
 use super::{RulesArgs, file, json::ExplanationJson, refused};
 use crate::{failure::Failure, output::Output};

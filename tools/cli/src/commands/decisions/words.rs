@@ -4,7 +4,7 @@ use dctrl_proto::v1::{DecisionChanged, FederationRules, Genesis, OpenDecision};
 use dctrl_ui::{
     features::decisions::{changes, lines, part, present},
     terminal::{
-        table::printable,
+        safe::printable,
         text::{or_dash, short_text, time, words},
     },
 };

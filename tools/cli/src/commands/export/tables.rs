@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use dctrl_proto::v1::{JournalEntry, Payment, Payout, PayoutKind};
 use dctrl_ui::{
-    csv::{Cell, Dialect},
+    csv::{Dialect, Field},
     terminal::text::payment_state,
 };
 use serde::Serialize;
@@ -46,7 +46,7 @@ pub(super) fn table(name: &str, books: &Books, dialect: Dialect) -> String {
             books
                 .accounts
                 .iter()
-                .map(|one| vec![Cell::text(&one.name), Cell::number(one.balance_sats)]),
+                .map(|one| vec![Field::text(&one.name), Field::number(one.balance_sats)]),
         ),
         "payments" => dialect.table(
             &[
@@ -87,39 +87,39 @@ pub(super) fn table(name: &str, books: &Books, dialect: Dialect) -> String {
     }
 }
 
-fn payment_row(timed: &Timed<'_>) -> Vec<Cell> {
+fn payment_row(timed: &Timed<'_>) -> Vec<Field> {
     let payment = timed.payment;
     let outpoint = payment.outpoint.clone().unwrap_or_default();
     vec![
-        Cell::text(hex::encode(&outpoint.txid)),
-        Cell::number(outpoint.vout),
-        Cell::number(payment.amount_sats),
-        Cell::text(payment_state(payment.state(), payment.confirmations)),
-        Cell::number(payment.block_height),
-        Cell::text(reconcile::account(payment)),
-        Cell::text(&payment.vend_id),
-        Cell::text(&payment.member_id),
-        Cell::Time(timed.time_ms),
+        Field::text(hex::encode(&outpoint.txid)),
+        Field::number(outpoint.vout),
+        Field::number(payment.amount_sats),
+        Field::text(payment_state(payment.state(), payment.confirmations)),
+        Field::number(payment.block_height),
+        Field::text(reconcile::account(payment)),
+        Field::text(&payment.vend_id),
+        Field::text(&payment.member_id),
+        Field::Time(timed.time_ms),
     ]
 }
 
-fn payout_row(payout: &Payout) -> Vec<Cell> {
+fn payout_row(payout: &Payout) -> Vec<Field> {
     let newest = payout.versions.last();
     let kind = newest.map_or(PayoutKind::Unspecified, |version| version.kind());
     vec![
-        Cell::text(&payout.id),
-        Cell::text(payout::state(payout.state())),
-        Cell::Time(payout.proposed_at_ms),
-        Cell::text(payout::kind(kind)),
-        Cell::text(source(payout)),
-        Cell::number(payout.amount_sats),
-        Cell::number(payout.reserved_sats),
-        Cell::number(payout.reserved_fee_sats),
-        Cell::number(payout.lost_sats),
-        Cell::text(payout.settled.to_string()),
-        Cell::text(hex::encode(&payout.settled_txid)),
-        Cell::text(payout.frozen.to_string()),
-        Cell::text(&payout.purpose),
+        Field::text(&payout.id),
+        Field::text(payout::state(payout.state())),
+        Field::Time(payout.proposed_at_ms),
+        Field::text(payout::kind(kind)),
+        Field::text(source(payout)),
+        Field::number(payout.amount_sats),
+        Field::number(payout.reserved_sats),
+        Field::number(payout.reserved_fee_sats),
+        Field::number(payout.lost_sats),
+        Field::text(payout.settled.to_string()),
+        Field::text(hex::encode(&payout.settled_txid)),
+        Field::text(payout.frozen.to_string()),
+        Field::text(&payout.purpose),
     ]
 }
 
@@ -133,15 +133,15 @@ pub(super) fn source(payout: &Payout) -> &'static str {
     }
 }
 
-fn journal_rows(entry: &JournalEntry) -> Vec<Vec<Cell>> {
+fn journal_rows(entry: &JournalEntry) -> Vec<Vec<Field>> {
     let row = |posting: &dctrl_proto::v1::Posting| {
         vec![
-            Cell::number(entry.number),
-            Cell::Time(entry.time_ms),
-            Cell::text(&entry.reference),
-            Cell::text(&entry.text),
-            Cell::text(&posting.account),
-            Cell::number(posting.amount_sats),
+            Field::number(entry.number),
+            Field::Time(entry.time_ms),
+            Field::text(&entry.reference),
+            Field::text(&entry.text),
+            Field::text(&posting.account),
+            Field::number(posting.amount_sats),
         ]
     };
     entry.postings.iter().map(row).collect()

@@ -13,6 +13,7 @@ use std::{path::PathBuf, sync::Arc};
 use clap::Args;
 use dctrl_host::settings::{Detours, read_genesis};
 use dctrl_proto::{genesis::cluster_id, v1::Genesis};
+use dctrl_ui::table::Table;
 use serde::Serialize;
 
 use self::others::Seen;
@@ -21,7 +22,6 @@ use super::{
     words,
 };
 use crate::{context::settings, failure::Failure, options::Global, output::Output};
-use dctrl_ui::terminal::table::Table;
 
 /// Options of `dctrl federation check`.
 #[derive(Args, Clone, Debug)]

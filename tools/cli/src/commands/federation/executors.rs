@@ -4,7 +4,7 @@ use dctrl_host::clock::now_ms;
 use dctrl_proto::v1::{ExecutorFaults, bus_body::Event};
 use dctrl_ui::{
     features::partner::fault,
-    terminal::{table::printable, text::time},
+    terminal::{safe::printable, text::time},
 };
 use serde_json::json;
 

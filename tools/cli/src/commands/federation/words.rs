@@ -6,8 +6,9 @@ use dctrl_proto::{
     genesis::cluster_id,
     v1::{Genesis, PayoutRules, Policy, Sats},
 };
+use dctrl_ui::table::Table;
 use dctrl_ui::terminal::{
-    table::{Table, printable},
+    safe::printable,
     text::{price, sats, time},
 };
 use dctrl_wallet::{Chain, Wallet};

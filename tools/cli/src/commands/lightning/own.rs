@@ -11,7 +11,7 @@ use clap::{Args, Subcommand};
 use dctrl_proto::v1::Sats;
 use dctrl_ui::{
     parse::{self, Payee},
-    terminal::table::printable,
+    terminal::safe::printable,
 };
 use serde_json::{Value, json};
 

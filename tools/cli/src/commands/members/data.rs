@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use dctrl_proto::v1::{GetPersonalDataRequest, MemberId};
 use dctrl_ui::features::personal_data::sections;
-use dctrl_ui::terminal::table::printable;
+use dctrl_ui::terminal::safe::printable;
 
 use crate::clubs;
 use crate::context::Context;

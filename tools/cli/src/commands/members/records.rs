@@ -8,7 +8,7 @@ use dctrl_proto::v1::{
     DataKeeper, MemberId, MembershipApply, MembershipEnd, MembershipSet, MembershipTerms,
     PersonErase, PersonSet, PersonalDetails, SealedDetails, SiteId,
 };
-use dctrl_ui::terminal::{table::printable, text::or_dash};
+use dctrl_ui::terminal::{safe::printable, text::or_dash};
 
 use super::{data, export, import};
 use crate::context::Context;

@@ -4,8 +4,9 @@ use dctrl_proto::v1::{
     Node, NodeChange, NodeList, NodeProposal, NodeRoster, ProposalChanged, RosterChanged,
     RosterList, node_change::Kind,
 };
+use dctrl_ui::table::Table;
 use dctrl_ui::terminal::{
-    table::{Table, printable},
+    safe::printable,
     text::{or_dash, short, time, words as words_of},
 };
 
@@ -54,7 +55,7 @@ pub(super) fn list(list: &NodeList) -> String {
             printable(&view.waits_for)
         );
     }
-    text + &format!("at height {}\n", list.height)
+    text
 }
 
 /// Every roster, and what made it of the one before.
@@ -92,7 +93,7 @@ pub(super) fn history(list: &RosterList) -> String {
         }
         before = Some(roster);
     }
-    text + &format!("at height {}\n{}", list.height, more(&list.next))
+    text + &more(&list.next)
 }
 
 /// A change of the nodes in one line.
@@ -283,7 +284,6 @@ proposal {digest}
     add echo (key {key}, curve key 0404040404…, tcp://h:41 tcp://h:42 tcp://h:43)
     reason a new hall; by member/olga, until 2025-06-15T15:06:40.000Z, with force
     approved by bravo; waits for 1 more approvals of 2
-at height 9
 "
         );
         assert_eq!(shown, expected);
@@ -330,7 +330,6 @@ roster 1 since height 11 (-): alpha
 {removed}, proposal 0707070707…, approved by alpha, bravo
 roster 2 since height 21 (-): alpha
 {removed}, by itself
-at height 30
 more with --after 2
 "
         );

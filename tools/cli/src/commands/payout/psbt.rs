@@ -13,7 +13,6 @@ use bitcoin::{
 };
 use dctrl_wallet::{PSBT_BYTES_MAX, PartialSignature, take_signatures};
 
-use super::spelled::decoded;
 use crate::failure::Failure;
 
 /// Hexadecimal takes twice the bytes, and text may take two bytes for a sign.
@@ -40,7 +39,7 @@ pub(super) fn read(file: &Path) -> Result<Vec<u8>, Failure> {
             format!("more than {INPUT_BYTES_MAX} bytes"),
         ));
     }
-    decoded(bytes)
+    Ok(dctrl_import::psbt::decoded(bytes)?)
 }
 
 /// Writes one: bytes into a file, base64 to standard output if it is `-`.
@@ -91,5 +90,7 @@ pub(super) fn taken(
     Ok((signatures, reduced))
 }
 
+#[cfg(test)]
+mod spelling_tests;
 #[cfg(test)]
 mod tests;

@@ -1,10 +1,8 @@
 //! Refunds that payers have asked for, and how far each is.
 
 use dctrl_proto::v1::{Refund, RefundList, RefundState, Sats};
-use dctrl_ui::terminal::{
-    table::Table,
-    text::{sats, time, words},
-};
+use dctrl_ui::table::Table;
+use dctrl_ui::terminal::text::{sats, time, words};
 
 use crate::pages::more;
 
@@ -38,9 +36,8 @@ pub(super) fn list(list: &RefundList) -> String {
         (count + 1, all.saturating_add(one.sats))
     });
     format!(
-        "{table}of these {count} open, {}\nat height {}\n{}",
+        "{table}of these {count} open, {}\n{}",
         sats(all),
-        list.height,
         more(&list.next)
     )
 }
@@ -107,7 +104,6 @@ r3  alice           300 sats  bcrt1qalice  2000-02-29T00:00:00.000Z  Paid by aba
 r4  claim of v7      40 sats  bcrt1qalice  2000-02-29T00:00:00.000Z  Open
 r5  alice             5 sats  bcrt1qalice  2000-02-29T00:00:00.000Z  Withdrawn
 of these 2 open, 10,040 sats
-at height 9
 more with --after r5
 ";
         assert_eq!(super::list(&list), expected);

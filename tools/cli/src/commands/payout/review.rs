@@ -10,7 +10,7 @@ use dctrl_proto::v1::{Genesis, MemberId, Payout, PayoutKind, PayoutRules, Payout
 use dctrl_ui::features::cover;
 use dctrl_ui::terminal::text::plain;
 use dctrl_ui::terminal::{
-    table::printable,
+    safe::printable,
     text::{sats, time},
 };
 use dctrl_wallet::{Chain, Coin, Plan, Recipient, Terms, Wallet, parse_address};

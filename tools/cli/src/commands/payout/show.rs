@@ -1,8 +1,9 @@
 //! Payouts as tables and lines.
 
 use dctrl_proto::v1::{PaymentView, Payout, PayoutKind, PayoutList, PayoutState};
+use dctrl_ui::table::Table;
 use dctrl_ui::terminal::{
-    table::{Table, printable},
+    safe::printable,
     text::{or_dash, sats, words},
 };
 
@@ -44,7 +45,7 @@ pub(super) fn list(list: &PayoutList) -> String {
             or_dash(&payout.awaits).to_owned(),
         ]);
     }
-    format!("{table}at height {}\n{}", list.height, more(&list.next))
+    format!("{table}{}", more(&list.next))
 }
 
 pub(super) fn one(payout: &Payout) -> String {

@@ -15,10 +15,11 @@ use dctrl_proto::v1::{Payout, PayoutSign, PayoutState};
 use dctrl_wallet::{Wallet, to_version_2};
 use serde::Serialize;
 
+use dctrl_import::psbt::parts::{self, PartFormat};
+
 use super::{
     WhichArgs, dossier, handed,
     hwi::{self, SignerArgs},
-    parts::{self, PartFormat},
     psbt,
     review::{Review, newest, review, wallet},
     seed::{self, SeedArgs},
@@ -65,7 +66,7 @@ pub struct ExportArgs {
     certified: Option<PathBuf>,
     /// Draw the PSBT as QR codes, for a signer with a camera
     #[arg(long, value_enum, conflicts_with_all = ["psbt", "certified"])]
-    qr: Option<PartFormat>,
+    qr: Option<QrFormat>,
     /// With --qr: put in the whole transactions that made the inputs, as a file always has
     /// them; signers with a camera sign without, and need far fewer codes
     #[arg(long, requires = "qr")]
@@ -231,7 +232,8 @@ pub(super) async fn export(context: &mut Context, args: ExportArgs) -> Result<()
         complete.serialize()
     };
     let parts = match args.qr {
-        Some(format) => parts::split(format, &bytes)?,
+        Some(QrFormat::Ur) => parts::split(PartFormat::Ur, &bytes)?,
+        Some(QrFormat::Bbqr) => parts::split(PartFormat::Bbqr, &bytes)?,
         None => Vec::new(),
     };
     let exported = Exported {
@@ -241,7 +243,7 @@ pub(super) async fn export(context: &mut Context, args: ExportArgs) -> Result<()
         parts,
     };
     if args.qr.is_some() && !args.text && !context.out.is_json() {
-        return parts::draw(&exported.parts);
+        return draw(&exported.parts);
     }
     if args.qr.is_some() || context.out.is_json() {
         let lines = |exported: &Exported| exported.parts.join("\n") + "\n";
@@ -272,4 +274,24 @@ pub(super) async fn import(context: &mut Context, args: ImportArgs) -> Result<()
     signers.dedup();
     eprintln!("valid signatures of {}", signers.join(", "));
     hand_in(context, &dossier.payout.id, &reduced, &args.submit).await
+}
+
+/// How a PSBT is cut into QR codes.
+#[derive(Clone, Copy, Debug, clap::ValueEnum)]
+enum QrFormat {
+    /// Uniform resources of Blockchain Commons, as `crypto-psbt`
+    Ur,
+    /// Coldcard's BBQr
+    Bbqr,
+}
+
+/// Draws the parts one below the other on standard output.
+fn draw(parts: &[String]) -> Result<(), Failure> {
+    use std::io::Write;
+    let mut out = crate::console::Stdout;
+    for (position, part) in parts.iter().enumerate() {
+        let drawing = dctrl_ui::components::qr::blocks(part).map_err(anyhow::Error::from)?;
+        writeln!(out, "{drawing}part {} of {}\n", position + 1, parts.len())?;
+    }
+    Ok(())
 }

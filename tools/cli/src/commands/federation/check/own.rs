@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use dctrl_auth::Identity;
 use dctrl_proto::v1::{Genesis, GetStatusRequest, ListNodesRequest, Node, Status};
-use dctrl_ui::terminal::table::printable;
+use dctrl_ui::terminal::safe::printable;
 
 use super::Fault;
 use crate::{

@@ -8,12 +8,13 @@ use bitcoin::{
 };
 use dctrl_wallet::{check_returned, to_version_2};
 
-use super::*;
-use crate::commands::payout::{
+use dctrl_import::psbt::{
+    MAGIC, decoded,
     parts::{self, PartFormat},
-    review::tests::honest,
-    spelled::MAGIC,
 };
+
+use super::*;
+use crate::commands::payout::review::tests::honest;
 
 fn ordered() -> Psbt {
     Psbt::deserialize(&honest().versions[0].psbt).unwrap()
@@ -156,7 +157,9 @@ fn a_file_of_ten_megabytes_is_not_even_read() {
 fn what_is_no_psbt_in_any_form_is_refused() {
     for text in ["", "not a psbt!", "cHNidP8"] {
         let decoded = decoded(text.as_bytes().to_vec());
-        let refused = decoded.and_then(|bytes| taken(&ordered(), &bytes));
+        let refused = decoded
+            .map_err(Failure::from)
+            .and_then(|bytes| taken(&ordered(), &bytes));
         assert!(
             matches!(
                 refused,

@@ -6,7 +6,7 @@
 //! named next to it. A payout of a ledger that does not say it is shown as such.
 
 use dctrl_proto::v1::{Payout, PayoutRules, PayoutStanding};
-use dctrl_ui::terminal::{table::printable, text::time};
+use dctrl_ui::terminal::{safe::printable, text::time};
 use serde::Serialize;
 
 use crate::verify::{Signatures, Verified};

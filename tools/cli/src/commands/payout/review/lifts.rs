@@ -1,7 +1,7 @@
 //! A child that pays for its parent: that it pays only ourselves, and what it lifts.
 
 use dctrl_proto::v1::{Payout, PayoutKind, PayoutVersion, Sats};
-use dctrl_ui::terminal::table::printable;
+use dctrl_ui::terminal::safe::printable;
 use dctrl_wallet::Plan;
 use serde::Serialize;
 

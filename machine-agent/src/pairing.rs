@@ -1,0 +1,238 @@
+//! Pairs a new agent: it makes a key, shows a short code, and waits until an operator has entered
+//! that code on the admin pages.
+//!
+//! The key, the genesis, the machine's id and the site's fob key are kept in the folder `paired`
+//! next to the journal.
+
+use std::{
+    fs,
+    io::Write,
+    path::{Path, PathBuf},
+    thread,
+    time::Duration,
+};
+
+use anyhow::Context;
+use axum::{Router, response::Html, routing::get};
+use dctrl_auth::{
+    Identity,
+    machine_pairing::{self, Reply, Request},
+    sealed,
+};
+use dctrl_proto::{genesis::cluster_id, v1::GenesisReply};
+use dctrl_ui::{
+    components::page::{Page, STYLE, STYLE_PATH},
+    t,
+};
+use maud::html;
+use tokio::runtime::Runtime;
+
+use crate::config::{Config, ScreenKind};
+
+const ASK_EVERY: Duration = Duration::from_secs(1);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(15);
+
+/// Fills in the settings that pairing provides, unless they are given.
+pub(crate) fn complete(config: &mut Config) {
+    let folder = folder(config);
+    for (setting, name) in [
+        (&mut config.genesis, "genesis.json"),
+        (&mut config.key, "agent.key"),
+    ] {
+        if setting.as_os_str().is_empty() {
+            *setting = folder.join(name);
+        }
+    }
+    if config.machine.is_empty() {
+        let stored = fs::read_to_string(folder.join("machine")).unwrap_or_default();
+        config.machine = stored.trim().into();
+    }
+    let fob_key = Some(folder.join("fob.key")).filter(|file| file.exists());
+    config.fob_key = config.fob_key.take().or(fob_key);
+    config.screen_pages = config.screen_pages.take().or(config.pair_with.clone());
+}
+
+/// Whether nobody on the network can answer in the node's place.
+pub(crate) fn is_protected(url: &str) -> bool {
+    url.trim().parse::<ureq::http::Uri>().is_ok_and(|url| {
+        let host = url.host().unwrap_or_default().trim_matches(['[', ']']);
+        let is_here = host == "localhost"
+            || host
+                .parse::<std::net::IpAddr>()
+                .is_ok_and(|it| it.is_loopback());
+        url.scheme_str() == Some("https") || (url.scheme_str() == Some("http") && is_here)
+    })
+}
+
+fn folder(config: &Config) -> PathBuf {
+    config.journal.with_file_name("paired")
+}
+
+/// An HTTP client that gives up on a node that does not answer.
+pub(crate) fn client() -> ureq::Agent {
+    let settings = ureq::Agent::config_builder().timeout_global(Some(REQUEST_TIMEOUT));
+    settings.build().into()
+}
+
+/// Waits until the machine is paired, and completes `config`. `show` gets each new line for the
+/// person at the terminal.
+///
+/// # Errors
+/// The folder cannot be written, or the screen's address is taken.
+pub fn pair(config: &mut Config, show: &mut dyn FnMut(&str)) -> anyhow::Result<()> {
+    let url = config
+        .pair_with
+        .clone()
+        .context("the settings have no `pair_with`")?;
+    let (url, folder) = (url.trim().trim_end_matches('/'), folder(config));
+    fs::create_dir_all(&folder).with_context(|| format!("cannot create {}", folder.display()))?;
+    if !config.key.exists() {
+        Identity::generate()?.save(&config.key)?;
+    }
+    let identity = Identity::load(&config.key)?;
+    let request = Request {
+        key: identity.public_key(),
+        curve_key: identity.curve_public(),
+        is_door: config.is_door(),
+        needs_fob_key: !config.reader.is_empty() && config.fob_key.is_none(),
+        slots: config.slot.iter().map(|slot| slot.name.clone()).collect(),
+    };
+    let client = client();
+    let genesis = until_some(url, show, || {
+        let mut response = client.get(format!("{url}/api/v1/genesis")).call()?;
+        Ok(response.body_mut().read_json::<GenesisReply>()?.genesis)
+    });
+    let code = request.code(&cluster_id(&genesis));
+    show(&t!("pairing-pairing-code", code = code));
+    show(&t!("pairing-open-desk-machines-choose", url = url));
+    let screen =
+        (config.screen == ScreenKind::Page).then(|| show_on_screen(config, &genesis.name, &code));
+    let screen = screen.transpose()?;
+    let reply = until_some(url, show, || {
+        let mut response = client
+            .post(format!("{url}{}", machine_pairing::PATH))
+            .send_json(&request)?;
+        Ok(Some(response.body_mut().read_json::<Reply>()?).filter(|it| !it.machine_id.is_empty()))
+    });
+    drop(screen);
+    write(&config.genesis, &serde_json::to_vec_pretty(&genesis)?)?;
+    let seed = reply
+        .fob_key
+        .and_then(|it| sealed::unwrap(&it, &identity.curve_secret().into()));
+    if let Some(seed) = seed.filter(|_| !folder.join("fob.key").exists()) {
+        Identity::from_seed(&seed).save(&folder.join("fob.key"))?;
+    }
+    // This file says that pairing is complete, so it comes last.
+    write(&folder.join("machine"), reply.machine_id.as_bytes())?;
+    complete(config);
+    show(&t!("pairing-paired-as", id = config.machine));
+    Ok(())
+}
+
+fn write(file: &Path, bytes: &[u8]) -> anyhow::Result<()> {
+    let write = || {
+        let mut open = fs::File::create(file)?;
+        open.write_all(bytes)?;
+        open.sync_all()
+    };
+    write().with_context(|| format!("cannot write {}", file.display()))
+}
+
+/// Asks until there is an answer, and shows each new error once.
+fn until_some<T>(
+    url: &str,
+    show: &mut dyn FnMut(&str),
+    ask: impl Fn() -> Result<Option<T>, ureq::Error>,
+) -> T {
+    let mut last = String::new();
+    loop {
+        match ask() {
+            Ok(Some(answer)) => return answer,
+            Err(error) if error.to_string() != last => {
+                last = error.to_string();
+                show(&t!(
+                    "pairing-cannot-pair-with-yet",
+                    url = url,
+                    error = error
+                ));
+            }
+            _ => {}
+        }
+        thread::sleep(ASK_EVERY);
+    }
+}
+
+/// Serves the code to the machine's own browser, until the result is dropped.
+fn show_on_screen(config: &Config, site: &str, code: &str) -> anyhow::Result<Runtime> {
+    let title = t!("pairing-pair-this-machine");
+    let main = html! {
+        meta http-equiv="refresh" content="3";
+        div class="end" {
+            p { (title) }
+            h1 { (code) }
+            p { (t!("pairing-enter-this-code-on")) }
+        }
+    };
+    let page = Page {
+        title: &title,
+        site,
+        is_screen: true,
+        ..Page::default()
+    };
+    let page = Html(page.with(&main).into_string());
+    let router = Router::new().route("/", get(async move || page)).route(
+        STYLE_PATH,
+        get(async || ([("content-type", "text/css")], STYLE)),
+    );
+    let runtime = tokio::runtime::Builder::new_multi_thread()
+        .worker_threads(1)
+        .enable_all()
+        .build()?;
+    let listener = runtime.block_on(tokio::net::TcpListener::bind(config.screen_listen));
+    let listener =
+        listener.with_context(|| format!("cannot listen on {}", config.screen_listen))?;
+    runtime.spawn(axum::serve(listener, router).into_future());
+    Ok(runtime)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn load(url: &str) -> Result<Config, String> {
+        let folder = tempfile::tempdir().unwrap();
+        let file = folder.path().join("agent.toml");
+        let settings = format!(
+            "pair_with = '{url}'\njournal = 'journal'\n[actuator]\nkind = 'fake'\ntrace = 'trace'\n[[slot]]\nname = 'A1'\nline = 5\n"
+        );
+        fs::write(&file, settings).unwrap();
+        Config::load(&file, std::iter::empty()).map_err(|error| error.to_string())
+    }
+
+    #[test]
+    fn pairing_needs_tls_unless_the_node_is_on_this_computer() {
+        for url in [
+            "https://club.example.org/",
+            "http://127.0.0.1:17004",
+            "http://[::1]:80",
+            "http://localhost",
+        ] {
+            assert!(load(url).is_ok(), "{url}");
+        }
+        for url in [
+            "http://192.168.1.5",
+            "http://127.0.0.1.example.org",
+            "club.example.org",
+            "",
+        ] {
+            assert!(load(url).unwrap_err().contains("https://"), "{url}");
+        }
+    }
+
+    #[test]
+    fn the_wiring_can_be_checked_before_pairing() {
+        let (config, mut said) = (load("https://club.example.org").unwrap(), Vec::new());
+        crate::check::check(&config, &mut |line| said.push(line.to_owned())).unwrap();
+        assert_eq!(said.last().unwrap(), "1 slot, ready");
+    }
+}

@@ -1,0 +1,182 @@
+//! The one list of what needs somebody's attention. The admin overview and `dctrl doctor` show all
+//! of it, and alert emails quote single entries.
+
+mod club;
+mod federation;
+mod machines;
+
+use std::collections::BTreeSet;
+
+use dctrl_proto::{
+    action::{Description, Payload},
+    site::{Permission, permits},
+    v1::{
+        CallerReply, ClubReply, Contract, Cover, Machine, MachineView, MemberId, Payout, PickList,
+        Site, SiteId, SlotRestock, Status, Vend, Webhook, bus_body::Event,
+    },
+};
+
+use crate::features::names::Names;
+
+pub use federation::payout;
+pub use machines::{uncertain, unserved};
+
+/// The topics whose records [`Source::records`] returns.
+pub const TOPICS: [&str; 7] = [
+    "decision",
+    "rules",
+    "lightning.",
+    "program",
+    "partner",
+    "addon",
+    "faults",
+];
+
+/// Something that needs somebody.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Todo {
+    /// What the matter is.
+    pub title: String,
+    /// More about it; may be empty.
+    pub detail: String,
+    /// The page on which to deal with it.
+    pub path: String,
+    /// The text of the link to that page.
+    pub button: String,
+    /// The command that deals with it; may be empty.
+    pub command: String,
+}
+
+impl Todo {
+    fn new(title: String, detail: impl Into<String>) -> Self {
+        Self {
+            title,
+            detail: detail.into(),
+            ..Self::default()
+        }
+    }
+
+    fn at(self, path: impl Into<String>, button: String) -> Self {
+        Self {
+            path: path.into(),
+            button,
+            ..self
+        }
+    }
+
+    fn by(self, command: impl Into<String>) -> Self {
+        Self {
+            command: command.into(),
+            ..self
+        }
+    }
+
+    /// The title and the detail as one text.
+    #[must_use]
+    pub fn text(&self) -> String {
+        match self.detail.as_str() {
+            "" => self.title.clone(),
+            detail => {
+                format!("{}. {detail}", self.title.trim_end_matches('.')).replacen("?. ", "? ", 1)
+            }
+        }
+    }
+}
+
+/// Reads from a node with the permissions of the person whose list it is.
+#[expect(async_fn_in_trait, reason = "both users call it with a concrete type")]
+pub trait Source {
+    /// Why a read has failed.
+    type Error;
+
+    /// The node's status.
+    async fn status(&self) -> Result<Status, Self::Error>;
+    /// The records of [`TOPICS`], and at least the person's own sites and offers.
+    async fn records(&self) -> Result<Vec<Event>, Self::Error>;
+    /// At least the machines that the person looks after.
+    async fn machines(&self) -> Result<Vec<MachineView>, Self::Error>;
+    /// The slots that the person may fill.
+    async fn pick_list(&self) -> Result<PickList, Self::Error>;
+    /// The sales of which nobody knows whether they came out.
+    async fn uncertain(&self) -> Result<Vec<Vend>, Self::Error>;
+    /// The latest payouts. It is only called for officers.
+    async fn payouts(&self) -> Result<Vec<Payout>, Self::Error>;
+    /// The wallet's cover, from protocol version 2 on. It is only called for officers.
+    async fn cover(&self) -> Result<Option<Cover>, Self::Error>;
+    /// The contracts that wait for a signature.
+    async fn contracts(&self) -> Result<Vec<Contract>, Self::Error>;
+    /// A site's club, if it has one.
+    async fn club(&self, site_id: &SiteId) -> Result<Option<ClubReply>, Self::Error>;
+    /// A site's webhooks.
+    async fn webhooks(&self, site_id: &SiteId) -> Result<Vec<Webhook>, Self::Error>;
+    /// What to call these members. Those who are left out are called by their ids.
+    async fn names(&self, ids: BTreeSet<MemberId>) -> Result<Names, Self::Error>;
+}
+
+/// Whose list it is. Somebody who is not known as a member gets all that the node shows them.
+struct Person<'a> {
+    caller: Option<&'a CallerReply>,
+    sites: Vec<Site>,
+    now_ms: u64,
+}
+
+impl Person<'_> {
+    fn is(&self, id: &MemberId) -> bool {
+        let member = self.caller.and_then(|caller| caller.member.as_ref());
+        member.is_some_and(|member| member.id == id)
+    }
+
+    fn may(&self, action: &Description, machine: &Machine) -> bool {
+        self.caller
+            .is_none_or(|it| it.may(action, &machine.site, &self.sites))
+    }
+
+    fn sites(&self, permission: Permission) -> Vec<SiteId> {
+        let rows = self.caller.iter().flat_map(|caller| &caller.sites);
+        let rows = rows.filter(|row| permits(&row.roles, permission));
+        rows.map(|row| row.site_id.clone()).collect()
+    }
+}
+
+/// Lists everything that needs `caller`.
+///
+/// # Errors
+/// The first read that fails.
+pub async fn list<S: Source>(
+    source: &S,
+    caller: Option<&CallerReply>,
+    now_ms: u64,
+) -> Result<Vec<Todo>, S::Error> {
+    let (status, records) = (source.status().await?, source.records().await?);
+    let sites = records.iter().filter_map(|event| match event {
+        Event::Site(changed) => changed.site.clone(),
+        _ => None,
+    });
+    let person = Person {
+        caller,
+        sites: sites.collect(),
+        now_ms,
+    };
+    let mut all = club::list(source, &person).await?;
+    all.extend(federation::list(source, &person, &status, &records).await?);
+    let views = source.machines().await?;
+    all.extend(machines::list(source, &person, &views, &records).await?);
+    // The node has alerts of its own about machines, which would say the same again.
+    let looked_after = views.iter().filter_map(|view| view.machine.as_ref());
+    let looked_after: Vec<_> = looked_after
+        .filter(|it| person.may(SlotRestock::ACTION, it))
+        .collect();
+    let is_about_a_machine = |alert: &str| {
+        looked_after.iter().any(|Machine { id, .. }| {
+            let starts = [format!("{id} is "), format!("{id}: ")];
+            starts.iter().any(|it| alert.starts_with(it))
+                || alert.contains(&format!(" on {id} is uncertain"))
+        })
+    };
+    let alerts = status
+        .alerts
+        .iter()
+        .filter(|alert| !is_about_a_machine(alert));
+    all.extend(alerts.map(|alert| Todo::new(alert.clone(), "")));
+    Ok(all)
+}

@@ -1,0 +1,104 @@
+//! What needs attention at a club: applications, disputes, email and the bank statement.
+
+use dctrl_proto::{
+    calendar::Day,
+    site::Permission,
+    v1::{ClubReply, MemberId},
+};
+
+use super::{Person, Source, Todo};
+use crate::{
+    features::{dues, names::Names, webhook},
+    format::date,
+};
+
+/// A bank statement that ends so many days ago needs a successor.
+const STATEMENT_DAYS_MAX: i64 = 14;
+
+pub(super) async fn list<S: Source>(
+    source: &S,
+    person: &Person<'_>,
+) -> Result<Vec<Todo>, S::Error> {
+    let mut all = Vec::new();
+    for site_id in person.sites(Permission::Read) {
+        let Some(reply) = source.club(&site_id).await? else {
+            continue;
+        };
+        let needs = reply
+            .needs
+            .iter()
+            .map(|need| (&need.member_id, need.what.clone()));
+        let failed = reply
+            .mails_failed
+            .iter()
+            .map(|mail| (&mail.member_id, dues::unsent(mail)));
+        let entries: Vec<(&MemberId, String)> = needs.chain(failed).collect();
+        let names = source
+            .names(entries.iter().map(|(id, _)| (*id).clone()).collect())
+            .await?;
+        let settings = format!("/desk/settings?site={site_id}");
+        for (id, what) in entries {
+            let path = if id.is_empty() {
+                settings.clone()
+            } else {
+                format!("/desk/members/{id}")
+            };
+            all.push(need(id, &what, &names).at(path, t!("to-do-review")));
+        }
+        let troubles = dues::troubles(&reply).into_iter();
+        all.extend(troubles.map(|what| Todo::new(what, "").at(&settings, t!("common-settings"))));
+        if person.sites(Permission::Cash).contains(&site_id) {
+            all.extend(statement(&reply, person.now_ms));
+        }
+    }
+    for site_id in person.sites(Permission::Manage) {
+        let hooks = source.webhooks(&site_id).await?;
+        all.extend(
+            hooks
+                .iter()
+                .filter(|hook| webhook::needs_a_person(hook))
+                .map(|hook| {
+                    Todo::new(
+                        t!("to-do-webhook-has-stopped", id = hook.id),
+                        webhook::state(hook),
+                    )
+                    .at("/desk/webhooks", t!("to-do-review"))
+                    .by(format!("dctrl webhooks list {site_id}"))
+                }),
+        );
+    }
+    Ok(all)
+}
+
+/// Rewords the ledger's sentence about a member, which names them and their invoices by id.
+fn need(id: &MemberId, what: &str, names: &Names) -> Todo {
+    let name = names.of(id);
+    let of_invoice = what
+        .strip_prefix(&format!("Invoice {id}."))
+        .and_then(|rest| rest.split_once(' '));
+    match of_invoice.map(|(_, rest)| rest.strip_prefix("is paused. ")) {
+        Some(Some(why)) => Todo::new(t!("to-do-is-overdue-but-not", name = name), why),
+        Some(None) => Todo::new(t!("to-do-objects-to-invoice", name = name), ""),
+        None if what == format!("{id} applies.") => {
+            Todo::new(t!("to-do-has-applied-for-membership", name = name), "")
+        }
+        None => Todo::new(names.in_sentence(what), ""),
+    }
+}
+
+fn statement(reply: &ClubReply, now_ms: u64) -> Option<Todo> {
+    let club = reply.club.as_ref()?;
+    let age = Day::parse(&club.statement_until)?.until(club.clocks().day(now_ms));
+    (!club.bank_account.is_empty() && age > STATEMENT_DAYS_MAX).then(|| {
+        let title = t!(
+            "to-do-last-bank-statement-ends",
+            day = date::day(&club.statement_until)
+        );
+        Todo::new(title, t!("to-do-nobody-is-locked-out"))
+            .at(
+                format!("/desk/bank?site={}", club.site_id),
+                t!("to-do-upload"),
+            )
+            .by(format!("dctrl dues import {} FILE", club.site_id))
+    })
+}

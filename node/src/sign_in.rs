@@ -1,0 +1,88 @@
+//! `dctrl-node sign-in`: prints a link that signs a browser in.
+
+use std::path::PathBuf;
+
+use anyhow::Context;
+use dctrl_auth::{Identity, sign_in_link::SignInLink};
+use dctrl_host::{clock::now_ms, settings::read_genesis};
+use dctrl_proto::genesis::cluster_id;
+
+use crate::{config, vault::pages_url};
+
+const HOUR_MS: u64 = 60 * 60 * 1000;
+
+/// The arguments of the command.
+#[derive(Debug, clap::Args)]
+pub struct SignInCommand {
+    /// The configuration file.
+    #[arg(
+        long,
+        env = "DCTRL_NODE_CONFIG",
+        default_value = "/etc/dctrl/node.toml"
+    )]
+    config: PathBuf,
+    /// The key file of the person who signs in, such as the operator.
+    #[arg(long, value_name = "FILE")]
+    key: PathBuf,
+    /// Their member id, unless they are one of the founders.
+    #[arg(long, value_name = "ID")]
+    member: Option<String>,
+    /// For how many hours the link works.
+    #[arg(long, default_value = "1", value_parser = clap::value_parser!(u64).range(1..=23))]
+    hours: u64,
+}
+
+impl SignInCommand {
+    /// Returns the link, and a line that explains it.
+    ///
+    /// # Errors
+    /// A file cannot be read, the node has no pages, or the member's id is needed.
+    pub fn run(self) -> anyhow::Result<String> {
+        let config = config::load(&self.config)?;
+        let listen = config.web.listen.with_context(|| {
+            format!(
+                "this node has no pages: set `web.listen` in {}",
+                self.config.display()
+            )
+        })?;
+        let url = match pages_url(&config) {
+            url if !url.is_empty() => url,
+            _ if listen.ip().is_loopback() && config.web.tls_certificate.is_none() => {
+                format!("http://{listen}")
+            }
+            _ => anyhow::bail!(
+                "set `web.url` in {} to the address of this node's pages",
+                self.config.display()
+            ),
+        };
+        let (genesis, key) = (
+            read_genesis::<dctrl_proto::v1::Genesis>(&config.genesis)?,
+            Identity::load(&self.key)?,
+        );
+        let founder = genesis
+            .members
+            .iter()
+            .find(|one| one.key == key.public_key());
+        let member_id = self.member.map(|id| id.trim().to_lowercase().into());
+        let member_id = member_id.or(founder.map(|one| one.id.clone()));
+        let member_id =
+            member_id.context("this is not a founder's key: name its member with --member")?;
+        let link = SignInLink::new(
+            &key,
+            member_id,
+            &cluster_id(&genesis),
+            now_ms() + self.hours * HOUR_MS,
+        );
+        let hours = if self.hours == 1 {
+            "an hour".to_owned()
+        } else {
+            format!("{} hours", self.hours)
+        };
+        Ok(format!(
+            "Open this link in your own browser within {hours}. It works once, and signs that browser in as {}.\n\n{}{}\n",
+            link.member_id,
+            url,
+            link.path()
+        ))
+    }
+}

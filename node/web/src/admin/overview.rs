@@ -1,0 +1,239 @@
+//! The admin start page: the main figures, what needs attention, and what is running.
+
+use axum::response::Response;
+use dctrl_host::clock::now_ms;
+use dctrl_proto::{
+    site::Permission,
+    v1::{
+        GetReportRequest, MembershipView, Refusal, ReportKind, Standing, Status,
+        dctrl_server::Dctrl,
+    },
+};
+use dctrl_ui::{features::names, format::date, todo};
+use maud::{Markup, html};
+
+use super::{
+    Admin,
+    parts::{self, Tone},
+};
+use crate::{
+    club::settings,
+    common::{current_user::CurrentUser, error::ErrorPage, response::redirect},
+    vending::machines,
+};
+
+/// How many entries of the to-do list are shown before the rest is folded away.
+const SHOWN_MAX: usize = 8;
+
+/// The income of one month, in the club's currency.
+struct Month {
+    name: String,
+    billed: i64,
+    dues: i64,
+    sales: i64,
+}
+
+/// `GET /start`, where a sign-in link leads.
+pub(crate) async fn start(user: CurrentUser) -> Response {
+    redirect(if user.has_admin_access() {
+        "/desk"
+    } else {
+        "/me"
+    })
+}
+
+/// `GET /desk`
+pub(crate) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
+    if !admin.params.text("code").is_empty() {
+        return Ok(redirect(&format!(
+            "/desk/register?{}",
+            admin.params.with(&[])
+        )));
+    }
+    let todos = todo::list::<CurrentUser>(&admin, Some(&admin.caller), now_ms()).await?;
+    let status = admin.own_status().await?;
+    let (views, months) = (
+        admin.memberships(false).await?,
+        income(&admin, &status).await?,
+    );
+    let entry = |one: &todo::Todo| {
+        let link = html! { @if !one.path.is_empty() { (parts::link(&one.button, &one.path)) } };
+        parts::row(&one.title, &one.detail, &link)
+    };
+    let (first, rest) = todos.split_at(todos.len().min(SHOWN_MAX));
+    let needs = html! {
+        @if todos.is_empty() { p class="quiet" id="calm" { (t!("common-nothing-needs-you-now")) } }
+        div class="list" { @for one in first { (entry(one)) } }
+        @if !rest.is_empty() {
+            details {
+                summary { (t!("common-show-count-more", count = rest.len())) }
+                div class="list" { @for one in rest { (entry(one)) } }
+            }
+        }
+    };
+    let search = html! {
+        form class="row" method="get" action="/desk/members" role="search" {
+            label { span class="unseen" { (t!("overview-find-member")) } input type="search" name="find" placeholder=(t!("overview-find-member")); }
+            button class="act second" { (t!("common-search")) }
+        }
+    };
+    let content = html! {
+        (first_steps(&admin, views.len()).await?)
+        @if let Some(month) = months.last().filter(|_| admin.club().is_some()) { (figures(&admin, &views, month)) }
+        div class="columns" {
+            (parts::card(&t!("overview-needs-you"), &html! {}, &needs))
+            div class="stack" { (chart(&admin, &months)) (services(&admin, &status).await?) }
+        }
+    };
+    let search = html! { @if admin.can(Permission::Read) { div class="bar" { (search) } } };
+    Ok(admin.show(&t!("menu-overview"), &search, &content))
+}
+
+/// Leads a founder to the next step, until the club has members.
+async fn first_steps(admin: &Admin, members: usize) -> Result<Markup, Refusal> {
+    let is_new = admin.site_id.is_empty() && admin.is("operator");
+    let others = if is_new {
+        admin.records(&["site"]).await?.sites
+    } else {
+        Vec::new()
+    };
+    let welcome = match Vec::from_iter(others.into_iter().map(|site| site.name)).join(", ") {
+        sites if sites.is_empty() => t!("overview-welcome-begin-by-creating"),
+        sites => t!("overview-you-are-operator-of", sites = sites),
+    };
+    Ok(html! {
+        @match admin.club() {
+            None if is_new => {
+                (parts::empty(&welcome, &settings::new_club(admin)))
+            }
+            Some(club) if club.plans.is_empty() && admin.can(Permission::Manage) => {
+                (parts::empty(&t!("common-your-club-has-no-plans"), &parts::link(&t!("common-go-to-plans"), "/desk/dues")))
+            }
+            Some(_) if members == 0 && admin.can(Permission::People) => {
+                (parts::empty(&t!("overview-your-club-has-no-members"), &parts::link(&t!("common-import-members"), "/desk/import")))
+            }
+            _ => {}
+        }
+    })
+}
+
+/// The last six months, the oldest first.
+async fn income(admin: &Admin, status: &Status) -> Result<Vec<Month>, Refusal> {
+    if !admin.can(Permission::Read) {
+        return Ok(Vec::new());
+    }
+    let request = GetReportRequest {
+        kind: ReportKind::Income.into(),
+        site_id: admin.site_id.clone(),
+        from: admin.today().first(-5).month(),
+        to: admin.today().month(),
+        ..GetReportRequest::default()
+    };
+    let report = admin.call(request, |api, it| api.get_report(it)).await?;
+    let currency = admin.club().map_or("", |club| &club.currency);
+    let months = report.rows.iter().map(|row| {
+        let number = |name: &str| {
+            report
+                .numbers
+                .iter()
+                .position(|it| it == name)
+                .map(|at| row.numbers[at])
+        };
+        let sats = |name| number(name).unwrap_or_default();
+        Month {
+            name: date::month(&row.labels.concat()),
+            billed: number(&format!("dues_billed_{currency}")).unwrap_or(sats("dues_billed")),
+            dues: number(&format!("dues_paid_{currency}"))
+                .unwrap_or(sats("dues_in_bitcoin") + sats("dues_at_the_bank")),
+            sales: admin
+                .worth(sats("sales"), &status.rates)
+                .unwrap_or_default(),
+        }
+    });
+    Ok(months.collect())
+}
+
+fn figures(admin: &Admin, views: &[MembershipView], month: &Month) -> Markup {
+    let running = || {
+        views
+            .iter()
+            .filter_map(|view| view.membership.as_ref())
+            .filter(|one| one.standing().runs())
+    };
+    let joined = running()
+        .filter(|one| one.joined_on.starts_with(&admin.today().month()))
+        .count();
+    let today = admin.today().to_string();
+    let overdue = views.iter().filter(|view| {
+        view.membership
+            .iter()
+            .all(|one| one.standing() != Standing::Applied)
+    });
+    let overdue = overdue.map(|view| {
+        view.payable()
+            .filter(|one| one.pay_by < today)
+            .map(|one| one.open_amount())
+            .sum()
+    });
+    let overdue: Vec<u64> = overdue.filter(|sum| *sum > 0).collect();
+    let late = t!("overview-members", count = overdue.len());
+    html! {
+        div class="figures" {
+            (parts::figure(&t!("menu-members"), &running().count().to_string(), &html! { (t!("overview-joined-this-month", count = joined)) }))
+            (parts::figure(&t!("overview-dues-paid-this-month"), &admin.money(month.dues), &html! { (t!("overview-billed", amount = admin.money(month.billed))) }))
+            (parts::figure(&t!("common-overdue"), &admin.money(overdue.iter().sum::<u64>()), &html! { a href="/desk/dues?show=late" { (late) } }))
+            (parts::figure(&t!("overview-sales-this-month"), &admin.money(month.sales), &html! { (t!("overview-paid-in-bitcoin-or")) }))
+        }
+    }
+}
+
+fn chart(admin: &Admin, months: &[Month]) -> Markup {
+    /// The height of the tallest bar, in the picture's units.
+    const HEIGHT: i64 = 130;
+    let most = months
+        .iter()
+        .map(|month| month.dues.max(0) + month.sales.max(0))
+        .max()
+        .unwrap_or(0);
+    if most == 0 {
+        return html! {};
+    }
+    let scaled = |units: i64| i128::from(units.max(0)) * i128::from(HEIGHT) / i128::from(most);
+    let said = months
+        .iter()
+        .map(|month| format!("{}: {}", month.name, admin.money(month.dues + month.sales)));
+    let picture = html! {
+        svg class="bars" viewBox="0 0 360 150" role="img" aria-label=(said.collect::<Vec<_>>().join("; ")) {
+            @for (at, month) in months.iter().enumerate() {
+                @let (x, dues, sales) = (at * 60 + 4, scaled(month.dues), scaled(month.sales));
+                rect class="part-0" x=(x) y=(i128::from(HEIGHT) - dues) width="52" height=(dues) {}
+                rect class="part-1" x=(x) y=(i128::from(HEIGHT) - dues - sales) width="52" height=(sales) {}
+                text x=(x + 26) y="146" { (month.name.split(' ').next().unwrap_or_default()) }
+            }
+        }
+    };
+    let keys = html! { small class="key part-0" { (t!("menu-dues")) } small class="key part-1" { (t!("overview-sales")) } };
+    parts::card(&t!("overview-income"), &keys, &picture)
+}
+
+async fn services(admin: &Admin, status: &Status) -> Result<Markup, Refusal> {
+    let (up, all) = (
+        1 + status.peers.iter().filter(|peer| peer.reachable).count(),
+        1 + status.peers.len(),
+    );
+    let nodes = parts::tag(
+        if up == all { Tone::Good } else { Tone::Warning },
+        &t!("common-up-of-all", up = up, all = all),
+    );
+    let machines = admin.site_machines().await?;
+    let rows = html! {
+        div class="list" {
+            @for view in &machines {
+                @let (tone, word) = machines::status_tag(view);
+                (parts::row(&names::machine(view), "", &parts::tag(tone, &word)))
+            }
+            (parts::row(&t!("common-servers"), "", &nodes))
+        }
+    };
+    Ok(parts::card(&t!("common-status"), &html! {}, &rows))
+}

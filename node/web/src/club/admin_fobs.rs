@@ -1,0 +1,176 @@
+//! The admin page for handing out and blocking key fobs.
+
+use std::collections::BTreeSet;
+
+use axum::response::Response;
+use dctrl_proto::{
+    fob::short,
+    site::Permission,
+    v1::{Fob, FobAdd, FobRevoke, ListFobsRequest, Refusal, Verdict, dctrl_server::Dctrl},
+};
+use dctrl_ui::{
+    components::form,
+    parse::{self, Digits},
+    table::{Cell, Table},
+};
+use maud::{Markup, html};
+use serde_json::json;
+
+use super::{doors, fob_key};
+use crate::{
+    admin::{
+        Admin,
+        listing::{Listing, chips},
+        parts::{self, Tone},
+        people::People,
+    },
+    common::{
+        error::{ErrorPage, invalid},
+        posted_form::PostedForm,
+    },
+    forms,
+    signing::Plan,
+};
+
+/// How many fobs that were held to a reader are offered.
+const UNKNOWN_MAX: usize = 5;
+
+/// The fobs that the current site has given out.
+pub(super) async fn issued(admin: &Admin) -> Result<Vec<Fob>, Refusal> {
+    let mut request = ListFobsRequest {
+        site_id: admin.site_id.clone(),
+        ..ListFobsRequest::default()
+    };
+    let mut all = Vec::new();
+    loop {
+        let page = admin
+            .call(request.clone(), |api, it| api.list_fobs(it))
+            .await?;
+        all.extend(page.fobs);
+        if page.next.is_empty() {
+            return Ok(all);
+        }
+        request.after = page.next;
+    }
+}
+
+pub(super) fn name(fob: &Fob) -> String {
+    if fob.label.is_empty() {
+        t!("admin-fobs-fob", id = short(&fob.id))
+    } else {
+        fob.label.clone()
+    }
+}
+
+pub(super) fn status_tag(fob: &Fob) -> (Tone, String) {
+    if fob.revoked {
+        (Tone::Bad, t!("admin-fobs-blocked"))
+    } else {
+        (Tone::Good, t!("admin-fobs-works"))
+    }
+}
+
+pub(super) fn block(admin: &Admin, fob: &Fob, owner: &str) -> Markup {
+    let form = admin.form::<FobRevoke>(json!({"fob_id": hex::encode(&fob.id)}));
+    let form = form.grave(t!("admin-fobs-fob-stops-opening-doors", fob = name(fob)));
+    html! {
+        @if !fob.revoked && admin.can(Permission::Invite) { (form.dialog(&t!("admin-fobs-block"), &t!("admin-fobs-block-fob-of", owner = owner), &t!("admin-fobs-block"))) }
+    }
+}
+
+/// `GET /desk/fobs`. The query can name a `member` who is to get one.
+pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
+    let (people, fobs) = (admin.people().await?, issued(&admin).await?);
+    let shows_blocked = admin.params.text("show") == "blocked";
+    let mut table = Table::new(&[
+        t!("common-member"),
+        t!("admin-fobs-fob-label"),
+        t!("common-status"),
+        t!("admin-fobs-given-out"),
+        t!("admin-fobs-last-used"),
+        String::new(),
+    ]);
+    for fob in fobs.iter().filter(|fob| fob.revoked || !shows_blocked) {
+        table.row([
+            people.cell(&fob.member_id),
+            name(fob).into(),
+            parts::tag_cell(status_tag(fob)),
+            Cell::day(&admin.zone().day(fob.added_ms).to_string()),
+            fob.last
+                .as_ref()
+                .map_or(Cell::from(""), |last| admin.time_cell(last.time_ms)),
+            parts::buttons_cell(&block(&admin, fob, people.names.of(&fob.member_id))),
+        ]);
+    }
+    let listing = Listing::new(&admin, table, (0, false));
+    if let Some(file) = listing.export("fobs") {
+        return Ok(file);
+    }
+    let filters = [
+        ("", t!("common-all"), fobs.len()),
+        (
+            "blocked",
+            t!("admin-fobs-blocked"),
+            fobs.iter().filter(|fob| fob.revoked).count(),
+        ),
+    ];
+    let buttons = html! { @if !fobs.is_empty() { (listing.export_button()) } };
+    let content = html! {
+        @if admin.can(Permission::Invite) { (give(&admin, &people, &fobs).await?) }
+        @if fobs.is_empty() { p class="quiet" { (t!("admin-fobs-no-fob-has-been")) } } @else { (listing.bar(&chips(&admin, &filters), &t!("admin-fobs-name-or-fob"))) (listing.render()) }
+    };
+    Ok(admin.show(&t!("menu-fobs"), &buttons, &content))
+}
+
+async fn give(admin: &Admin, people: &People, fobs: &[Fob]) -> Result<Markup, Refusal> {
+    let mut taken: BTreeSet<Vec<u8>> = fobs
+        .iter()
+        .filter(|fob| !fob.revoked)
+        .map(|fob| fob.id.clone())
+        .collect();
+    let mut unknown = doors::log(admin, &admin.site_machines().await?).await?;
+    unknown.retain(|(_, one)| {
+        matches!(one.verdict(), Verdict::Unknown | Verdict::Revoked)
+            && taken.insert(one.fob_id.clone())
+    });
+    let choices = forms::Choices {
+        members: people.options(),
+        ..admin.choices()
+    };
+    let (member, title) = (admin.params.text("member"), t!("common-give-out-fob"));
+    let by_number = admin.composed::<FobAdd>("fob", json!({"member_id": member}));
+    let by_number = by_number
+        .with(&form::text(&t!("admin-fobs-number-on-fob"), "number"))
+        .fields(&[""], &choices);
+    let buttons = html! {
+        (parts::link(&t!("admin-fobs-look-again"), &admin.here()))
+        @if fob_key::find(admin).await.is_some() { (by_number.dialog(&t!("admin-fobs-enter-number"), &title, &t!("admin-fobs-give"))) }
+    };
+    let content = html! {
+        p { (t!("admin-fobs-hold-new-fob-to")) }
+        div class="list" { @for (reader, entry) in unknown.iter().take(UNKNOWN_MAX) {
+            @let time = admin.time(entry.time_ms);
+            @let form = admin.form::<FobAdd>(json!({"site_id": admin.site_id, "member_id": member, "fob_id": hex::encode(&entry.fob_id)}));
+            @let form = form.note(t!("admin-fobs-go-on-only-if", time = time)).fields(&[""], &choices).main();
+            @let blocked = fobs.iter().find(|fob| fob.id == entry.fob_id);
+                @let what = blocked.map_or_else(|| t!("admin-fobs-new-fob"), |fob| t!("admin-fobs-blocked-fob-of", name = people.names.of(&fob.member_id)));
+                (parts::row(&what,  &format!("{reader}, {time}"), &form.dialog(&t!("admin-fobs-give-it-to-member"), &title, &t!("admin-fobs-give"))))
+        } }
+    };
+    Ok(parts::card(&title, &buttons, &content))
+}
+
+/// `POST /desk/do/fob`
+pub(super) async fn give_by_number(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
+    let key = fob_key::find(&admin)
+        .await
+        .ok_or_else(|| invalid(t!("admin-fobs-this-node-does-not")))?;
+    let number = parse::fob(posted.text("number"), Digits::Printed);
+    let number = number.map_err(|why| invalid(why.replace("; or say --hex", "")))?;
+    let add = FobAdd {
+        site_id: admin.site_id.clone(),
+        fob_id: key.fob(number).id(),
+        ..FobAdd::default()
+    };
+    Ok(Plan::of(&forms::read("FobAdd", &posted, &add)?))
+}

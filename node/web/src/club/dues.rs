@@ -1,0 +1,191 @@
+//! The club's plans, and its open invoices.
+
+use axum::response::Response;
+use dctrl_proto::{
+    site::Permission,
+    v1::{Club, ClubSet, DuesInvoice, DuesPlan, DuesState, Refusal},
+};
+use dctrl_ui::{
+    features::dues,
+    table::{Cell, Table},
+};
+use maud::{Markup, html};
+use serde_json::json;
+
+use crate::{
+    admin::{
+        Admin, fresh_id,
+        listing::{Listing, chips},
+        parts::{self, Tone},
+        people::People,
+    },
+    common::{
+        error::{ErrorPage, changed_meanwhile},
+        posted_form::PostedForm,
+    },
+    forms,
+    signing::Plan,
+};
+
+/// What a plan costs, such as `€23.50 a month`.
+pub(super) fn price(admin: &Admin, plan: &DuesPlan) -> String {
+    let amount = admin.money(plan.amount);
+    match plan.months {
+        1 => t!("dues-month", amount = amount),
+        12 => t!("dues-year", amount = amount),
+        months => t!("dues-for-months", amount = amount, months = months),
+    }
+}
+
+pub(super) fn invoice_tag(invoice: &DuesInvoice) -> (Tone, String) {
+    match invoice.state() {
+        DuesState::Paid => (Tone::Good, t!("dues-paid")),
+        DuesState::Waived => (Tone::Plain, t!("dues-waived")),
+        DuesState::Upcoming | DuesState::Unspecified | DuesState::Issued => {
+            (Tone::Plain, t!("common-open"))
+        }
+        DuesState::Due => (Tone::Warning, t!("common-due")),
+        DuesState::Grace => (Tone::Warning, t!("dues-late")),
+        DuesState::PartPaid => (Tone::Warning, t!("dues-partly-paid")),
+        DuesState::Disputed => (Tone::Warning, t!("dues-disputed")),
+        DuesState::Paused => (Tone::Warning, t!("dues-lock-on-hold")),
+        DuesState::Overdue => (Tone::Bad, t!("common-overdue")),
+        DuesState::Locked => (Tone::Bad, t!("common-locked")),
+    }
+}
+
+/// `GET /desk/dues`
+pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
+    let (club, people, today) = (
+        admin.require_club()?,
+        admin.people().await?,
+        admin.today().to_string(),
+    );
+    let open: Vec<&DuesInvoice> = people.all.iter().flat_map(|one| &one.view.open).collect();
+    let is_in = |filter: &str, one: &DuesInvoice| match filter {
+        "late" => one.pay_by < today,
+        "disputed" => one.state() == DuesState::Disputed,
+        _ => true,
+    };
+    let mut table = Table::new(&[
+        t!("common-member"),
+        t!("common-period"),
+        t!("common-due"),
+        t!("common-status"),
+        parts::right(&t!("dues-still-open")),
+    ]);
+    for one in open
+        .iter()
+        .filter(|one| is_in(admin.params.text("show"), one))
+    {
+        table.row([
+            people.cell(&one.member_id),
+            dues::period(one).into(),
+            Cell::day(&one.pay_by),
+            parts::tag_cell(invoice_tag(one)),
+            admin.money_cell(one.open_amount()),
+        ]);
+    }
+    let listing = Listing::new(&admin, table, (2, false));
+    if let Some(file) = listing.export("open-invoices") {
+        return Ok(file);
+    }
+    let filters = [
+        ("", t!("dues-open-invoices")),
+        ("late", t!("dues-past-due")),
+        ("disputed", t!("dues-disputed")),
+    ];
+    let filters = filters.map(|(filter, name)| {
+        (
+            filter,
+            name,
+            open.iter().filter(|one| is_in(filter, one)).count(),
+        )
+    });
+    let buttons = html! { @if !open.is_empty() { (listing.export_button()) } };
+    let content = html! {
+        (plans(&admin, club, &people))
+        @if open.is_empty() {
+            p class="quiet" { (t!("dues-no-invoice-is-open")) }
+        } @else {
+            (listing.bar(&chips(&admin, &filters), &t!("dues-name-or-period")))
+            (listing.render())
+        }
+    };
+    Ok(admin.show(&t!("menu-dues"), &buttons, &content))
+}
+
+fn plans(admin: &Admin, club: &Club, people: &People) -> Markup {
+    let manages = admin.can(Permission::Manage);
+    let form = |plan: Option<&DuesPlan>| {
+        let id = plan.map_or("", |plan| &plan.id);
+        admin
+            .composed::<ClubSet>("plan", json!({}))
+            .hidden("plan", id)
+            .hidden("seen", forms::version(&plan))
+    };
+    let fields =
+        |plan: Option<&DuesPlan>| forms::inputs("DuesPlan", &[""], &json!(plan), &admin.choices());
+    let mut table = Table::new(&[
+        t!("common-plan"),
+        t!("common-price"),
+        parts::right(&t!("menu-members")),
+        String::new(),
+    ]);
+    for plan in &club.plans {
+        let on_it = people
+            .all
+            .iter()
+            .filter(|one| one.status().runs())
+            .filter_map(|one| one.view.membership.as_ref());
+        let (name, count) = (
+            &plan.name,
+            on_it.filter(|one| one.plan_id() == plan.id).count(),
+        );
+        let buttons = html! {
+            @if manages {
+                (form(Some(plan)).note(t!("common-change-holds-from-next-invoice")).with(&fields(Some(plan))).dialog(&t!("common-change"), name, &t!("common-save")))
+                @if count == 0 {
+                    (form(Some(plan)).hidden("remove", "yes").grave(t!("dues-nobody-is-on-this")).dialog(&t!("common-remove"), &t!("common-remove-name-question", name = name), &t!("common-remove")))
+                }
+            }
+        };
+        table.row([
+            name.into(),
+            price(admin, plan).into(),
+            count.to_string().into(),
+            parts::buttons_cell(&buttons),
+        ]);
+    }
+    let add = html! { @if manages { (form(None).with(&fields(None)).main().dialog(&t!("dues-add-plan"), &t!("dues-add-plan"), &t!("common-save"))) } };
+    parts::card(
+        &t!("dues-plans"),
+        &add,
+        &parts::table_or(&table, &t!("common-your-club-has-no-plans")),
+    )
+}
+
+/// `POST /desk/do/plan`
+pub(super) async fn save_plan(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
+    let mut club = admin.require_club()?.clone();
+    let before = club.plan(posted.text("plan")).cloned();
+    if forms::version(&before) != posted.text("seen") {
+        return Err(changed_meanwhile());
+    }
+    let mut plan: DuesPlan = forms::read("DuesPlan", &posted, &before.unwrap_or_default())?;
+    if plan.id.is_empty() {
+        plan.id = fresh_id(&plan.name, |id| club.plan(id).is_some());
+    }
+    let (name, at) = (
+        plan.name.clone(),
+        club.plans.iter().position(|one| one.id == plan.id),
+    );
+    club.plans.retain(|one| one.id != plan.id);
+    let done = if posted.text("remove").is_empty() {
+        club.plans.insert(at.unwrap_or(club.plans.len()), plan);
+        t!("dues-saved-plan", name = name)
+    } else {
+        t!("dues-removed-plan", name = name)
+    };
+    Ok(Plan::of(&ClubSet { club: Some(club) }).saying(done))
+}

@@ -1,0 +1,255 @@
+//! Imports a member list: upload it, review what each row would do, and run it.
+
+use axum::{extract::Path, response::Response};
+use dctrl_auth::sealed;
+use dctrl_import::{
+    matching::{
+        Effect, Outcome,
+        fobs::Fobs,
+        members::{Importer, PlannedAction},
+    },
+    members,
+};
+use dctrl_proto::{
+    site::Permission,
+    v1::{FobAdd, MembershipSet, Refusal},
+};
+use dctrl_ui::{
+    components::form,
+    csv::Field,
+    parse::Digits,
+    table::{Cell, Table},
+};
+use maud::html;
+use serde_json::json;
+
+use super::{admin_fobs, fob_key, upload};
+use crate::{
+    admin::{
+        Admin,
+        listing::{Listing, chips},
+        parts::{self, Tone},
+    },
+    common::{
+        error::{ErrorPage, invalid},
+        posted_form::PostedForm,
+        query::QueryParams,
+    },
+    forms,
+    signing::Plan,
+};
+
+/// One row of the file, and what importing it does.
+struct Row {
+    name: String,
+    outcome: Outcome,
+    action: Option<PlannedAction>,
+    fobs: Vec<FobAdd>,
+}
+
+/// `GET /desk/import`
+pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
+    let has_plans = !admin.require_club()?.plans.is_empty();
+    let content = html! {
+        @if has_plans {
+            section {
+                p { (t!("import-save-your-member-list")) }
+                p { (t!("import-you-will-see-what")) }
+                (upload::form(&admin, &t!("import-member-list"), ".csv,.tsv,.txt,text/csv"))
+            }
+        } @else {
+            (parts::empty(&t!("common-your-club-has-no-plans"), &parts::link(&t!("common-go-to-plans"), "/desk/dues")))
+        }
+    };
+    Ok(admin.show(&t!("common-import-members"), &html! {}, &content))
+}
+
+/// Works out each row, and returns them with a note about the whole file.
+async fn rows(
+    admin: &Admin,
+    bytes: &[u8],
+    params: &QueryParams,
+) -> Result<(Vec<Row>, String), Refusal> {
+    admin.require(Permission::People)?;
+    let (club, today) = (admin.require_club()?, admin.today());
+    let options = upload::options(admin, params, &members::fields());
+    let mut list = members::read(bytes, &options).map_err(|error| upload::explain(&error))?;
+    let present = admin.memberships(true).await?;
+    if let Some(view) = present.iter().find(|view| !view.withheld.is_empty()) {
+        return Err(invalid(view.withheld.clone()));
+    }
+    let (mut fobs, mut note) = (Fobs::default(), String::new());
+    if list.rows.iter().any(|row| !row.fob.is_empty()) {
+        if let Some(key) = fob_key::find(admin).await {
+            let mut read = |digits| {
+                Fobs::read(
+                    &mut list.rows,
+                    &club.site_id,
+                    |number| key.fob(number),
+                    digits,
+                    today,
+                )
+            };
+            let listed = read(Digits::Listed)
+                .or_else(|_| read(Digits::Hex))
+                .unwrap_or_default();
+            fobs = listed.with_issued(admin_fobs::issued(admin).await?);
+        } else {
+            note = t!("import-fob-numbers-are-not");
+        }
+    }
+    let chosen = |name| Some(params.text(name).to_owned()).filter(|it| !it.is_empty());
+    let importer = Importer {
+        club,
+        today,
+        plan: chosen("plan"),
+        billed_from: chosen("billed_from"),
+    };
+    let rows = importer
+        .plan(&list.rows, &present)
+        .into_iter()
+        .map(|(mut outcome, action)| {
+            let at = list
+                .rows
+                .binary_search_by_key(&outcome.line, |row| row.line);
+            let fobs: Vec<FobAdd> = std::iter::from_fn(|| fobs.next_action(&mut outcome)).collect();
+            Row {
+                name: at.map(|at| list.rows[at].name.clone()).unwrap_or_default(),
+                outcome,
+                action,
+                fobs,
+            }
+        });
+    Ok((rows.collect(), note))
+}
+
+/// The filter, colour and word for what a row does.
+fn kind(effect: Effect) -> (&'static str, Tone, String) {
+    match effect {
+        Effect::Add => ("new", Tone::Good, t!("import-new")),
+        Effect::Change | Effect::Pay => ("changed", Tone::Good, t!("import-changed")),
+        Effect::Nothing => ("same", Tone::Plain, t!("import-no-change")),
+        Effect::Unclear | Effect::Cannot => ("problem", Tone::Bad, t!("common-not-imported")),
+    }
+}
+
+/// `GET /desk/import/{upload}`
+pub(super) async fn review(admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorPage> {
+    let (file, params) = (upload::find(&admin, &id)?, &admin.params);
+    let columns = members::columns(
+        &file.bytes,
+        &upload::options(&admin, params, &members::fields()),
+    );
+    let read = rows(&admin, &file.bytes, params).await;
+    let rows = read.as_ref().map_or(&[][..], |(rows, _)| rows);
+    let table = table(rows, params.text("show"));
+    let count_of = |filter| {
+        rows.iter()
+            .filter(|row| kind(row.outcome.effect).0 == filter)
+            .count()
+    };
+    let kinds = [Effect::Cannot, Effect::Add, Effect::Change, Effect::Nothing].map(kind);
+    let filters = kinds
+        .into_iter()
+        .map(|(filter, _, word)| (filter, word, count_of(filter)));
+    let filters: Vec<_> = [("", t!("common-all"), rows.len())]
+        .into_iter()
+        .chain(filters)
+        .collect();
+    let count = count_of("new") + count_of("changed");
+    let run = admin
+        .composed::<MembershipSet>("import", json!({}))
+        .hidden("upload", &id)
+        .hidden("query", params.with(&[]));
+    let buttons = html! {
+        (parts::link(&t!("common-cancel"), "/desk/members"))
+        @if count > 0 { (run.main().inline(&t!("import-import-members", count = count))) }
+    };
+    let more = html! {
+        label { (t!("import-plan-for-rows-that")) (forms::select("plan", &admin.choices().plans, params.text("plan"), true, false)) }
+        (form::day(&t!("import-first-day-to-bill"), "billed_from", params.text("billed_from")))
+    };
+    let listing = Listing::new(&admin, table, (3, false));
+    let content = html! {
+        @match &read {
+            Err(refusal) => p class="fault" role="alert" { (refusal.message) },
+            Ok((_, note)) if !note.is_empty() => p class="note" { (note) },
+            Ok(_) => {}
+        }
+        @if count_of("problem") > 0 {
+            p class="fault" { (t!("import-rows-cannot-be-imported", count = count_of("problem"))) }
+        }
+        @if count_of("new") > 0 { p { (t!("import-new-members-are-billed")) } }
+        (upload::columns(&admin, &columns, count == 0, &more))
+        @if read.is_ok() { (listing.bar(&chips(&admin, &filters), &t!("import-find-row"))) (listing.render()) }
+    };
+    let subtitle = html! { (t!("import-nothing-is-imported-yet", file = file.name)) };
+    Ok(admin.show_below(&t!("import-check-this-list"), &subtitle, &buttons, &content))
+}
+
+/// `POST /desk/do/import`
+pub(super) async fn run(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
+    let file = upload::find(&admin, posted.text("upload"))?;
+    let (rows, _) = rows(
+        &admin,
+        &file.bytes,
+        &QueryParams::parse(posted.text("query")),
+    )
+    .await?;
+    let custodians = admin.club_reply(&admin.site_id).await?.keepers;
+    let (mut plan, mut count) = (Plan::default(), 0);
+    for row in rows
+        .into_iter()
+        .filter(|row| row.outcome.effect != Effect::Cannot)
+    {
+        let label = t!(
+            "import-line-named",
+            line = row.outcome.line,
+            name = row.name
+        );
+        count += usize::from(row.action.is_some() || !row.fobs.is_empty());
+        if let Some(PlannedAction { mut set, details }) = row.action {
+            set.details = details
+                .map(|it| sealed::seal(&set.member_id, it, &custodians))
+                .transpose()?;
+            plan.add(&set).label.clone_from(&label);
+        }
+        for fob in &row.fobs {
+            plan.add(fob).label.clone_from(&label);
+        }
+    }
+    plan.progress = Some(t!("import-importing-members"));
+    Ok(plan
+        .saying(t!("import-imported-members", count = count))
+        .then("/desk/members".to_owned()))
+}
+
+/// The rows that the filter `shown` lets through.
+fn table(rows: &[Row], shown: &str) -> Table {
+    let mut table = Table::new(&[
+        t!("common-name"),
+        t!("import-result"),
+        t!("common-details"),
+        parts::right(&t!("import-line")),
+    ]);
+    for Row { name, outcome, .. } in rows {
+        let (filter, tone, word) = kind(outcome.effect);
+        let details = outcome
+            .description
+            .strip_prefix(&format!("{name}: "))
+            .unwrap_or(&outcome.description);
+        if ["", filter].contains(&shown) {
+            let line = Cell::new(
+                Field::Number(outcome.line as i128),
+                outcome.line.to_string(),
+            );
+            table.row([
+                name.into(),
+                parts::tag_cell((tone, word)),
+                upload::for_pages(details).into(),
+                line,
+            ]);
+        }
+    }
+    table
+}

@@ -1,0 +1,110 @@
+//! Invites members who cannot sign in yet, each by an email with a link of their own.
+
+use dctrl_auth::invitation;
+use dctrl_proto::v1::{Invitation, InvitationMake, Refusal};
+use dctrl_ui::components::form;
+use dctrl_vault::sign_in::{AccountEmail, EmailReason};
+use maud::{Markup, html};
+use serde_json::json;
+
+use crate::{
+    admin::{Admin, people::Person},
+    common::{error::invalid, posted_form::PostedForm, time},
+    forms::Form,
+    signing::Plan,
+};
+
+/// For how many days the links work.
+const DAYS: u64 = 30;
+
+pub(super) fn can_be_invited(one: &Person) -> bool {
+    one.status().runs() && !one.view.has_key && !one.email().is_empty()
+}
+
+/// The form that invites these people, or everybody who can be invited if there are none.
+pub(super) fn form(admin: &Admin, people: &[&Person]) -> Form {
+    let ids = html! { @for one in people { (form::hidden("member", &one.id)) } };
+    admin
+        .composed::<InvitationMake>("invite", json!({}))
+        .with(&ids)
+}
+
+/// The button that invites everybody who has never signed in.
+pub(super) fn all(admin: &Admin, people: &[Person]) -> Markup {
+    let count = people.iter().filter(|one| can_be_invited(one)).count();
+    let without = people
+        .iter()
+        .filter(|one| one.status().runs() && !one.view.has_key)
+        .count()
+        - count;
+    let mut note = t!(
+        "invite-members-have-never-signed",
+        count = count,
+        days = DAYS
+    );
+    if without > 0 {
+        note = format!(
+            "{note} {}",
+            t!("invite-more-have-no-email", count = without)
+        );
+    }
+    html! {
+        @if count > 0 { (form(admin, &[]).note(note).dialog(&t!("invite-invite-all"), &t!("invite-invite-all-to-sign"), &t!("invite-send-invitations"))) }
+    }
+}
+
+/// `POST /desk/do/invite`
+pub(super) async fn send(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
+    admin.site().require_mail()?;
+    let (people, chosen) = (admin.people().await?, posted.all("member"));
+    let is_chosen = |one: &&Person| chosen.is_empty() || chosen.contains(&one.id.as_str());
+    let invited: Vec<&Person> = people
+        .all
+        .iter()
+        .filter(is_chosen)
+        .filter(|one| can_be_invited(one))
+        .collect();
+    if invited.is_empty() {
+        return Err(invalid(t!("invite-nobody-can-be-invited")));
+    }
+    let (mut plan, club) = (Plan::default(), admin.site_name());
+    for one in &invited {
+        let occasion = format!(
+            "{} {} {}",
+            admin.member.id,
+            posted.text(form::STAMP),
+            one.id
+        );
+        let code = invitation::code(&admin.site().identity, occasion.as_bytes());
+        let invitation = Invitation {
+            key: invitation::key(&code)?.public_key().to_vec(),
+            site_id: admin.site_id.clone(),
+            roles: vec!["member".to_owned()],
+            uses: 1,
+            expires_at_ms: time::in_days(DAYS),
+            member_id: one.id.clone(),
+            operator: false,
+        };
+        let paragraphs = [
+            t!("invite-hello", name = one.name),
+            t!("invite-you-can-now-sign", club = club),
+            format!("{}/join/{code}", admin.origin),
+            t!("invite-link-works-once-for", days = DAYS),
+        ];
+        let reason = EmailReason::Written {
+            subject: t!("invite-your-invitation-to-sign", club = club),
+            text: paragraphs.join("\n\n").into(),
+        };
+        let step = plan.add(&InvitationMake {
+            invitation: Some(invitation),
+        });
+        step.label.clone_from(&one.name);
+        step.email = Some(AccountEmail {
+            to: one.email().to_owned(),
+            member_id: one.id.to_string(),
+            reason,
+        });
+    }
+    plan.progress = (invited.len() > 1).then(|| t!("invite-sending-invitations"));
+    Ok(plan.saying(t!("invite-invitations-are-on-way", count = invited.len())))
+}

@@ -1,0 +1,211 @@
+//! The cards about a member's invoices, balance and history.
+
+use dctrl_proto::{
+    site::Permission,
+    v1::{
+        DuesDecide, DuesInvoice, DuesTransfer, Refusal, Sats, TabCash, TabLimit,
+        dctrl_server::Dctrl,
+    },
+};
+use dctrl_ui::{
+    features::{door, dues, names},
+    format::money,
+    table::{Cell, Table},
+};
+use maud::{Markup, html};
+use serde_json::json;
+
+use super::Profile;
+use crate::{
+    admin::{Admin, parts},
+    club::dues::invoice_tag,
+    common::service::list_request,
+    forms,
+};
+
+/// How many rows are shown before the rest is folded away.
+const SHOWN_MAX: usize = 6;
+
+fn folded(table: &Table, shown: usize, otherwise: &str) -> Markup {
+    let (mut first, mut rest) = (table.clone(), table.clone());
+    first.keep(0, shown);
+    rest.keep(shown, usize::MAX);
+    html! {
+        @if rest.count() == 0 {
+            (parts::table_or(&first, otherwise))
+        } @else {
+            div class="table" {
+                (first.html())
+                details class="more" { summary { (t!("common-show-count-more", count = rest.count())) } (rest.html()) }
+            }
+        }
+    }
+}
+
+pub(super) fn invoices(admin: &Admin, Profile { person, reply, .. }: &Profile) -> Markup {
+    let mut table = Table::new(&[
+        t!("common-period"),
+        parts::right(&t!("common-amount")),
+        t!("common-due"),
+        t!("common-status"),
+        String::new(),
+    ]);
+    for one in &reply.invoices {
+        let is_open = one.open_sats() > Sats::ZERO && admin.can(Permission::Resolve);
+        let buttons = if is_open {
+            decide(admin, &person.name, one)
+        } else {
+            html! {}
+        };
+        table.row([
+            Cell::from(dues::period(one)),
+            admin.money_cell(one.amount),
+            Cell::day(&one.pay_by),
+            parts::tag_cell(invoice_tag(one)),
+            parts::buttons_cell(&buttons),
+        ]);
+    }
+    // Two people who send this from the same state of the member record only one payment.
+    let steps: Vec<_> = reply
+        .invoices
+        .iter()
+        .map(|one| {
+            (
+                one.history.last().map(|it| it.height),
+                one.transferred_amount,
+            )
+        })
+        .collect();
+    let credit = person.view.membership.as_ref().map(|one| one.credit_amount);
+    let id = format!("cash-{}", forms::version(&(&person.id, steps, credit)));
+    let amount = Some(person.owes()).filter(|owes| *owes > 0);
+    let record =
+        admin.form::<DuesTransfer>(json!({"member_id": person.id, "id": id, "amount": amount}));
+    let record = record
+        .note(t!("money-for-dues-that-were"))
+        .fields(&["amount", "returned"], &admin.choices());
+    let buttons = html! { @if admin.can(Permission::Cash) && person.view.membership.is_some() { (record.titled()) } };
+    let open = reply
+        .invoices
+        .iter()
+        .rposition(|one| one.open_sats() > Sats::ZERO)
+        .map_or(0, |at| at + 1);
+    let content = html! {
+        @if person.owes() > 0 { p { (t!("money-they-owe", amount = admin.money(person.owes()))) } }
+        @if let Some(credit) = credit.filter(|it| *it > 0) { p { (t!("money-they-have-paid-in", amount = admin.money(credit))) } }
+        (folded(&table, open.max(SHOWN_MAX), &t!("money-there-are-no-invoices")))
+    };
+    parts::card(&t!("money-invoices"), &buttons, &content)
+}
+
+fn decide(admin: &Admin, name: &str, one: &DuesInvoice) -> Markup {
+    let (period, amount) = (dues::period(one), admin.money(one.open_amount()));
+    let due = dctrl_proto::calendar::Day::parse(&one.pay_by)
+        .unwrap_or_default()
+        .max(admin.today());
+    let later =
+        admin.form::<DuesDecide>(json!({"invoice_id": one.id, "pay_by": due.plus(14).to_string()}));
+    let later = later
+        .note(t!("money-this-also-ends-lock"))
+        .fields(&["pay_by"], &admin.choices());
+    let waive = admin.form::<DuesDecide>(json!({"invoice_id": one.id, "waive": true}));
+    html! {
+        (later.dialog(&t!("money-more-time"), &t!("money-more-time-for", period = period), &t!("money-give-more-time")))
+        (waive.grave(t!("money-no-longer-owes-that", name = name, amount = amount, period = period)).dialog(&t!("money-waive"), &t!("money-waive-this-invoice"), &t!("money-waive")))
+    }
+}
+
+pub(super) fn balance(
+    admin: &Admin,
+    Profile {
+        person, tab, rates, ..
+    }: &Profile,
+) -> Markup {
+    let (choices, limit) = (admin.choices(), tab.tab.clone().unwrap_or_default());
+    let cash = admin
+        .form::<TabCash>(json!({"member_id": person.id}))
+        .fields(&["sats", "reason", "paid_out"], &choices);
+    let limits = json!({"member_id": person.id, "credit_limit_sats": limit.credit_limit_sats, "zero_conf_sats_max": limit.zero_conf_sats_max});
+    let limits = admin
+        .form::<TabLimit>(limits)
+        .fields(&["credit_limit_sats", "reason"], &choices);
+    let buttons = html! {
+        @if admin.may_sign::<TabCash>() { (cash.titled()) }
+        @if admin.may_sign::<TabLimit>() { (limits.titled()) }
+    };
+    let sats = money::local("", 0, tab.balance_sats.0);
+    let worth = admin
+        .worth(tab.balance_sats.0, rates)
+        .map(|units| admin.money(units))
+        .filter(|worth| *worth != sats);
+    let content = html! {
+        p class="sum" { (worth.as_ref().unwrap_or(&sats)) }
+        @if worth.is_some() && tab.balance_sats.0 != 0 { small { (t!("money-it-is-kept-as", sats = sats)) } }
+        @if limit.credit_limit_sats > Sats::ZERO { small { (t!("money-credit-limit", sats = money::sats(limit.credit_limit_sats))) } }
+    };
+    parts::card(&t!("common-balance"), &buttons, &content)
+}
+
+/// Invoices, payments, purchases and the last visit, the newest first.
+pub(super) async fn history(
+    admin: &Admin,
+    Profile {
+        person,
+        reply,
+        fobs,
+        names,
+        ..
+    }: &Profile,
+) -> Result<Markup, Refusal> {
+    let mut vends = admin
+        .call(list_request(), |api, it| api.list_vends(it))
+        .await?
+        .vends;
+    vends.retain(|vend| {
+        vend.member_id == person.id && vend.state() == dctrl_proto::v1::VendState::Dispensed
+    });
+    let products = admin
+        .site()
+        .products(vends.iter().map(|vend| vend.product_id.clone()).collect())
+        .await?;
+    let mut table = Table::new(&[t!("common-time"), t!("common-what-happened")]);
+    let mut add = |time_ms, text: String| table.row([admin.time_cell(time_ms), text.into()]);
+    for invoice in &reply.invoices {
+        for step in invoice.history.iter().rev() {
+            add(
+                step.time_ms,
+                format!(
+                    "{} ({}): {}",
+                    dues::period(invoice),
+                    admin.money(invoice.amount),
+                    names.in_sentence(&step.cause)
+                ),
+            );
+        }
+    }
+    for vend in &vends {
+        let product = products
+            .get(&vend.product_id)
+            .map_or(&vend.product_id, |it| &it.name);
+        add(
+            vend.history.last().map_or(0, |step| step.time_ms),
+            t!("money-bought", product = product),
+        );
+    }
+    for entry in fobs.iter().filter_map(|fob| fob.last.as_ref()) {
+        add(
+            entry.time_ms,
+            format!(
+                "{}: {}",
+                names::from_id(&entry.machine_id),
+                door::log_entry(entry)
+            ),
+        );
+    }
+    table.sort(0, true);
+    Ok(parts::card(
+        &t!("common-history"),
+        &html! {},
+        &folded(&table, SHOWN_MAX, &t!("money-nothing-has-happened-yet")),
+    ))
+}

@@ -1,0 +1,230 @@
+//! Creates a club, and changes its settings.
+
+use axum::response::Response;
+use dctrl_proto::{
+    currency::decimals,
+    site::Permission,
+    v1::{Club, ClubSet, Refusal, Site, SiteRemove, SiteSet},
+};
+use dctrl_ui::{features::dues, parse};
+use maud::{Markup, html};
+use serde_json::json;
+
+use crate::{
+    admin::{Admin, fresh_id, parts},
+    common::{
+        error::{ErrorPage, changed_meanwhile, invalid},
+        posted_form::PostedForm,
+    },
+    forms::{self, Choices},
+    signing::Plan,
+};
+
+const BASICS: [&str; 3] = ["club.currency", "club.zone", "club.bank_account"];
+const PAYING: [&str; 4] = [
+    "club.notice_days",
+    "club.grace_days",
+    "club.lock_days",
+    "club.reminder_days",
+];
+const PRIVACY: [&str; 3] = ["club.keepers", "club.retention_days", "club.quiet_"];
+
+/// The button that creates a site together with its club.
+pub(crate) fn new_club(admin: &Admin) -> Markup {
+    let (choices, title) = (admin.choices(), t!("settings-create-club"));
+    let form = admin.composed::<ClubSet>("create-club", json!({"club": {"currency": "EUR"}}));
+    let form = form
+        .with(&forms::inputs(
+            "SiteSet",
+            &["site.name"],
+            &json!({}),
+            &choices,
+        ))
+        .fields(&BASICS, &choices);
+    let form = if admin.site_id.is_empty() {
+        form.main()
+    } else {
+        form
+    };
+    form.note(t!("settings-you-become-its-operator"))
+        .dialog(&title, &title, &t!("settings-create"))
+}
+
+/// `GET /desk/settings`
+pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
+    let choices = Choices {
+        nodes: admin.node_choices().await?,
+        ..admin.choices()
+    };
+    let manages = admin.can(Permission::Manage);
+    let links = [
+        (
+            t!("common-people-and-roles"),
+            t!("settings-who-is-treasurer-or"),
+            "/desk/people",
+            true,
+        ),
+        (
+            t!("common-webhooks"),
+            t!("settings-send-what-happens-here"),
+            "/desk/webhooks",
+            manages,
+        ),
+        (
+            t!("common-pricing-scripts"),
+            t!("settings-your-own-rules-for"),
+            "/desk/programs",
+            manages,
+        ),
+        (
+            t!("common-add-ons"),
+            t!("settings-services-that-node-runs"),
+            "/desk/addons",
+            manages,
+        ),
+        (
+            t!("common-more-actions"),
+            t!("settings-rare-steps-for-experts"),
+            "/me/actions",
+            true,
+        ),
+    ];
+    let links = html! {
+        ul class="rows" { @for (name, detail, path, _) in links.iter().filter(|link| link.3) {
+            li { span class="what" { a href=(path) { (name) } small { (detail) } } }
+        } }
+    };
+    let content = html! {
+        div class="columns" {
+            div class="stack" {
+                @match admin.current_site().filter(|_| manages) {
+                    Some(site) => (forms_of(&admin, site, &choices)),
+                    None => p class="quiet" { (t!("settings-only-sites-operators-can")) },
+                }
+            }
+            (parts::card(&t!("menu-more"), &html! {}, &links))
+        }
+    };
+    Ok(admin.show(
+        &t!("common-settings"),
+        &html! { @if admin.is("operator") { (new_club(&admin)) } },
+        &content,
+    ))
+}
+
+fn forms_of(admin: &Admin, site: &Site, choices: &Choices) -> Markup {
+    let name = &site.name;
+    let rename = admin
+        .form::<SiteSet>(json!({"site": site}))
+        .fields(&["site."], choices)
+        .inline(&t!("common-save"));
+    let remove = admin
+        .form::<SiteRemove>(json!({"site_id": site.id}))
+        .grave(t!("settings-is-removed-for-good", name = name));
+    let club = admin
+        .club()
+        .cloned()
+        .unwrap_or_else(|| dues::new_club(site.id.clone()));
+    let section = |title: String, fields: &[&str], button: String| {
+        let form = admin
+            .composed::<ClubSet>("club", json!({"club": club}))
+            .hidden("seen", seen(admin.club()));
+        parts::card(
+            &title,
+            &html! {},
+            &form.fields(fields, choices).inline(&button),
+        )
+    };
+    html! {
+        (parts::card(&t!("common-site"), &remove.titled(), &rename))
+        @if admin.club().is_some() {
+            (section(t!("settings-currency-time-zone-and"), &BASICS, t!("common-save")))
+            (section(t!("settings-paying-dues"), &PAYING, t!("common-save")))
+            (section(t!("settings-personal-data-and-email"), &PRIVACY, t!("common-save")))
+        } @else {
+            (section(t!("settings-take-dues-at-this"), &BASICS, t!("settings-make-it-club")))
+        }
+    }
+}
+
+/// The version of the settings, without what changes elsewhere.
+fn seen(club: Option<&Club>) -> String {
+    forms::version(&club.map(|club| Club {
+        plans: Vec::new(),
+        statement_until: String::new(),
+        ..club.clone()
+    }))
+}
+
+/// The club with the form's values, and with what follows from them.
+fn read(admin: &Admin, posted: &PostedForm, before: &Club) -> Result<ClubSet, Refusal> {
+    let mut club = forms::read(
+        "ClubSet",
+        posted,
+        &ClubSet {
+            club: Some(before.clone()),
+        },
+    )?
+    .club
+    .unwrap_or_default();
+    if club.zone != before.zone {
+        (club.zone, club.zone_rule) = parse::zone(&club.zone).map_err(invalid)?;
+    }
+    club.currency = match club.currency.to_uppercase().as_str() {
+        "SAT" | "SATS" | "BTC" => String::new(),
+        "€" => "EUR".to_owned(),
+        code => code.to_owned(),
+    };
+    if club.currency != before.currency {
+        if !club.plans.is_empty() {
+            return Err(invalid(t!("settings-plans-have-their-prices")));
+        }
+        club.decimals = if club.currency.is_empty() {
+            0
+        } else {
+            decimals(&club.currency)
+        };
+    }
+    if before.keepers.is_empty() {
+        club.keepers = vec![admin.site().service.gateway().identity.name.clone()];
+    }
+    Ok(ClubSet { club: Some(club) })
+}
+
+/// `POST /desk/do/club`
+pub(super) async fn save(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
+    if seen(admin.club()) != posted.text("seen") {
+        return Err(changed_meanwhile());
+    }
+    let before = admin
+        .club()
+        .cloned()
+        .unwrap_or_else(|| dues::new_club(admin.site_id.clone()));
+    Ok(Plan::of(&read(&admin, &posted, &before)?))
+}
+
+/// `POST /desk/do/create-club`
+pub(super) async fn create(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
+    let mut site = forms::read("SiteSet", &posted, &SiteSet::default())?
+        .site
+        .unwrap_or_default();
+    let (sites, machines) = (
+        admin.records(&["site"]).await?.sites,
+        admin.machines("").await?,
+    );
+    let used = sites.iter().map(|site| &site.id).chain(
+        machines
+            .iter()
+            .flat_map(|view| &view.machine)
+            .map(|it| &it.site),
+    );
+    site.id = fresh_id(&site.name, |id| used.clone().any(|used| used == id)).into();
+    let club = read(&admin, &posted, &dues::new_club(site.id.clone()))?;
+    let (done, then) = (
+        t!("settings-created-club-now-add", name = site.name),
+        format!("/desk/dues?site={}", site.id),
+    );
+    let mut plan = Plan::of(&SiteSet { site: Some(site) });
+    plan.add(&club);
+    Ok(plan.saying(done).then(then))
+}

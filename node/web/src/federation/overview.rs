@@ -1,0 +1,72 @@
+//! The admin page of the federation: its decisions, nodes and operators.
+
+use axum::response::Response;
+use dctrl_proto::v1::Status;
+use maud::{Markup, html};
+
+use super::decisions;
+use crate::{
+    admin::{
+        Admin,
+        parts::{self, Tone},
+    },
+    common::error::ErrorPage,
+    forms::Choices,
+};
+
+/// `GET /desk/federation`
+pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
+    let (records, status) = (
+        admin.records(&["decision", "rules", "site"]).await?,
+        admin.own_status().await?,
+    );
+    let (people, is_operator) = (admin.federation_people().await?, admin.is("operator"));
+    let choices = Choices {
+        members: people.options(),
+        sites: records
+            .sites
+            .iter()
+            .map(|site| (site.id.to_string(), site.name.clone()))
+            .collect(),
+        nodes: admin.node_choices().await?,
+        ..Choices::default()
+    };
+    let officers = html! { div class="list" {
+        @for one in people.all.iter().filter(|one| !one.offices().is_empty()) {
+            (parts::row(&one.name, "", &html! { @for office in one.offices() { (parts::tag(Tone::Plain, &office)) } }))
+        }
+    } };
+    let buttons = html! {
+        (parts::link(&t!("common-partners"), "/desk/partners"))
+        (parts::link(&t!("overview-explorer"), "/chain"))
+        @if is_operator { (parts::link(&t!("common-log"), "/desk/log")) (parts::link(&t!("common-add-member-by-their-code"), "/desk/register")) }
+    };
+    let content = html! {
+        div class="columns" {
+            div class="stack" {
+                @for pause in &records.rules.paused { (decisions::paused(&admin, pause, &records, &people.names)) }
+                @for open in &records.open { (decisions::open(&admin, open, &records, &people.names)) }
+                @if records.open.is_empty() { section { p class="quiet" { (t!("overview-no-decision-is-open")) } } }
+                @if is_operator { (decisions::proposals(&admin, &choices)) }
+            }
+            div class="stack" { (nodes(&status)) (parts::card(&t!("overview-who-answers-for-federation"), &html! {}, &officers)) }
+        }
+    };
+    Ok(admin.show(&t!("menu-federation"), &buttons, &content))
+}
+
+fn nodes(status: &Status) -> Markup {
+    let content = html! {
+        div class="list" {
+            (parts::row(&status.node, &t!("overview-this-one"), &parts::tag(Tone::Good, &t!("common-online"))))
+            @for peer in &status.peers {
+                (parts::row(&peer.name, "", &match (peer.forked, peer.reachable) {
+                    (true, _) => parts::tag(Tone::Bad, &t!("overview-has-signed-two-histories")),
+                    (_, true) => parts::tag(Tone::Good, &t!("common-online")),
+                    (_, false) => parts::tag(Tone::Bad, &t!("common-offline")),
+                }))
+            }
+        }
+    };
+    parts::card(&t!("common-servers"), &html! {}, &content)
+}

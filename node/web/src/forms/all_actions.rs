@@ -1,0 +1,86 @@
+//! Derived pages for the rare actions that have no place on a page of their own.
+
+use axum::{extract::Path, response::Response};
+use dctrl_proto::{
+    action::{self, Description, Payload},
+    site::Permission,
+    v1,
+};
+use dctrl_ui::features::actions;
+use maud::html;
+use serde_json::json;
+
+use super::{Choices, Form};
+use crate::common::{
+    current_user::CurrentUser,
+    error::{ErrorPage, not_found},
+};
+
+pub(crate) const PATH: &str = "/me/actions";
+
+const RARE: [&Description; 14] = [
+    v1::RefundRequest::ACTION,
+    v1::RefundWithdraw::ACTION,
+    v1::LightningProve::ACTION,
+    v1::SiteLeave::ACTION,
+    v1::MemberLeave::ACTION,
+    v1::TokenRevoke::ACTION,
+    v1::ReleasePublish::ACTION,
+    v1::ReleaseUndo::ACTION,
+    v1::MailBounce::ACTION,
+    v1::FobRekey::ACTION,
+    v1::ChainsCreate::ACTION,
+    v1::ChainsClose::ACTION,
+    v1::NodePropose::ACTION,
+    v1::NodeWithdraw::ACTION,
+];
+
+fn is_offered(user: &CurrentUser, action: &Description) -> bool {
+    let is_signer = |role: &action::Role| {
+        *role == action::Role::Member || user.is(&role.as_str_name().to_lowercase())
+    };
+    match action.permission {
+        Permission::None => action.signers.iter().any(is_signer),
+        permission => user.sites(permission).next().is_some(),
+    }
+}
+
+/// `GET /me/actions`
+pub(crate) async fn list(user: CurrentUser) -> Response {
+    let title = t!("common-more-actions");
+    let main = html! {
+        h1 data-still { (title) }
+        section { ul class="rows" {
+            @for action in RARE.into_iter().filter(|action| is_offered(&user, action)) {
+                li { a href={(PATH) "/" (action.name)} { (actions::title(action)) } }
+            }
+        } }
+    };
+    user.page(&title, &main)
+}
+
+/// `GET /me/actions/{action}`
+pub(crate) async fn page(
+    user: CurrentUser,
+    Path(name): Path<String>,
+) -> Result<Response, ErrorPage> {
+    let action = RARE.into_iter().find(|action| action.name == name);
+    let action = action.ok_or_else(|| not_found(t!("all-actions-there-is-no-such")))?;
+    let sites = user.own_sites([].into()).await?.sites.into_iter();
+    let choices = Choices {
+        sites: sites.map(|site| (site.id.into(), site.name)).collect(),
+        nodes: user.node_choices().await?,
+        ..Choices::default()
+    };
+    let title = actions::title(action);
+    let form = Form::of(action, PATH, json!({}))
+        .fields(&[""], &choices)
+        .main();
+    let main = html! {
+        h1 data-still { (title) }
+        p { (action.summary) }
+        (form.inline(&title))
+        p { a href=(PATH) { (t!("common-back")) } }
+    };
+    Ok(user.page(&title, &main))
+}

@@ -1,0 +1,188 @@
+//! The admin page of one payout: review it, approve it, and hand in signatures.
+
+use axum::{extract::Path, response::Response};
+use dctrl_proto::v1::{
+    GetPayoutRequest, Payout, PayoutApprove, PayoutBump, PayoutCancel, PayoutLift, PayoutReject,
+    PayoutState, Refusal, dctrl_server::Dctrl,
+};
+use dctrl_ui::{
+    features::{cover, names::Names},
+    format::money,
+    table::Table,
+};
+use maud::{Markup, html};
+use serde_json::json;
+
+use super::{bitcoin, psbt};
+use crate::{
+    admin::{Admin, parts},
+    common::error::ErrorPage,
+};
+
+pub(super) async fn load(admin: &Admin, id: &str) -> Result<Payout, Refusal> {
+    let reply = admin
+        .call(GetPayoutRequest { id: id.to_owned() }, |api, it| {
+            api.get_payout(it)
+        })
+        .await?;
+    Ok(reply.payout.unwrap_or_default())
+}
+
+/// `GET /desk/bitcoin/{payout}`
+pub(super) async fn page(admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorPage> {
+    let (payout, names) = (
+        load(&admin, &id).await?,
+        admin.federation_people().await?.names,
+    );
+    let (tone, word) = bitcoin::state_tag(&payout);
+    let subtitle = html! {
+        (parts::tag(tone, &word)) " "
+        (t!("payout-proposed-by-on", name = names.of(&payout.creator), time = admin.time(payout.proposed_at_ms)))
+    };
+    let mut history = Table::new(&[t!("common-time"), t!("common-what-happened")]);
+    for step in payout.history.iter().rev() {
+        let is_seen = step.detail.contains(" is seen: ");
+        let text = if is_seen {
+            t!("payout-bitcoin-network-has-seen")
+        } else {
+            names.in_sentence(&step.detail)
+        };
+        history.row([admin.time(step.time_ms), text]);
+    }
+    let needs_signatures = matches!(payout.state(), PayoutState::Approved | PayoutState::Signing);
+    let content = html! {
+        div class="columns" {
+            div class="stack" {
+                (review(&admin, &payout, &names).await?)
+                @if needs_signatures && (admin.is("copayer") || admin.is("operator")) { (psbt::card(&admin, &payout).await?) }
+            }
+            div class="stack" { (consent(&admin, &payout, &names)) (parts::card(&t!("common-history"), &html! {}, &parts::table_or(&history, ""))) }
+        }
+    };
+    Ok(admin.show_below(
+        &bitcoin::title(&payout),
+        &subtitle,
+        &parts::link(&t!("payout-all-payouts"), "/desk/bitcoin"),
+        &content,
+    ))
+}
+
+async fn review(admin: &Admin, payout: &Payout, names: &Names) -> Result<Markup, Refusal> {
+    let (version, rates) = (
+        payout.versions.last().cloned().unwrap_or_default(),
+        admin.own_status().await?.rates,
+    );
+    let worth = admin
+        .worth(payout.amount_sats.saturating_signed().0, &rates)
+        .filter(|_| !admin.choices().currency.is_empty());
+    let facts = [
+        (
+            t!("payout-at-todays-rate"),
+            worth.map(|units| admin.money(units)).unwrap_or_default(),
+        ),
+        (t!("payout-network-fee"), money::sats(version.fee_sats)),
+        (t!("payout-wallets-cover"), cover::change(payout)),
+        (t!("payout-transaction"), hex::encode(&version.txid)),
+    ];
+    let content = html! {
+        p class="sum" { (money::sats(payout.amount_sats)) }
+        ul class="rows" { @for (position, one) in payout.recipients.iter().enumerate() {
+            @let known = payout.standings.get(position);
+            li {
+                span class="what" {
+                    code { (one.address) }
+                    @if let Some(allowed) = known.and_then(|it| it.allowed.as_ref()) { small { (t!("payout-on-list-as", name = allowed.name)) } }
+                    @if known.is_some_and(|it| !it.paid_before) { small { (t!("payout-this-address-has-never")) } }
+                    @if let Some(origin) = cover::origin(payout, position) { small { (names.in_sentence(&origin)) } }
+                }
+                span { (money::sats(one.amount_sats)) }
+            }
+        } }
+        (parts::facts(&facts))
+        @for warning in cover::warnings(payout) { p class="fault" { (names.in_sentence(&warning)) } }
+    };
+    Ok(parts::card(&t!("payout-what-is-paid"), &html! {}, &content))
+}
+
+/// The approvals and signatures have lines of their own.
+fn waits_for(payout: &Payout) -> String {
+    match payout.state() {
+        PayoutState::Ready => t!("payout-server-to-send-it"),
+        PayoutState::Broadcast => t!("payout-bitcoin-network-to-confirm"),
+        PayoutState::Signing => String::new(),
+        _ if payout.awaits.contains("(s)") => String::new(),
+        // A delay, for example.
+        _ => payout.awaits.clone(),
+    }
+}
+
+fn consent(admin: &Admin, payout: &Payout, names: &Names) -> Markup {
+    let (version, state, choices) = (
+        payout.versions.last().cloned().unwrap_or_default(),
+        payout.state(),
+        admin.choices(),
+    );
+    let listed = |ids: Vec<&dctrl_proto::v1::MemberId>, all: u32| {
+        let who: Vec<&str> = ids.iter().map(|id| names.of(id)).collect();
+        format!(
+            "{}{}{}",
+            t!("common-up-of-all", all = all, up = ids.len()),
+            if who.is_empty() { "" } else { ": " },
+            who.join(", ")
+        )
+    };
+    let facts = [
+        (
+            t!("payout-approvals"),
+            listed(
+                payout.approvals.iter().map(|one| &one.member_id).collect(),
+                payout.approvals_needed,
+            ),
+        ),
+        (
+            t!("payout-signatures"),
+            listed(
+                version.signers.iter().map(|one| &one.member_id).collect(),
+                payout.signatures_needed,
+            ),
+        ),
+        (t!("payout-waits-for"), waits_for(payout)),
+    ];
+    let has_decided = payout
+        .approvals
+        .iter()
+        .chain(&payout.rejections)
+        .any(|one| one.member_id == admin.member.id);
+    let manages = admin.is("operator") || payout.creator == admin.member.id;
+    let (body, amount) = (
+        json!({"payout_id": payout.id}),
+        money::sats(payout.amount_sats),
+    );
+    let approve = admin
+        .form::<PayoutApprove>(json!({"payout_id": payout.id, "txid": hex::encode(&version.txid)}));
+    let approve = approve.note(t!("payout-approve-only-if-you")).main();
+    let is_waiting = matches!(state, PayoutState::Ready | PayoutState::Broadcast);
+    let is_open = is_waiting
+        || matches!(
+            state,
+            PayoutState::Proposed | PayoutState::Approved | PayoutState::Signing
+        );
+    let content = html! {
+        (parts::facts(&facts))
+        @if manages && is_waiting { small { (t!("payout-you-need-buttons-below")) } }
+        div class="acts" {
+            @if state == PayoutState::Proposed && admin.is("copayer") && !has_decided {
+                (approve.dialog(&t!("common-approve"), &t!("payout-approve-paying", amount = amount), &t!("common-approve")))
+                (admin.form::<PayoutReject>(body.clone()).fields(&["reason"], &choices).titled())
+            }
+            @if manages && is_waiting {
+                (admin.form::<PayoutBump>(body.clone()).note(t!("payout-copayers-have-to-sign")).fields(&[""], &choices).titled())
+                (admin.form::<PayoutLift>(body.clone()).note(t!("payout-second-transaction-pays-higher")).fields(&[""], &choices).titled())
+            }
+            @if manages && is_open {
+                (admin.form::<PayoutCancel>(body.clone()).grave(t!("payout-once-payout-is-approved")).fields(&["reason"], &choices).titled())
+            }
+        }
+    };
+    parts::card(&t!("payout-copayers"), &html! {}, &content)
+}

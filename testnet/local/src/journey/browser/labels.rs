@@ -1,0 +1,102 @@
+//! Finds controls by the words that a person sees on or next to them.
+
+use anyhow::{Context, Result};
+use fantoccini::{Locator, elements::Element};
+
+use super::{Browser, SHOWN_LIMIT};
+use crate::wait::until;
+
+const PRESSED: &str = "*[self::a or self::button or self::summary]";
+const NOT_IN_DIALOG: &str = "[not(ancestor::*[@popover])]";
+const FIELD: &str = "*[self::input or self::select or self::textarea]";
+
+impl Browser<'_> {
+    /// Presses the button or link with this text, or else the first whose text begins with it.
+    pub(in crate::journey) async fn press(&self, text: &str) -> Result<()> {
+        self.press_near("", text).await
+    }
+
+    /// The same for one of several: the one in the smallest part of the page that also says `near`.
+    pub(in crate::journey) async fn press_near(&self, near: &str, text: &str) -> Result<()> {
+        let paths = tests(text).map(|test| match near {
+            "" => format!(".//{PRESSED}[{test}]"),
+            _ => {
+                let (words, pressed) = (
+                    format!("text()[contains(., \"{near}\")]"),
+                    format!("{PRESSED}[{test}]"),
+                );
+                let part = format!("*[.//{words}{NOT_IN_DIALOG} and .//{pressed}{NOT_IN_DIALOG}]");
+                format!(".//{part}[not(.//{part})]//{pressed}")
+            }
+        });
+        until(SHOWN_LIMIT, format!("{text:?} to press it"), async || {
+            Ok(Some(self.visible(&paths).await?.click().await?))
+        })
+        .await
+    }
+
+    /// Fills in fields by their labels. A list takes the text of an option, a checkbox is
+    /// switched, and a field for a file takes its path.
+    pub(in crate::journey) async fn enter(&self, fields: &[(&str, &str)]) -> Result<()> {
+        for (label, value) in fields {
+            // The text of a label includes its help and its options.
+            let [_, begins] = tests(label);
+            let paths = [format!("normalize-space(text()) = \"{label}\""), begins]
+                .map(|test| format!(".//label[{test}]//{FIELD}"));
+            until(SHOWN_LIMIT, format!("the field {label:?}"), async || {
+                let field = self.visible(&paths).await?;
+                match field.prop("type").await?.unwrap_or_default().as_str() {
+                    "select-one" => {
+                        let option = format!(".//option[{}]", tests(value)[1]);
+                        field.select_by(Locator::XPath(&option)).await?;
+                    }
+                    "checkbox" => field.click().await?,
+                    _ => {
+                        field.clear().await?;
+                        field.send_keys(value).await?;
+                    }
+                }
+                Ok(Some(()))
+            })
+            .await?;
+        }
+        Ok(())
+    }
+
+    /// Opens a dialog, fills it in, and presses its button.
+    pub(in crate::journey) async fn dialog(
+        &self,
+        opener: &str,
+        fields: &[(&str, &str)],
+        button: &str,
+    ) -> Result<()> {
+        self.press(opener).await?;
+        self.enter(fields).await?;
+        self.press(button).await
+    }
+
+    /// The first visible match, within the open dialog if there is one.
+    async fn visible(&self, paths: &[String]) -> Result<Element> {
+        let mut scopes = self
+            .client
+            .find_all(Locator::Css("body, :popover-open"))
+            .await?;
+        let scope = scopes.pop().context("the page is empty")?;
+        for path in paths {
+            for found in scope.find_all(Locator::XPath(path)).await? {
+                if found.is_displayed().await? {
+                    return Ok(found);
+                }
+            }
+        }
+        anyhow::bail!("it is not on:\n{}", scope.text().await?)
+    }
+}
+
+/// The XPath tests for exactly this text, and for a text that begins with it.
+fn tests(text: &str) -> [String; 2] {
+    [
+        format!("normalize-space() = \"{text}\""),
+        format!("starts-with(normalize-space(), \"{text}\")"),
+    ]
+}

@@ -1,0 +1,39 @@
+//! A mail server that accepts everything and delivers nothing.
+
+use std::io;
+
+use tokio::{
+    io::{AsyncBufReadExt, AsyncWriteExt, BufReader},
+    net::{TcpListener, TcpStream},
+};
+
+/// Calls `keep` with the recipient and the whole message of each email.
+pub async fn serve(listener: TcpListener, keep: impl Fn(&str, &str) + Clone + Send + 'static) {
+    while let Ok((stream, _)) = listener.accept().await {
+        tokio::spawn(receive(stream, keep.clone()));
+    }
+}
+
+/// Speaks as much SMTP as a sender needs.
+async fn receive(stream: TcpStream, keep: impl Fn(&str, &str)) -> io::Result<()> {
+    let (reader, mut writer) = stream.into_split();
+    let (mut lines, mut to) = (BufReader::new(reader).lines(), String::new());
+    writer.write_all(b"220 localhost\r\n").await?;
+    while let Some(command) = lines.next_line().await? {
+        if let Some(address) = command.strip_prefix("RCPT TO:") {
+            address.trim_matches(['<', '>']).clone_into(&mut to);
+        } else if command == "DATA" {
+            writer.write_all(b"354 go ahead\r\n").await?;
+            let mut raw = String::new();
+            while let Some(line) = lines.next_line().await?.filter(|line| line != ".") {
+                raw += line.strip_prefix('.').unwrap_or(&line);
+                raw += "\r\n";
+            }
+            keep(&to, &raw);
+        } else if command == "QUIT" {
+            return writer.write_all(b"221 bye\r\n").await;
+        }
+        writer.write_all(b"250 ok\r\n").await?;
+    }
+    Ok(())
+}

@@ -1,0 +1,76 @@
+//! The commands that only fill in one action. Their names and flags are released.
+
+use dctrl_proto::v1;
+
+use super::{Routine, routine};
+
+/// An argument is written as `field`, `[field]` if it may be left out, `--field`, or
+/// `--flag=field`.
+pub(super) const ROUTINES: &[Routine] = &[
+    routine::<v1::AddonRemove>("addons remove", "site_id id"),
+    routine::<v1::ChainsClose>("chains close", "name"),
+    routine::<v1::ContractNotice>("contracts notice", "contract_id"),
+    routine::<v1::DebtSettle>("debts settle", "--sats").about("Pay what you owe from your balance"),
+    routine::<v1::DecisionWithdraw>("decisions withdraw", "decision_id")
+        .about("Withdraw a proposal or your approval, or object to the recovery of your key"),
+    routine::<v1::DoorOpen>("doors open", "machine_id"),
+    routine::<v1::DuesDispute>("dues dispute", "invoice_id"),
+    routine::<v1::DuesDecide>("dues waive", "invoice_id")
+        .switching("waive")
+        .about("Waive what is open of an invoice"),
+    routine::<v1::DuesDecide>("dues extend", "invoice_id --until=pay_by")
+        .about("Give more time for an invoice, which ends its lock or dispute"),
+    routine::<v1::AssetLend>("assets lend", "asset_id member_id --until=until_on"),
+    routine::<v1::AssetLend>("assets back", "asset_id").about("Record that equipment is back"),
+    routine::<v1::AssetReserve>("assets reserve", "asset_id from_on [until_on] --cancel"),
+    routine::<v1::AssetMove>("assets move", "asset_id site_id --arrived"),
+    routine::<v1::FileRemove>("files remove", "site_id name"),
+    routine::<v1::InvitationCancel>("invitations cancel", "invitation_id"),
+    routine::<v1::TokenRevoke>("key revoke-token", "id"),
+    routine::<v1::LightningSettle>("lightning settle", "--sats"),
+    routine::<v1::LightningDismiss>("lightning dismiss", "invoice_id"),
+    routine::<v1::BudgetMove>("lists budget", "site_id sats --out"),
+    routine::<v1::MemberSuspend>("members suspend", "member_id --lift"),
+    routine::<v1::OfferAccept>("offers accept", "offer_id"),
+    routine::<v1::OfferDecline>("offers decline", "offer_id --member=member_id"),
+    routine::<v1::PartnerOpen>("partners open", "partner_id site_id"),
+    routine::<v1::PartnerOpen>("partners close", "partner_id site_id")
+        .switching("close")
+        .about("Close a site to a partner's members"),
+    routine::<v1::PartnerSettle>("partners settle", "partner_id"),
+    routine::<v1::PartnerPay>("partners pay", "partner_id")
+        .about("Propose to pay a partner what the last statement says"),
+    routine::<v1::PartnerEnd>("partners end", "partner_id --reason"),
+    routine::<v1::PayoutReject>("payout reject", "payout_id --reason")
+        .about("Reject a payout, as a copayer"),
+    routine::<v1::PayoutCancel>("payout cancel", "payout_id --reason")
+        .about("Cancel a payout; once it is approved, by a transaction back to the wallet"),
+    routine::<v1::PayoutAllow>("payout allow", "address --name --remove")
+        .about("Put an address on the list of those that may be paid"),
+    routine::<v1::PresenceSet>("present hide", "")
+        .switching("hidden")
+        .about("Hide that you are online"),
+    routine::<v1::PresenceSet>("present show", "").about("Show that you are online"),
+    routine::<v1::ReleaseUndo>("releases undo", "addon_id number"),
+    routine::<v1::SiteLeave>("sites leave", "site_id").about("Give up your own roles at a site"),
+    routine::<v1::SiteRemove>("sites remove", "site_id").about("Remove a site that is empty"),
+    routine::<v1::SlotRestock>(
+        "slots restock",
+        "--machine=machine_id --slot --added --shrinkage --reason",
+    ),
+    routine::<v1::StockSend>("stock send", "machine_id slot units to_site_id"),
+    routine::<v1::StockReceive>("stock receive", "machine_id slot shipment_id [units]"),
+    routine::<v1::SlotVisit>(
+        "stock visit",
+        "machine_id slot --counted --discarded --added --lot --best-before=best_before --reason",
+    ),
+    routine::<v1::TabTransfer>("tab transfer", "--to=to_member_id --sats --text"),
+    routine::<v1::TabCash>("tab cash", "member_id --sats --paid-out=paid_out --reason")
+        .about("Record cash that a member has paid in, or was paid"),
+    routine::<v1::TabLimit>(
+        "tab limit",
+        "member_id --credit=credit_limit_sats --zero-conf=zero_conf_sats_max --reason",
+    ),
+    routine::<v1::RefundWithdraw>("tab withdraw", "refund_id"),
+    routine::<v1::VisitEnd>("visits end", "partner_id"),
+];
