@@ -199,9 +199,8 @@ fn show_on_screen(config: &Config, site: &str, code: &str) -> anyhow::Result<Run
 mod tests {
     use super::*;
 
-    fn load(url: &str) -> Result<Config, String> {
-        let folder = tempfile::tempdir().unwrap();
-        let file = folder.path().join("agent.toml");
+    fn load(folder: &Path, url: &str) -> Result<Config, String> {
+        let file = folder.join("agent.toml");
         let settings = format!(
             "pair_with = '{url}'\njournal = 'journal'\n[actuator]\nkind = 'fake'\ntrace = 'trace'\n[[slot]]\nname = 'A1'\nline = 5\n"
         );
@@ -211,13 +210,14 @@ mod tests {
 
     #[test]
     fn pairing_needs_tls_unless_the_node_is_on_this_computer() {
+        let folder = tempfile::tempdir().unwrap();
         for url in [
             "https://club.example.org/",
             "http://127.0.0.1:17004",
             "http://[::1]:80",
             "http://localhost",
         ] {
-            assert!(load(url).is_ok(), "{url}");
+            assert!(load(folder.path(), url).is_ok(), "{url}");
         }
         for url in [
             "http://192.168.1.5",
@@ -225,13 +225,20 @@ mod tests {
             "club.example.org",
             "",
         ] {
-            assert!(load(url).unwrap_err().contains("https://"), "{url}");
+            assert!(
+                load(folder.path(), url).unwrap_err().contains("https://"),
+                "{url}"
+            );
         }
     }
 
     #[test]
     fn the_wiring_can_be_checked_before_pairing() {
-        let (config, mut said) = (load("https://club.example.org").unwrap(), Vec::new());
+        let folder = tempfile::tempdir().unwrap();
+        let (config, mut said) = (
+            load(folder.path(), "https://club.example.org").unwrap(),
+            Vec::new(),
+        );
         crate::check::check(&config, &mut |line| said.push(line.to_owned())).unwrap();
         assert_eq!(said.last().unwrap(), "1 slot, ready");
     }

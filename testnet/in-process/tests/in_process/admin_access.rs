@@ -89,7 +89,7 @@ fn a_browser_gets_its_page_with_the_first_request_until_its_key_is_revoked() {
 }
 
 #[test]
-fn revoking_a_key_asks_first_and_the_others_keep_their_names() {
+fn revoking_a_key_asks_first_and_no_other_key_takes_its_name() {
     let federation = Federation::start();
     let mut phone = federation.user("phone").browser();
     federation
