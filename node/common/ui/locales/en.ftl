@@ -1550,9 +1550,9 @@ partner-deadlines-late-answers-letters = { $deadlines } deadlines; { $late_answe
 partner-are-due-to-them = { $due_to_them } are due to them
 partner-are-held-they-are = { $held } are held: they are beyond its credit
 partner-it-has-taken-no = it has taken no letter for { $minutes } minutes; { $waiting } wait
-partner-differed-in = { $errand }: differed in { $keys }
-partner-answered-late = { $errand }: answered late
-partner-took-it-and-fell = { $errand }: took it and fell silent
+partner-differed-in = { $job }: differed in { $keys }
+partner-answered-late = { $job }: answered late
+partner-took-it-and-fell = { $job }: took it and fell silent
 
 ## Program
 

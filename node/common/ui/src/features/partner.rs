@@ -145,12 +145,12 @@ pub fn fault(it: &ExecutorFault) -> String {
     match it.kind() {
         ExecutorFaultKind::Differed => t!(
             "partner-differed-in",
-            errand = it.errand,
+            job = it.errand,
             keys = it.keys.join(", ")
         ),
-        ExecutorFaultKind::Late => t!("partner-answered-late", errand = it.errand),
+        ExecutorFaultKind::Late => t!("partner-answered-late", job = it.errand),
         ExecutorFaultKind::Silent | ExecutorFaultKind::Unspecified => {
-            t!("partner-took-it-and-fell", errand = it.errand)
+            t!("partner-took-it-and-fell", job = it.errand)
         }
     }
 }
