@@ -114,6 +114,7 @@ impl Workload {
                 ready: true,
                 detail: String::new(),
                 served: None,
+                ..Default::default()
             },
         );
         let first = BlockInput {
@@ -220,6 +221,7 @@ fn genesis() -> Result<Genesis> {
             name: "Club-Mate".to_owned(),
             price: Some(Price::PriceSats(1_500)),
             version: 1,
+            ..Default::default()
         }],
         slots: vec![Slot {
             machine_id: MACHINE.into(),

@@ -80,6 +80,8 @@ pub enum Actuator {
     Driver(DriverActuator),
     /// A file that records what a line would have seen.
     Fake(FakeActuator),
+    /// Nothing: people take the goods from a fridge themselves.
+    None,
 }
 
 impl Actuator {
@@ -90,7 +92,7 @@ impl Actuator {
     pub fn make_safe(&mut self) -> Result<(), ActuatorError> {
         match self {
             Self::Gpio(gpio) => gpio.make_safe(),
-            Self::Script(_) | Self::Driver(_) => Ok(()),
+            Self::Script(_) | Self::Driver(_) | Self::None => Ok(()),
             Self::Fake(fake) => fake.make_safe(),
         }
     }
@@ -105,6 +107,7 @@ impl Actuator {
             Self::Script(script) => script.self_test(),
             Self::Driver(it) => it.driver.health(),
             Self::Fake(fake) => fake.self_test(),
+            Self::None => Ok(()),
         }
     }
 
@@ -123,6 +126,7 @@ impl Actuator {
             Self::Script(script) => script.pulse(pulse, cut),
             Self::Driver(it) => it.pulse(pulse),
             Self::Fake(fake) => fake.pulse(pulse, cut),
+            Self::None => pulsed(None),
         };
         cut.rests();
         end
@@ -136,7 +140,7 @@ impl Actuator {
     pub fn hold(&mut self, line: u32, on: bool) -> Result<(), String> {
         match self {
             Self::Gpio(gpio) => gpio.hold(line, on),
-            Self::Script(_) | Self::Driver(_) => {
+            Self::Script(_) | Self::Driver(_) | Self::None => {
                 Err("a program can pulse, but cannot hold a line".to_owned())
             }
             Self::Fake(fake) => fake.hold(line, on).map_err(|error| error.to_string()),
@@ -150,7 +154,7 @@ impl Actuator {
     pub fn latch(&mut self) -> Option<bool> {
         match self {
             // A light barrier shows the present, not the past.
-            Self::Gpio(_) | Self::Script(_) | Self::Driver(_) => None,
+            Self::Gpio(_) | Self::Script(_) | Self::Driver(_) | Self::None => None,
             Self::Fake(fake) => fake.latch(),
         }
     }

@@ -9,6 +9,7 @@ mod cashier;
 mod entrance;
 mod error;
 mod input_devices;
+mod seller;
 
 use std::collections::{BTreeMap, VecDeque};
 use std::path::{Path, PathBuf};
@@ -62,7 +63,7 @@ pub(crate) enum Event {
     Frame(Box<Verified>),
     CaughtUp(Position),
     Skipped(Position),
-    Sensed(Report),
+    Sensed(Box<Report>),
     /// What the file of the sensor with this name holds.
     Gauge(String, Result<i64, String>),
     /// Of the reader with this number.
@@ -87,6 +88,7 @@ pub struct Agent {
     telemetry: Option<Telemetry>,
     entrance: Option<Entrance>,
     cashier: Option<Cashier>,
+    seller: Option<seller::Seller>,
     fob_key: Option<Identity>,
     drivers: Vec<Arc<Driver>>,
     tested: Option<Instant>,
@@ -122,10 +124,9 @@ impl Agent {
         let drivers = input_devices::drivers(config, &to_events).map_err(AgentError::Driver)?;
 
         let rosters = Rosters::open(&federation, &config.journal.join(ROSTERS_FILE))?;
-        let (entrance, fob_key) = (
-            Entrance::open(config, &rosters)?,
-            input_devices::fob_key(config)?,
-        );
+        let entrance = Entrance::open(config, &rosters)?;
+        let seller = seller::Seller::open(config, &rosters)?;
+        let fob_key = input_devices::fob_key(config)?;
         let cluster = federation.cluster;
         let screen_context = screen::ScreenContext {
             config,
@@ -137,16 +138,7 @@ impl Agent {
             identity: Arc::clone(&identity),
         };
         let (follower, rpc) = link::connect(&screen_context, durable.followed)?;
-        let mut nonce_seed = [0; 32];
-        getrandom::fill(&mut nonce_seed).map_err(AgentError::Randomness)?;
-        let settings = MachineSettings {
-            cluster,
-            machine_id: config.machine.clone(),
-            slots,
-            spacing_ms: config.spacing_ms,
-            heartbeat_ms: config.heartbeat_s * 1000,
-            nonce_seed,
-        };
+        let settings = machine_settings(config, cluster, slots)?;
 
         let (actions, to_rpc) = sync_channel(ACTIONS_MAX);
         let mut others = input_devices::listen(config, &to_events, &stop)?;
@@ -173,6 +165,7 @@ impl Agent {
             alarms: Alarms::new(&config.sensor),
             cashier: Cashier::of(config, &drivers),
             entrance,
+            seller,
             fob_key,
             drivers,
             tested: None,
@@ -236,6 +229,7 @@ impl Agent {
 
     fn serve(&mut self) -> Result<(), AgentError> {
         let mut watchdog = Watchdog::default();
+        self.resume_selling();
         self.self_test()?;
         while !self.stop.load(Ordering::Relaxed) {
             watchdog.turn();
@@ -273,6 +267,7 @@ impl Agent {
             self.measured(due)?;
             // An interlock holds before the next order is checked.
             self.self_test()?;
+            self.sell()?;
             self.perform(input)?;
             self.offer_cash();
         }
@@ -288,6 +283,7 @@ impl Agent {
                 }
                 self.cashier_hears(&frame);
                 self.door_hears(&frame)?;
+                self.seller_hears(&frame)?;
                 return Ok(Input::Frame(frame));
             }
             Event::CaughtUp(position) => return Ok(Input::CaughtUp(position)),
@@ -384,6 +380,24 @@ impl Agent {
             tracing::error!(%error, "evidence could not be written");
         }
     }
+}
+
+fn machine_settings(
+    config: &Config,
+    cluster: [u8; 32],
+    slots: BTreeMap<String, SlotLine>,
+) -> Result<MachineSettings, AgentError> {
+    let mut nonce_seed = [0; 32];
+    getrandom::fill(&mut nonce_seed).map_err(AgentError::Randomness)?;
+    Ok(MachineSettings {
+        cluster,
+        machine_id: config.machine.clone(),
+        slots,
+        is_fridge: config.is_fridge(),
+        spacing_ms: config.spacing_ms,
+        heartbeat_ms: config.heartbeat_s * 1000,
+        nonce_seed,
+    })
 }
 
 fn by_driver(config: &Config, drivers: &[Arc<Driver>]) -> Option<Actuator> {

@@ -202,7 +202,11 @@ impl Config {
                 return Err(ConfigError::Misfits(message.to_owned()));
             }
             crate::pairing::complete(&mut config);
-            if config.slot.is_empty() && config.machine.is_empty() && !config.is_door() {
+            if config.slot.is_empty()
+                && config.machine.is_empty()
+                && !config.is_door()
+                && !config.is_fridge()
+            {
                 let message =
                     "name the machine's slots as [[slot]], or its lock as `door.lock_line`";
                 return Err(ConfigError::Misfits(message.to_owned()));
@@ -213,6 +217,12 @@ impl Config {
                 .any(|it| it.as_os_str().is_empty())
         {
             let message = "set `pair_with` to the address of a node's pages, or else all of `genesis`, `key` and `machine`";
+            return Err(ConfigError::Misfits(message.to_owned()));
+        }
+        if config.is_fridge()
+            && (config.screen == ScreenKind::None || config.is_door() || !config.slot.is_empty())
+        {
+            let message = "with `actuator.kind = \"none\"` the machine is a fridge: set `screen = \"page\"`, and name no [[slot]] and no lock";
             return Err(ConfigError::Misfits(message.to_owned()));
         }
         Self::fitting(config)

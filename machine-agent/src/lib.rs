@@ -36,6 +36,7 @@ pub mod door;
 pub mod journal;
 pub mod link;
 pub mod machine;
+mod offline;
 pub mod pairing;
 pub mod reader;
 pub mod screen;

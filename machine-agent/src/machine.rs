@@ -19,6 +19,7 @@
 mod begin;
 mod durable;
 mod lightning;
+mod offline;
 mod orders;
 mod outgoing;
 mod rejoin;
@@ -36,6 +37,7 @@ use dctrl_proto::v1::{self, MachineId, Outcome, SignedAction};
 
 use crate::clock::Now;
 
+pub(crate) use durable::REPORTS_MAX;
 pub use durable::{
     Begin, Durable, Life, LogPosition, OrderInHand, Record, Report, SettledOrder, Skip, Stage,
 };
@@ -59,6 +61,8 @@ pub struct MachineSettings {
     pub machine_id: MachineId,
     /// The slots that may be pulsed: line and length.
     pub slots: BTreeMap<String, SlotLine>,
+    /// It has no motor: people take the goods themselves.
+    pub is_fridge: bool,
     /// Least pause between the ends of two pulses, milliseconds.
     pub spacing_ms: u64,
     /// Pause between heartbeats, milliseconds.
@@ -119,7 +123,7 @@ pub enum Input {
     /// What a latched drop sensor says, if there is one.
     Latched(Option<bool>),
     /// A debounced change of a sensor.
-    Sensed(Report),
+    Sensed(Box<Report>),
     /// Nothing but time.
     Tick,
 }
@@ -187,6 +191,10 @@ pub struct Machine {
     accused: BTreeSet<[u8; 32]>,
     /// Vends for which a payment hash is asked, and since when.
     asked: VecDeque<(String, u64)>,
+    /// What heartbeats say of the offline allowance.
+    allowance_ms: Option<u64>,
+    /// How many changes of the wallet a quorum has told of.
+    wallet_changes: u32,
 }
 
 impl Machine {
@@ -217,6 +225,8 @@ impl Machine {
             report_in_flight: None,
             accused: BTreeSet::new(),
             asked: VecDeque::new(),
+            allowance_ms: None,
+            wallet_changes: 0,
         }
     }
 
@@ -263,7 +273,7 @@ impl Machine {
             Input::Ready(result) => self.on_ready(result),
             Input::Pulsed(end) => self.on_pulsed(now, end, &mut out),
             Input::Latched(latch) => self.on_latched(now, latch, &mut out),
-            Input::Sensed(report) => self.on_sensed(report, &mut out),
+            Input::Sensed(report) => self.on_sensed(*report, &mut out),
             Input::Tick => {}
         }
         self.advance(now, &mut out);
@@ -315,6 +325,15 @@ impl Machine {
                 self.on_order(held, frame.roster, out);
             }
             Some(Event::Beacon(beacon)) => self.on_beacon(&beacon, out),
+            Some(Event::Rules(changed)) => {
+                let changes = changed
+                    .rules
+                    .and_then(|it| it.wallets)
+                    .map_or(0, |it| it.retired.len());
+                self.wallet_changes = self
+                    .wallet_changes
+                    .max(changes.try_into().unwrap_or(u32::MAX));
+            }
             Some(Event::Invoice(asked)) => {
                 if let Some(invoice) = asked.invoice {
                     self.on_invoice(invoice.id, frame.body.time_ms);

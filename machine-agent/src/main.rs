@@ -104,6 +104,7 @@ fn print_reads(config: &Config) -> anyhow::Result<()> {
     for (reader_number, read) in reads {
         let said = match read {
             Read::Fob(number) => format!("fob {number} (hex {number:X})"),
+            Read::Barcode(code) => format!("barcode {code}"),
             Read::Digit(digit) => format!("key {digit}"),
             Read::Enter => "key Enter".to_owned(),
             Read::Clear => "key Clear".to_owned(),

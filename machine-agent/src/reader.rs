@@ -33,6 +33,8 @@ pub enum Read {
     /// The data bits or digits as a number; of an EM4100 frame the 32 bits that are
     /// printed on the fob.
     Fob(u128),
+    /// What a barcode scanner has read.
+    Barcode(String),
     /// A key from 0 to 9.
     Digit(u8),
     /// Enter, or `#`.
@@ -47,6 +49,7 @@ impl fmt::Debug for Read {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Fob(_) => f.write_str("Fob(..)"),
+            Self::Barcode(code) => write!(f, "Barcode({code})"),
             Self::Digit(_) => f.write_str("Digit(..)"),
             Self::Enter => f.write_str("Enter"),
             Self::Clear => f.write_str("Clear"),
@@ -129,7 +132,7 @@ impl News {
                 before.is_none_or(|(last, at)| last != *number || now >= at + AWAY)
             }
             Read::Health(health) => self.health.replace(health.clone()).as_ref() != Some(health),
-            Read::Digit(_) | Read::Enter | Read::Clear => true,
+            Read::Barcode(_) | Read::Digit(_) | Read::Enter | Read::Clear => true,
         }
     }
 }

@@ -15,10 +15,13 @@
 //! - [`scene`]: what is to be shown,
 //! - [`page`] and [`serve`]: a page for a browser on the machine itself,
 //! - [`terminal`]: the same as text,
-//! - [`keys`]: keys that are wired to lines.
+//! - [`keys`]: keys that are wired to lines,
+//! - [`basket`] and [`basket_page`]: a fridge, and selling offline.
 //!
-//! Deliberately absent: any message to the loop that moves the goods.
+//! All that it can ask of the loop is a [`Request`], which the loop checks for itself.
 
+mod basket;
+mod basket_page;
 mod catalogue;
 mod checkout;
 mod codes;
@@ -36,7 +39,6 @@ mod terminal;
 use std::str::FromStr;
 use std::sync::Arc;
 
-use bitcoin::Network;
 use dctrl_auth::Identity;
 use dctrl_client::follow::{Federation, Rosters};
 use dctrl_client::subscriber::Common;
@@ -48,7 +50,7 @@ use dctrl_ui::components::{
     accent::{Accent, NoColour},
     pictures::{PictureError, Pictures},
 };
-use dctrl_wallet::Wallet;
+use dctrl_wallet::Wallets;
 
 use crate::clock;
 use crate::config::{Config, ScreenKind};
@@ -57,6 +59,7 @@ use checkout::{Checkout, Moment};
 use screen_state::ScreenState;
 
 pub(crate) use keys::Key;
+pub(crate) use screen_state::Request;
 pub use terminal::restore as restore_terminal;
 
 /// Why there is no screen.
@@ -226,10 +229,8 @@ fn appearance(config: &Config, genesis: &Genesis) -> Result<Appearance, ScreenEr
     })
 }
 
-fn wallet(genesis: &Genesis) -> Result<Wallet, ScreenError> {
-    let network = Network::from_str(&genesis.network);
-    let network = network.map_err(|error| ScreenError::Wallet(error.to_string()))?;
-    Wallet::parse(&genesis.descriptor, network).map_err(|problems| {
+fn wallet(genesis: &Genesis) -> Result<Wallets, ScreenError> {
+    Wallets::parse(&genesis.network, genesis.wallets(None).descriptors()).map_err(|problems| {
         let all: Vec<String> = problems.iter().map(ToString::to_string).collect();
         ScreenError::Wallet(all.join(" "))
     })

@@ -133,7 +133,10 @@ pub fn check(config: &Config) -> Result<(), RunError> {
     let membership = Membership::load(&config.genesis, &identity, config.gossip.join)?;
     dctrl_ledger::genesis(&membership.genesis).map_err(BootError::Genesis)?;
     config.price.sources().map_err(WorkersError::from)?;
-    crate::lightning::kind(config, &membership.genesis.network).map_err(WorkersError::from)?;
+    if membership.genesis.has_wallet() {
+        config.chain.list().map_err(WorkersError::from)?;
+        crate::lightning::kind(config, &membership.genesis.network).map_err(WorkersError::from)?;
+    }
     Pages::new(config)?;
     frames::endpoint(config)?;
     hosting::check(config)?;

@@ -1,4 +1,5 @@
 //! Builds the configuration of each worker from the node's settings, and starts it.
 
+mod bitcoin;
 pub(crate) mod on_blocks;
 pub(crate) mod on_bus;

@@ -48,6 +48,30 @@ impl Vend {
     pub fn is_paid_in_cash(&self) -> bool {
         self.cash.as_ref().is_some_and(|cash| cash.paid)
     }
+
+    /// Whether it has a price in sats.
+    #[must_use]
+    pub fn takes_bitcoin(&self) -> bool {
+        self.price_sats > crate::v1::Sats::ZERO || !self.address.is_empty() || self.posted.is_none()
+    }
+
+    /// Whether it was paid in the site's currency: in cash, or from a site account.
+    #[must_use]
+    pub fn is_paid_in_currency(&self) -> bool {
+        self.is_paid_in_cash() || self.charge.is_some()
+    }
+}
+
+impl FiatPrice {
+    /// An amount in the smallest unit of a currency.
+    #[must_use]
+    pub fn of(currency: &str, amount: u64) -> Self {
+        Self {
+            currency: currency.to_owned(),
+            minor_units: amount,
+            decimals: Some(decimals(currency)).filter(|decimals| *decimals != DECIMALS),
+        }
+    }
 }
 
 /// What a product costs in coins and notes, in their smallest unit. Nothing unless its price is in
@@ -57,6 +81,12 @@ pub fn cash_price(product: &Product, currency: &str) -> Option<u32> {
     let Some(Price::PriceFiat(price)) = &product.price else {
         return None;
     };
+    amount_in(price, currency)
+}
+
+/// A price in the smallest unit of `currency`, rounded up. Nothing if it is in another currency.
+#[must_use]
+pub fn amount_in(price: &FiatPrice, currency: &str) -> Option<u32> {
     let units = price
         .minor_units
         .checked_mul(10_u64.pow(decimals(currency)))?;

@@ -93,6 +93,20 @@ fn scale(digits: &str, shift: i32) -> Option<u64> {
     }
 }
 
+/// Whether a typed number such as `60.000` means sixty to some people and sixty thousand to others.
+#[must_use]
+pub fn has_two_readings(typed: &str) -> bool {
+    typed.split_once(['.', ',']).is_some_and(|(before, after)| {
+        (1..=3).contains(&before.len())
+            && after.len() == 3
+            && !before.starts_with('0')
+            && before
+                .bytes()
+                .chain(after.bytes())
+                .all(|byte| byte.is_ascii_digit())
+    })
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -10,11 +10,16 @@ impl DoorList {
     /// Whether a fob is on it.
     #[must_use]
     pub fn has(&self, fob_id: &[u8]) -> bool {
-        let (listed, _) = self.fobs.as_chunks::<LISTED_BYTES>();
-        fob_id
-            .first_chunk()
-            .is_some_and(|id| listed.binary_search(id).is_ok())
+        is_listed(&self.fobs, fob_id)
     }
+}
+
+/// Whether a fob is among the ascending beginnings of ids in `list`.
+pub(crate) fn is_listed(list: &[u8], fob_id: &[u8]) -> bool {
+    let (listed, _) = list.as_chunks::<LISTED_BYTES>();
+    fob_id
+        .first_chunk()
+        .is_some_and(|id| listed.binary_search(id).is_ok())
 }
 
 impl Door {

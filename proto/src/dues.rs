@@ -67,7 +67,17 @@ impl Membership {
     /// What the member writes on each bank transfer: a creditor reference of ISO 11649.
     #[must_use]
     pub fn reference(&self) -> String {
-        let number = format!("{:08}", self.number);
+        Self::creditor_reference(self.number)
+    }
+
+    /// The same for a transfer that is to top up their site account.
+    #[must_use]
+    pub fn top_up_reference(&self) -> String {
+        Self::creditor_reference(90_000_000 + self.number)
+    }
+
+    fn creditor_reference(number: u32) -> String {
+        let number = format!("{number:08}");
         let check = 98 - remainder(&format!("RF00{number}")).unwrap_or_default();
         format!("RF{check:02}{number}")
     }
@@ -103,6 +113,18 @@ impl MembershipView {
 }
 
 impl DuesInvoice {
+    /// Whether it has a price in sats and an address.
+    #[must_use]
+    pub fn takes_bitcoin(&self) -> bool {
+        self.sats > Sats::ZERO
+    }
+
+    /// Whether anything is still to pay.
+    #[must_use]
+    pub fn is_open(&self) -> bool {
+        self.open_amount() > 0
+    }
+
     /// What is still to pay in bitcoin.
     #[must_use]
     pub fn open_sats(&self) -> Sats {
@@ -113,6 +135,11 @@ impl DuesInvoice {
     /// The same in the club's currency. Parts that were paid at the bank add up to the cent.
     #[must_use]
     pub fn open_amount(&self) -> u64 {
+        if !self.takes_bitcoin() {
+            return self
+                .amount
+                .saturating_sub(self.transferred_amount + self.waived_amount);
+        }
         if self.open_sats() == Sats::ZERO {
             return 0;
         }

@@ -57,7 +57,7 @@ impl MailKind {
     pub fn is_essential(self) -> bool {
         !matches!(
             self,
-            Self::Reminder | Self::Receipt | Self::News | Self::Promise
+            Self::Reminder | Self::Receipt | Self::News | Self::Promise | Self::LowBalance
         )
     }
 

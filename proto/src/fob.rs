@@ -5,7 +5,7 @@ use ring::hmac;
 use ring::signature::{Ed25519KeyPair, KeyPair};
 
 use crate::claim::parts;
-use crate::v1::{Fob, FobPay};
+use crate::v1::{BasketLine, Fob, FobPay, MachineId, SaleCharge};
 
 /// The subject of the receipt for a wrong PIN.
 pub const WRONG_PIN: &str = "wrong-pin";
@@ -76,6 +76,25 @@ impl Tap {
         self.pair().public_key().as_ref().to_vec()
     }
 
+    /// Pays for one sale from a site account, and for no other.
+    #[must_use]
+    pub fn charge(
+        &self,
+        cluster: &[u8],
+        machine_id: &MachineId,
+        sale_id: &str,
+        lines: Vec<BasketLine>,
+    ) -> SaleCharge {
+        let proof = self.pair().sign(&sale_bytes(cluster, machine_id, sale_id));
+        SaleCharge {
+            machine_id: machine_id.clone(),
+            sale_id: sale_id.to_owned(),
+            lines,
+            fob_id: self.id(),
+            proof: proof.as_ref().to_vec(),
+        }
+    }
+
     /// Pays for one vend, and for no other. `secret` is missing only for a PIN from before protocol
     /// version 2.
     #[must_use]
@@ -117,6 +136,15 @@ impl Tap {
 #[must_use]
 pub fn pay_bytes(cluster: &[u8], vend_id: &str) -> Vec<u8> {
     parts(b"dctrl/fob-pay/1\0", &[cluster, vend_id.as_bytes()])
+}
+
+/// What a fob's key signs for a sale from a site account.
+#[must_use]
+pub fn sale_bytes(cluster: &[u8], machine_id: &MachineId, sale_id: &str) -> Vec<u8> {
+    parts(
+        b"dctrl/fob-sale/1\0",
+        &[cluster, machine_id.as_bytes(), sale_id.as_bytes()],
+    )
 }
 
 /// As much of an id as people see.

@@ -17,6 +17,7 @@
 //! Deliberately absent: any decision. Nothing here verifies a signature or
 //! knows a state.
 
+pub mod account;
 pub mod action;
 #[cfg(feature = "rpc")]
 pub mod bearer;
@@ -60,6 +61,7 @@ pub mod status;
 pub mod task_list;
 pub mod text;
 pub mod topic;
+mod wallet;
 pub mod webhook;
 
 /// Generated messages of package `dctrl.v1`, and the types of their ids and amounts.

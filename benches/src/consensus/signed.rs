@@ -74,6 +74,7 @@ impl Signed {
             ready: true,
             detail: String::new(),
             served: None,
+            ..Default::default()
         };
         let machine = &self.machine;
         let action = machine.sign_action(&self.cluster, request_id, expires_at_ms, &heartbeat);

@@ -29,7 +29,7 @@ pub(super) fn listen(
     let mut threads = Vec::new();
     for source in config.sources() {
         let events = events.clone();
-        let deliver = Box::new(move |report| events.send(Event::Sensed(report)).is_ok());
+        let deliver = Box::new(move |report| events.send(Event::Sensed(Box::new(report))).is_ok());
         threads.push(sensor::start(
             &source,
             config.debounce_ms,
@@ -163,6 +163,10 @@ impl Agent {
         match read {
             Read::Fob(number) => return self.on_fob(number),
             Read::Health(health) => return self.on_health(&format!("reader-{reader}"), health),
+            Read::Barcode(code) => self
+                .screen
+                .iter()
+                .for_each(|screen| screen.screen_state.scan(&code)),
             Read::Digit(digit) => self.press(&Key::Digit(digit)),
             Read::Enter => self.press(&Key::Choose),
             Read::Clear => self.press(&Key::Back),

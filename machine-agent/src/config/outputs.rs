@@ -21,6 +21,12 @@ impl Config {
         self.actuator.kind == "gpio"
     }
 
+    /// Whether people take the goods themselves.
+    #[must_use]
+    pub fn is_fridge(&self) -> bool {
+        self.actuator.kind == "none"
+    }
+
     /// The chip of all GPIO lines.
     #[must_use]
     pub fn chip(&self) -> Chip {
@@ -33,7 +39,7 @@ impl Config {
     /// A slot named twice, too many, none at all, or a GPIO line that nobody named.
     pub fn slots(&self, genesis: &Genesis) -> Result<BTreeMap<String, SlotLine>, ConfigError> {
         let mut slots = BTreeMap::new();
-        if self.is_door() {
+        if self.is_door() || self.is_fridge() {
             return Ok(slots);
         }
         for row in &self.slot {
@@ -129,6 +135,7 @@ impl Config {
                 let gpio = GpioActuator::open(&self.chip(), &lines, self.drop_sensor())?;
                 Ok(Actuator::Gpio(gpio))
             }
+            "none" => Ok(Actuator::None),
             "script" => {
                 let path = needed("script", actuator.script.as_ref())?;
                 let timeout = Duration::from_millis(actuator.script_timeout_ms);

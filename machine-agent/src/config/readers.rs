@@ -35,9 +35,9 @@ pub(super) const READER: &[Key] = &[
     ),
     Key::with_default(
         "format",
-        Kind::Choice(&["decimal", "hex", "keys"]),
+        Kind::Choice(&["decimal", "hex", "keys", "barcode"]),
         "decimal",
-        "For keyboard and serial: how it writes a fob's number; keys for a keypad on which people type.",
+        "For keyboard and serial: how it writes a fob's number; keys for a keypad on which people type; barcode for a barcode scanner.",
     ),
 ];
 
@@ -75,4 +75,6 @@ pub enum ReaderFormat {
     Hex,
     /// Each character is a key that somebody has pressed.
     Keys,
+    /// Each line is a product's barcode.
+    Barcode,
 }

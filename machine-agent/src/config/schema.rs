@@ -119,8 +119,8 @@ pub const SCHEMA: &[Key] = &[
     ),
     Key::required(
         "actuator.kind",
-        Kind::Choice(&["fake", "script", "gpio", "driver"]),
-        "What moves the goods.",
+        Kind::Choice(&["fake", "script", "gpio", "driver", "none"]),
+        "What moves the goods. With none, the machine is a fridge that people take them from.",
     ),
     Key::optional(
         "actuator.trace",

@@ -1,4 +1,5 @@
-//! What a door keeps in the journal's folder: its list as the nodes have signed it, and the time.
+//! What an agent keeps for when it is offline: a door's list or a machine's allowance as the nodes
+//! have signed it, and the time.
 //! What is damaged is as if it were not there.
 
 use dctrl_client::follow::Position;
@@ -11,7 +12,7 @@ use std::{fs, io};
 
 use dctrl_client::follow::{Rosters, Verified};
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{DoorList, MachineId};
+use dctrl_proto::v1::{BusBody, DoorList, MachineId};
 
 use super::time::{Clocks, Mark};
 use crate::clock;
@@ -74,9 +75,28 @@ impl Memory {
         machine_id: &MachineId,
         rosters: Rosters,
     ) -> io::Result<(Self, Option<DoorList>)> {
+        let (memory, kept) = Self::of_topic(
+            folder,
+            battery,
+            &format!("machine.{machine_id}.list"),
+            rosters,
+        )?;
+        match kept.and_then(|body| body.event) {
+            Some(Event::DoorList(list)) => Ok((memory, Some(list))),
+            _ => Ok((memory, None)),
+        }
+    }
+
+    /// The same for any topic.
+    pub(crate) fn of_topic(
+        folder: &Path,
+        battery: &Path,
+        topic: &str,
+        rosters: Rosters,
+    ) -> io::Result<(Self, Option<BusBody>)> {
         let read = |name| fs::read(folder.join(name)).unwrap_or_default();
         let frame = Verifier::new(rosters).decode(&read(LIST_FILE)).ok();
-        let frame = frame.filter(|frame| frame.body.topic == format!("machine.{machine_id}.list"));
+        let frame = frame.filter(|frame| frame.body.topic == topic);
         let list_at = frame
             .as_ref()
             .map(|frame| frame.position)
@@ -94,10 +114,7 @@ impl Memory {
             // A clock that was set back would pass the old mark one day.
             None => KEPT.write(&folder.join(TIME_FILE), b"")?,
         }
-        match frame.and_then(|frame| frame.body.event) {
-            Some(Event::DoorList(list)) => Ok((memory, Some(list))),
-            _ => Ok((memory, None)),
-        }
+        Ok((memory, frame.map(|frame| frame.body)))
     }
 
     /// Keeps the frame of a list; false for one that is not newer.

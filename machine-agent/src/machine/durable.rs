@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 /// Receipts that wait to be applied.
 pub(super) const RECEIPTS_MAX: usize = 64;
 /// Sensor reports that wait to be forwarded: days of a busy door.
-pub(super) const REPORTS_MAX: usize = 4096;
+pub(crate) const REPORTS_MAX: usize = 4096;
 
 /// A certified order with the frame that certifies it.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -110,6 +110,15 @@ pub struct Report {
     /// Of coins and notes.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cash: Option<CashMoved>,
+    /// A sale that was made offline.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub sale: Option<Box<dctrl_proto::v1::SaleCharge>>,
+    /// A sale that was undone.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub undone_sale_id: String,
+    /// A barcode that no product has.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub unknown_barcode: String,
 }
 
 /// A position in the order of the federation.

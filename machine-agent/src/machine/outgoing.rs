@@ -182,7 +182,10 @@ impl Machine {
             nonce,
             ready: not_ready.is_none(),
             detail: shortened(&not_ready.unwrap_or_default()),
-            served: served(&self.settings.slots),
+            served: served(&self.settings.slots).filter(|_| !self.settings.is_fridge),
+            is_fridge: self.settings.is_fridge,
+            wallet_changes: self.wallet_changes,
+            allowance_ms: self.allowance_ms,
         };
         let (action, _) = self.sign(now, HEARTBEAT_LIFE_MS, &heartbeat);
         self.send_by("machine.heartbeat", action, another, out);
@@ -295,6 +298,9 @@ impl Machine {
                     alarm: report.alarm,
                     passage: report.passage.clone(),
                     cash: report.cash.clone(),
+                    sale: report.sale.as_deref().cloned(),
+                    undone_sale_id: report.undone_sale_id.clone(),
+                    unknown_barcode: report.unknown_barcode.clone(),
                 };
                 let (action, expires_at_ms) = self.sign(now, RECEIPT_LIFE_MS, &payload);
                 self.report_in_flight = Some((number, expires_at_ms, action.clone()));

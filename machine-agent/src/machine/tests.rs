@@ -54,6 +54,7 @@ impl Bench {
             spacing_ms: 500,
             heartbeat_ms: 30_000,
             nonce_seed: [3; 32],
+            is_fridge: false,
         };
         Self {
             machine: Machine::new(settings, Arc::new(identity.unwrap()), durable),

@@ -48,7 +48,7 @@ impl Machine {
             return;
         }
         let order = &held.order;
-        let Some(slot) = self.settings.slots.get(&order.slot).copied() else {
+        let Some(slot) = self.slot_line(&order.slot) else {
             return;
         };
         let sequence = order.sequence;
@@ -79,7 +79,7 @@ impl Machine {
                 Outcome::Failed,
                 "its payment hash is of another key".to_owned(),
             ))
-        } else if !self.settings.slots.contains_key(&held.order.slot) {
+        } else if self.slot_line(&held.order.slot).is_none() {
             let slot = &held.order.slot;
             Some((Outcome::Failed, format!("there is no slot {slot:?}")))
         } else {

@@ -48,6 +48,12 @@ impl Text {
             (b'\n', _) if before == b'\r' => return None,
             (_, ReaderFormat::Keys) if !is_framed => return key(byte).map(Ok),
             (b'\r' | b'\n', _) if is_framed || self.gathered.is_empty() => return None,
+            (b'\r' | b'\n', ReaderFormat::Barcode) => {
+                let code = dctrl_proto::account::barcode(&String::from_utf8_lossy(
+                    &std::mem::take(&mut self.gathered),
+                ));
+                return Some(code.map(Read::Barcode).ok_or(Garbled));
+            }
             (b'\r' | b'\n', format) => number(&self.gathered, format),
             _ => {
                 self.gathered.truncate(TEXT_BYTES_MAX);
@@ -140,6 +146,15 @@ mod tests {
                 assert_eq!(reads(format, bad), [Err(Garbled)]);
             }
         }
+    }
+
+    #[test]
+    fn a_scanned_barcode_is_never_a_fob() {
+        let read = reads(ReaderFormat::Barcode, "036000291452\r\n??\n");
+        assert_eq!(
+            read,
+            [Ok(Read::Barcode("0036000291452".to_owned())), Err(Garbled)]
+        );
     }
 
     #[test]

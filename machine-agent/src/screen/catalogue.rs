@@ -3,8 +3,12 @@
 use std::collections::BTreeMap;
 
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{Machine, MachineId, Product, Rate, Slot, Vend};
+use dctrl_proto::v1::product::Price;
+use dctrl_proto::v1::{
+    BasketLine, Machine, MachineId, OfflineAllowance, Product, Rate, Slot, Vend,
+};
 use dctrl_ui::components::goods::Good;
+use dctrl_ui::{features::account, format::money, t};
 
 /// Goods of one machine.
 #[derive(Debug, Default)]
@@ -13,6 +17,8 @@ pub(super) struct Catalogue {
     slots: BTreeMap<String, Slot>,
     products: BTreeMap<String, Product>,
     rates: BTreeMap<String, Rate>,
+    /// Whether something other than bitcoin can pay, so that goods need no exchange rate.
+    pub(super) takes_currency: bool,
 }
 
 impl Catalogue {
@@ -79,7 +85,14 @@ impl Catalogue {
                 (_, false) => "Out of order",
                 _ => "",
             };
-            Good::new(&slot.slot, &slot.offers(product), &rates, has_picture).but(missing)
+            let good = Good::new(&slot.slot, &slot.offers(product), &rates, has_picture);
+            let lacks_rate = !good.missing.is_empty();
+            if lacks_rate && self.takes_currency {
+                good.in_currency()
+            } else {
+                good
+            }
+            .but(missing)
         };
         self.slots.values().map(good).collect()
     }
@@ -90,16 +103,147 @@ impl Catalogue {
             .slots
             .get(&vend.slot)
             .and_then(|slot| slot.price.as_ref());
-        self.products
+        let mut product = self
+            .products
             .get(&vend.product_id)
             .map(|product| product.at(vend.posted.as_ref().or(posted)))
-            .unwrap_or_default()
+            .unwrap_or_default();
+        if !vend.basket.is_empty() {
+            let names = vend
+                .basket
+                .iter()
+                .map(|line| account::line(line, &self.name(&line.product_id)));
+            product.name = names.collect::<Vec<_>>().join(", ");
+        }
+        product
+    }
+
+    pub(super) fn name(&self, product_id: &str) -> String {
+        self.products
+            .get(product_id)
+            .map_or(product_id, |it| &it.name)
+            .to_owned()
+    }
+
+    fn offered(&self) -> impl Iterator<Item = (&Slot, Product)> {
+        self.slots
+            .values()
+            .filter_map(|slot| Some((slot, slot.offers(self.products.get(&slot.product_id)?))))
+    }
+
+    /// What a basket is counted in: the currency of the site's accounts, or else that of the goods.
+    /// It is empty for sats.
+    pub(super) fn currency(&self, of_accounts: &str) -> String {
+        let of_goods = self.offered().find_map(|(_, product)| match product.price {
+            Some(Price::PriceFiat(it)) => Some(it.currency),
+            _ => None,
+        });
+        of_goods
+            .filter(|_| of_accounts.is_empty())
+            .unwrap_or_else(|| of_accounts.to_owned())
+    }
+
+    /// One unit from a slot, if it can go into a basket. Only a fridge takes deposits, and it sells
+    /// whatever the count says.
+    pub(super) fn line(&self, slot: &str, currency: &str, is_fridge: bool) -> Option<BasketLine> {
+        let found = self
+            .slots
+            .values()
+            .find(|it| it.slot.eq_ignore_ascii_case(slot) && (is_fridge || it.stock > 0))?;
+        let mut product = found.offers(self.products.get(&found.product_id)?);
+        product.deposit.take_if(|_| !is_fridge);
+        match product.price {
+            Some(Price::PriceSats(price)) if currency.is_empty() => Some(BasketLine {
+                slot: found.slot.clone(),
+                product_id: product.id,
+                count: 1,
+                price,
+                ..BasketLine::default()
+            }),
+            _ => BasketLine::of(&found.slot, &product, currency, 1),
+        }
+    }
+
+    /// The goods that can go into a basket, by name; or the bottles that can be returned.
+    pub(super) fn for_basket(
+        &self,
+        currency: &str,
+        is_fridge: bool,
+        are_empty: bool,
+        has_picture: &dyn Fn(&str) -> bool,
+    ) -> Vec<Good> {
+        let good = |(slot, product): (&Slot, Product)| {
+            let line = self
+                .line(&slot.slot, currency, is_fridge)
+                .filter(|line| !are_empty || line.deposit > 0)?;
+            let (price, deposit) = (
+                money::amount(currency, line.goods()),
+                money::amount(currency, line.deposits()),
+            );
+            let good = Good::new(&slot.slot, &product, &[], has_picture).in_currency();
+            Some(match (are_empty, line.deposit) {
+                (true, _) => Good {
+                    price: deposit,
+                    ..good
+                },
+                (false, 0) => Good { price, ..good },
+                (false, _) => Good {
+                    price,
+                    note: t!("catalogue-plus-deposit", deposit = deposit),
+                    ..good
+                },
+            })
+        };
+        let mut goods: Vec<Good> = self.offered().filter_map(good).collect();
+        if is_fridge {
+            goods.sort_by_key(|good| good.name.to_lowercase());
+        }
+        goods
+    }
+
+    pub(super) fn has_deposits(&self) -> bool {
+        self.offered().any(|(_, product)| product.deposit.is_some())
+    }
+
+    pub(super) fn slot_with(&self, barcode: &String) -> Option<String> {
+        let theirs = self
+            .offered()
+            .filter(|(_, product)| product.barcodes.contains(barcode));
+        theirs
+            .max_by_key(|(slot, _)| slot.stock)
+            .map(|(slot, _)| slot.slot.clone())
+    }
+
+    /// Takes in the goods of an allowance, unless a node has reported them.
+    pub(super) fn stock_up(&mut self, allowance: &OfflineAllowance) {
+        if !self.is_loaded() {
+            self.slots.extend(
+                allowance
+                    .slots
+                    .iter()
+                    .map(|it| (it.slot.clone(), it.clone())),
+            );
+            self.products.extend(
+                allowance
+                    .products
+                    .iter()
+                    .map(|it| (it.id.clone(), it.clone())),
+            );
+        }
+    }
+
+    /// Counts what was sold offline, until the ledger does.
+    pub(super) fn count_sold(&mut self, lines: &[BasketLine]) {
+        for line in lines.iter().filter(|line| !line.returned) {
+            if let Some(slot) = self.slots.get_mut(&line.slot) {
+                slot.stock = slot.stock.saturating_sub(line.count);
+            }
+        }
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use dctrl_proto::v1::product::Price;
     use dctrl_proto::v1::{MachineChanged, ProductChanged, SlotChanged};
 
     use super::*;

@@ -1,7 +1,8 @@
 //! The purchase at hand: a pure state machine, but for the file that it is kept in.
 //!
-//! Only what a quorum has signed reaches it. A price is shown for payment if the wallet of
-//! the genesis derives the address that stands in it, so that no node can show its own.
+//! Only what a quorum has signed reaches it. An address is shown only if the federation's wallet
+//! derives it, so that no node can show its own. That wallet is the one of the genesis, or the one
+//! that a quorum has named since.
 
 use std::fs;
 use std::io;
@@ -10,9 +11,9 @@ use std::path::{Path, PathBuf};
 use dctrl_client::follow::Position;
 use dctrl_host::files::Replacement;
 use dctrl_proto::claim::{CLAIM_SECRET_BYTES, ClaimKey};
-use dctrl_proto::v1::{MachineId, Vend, VendState};
+use dctrl_proto::v1::{MachineId, RulesChanged, Vend, VendState};
 use dctrl_ui::{components::stage::Step, features::vend};
-use dctrl_wallet::{Chain, Wallet};
+use dctrl_wallet::{Chain, Wallets};
 use serde::{Deserialize, Serialize};
 
 use super::codes::Codes;
@@ -107,7 +108,9 @@ impl Claim {
 /// The machine's checkout.
 pub(super) struct Checkout {
     machine_id: MachineId,
-    wallet: Wallet,
+    wallets: Wallets,
+    /// How often the wallet has changed, as far as is known here.
+    wallet_changes: usize,
     kept: PathBuf,
     codes: Codes,
     hand: Hand,
@@ -115,7 +118,12 @@ pub(super) struct Checkout {
 
 impl Checkout {
     /// A checkout that goes on with the purchase that was at hand, as `folder` has it.
-    pub(super) fn new(machine_id: &MachineId, wallet: Wallet, folder: &Path, now: Moment) -> Self {
+    pub(super) fn new(
+        machine_id: &MachineId,
+        wallets: Wallets,
+        folder: &Path,
+        now: Moment,
+    ) -> Self {
         let kept = folder.join(KEPT_FILE);
         let read = fs::read(&kept).ok();
         let purchase = read.and_then(|bytes| serde_json::from_slice(&bytes).ok());
@@ -125,7 +133,8 @@ impl Checkout {
         });
         Self {
             machine_id: machine_id.to_owned(),
-            wallet,
+            wallets,
+            wallet_changes: 0,
             kept,
             codes: Codes::new(folder),
             hand: purchase.map_or(Hand::Free, Hand::Buying),
@@ -182,7 +191,9 @@ impl Checkout {
             }
             _ => return false,
         };
-        if !self.is_ours(&vend) {
+        // After a restart, the wallet of an address that was checked before may not be known yet.
+        let was_checked = matches!(&self.hand, Hand::Buying(it) if it.vend.address == vend.address);
+        if !was_checked && !self.is_ours(&vend) {
             tracing::error!(
                 vend = vend.id,
                 address = vend.address,
@@ -206,13 +217,34 @@ impl Checkout {
 
     fn is_ours(&self, vend: &Vend) -> bool {
         // Unhardened steps are below that (BIP-32).
+        let index = Some(vend.address_index).filter(|index| *index < 1 << 31);
+        let derived = index.and_then(|index| {
+            Some(
+                self.wallets
+                    .of(Chain::Payments, index)?
+                    .address(Chain::Payments, index),
+            )
+        });
         vend.machine_id == self.machine_id
-            && vend.address_index < 1 << 31
-            && self
-                .wallet
-                .address(Chain::Payments, vend.address_index)
-                .to_string()
-                == vend.address
+            && (!vend.takes_bitcoin() || derived.is_some_and(|it| it.to_string() == vend.address))
+    }
+
+    pub(super) fn has_wallet(&self) -> bool {
+        self.wallets.current().is_some()
+    }
+
+    /// A quorum has signed these rules. Older ones may be heard later.
+    pub(super) fn set_rules(&mut self, changed: &RulesChanged) {
+        let history = changed.rules.as_ref().and_then(|it| it.wallets.as_ref());
+        let Some(history) = history.filter(|it| it.retired.len() > self.wallet_changes) else {
+            return;
+        };
+        match Wallets::parse(&history.network, history.descriptors()) {
+            Ok(wallets) => (self.wallets, self.wallet_changes) = (wallets, history.retired.len()),
+            Err(problems) => {
+                tracing::error!(?problems, "the federation's new wallet cannot be read")
+            }
+        }
     }
 
     /// The screen is for the next one. A code that is or may come to be worth something is

@@ -31,7 +31,7 @@ pub(super) fn start(
         format!("machine.{machine_id}."),
     );
     let goods = ["product", "price.", &slots, &machine];
-    let all = [goods.as_slice(), &[sale.as_str()]].concat();
+    let all = [goods.as_slice(), &[sale.as_str(), "rules"]].concat();
     let follower = common.follow(&all, Position::default())?;
     stop.wakes_follower(&follower);
     // Of past sales there may be very many, and none is asked for.

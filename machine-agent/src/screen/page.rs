@@ -45,6 +45,7 @@ fn title(scene: &Scene) -> &str {
         Scene::Refused(_) => "Not now",
         Scene::Buying(sale) => sale.stage.word,
         Scene::Pin { .. } => "PIN",
+        Scene::Shopping(_) => "Choose",
         Scene::Door(_) => "Door",
     }
 }
@@ -57,7 +58,7 @@ fn body(scene: &Scene, hint: &str, appearance: &Appearance) -> Markup {
         Scene::Idle => html! {
             div class="end" {
                 h1 { "Thirsty? Hungry? Curious?" }
-                p class="quiet" { "You pay with bitcoin, from your phone." }
+
                 (act("/wake", "wake", "act", "See what there is"))
             }
         },
@@ -92,6 +93,7 @@ fn body(scene: &Scene, hint: &str, appearance: &Appearance) -> Markup {
             }
         },
         Scene::Buying(sale) => sale_of(sale, hint, appearance),
+        Scene::Shopping(shopping) => super::basket_page::body(shopping, appearance),
         Scene::Pin {
             prompt,
             what,
@@ -139,7 +141,7 @@ fn door(verdict: Option<Verdict>) -> Markup {
     html! { div class="end" id="door" { (stage.mark()) h1 class="why" { (stage.sentence) } } }
 }
 
-fn act(action: &str, id: &str, class: &str, text: &str) -> Markup {
+pub(super) fn act(action: &str, id: &str, class: &str, text: &str) -> Markup {
     html! {
         div class="acts" {
             form method="post" action=(action) { button class=(class) id=(id) { (text) } }
@@ -168,6 +170,16 @@ fn sale_of(sale: &Sale, hint: &str, appearance: &Appearance) -> Markup {
                 p class="sum" role="status" { (due) " more" }
                 p { (stage.sentence) }
                 (act("/back", "back", "act second", "Give it back"))
+            }
+        };
+    }
+    if step == Step::Pay && !vend.takes_bitcoin() {
+        return html! {
+            div class="end" {
+                (head)
+                p class="sum" { (money::price(product)) }
+                p { strong id="hint" role="status" { (hint) } }
+                (act("/back", "back", "act second", "Cancel"))
             }
         };
     }

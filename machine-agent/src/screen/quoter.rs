@@ -10,15 +10,15 @@ use dctrl_client::follow::{RpcClient, RpcError};
 use dctrl_client::subscriber::Common;
 use dctrl_client::worker::{Running, StartError, Stop};
 use dctrl_proto::action::{Payload, action_id};
-use dctrl_proto::fob::{PIN_SECRET_FIELD, PinSecret, WRONG_PIN};
+use dctrl_proto::fob::{PIN_SECRET_FIELD, PinSecret, Tap, WRONG_PIN};
 use dctrl_proto::v1::{
-    GetActionRequest, MachineId, Receipt, Refusal, RefusalCode, SignedAction, Stage, VendCancel,
-    VendQuote,
+    BasketLine, GetActionRequest, MachineId, Receipt, Refusal, RefusalCode, SignedAction, Stage,
+    VendCancel, VendQuote,
 };
 
 use super::checkout::Claim;
 use super::pad::{Hitch, Wish};
-use super::screen_state::{Ask, ScreenState};
+use super::screen_state::{Ask, Request, ScreenState};
 
 /// Pause between two checks of the time.
 const TICK: Duration = Duration::from_millis(500);
@@ -28,6 +28,8 @@ const SIGN_AFTER_MS: u64 = 5_000;
 const ANSWER_TIMEOUT: Duration = Duration::from_secs(2);
 /// Whoever waits for a price waits no longer.
 const PRICE_TIMEOUT: Duration = Duration::from_secs(10);
+/// Somebody at a fridge waits no longer than this before the sale is made offline.
+const CHARGE_TIMEOUT: Duration = Duration::from_secs(5);
 /// The frame that proves a price comes within a few milliseconds of its end.
 const FRAME: Duration = Duration::from_millis(20);
 /// How long an action may wait for its order, milliseconds.
@@ -71,8 +73,17 @@ impl Quoter {
     fn work(&self, asks: &Receiver<Ask>) {
         while !self.stop.is_set() {
             match asks.recv_timeout(TICK) {
-                Ok(Ask::Price { slot, claim }) => {
-                    if let Err(why) = self.price(slot, &claim) {
+                Ok(Ask::Charge {
+                    tap,
+                    sale_id,
+                    lines,
+                }) => self.charge(tap, sale_id, lines),
+                Ok(Ask::Price {
+                    slot,
+                    basket,
+                    claim,
+                }) => {
+                    if let Err(why) = self.price(slot, basket, &claim) {
                         self.screen_state.refused(&claim, why);
                     }
                 }
@@ -159,12 +170,40 @@ impl Quoter {
         Err(silence())
     }
 
+    /// That it is paid comes over the bus. Without an answer it becomes an offline sale, which has
+    /// the same id and so is not booked twice.
+    fn charge(&self, tap: Tap, sale_id: String, lines: Vec<BasketLine>) {
+        let deadline = Instant::now() + CHARGE_TIMEOUT;
+        let mut end = None;
+        match self.submit(&tap.charge(&self.cluster, &self.machine_id, &sale_id, lines.clone())) {
+            Ok(action) => {
+                while end.is_none() && Instant::now() < deadline && !self.stop.wait(FRAME) {
+                    end = self.receipt(&action).map(|receipt| receipt.refusal);
+                }
+            }
+            Err(RpcError::Refused(refusal)) if refusal.code() != RefusalCode::Unavailable => {
+                end = Some(Some(refusal))
+            }
+            Err(error) => tracing::warn!(%error, "a sale cannot be handed in"),
+        }
+        match end {
+            Some(None) => {}
+            Some(Some(refusal)) => self.screen_state.not_charged(&sale_id, why_not(&refusal)),
+            None => self.screen_state.stalled(Some(Request::SellOffline {
+                tap,
+                sale_id,
+                lines,
+            })),
+        }
+    }
+
     /// Asks until the screen state has the price, which comes over the bus, or says why not.
-    fn price(&self, slot: String, claim: &Claim) -> Result<(), String> {
+    fn price(&self, slot: String, basket: Vec<BasketLine>, claim: &Claim) -> Result<(), String> {
         let deadline = Instant::now() + PRICE_TIMEOUT;
         let quote = VendQuote {
             machine_id: self.machine_id.clone(),
             slot,
+            basket,
             claim_key: claim.public(),
             ..VendQuote::default()
         };
@@ -181,6 +220,7 @@ impl Quoter {
                 return Err(words(&refusal));
             }
             if Instant::now() >= deadline {
+                self.screen_state.stalled(None);
                 return Err("No price came in time. Nothing was paid.".to_owned());
             }
             self.stop.wait(FRAME);
@@ -191,9 +231,19 @@ impl Quoter {
 
 /// Whoever stands there may have found the fob, and learns nothing of its member.
 fn hitch(refusal: &Refusal) -> Hitch {
+    match refusal.rule.as_str() {
+        "fob.pin" => Hitch::Pin,
+        "fob.new_pin" => Hitch::NewPin,
+        _ => Hitch::Refused(why_not(refusal)),
+    }
+}
+
+fn why_not(refusal: &Refusal) -> String {
     let why = match refusal.rule.as_str() {
-        "fob.pin" => return Hitch::Pin,
-        "fob.new_pin" => return Hitch::NewPin,
+        "account.balance" => "Your balance is too low for this. Nothing was paid.",
+        "account.day" => "That is more than you may spend today. Nothing was paid.",
+        "account.terms" => "Fobs cannot pay for this here: the site keeps no balances.",
+        "sale.price" | "sale.deposit" | "sale.booked" | "federation.paused" => &refusal.message,
         "fob" | "fob.tab" => "This fob cannot pay now. If you are a member, your page says why.",
         "fob.revoked" => "This fob is blocked.",
         "fob.day" => "That is more than this fob may spend today.",
@@ -203,7 +253,7 @@ fn hitch(refusal: &Refusal) -> Hitch {
         "fob.pin_blocked" => "The PIN is blocked. Ask for a new one on your page.",
         _ => "That did not work, and nothing was paid. Try again.",
     };
-    Hitch::Refused(why.to_owned())
+    why.to_owned()
 }
 
 /// For whoever stands before the machine.

@@ -1,6 +1,6 @@
 //! What the screen shows, before it is a page or text.
 
-use dctrl_proto::v1::{Product, Vend, Verdict};
+use dctrl_proto::v1::{BasketLine, Product, Vend, Verdict};
 use dctrl_ui::components::{goods::Good, stage::Stage};
 
 /// One of these is on the screen at any time.
@@ -25,6 +25,8 @@ pub(super) enum Scene {
     Refused(String),
     /// Somebody buys.
     Buying(Box<Sale>),
+    /// Goods go into a basket.
+    Shopping(Box<Shopping>),
     /// A PIN is typed, for `what`.
     Pin {
         prompt: &'static str,
@@ -44,4 +46,23 @@ pub(super) struct Sale {
     pub(super) code: String,
     /// The federation's time.
     pub(super) time_ms: u64,
+}
+
+/// A basket with what can go into it.
+#[derive(Clone, Debug)]
+pub(super) struct Shopping {
+    pub(super) goods: Vec<Good>,
+    /// Each with its description.
+    pub(super) lines: Vec<(String, BasketLine)>,
+    pub(super) currency: String,
+    pub(super) sale_id: String,
+    pub(super) progress: super::basket::Progress,
+    pub(super) note: String,
+    pub(super) is_fridge: bool,
+    pub(super) is_offline: bool,
+    /// What is chosen next is an empty bottle.
+    pub(super) is_returning: bool,
+    pub(super) takes_empties: bool,
+    pub(super) has_accounts: bool,
+    pub(super) takes_bitcoin: bool,
 }

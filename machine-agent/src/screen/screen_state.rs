@@ -1,5 +1,6 @@
 //! Catalogue and checkout, with whoever waits for a change of them.
 
+mod shopping;
 mod ways;
 
 use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
@@ -8,7 +9,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use dctrl_client::follow::Position;
 use dctrl_proto::claim::CLAIM_SECRET_BYTES;
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{BusBody, Genesis, MachineId, Sats, VendState};
+use dctrl_proto::v1::{BasketLine, BusBody, Genesis, MachineId, Sats, VendState};
 use dctrl_ui::{
     components::{pictures::Pictures, stage::Step},
     features::vend,
@@ -22,6 +23,8 @@ use super::pad::Wish;
 use super::scene::{Sale, Scene};
 use crate::clock;
 
+pub(crate) use shopping::Request;
+
 /// Wishes that wait for the quoter.
 const ASKS_MAX: usize = 4;
 /// So long after the last touch nobody is there any more.
@@ -33,7 +36,17 @@ const OFFLINE_MS: u64 = 15_000;
 #[derive(Debug)]
 pub(super) enum Ask {
     /// The price of a slot, for the holder of a claim code.
-    Price { slot: String, claim: Claim },
+    Price {
+        slot: String,
+        basket: Vec<BasketLine>,
+        claim: Claim,
+    },
+    /// That a fob pays for a basket.
+    Charge {
+        tap: dctrl_proto::fob::Tap,
+        sale_id: String,
+        lines: Vec<BasketLine>,
+    },
     /// That a price is not wanted any more.
     GiveUp { vend_id: String },
     /// That a fob pays.
@@ -53,6 +66,7 @@ struct Inside {
     catalogue: Catalogue,
     checkout: Checkout,
     ways: ways::Ways,
+    shop: shopping::Shop,
     marked: usize,
     /// By the clock that nobody can set.
     touched_ms: u64,
@@ -102,6 +116,7 @@ impl ScreenState {
             catalogue,
             checkout,
             ways: ways::Ways::default(),
+            shop: shopping::Shop::default(),
             marked: 0,
             touched_ms: boot_ms,
             heard_ms: boot_ms,
@@ -143,13 +158,29 @@ impl ScreenState {
         if certified {
             let ahead_ms = body.time_ms.saturating_sub(clock::now().boot_ms);
             inside.ahead_ms = inside.ahead_ms.max(Some(ahead_ms));
+            inside.shop.is_stalled = false;
         }
         let now = inside.now();
         inside.heard_ms = now.boot_ms;
         let changed = match body.event {
-            Some(Event::Vend(changed)) if certified => changed
-                .vend
-                .is_some_and(|vend| inside.checkout.hear(vend, at, now)),
+            Some(Event::Vend(changed)) if certified => changed.vend.is_some_and(|vend| {
+                let is_paid = !vend.basket.is_empty()
+                    && vend.state() >= VendState::PaymentSeen
+                    && vend.state() != VendState::Expired;
+                let is_news = inside.checkout.hear(vend, at, now);
+                if is_news && is_paid {
+                    inside.shop.basket.clear(now.boot_ms, String::new());
+                }
+                is_news
+            }),
+            Some(Event::Sale(sale)) if certified => {
+                inside.shop.hear(now.boot_ms, &sale);
+                true
+            }
+            Some(Event::Rules(changed)) if certified => {
+                inside.checkout.set_rules(&changed);
+                true
+            }
             Some(event) => inside.catalogue.hear(&self.machine_id, event),
             None => false,
         };
@@ -178,7 +209,17 @@ impl ScreenState {
     pub(super) fn tick(&self) {
         let mut inside = self.lock();
         let now = inside.now();
-        let freed = inside.checkout.tick(now) | inside.ways.tick(now.boot_ms);
+        // A price that nobody has paid must not keep the machine from selling offline.
+        let is_void = matches!(inside.checkout.hand(), Hand::Buying(it) if it.vend.state() == VendState::Reserved && it.vend.cash.is_none())
+            && inside.is_offline(now)
+            && inside.uses_basket(now);
+        if is_void {
+            inside.checkout.free(now);
+        }
+        let freed = is_void
+            | inside.checkout.tick(now)
+            | inside.ways.tick(now.boot_ms)
+            | inside.shop.tick(now.boot_ms);
         let quiet = (inside.is_offline(now), inside.is_idle(now));
         let turned = std::mem::replace(&mut inside.quiet, quiet) != quiet;
         drop(inside);
@@ -189,6 +230,26 @@ impl ScreenState {
 
     /// Somebody wants what is in a slot. Returns whether a price is asked for.
     pub(super) fn choose(&self, slot: &str) -> bool {
+        let uses_basket = {
+            let mut inside = self.lock();
+            let now = inside.now();
+            // The next person at a fridge need not close the last one's receipt first.
+            let is_over = |hand: &Hand| match hand {
+                Hand::Buying(it) => vend::stage(&it.vend).step == Step::Take,
+                hand => matches!(hand, Hand::Refused { .. }),
+            };
+            if inside.uses_basket(now) && is_over(inside.checkout.hand()) {
+                inside.checkout.free(now);
+            }
+            inside.uses_basket(now) && matches!(inside.checkout.hand(), Hand::Free)
+        };
+        if uses_basket {
+            self.add(slot);
+        }
+        !uses_basket && self.ask_price(slot, Vec::new())
+    }
+
+    fn ask_price(&self, slot: &str, basket: Vec<BasketLine>) -> bool {
         let mut secret = [0; CLAIM_SECRET_BYTES];
         if getrandom::fill(&mut secret).is_err() {
             return false;
@@ -203,6 +264,7 @@ impl ScreenState {
                 .asks
                 .try_send(Ask::Price {
                     slot,
+                    basket,
                     claim: claim.clone(),
                 })
                 .is_ok();
@@ -240,7 +302,11 @@ impl ScreenState {
         }
         inside.ways.pad.forget();
         match inside.checkout.hand() {
-            Hand::Free | Hand::Asking { .. } => {}
+            Hand::Free => {
+                drop(inside);
+                return self.empty_basket();
+            }
+            Hand::Asking { .. } => {}
             Hand::Refused { .. } => inside.checkout.free(now),
             Hand::Buying(purchase) => match vend::stage(&purchase.vend).step {
                 // It stays until that is sure: who paid a moment ago must get the code.
@@ -266,6 +332,18 @@ impl ScreenState {
     pub(crate) fn press(&self, key: &Key) {
         let (goods, marked) = match (self.scene(&Pictures::default()), key) {
             (Scene::Pin { .. }, _) => return self.at_pad(|pad, now_ms| pad.press(now_ms, key)),
+            (Scene::Shopping(_), Key::Slot(name))
+                if self
+                    .lock()
+                    .catalogue
+                    .goods(&|_| false)
+                    .iter()
+                    .any(|it| it.slot.eq_ignore_ascii_case(name)) =>
+            {
+                return self.add(name);
+            }
+            (Scene::Shopping(_), Key::Slot(code)) => return self.scan(code),
+            (Scene::Shopping(_), Key::Back) => return self.back(),
             (Scene::Choose { goods, marked }, _) => (goods, marked),
             (Scene::Idle, Key::Slot(_)) => (self.lock().catalogue.goods(&|_| false), None),
             (Scene::Idle, _) => return self.wake(),
@@ -321,11 +399,19 @@ impl ScreenState {
 
     /// What is to be shown at this moment.
     pub(super) fn scene(&self, pictures: &Pictures) -> Scene {
-        let inside = self.lock();
+        let mut inside = self.lock();
+        inside.catalogue.takes_currency =
+            !inside.shop.currency.is_empty() || !inside.checkout.has_wallet();
         let now = inside.now();
         let offline = inside.is_offline(now);
         if inside.ways.is_door {
             return Scene::Door(inside.ways.verdict.map(|(verdict, _)| verdict));
+        }
+        if let Some(scene) = inside
+            .shopping(now, pictures)
+            .filter(|_| matches!(inside.checkout.hand(), Hand::Free))
+        {
+            return scene;
         }
         match inside.checkout.hand() {
             Hand::Buying(purchase) => {

@@ -79,8 +79,28 @@ fn routes(shared: Arc<Shared>) -> Router {
         .route("/live", get(changes))
         .route("/choose", post(choose))
         .route("/key", post(key))
-        .route("/back", post(back))
-        .route("/wake", post(wake))
+        .route(
+            "/back",
+            post(|state, headers| press(state, headers, ScreenState::back)),
+        )
+        .route(
+            "/wake",
+            post(|state, headers| press(state, headers, ScreenState::wake)),
+        )
+        .route(
+            "/undo",
+            post(|state, headers| press(state, headers, ScreenState::undo)),
+        )
+        .route(
+            "/empties",
+            post(|state, headers| press(state, headers, ScreenState::switch_returning)),
+        )
+        .route(
+            "/bitcoin",
+            post(|state, headers| press(state, headers, ScreenState::pay_with_bitcoin)),
+        )
+        .route("/less", post(less))
+        .route("/scan", post(scan))
         .route(STYLE_PATH, get(style))
         .route(SCRIPT_PATH, get(|| file("text/javascript", SCRIPT)))
         .route(ICON_PATH, get(|| file("image/svg+xml", ICON)))
@@ -189,16 +209,31 @@ async fn choose(State(shared): State<Arc<Shared>>, headers: HeaderMap, body: Bod
     see()
 }
 
-async fn back(State(shared): State<Arc<Shared>>, headers: HeaderMap) -> Response {
+/// A button that sends no field.
+async fn press(
+    State(shared): State<Arc<Shared>>,
+    headers: HeaderMap,
+    does: fn(&ScreenState),
+) -> Response {
     if is_from_here(&headers) {
-        shared.screen_state.back();
+        does(&shared.screen_state);
     }
     see()
 }
 
-async fn wake(State(shared): State<Arc<Shared>>, headers: HeaderMap) -> Response {
-    if is_from_here(&headers) {
-        shared.screen_state.wake();
+async fn less(State(shared): State<Arc<Shared>>, headers: HeaderMap, body: Body) -> Response {
+    if let Some(number) = field("line", &headers, body)
+        .await
+        .and_then(|text| text.parse().ok())
+    {
+        shared.screen_state.remove(number);
+    }
+    see()
+}
+
+async fn scan(State(shared): State<Arc<Shared>>, headers: HeaderMap, body: Body) -> Response {
+    if let Some(code) = field("code", &headers, body).await {
+        shared.screen_state.scan(&code);
     }
     see()
 }

@@ -18,7 +18,7 @@ use dctrl_ui::{
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
 
-use super::scene::{Sale, Scene};
+use super::scene::{Sale, Scene, Shopping};
 use super::screen_state::ScreenState;
 use super::{Appearance, Key, ScreenError};
 
@@ -182,6 +182,7 @@ fn text(scene: &Scene, appearance: &Appearance, typed: &str) -> String {
         Scene::Asking(slot) => format!("One moment: the price of {slot} is on its way.\n"),
         Scene::Refused(why) => format!("NOT NOW\n\n{why}\n\nEnter: choose again\n"),
         Scene::Buying(sale) => sale_of(sale, appearance),
+        Scene::Shopping(shopping) => basket(shopping, typed),
         Scene::Pin {
             prompt,
             what,
@@ -203,6 +204,30 @@ fn text(scene: &Scene, appearance: &Appearance, typed: &str) -> String {
     )
 }
 
+fn basket(shopping: &Shopping, typed: &str) -> String {
+    let mut lines: Vec<String> = shopping
+        .goods
+        .iter()
+        .map(|good| format!("  {:4} {:24} {}", good.slot, good.name, good.price))
+        .collect();
+    lines.push(String::new());
+    lines.extend(
+        shopping
+            .lines
+            .iter()
+            .map(|(name, line)| format!("  {name:29} {}", shopping.amount(line.total()))),
+    );
+    lines.extend(
+        (!shopping.lines.is_empty()).then(|| format!("  {:29} {}", "Total", shopping.total())),
+    );
+    format!(
+        "{}\n{}\n{}\nType a slot or barcode and Enter, or Esc to start over: {typed}\n",
+        lines.join("\n"),
+        shopping.note,
+        shopping.prompt()
+    )
+}
+
 fn sale_of(sale: &Sale, appearance: &Appearance) -> String {
     let Sale {
         stage,
@@ -212,6 +237,9 @@ fn sale_of(sale: &Sale, appearance: &Appearance) -> String {
         ..
     } = sale;
     let head = format!("{}: {}\n", product.name, stage.word.to_uppercase());
+    if stage.step == Step::Pay && !vend.takes_bitcoin() {
+        return format!("{head}\n{}\nEsc: cancel\n", money::price(product));
+    }
     if stage.step == Step::Pay {
         let checkout = Checkout::new(vend, product, sale.time_ms);
         let price = checkout.price.as_ref().map(|price| format!(" ({price})"));

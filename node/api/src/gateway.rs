@@ -140,3 +140,11 @@ pub struct LiveStatus {
     /// What follows the blocks inside the node.
     pub actors: Vec<ActorLag>,
 }
+
+impl Gateway {
+    /// The federation's wallets as of now. They are public, like the genesis.
+    #[must_use]
+    pub fn wallets(&self) -> dctrl_proto::v1::WalletHistory {
+        dctrl_ledger::query::wallets(&self.store.snapshot())
+    }
+}

@@ -116,7 +116,10 @@ pub(crate) fn balances(snapshot: &Snapshot<'_>, prefix: &str) -> Result<Balances
         )
     })?;
     Ok(Balances {
-        cover: query::cover(snapshot),
+        cover: query::cover(snapshot).map(|cover| dctrl_proto::v1::Cover {
+            unswept_sats: query::unswept_sats(snapshot),
+            ..cover
+        }),
         height: snapshot.height()?,
         accounts,
         sum_sats,

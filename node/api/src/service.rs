@@ -21,22 +21,22 @@ use dctrl_ledger::{
     query, records,
 };
 use dctrl_proto::v1::{
-    Balances, BlockReply, BusFrame, CallerReply, ClubReply, ContractList, ContractReply, DagReply,
-    DecryptTextsReply, DecryptTextsRequest, EncryptTextsReply, EncryptTextsRequest, FactsReply,
-    FobList, FollowRequest, GenesisReply, GetActionRequest, GetBalancesRequest, GetBlockRequest,
-    GetCallerRequest, GetClubRequest, GetContractRequest, GetDagRequest, GetFacts,
-    GetGenesisRequest, GetInventoryRequest, GetMembershipRequest, GetPayoutRequest,
-    GetPersonalDataRequest, GetPickListRequest, GetPricesRequest, GetProductRequest,
-    GetPromisesRequest, GetProofRequest, GetReportRequest, GetRosterChain, GetStatusRequest,
-    GetTabRequest, GetVendRequest, InboxItem, InboxRequest, Inventory, Invitation, JournalList,
-    ListContractsRequest, ListFobsRequest, ListMembershipsRequest, ListMessagesRequest,
-    ListNodesRequest, ListPassagesRequest, ListPresentRequest, ListPromiseListsRequest,
-    ListRequest, ListWebhooksRequest, MachineList, MemberList, MembershipList, MembershipReply,
-    MessageList, NodeList, PassageList, PaymentList, PayoutInputs, PayoutList, PayoutReply,
-    PersonalData, PickList, PresentList, Prices, ProductList, ProductReply, PromiseChanges,
-    PromiseLists, RefundList, Report, RosterChain, RosterList, RowProof, SearchReply,
-    SearchRequest, Status as NodeStatus, SubmitReply, SubmitRequest, TabList, TabReply, VendList,
-    VendReply, WebhookList, dctrl_server::Dctrl,
+    AccountList, Balances, BlockReply, BusFrame, CallerReply, ClubReply, ContractList,
+    ContractReply, DagReply, DecryptTextsReply, DecryptTextsRequest, EncryptTextsReply,
+    EncryptTextsRequest, FactsReply, FobList, FollowRequest, GenesisReply, GetActionRequest,
+    GetBalancesRequest, GetBlockRequest, GetCallerRequest, GetClubRequest, GetContractRequest,
+    GetDagRequest, GetFacts, GetGenesisRequest, GetInventoryRequest, GetMembershipRequest,
+    GetPayoutRequest, GetPersonalDataRequest, GetPickListRequest, GetPricesRequest,
+    GetProductRequest, GetPromisesRequest, GetProofRequest, GetReportRequest, GetRosterChain,
+    GetStatusRequest, GetTabRequest, GetVendRequest, InboxItem, InboxRequest, Inventory,
+    Invitation, JournalList, ListAccountsRequest, ListContractsRequest, ListFobsRequest,
+    ListMembershipsRequest, ListMessagesRequest, ListNodesRequest, ListPassagesRequest,
+    ListPresentRequest, ListPromiseListsRequest, ListRequest, ListWebhooksRequest, MachineList,
+    MemberList, MembershipList, MembershipReply, MessageList, NodeList, PassageList, PaymentList,
+    PayoutInputs, PayoutList, PayoutReply, PersonalData, PickList, PresentList, Prices,
+    ProductList, ProductReply, PromiseChanges, PromiseLists, RefundList, Report, RosterChain,
+    RosterList, RowProof, SearchReply, SearchRequest, Status as NodeStatus, SubmitReply,
+    SubmitRequest, TabList, TabReply, VendList, VendReply, WebhookList, dctrl_server::Dctrl,
 };
 use tokio::sync::{Mutex, OwnedSemaphorePermit, Semaphore, watch};
 use tokio_stream::Stream;
@@ -269,6 +269,10 @@ impl Dctrl for Service {
 
     async fn list_tabs(&self, request: Request<ListRequest>) -> Answer<TabList> {
         self.list_people("tab", request, money::tabs).await
+    }
+
+    async fn list_accounts(&self, request: Request<ListAccountsRequest>) -> Answer<AccountList> {
+        self.query("account", request, query::accounts).await
     }
 
     async fn get_club(&self, request: Request<GetClubRequest>) -> Answer<ClubReply> {

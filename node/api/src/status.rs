@@ -19,7 +19,7 @@ pub(crate) fn status(
     Ok(NodeStatus {
         federation: identity.genesis.name.clone(),
         cluster: identity.cluster.to_vec(),
-        network: identity.genesis.network.clone(),
+        network: query::wallets(snapshot).network,
         node: identity.name.clone(),
         node_index: identity.index.into(),
         version: identity.version.clone(),

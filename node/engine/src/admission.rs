@@ -235,6 +235,7 @@ mod tests {
                 name: "Mate".to_owned(),
                 price: Some(Price::PriceSats(1500)),
                 version: 0,
+                ..Default::default()
             }),
             expected_version: 0,
         };

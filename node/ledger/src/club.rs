@@ -1,8 +1,10 @@
-//! Running a club: memberships, dues, contracts, doors and reports.
+//! Running a club: memberships, dues, contracts, doors, site accounts and reports.
 
+pub(crate) mod bookkeeping;
 pub(crate) mod clubs;
 pub(crate) mod contracts;
 pub(crate) mod doors;
 pub(crate) mod dues;
 pub(crate) mod fobs;
 pub(crate) mod reports;
+pub(crate) mod sales;

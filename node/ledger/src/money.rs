@@ -1,5 +1,6 @@
-//! The books, exchange rates, bitcoin payments and payouts, and members' tabs.
+//! The books, exchange rates, bitcoin payments and payouts, members' tabs, and site accounts.
 
+pub(crate) mod accounts;
 pub(crate) mod books;
 pub(crate) mod debts;
 pub(crate) mod exchange_rates;
@@ -7,3 +8,4 @@ pub(crate) mod payments;
 pub(crate) mod payouts;
 pub(crate) mod tabs;
 pub(crate) mod vend_records;
+pub(crate) mod wallet;

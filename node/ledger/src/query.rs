@@ -29,6 +29,7 @@ pub use crate::identity::persons::query::*;
 pub use crate::identity::texts::query::*;
 pub use crate::identity::tokens::is_revoked;
 pub use crate::jobs::email::query::*;
+pub use crate::money::accounts::query::*;
 pub use crate::money::books::query::*;
 pub use crate::money::debts::query::unbacked_sats;
 pub use crate::money::exchange_rates::query::*;

@@ -1,5 +1,6 @@
 //! Selling from machines: products, prices, stock, and each sale from quote to receipt.
 
+pub(crate) mod baskets;
 pub(crate) mod cash;
 pub(crate) mod catalogue;
 pub(crate) mod conditions;

@@ -51,7 +51,7 @@ pub enum BackendSetting {
 #[derive(Debug, Clone, Deserialize)]
 pub struct Chain {
     /// Kind of the only one, or all of them.
-    pub backend: BackendSetting,
+    pub backend: Option<BackendSetting>,
     /// Seconds for which two backends may differ before payouts are held.
     pub disagree_grace_s: u64,
     /// Where the only one is.
@@ -72,15 +72,21 @@ impl Chain {
     /// The same as a list, the preferred one first.
     pub(crate) fn list(&self) -> Result<Vec<(String, Backend)>, ChainError> {
         Ok(match &self.backend {
-            BackendSetting::Only(kind) => vec![("chain.backend".to_owned(), {
+            None => {
+                return Err(unfit(
+                    "chain.backend",
+                    "is required, because the federation has a bitcoin wallet",
+                ));
+            }
+            Some(BackendSetting::Only(kind)) => vec![("chain.backend".to_owned(), {
                 let mut only = self.only.clone();
                 only.kind.clone_from(kind);
                 only.backend("chain")?
             })],
-            BackendSetting::Rows(_) if self.only.url.is_some() => {
+            Some(BackendSetting::Rows(_)) if self.only.url.is_some() => {
                 return Err(unfit("chain.url", "belongs into a row of chain.backend"));
             }
-            BackendSetting::Rows(rows) => {
+            Some(BackendSetting::Rows(rows)) => {
                 let keyed = rows.iter().enumerate().map(|(index, row)| {
                     let key = format!("chain.backend[{index}]");
                     row.backend(&key).map(|backend| (key, backend))
@@ -95,7 +101,7 @@ impl Chain {
     /// URL of the simulated chain, if that is the preferred backend.
     #[must_use]
     pub fn simulated(&self) -> Option<&str> {
-        let (kind, url) = match &self.backend {
+        let (kind, url) = match self.backend.as_ref()? {
             BackendSetting::Only(kind) => (kind, &self.only.url),
             BackendSetting::Rows(rows) => rows.first().map(|row| (&row.kind, &row.url))?,
         };
@@ -189,10 +195,10 @@ const ROW: &[Key] = &[
 
 /// The keys of `[chain]`.
 pub(super) const KEYS: [Key; 10] = [
-    Key::required(
+    Key::optional(
         "chain.backend",
         Kind::ChoiceOrTables(KINDS, ROW),
-        "The bitcoin backend, whose place the keys below say; or rows [[chain.backend]] in order \
+        "Required if the federation has a wallet. The bitcoin backend, whose place the keys below say; or rows [[chain.backend]] in order \
          of preference, each with all its keys.",
     ),
     Key::optional("chain.url", Kind::Text, URL),

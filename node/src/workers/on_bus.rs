@@ -1,32 +1,31 @@
 //! The workers that follow the bus. They run inside the node by default; [`run_worker`] runs one in
 //! a process of its own, for `dctrl-node effect`.
 
-use std::{future::Future, path::PathBuf, str::FromStr, sync::Arc, time::Duration};
-
-use bitcoin::Network;
-use dctrl_auth::Identity;
-use dctrl_bitcoin::{
-    Backends, Board, ChainError, Hash,
-    notifier::{self as chain_notifier, ChainNotifierConfig},
-    payout::{self, PayoutConfig},
+use std::{
+    future::Future,
+    path::PathBuf,
+    sync::{Arc, OnceLock},
 };
+
+use dctrl_auth::Identity;
+use dctrl_bitcoin::{Board, ChainError};
 use dctrl_client::follow::{Federation, FederationError, Rosters, RostersError};
 use dctrl_client::subscriber::{Common, Seat};
 use dctrl_client::worker::Running;
 use dctrl_engine::{membership::Membership, stopping::Shutdown};
 use dctrl_host::clock;
 use dctrl_ledger::query;
-use dctrl_lightning::invoice_worker;
 use dctrl_proto::v1::{ActorLag, NodeRoster, Policy};
 use dctrl_store::Store;
 use dctrl_workers::{
     deadlines::{self, DeadlineHandle},
     event_logger::{self, EventLoggerConfig},
-    exchange_rates::{self, FixedRate, FixedRateError, Limits, PriceNotifierConfig},
+    exchange_rates::FixedRateError,
     machine::{self, Alerts, MachineNotifierConfig},
 };
 use thiserror::Error;
 
+use super::bitcoin::{BitcoinWorkers, start_when_decided};
 use crate::{
     config::{Config, PriceSourceError},
     lightning, log_folder,
@@ -86,7 +85,8 @@ pub(crate) struct BusWorkers {
     running: Vec<Running>,
     deadlines: DeadlineHandle,
     alerts: Alerts,
-    chain: Board,
+    /// Empty while the federation has no wallet.
+    chain: Arc<OnceLock<Board>>,
     rosters: Rosters,
     seat: Seat,
 }
@@ -95,7 +95,7 @@ impl BusWorkers {
     /// How each bitcoin backend stands, one sentence each.
     pub(crate) fn chain(&self) -> Arc<dyn Fn() -> Vec<String> + Send + Sync> {
         let board = self.chain.clone();
-        Arc::new(move || board.sentences())
+        Arc::new(move || board.get().map(Board::sentences).unwrap_or_default())
     }
 
     /// Notifies the deadline worker when consensus time alone changes something.
@@ -127,7 +127,7 @@ impl BusWorkers {
             for health in &healths {
                 sentences.extend(health.troubles());
             }
-            sentences.extend(chain.troubles());
+            sentences.extend(chain.get().into_iter().flat_map(Board::troubles));
             sentences
         })
     }
@@ -169,10 +169,8 @@ struct Nodes {
 /// What all workers of one node share.
 struct Settings<'a> {
     config: &'a Config,
-    membership: &'a Membership,
     common: Common,
     policy: Policy,
-    backends: Backends,
 }
 
 /// Starts all workers of a node.
@@ -195,29 +193,38 @@ pub(crate) fn start(
     let nodes = Nodes {
         me: all.position(|node| node.curve_public == curve_public),
         federation,
-        seat: Arc::new(move || query::seat_of(&store.snapshot(), &key)),
+        seat: {
+            let store = store.clone();
+            Arc::new(move || query::seat_of(&store.snapshot(), &key))
+        },
     };
     let mut settings = Settings::new(config, membership, identity, context, ROSTERS_FILE, nodes)?;
     // What operators have decided since the genesis.
-    settings.policy = decided.policy.unwrap_or_default();
+    settings.policy = decided.policy.clone().unwrap_or_default();
     // It may know more than was reported when the workers ran last.
     settings.common.rosters.learn(&roster);
     let (machine, alerts) = settings.machine()?;
     let (deadline_worker, deadlines) = deadlines::start(settings.common.clone())?;
-    let mut running = vec![
-        settings.log()?,
-        settings.chain()?,
-        settings.price()?,
-        machine,
-        deadline_worker,
-    ];
-    running.extend(settings.payout()?);
-    running.extend(settings.lightning()?);
+    let (mut running, chain) = (
+        vec![settings.log()?, machine, deadline_worker],
+        Arc::new(OnceLock::new()),
+    );
+    let common = settings.common.clone();
+    if membership.genesis.has_wallet() {
+        running.extend(BitcoinWorkers::new(config, decided, common)?.start(&chain)?);
+    } else {
+        running.push(start_when_decided(
+            config.clone(),
+            common,
+            store,
+            Arc::clone(&chain),
+        )?);
+    }
     Ok(BusWorkers {
         running,
         deadlines,
         alerts,
-        chain: settings.backends.board(),
+        chain,
         rosters: settings.common.rosters,
         seat: settings.common.seat,
     })
@@ -258,9 +265,11 @@ fn start_one(kind: WorkerKind, config: &Config) -> Result<Running, RunError> {
         seat: Arc::new(move || me.map(u32::from)),
     };
     let settings = Settings::new(config, &membership, &identity, &context, &name, nodes)?;
+    let bitcoin =
+        || BitcoinWorkers::new(config, membership.genesis.clone(), settings.common.clone());
     Ok(match kind {
-        WorkerKind::Chain => settings.chain()?,
-        WorkerKind::Price => settings.price()?,
+        WorkerKind::Chain => bitcoin()?.chain()?,
+        WorkerKind::Price => bitcoin()?.price()?,
         WorkerKind::Machine => settings.machine()?.0,
         WorkerKind::Log => settings.log()?,
     })
@@ -269,7 +278,7 @@ fn start_one(kind: WorkerKind, config: &Config) -> Result<Running, RunError> {
 impl<'a> Settings<'a> {
     fn new(
         config: &'a Config,
-        membership: &'a Membership,
+        membership: &Membership,
         identity: &Arc<Identity>,
         context: &zmq::Context,
         name: &str,
@@ -286,7 +295,6 @@ impl<'a> Settings<'a> {
         )?;
         Ok(Self {
             config,
-            membership,
             common: Common {
                 context: context.clone(),
                 rosters,
@@ -300,7 +308,7 @@ impl<'a> Settings<'a> {
                 seat: nodes.seat,
                 clock: Arc::new(clock::now_ms),
             },
-            backends: config.chain.backends()?,
+
             policy: membership.genesis.policy.clone().unwrap_or_default(),
         })
     }
@@ -321,63 +329,6 @@ impl<'a> Settings<'a> {
             heartbeat_ms_max: u64::from(self.policy.heartbeat_ms_max),
         };
         Ok(machine::start(self.common.clone(), config)?)
-    }
-
-    fn price(&self) -> Result<Running, WorkersError> {
-        let price = &self.config.price;
-        let fixed = price.fixed.iter().map(|text| FixedRate::from_str(text));
-        let config = PriceNotifierConfig {
-            fixed: fixed.collect::<Result<_, _>>()?,
-            sources: price.sources()?,
-            poll_every: Duration::from_secs(price.poll_s),
-            limits: Limits {
-                age_ms_max: price.age_ms_max,
-                spread_bps_max: price.spread_bps_max,
-            },
-            agreed_age_ms_max: u64::from(self.policy.price_age_ms_max),
-        };
-        Ok(exchange_rates::start(self.common.clone(), config)?)
-    }
-
-    /// Where the genesis allows payouts.
-    fn payout(&self) -> Result<Option<Running>, WorkersError> {
-        if self.membership.genesis.payouts.is_none() {
-            return Ok(None);
-        }
-        let config = PayoutConfig::new(self.backends.clone(), self.chain_genesis()?);
-        Ok(Some(payout::start(self.common.clone(), config)?))
-    }
-
-    /// Where the settings name a Lightning node.
-    fn lightning(&self) -> Result<Option<Running>, WorkersError> {
-        let genesis = &self.membership.genesis;
-        let Some(kind) = lightning::kind(self.config, &genesis.network)? else {
-            return Ok(None);
-        };
-        let config = invoice_worker::Config {
-            kind,
-            name: genesis.name.clone(),
-            low_sats: self.config.lightning.low_sats,
-        };
-        let started = invoice_worker::start(self.common.clone(), config);
-        Ok(Some(started.map_err(dctrl_workers::StartError::from)?))
-    }
-
-    fn chain_genesis(&self) -> Result<Hash, WorkersError> {
-        let hash = self.membership.genesis.chain_genesis_hash.as_slice();
-        <[u8; 32]>::try_from(hash)
-            .map(Hash)
-            .map_err(|_| WorkersError::Network("chain_genesis_hash has not 32 bytes".into()))
-    }
-
-    fn chain(&self) -> Result<Running, WorkersError> {
-        let genesis = &self.membership.genesis;
-        let network = Network::from_str(&genesis.network)
-            .map_err(|error| WorkersError::Network(error.to_string()))?;
-        let hash = self.chain_genesis()?;
-        let mut config = ChainNotifierConfig::new(self.backends.clone(), network, hash);
-        config.cursor = Some(self.file(log_folder::CURSOR));
-        Ok(chain_notifier::start(self.common.clone(), config)?)
     }
 }
 

@@ -11,7 +11,7 @@ use crate::{
     community::{self, contracts},
     federation::visits,
     identity::{keys, pairing::PairingRequest, recovery, session},
-    money::tab,
+    money::{my_balance, tab},
     vending::purchases,
 };
 
@@ -46,7 +46,8 @@ pub(crate) async fn page(
         (offers::to_answer(&user).await?)
         (contracts::to_sign(&user).await?)
         (my_dues::summary(&user).await?)
-        (tab::section(&user, guest.is_some()).await?)
+        (my_balance::summary(&user).await?)
+        @if user.site().has_wallet() { (tab::section(&user, guest.is_some()).await?) }
         @if guest.is_none() { (visits::summary(&user).await?) }
         (fobs::summary(&user).await?)
         (purchases::section(&user, member).await?)
@@ -55,7 +56,7 @@ pub(crate) async fn page(
         @if !user.is_limited() { (keys::ask_code(code.is_some())) }
         div class="acts" {
             (data_copy::link(&user, &member.id))
-            a class="act third" href="/me/claim" { (t!("common-redeem-claim-code")) }
+            @if user.site().has_wallet() { a class="act third" href="/me/claim" { (t!("common-redeem-claim-code")) } }
             a class="act third" href="/me/actions" { (t!("common-more-actions")) }
         }
         (session::sign_out_button(&user))
@@ -66,8 +67,8 @@ pub(crate) async fn page(
 fn status_notice(member: &Member) -> Markup {
     let word = match member.status() {
         MemberStatus::Active => return html! {},
-        MemberStatus::Suspended => "Your membership is suspended. What is on your tab stays yours.",
-        _ => "You have left. What is on your tab stays yours.",
+        MemberStatus::Suspended => "Your membership is suspended. Your balance stays yours.",
+        _ => "You have left. Your balance stays yours.",
     };
     html! { p class="fault" role="status" { (word) " Ask an operator." } }
 }

@@ -324,6 +324,7 @@ fn genesis() -> Genesis {
                 minor_units: 250,
                 decimals: None,
             })),
+            ..Default::default()
         }],
         policy: Some(Policy {
             quote_ms: 900_000,

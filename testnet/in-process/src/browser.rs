@@ -79,6 +79,13 @@ impl Browser {
         }
     }
 
+    /// Where all links of the page lead.
+    #[must_use]
+    pub fn links(&self) -> Vec<String> {
+        let links = self.document.find_all(|element| element.name == "a").into_iter();
+        links.filter_map(|link| link.attribute("href")).map(str::to_owned).collect()
+    }
+
     /// Fills in and submits the only form that has this button and these fields.
     ///
     /// A field is named by its label, by how that begins, or, if labels repeat, by its `name`. A

@@ -60,7 +60,8 @@ pub(crate) fn reduced(raw: &Transaction) -> dctrl_bitcoin::Transaction {
 
 /// One address of the wallet.
 pub(crate) struct Leaf {
-    /// By copayer.
+ pub(crate) threshold: usize,
+ /// By copayer.
     pub(crate) secrets: Vec<SecretKey>,
     pub(crate) keys: Vec<PublicKey>,
     /// The witness script.
@@ -77,17 +78,24 @@ pub(crate) struct Keys {
     /// With its checksum.
     pub(crate) descriptor: String,
     chains: Vec<[Xpriv; 2]>,
+/// The wallet that this one has replaced, which keeps the indexes below these, by chain.
+earlier: Option<(Rc<Keys>, [u32; 2])>,
     leaves: RefCell<BTreeMap<(u32, u32), Rc<Leaf>>>,
 }
 
 impl Keys {
     /// A wallet of `threshold` of `copayers`.
     pub(crate) fn new(threshold: usize, copayers: usize) -> Self {
+        Self::of_generation(threshold, copayers, 0)
+    }
+
+    /// The wallet after so many changes. The first copayer keeps their key, and the others get new ones.
+    pub(crate) fn of_generation(threshold: usize, copayers: usize, generation: usize) -> Self {
         let curve = Secp256k1::new();
         let path = DerivationPath::from_str(ACCOUNT).expect("a path");
         let (mut fingerprints, mut chains, mut texts) = (Vec::new(), Vec::new(), Vec::new());
         for number in 0..copayers {
-            let byte = u8::try_from(number + 1).expect("few copayers");
+            let byte = u8::try_from(number + 1 + number.min(1) * generation * copayers).expect("few copayers");
             let master = Xpriv::new_master(Network::Regtest, &[byte; 32]).expect("a seed");
             let account = master.derive_priv(&curve, &path).expect("a key");
             let child = |chain| {
@@ -107,13 +115,23 @@ impl Keys {
             threshold,
             fingerprints,
             descriptor: format!("{text}#{sum}"),
-            chains,
-            leaves: RefCell::default(),
-        }
+            chains, earlier: None, leaves: RefCell::default(), } }
+
+    /// The same wallet once it has replaced `earlier`, at these indexes.
+    pub(crate) fn after(self, earlier: Rc<Self>, ends: [u32; 2]) -> Self {
+        Self { earlier: Some((earlier, ends)), ..self }
+    }
+
+    /// Whether a copayer has, or had, the key with this fingerprint.
+    pub(crate) fn is_theirs(&self, copayer: usize, print: &[u8]) -> bool {
+        self.fingerprints[copayer] == print || self.earlier.iter().any(|(keys, _)| keys.is_theirs(copayer, print))
     }
 
     /// The address of a chain with an index.
     pub(crate) fn leaf(&self, chain: u32, index: u32) -> Rc<Leaf> {
+        if let Some((earlier, ends)) = &self.earlier && index < ends[usize::from(chain == CHANGE)] {
+            return earlier.leaf(chain, index);
+        }
         if let Some(leaf) = self.leaves.borrow().get(&(chain, index)) {
             return Rc::clone(leaf);
         }
@@ -138,8 +156,7 @@ impl Keys {
             .push_int(number(sorted.len()))
             .push_opcode(OP_CHECKMULTISIG)
             .into_script();
-        let leaf = Rc::new(Leaf {
-            secrets,
+        let leaf = Rc::new(Leaf { threshold: self.threshold, secrets,
             keys,
             output: script.to_p2wsh(),
             script,
@@ -183,7 +200,7 @@ impl Keys {
         let described = &psbt.inputs[input];
         let mut sources = described.bip32_derivation.values();
         let (_, path) =
-            sources.find(|(print, _)| print.to_bytes() == self.fingerprints[copayer])?;
+            sources.find(|(print, _)| self.is_theirs(copayer, print.as_bytes()))?;
         let mut steps = path.into_iter().rev().map(|step| u32::from(*step));
         let (index, chain) = (steps.next()?, steps.next()?);
         Some(Spent {
@@ -204,7 +221,7 @@ impl Keys {
         };
         if *script != spent.leaf.script.as_bytes()
             || !dummy.is_empty()
-            || signatures.len() != self.threshold
+            || signatures.len() != spent.leaf.threshold
         {
             return false;
         }
@@ -224,11 +241,11 @@ impl Keys {
     }
 
     /// The witness of these signatures, by key.
-    pub(crate) fn witness(&self, leaf: &Leaf, by: &BTreeMap<PublicKey, Vec<u8>>) -> Vec<Vec<u8>> {
+    pub(crate) fn witness(leaf: &Leaf, by: &BTreeMap<PublicKey, Vec<u8>>) -> Vec<Vec<u8>> {
         let mut sorted: Vec<(&PublicKey, &Vec<u8>)> = by.iter().collect();
         sorted.sort_by_key(|(key, _)| key.inner.serialize());
         let mut witness = vec![Vec::new()];
-        let first = sorted.into_iter().take(self.threshold);
+        let first = sorted.into_iter().take(leaf.threshold);
         witness.extend(first.map(|(_, signature)| signature.clone()));
         witness.push(leaf.script.to_bytes());
         witness

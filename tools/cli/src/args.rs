@@ -175,6 +175,9 @@ pub enum Command {
     /// Choose who can open a door, and see who came in
     #[command(subcommand)]
     Doors(DoorsCommand),
+    /// Keep members' balances in a site's own currency
+    #[command(subcommand)]
+    Accounts(crate::commands::accounts::AccountsCommand),
     /// Hand out and block key fobs, and set spending limits
     #[command(subcommand)]
     Fobs(FobsCommand),

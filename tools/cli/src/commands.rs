@@ -1,5 +1,6 @@
 //! The commands, a file for each.
 
+pub mod accounts;
 pub mod action;
 pub mod actions;
 pub mod addons;

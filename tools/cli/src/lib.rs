@@ -78,7 +78,7 @@ pub async fn run(cli: Cli) -> Result<(), Failure> {
         Command::Db(command) => return db::run(&command, global.json),
         Command::Lightning(command) => return lightning::run(&global, command).await,
         Command::Log(command) => return db::log(&command),
-        Command::Wallet(command) => return wallet::run(&global, command),
+        Command::Wallet(command) => return wallet::run(&global, command).await,
         Command::Federation(command) => return federation::run(&global, command).await,
         Command::Completions { shell } => return completions(shell),
         Command::Manual { share } => {
@@ -127,6 +127,7 @@ async fn ask(context: &mut Context, asked: Command) -> Result<(), Failure> {
         Command::Slots(command) => slots::run(context, command).await,
         Command::Stock(command) => stock::run(context, command).await,
         Command::Doors(command) => doors::run(context, command).await,
+        Command::Accounts(it) => commands::accounts::run(context, it).await,
         Command::Fobs(command) => fobs::run(context, command).await,
         Command::Vend(command) => vend::run(context, command).await,
         Command::Vends(command) => vends::run(context, command).await,

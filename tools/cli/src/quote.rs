@@ -101,7 +101,7 @@ pub async fn certified(
             "no node sent the certified quote".to_owned(),
         ));
     };
-    check_address(context.genesis()?, vend.address_index, &vend.address)?;
+    check_issued(context, vend.address_index, &vend.address).await?;
     Ok(Some(Answered {
         reply: Quote {
             uri: money::unified(&vend.address, vend.price_sats, vend.bolt11()),
@@ -115,8 +115,25 @@ pub async fn certified(
     }))
 }
 
+/// An address that a quorum has just signed must be of the genesis's wallet, or of the one that has
+/// been decided on since.
+pub(crate) async fn check_issued(
+    context: &Context,
+    index: u32,
+    given: &str,
+) -> Result<(), Failure> {
+    if check_address(context.genesis()?, index, given).is_ok() {
+        return Ok(());
+    }
+    check_address(
+        &crate::commands::payout::with_current_wallet(context).await?,
+        index,
+        given,
+    )
+}
+
 /// The address must be the wallet's own at its index.
-pub(crate) fn check_address(genesis: &Genesis, index: u32, given: &str) -> Result<(), Failure> {
+fn check_address(genesis: &Genesis, index: u32, given: &str) -> Result<(), Failure> {
     let wrong = |message: String| Failure::Unverified {
         rule: "quote.address",
         message,

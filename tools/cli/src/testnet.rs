@@ -38,6 +38,9 @@ pub struct InitArgs {
     /// Folder to fill; it must be empty or not exist
     #[arg(long, default_value = "testnet-data")]
     pub dir: PathBuf,
+    /// Found it without bitcoin: no wallet, copayers, backend or exchange rate
+    #[arg(long)]
+    pub no_bitcoin: bool,
     /// Number of nodes
     #[arg(long, default_value = "4", value_parser = clap::value_parser!(u16).range(1..=i64::from(NODES_MAX)))]
     pub nodes: u16,

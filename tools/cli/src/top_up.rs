@@ -12,7 +12,7 @@ use crate::{
     failure::Failure,
     follow::{Wanted, follow},
     output::Answered,
-    quote::{FRAME_TIMEOUT, check_address},
+    quote::{FRAME_TIMEOUT, check_issued},
     submit::{Outcome, describe},
     verify::Signatures,
 };
@@ -68,7 +68,7 @@ pub async fn show(
         .await
         .map_err(|_| missing())??;
     let (top_up, signatures) = found.ok_or_else(missing)?;
-    check_address(context.genesis()?, top_up.address_index, &top_up.address)?;
+    check_issued(context, top_up.address_index, &top_up.address).await?;
     let certified = Certified {
         uri: format!("bitcoin:{}", top_up.address),
         top_up,

@@ -160,12 +160,12 @@ fn what_waits_for_the_federation_is_bounded() {
     }
     assert_eq!(bench.machine.pending.len(), PENDING_MAX);
     for value in 0..5_000 {
-        bench.input(Input::Sensed(Report {
+        bench.input(Input::Sensed(Box::new(Report {
             sensor: "tilt".to_owned(),
             value,
             observed_at_ms: 0,
             ..Report::default()
-        }));
+        })));
     }
     assert_eq!(bench.machine.durable().reports.len(), durable::REPORTS_MAX);
 }

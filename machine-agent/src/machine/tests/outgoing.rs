@@ -63,12 +63,12 @@ fn a_receipt_signed_while_the_wall_clock_was_far_ahead_is_signed_again_in_time()
     // The power goes in mid-pulse, and the battery of the clock with it.
     let mut bench = bench.restart();
     bench.now.wall_ms += 10 * 365 * 24 * 3_600_000;
-    bench.input(Input::Sensed(Report {
+    bench.input(Input::Sensed(Box::new(Report {
         sensor: "door".to_owned(),
         value: 1,
         observed_at_ms: 0,
         ..Report::default()
-    }));
+    })));
     bench.boot();
     bench.pass(60_000);
     let now_ms = bench.machine.action_time(bench.now);
@@ -84,12 +84,12 @@ fn a_receipt_signed_while_the_wall_clock_was_far_ahead_is_signed_again_in_time()
 fn sensor_reports_are_numbered_and_each_arrives_once_in_order_after_an_outage() {
     let mut bench = Bench::ready();
     for value in 0..50 {
-        bench.input(Input::Sensed(Report {
+        bench.input(Input::Sensed(Box::new(Report {
             sensor: "door".to_owned(),
             value,
             observed_at_ms: 77,
             ..Report::default()
-        }));
+        })));
     }
     let mut bench = bench.restart();
     bench.boot();
@@ -134,10 +134,10 @@ fn a_newer_order_never_pushes_out_a_receipt_that_was_not_applied() {
 #[test]
 fn a_sensor_whose_name_is_no_id_does_not_hold_up_the_reports() {
     let mut bench = Bench::ready();
-    bench.input(Input::Sensed(Report {
+    bench.input(Input::Sensed(Box::new(Report {
         sensor: "Tür 1".repeat(9),
         ..Report::default()
-    }));
+    })));
     let sent: MachineReport = bench.last("machine.report").unwrap();
     assert_eq!(sent.sensor, "t-r-1".repeat(9)[..32]);
 }

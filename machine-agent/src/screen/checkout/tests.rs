@@ -4,6 +4,8 @@ use bitcoin::Network;
 use bitcoin::bip32::{Xpriv, Xpub};
 use bitcoin::secp256k1::Secp256k1;
 
+use dctrl_wallet::Wallet;
+
 use super::*;
 
 const AT: Position = Position {
@@ -35,7 +37,12 @@ pub(in crate::screen) fn wallet(seed: u8) -> Wallet {
 }
 
 pub(in crate::screen) fn checkout(folder: &tempfile::TempDir) -> Checkout {
-    Checkout::new(&"m1".into(), wallet(1), folder.path(), at(0))
+    let descriptor = wallet(1).descriptor(Chain::Payments).unwrap();
+    let wallets = Wallets::parse(
+        "regtest",
+        [(descriptor.as_str(), [u32::MAX; 2])].into_iter(),
+    );
+    Checkout::new(&"m1".into(), wallets.unwrap(), folder.path(), at(0))
 }
 
 /// What is shown has been there for a while.

@@ -52,6 +52,7 @@ impl Inside {
 
 impl ScreenState {
     pub(in crate::screen) fn set_up(&self, config: &Config) {
+        self.lock().shop.is_fridge = config.is_fridge();
         self.lock().ways = Ways {
             is_door: config.is_door(),
             takes_fobs: config.fob_key.is_some(),
@@ -78,6 +79,9 @@ impl ScreenState {
 
     /// A fob was read. Whoever holds it there once more while the can falls pays for no other.
     pub(crate) fn tap(&self, tap: Tap) {
+        if self.tap_basket(&tap) {
+            return;
+        }
         let mut inside = self.lock();
         inside.touched_ms = inside.now().boot_ms;
         let counts =
@@ -142,8 +146,15 @@ impl ScreenState {
     /// A sentence about fob or cash for the scene of this moment; may be empty.
     pub(in crate::screen) fn hint(&self) -> String {
         let inside = self.lock();
+        let is_only_way = inside.unpaid().is_some_and(|vend| !vend.takes_bitcoin());
         let offer = match (inside.ways.takes_fobs, inside.ways.takes_cash) {
             _ if inside.unpaid().is_none() || inside.ways.pad.prompt().is_some() => "",
+            (true, true) if is_only_way => "Hold your fob to the reader, or put in cash.",
+            (true, false) if is_only_way => "Hold your fob to the reader.",
+            (false, true) if is_only_way => "Put in coins or notes.",
+            (false, false) if is_only_way => {
+                "This machine takes no payment. Buy from it on your phone."
+            }
             (true, true) => "You can also pay with cash, or with your fob.",
             (true, false) => "You can also pay with your fob.",
             (false, true) => "You can also pay with cash.",

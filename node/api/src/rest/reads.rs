@@ -8,10 +8,10 @@ use dctrl_proto::v1::{
     GetContractRequest, GetDagRequest, GetFacts, GetGenesisRequest, GetInventoryRequest,
     GetMembershipRequest, GetPayoutRequest, GetPersonalDataRequest, GetPickListRequest,
     GetPricesRequest, GetProductRequest, GetPromisesRequest, GetProofRequest, GetReportRequest,
-    GetRosterChain, GetStatusRequest, GetTabRequest, GetVendRequest, ListContractsRequest,
-    ListFobsRequest, ListMembershipsRequest, ListMessagesRequest, ListNodesRequest,
-    ListPassagesRequest, ListPresentRequest, ListPromiseListsRequest, ListRequest,
-    ListWebhooksRequest, Refusal, SearchRequest, dctrl_server::Dctrl,
+    GetRosterChain, GetStatusRequest, GetTabRequest, GetVendRequest, ListAccountsRequest,
+    ListContractsRequest, ListFobsRequest, ListMembershipsRequest, ListMessagesRequest,
+    ListNodesRequest, ListPassagesRequest, ListPresentRequest, ListPromiseListsRequest,
+    ListRequest, ListWebhooksRequest, Refusal, SearchRequest, dctrl_server::Dctrl,
 };
 use serde::Serialize;
 use serde_json::Value;
@@ -70,6 +70,7 @@ pub(crate) const READS: &[Read] = reads! {
     "/products/{id}" GetProduct GetProductRequest get_product;
     "/machines" ListMachines ListRequest list_machines;
     "/machines/{machine_id}/passages" ListPassages ListPassagesRequest list_passages;
+    "/accounts" ListAccounts ListAccountsRequest list_accounts;
     "/fobs" ListFobs ListFobsRequest list_fobs;
     "/pick-list" GetPickList GetPickListRequest get_pick_list;
     "/caller" GetCaller GetCallerRequest get_caller;

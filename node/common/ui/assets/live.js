@@ -125,9 +125,26 @@ function send(event) {
   renew(() => fetch(form.action, { method: "POST", body }));
 }
 
+/** What a barcode scanner has typed so far, and when it typed last. */
+let scanned = { code: "", at: 0 };
+
+/**
+ * A barcode scanner is a keyboard that types fast, and ends with Enter.
+ * @param {KeyboardEvent} event
+ */
+function scan(event) {
+  const code = event.timeStamp - scanned.at < 300 ? scanned.code : "";
+  scanned = { code: /^[\dA-Za-z-]$/.test(event.key) ? code + event.key : code, at: event.timeStamp };
+  if (event.key !== "Enter" || code.length < 4) return;
+  scanned.code = "";
+  event.preventDefault();
+  renew(() => fetch("/scan", { method: "POST", body: new URLSearchParams({ code }) }));
+}
+
 if (main.dataset.live) listen(main.dataset.live);
 if (isScreen) {
   document.addEventListener("keydown", step);
+  document.addEventListener("keydown", scan);
   document.addEventListener("submit", send);
 }
 setInterval(countDown, 500);

@@ -82,6 +82,30 @@ action-file-remove = Remove a file
     .done = Removed the file { $name }.
 action-fob-add = Give out a fob
     .done = Gave the fob to { $member_id }.
+action-account-terms = Set the limits of balances
+    .done = The balances' limits are saved.
+action-account-deposit = Pay in or out
+    .done = The payment is booked.
+action-account-correct = Correct the balance
+    .done = The correction is booked.
+action-account-open = Enter an opening balance
+    .done = The opening balance is booked.
+action-account-limit = Change the credit limit
+    .done = The credit limit is saved.
+action-account-convert = Top up with bitcoin
+    .done = Your balance is topped up.
+action-account-pay-dues = Pay dues from the balance
+    .done = The dues are paid from the balance.
+action-account-pay-share = Record a paid share
+    .done = The share is booked as paid.
+action-sale-take = Pay for goods from a fridge
+    .done = It is paid from your balance. Enjoy!
+action-sale-undo = Undo a purchase
+    .done = The purchase is undone, and the money is back on the balance.
+action-barcode-dismiss = Dismiss a barcode
+    .done = The barcode is dismissed.
+action-product-packaging = Set barcodes and deposit
+    .done = The barcodes and the deposit are saved.
 action-fob-allow = Use a fob at another site
     .done = The fob now works at that site too.
 action-fob-rekey = Move fobs to a new fob key
@@ -384,19 +408,33 @@ report-groups = Groups
 report-stock = Stock
 report-cash = Cash in machines
 report-chores = Chores
+report-books = The site's books
 report-settlement = Settlement between operators
 report-column-came = Joined
 report-column-went = Left
 report-column-pending-payment = First payment open
 report-column-grace = Late
-report-column-sales = Sales in sats
-report-column-dues-in-bitcoin = Dues paid in bitcoin, in sats
-report-column-dues-at-the-bank = Dues paid at the bank, in sats
-report-column-dues-billed = Dues billed, in sats
-report-column-sales-at-todays-rate = Sales at today's rate
-report-column-dues-received = Dues received
-report-column-dues-invoiced = Dues invoiced
-report-column-shares = Shares in sats
+report-column-sales = Sales
+report-column-dues-in-bitcoin = Dues paid in bitcoin
+report-column-dues-at-the-bank = Dues paid to the club
+report-column-dues-billed = Dues billed
+report-column-shares = Shares
+report-column-owed-by-sites = Shares owed by sites
+books-asset-cash = Cash
+books-asset-bank = Bank
+books-asset-bitcoin = Bitcoin received for balances
+books-asset-dues = Open dues
+books-liability-member = Members' balances
+books-liability-deposits = Bottle deposits
+books-liability-dues = Dues paid in advance
+books-liability-share = Shares owed
+books-liability-held = Purchases in progress
+books-equity-opening = Opening balances
+books-income-sales = Sales
+books-income-dues = Dues
+books-expense-shares = Shares of sales
+books-expense-corrections = Corrections
+books-expense-offline-losses = Lost on offline sales
 
 ## Words and sentences that several pages use
 
@@ -527,6 +565,7 @@ door-opened-by-phone = Opened by phone
 
 ## Report
 
+report-each-amount-is-in = Each amount is in the currency in which it was paid or is owed.
 report-total = Total
 report-reports-numbers = The report's numbers
 report-this-shows-rows-export = This shows { $shown } rows. The export has all { $count }.
@@ -539,6 +578,8 @@ field-this-is-not-json = This is not JSON: { $error }.
 
 ## To do
 
+to-do-somebody-scanned-unknown-barcode = Somebody scanned an unknown barcode at { $name }
+to-do-say-which-product-is = Say which product { $barcode } is.
 to-do-is-overdue-but-not = { $name } is overdue, but not locked out yet
 to-do-objects-to-invoice = { $name } objects to an invoice
 to-do-has-applied-for-membership = { $name } has applied for membership
@@ -590,6 +631,7 @@ listing-filters = Filters
 
 ## Menu
 
+menu-balances = Balances
 menu-members = Members
 menu-email = Email
 menu-dues = Dues
@@ -620,6 +662,8 @@ admin-your-role-at-does = Your role at { $site } does not allow this.
 
 ## Overview
 
+overview-members-need-balance-to = Members need a balance to buy from your machines.
+overview-includes-at-todays-rate = Includes { $sats } at today's rate
 overview-you-are-operator-of = You are an operator of the federation, but have no role at { $sites }. A site's own operator can give you one. You can also create a club of your own.
 overview-explorer = Explorer
 overview-no-decision-is-open = No decision is open.
@@ -669,6 +713,7 @@ admin-fobs-this-node-does-not = This node does not have the site's fob key.
 
 ## Bank
 
+bank-for-their-balance-not = For their balance, not for dues
 bank-what-you-skip-is = What you skip is not kept. It comes up again when you upload this statement again.
 bank-use-this-if-you = Use this if you have recorded the payments by hand, or if the rest of a statement is not dues.
 bank-no-statement-has-been = No statement has been booked completely yet.
@@ -812,6 +857,7 @@ fob-key-fob-key-in-this = The fob key in this node's vault is no key file.
 
 ## Import
 
+import-balances-in-this-list = The balances in this list are not imported. Switch on balances under Settings, and then import the list again.
 import-new-members-are-billed = New members are billed from the day in their row, and get their invoices by email. To bill from another day, open “How the columns were read”.
 import-save-your-member-list = Save your member list from the spreadsheet as CSV. It needs a row of headers, such as name, email, plan and date of joining.
 import-you-will-see-what = You will see what each row would do before anything is changed. Members who are here already are updated, not added twice.
@@ -949,6 +995,7 @@ member-this-erases-details-name = This erases the details, name, messages, fobs 
 
 ## Money
 
+money-bitcoin-tab = Bitcoin tab
 money-for-dues-that-were = For dues that were paid in cash. It pays the oldest open invoice first.
 money-they-owe = They owe { $amount }.
 money-they-have-paid-in = They have paid { $amount } in advance.
@@ -1018,6 +1065,7 @@ selected-changed-members =
 
 ## Settings
 
+settings-what-members-have-paid = What members have paid in, to spend at the fridge and at machines
 settings-create-club = Create a club
 settings-you-become-its-operator = You become its operator. This node keeps its members' personal data.
 settings-create = Create
@@ -1064,6 +1112,9 @@ posted-form-form-is-too-long = The form is too long, or broke off. A file can ha
 
 ## Decisions
 
+decisions-take-payments-into-wallet = Take payments into a wallet that several people control
+decisions-add-shared-wallet = Add a shared wallet
+decisions-do-it-even-if = Do it even if too few copayers are left to sign payouts
 decisions-nothing-that-this-version = nothing that this version knows
 decisions-has-lost-all-keys = { $member } has lost all keys, and signs with { $key } from then on
 decisions-machine-stands-at = machine { $id } stands at { $site }
@@ -1255,6 +1306,7 @@ sign-in-this-node-has-no = This node has no mail server. Whoever runs it can add
 
 ## Bitcoin
 
+bitcoin-wallet-and-copayers = Wallet and copayers
 bitcoin-still-with-operators-such = Still with operators, such as cash
 bitcoin-payout = Payout
 bitcoin-purpose = Purpose
@@ -1286,6 +1338,7 @@ claim-this-is-no-claim = This is no claim code. Was it cut off?
 
 ## Cover
 
+cover-are-still-in-earlier = { $sats } are still in an earlier wallet. Sweep them into the current one.
 cover-short = { $size } short
 cover-to-spare = { $size } to spare
 cover-operators-have-yet-to = Operators have yet to pay in { $part } of that.
@@ -1322,6 +1375,7 @@ cover-what-operators-owe = What operators owe
 
 ## Payout
 
+payout-this-moves-coins-into = This moves coins into the new wallet, whose first address is { $address }. Sign only if you have compared that address with its copayers.
 payout-bitcoin-network-has-seen = The bitcoin network has seen the transaction.
 payout-server-to-send-it = A server to send it
 payout-bitcoin-network-to-confirm = The bitcoin network to confirm it. That often takes an hour.
@@ -1446,6 +1500,7 @@ price-lists-write-percent-as-whole = Write the percent as a whole number.
 
 ## Products
 
+products-with-its-currency = with its currency
 products-sold-in = Sold in
 products-add-product = Add product
 products-there-are-no-products = There are no products yet.
@@ -1600,3 +1655,206 @@ webhook-sent-by-delivered = { $topics } · sent by { $senders } · { $delivered 
 ## List
 
 list-there-is-no-such = There is no such list
+
+## Seller
+
+seller-machine-cannot-sell-this = The machine cannot sell this now. You were not charged.
+seller-it-did-not-come = It did not come out, and you were not charged.
+
+## Offline
+
+offline-there-is-no-connection = There is no connection, and nothing can be sold without it. Try again later.
+offline-there-is-no-connection-and = There is no connection, and this fob cannot pay without it.
+offline-there-is-no-connection-and-this = There is no connection, and this product cannot be sold without it.
+offline-there-is-no-connection-until = There is no connection. Until it is back, this fob can spend { $left } more.
+
+## Basket page
+
+basket-page-your-balance-is-now = Your balance is now { $balance }.
+basket-page-it-is-booked-to = It is booked to your balance when the connection is back.
+basket-page-fob-is-read-one = The fob is read. One moment.
+basket-page-scan-or-tap-each = Scan or tap each empty bottle.
+basket-page-scan-barcode-or-tap = Scan a barcode, or tap a product.
+basket-page-choose-product = Choose a product.
+basket-page-hold-your-fob-to = Hold your fob to the reader to pay.
+basket-page-nothing-can-be-paid = Nothing can be paid here yet: this site keeps no balances.
+basket-page-return-empty-bottles = Return empty bottles
+basket-page-what-are-you-taking = What are you taking?
+basket-page-there-is-no-connection = There is no connection. You can still pay with your fob.
+basket-page-your-basket = Your basket
+basket-page-there-is-nothing-in = There is nothing in here yet.
+basket-page-back-to-products = Back to the products
+basket-page-includes-deposit = includes { $deposit } deposit
+basket-page-remove-one = Remove one: { $name }
+basket-page-qr-code-to-pay = A QR code to pay with your phone
+basket-page-or-scan-this-code = Or scan this code to pay with your phone.
+basket-page-pay-with-bitcoin = Pay with bitcoin
+basket-page-back = { $amount } back
+basket-page-done = Done
+basket-page-undo = Undo
+
+## Catalogue
+
+catalogue-plus-deposit = plus { $deposit } deposit
+
+## Shopping
+
+shopping-purchase-is-undone-please = The purchase is undone. Please put the goods back.
+shopping-there-is-no-deposit = There is no deposit on this product.
+shopping-this-barcode-is-not = This barcode is not known yet, and the staff are told. Please tap the product instead.
+shopping-machine-is-busy-try = The machine is busy. Try again.
+shopping-choose-something-first-then = Choose something first, then hold your fob to the reader.
+
+## Account
+
+account-empty-bottles-of =
+    { $count ->
+        [one] Empty bottle of { $name }
+       *[other] { $count } empty bottles of { $name }
+    }
+account-paid-in-in-cash = Paid in, in cash
+account-paid-out-in-cash = Paid out in cash
+account-paid-in-by-bank = Paid in by bank transfer
+account-paid-back-by-bank = Paid back by bank transfer
+account-paid-in-with = Paid in with { $sats }
+account-opening-balance = Opening balance
+account-correction = Correction: { $reason }
+account-with-deposit = { $goods }, with deposit
+account-refund = Refund: { $goods }
+account-share-of-sales = Share of sales
+
+## Vend
+
+vend-was-paid-from-your = { $amount } was paid from your balance. Enjoy!
+vend-you-are-not-charged = You are not charged for it: { $amount } is back on your balance.
+vend-nothing-was-paid = Nothing was paid.
+
+## Wallet
+
+wallet-choose-bitcoin-network = Choose the bitcoin network.
+wallet-choose-whose-each-key = Choose whose each key is.
+wallet-key-of-is-private = The key of { $name } is a private key. They have to make a new one, since it is no longer secret, and send only the public key.
+wallet-key-of-cannot-be = The key of { $name } cannot be read. It begins with a fingerprint and a path in square brackets, followed by the extended public key.
+wallet-key-of-is-for = The key of { $name } is for another network.
+wallet-or-their-key-is = { $name } or their key is in the list twice. Each copayer needs a key of their own.
+wallet-wallet-needs-at-least = A wallet needs at least two copayers.
+wallet-payout-can-need-1 = A payout can need 1 to { $all } signatures.
+wallet-replace-wallet = Replace the wallet
+wallet-add-bitcoin-wallet = Add a bitcoin wallet
+wallet-download-descriptor = Download descriptor
+wallet-current-wallet = The current wallet
+wallet-signatures-for-payout = Signatures for a payout
+wallet-first-address = First address
+wallet-bitcoin-with-real-money = Bitcoin, with real money
+wallet-signet-for-testing = Signet, for testing
+wallet-testnet4-for-testing = Testnet4, for testing
+wallet-regtest-on-your-own = Regtest, on your own computer
+wallet-each-copayer-makes-multisignature = Each copayer makes a multisignature key (native segwit, P2WSH) in their own wallet, such as Sparrow or a hardware wallet, and sends you its public part. Paste those here. To remove a copayer, empty both of their fields.
+wallet-before-you-propose-wallet = Before you propose the wallet, every operator has to set a bitcoin backend and a source of exchange rates on their node. No address is given out until the nodes see bitcoin's blocks.
+wallet-network = Network
+wallet-copayer = Copayer { $number }
+wallet-public-key-of-copayer = Public key of copayer { $number }
+wallet-signatures-that-payout-needs = Signatures that a payout needs
+wallet-show-first-address = Show the first address
+wallet-step-1-of-4 = Step 1 of 4: collect the copayers' keys
+wallet-every-copayer-sees-this = Every copayer sees this address in their own wallet
+wallet-of-these-copayers-will = { $needed } of these copayers will have to sign each payout: { $names }.
+wallet-with-one-signature-any = With one signature, any copayer can take all the money alone.
+wallet-if-single-copayer-loses = If a single copayer loses their key, the money is lost.
+wallet-each-of-them-imports = Each of them imports this descriptor into their own wallet, and keeps a copy. Without it, the keys alone cannot recover the money.
+wallet-as-qr-code = As a QR code
+wallet-descriptor-as-qr-code = The descriptor as a QR code
+wallet-their-wallet-then-has = Their wallet then has to show this as its first address. Compare it in person or by phone.
+wallet-wallet-is-used-as = The wallet is used as soon as more than half of the operators have approved it on the page Federation. Payments to older addresses still count.
+wallet-propose-this-wallet = Propose this wallet
+wallet-step-2-of-4 = Step 2 of 4: compare the first address
+wallet-step-3-of-4 = Step 3 of 4: approve it
+wallet-change-keys = Change the keys
+wallet-sweep-old-wallet = Sweep the old wallet
+wallet-are-still-in-earlier = { $sats } are still in an earlier wallet, and payouts cannot spend them there. A sweep moves them. It is approved like any payout, and the old wallet's copayers sign it.
+wallet-propose-sweep = Propose the sweep
+wallet-step-4-of-4 = Step 4 of 4: sweep the old coins
+wallet-new-wallet-cannot-be = The new wallet cannot be read.
+wallet-payments-go-to-new = Payments go to a new bitcoin wallet on the network “{ $network }”. A payout needs the signatures of { $needed } of its { $all } copayers.
+wallet-its-first-address-is = Its first address is { $address }. Approve only if the copayers see the same one in their own wallets.
+wallet-is-copayer-with-key = { $member } is a copayer, with the key { $key }.
+wallet-warning-after-this-payouts = Warning: after this, payouts could no longer be approved and signed. They need { $needed } copayers, and { $left } would be left. Replace the wallet and sweep its coins first.
+wallet-payouts-need-copayers-but = Payouts need { $needed } copayers, but only { $left } can still approve and sign. Give a former copayer the role back, so that the wallet can be replaced and swept.
+
+## My dues
+
+my-dues-pay-from-my-balance = Pay { $amount } from my balance
+my-dues-please-pay-treasurer = Please pay the treasurer.
+
+## Accounts
+
+accounts-members-can-have-balance = Members can have a balance in your own currency. They top it up in cash or by bank transfer, and pay from it at the fridge, at machines and for dues.
+accounts-statement = Statement
+accounts-below-zero = Below zero
+accounts-members-have = Members have
+accounts-site-owes-them-this = The site owes them this.
+accounts-members-owe = Members owe
+accounts-bought-on-credit = Bought on credit
+accounts-cash-taken-in = Cash taken in
+accounts-see-books = See the books
+accounts-to-blocked-fobs-or = To blocked fobs, or beyond the allowance
+accounts-shares-of-sales-that = Shares of sales that the site owes
+accounts-limits = Limits
+accounts-limits-of-balances = Limits of balances
+accounts-switch-on-balances = Switch on balances
+accounts-name-currency-such-as = Name the currency, such as EUR.
+accounts-credit-limit = Credit limit: { $amount }
+accounts-this-site-keeps-no = This site keeps no balances.
+accounts-nothing-has-been-booked = Nothing has been booked yet.
+accounts-find-entry = Find an entry
+accounts-all-balances = All balances
+accounts-statement-for = Statement for { $name }
+accounts-where-or-by-whom = Where or by whom
+accounts-goes-back-to-balance = { $amount } goes back to the balance, and the goods count as in stock again.
+accounts-undo-this-purchase = Undo this purchase
+accounts-offline = { $machine }, offline
+
+## My balance
+
+my-balance-you-can-go-down = You can go down to { $amount }.
+my-balance-my-balance-at = My balance at { $site }
+my-balance-buy-something = Buy something
+my-balance-top-up-and-statement = Top up and statement
+my-balance-my-balance = My balance
+my-balance-top-up = Top up
+my-balance-earlier-entries = Earlier entries
+my-balance-put-money-into-cash = Put the money into the cash box, and enter the amount here.
+my-balance-i-have-paid-this = I have paid this in
+my-balance-give-cash-to-treasurer = Give cash to the treasurer or the staff, who add it to your balance.
+my-balance-bank-transfer-counts-when = A bank transfer counts when the treasurer has booked the bank statement. Use this reference, which differs from the one for dues.
+my-balance-reference = Reference
+my-balance-with-bitcoin-from-my = With bitcoin from my tab
+my-balance-costs-about-it-cannot = { $amount } costs about { $sats }. It cannot be changed back into bitcoin.
+my-balance-amount-in = Amount in { $currency }
+my-balance-show-price = Show the price
+
+## Barcodes
+
+barcodes-bottle-deposit = Bottle deposit
+barcodes-bottle-deposit-2 = Bottle deposit: { $why }
+barcodes-only-product-with-price = Only a product with a price in a currency can have a deposit.
+barcodes-if-it-is-new = If it is a new product, add it under Products first.
+barcodes-choose-product = Choose the product
+barcodes-which-product-is = Which product is { $barcode }?
+barcodes-dismiss = Dismiss
+barcodes-unknown-barcodes = Unknown barcodes
+barcodes-fridge-now-knows-this = The fridge now knows this barcode as { $name }.
+
+## Buy on tab
+
+buy-on-tab-take-something = Take something
+buy-on-tab-your-balance-is = Your balance is { $balance }.
+buy-on-tab-from-your-bitcoin-tab = From your bitcoin tab: { $price }
+
+## Fridge
+
+fridge-there-is-no-such = There is no such fridge.
+fridge-show-total = Show the total
+fridge-get-deposit-back = Get the deposit back
+fridge-pay = Pay { $amount }
+fridge-choose-something-else = Choose something else

@@ -89,7 +89,9 @@ pub trait Source {
     /// Why a read has failed.
     type Error;
 
-    /// The node's status.
+    /// The federation's genesis, if it is at hand.
+ fn genesis(&self) -> Option<&dctrl_proto::v1::Genesis>;
+/// The node's status.
     async fn status(&self) -> Result<Status, Self::Error>;
     /// The records of [`TOPICS`], and at least the person's own sites and offers.
     async fn records(&self) -> Result<Vec<Event>, Self::Error>;

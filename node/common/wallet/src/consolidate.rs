@@ -25,3 +25,24 @@ pub fn consolidate(wallet: &Wallet, coins: &[Coin], terms: &Terms) -> Result<Pla
     };
     plan_over(wallet, &smallest, &[], &terms)
 }
+
+/// The largest of `coins`, as many as one transaction may spend, to `change_index` as one coin.
+/// Those that are not worth what it costs to spend them are left alone.
+///
+/// # Errors
+/// None is worth its fee, together they are dust, or the fee is out of bounds.
+pub fn sweep(wallet: &Wallet, coins: &[Coin], terms: &Terms) -> Result<Plan, PlanError> {
+    let input_fee = Sizes::of(wallet).input_fee(terms.fee_rate);
+    let mut largest: Vec<Coin> = coins
+        .iter()
+        .filter(|coin| coin.sats > input_fee)
+        .copied()
+        .collect();
+    largest.sort_by_key(|coin| (std::cmp::Reverse(coin.sats), coin.bip69_key()));
+    largest.truncate(wallet.inputs_max());
+    let terms = Terms {
+        recipients: Vec::new(),
+        ..terms.clone()
+    };
+    plan_over(wallet, &largest, &[], &terms)
+}

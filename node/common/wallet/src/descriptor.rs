@@ -98,6 +98,8 @@ pub struct Wallet {
     network: Network,
     threshold: usize,
     keys: Vec<Key>,
+    /// The later wallet that gets the change, in a sweep.
+    pub(crate) successor: Option<Box<Self>>,
 }
 
 impl Wallet {
@@ -132,6 +134,7 @@ impl Wallet {
             network,
             threshold,
             keys,
+            successor: None,
         })
     }
 
@@ -174,6 +177,12 @@ impl Wallet {
     #[must_use]
     pub fn has_change(&self) -> bool {
         self.chains[1].is_some()
+    }
+
+    /// The later wallet that gets the change, if this one is being swept.
+    #[must_use]
+    pub fn successor(&self) -> Option<&Self> {
+        self.successor.as_deref()
     }
 
     /// The network of its addresses.

@@ -27,7 +27,8 @@ pub(crate) fn build(
         .map(|one| (output(one.script.clone(), one.sats), false))
         .collect();
     if let Some((index, sats)) = change {
-        outputs.push((output(wallet.script(Chain::Change, index), sats), true));
+        let owner = wallet.successor.as_deref().unwrap_or(wallet);
+        outputs.push((output(owner.script(Chain::Change, index), sats), true));
     }
     outputs.sort_by(|(a, _), (b, _)| {
         (a.value, a.script_pubkey.as_bytes()).cmp(&(b.value, b.script_pubkey.as_bytes()))
@@ -48,7 +49,8 @@ pub(crate) fn build(
         psbt.update_input_with_descriptor(position, &descriptor)
             .expect("the output spent is of this descriptor");
     }
-    if let Some((vout, (index, _))) = vout.zip(change) {
+    // To a signer, another wallet's address is a recipient to be confirmed, and not its own change.
+    if let Some((vout, (index, _))) = vout.zip(change).filter(|_| wallet.successor.is_none()) {
         psbt.update_output_with_descriptor(vout, &wallet.at(Chain::Change, index))
             .expect("the change is of this descriptor");
     }

@@ -2,7 +2,7 @@
 
 mod camt;
 mod fields;
-mod money;
+pub(crate) mod money;
 mod sheet;
 mod xml;
 

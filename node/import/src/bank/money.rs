@@ -7,7 +7,7 @@ use crate::words::{folded, is_among, key};
 const MINUSES: [char; 4] = ['-', '−', '–', '('];
 
 /// Reads a cell such as `-1.234,56 €`, `($5.00)` or `12,00 S` into smallest units and a currency.
-pub(super) fn read(
+pub(crate) fn read(
     cell: &str,
     decimals: u32,
     mark: Option<char>,
@@ -39,7 +39,7 @@ pub(super) fn read(
 }
 
 /// What stands before the number, the number, and what stands after it.
-pub(super) fn split(cell: &str) -> [&str; 3] {
+pub(crate) fn split(cell: &str) -> [&str; 3] {
     let end = cell
         .rfind(|c: char| c.is_ascii_digit())
         .map_or(0, |at| at + 1);

@@ -5,8 +5,10 @@
 //!
 //! - [`members`] matches the rows of a member list to existing members.
 //! - [`fobs`] finds the key fobs in a member list that have not been handed out yet.
+//! - [`balances`] finds the opening balances in a member list.
 //! - [`transfers`] matches bank transfers to members and their open invoices.
 
+pub mod balances;
 mod directory;
 pub mod fobs;
 pub mod members;

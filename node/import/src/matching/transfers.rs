@@ -7,12 +7,14 @@ use ring::digest::{SHA256, digest};
 use std::collections::{BTreeMap, BTreeSet};
 
 use dctrl_proto::calendar::Day;
-use dctrl_proto::v1::{Club, DuesTransfer, MemberId, MembershipView};
+use dctrl_proto::v1::{AccountDeposit, Club, DuesTransfer, MemberId, MembershipView};
 use dctrl_ui::{features::dues, terminal::text::or_dash};
 
 use super::{Effect, Outcome, name_key};
 use crate::bank::{Statement, Transfer};
 
+/// Follows a member's id in an assignment, if the transfer is for their site account.
+pub const FOR_BALANCE: &str = ":balance";
 /// The length of a member's payment reference.
 const REFERENCE_LENGTH: usize = 12;
 
@@ -21,6 +23,8 @@ const REFERENCE_LENGTH: usize = 12;
 pub struct Matcher<'c> {
     club: &'c Club,
     by_key: BTreeMap<String, BTreeSet<MemberId>>,
+    /// Whose site account each reference tops up. Empty if the club keeps no accounts.
+    top_ups: BTreeMap<String, MemberId>,
     /// The id, due date and open amount of each payable invoice, by member.
     open: BTreeMap<MemberId, Vec<(String, Day, u64)>>,
 }
@@ -32,6 +36,8 @@ pub struct Match<'t> {
     pub transfer: &'t Transfer,
     /// The action that records the transfer. Its member id is empty if no member was found.
     pub action: DuesTransfer,
+    /// The action to use instead, if the money is for the member's site account.
+    pub deposit: Option<AccountDeposit>,
     by: MatchedBy,
 }
 
@@ -67,6 +73,30 @@ fn fingerprint(transfer: &Transfer) -> String {
 }
 
 impl<'c> Matcher<'c> {
+    /// Indexes all members of a club, and also their references for top-ups.
+    #[must_use]
+    pub fn with_accounts(club: &'c Club, all: Vec<MembershipView>, has_accounts: bool) -> Self {
+        let memberships = all
+            .iter()
+            .filter_map(|view| view.membership.as_ref())
+            .filter(|_| has_accounts);
+        let top_ups = memberships
+            .map(|one| (one.top_up_reference(), one.member_id.clone()))
+            .collect();
+        Self {
+            top_ups,
+            ..Self::new(club, all)
+        }
+    }
+
+    /// The member whose site account a transfer tops up, if it has no other reference.
+    fn topped_up(&self, transfer: &Transfer) -> Option<&MemberId> {
+        let mut references = references(transfer);
+        self.top_ups
+            .get(&references.pop_first()?)
+            .filter(|_| references.is_empty())
+    }
+
     /// Indexes all members of a club.
     #[must_use]
     pub fn new(club: &'c Club, all: Vec<MembershipView>) -> Self {
@@ -99,10 +129,22 @@ impl<'c> Matcher<'c> {
             }
             open.insert(one.member_id, invoices);
         }
-        Self { club, by_key, open }
+        Self {
+            club,
+            by_key,
+            open,
+            top_ups: BTreeMap::new(),
+        }
     }
 
     fn payer(&self, transfer: &Transfer) -> (Option<&MemberId>, MatchedBy) {
+        // One transfer cannot be split between dues and a site account.
+        if references(transfer)
+            .iter()
+            .any(|one| self.top_ups.contains_key(one))
+        {
+            return (self.topped_up(transfer), MatchedBy::Reference);
+        }
         let references = references(transfer)
             .into_iter()
             .filter_map(|one| self.by_key.get(&one));
@@ -133,8 +175,11 @@ impl<'c> Matcher<'c> {
         assigned: &[(String, MemberId)],
     ) -> Result<Vec<Match<'t>>, String> {
         for (line, id) in assigned {
+            let for_balance = id
+                .strip_suffix(FOR_BALANCE)
+                .filter(|_| !self.top_ups.is_empty());
             if !transfers.iter().any(|one| one.line.to_string() == *line)
-                || !(id.is_empty() || self.open.contains_key(id))
+                || !(id.is_empty() || self.open.contains_key(for_balance.unwrap_or(id)))
             {
                 return Err(format!(
                     "--assign {line}={id}: there is no such line, or no such member"
@@ -151,7 +196,10 @@ impl<'c> Matcher<'c> {
                 None if transfer.amount > 0 || transfer.is_return => self.payer(transfer),
                 None => continue,
             };
-            let member_id = member.cloned().unwrap_or_default();
+            let named = member.map_or("", MemberId::as_str);
+            let is_top_up = named.ends_with(FOR_BALANCE)
+                || (by == MatchedBy::Reference && self.topped_up(transfer).is_some());
+            let member_id = MemberId::from(named.trim_end_matches(FOR_BALANCE));
             let fingerprint = fingerprint(transfer);
             let count = counts
                 .entry(fingerprint.clone())
@@ -166,9 +214,18 @@ impl<'c> Matcher<'c> {
                 amount: transfer.amount.unsigned_abs(),
                 returned: transfer.amount < 0,
             };
+            let deposit = is_top_up.then(|| AccountDeposit {
+                site_id: self.club.site_id.clone(),
+                member_id: action.member_id.clone(),
+                amount: action.amount,
+                by_bank: true,
+                paid_out: action.returned,
+                transfer_id: action.id.clone(),
+            });
             matches.push(Match {
                 transfer,
                 action,
+                deposit,
                 by,
             });
         }
@@ -184,6 +241,7 @@ impl<'c> Matcher<'c> {
             transfer,
             action,
             by,
+            ..
         } = matched;
         let (effect, why) = if !recorded_for.is_empty() {
             (
@@ -226,6 +284,7 @@ impl<'c> Matcher<'c> {
         Match {
             transfer,
             action,
+            deposit,
             by,
         }: &Match<'_>,
     ) -> Result<String, &'static str> {
@@ -237,6 +296,8 @@ impl<'c> Matcher<'c> {
             return Err("it has gone back, perhaps with a fee");
         } else if action.returned {
             return Ok("undoes a payment".to_owned());
+        } else if deposit.is_some() {
+            return Ok("tops up the balance".to_owned());
         }
         let issued = open.iter().filter(|(_, due, _)| {
             Day(transfer.booked_on).until(*due) <= self.club.notice_days.into()

@@ -70,6 +70,10 @@ pub(super) const FOB: Field = Field::best(
     "fob fobs fobid fobnumber keyfob rfid rfidtag rfidnumber transponder transpondernummer \
      transpondernr chipnummer chipnr badge",
 );
+pub(super) const BALANCE: Field = Field::best(
+    "balance",
+    "balance openingbalance accountbalance guthaben kontostand tegoed",
+);
 pub(super) const NOTES: Field = Field::all(
     "notes",
     "notes note comment comments remarks notiz notizen bemerkung bemerkungen anmerkung \
@@ -134,6 +138,7 @@ pub(super) const ALL: &[Field] = &[
     COUNTRY,
     IBAN,
     FOB,
+    BALANCE,
     NOTES,
     PLAN,
     PAYER,

@@ -40,6 +40,8 @@ pub struct Row {
     pub iban: String,
     /// The numbers of fobs, as the file has them.
     pub fob: String,
+    /// What the member has on a site account, as it is written.
+    pub balance: String,
     /// Free text, which may have several lines.
     pub notes: String,
     /// The plan, as the file names it.

@@ -41,6 +41,7 @@ pub(super) fn read(table: &Table, record: &Record, calendar: &Calendar, today: D
         address: address(table, record),
         iban: code(cell(IBAN)),
         fob: joined(table.cells(record, FOB), "; "),
+        balance: cell(BALANCE).into(),
         notes: joined(table.cells(record, NOTES), "; "),
         plan: one_line(cell(PLAN)),
         payer: one_line(cell(PAYER)),

@@ -17,6 +17,7 @@ fn our_own_export_comes_back_whole() {
     let list = read(file.as_bytes(), &options()).unwrap();
     let ann = Row {
         fob: String::new(),
+        balance: String::new(),
         line: 2,
         id: "m1".into(),
         number: "007".into(),

@@ -6,7 +6,7 @@ mod actions {
     pub(super) mod set;
 }
 pub(crate) mod access_log;
-mod lists;
+pub(super) mod lists;
 mod retention;
 mod reviews;
 

@@ -14,6 +14,7 @@ mod actions {
 mod audit;
 pub(crate) mod chain;
 mod dunning;
+pub(crate) mod in_currency;
 pub(crate) mod invoices;
 pub(crate) mod issue;
 mod keys;
@@ -34,7 +35,7 @@ use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::club_records;
 
-pub(crate) use actions::transfer::recorded_transfer;
+pub(crate) use actions::transfer::{record_transfer, recorded_transfer};
 
 /// Of a plan or a transfer, in a currency's smallest unit.
 pub(crate) const AMOUNT_MAX: u64 = 100_000_000_000;
@@ -99,7 +100,7 @@ impl File {
     }
 
     /// That of a member who has one.
-    fn of(scope: &Scope<'_>, member_id: &MemberId) -> Self {
+    pub(crate) fn of(scope: &Scope<'_>, member_id: &MemberId) -> Self {
         Self::open(
             scope,
             tables::must(club_records::membership(scope, member_id)),
@@ -126,7 +127,7 @@ impl File {
     /// Issues, collects, reminds and locks what is due, and keeps it all.
     pub(crate) fn close(mut self, scope: &mut Scope<'_>) {
         money::collect(scope, &mut self);
-        while issue::next(scope, &mut self) {
+        while issue::next(scope, &mut self) || in_currency::collect(scope, &mut self) {
             money::collect(scope, &mut self);
         }
         status::end_in_time(scope, &mut self);

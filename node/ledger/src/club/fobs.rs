@@ -8,8 +8,11 @@ mod actions {
     pub(super) mod revoke;
     pub(super) mod set;
 }
+mod account;
 pub(crate) mod keys;
 pub(crate) mod query;
+
+pub(crate) use account::{charged, for_machine, pays_from_account};
 
 use dctrl_proto::v1::{
     Fob, FobAdd, FobAllow, FobPay, FobRekey, FobRevoke, FobSet, MemberId, Refusal, SiteId,
@@ -89,6 +92,13 @@ pub(crate) fn is_at_home(state: &dyn StateRead, fob: &Fob, site_id: &SiteId) -> 
 /// A member's, also those that are revoked.
 pub(crate) fn of(state: &dyn StateRead, member_id: &MemberId) -> Vec<Fob> {
     tables::walk(state, &keys::of_member(member_id, &[]))
+        .map(|(_, id)| tables::must(find(state, &id)))
+        .collect()
+}
+
+/// Those that a site gave out, also those that are revoked.
+pub(crate) fn given_by(state: &dyn StateRead, site_id: &SiteId) -> Vec<Fob> {
+    tables::walk(state, &keys::of_site(site_id, &[]))
         .map(|(_, id)| tables::must(find(state, &id)))
         .collect()
 }

@@ -3,6 +3,7 @@
 
 mod cash;
 mod counts;
+mod currencies;
 pub(crate) mod log;
 mod money;
 mod past;
@@ -89,6 +90,13 @@ impl<const N: usize> Table<N> {
             .or_insert([0; N])
     }
 
+    fn add(&mut self, labels: &[&str], more: [i64; N]) {
+        self.row(labels)
+            .iter_mut()
+            .zip(more)
+            .for_each(|(sum, one)| *sum = sum.saturating_add(one));
+    }
+
     fn without_zeros(mut self) -> Self {
         self.0.retain(|_, row| *row != [0; N]);
         self
@@ -121,33 +129,62 @@ impl<const N: usize> Table<N> {
 /// # Errors
 /// INVALID for a height that is not reached, or months that are none; NOTFOUND for a site or group.
 pub fn report(state: &dyn StateRead, request: GetReportRequest) -> Result<Report, Refusal> {
-    let (kind, is_whole) = (
+    let (kind, has_group, is_whole) = (
         request.kind(),
+        !request.group.is_empty(),
         request.site_id.is_empty() && request.group.is_empty(),
     );
     let refuse = |message| Err(invalid("report.kind", "kind", message));
-    let make = match kind {
+    let past = Past::read(state, request);
+    let make: fn(&Past<'_>) -> Report = match kind {
         ReportKind::Income => money::income,
         ReportKind::Members => counts::members,
-        ReportKind::Balances if is_whole => money::accounts,
+        ReportKind::Balances if is_whole && past.as_ref().is_ok_and(|it| it.has_bitcoin) => {
+            money::accounts
+        }
         ReportKind::Balances => money::balances,
         ReportKind::Aging => money::aging,
         ReportKind::Groups => money::groups,
-        ReportKind::Stock if request.group.is_empty() => counts::stock,
+        ReportKind::Stock if !has_group => counts::stock,
         ReportKind::Stock => return refuse("Stock belongs to no group."),
-        ReportKind::Cash if request.group.is_empty() => cash::of_machines,
+        ReportKind::Cash if !has_group => cash::of_machines,
         ReportKind::Cash => return refuse("Cash belongs to no group."),
         ReportKind::Chores => money::chores,
+        ReportKind::Books => |_: &Past<'_>| {
+            Table::<0>::new().report(
+                &["account"],
+                [],
+                "What a site has is positive, and what it owes or has earned is negative.",
+            )
+        },
         ReportKind::Settlement if is_whole => money::settlement,
         ReportKind::Settlement => return refuse("Settlement is of the whole federation."),
         ReportKind::Unspecified => {
             return refuse(
-                "Name income, members, balances, aging, groups, stock, cash, chores or settlement.",
+                "Name income, members, balances, aging, groups, stock, cash, chores, settlement or books.",
             );
         }
     };
-    let past = Past::read(state, request)?;
-    let made = make(&past);
+    let past = past?;
+    let mut made = make(&past);
+    let in_currency: Option<fn(&Past<'_>, &str) -> Report> = match kind {
+        ReportKind::Income => Some(currencies::income),
+        ReportKind::Balances if !is_whole || !past.has_bitcoin => Some(currencies::balances),
+        ReportKind::Aging => Some(currencies::aging),
+        ReportKind::Groups => Some(currencies::groups),
+        ReportKind::Settlement => Some(currencies::settlement),
+        ReportKind::Books => Some(currencies::books),
+        _ => None,
+    };
+    if let Some(in_currency) = in_currency {
+        let width = made.numbers.len();
+        currencies::extend(&past, &mut made, in_currency);
+        if !past.has_bitcoin && width > 0 {
+            // The first column of groups counts members.
+            currencies::without_sats(&mut made, usize::from(kind == ReportKind::Groups), width);
+            made.notes = vec![format!("As of {}.", past.last)];
+        }
+    }
     Ok(Report {
         request: Some(past.request),
         zone: past.club.map_or_else(|| "UTC".to_owned(), |club| club.zone),

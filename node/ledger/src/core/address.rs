@@ -4,11 +4,13 @@
 //! public keys. Every quote takes the next index, so that no address is shown
 //! twice.
 
+use crate::StateRead;
+use crate::core::founded::Founded;
 use bitcoin::{Network, ScriptBuf};
 use dctrl_proto::v1::{Genesis, Refusal};
 use dctrl_wallet::{PlanError, Wallet, parse_address};
 
-use crate::core::refuse::{ensure, exhausted, invalid};
+use crate::core::refuse::{ensure, exhausted, invalid, precond};
 use crate::core::scope::View;
 use crate::core::tables;
 use crate::core::wording::quoted;
@@ -64,6 +66,23 @@ pub(crate) fn check(genesis: &Genesis) -> Result<Wallet, Vec<Refusal>> {
 /// The wallet of a genesis that was checked.
 pub(crate) fn wallet(genesis: &Genesis) -> Wallet {
     check(genesis).expect("a genesis was checked for its descriptor")
+}
+
+/// Whether a genesis founds a federation without bitcoin.
+pub(crate) fn is_left_out(genesis: &Genesis) -> bool {
+    genesis.rules >= dctrl_proto::account::SINCE_VERSION && !genesis.has_wallet()
+}
+
+/// Whether the federation has a wallet now.
+pub(crate) fn has_wallet(state: &dyn StateRead) -> bool {
+    Founded::of(state).genesis.has_wallet()
+}
+
+/// Refuses what takes bitcoin in a federation that has none.
+pub(crate) fn require_wallet(has_wallet: bool) -> Result<(), Refusal> {
+    ensure(has_wallet, || {
+        precond("wallet.none", "This federation has no bitcoin wallet.")
+    })
 }
 
 /// Address indexes of a descriptor: unhardened steps are below 2^31 (BIP-32).

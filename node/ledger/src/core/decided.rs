@@ -32,6 +32,12 @@ pub(crate) const RULES: Source = Source {
     record: |_, key, value| Some(record(tables::decode(key, value))),
 };
 
+/// Sends one machine the current rules in a certified block.
+pub(crate) fn send(scope: &mut Scope<'_>, machine_id: &dctrl_proto::v1::MachineId) {
+    let event = record(present(scope)).event;
+    scope.emit(&format!("machine.{machine_id}.rules"), event);
+}
+
 fn record(rules: FederationRules) -> RecordEvent {
     let rules = Some(rules);
     RecordEvent::new("rules", Event::Rules(RulesChanged { rules }))

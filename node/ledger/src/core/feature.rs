@@ -6,8 +6,8 @@
 
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
-    Condition, Decision, Genesis, Machine, MachineId, MemberId, OpenDecision, Passage, Payment,
-    Refusal, Sats, SignedSats, SiteId, TabView,
+    Condition, Decision, Genesis, Machine, MachineHeartbeat, MachineId, MachineReport, MemberId,
+    OpenDecision, Passage, Payment, Refusal, Sats, SignedSats, SiteId, TabView,
 };
 
 use crate::StateRead;
@@ -111,6 +111,10 @@ pub(crate) struct Feature {
     /// A machine, by id, reports that somebody asked for access at a time. Called after the report's
     /// reading is saved, and before its cash.
     pub(crate) access_reported: fn(&mut Scope<'_>, &MachineId, &Passage, u64),
+    /// A machine has sent a heartbeat. From protocol version 2 on.
+    pub(crate) machine_heard: fn(&mut Scope<'_>, &Machine, &MachineHeartbeat),
+    /// A machine reports a sale that it made offline, or one that was undone.
+    pub(crate) sale_reported: fn(&mut Scope<'_>, &Machine, &MachineReport),
 }
 
 /// Whether an erasure reaches a site.
@@ -211,6 +215,8 @@ impl Feature {
         debt_settled: |_, _| {},
         condition_changed: |_, _, _| {},
         access_reported: |_, _, _, _| {},
+        machine_heard: |_, _, _| {},
+        sale_reported: |_, _, _| {},
     };
 }
 
@@ -242,7 +248,7 @@ mod tests {
             blockers.iter().map(name).collect::<Vec<_>>().join(", "),
             "the records of its club, each by name, a budget, contracts, retired assets, \
              goods on their way, lists, price lists, messages, webhooks, programs, add-ons, \
-             files, a chain, partners to which it is open"
+             files, a chain, partners to which it is open, members' accounts"
         );
     }
 }

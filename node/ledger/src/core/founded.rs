@@ -9,10 +9,10 @@ use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 
 use dctrl_proto::v1::{FederationRules, Genesis};
-use dctrl_wallet::Wallet;
+use dctrl_wallet::Wallets;
 
 use crate::StateRead;
-use crate::core::{address, keys, tables};
+use crate::core::{keys, tables};
 
 thread_local! {
     static LAST: RefCell<Option<(Bytes, Rc<Founded>)>> = const { RefCell::new(None) };
@@ -28,7 +28,7 @@ pub(crate) struct Founded {
     /// What was decided since.
     pub(crate) decided: FederationRules,
     /// Read when somebody asks for the first address.
-    wallet: OnceCell<Wallet>,
+    wallets: OnceCell<Wallets>,
 }
 
 impl Founded {
@@ -40,7 +40,7 @@ impl Founded {
         Rc::new(Self {
             genesis: overruled(genesis, &decided),
             decided,
-            wallet: OnceCell::new(),
+            wallets: OnceCell::new(),
         })
     }
 
@@ -64,8 +64,12 @@ impl Founded {
         })
     }
 
-    pub(crate) fn wallet(&self) -> &Wallet {
-        self.wallet.get_or_init(|| address::wallet(&self.genesis))
+    pub(crate) fn wallets(&self) -> &Wallets {
+        self.wallets.get_or_init(|| {
+            let history = self.genesis.wallets(self.decided.wallets.as_ref());
+            Wallets::parse(&history.network, history.descriptors())
+                .expect("each wallet was checked")
+        })
     }
 }
 
@@ -76,6 +80,17 @@ pub(crate) fn overruled(mut genesis: Genesis, decided: &FederationRules) -> Gene
     }
     if decided.payouts.is_some() {
         genesis.payouts.clone_from(&decided.payouts);
+    }
+    if let Some(wallets) = &decided.wallets {
+        if let (false, Ok(network)) = (
+            genesis.has_wallet(),
+            wallets.network.parse::<bitcoin::Network>(),
+        ) {
+            genesis.chain_genesis_hash =
+                network.chain_hash().to_bytes().into_iter().rev().collect();
+        }
+        genesis.network.clone_from(&wallets.network);
+        genesis.descriptor.clone_from(&wallets.descriptor);
     }
     for person in &decided.people {
         let known = genesis.members.iter_mut().find(|one| one.id == person.id);

@@ -6,9 +6,9 @@ use std::rc::Rc;
 use dctrl_proto::topic::TOPIC_BYTES_MAX;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
-    BusBody, FederationRules, Genesis, LedgerMeta, NodeRoster, Policy, TopicCursor,
+    BusBody, FederationRules, Genesis, LedgerMeta, NodeRoster, Policy, TopicCursor, WalletHistory,
 };
-use dctrl_wallet::Wallet;
+use dctrl_wallet::{Chain, Wallets};
 use prost::Message;
 
 use crate::core::founded::Founded;
@@ -47,6 +47,7 @@ pub(crate) struct View<'v> {
     pub(crate) genesis: &'v Genesis,
     /// What was decided since.
     pub(crate) decided: &'v FederationRules,
+    founded: &'v Founded,
     /// The present nodes.
     pub(crate) federation: &'v Federation,
     /// The seat of whoever joins next.
@@ -65,6 +66,14 @@ impl View<'_> {
 
     pub(crate) fn policy(&self) -> &Policy {
         policy(self.genesis)
+    }
+
+    pub(crate) fn wallets(&self) -> &Wallets {
+        self.founded.wallets()
+    }
+
+    pub(crate) fn wallet_history(&self) -> WalletHistory {
+        self.genesis.wallets(self.decided.wallets.as_ref())
     }
 }
 
@@ -126,6 +135,7 @@ impl<'s> Scope<'s> {
             state: self,
             genesis: &self.founded.genesis,
             decided: &self.founded.decided,
+            founded: &self.founded,
             federation: &self.federation,
             next_seat: self.meta.next_seat,
             protocol_version: self.protocol_version,
@@ -207,8 +217,19 @@ impl<'s> Scope<'s> {
             .collect()
     }
 
-    pub(crate) fn wallet(&self) -> &Wallet {
-        self.founded.wallet()
+    /// The address for payments that has an index which was just taken.
+    pub(crate) fn address(&self, index: u32) -> String {
+        let wallet = self
+            .founded
+            .wallets()
+            .current()
+            .expect("the guard has found a wallet");
+        wallet.address(Chain::Payments, index).to_string()
+    }
+
+    /// Lets what was decided in this block hold at once, and not only from the next block on.
+    pub(crate) fn reread_decisions(&mut self) {
+        self.founded = Founded::of(self);
     }
 
     pub(crate) fn policy(&self) -> &Policy {

@@ -25,6 +25,7 @@ pub(crate) mod query;
 mod records;
 mod release;
 mod settle;
+mod wallet;
 
 use dctrl_proto::v1::{DecisionApprove, DecisionPropose, DecisionWithdraw, FederationPause};
 

@@ -13,8 +13,7 @@
 //! of them six blocks deep, or has undone what made it, because signatures may
 //! be anywhere by then. The books count a payout from that depth on.
 //!
-//! Deliberately absent: keys, broadcasting (an effect does that), and any
-//! change of the rules after the genesis.
+//! Deliberately absent: keys, and broadcasting, which a worker does.
 
 mod actions {
     pub(super) mod allow;
@@ -55,16 +54,16 @@ mod standing;
 pub(crate) use actions::propose::Proposed;
 pub(crate) use awaits::approvals_missing;
 pub(crate) use belief::{check_observation, observe, tip_moved};
-pub(crate) use build::{again, cancellation, consolidation, first};
+pub(crate) use build::{again, cancellation, consolidation, first, sweep};
 pub(crate) use child::{child, liftable, order_child};
 pub(crate) use coins::{lock, payment_changed};
 pub(crate) use cover::require_cover;
 pub(crate) use decide::{cannot_be_approved, decided, is_approved};
 pub(crate) use fees::observe as observe_fee;
-pub(crate) use keep::{close, find, new_version, save};
+pub(crate) use keep::{close, find, new_version, save, wallet_changed};
 pub(crate) use money::reserve;
 pub(crate) use rules::{
-    check_rules, left, most, require_approver, require_consolidation, require_own,
+    check_rules, counters, left, most, require_approver, require_consolidation, require_own,
     require_proposal, require_room, rules, take_day,
 };
 pub(crate) use sign::{complete, signers};
@@ -89,7 +88,7 @@ use crate::core::refuse::{ensure, precond};
 use crate::core::registry::action;
 use crate::core::scope::{Scope, View};
 use crate::core::tree::Provable;
-use crate::money::payments;
+use crate::money::{payments, wallet};
 
 pub(crate) static FEATURE: Feature = Feature {
     name: "payouts",
@@ -119,6 +118,7 @@ pub(crate) static FEATURE: Feature = Feature {
     provable: &[Provable::for_officers(keys::PAYOUTS)],
     derived: &[Derived::Total(&cover::OWED)],
     tip_moved,
+    blocks_action: wallet::blocks_action,
     ..Feature::NONE
 };
 
@@ -160,8 +160,13 @@ pub(crate) fn require_free_id(view: &View<'_>, caller: &Caller) -> Result<(), Re
 }
 
 /// A payout that this caller has just ordered, empty.
-pub(crate) fn new(scope: &Scope<'_>, caller: &Caller) -> Payout {
-    let threshold = scope.wallet().threshold();
+pub(crate) fn new(scope: &Scope<'_>, caller: &Caller, first: &PayoutVersion) -> Payout {
+    let threshold = build::spender(
+        &scope.view(),
+        &coins::coin(&first.inputs[0]),
+        first.change_index,
+    )
+    .threshold();
     Payout {
         id: id_of(caller),
         creator: caller.signing_member().id.clone(),

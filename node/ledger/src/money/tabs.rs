@@ -24,7 +24,6 @@ use dctrl_proto::v1::{
     MemberId, RefundRequest, RefundWithdraw, Refusal, Sats, Tab, TabCash, TabLimit, TabRequestCash,
     TabTopUp, TabTransfer, TabView, TopUp,
 };
-use dctrl_wallet::Chain;
 
 use crate::StateRead;
 use crate::core::feature::Feature;
@@ -35,6 +34,7 @@ use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::core::tree::Provable;
 use crate::money::tabs::prepaid_balance::PrepaidBalance;
+use crate::money::wallet;
 
 pub(crate) static FEATURE: Feature = Feature {
     name: "tabs",
@@ -69,7 +69,8 @@ pub(crate) fn tab(state: &dyn StateRead, member_id: &MemberId) -> Tab {
 
 /// A tab as people see it.
 pub(crate) fn view(state: &dyn StateRead, member_id: &MemberId) -> TabView {
-    let tab = tab(state, member_id);
+    let mut tab = tab(state, member_id);
+    tab.address_used |= !tab.address.is_empty() && wallet::is_retired(state, tab.address_index);
     let prepaid_balance = PrepaidBalance::tab(member_id);
     let balance_sats = prepaid_balance::balance_sats(state, &prepaid_balance);
     let debt_sats = prepaid_balance::debt_sats(state, &prepaid_balance);
@@ -169,10 +170,7 @@ pub(crate) fn top_up(state: &dyn StateRead, address_index: u32) -> Option<TopUp>
 /// A fresh address, whose payments go to a member's tab or dues. The caller has to emit it.
 pub(crate) fn address(scope: &mut Scope<'_>, member_id: &MemberId, for_dues: bool) -> TopUp {
     let address_index = scope.take_address_index();
-    let address = scope
-        .wallet()
-        .address(Chain::Payments, address_index)
-        .to_string();
+    let address = scope.address(address_index);
     let top_up = TopUp {
         address_index,
         address,

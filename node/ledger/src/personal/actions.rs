@@ -4,9 +4,10 @@ use dctrl_proto::action::{Description, Payload};
 use dctrl_proto::member_key::invitation_id;
 use dctrl_proto::text::{Privacy, TextField, Texts, is_clear};
 use dctrl_proto::v1::{
-    ContractDecline, ContractPropose, FobAdd, InvitationAccept, KeyAdd, ListSet, MailNews,
-    MemberId, MemberSet, MembershipSet, MessageEdit, MessagePost, PriceListSet, PromiseEdit,
-    PromiseList, PromiseMake, Refusal, SignedAction, TabCash, TabLimit, TabTransfer, TextReaders,
+    AccountCorrect, ContractDecline, ContractPropose, FobAdd, InvitationAccept, KeyAdd, ListSet,
+    MailNews, MemberId, MemberSet, MembershipSet, MessageEdit, MessagePost, PriceListSet,
+    PromiseEdit, PromiseList, PromiseMake, Refusal, SignedAction, TabCash, TabLimit, TabTransfer,
+    TextReaders,
 };
 
 use crate::club::contracts;
@@ -16,7 +17,7 @@ use crate::core::personal::TextUse;
 use crate::core::{registry, tables};
 use crate::identity::sites::{groups, people, rights};
 use crate::identity::{club_records, foreign_members, invitations, members};
-use crate::money::tabs;
+use crate::money::{accounts, tabs};
 use crate::vending::prices;
 use crate::{Claim, Signatures, StateRead, admit_all};
 
@@ -126,6 +127,7 @@ pub fn of_action(
         MembershipSet::NAME => TextUse::of_site(&read::<MembershipSet>(payload)?.site_id),
         PriceListSet::NAME => TextUse::of_site(&read::<PriceListSet>(payload)?.list?.site_id),
         MailNews::NAME => TextUse::of_site(&read::<MailNews>(payload)?.site_id),
+        AccountCorrect::NAME => of_correction(state, &read(payload)?)?,
         FobAdd::NAME => {
             let add: FobAdd = read(payload)?;
             TextUse::for_staff(&add.site_id, &add.member_id)
@@ -137,22 +139,7 @@ pub fn of_action(
             let id = read::<ContractDecline>(payload)?.contract_id;
             contracts::texts::usage_of(&contracts::find(state, &id)?)?
         }
-        MessagePost::NAME => {
-            let MessagePost {
-                site_id,
-                group,
-                member_ids,
-                ..
-            } = read(payload)?;
-            let members = group.is_empty() && member_ids.is_empty();
-            let readers = TextReaders {
-                members,
-                group,
-                member_ids,
-                ..TextReaders::default()
-            };
-            TextUse::at_site(&site_id, &own, readers)
-        }
+        MessagePost::NAME => of_message(&own, read(payload)?),
         MessageEdit::NAME => {
             let edit: MessageEdit = read(payload)?;
             messages::usage(&edit.site_id, &own, edit.time_ms)
@@ -166,6 +153,33 @@ pub fn of_action(
         }
         _ => return None,
     }))
+}
+
+fn of_correction(state: &dyn StateRead, it: &AccountCorrect) -> Option<TextUse> {
+    Some(TextUse::for_staff(
+        &accounts::terms_at(state, &it.site_id)?.site_id,
+        &it.member_id,
+    ))
+}
+
+fn of_message(by: &MemberId, post: MessagePost) -> TextUse {
+    let MessagePost {
+        site_id,
+        group,
+        member_ids,
+        ..
+    } = post;
+    let members = group.is_empty() && member_ids.is_empty();
+    TextUse::at_site(
+        &site_id,
+        by,
+        TextReaders {
+            members,
+            group,
+            member_ids,
+            ..TextReaders::default()
+        },
+    )
 }
 
 fn of_list(state: &dyn StateRead, by: &MemberId, set: ListSet) -> ActionTexts {

@@ -5,6 +5,7 @@ mod actions {
     pub(super) mod set_product;
     pub(super) mod set_slot;
 }
+pub(crate) mod barcodes;
 pub(crate) mod keys;
 pub(crate) mod owner;
 pub(crate) mod query;
@@ -14,7 +15,8 @@ pub(crate) mod stock;
 pub(crate) use actions::set_slot::{CAPACITY_MAX, SLOTS_PER_MACHINE_MAX};
 
 use dctrl_proto::v1::{
-    Genesis, MachineId, Product, ProductSet, Refusal, Slot, SlotRestock, SlotSet, Vend,
+    BarcodeDismiss, Genesis, MachineId, Product, ProductPackaging, ProductSet, Refusal, Slot,
+    SlotRestock, SlotSet, Vend,
 };
 
 use crate::StateRead;
@@ -34,6 +36,8 @@ pub(crate) static FEATURE: Feature = Feature {
     name: "catalogue",
     tables: &[keys::TABLES],
     actions: &[
+        action::<BarcodeDismiss>(),
+        action::<ProductPackaging>(),
         action::<ProductSet>(),
         action::<SlotRestock>(),
         action::<SlotSet>(),
@@ -129,6 +133,8 @@ fn found(scope: &mut Scope<'_>, genesis: &Genesis) {
     for product in &genesis.products {
         let product = Product {
             version: 1,
+            barcodes: Vec::new(),
+            deposit: None,
             ..product.clone()
         };
         scope.put(keys::product(&product.id), &product);

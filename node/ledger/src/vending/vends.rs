@@ -19,6 +19,7 @@ mod actions {
     pub(super) mod resolve;
 }
 mod audit;
+pub(crate) mod charge;
 mod deadline;
 mod end;
 pub(crate) mod keys;
@@ -161,6 +162,7 @@ pub(crate) fn step(scope: &mut Scope<'_>, vend: &mut Vend, to: VendState, detail
     }
     lightning::sale::follow(scope, vend);
     cash::follow(scope, vend, from);
+    charge::follow(scope, vend);
     note(scope, vend, detail);
     if to != Quoted && !is_open(to) {
         quotes::closed(scope, vend);

@@ -18,6 +18,7 @@ fn product(sats: u64, expected_version: u64) -> ProductSet {
             name: "Mate".into(),
             price: Some(Price::PriceSats(sats)),
             version: 0,
+            ..Default::default()
         }),
         expected_version,
     }

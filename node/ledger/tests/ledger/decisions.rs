@@ -28,7 +28,7 @@ pub(crate) fn propose(
     let decided = query::policy_since(&federation.state);
     let rules_since_height = match &kind {
         Kind::Policy(_) => decided.0,
-        Kind::Payouts(_) => decided.1,
+        Kind::Payouts(_) | Kind::Wallet(_) => decided.1,
         _ => 0,
     };
     let decision = Decision {

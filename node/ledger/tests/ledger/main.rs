@@ -3,6 +3,7 @@
 
 #![allow(clippy::unwrap_used, reason = "a failure in a test is a panic")]
 
+mod accounts;
 mod addons;
 mod address;
 mod answers;
@@ -66,5 +67,7 @@ mod tabs;
 mod tasks;
 mod upgraded;
 mod voiding;
+mod wallet_changes;
 mod wallet_keys;
 mod webhooks;
+mod without_bitcoin;

@@ -157,6 +157,7 @@ fn in_protocol_version_0_fields_that_came_later_are_passed_over() {
             name: "Ramune".into(),
             price: price(Some(0)),
             version: 0,
+            ..Default::default()
         }),
         expected_version: 0,
     };

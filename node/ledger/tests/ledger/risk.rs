@@ -119,6 +119,7 @@ fn dust_is_never_trusted_unconfirmed_and_counts_when_it_is_deep() {
         name: "Mate".into(),
         price: Some(dctrl_proto::v1::product::Price::PriceSats(300)),
         version: 0,
+        ..Default::default()
     };
     let set = dctrl_proto::v1::ProductSet {
         product: Some(mate),

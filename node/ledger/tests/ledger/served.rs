@@ -21,6 +21,7 @@ fn says(federation: &mut Federation, served: Option<ServedSlots>) -> Result<Stri
         ready: true,
         detail: String::new(),
         served,
+        ..Default::default()
     };
     federation.submit(MACHINE, &heartbeat)
 }

@@ -34,7 +34,12 @@ pub(crate) fn machine(id: &str, seed: u8, site: &str) -> Value {
 
 /// Olga runs the hall with m1, Otto the yard, and m2 stands in the street, which is nobody's.
 pub(crate) fn two_sites() -> Federation {
+    two_sites_with(|_| {})
+}
+
+pub(crate) fn two_sites_with(change: impl FnOnce(&mut dctrl_proto::v1::Genesis)) -> Federation {
     let mut federation = Federation::with(|genesis| {
+        change(genesis);
         let olga = genesis.members[0].clone();
         genesis.members.push(Member {
             id: "otto".into(),

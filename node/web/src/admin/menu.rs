@@ -38,7 +38,7 @@ fn groups(admin: &Admin) -> [(String, Vec<Entry>); 6] {
             &[],
         ),
     ];
-    let money: [Entry; 4] = [
+    let money: [Entry; 5] = [
         ("/desk/dues", t!("menu-dues"), has_club && reads, &[]),
         (
             "/desk/bank",
@@ -46,7 +46,18 @@ fn groups(admin: &Admin) -> [(String, Vec<Entry>); 6] {
             has_bank && admin.can(Permission::Cash),
             &[],
         ),
-        ("/desk/bitcoin", t!("menu-bitcoin"), is_officer, &[]),
+        (
+            "/desk/balances",
+            t!("menu-balances"),
+            admin.terms.is_some() && reads,
+            &[],
+        ),
+        (
+            "/desk/bitcoin",
+            t!("menu-bitcoin"),
+            is_officer && admin.site().has_wallet(),
+            &["/desk/wallet"],
+        ),
         (
             "/desk/reports",
             t!("menu-reports"),

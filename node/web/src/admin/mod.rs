@@ -22,7 +22,7 @@ use dctrl_proto::{
     action::Payload,
     calendar::{Day, Zone},
     site::{Permission, is_admin_role},
-    v1::{Club, MachineView, Rate, Refusal, RefusalCode, Site, SiteId},
+    v1::{AccountTerms, Club, MachineView, Rate, Refusal, RefusalCode, Site, SiteId},
 };
 use dctrl_ui::{
     csv::Field,
@@ -56,6 +56,8 @@ pub(crate) struct Admin {
     pub(crate) own: Records,
     /// The site that they work at now. Empty if they have none.
     pub(crate) site_id: SiteId,
+    /// Those of the accounts that pay at that site, if there are any.
+    pub(crate) terms: Option<AccountTerms>,
     pub(crate) path: String,
     pub(crate) params: QueryParams,
     /// The address of these pages, for links in emails.
@@ -122,8 +124,10 @@ impl Admin {
         let mut wishes = wishes
             .chain(own.clubs.iter().map(|club| club.site_id.clone()))
             .chain(ids.clone());
+        let site_id = wishes.find(|id| ids.contains(id)).unwrap_or_default();
         Ok(Self {
-            site_id: wishes.find(|id| ids.contains(id)).unwrap_or_default(),
+            terms: user.own_account(&site_id).await?.map(|(terms, _)| terms),
+            site_id,
             path: parts.uri.path().to_owned(),
             origin: origin(user.site(), &parts.headers),
             user,
@@ -134,9 +138,24 @@ impl Admin {
     }
 
     /// Works at another site for this page, if it is one of the user's.
-    pub(crate) fn move_to(&mut self, site_id: &SiteId) {
-        if self.own.sites.iter().any(|site| site.id == site_id) {
+    pub(crate) async fn move_to(&mut self, site_id: &SiteId) -> Result<(), Refusal> {
+        if self.site_id != site_id && self.own.sites.iter().any(|site| site.id == site_id) {
             self.site_id = site_id.clone();
+            self.terms = self.own_account(site_id).await?.map(|(terms, _)| terms);
+        }
+        Ok(())
+    }
+
+    /// The site's currency and its decimals: that of its club, or else of its accounts. It is empty
+    /// for sats.
+    pub(crate) fn currency(&self) -> (&str, u32) {
+        match (self.club(), &self.terms) {
+            (Some(club), _) => (&club.currency, club.decimals),
+            (None, Some(terms)) => (
+                &terms.currency,
+                dctrl_proto::currency::decimals(&terms.currency),
+            ),
+            (None, None) => ("", 0),
         }
     }
 
@@ -217,8 +236,8 @@ impl Admin {
                     .iter()
                     .map(|plan| (plan.id.clone(), plan.name.clone())),
             ),
-            currency: club.currency,
-            decimals: club.decimals,
+            currency: self.currency().0.to_owned(),
+            decimals: self.currency().1,
             ..Choices::default()
         }
     }
@@ -261,29 +280,24 @@ impl Admin {
 
     /// An amount in the smallest unit of the club's currency.
     pub(crate) fn money(&self, units: impl TryInto<i64>) -> String {
-        let (currency, decimals) = self
-            .club()
-            .map_or(("", 0), |club| (&club.currency, club.decimals));
+        let (currency, decimals) = self.currency();
         money::local(currency, decimals, units.try_into().unwrap_or(i64::MAX))
     }
 
     pub(crate) fn money_cell(&self, units: impl TryInto<i64>) -> Cell {
-        let (units, decimals) = (
-            units.try_into().unwrap_or(i64::MAX),
-            self.club().map_or(0, |club| club.decimals),
-        );
+        let (units, decimals) = (units.try_into().unwrap_or(i64::MAX), self.currency().1);
         Cell::new(Field::Decimal(units, decimals), self.money(units))
     }
 
     /// Sats in the club's currency at the present rate. `None` if there is no rate.
     pub(crate) fn worth(&self, sats: i64, rates: &[Rate]) -> Option<i64> {
-        match self.club().filter(|club| !club.currency.is_empty()) {
-            Some(club) => Some(money::worth(
+        match self.currency() {
+            ("", _) => Some(sats),
+            (currency, decimals) => Some(money::worth(
                 sats,
-                rates.iter().find(|it| it.currency == club.currency)?,
-                club.decimals,
+                rates.iter().find(|it| it.currency == currency)?,
+                decimals,
             )),
-            None => Some(sats),
         }
     }
 

@@ -30,7 +30,9 @@ struct Month {
     name: String,
     billed: i64,
     dues: i64,
+    /// With what was paid in bitcoin, at today's rate.
     sales: i64,
+    sales_sats: i64,
 }
 
 /// `GET /start`, where a sign-in link leads.
@@ -112,6 +114,9 @@ async fn first_steps(admin: &Admin, members: usize) -> Result<Markup, Refusal> {
             Some(_) if members == 0 && admin.can(Permission::People) => {
                 (parts::empty(&t!("overview-your-club-has-no-members"), &parts::link(&t!("common-import-members"), "/desk/import")))
             }
+            _ if admin.terms.is_none() && !admin.site().has_wallet() && admin.can(Permission::Manage) && !admin.site_machines().await?.iter().all(|view| view.door.is_some()) => {
+                (parts::empty(&t!("overview-members-need-balance-to"), &crate::money::accounts::settings(admin)))
+            }
             _ => {}
         }
     })
@@ -130,7 +135,7 @@ async fn income(admin: &Admin, status: &Status) -> Result<Vec<Month>, Refusal> {
         ..GetReportRequest::default()
     };
     let report = admin.call(request, |api, it| api.get_report(it)).await?;
-    let currency = admin.club().map_or("", |club| &club.currency);
+    let currency = admin.currency().0;
     let months = report.rows.iter().map(|row| {
         let number = |name: &str| {
             report
@@ -139,15 +144,17 @@ async fn income(admin: &Admin, status: &Status) -> Result<Vec<Month>, Refusal> {
                 .position(|it| it == name)
                 .map(|at| row.numbers[at])
         };
-        let sats = |name| number(name).unwrap_or_default();
+        let sats = |name: &str| number(name).unwrap_or_default();
         Month {
             name: date::month(&row.labels.concat()),
             billed: number(&format!("dues_billed_{currency}")).unwrap_or(sats("dues_billed")),
             dues: number(&format!("dues_paid_{currency}"))
                 .unwrap_or(sats("dues_in_bitcoin") + sats("dues_at_the_bank")),
-            sales: admin
-                .worth(sats("sales"), &status.rates)
-                .unwrap_or_default(),
+            sales: sats(&format!("sales_{currency}"))
+                + admin
+                    .worth(sats("sales"), &status.rates)
+                    .unwrap_or_default(),
+            sales_sats: sats("sales"),
         }
     });
     Ok(months.collect())
@@ -182,7 +189,7 @@ fn figures(admin: &Admin, views: &[MembershipView], month: &Month) -> Markup {
             (parts::figure(&t!("menu-members"), &running().count().to_string(), &html! { (t!("overview-joined-this-month", count = joined)) }))
             (parts::figure(&t!("overview-dues-paid-this-month"), &admin.money(month.dues), &html! { (t!("overview-billed", amount = admin.money(month.billed))) }))
             (parts::figure(&t!("common-overdue"), &admin.money(overdue.iter().sum::<u64>()), &html! { a href="/desk/dues?show=late" { (late) } }))
-            (parts::figure(&t!("overview-sales-this-month"), &admin.money(month.sales), &html! { (t!("overview-paid-in-bitcoin-or")) }))
+            (parts::figure(&t!("overview-sales-this-month"), &admin.money(month.sales), &html! { @if month.sales_sats > 0 && !admin.currency().0.is_empty() { (t!("overview-includes-at-todays-rate", sats = dctrl_ui::format::money::local("", 0, month.sales_sats))) } }))
         }
     }
 }

@@ -5,13 +5,16 @@ use dctrl_import::{
     bank::{self, Transfer},
     matching::{
         Effect, Outcome,
-        transfers::{Matcher, complete_until},
+        transfers::{FOR_BALANCE, Matcher, complete_until},
     },
 };
 use dctrl_proto::{
     calendar::Day,
     site::Permission,
-    v1::{DuesStatement, DuesTransfer, GetClubRequest, MemberId, Refusal, dctrl_server::Dctrl},
+    v1::{
+        AccountDeposit, DuesStatement, DuesTransfer, GetClubRequest, MemberId, Refusal,
+        dctrl_server::Dctrl,
+    },
 };
 use dctrl_ui::{
     format::date,
@@ -36,13 +39,15 @@ use crate::{
 const QUERY_TRANSFERS_MAX: usize = 1_000;
 /// Begins the name of the field that says whose a transfer is. Its line follows.
 const ASSIGN: &str = "assign-";
-/// The value of that field for a transfer that is not dues.
+/// The same for the field that says that it tops up a site account.
+const TOP_UP: &str = "top-up-";
+/// The assignment of a transfer that is not dues.
 const NOT_DUES: &str = "-";
 
 /// A statement, matched to the club's members.
 struct Matched {
     people: People,
-    rows: Vec<(Transfer, DuesTransfer, Outcome)>,
+    rows: Vec<(Transfer, (DuesTransfer, Option<AccountDeposit>), Outcome)>,
     /// Money that went out, and is no returned debit.
     outgoing: usize,
     /// The rows that cannot be read.
@@ -82,6 +87,13 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     Ok(admin.show(&t!("menu-bank"), &html! {}, &content))
 }
 
+fn has_accounts(admin: &Admin) -> bool {
+    admin
+        .terms
+        .iter()
+        .any(|terms| terms.site_id == admin.site_id)
+}
+
 async fn matched(
     admin: &Admin,
     bytes: &[u8],
@@ -98,7 +110,7 @@ async fn matched(
         .iter()
         .map(|one| one.view.clone())
         .filter(|view| view.membership.is_some());
-    let mut matcher = Matcher::new(club, views.collect());
+    let mut matcher = Matcher::with_accounts(club, views.collect(), has_accounts(admin));
     let matches = matcher
         .find(&statement.transfers, assigned)
         .map_err(invalid)?;
@@ -116,7 +128,7 @@ async fn matched(
         for (one, recorded_for) in chunk.iter().zip(recorded) {
             rows.push((
                 one.transfer.clone(),
-                one.action.clone(),
+                (one.action.clone(), one.deposit.clone()),
                 matcher.apply(one, recorded_for),
             ));
         }
@@ -206,6 +218,7 @@ fn tables(
                         span class="unseen" { (t!("bank-book-transfer-from-for", name = transfer.name)) }
                         (forms::select(&format!("{ASSIGN}{}", transfer.line), &options, "", false, false))
                     }
+                    @if has_accounts(admin) { (dctrl_ui::components::form::switch(&t!("bank-for-their-balance-not"), &format!("{TOP_UP}{}", transfer.line), false)) }
                 }),
                 _ => people.cell(&outcome.member_id),
             };
@@ -286,8 +299,10 @@ pub(super) async fn book(admin: Admin, posted: PostedForm) -> Result<Plan, Refus
                 line.to_owned(),
                 if id == NOT_DUES {
                     MemberId::NONE
-                } else {
+                } else if posted.text(&format!("{TOP_UP}{line}")).is_empty() {
                     id.into()
+                } else {
+                    format!("{id}{FOR_BALANCE}").into()
                 },
             )
         })
@@ -300,12 +315,16 @@ pub(super) async fn book(admin: Admin, posted: PostedForm) -> Result<Plan, Refus
     )
     .await?;
     let (mut plan, mut count) = (Plan::default(), 0);
-    for (transfer, action, _) in matched
+    for (transfer, (dues, deposit), _) in matched
         .rows
         .iter()
         .filter(|(.., outcome)| outcome.effect == Effect::Pay)
     {
-        plan.add(action).label = format!("{}, {}", transfer.name, admin.money(transfer.amount));
+        let step = match deposit {
+            Some(deposit) => plan.add(deposit),
+            None => plan.add(dues),
+        };
+        step.label = format!("{}, {}", transfer.name, admin.money(transfer.amount));
         count += 1;
     }
     let rest = match matched.complete_until {

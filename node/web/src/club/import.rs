@@ -5,6 +5,7 @@ use dctrl_auth::sealed;
 use dctrl_import::{
     matching::{
         Effect, Outcome,
+        balances::Balances,
         fobs::Fobs,
         members::{Importer, PlannedAction},
     },
@@ -12,7 +13,7 @@ use dctrl_import::{
 };
 use dctrl_proto::{
     site::Permission,
-    v1::{FobAdd, MembershipSet, Refusal},
+    v1::{AccountOpen, FobAdd, MemberId, MembershipSet, Refusal},
 };
 use dctrl_ui::{
     components::form,
@@ -45,6 +46,7 @@ struct Row {
     outcome: Outcome,
     action: Option<PlannedAction>,
     fobs: Vec<FobAdd>,
+    balance: Option<AccountOpen>,
 }
 
 /// `GET /desk/import`
@@ -98,6 +100,7 @@ async fn rows(
             note = t!("import-fob-numbers-are-not");
         }
     }
+    let mut balances = balances(admin, &mut list.rows, &mut note).await?;
     let chosen = |name| Some(params.text(name).to_owned()).filter(|it| !it.is_empty());
     let importer = Importer {
         club,
@@ -115,12 +118,36 @@ async fn rows(
             let fobs: Vec<FobAdd> = std::iter::from_fn(|| fobs.next_action(&mut outcome)).collect();
             Row {
                 name: at.map(|at| list.rows[at].name.clone()).unwrap_or_default(),
+                balance: balances.action(&mut outcome),
                 outcome,
                 action,
                 fobs,
             }
         });
     Ok((rows.collect(), note))
+}
+
+/// The list's opening balances. `note` says so if they cannot be imported.
+async fn balances(
+    admin: &Admin,
+    rows: &mut [members::Row],
+    note: &mut String,
+) -> Result<Balances, Refusal> {
+    let has_any = rows.iter().any(|row| !row.balance.is_empty());
+    let Some(terms) = admin.terms.clone().filter(|_| has_any) else {
+        if has_any {
+            *note = format!("{note} {}", t!("import-balances-in-this-list"));
+        }
+        return Ok(Balances::default());
+    };
+    Ok(Balances::read(
+        rows,
+        terms,
+        &admin
+            .accounts(&admin.site_id, &MemberId::NONE)
+            .await?
+            .accounts,
+    ))
 }
 
 /// The filter, colour and word for what a row does.
@@ -207,12 +234,15 @@ pub(super) async fn run(admin: Admin, posted: PostedForm) -> Result<Plan, Refusa
             line = row.outcome.line,
             name = row.name
         );
-        count += usize::from(row.action.is_some() || !row.fobs.is_empty());
+        count += usize::from(row.action.is_some() || !row.fobs.is_empty() || row.balance.is_some());
         if let Some(PlannedAction { mut set, details }) = row.action {
             set.details = details
                 .map(|it| sealed::seal(&set.member_id, it, &custodians))
                 .transpose()?;
             plan.add(&set).label.clone_from(&label);
+        }
+        if let Some(balance) = &row.balance {
+            plan.add(balance).label.clone_from(&label);
         }
         for fob in &row.fobs {
             plan.add(fob).label.clone_from(&label);

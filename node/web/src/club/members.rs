@@ -65,10 +65,7 @@ fn filters() -> [Filter; 8] {
 /// `GET /desk/members`
 pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let (people, rates) = (admin.people().await?, admin.own_status().await?.rates);
-    let tabs = all_pages!(admin, list_tabs, tabs).into_iter();
-    let balances: BTreeMap<MemberId, i64> = tabs
-        .filter_map(|it| Some((it.tab?.member_id, it.balance_sats.0)))
-        .collect();
+    let balances = balances(&admin).await?;
     let mut filters = Vec::from(filters());
     filters.truncate(if admin.club().is_some() {
         filters.len()
@@ -85,7 +82,11 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     }
     let (owes, balance) = (
         parts::right(&t!("members-owes")),
-        parts::right(&t!("common-balance")),
+        if admin.terms.is_some() || admin.site().has_wallet() {
+            parts::right(&t!("common-balance"))
+        } else {
+            String::new()
+        },
     );
     let mut table = Table::new(&[
         String::new(),
@@ -145,6 +146,22 @@ fn selection(admin: &Admin) -> Markup {
     }
 }
 
+/// Those of the site's accounts, or of the tabs in sats if it keeps none.
+async fn balances(admin: &Admin) -> Result<BTreeMap<MemberId, i64>, Refusal> {
+    if admin.terms.is_some() {
+        let accounts = admin
+            .accounts(&admin.site_id, &MemberId::NONE)
+            .await?
+            .accounts
+            .into_iter();
+        return Ok(accounts.map(|it| (it.member_id, it.balance)).collect());
+    }
+    let tabs = all_pages!(admin, list_tabs, tabs).into_iter();
+    Ok(tabs
+        .filter_map(|it| Some((it.tab?.member_id, it.balance_sats.0)))
+        .collect())
+}
+
 fn row(admin: &Admin, one: &Person, manages: bool, balance: i64, rates: &[Rate]) -> [Cell; 8] {
     let membership = one.view.membership.clone().unwrap_or_default();
     let plan = admin
@@ -190,7 +207,11 @@ fn row(admin: &Admin, one: &Person, manages: bool, balance: i64, rates: &[Rate])
                 .with_html(html! { span class="quiet" { "–" } }),
             owes => admin.money_cell(owes),
         },
-        admin.worth_cell(balance, rates),
+        match admin.terms {
+            Some(_) => admin.money_cell(balance),
+            None if admin.site().has_wallet() => admin.worth_cell(balance, rates),
+            None => Cell::from(""),
+        },
     ]
 }
 

@@ -75,20 +75,20 @@ pub(crate) fn invoices(
             li {
                 span class="what" {
                     (dues::period(one)) ": " (dues::billed(one))
-                    small { (one.id) @if one.open_sats() > Sats::ZERO { ", due on " (date::day(&one.pay_by)) } }
+                    small { (one.id) @if one.is_open() { ", due on " (date::day(&one.pay_by)) } }
                     @if let Some(last) = one.history.last() {
                         small { (date::day(&zone.day(last.time_ms).to_string())) ": " (last.cause) }
                     }
                 }
                 (dues::state(one).mark())
-                @if one.open_sats() > Sats::ZERO { div class="below" { (actions(one)) } }
+                @if one.is_open() { div class="below" { (actions(one)) } }
             }
         }
     };
     let open = reply
         .invoices
         .iter()
-        .rposition(|one| one.open_sats() > Sats::ZERO)
+        .rposition(|one| one.is_open())
         .map_or(0, |at| at + 1);
     let (recent, earlier) = reply
         .invoices

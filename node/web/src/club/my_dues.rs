@@ -1,7 +1,9 @@
 //! The page on which a member sees and pays their dues, or applies to a club.
 
 use axum::response::Response;
-use dctrl_proto::v1::{Club, DuesInvoice, DuesState, MembershipView, Refusal, Sats, TabReply};
+use dctrl_proto::v1::{
+    Club, DuesInvoice, DuesState, MembershipView, Refusal, Sats, SiteAccount, TabReply,
+};
 use dctrl_ui::{
     components::{form, qr},
     features::dues,
@@ -59,7 +61,7 @@ pub(crate) async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
         h1 { "My dues" }
         @if let Some(membership) = &view.membership {
             (membership::status(membership))
-            (bill(&user, &its, &view, &tab))
+            (bill(&user, &its, &view, &tab, user.own_account(&its.site_id).await?.map(|(_, account)| account)))
             (membership::terms(&its, membership, &reply))
             @if view.credit_sats > Sats::ZERO {
                 (form::button("dues.pay", &json!({"sats": view.credit_sats, "back": true}), "Put the advance onto my tab"))
@@ -82,8 +84,19 @@ pub(crate) async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
 }
 
 /// Shows the open amount and each way to pay it.
-fn bill(user: &CurrentUser, club: &Club, view: &MembershipView, tab: &TabReply) -> Markup {
-    let (Some(newest), Some(membership)) = (view.payable().last(), &view.membership) else {
+fn bill(
+    user: &CurrentUser,
+    club: &Club,
+    view: &MembershipView,
+    tab: &TabReply,
+    account: Option<SiteAccount>,
+) -> Markup {
+    let newest = view
+        .payable()
+        .filter(|one| one.takes_bitcoin())
+        .last()
+        .or(view.payable().last());
+    let (Some(newest), Some(membership)) = (newest, &view.membership) else {
         return html! {};
     };
     let sats = view
@@ -101,10 +114,18 @@ fn bill(user: &CurrentUser, club: &Club, view: &MembershipView, tab: &TabReply) 
         .as_ref()
         .filter(|it| it.for_dues && it.sats == sats && !it.bolt11.is_empty());
     let uri = money::uri(&newest.address, sats);
+    let open: u64 = view.payable().map(DuesInvoice::open_amount).sum();
+    let account = account.filter(|it| it.site_id == club.site_id && it.currency == club.currency);
+    let from_balance = account.map_or(0, |it| open.min(it.balance.max(0).unsigned_abs()));
+    let by_bank = sats > Sats::ZERO || view.payable().any(|one| !one.takes_bitcoin());
     html! {
         section id="bill" {
             h2 { "To pay" }
-            p class="sum" { (dues::amount(club, view.payable().map(DuesInvoice::open_amount).sum())) }
+            p class="sum" { (dues::amount(club, open)) }
+            @if from_balance > 0 {
+                (form::button("account.pay_dues", &json!({"member_id": user.member.id, "amount": from_balance}), &t!("my-dues-pay-from-my-balance", amount = dues::amount(club, from_balance))))
+            }
+            @if by_bank && sats == Sats::ZERO && club.bank_account.is_empty() { p { (t!("my-dues-please-pay-treasurer")) } }
             @if membership.coming_sats > Sats::ZERO { p id="coming" { (money::sats(membership.coming_sats)) " are on their way." } }
             @if let Some(invoice) = offered {
                 (top_up::bill(invoice, &newest.address))
@@ -130,8 +151,8 @@ fn bill(user: &CurrentUser, club: &Club, view: &MembershipView, tab: &TabReply) 
                     code class="code" id="address" { (newest.address) }
                 }
             }
-            @if sats > Sats::ZERO && !club.bank_account.is_empty() {
-                details {
+            @if by_bank && !club.bank_account.is_empty() {
+                details open[sats == Sats::ZERO] {
                     summary { "Pay at the bank" }
                     dl { dt { "To" } dd { (club.bank_account) } dt { "Reference" } dd { (membership.reference()) } }
                     p class="quiet" { "It counts when the club has read its statement." }

@@ -25,10 +25,13 @@ const WHOLE: &str = "federation";
 /// `GET /desk/reports`
 pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let param = |name| admin.params.text(name).to_lowercase();
-    let is_officer = admin.caller.is_officer();
-    let kinds = report::KINDS
-        .into_iter()
-        .filter(|(kind, ..)| is_officer || *kind != ReportKind::Settlement);
+    let (is_officer, has_wallet) = (admin.caller.is_officer(), admin.site().has_wallet());
+    let kinds = report::KINDS.into_iter().filter(|(kind, ..)| match kind {
+        ReportKind::Settlement => is_officer,
+        ReportKind::Chores => has_wallet,
+        ReportKind::Books => admin.terms.is_some() || !admin.currency().0.is_empty(),
+        _ => true,
+    });
     let (kind, name, mut columns) = kinds
         .clone()
         .find(|(_, name, _)| *name == param("kind"))
@@ -58,12 +61,7 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
         .unwrap_or(request);
     if let Ok(report) = &mut result {
         put_names(&admin, report).await?;
-        if kind == ReportKind::Income
-            && param("unit") != "sats"
-            && income_in_currency(&admin, report).await?
-        {
-            columns = 2;
-        }
+        columns = report::as_paid(kind, report, columns);
         if param("format") == "csv" {
             return Ok(download(
                 &format!("{name}-{}.csv", request.to),
@@ -80,7 +78,7 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
         (content(&result, columns))
     };
     let buttons = html! {
-    @if kind == ReportKind::Income && columns == 2 { (parts::link(&t!("reports-show-in-sats"), &admin.link(&[("unit", "sats")]))) }
+
     @if result.is_ok() { (parts::link(&t!("common-export"), &admin.link(&[("format", "csv")]))) } };
     let subtitle = html! { (text::name_of("report", name)) ", " (date::month(&request.from)) " – " (date::month(&request.to)) };
     Ok(admin.show_below(&t!("menu-reports"), &subtitle, &buttons, &main))
@@ -110,6 +108,14 @@ async fn put_names(admin: &Admin, report: &mut Report) -> Result<(), Refusal> {
                         .map_or(&*id, |product| &product.name)
                         .clone();
                 }
+            }
+            "account"
+                if report
+                    .request
+                    .iter()
+                    .any(|it| it.kind() == ReportKind::Books) =>
+            {
+                cells.for_each(|name| *name = text::name_of("books", &name.replace(':', "-")))
             }
             "machine" => cells.for_each(|id| *id = names::from_id(id)),
             _ => {}
@@ -154,38 +160,4 @@ fn filters(
             button class="act second" { (t!("common-show")) }
         } }
     }
-}
-
-/// Reduces the income report to dues and sales in the club's currency, if it has one and a rate.
-async fn income_in_currency(admin: &Admin, report: &mut Report) -> Result<bool, Refusal> {
-    let (rates, club) = (
-        admin.own_status().await?.rates,
-        admin.club().cloned().unwrap_or_default(),
-    );
-    let names = [
-        format!("dues_paid_{}", club.currency),
-        "sales".to_owned(),
-        format!("dues_billed_{}", club.currency),
-    ];
-    let columns = names.map(|name| report.numbers.iter().position(|it| *it == name));
-    let ([Some(paid), Some(sales), Some(billed)], Some(_)) = (columns, admin.worth(0, &rates))
-    else {
-        return Ok(false);
-    };
-    for row in &mut report.rows {
-        row.numbers = vec![
-            row.numbers[paid],
-            admin.worth(row.numbers[sales], &rates).unwrap_or_default(),
-            row.numbers[billed],
-        ];
-    }
-    report.totals = (0..3)
-        .map(|at| report.rows.iter().map(|row| row.numbers[at]).sum())
-        .collect();
-    report.numbers = ["dues_received", "sales_at_todays_rate", "dues_invoiced"]
-        .map(str::to_owned)
-        .into();
-    report.decimals = vec![club.decimals; 3];
-    report.notes = vec![t!("reports-in-sales-are-booked", currency = club.currency)];
-    Ok(true)
 }

@@ -59,6 +59,12 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let manages = admin.can(Permission::Manage);
     let links = [
         (
+            t!("menu-balances"),
+            t!("settings-what-members-have-paid"),
+            "/desk/balances",
+            manages,
+        ),
+        (
             t!("common-people-and-roles"),
             t!("settings-who-is-treasurer-or"),
             "/desk/people",

@@ -70,6 +70,12 @@ impl<S: Sync> FromRequest<S> for PostedForm {
 }
 
 impl PostedForm {
+    /// Sets a field, whatever was posted for it.
+    pub(crate) fn replace(&mut self, name: &str, value: String) {
+        self.fields.retain(|(known, _)| known != name);
+        self.fields.push((name.to_owned(), value.into()));
+    }
+
     async fn read(request: Request) -> Result<Self, Refusal> {
         let headers = request.headers();
         let length = request.body().size_hint().upper();

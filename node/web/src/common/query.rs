@@ -79,7 +79,10 @@ impl QueryParams {
                 .and_then(|decimals| minor_units(text, decimals).ok()),
         };
         let number = units
-            .filter(|_| fraction.len() <= decimals as usize)
+            .filter(|_| {
+                fraction.len() <= decimals as usize
+                    && (decimals >= 3 || !dctrl_proto::decimal::has_two_readings(text))
+            })
             .and_then(|units| units.try_into().ok());
         number.ok_or_else(|| {
             let message = format!(

@@ -63,6 +63,11 @@ impl Site {
         &self.service.gateway().identity.genesis.name
     }
 
+    /// Whether the federation takes bitcoin. If not, no page mentions it.
+    pub(crate) fn has_wallet(&self) -> bool {
+        !self.service.gateway().wallets().descriptor.is_empty()
+    }
+
     pub(crate) async fn status(&self) -> Result<NodeStatus, Refusal> {
         reply_or_refusal(
             self.service

@@ -52,13 +52,15 @@ pub(super) fn proposals(admin: &Admin, choices: &Choices) -> Markup {
             t!("decisions-set-up-lightning"),
         ),
     ];
+    let has_wallet = admin.site().has_wallet();
     let pause = admin
         .form::<FederationPause>(json!({}))
         .grave(t!("decisions-you-can-do-this"));
     let rows = html! {
         div class="list" {
             (parts::row(&t!("decisions-make-somebody-operator-copayer"), "", &role_form(admin, choices)))
-            @for (kind, text, title) in &kinds { (parts::row(text, "", &propose(admin, kind, title, choices))) }
+            @if !has_wallet { (parts::row(&t!("decisions-take-payments-into-wallet"), "", &parts::link(&t!("decisions-add-shared-wallet"), "/desk/wallet"))) }
+            @for (kind, text, title) in kinds.iter().filter(|(kind, ..)| has_wallet || *kind != "lightning") { (parts::row(text, "", &propose(admin, kind, title, choices))) }
             (parts::row(&t!("decisions-stop-all-sales-payouts"), "", &pause.fields(&[""], choices).titled()))
         }
     };
@@ -67,7 +69,11 @@ pub(super) fn proposals(admin: &Admin, choices: &Choices) -> Markup {
 
 fn role_form(admin: &Admin, choices: &Choices) -> Markup {
     let roles = ["operator", "copayer", "auditor", "staff"]
-        .map(|role| (role.to_owned(), dctrl_ui::text::name_of("choice", role)));
+        .into_iter()
+        .filter(|role| *role != "copayer" || admin.site().has_wallet());
+    let roles: Vec<_> = roles
+        .map(|role| (role.to_owned(), dctrl_ui::text::name_of("choice", role)))
+        .collect();
     let changes = [
         ("give".to_owned(), t!("decisions-give-them-this-role")),
         ("take".to_owned(), t!("decisions-take-this-role-away")),
@@ -77,6 +83,7 @@ fn role_form(admin: &Admin, choices: &Choices) -> Markup {
         label { (t!("common-role")) (forms::select("role", &roles, "", true, true)) }
         label { (t!("common-change")) small { (t!("decisions-their-other-roles-stay")) } (forms::select("change", &changes, "", false, true)) }
         (forms::inputs("Decision", &["reason"], &json!({}), choices))
+        @if admin.site().has_wallet() { (dctrl_ui::components::form::switch(&t!("decisions-do-it-even-if"), "anyway", false)) }
     };
     let (title, form) = (
         t!("decisions-change-federation-roles"),
@@ -106,6 +113,15 @@ pub(super) async fn change_role(admin: Admin, posted: PostedForm) -> Result<Plan
         roles,
         ..MemberChange::default()
     };
+    let (rules, genesis) = (
+        admin.records(&["rules"]).await?.rules,
+        &admin.site().service.gateway().identity.genesis,
+    );
+    if let Some(warning) = dctrl_ui::features::wallet::shortage(&rules, genesis, Some(&change))
+        .filter(|_| posted.text("anyway").is_empty())
+    {
+        return Err(invalid(warning));
+    }
     let decision = Decision {
         kind: Some(Kind::Member(change)),
         expires_at_ms: time::in_days(PROPOSAL_DAYS),

@@ -36,6 +36,9 @@ const RARE: [&Description; 14] = [
 ];
 
 fn is_offered(user: &CurrentUser, action: &Description) -> bool {
+    if action.needs_wallet() && !user.site().has_wallet() {
+        return false;
+    }
     let is_signer = |role: &action::Role| {
         *role == action::Role::Member || user.is(&role.as_str_name().to_lowercase())
     };

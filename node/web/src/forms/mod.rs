@@ -190,6 +190,14 @@ pub(crate) fn read<M: DeserializeOwned + serde::Serialize>(
         .map_err(|error| invalid(error.to_string()))
 }
 
+/// Has a form's amounts read in a currency that was typed into the form itself.
+pub(crate) fn set_currency(posted: &mut PostedForm, currency: &str) {
+    posted.replace(
+        CURRENCY,
+        format!("{currency}:{}", dctrl_proto::currency::decimals(currency)),
+    );
+}
+
 fn described(message: &str, posted: &PostedForm, mut body: Value) -> Result<Value, Refusal> {
     let shown: Vec<&str> = posted
         .all(SHOWN)

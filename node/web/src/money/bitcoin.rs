@@ -56,6 +56,9 @@ pub(super) fn title(payout: &Payout) -> String {
 
 /// `GET /desk/bitcoin`
 pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
+    if !admin.site().has_wallet() {
+        return Ok(crate::common::response::redirect("/desk/wallet"));
+    }
     let request = GetBalancesRequest {
         prefix: "asset:bitcoin".to_owned(),
     };
@@ -98,6 +101,7 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
                 (figure(t!("bitcoin-free-to-pay-out"), it.surplus_sats.0))
             }
         }
+        (super::wallet::sweep(&admin).await?)
         @if payouts.is_empty() {
             p class="quiet" { (t!("bitcoin-there-has-been-no")) }
         } @else {
@@ -108,7 +112,7 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     };
     Ok(admin.show(
         &t!("menu-bitcoin"),
-        &html! { @if proposes { (buttons(&admin)) } },
+        &html! { (parts::link(&t!("bitcoin-wallet-and-copayers"), "/desk/wallet")) @if proposes { (buttons(&admin)) } },
         &content,
     ))
 }

@@ -1,12 +1,16 @@
 //! Members' balances, and the admin pages for the shared wallet and its payouts.
 
+pub(crate) mod accounts;
 mod bitcoin;
 mod claim;
 mod cover;
+pub(crate) mod my_balance;
 mod payout;
 mod psbt;
+mod statement;
 pub(crate) mod tab;
 pub(crate) mod top_up;
+mod wallet;
 
 use std::sync::Arc;
 
@@ -19,6 +23,11 @@ pub(crate) fn member_routes() -> Router<Arc<AppState>> {
     Router::new()
         .route("/me/claim", get(claim::page))
         .route("/me/do/claim", composed(claim::redeem))
+        .route("/me/balance/{site}", get(my_balance::page))
+        .route("/desk/balances", get(accounts::page))
+        .route("/desk/balances/{member}", get(accounts::statement))
+        .route("/desk/do/balances", composed(accounts::save_terms))
+        .route("/desk/wallet", get(wallet::page).post(wallet::compare))
         .route("/desk/bitcoin", get(bitcoin::page))
         .route("/desk/bitcoin/{payout}", get(payout::page))
         .route("/desk/bitcoin/{payout}/psbt", get(psbt::file))

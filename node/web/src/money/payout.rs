@@ -53,6 +53,9 @@ pub(super) async fn page(admin: Admin, Path(id): Path<String>) -> Result<Respons
     let content = html! {
         div class="columns" {
             div class="stack" {
+                @if let Some(address) = dctrl_ui::features::wallet::swept_to(&payout) {
+                    p class="note" id="sweep" { (t!("payout-this-moves-coins-into", address = address)) }
+                }
                 (review(&admin, &payout, &names).await?)
                 @if needs_signatures && (admin.is("copayer") || admin.is("operator")) { (psbt::card(&admin, &payout).await?) }
             }

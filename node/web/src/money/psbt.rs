@@ -7,8 +7,11 @@ use dctrl_import::psbt::{
     parts::{self as qr_parts, PartFormat},
 };
 use dctrl_proto::v1::{GetPayoutRequest, Payout, PayoutSign, Refusal, dctrl_server::Dctrl};
-use dctrl_ui::components::{form, qr};
-use dctrl_wallet::{PSBT_BYTES_MAX, Wallet, add_previous, take_signatures};
+use dctrl_ui::{
+    components::{form, qr},
+    features::wallet,
+};
+use dctrl_wallet::{PSBT_BYTES_MAX, add_previous, take_signatures};
 use maud::{Markup, html};
 use serde_json::json;
 
@@ -33,12 +36,7 @@ fn ordered(payout: &Payout) -> Result<Psbt, Refusal> {
 
 /// The PSBT with the wallet's keys and, if this node has them, the transactions that it spends.
 async fn for_signers(admin: &Admin, payout: &Payout) -> Result<Vec<u8>, Refusal> {
-    let genesis = &admin.site().service.gateway().identity.genesis;
-    let wallet = genesis
-        .network
-        .parse()
-        .ok()
-        .and_then(|network| Wallet::parse(&genesis.descriptor, network).ok());
+    let wallet = wallet::spending(payout, &admin.site().service.gateway().identity.genesis);
     let plain = wallet
         .ok_or_else(|| invalid(t!("psbt-this-federation-has-no")))?
         .for_signers(&ordered(payout)?);

@@ -2,6 +2,7 @@
 
 use axum::{extract::Path, response::Response};
 use dctrl_proto::{
+    currency::cash_price,
     site::Permission,
     v1::{GetPricesRequest, MachineView, MemberId, Refusal, Slot, dctrl_server::Dctrl},
 };
@@ -9,6 +10,7 @@ use dctrl_ui::components::{
     form,
     goods::{self, Good},
 };
+use dctrl_ui::format::money;
 use maud::{Markup, html};
 use serde_json::json;
 
@@ -16,7 +18,10 @@ use super::shop;
 use crate::common::{current_user::CurrentUser, error::ErrorPage, service::product_ids};
 
 /// Replaces the public prices with the member's own.
-async fn own_prices(user: &CurrentUser, machines: &mut [MachineView]) -> Result<(), Refusal> {
+pub(super) async fn own_prices(
+    user: &CurrentUser,
+    machines: &mut [MachineView],
+) -> Result<(), Refusal> {
     for site_id in user.sites(Permission::Buy) {
         let is_there = |view: &MachineView| view.machine.iter().any(|one| one.site == site_id);
         if !machines.iter().any(is_there) {
@@ -54,33 +59,55 @@ pub(crate) async fn page(
     let ids = product_ids(&machines);
     let (status, products) = (site.status().await?, site.products(ids).await?);
     own_prices(&user, &mut machines).await?;
+    let title = t!("my-balance-buy-something");
     let main = html! {
-        h1 { "Buy on the tab" }
+        h1 { (title) }
         @for view in machines.iter().filter(|view| view.door.is_none()) {
             h2 { (dctrl_ui::features::names::machine(view)) }
-            @if !view.not_sellable.is_empty() { p role="status" { (view.not_sellable) } }
-            ul class="goods" {
-                @for (slot, good) in shop::goods(&site.photos_in(view).await?, view, &products, &status) {
-                    li { (on_tab(&slot, &good, &member.id)) }
+            @let machine = view.machine.clone().unwrap_or_default();
+            @let own = user.own_account(&machine.site).await?;
+            @if machine.is_fridge && own.is_some() {
+                div class="acts" { a class="act" href={"/me/fridge/" (machine.id)} { (t!("buy-on-tab-take-something")) } }
+            } @else {
+                @if !view.not_sellable.is_empty() { p role="status" { (view.not_sellable) } }
+                @if let Some((terms, account)) = &own { p class="quiet" { (t!("buy-on-tab-your-balance-is", balance = money::amount(&terms.currency, account.balance))) } }
+                ul class="goods" {
+                    @for (slot, good) in shop::goods(&site.photos_in(view).await?, view, &products, &status, own.is_some()) {
+                        @let price = own.as_ref().and_then(|(terms, _)| cash_price(&slot.offers(products.get(&slot.product_id)?), &terms.currency));
+                        @let is_covered = own.iter().any(|(terms, it)| price.is_some_and(|price| i64::from(price) <= it.balance + it.limit(terms).cast_signed()));
+                        // The balance pays first. The tab pays only if its button says so.
+                        @match price {
+                            Some(price) if is_covered || !site.has_wallet() => li { (button(&slot, &Good { note: String::new(), ..good }, &member.id, &json!({"from_account": true, "amount_max": price}))) },
+                            Some(_) => li { (on_tab(&slot, &Good { note: t!("buy-on-tab-from-your-bitcoin-tab", price = good.note), ..good }, &member.id)) },
+                            None => li { (on_tab(&slot, &good, &member.id)) },
+                        }
+                    }
                 }
             }
         }
     };
-    Ok(user.page("Buy on the tab", &main))
+    Ok(user.page(&title, &main))
 }
 
 /// A product that a member buys with one tap.
 pub(crate) fn on_tab(slot: &Slot, good: &Good, member_id: &MemberId) -> Markup {
+    button(
+        slot,
+        good,
+        member_id,
+        &json!({"from_tab": true, "price_sats_max": good.sats_max}),
+    )
+}
+
+/// `way` has the fields of the quote that say how it is paid.
+fn button(slot: &Slot, good: &Good, member_id: &MemberId, way: &serde_json::Value) -> Markup {
     if !good.missing.is_empty() {
         return html! { div class="good none" { (goods::inside(good)) } };
     }
-    let quote = json!({
-        "machine_id": slot.machine_id,
-        "slot": slot.slot,
-        "member_id": member_id,
-        "from_tab": true,
-        "price_sats_max": good.sats_max,
-    });
+    let mut quote = way.clone();
+    quote["machine_id"] = json!(slot.machine_id);
+    quote["slot"] = json!(slot.slot);
+    quote["member_id"] = json!(member_id);
     let id = format!("tab-{}-{}", slot.machine_id, slot.slot);
     let button = html! { button class="good" id=(id) { (goods::inside(good)) } };
     form::signed_then("vend.quote", &quote, "/me", &button)

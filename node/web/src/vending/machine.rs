@@ -36,7 +36,7 @@ pub(super) async fn page(mut admin: Admin, Path(id): Path<String>) -> Result<Res
         .pop()
         .ok_or_else(|| not_found(t!("machine-there-is-no-such")))?;
     let machine = view.machine.clone().unwrap_or_default();
-    admin.move_to(&machine.site);
+    admin.move_to(&machine.site).await?;
     // Whether the machine's site exists decides whose roles count there.
     if admin.site_id != machine.site {
         let sites = admin
@@ -55,6 +55,7 @@ pub(super) async fn page(mut admin: Admin, Path(id): Path<String>) -> Result<Res
     };
     let content = html! {
         @for vend in &vends { (uncertain(&admin, vend)) }
+        @if may(SlotSet::ACTION) { (super::barcodes::unknown(&admin, &view, &products)) }
         @if view.door.is_none() { (slots(&admin, &view, &machine, &products)) }
         div class="columns" {
             (condition(&admin, &view, may(CashCount::ACTION)))
@@ -212,7 +213,7 @@ fn new_slot(admin: &Admin, view: &MachineView, machine: &Machine) -> Form {
         .collect();
     unused.sort_by_key(|name| dctrl_ui::table::sort_key(name));
     let add = admin.form::<SlotSet>(
-        json!({"machine_id": machine.id, "slot": unused.first(), "expected_version": 0}),
+        json!({"machine_id": machine.id, "slot": if machine.is_fridge { Some(super::barcodes::free_slot(view)) } else { unused.first().map(ToString::to_string) }, "expected_version": 0}),
     );
     match unused.join(", ") {
         slots if slots.is_empty() => add,

@@ -1,8 +1,10 @@
 //! Pages for buying from machines, and for pricing and restocking them.
 
+mod barcodes;
 mod buy;
 mod buy_on_tab;
 mod checkout;
+mod fridge;
 mod live;
 mod machine;
 pub(crate) mod machines;
@@ -47,6 +49,8 @@ pub(crate) fn member_routes() -> Router<Arc<AppState>> {
             "/me/buy/{machine}",
             get(buy_on_tab::page).post(signing::submit),
         )
+        .route("/me/fridge/{machine}", get(fridge::page))
+        .route("/desk/do/barcode", signing::composed(barcodes::assign))
         .route("/desk/products", get(products::page))
         .route("/desk/products/{product}", get(products::one))
         .route("/desk/machines", get(machines::page))

@@ -198,7 +198,7 @@ pub(super) async fn pair(mut admin: Admin, posted: PostedForm) -> Result<Plan, R
         ..Machine::default()
     };
     if request.needs_fob_key {
-        admin.move_to(&machine.site);
+        admin.move_to(&machine.site).await?;
         hand_over_fob_key(&admin, &request, posted.text("code")).await?;
     }
     let mut plan = Plan::of(&MachineSet {

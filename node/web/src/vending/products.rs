@@ -19,7 +19,7 @@ use dctrl_ui::{
 use maud::{Markup, html};
 use serde_json::json;
 
-use super::photos;
+use super::{barcodes, photos};
 use crate::{
     admin::{Admin, fresh_id, listing::Listing, parts},
     common::{
@@ -104,7 +104,7 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     if let Some(file) = listing.export("products") {
         return Ok(file);
     }
-    let add = editor(&admin, &Product::default())
+    let add = editor(&admin, &Product::default(), &machines)
         .with(&slot_fields(&admin, &machines))
         .dialog(
             &t!("products-add-product"),
@@ -130,7 +130,7 @@ fn currency(admin: &Admin, product: &Product) -> String {
     }
 }
 
-fn editor(admin: &Admin, product: &Product) -> Form {
+fn editor(admin: &Admin, product: &Product, machines: &[MachineView]) -> Form {
     let amount = product
         .price
         .clone()
@@ -138,7 +138,13 @@ fn editor(admin: &Admin, product: &Product) -> Form {
         .unwrap_or_default();
     let unit = Some(currency(admin, product))
         .filter(|it| !it.is_empty())
-        .unwrap_or_else(|| "sats".to_owned());
+        .unwrap_or_else(|| {
+            if admin.site().has_wallet() {
+                "sats".to_owned()
+            } else {
+                t!("products-with-its-currency")
+            }
+        });
     let price = html! {
         label { (t!("products-price", unit = unit)) input name="price" value=(amount) inputmode="decimal" autocomplete="off" required; }
     };
@@ -149,6 +155,15 @@ fn editor(admin: &Admin, product: &Product) -> Form {
         .fields(&["product.name"], &admin.choices())
         .with(&price)
         .main();
+    let has_fridge = machines
+        .iter()
+        .flat_map(|view| &view.machine)
+        .any(|machine| machine.is_fridge);
+    let form = if has_fridge {
+        form.with(&barcodes::fields(admin, product))
+    } else {
+        form
+    };
     // Naming the formats makes an iPhone convert its HEIC photos.
     if admin.can(Permission::Prices) {
         form.file(&t!("products-photo"), "image/jpeg,image/png,image/webp")
@@ -164,6 +179,13 @@ fn slot_fields(admin: &Admin, machines: &[MachineView]) -> Markup {
         .iter()
         .filter_map(|view| Some((view, view.machine.as_ref()?)))
     {
+        if machine.is_fridge {
+            free.push((
+                format!("{}/{}", machine.id, barcodes::free_slot(view)),
+                names::machine(view),
+            ));
+            continue;
+        }
         let known = || view.slots.iter().map(|slot| slot.slot.clone()).collect();
         let mut served = machine
             .served
@@ -209,7 +231,7 @@ pub(super) async fn one(admin: Admin, Path(id): Path<String>) -> Result<Response
         .remove(&id);
     let form = html! {
         @if let Some(path) = photo { img class="photo large" src=(path) alt=(t!("products-photo-of", name = product.name)); }
-        (editor(&admin, &product).inline(&t!("common-save")))
+        (editor(&admin, &product, &machines).inline(&t!("common-save")))
     };
     let (fields, title) = (
         slot_fields(&admin, &machines),
@@ -294,6 +316,9 @@ pub(super) async fn save(admin: Admin, mut posted: PostedForm) -> Result<Plan, R
             product: Some(product.clone()),
             ..unchanged
         });
+    }
+    if let Some(packaging) = barcodes::read(&posted, &product)? {
+        plan.add(&packaging);
     }
     if let Some(file) = posted.file.take() {
         let put = photo(&admin, &product, file.bytes).await?;

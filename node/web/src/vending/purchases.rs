@@ -1,7 +1,7 @@
 //! The part of a member's page that lists their latest purchases.
 
 use dctrl_proto::v1::{ListRequest, Member, Vend, dctrl_server::Dctrl};
-use dctrl_ui::{features::vend, format::money};
+use dctrl_ui::features::{cash, vend};
 use maud::{Markup, html};
 
 use crate::common::{current_user::CurrentUser, error::ErrorPage};
@@ -26,7 +26,13 @@ pub(crate) async fn section(user: &CurrentUser, member: &Member) -> Result<Marku
         .call(request, |api, it| api.list_vends(it))
         .await?
         .vends;
-    let own = vends.into_iter().filter(|vend| vend.member_id == member.id);
+    // What a site account has paid is on its statement, once the machine has answered.
+    let own = vends.into_iter().filter(|vend| {
+        vend.member_id == member.id
+            && (vend.charge.is_none()
+                || !vend::stage(vend).step.is_end()
+                || vend.state() == dctrl_proto::v1::VendState::Uncertain)
+    });
     let own: Vec<Vend> = own.take(BOUGHT_MAX).collect();
     if own.is_empty() {
         return Ok(html! {});
@@ -43,7 +49,7 @@ pub(crate) async fn section(user: &CurrentUser, member: &Member) -> Result<Marku
             ul class="rows" {
                 @for vend in &own {
                     li {
-                        span class="what" { (name(vend)) " for " (money::sats(vend.price_sats)) }
+                        span class="what" { (name(vend)) " for " (cash::price(vend)) }
                         (vend::stage(vend).mark())
                     }
                 }

@@ -56,6 +56,7 @@ pub(crate) fn goods(
     view: &MachineView,
     products: &BTreeMap<String, Product>,
     status: &Status,
+    has_account: bool,
 ) -> Vec<(Slot, Good)> {
     let machine = view.machine.as_ref();
     let served = machine.and_then(|machine| machine.served.as_ref());
@@ -71,6 +72,12 @@ pub(crate) fn goods(
             _ => "",
         };
         let good = Good::new(&slot.slot, &slot.offers(product), &status.rates, |_| false);
+        let needs_no_rate = has_account || status.network.is_empty();
+        let good = if needs_no_rate && !good.missing.is_empty() {
+            good.in_currency()
+        } else {
+            good
+        };
         Good {
             picture: photos.get(&product.id).cloned().unwrap_or_default(),
             ..good.but(missing)
@@ -94,9 +101,20 @@ pub(crate) async fn machine(
     if view.door.is_some() {
         return Ok(redirect("/me/fobs"));
     }
+    // Without bitcoin, only members can buy.
+    if !site.has_wallet() {
+        return Ok(redirect(&format!("/me/buy/{id}")));
+    }
     let ids = product_ids(std::slice::from_ref(&view));
     let (status, products) = (site.status().await?, site.products(ids).await?);
-    let goods = goods(&site.photos_in(&view).await?, &view, &products, &status).into_iter();
+    let goods = goods(
+        &site.photos_in(&view).await?,
+        &view,
+        &products,
+        &status,
+        false,
+    )
+    .into_iter();
     let goods: Vec<Good> = goods.map(|(_, good)| good).collect();
     let main = html! {
         h1 { "What would you like?" }

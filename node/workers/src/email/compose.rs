@@ -9,14 +9,14 @@ use dctrl_ledger::query;
 use dctrl_proto::email_template::message_id;
 use dctrl_proto::text::Encrypted;
 use dctrl_proto::v1::{
-    GetReportRequest, MailKind, MailTemplate, MemberId, MemberMail, Person, PersonalDetails,
-    ReportKind,
+    Club, GetReportRequest, MailKind, MailTemplate, MemberId, MemberMail, MembershipView, Person,
+    PersonalDetails, ReportKind,
 };
-use dctrl_ui::features::report;
 use dctrl_ui::{
     features::names::Names,
     todo::{self, Todo},
 };
+use dctrl_ui::{features::report, format::money};
 
 use super::delivery::Email;
 
@@ -77,7 +77,11 @@ pub(super) fn draft(
         MailKind::Loan => about("/me/things"),
         MailKind::Report => (
             "/desk/reports".to_owned(),
-            reports(&texts, &mail, &mut tables),
+            reports(state, &texts, &mail, &mut tables),
+        ),
+        MailKind::LowBalance => (
+            format!("/me/balance/{}", mail.site_id),
+            low_balance(state, &mail, &matter.club, &matter.view)?,
         ),
         MailKind::News => ("/me".to_owned(), String::new()),
         _ => ("/me/dues".to_owned(), String::new()),
@@ -99,8 +103,42 @@ pub(super) fn draft(
     })
 }
 
+/// The balance as it is now, and how to top it up.
+fn low_balance(
+    state: &dyn StateRead,
+    mail: &MemberMail,
+    club: &Club,
+    view: &MembershipView,
+) -> Option<String> {
+    let terms = query::account_terms(state, &mail.site_id)?;
+    let balance = money::amount(
+        &terms.currency,
+        query::site_account(state, &terms, &mail.member_id).balance,
+    );
+    let by_bank = view
+        .membership
+        .as_ref()
+        .filter(|one| one.site_id == mail.site_id && !club.bank_account.is_empty());
+    let by_bank = by_bank.map(|one| {
+        format!(
+            ", or by bank transfer:\n{}\nReference: {}",
+            club.bank_account,
+            one.top_up_reference()
+        )
+    });
+    Some(format!(
+        "Your balance is {balance}. You can top it up in cash{}",
+        by_bank.unwrap_or_else(|| ".".to_owned())
+    ))
+}
+
 /// Attaches all that a site has, and gives the main figures in words.
-fn reports(texts: &Decryptor<'_>, mail: &MemberMail, tables: &mut Vec<(String, String)>) -> String {
+fn reports(
+    state: &dyn StateRead,
+    texts: &Decryptor<'_>,
+    mail: &MemberMail,
+    tables: &mut Vec<(String, String)>,
+) -> String {
     let (month, height) = (&mail.about, mail.height);
     let mut words = format!("The reports of {month} are attached, as of height {height}.");
     for (kind, name, _) in report::KINDS {
@@ -116,7 +154,10 @@ fn reports(texts: &Decryptor<'_>, mail: &MemberMail, tables: &mut Vec<(String, S
             continue;
         };
         if let (ReportKind::Income | ReportKind::Members, [row]) = (kind, &made.rows[..]) {
-            words += if kind == ReportKind::Income {
+            let has_sats = made.numbers.iter().any(|name| name == "sales");
+            words += if kind == ReportKind::Income && !has_sats {
+                "\n\nIncome"
+            } else if kind == ReportKind::Income {
                 "\n\nIncome, in sats where no currency is named"
             } else {
                 "\n\nMembers"
@@ -127,6 +168,11 @@ fn reports(texts: &Decryptor<'_>, mail: &MemberMail, tables: &mut Vec<(String, S
                     .zip(report::numbers(&made, &row.numbers))
                     .map(|(name, one)| format!("\n{}: {one}", name.replace('_', " "))),
             );
+        }
+        let is_unused = made.numbers.is_empty()
+            || (kind == ReportKind::Chores && query::wallets(state).descriptor.is_empty());
+        if is_unused {
+            continue;
         }
         tables.push((format!("{name}-{month}.csv"), report::spreadsheet(&made)));
     }

@@ -2,7 +2,7 @@
 
 use std::str::FromStr;
 
-use dctrl_proto::decimal::minor_units;
+use dctrl_proto::decimal::{has_two_readings, minor_units};
 
 use super::decimals::RATE_DECIMALS;
 
@@ -17,20 +17,31 @@ pub struct FixedRate {
 
 /// Why text is not a fixed rate.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error(
-    "{0:?} is not a rate: write what one bitcoin costs, such as EUR:60000.50 or JPY:10000000 \
+pub enum FixedRateError {
+    /// It is not written like one.
+    #[error(
+        "{0:?} is not a rate: write what one bitcoin costs, such as EUR:60000.50 or JPY:10000000 \
      (EUR=6000050 is the same in hundredths)"
-)]
-pub struct FixedRateError(pub String);
+    )]
+    Malformed(String),
+    /// Its separator could mark thousands or decimals.
+    #[error(
+        "{0:?} can be read in two ways: write the amount without a separator for thousands, such as EUR:60000"
+    )]
+    Ambiguous(String),
+}
 
 impl FromStr for FixedRate {
     type Err = FixedRateError;
 
     /// `CURRENCY:UNITS`, or `CURRENCY=HUNDREDTHS` whatever the currency.
     fn from_str(text: &str) -> Result<Self, FixedRateError> {
-        let error = || FixedRateError(text.to_owned());
+        let error = || FixedRateError::Malformed(text.to_owned());
         let (currency, price) = text.split_once([':', '=']).ok_or_else(error)?;
         let (currency, price) = (currency.trim(), price.trim());
+        if has_two_readings(price) {
+            return Err(FixedRateError::Ambiguous(text.to_owned()));
+        }
         let in_units = text.contains(':');
         let minor_per_bitcoin = if in_units {
             minor_units(price, RATE_DECIMALS).map_err(|_| error())?
@@ -55,6 +66,17 @@ pub(super) fn is_currency(text: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_rate_that_can_be_read_in_two_ways_is_refused() {
+        for text in ["EUR:60.000", "EUR:60,000", "USD: 100.500", "EUR=6.000"] {
+            assert!(
+                matches!(text.parse::<FixedRate>(), Err(FixedRateError::Ambiguous(_))),
+                "{text}"
+            );
+        }
+        assert_eq!(fixed("EUR:60000.000"), Some(("EUR".to_owned(), 6_000_000)));
+    }
 
     fn fixed(text: &str) -> Option<(String, u64)> {
         let rate = text.parse::<FixedRate>().ok()?;

@@ -16,8 +16,9 @@ pub(crate) fn time_zone() -> &'static str {
 }
 
 /// The site `alpha` as a club with one plan, of which Carla is a member.
-pub(crate) fn start_club() -> Federation {
-    let federation = Federation::start();
+pub(crate) fn start_club() -> Federation { found_club(Federation::start()) }
+
+pub(crate) fn found_club(federation: Federation) -> Federation {
     federation.add_site();
     let operator = federation.operator();
     operator.cli(&format!(

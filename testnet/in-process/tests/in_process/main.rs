@@ -5,6 +5,7 @@
     reason = "this is test code, outside a test module"
 )]
 
+mod accounts;
 mod admin_access;
 mod admin_members;
 mod admin_money;
@@ -28,3 +29,5 @@ mod routes;
 mod shop;
 mod sign_in;
 mod tabs;
+mod wallet;
+mod without_bitcoin;

@@ -88,12 +88,33 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     story.step("The operator pays dues by Lightning");
     dues(federation, lightning, &admin_browser).await?;
     admin_browser.close().await?;
-    story.step("The operator closes the channel, and takes the coins out");
+    story.step("The machine becomes a fridge, and a guest pays for two cans at once");
+ let basket_sats = basket(federation, lightning, studio).await?;
+ story.step("The operator closes the channel, and takes the coins out");
     close(federation, lightning).await?;
     Ok(json!({
         "payment_to_pin_p50_ms": times[TIMED / 2], "payment_to_pin_ms": times, "tap_to_qr_ms": tap_to_qr_ms,
         "paid_sats": paid["payment"]["sats"], "returned_after_jam_sats": returned_sats, "owed_sats": owed_sats,
+        "basket_sats": basket_sats,
     }))
+}
+
+/// Returns what the guest has paid.
+async fn basket(federation: &mut Federation, lightning: &Lightning, studio: &super::Studio) -> Result<Value> {
+    federation.start_agent(&[("DCTRL_AGENT__ACTUATOR__KIND", "none")])?;
+    let screen = studio.browser(KIOSK).await?;
+    screen.open_until(&federation.screen_url(), "Scan a barcode").await?;
+    federation.sells().await?;
+    for total in ["1,500 sats", "3,000 sats"] {
+        screen.touch(&slot()).await?;
+        screen.shows(total).await?;
+    }
+    screen.touch_until("#bitcoin", "svg.qr[aria-label*=pay]").await?;
+    screen.check_page("lightning-fridge").await?;
+    let mut paid = lightning.wallet.run(&["pay", &screen.scan().await?]).await?;
+    screen.read(".mark.take").await?;
+    screen.close().await?;
+    Ok(paid["payment"]["sats"].take())
 }
 
 /// Milliseconds of each, ascending.

@@ -165,6 +165,14 @@ async fn take_dora_in(club: &mut Club) -> Result<String> {
         ),
         ("tab.cash", json!({"member_id": "dora", "sats": 700})),
         (
+            "account.terms",
+            json!({"terms": {"site_id": "alpha", "currency": "EUR"}}),
+        ),
+        (
+            "account.correct",
+            json!({"site_id": "alpha", "member_id": "dora", "amount": 5}),
+        ),
+        (
             "tab.limit",
             json!({"member_id": "dora", "credit_limit_sats": 0}),
         ),

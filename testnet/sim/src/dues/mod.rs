@@ -23,12 +23,11 @@ const LOCK_DAYS: u32 = 7;
 /// How often each thing has happened.
 pub type Counts = BTreeMap<&'static str, u64>;
 
-/// One run.
+/// One run. Without bitcoin there is no chain and no exchange rate, and everybody pays at the bank.
 ///
 /// # Errors
 /// The first thing that is wrong.
-pub fn run(seed: u64, years: u64, members: usize) -> Result<Counts> {
-    let mut world = world::World::new(seed, members)?;
+pub fn run(seed: u64, years: u64, members: usize, has_bitcoin: bool) -> Result<Counts> { let mut world = world::World::new(seed, members, has_bitcoin)?;
     let hours = years * 8_766;
     world.live(hours / 2, true)?;
     let reports = world.ledger.reports(0)?;
@@ -49,16 +48,16 @@ pub fn run(seed: u64, years: u64, members: usize) -> Result<Counts> {
 mod tests {
     #[test]
     fn in_a_rough_year_nobody_is_locked_wrongly_and_the_books_are_exact() {
-        let counts = super::run(1, 1, 200).unwrap();
-        for what in [
-            "locks",
-            "locks_held_back",
-            "unlocks",
-            "reopened",
-            "part_payments",
-            "quorum_outages",
-            "locked_in_the_end",
-        ] {
+        let counts = super::run(1, 1, 200, true).unwrap();
+        for what in ["locks", "locks_held_back", "unlocks", "reopened", "part_payments", "quorum_outages", "locked_in_the_end"] {
+            assert!(counts[what] > 0, "{counts:?}");
+        }
+    }
+
+    #[test]
+    fn without_bitcoin_the_bank_statement_alone_locks_and_unlocks() {
+        let counts = super::run(1, 1, 100, false).unwrap();
+        for what in ["locks", "unlocks", "reopened", "part_payments", "locked_in_the_end"] {
             assert!(counts[what] > 0, "{counts:?}");
         }
     }

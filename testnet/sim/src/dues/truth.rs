@@ -179,11 +179,11 @@ impl Truth {
                     .unwrap_or_default(),
             )
         };
-        let (mut coins, mut used, mut locked) = (0, 0, 0);
+        let (mut coins, mut used, mut locked, mut banked) = (0, 0, 0, 0);
         for (id, payer) in &self.payers {
             let (its, paid) = (view(id)?, payer.paid_before(today.plus(1)));
             let membership = its.membership.clone().unwrap_or_default();
-            let kept: (u64, u64) = if payer.at_bank {
+            let kept: (u64, u64) = if payer.at_bank { banked += paid;
                 (
                     its.open.iter().map(DuesInvoice::open_amount).sum(),
                     membership.credit_amount,
@@ -235,10 +235,20 @@ impl Truth {
             [booked, reported] == [coins, used].map(u64::cast_signed),
             "{booked} sats are booked of {coins}, {reported} reported of {used}"
         );
-        self.counts.extend([
+        check_bank(ledger, banked)?;
+ self.counts.extend([
             ("locked_in_the_end", locked),
             ("blocks", query::meta(&ledger.state).height),
         ]);
         Ok(self.counts)
     }
+}
+
+/// The club's own books have every cent that has reached its bank account.
+fn check_bank(ledger: &Ledger, cents: u64) -> Result<()> {
+    use dctrl_ledger::StateRead;
+    let row = ledger.state.get(format!("site-balance/{}/EUR/{}", super::SITE, dctrl_proto::account::books::BANK).as_bytes());
+    let booked = <i64 as prost::Message>::decode(&*row.unwrap_or_default())?;
+    ensure!(booked == cents.cast_signed(), "{booked} cents are booked of {cents}");
+    Ok(())
 }

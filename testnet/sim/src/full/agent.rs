@@ -77,6 +77,7 @@ impl Agent {
         Self {
             id: machine_id(number).into(),
             settings: MachineSettings {
+                is_fridge: false,
                 cluster: founding.cluster,
                 machine_id: machine_id(number),
                 slots,

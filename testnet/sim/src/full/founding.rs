@@ -194,6 +194,7 @@ fn products() -> Vec<Product> {
         name: id.to_owned(),
         price: Some(price),
         version: 0,
+        ..Default::default()
     };
     let fiat = FiatPrice {
         currency: CURRENCY.to_owned(),

@@ -32,6 +32,13 @@ impl Block<'_> {
             .any(|act| act.action.name.starts_with(start))
     }
 
+    /// The entries that it makes in the sites' own books, other than for members' own bitcoin.
+    pub(super) fn site_entries(&self) -> usize {
+        use dctrl_proto::v1::{EntryKind, bus_body::Event};
+        let is_entry = |body: &&BusBody| matches!(&body.event, Some(Event::SiteEntry(it)) if it.kind() != EntryKind::Bitcoin);
+        self.bodies.iter().filter(is_entry).count()
+    }
+
     /// The name of its last action.
     fn name(&self) -> &'static str {
         self.acts.last().map_or("time", |act| act.action.name)

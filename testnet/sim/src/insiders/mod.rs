@@ -44,8 +44,7 @@ pub struct Report {
     /// The first of each kind.
     pub violations: Vec<Violation>,
     /// Each action that was carried out, with its signer.
-    pub story: Vec<String>,
-    blocks: u64,
+    pub story: Vec<String>, blocks: u64, site_entries: usize,
     /// The names of the actions that the hostile side got through.
     accepted: BTreeSet<&'static str>,
 }
@@ -53,8 +52,7 @@ pub struct Report {
 /// What happened with all seeds.
 #[derive(Debug, Default)]
 pub struct Total {
-    runs: u64,
-    blocks: u64,
+    runs: u64, blocks: u64, site_entries: usize,
     /// By kind: the first seed that found it, and how many did.
     pub faults: BTreeMap<String, (u64, u64)>,
     accepted: BTreeSet<&'static str>,
@@ -63,7 +61,7 @@ pub struct Total {
 impl Total {
     fn add(&mut self, seed: u64, report: Report) {
         self.runs += 1;
-        self.blocks += report.blocks;
+        self.blocks += report.blocks; self.site_entries += report.site_entries;
         self.accepted.extend(report.accepted);
         for violation in report.violations {
             self.faults.entry(violation.kind).or_insert((seed, 0)).1 += 1;
@@ -81,6 +79,7 @@ impl Total {
             "ok": self.faults.is_empty(),
             "runs": self.runs,
             "blocks": self.blocks,
+            "site_entries": self.site_entries,
             "violations": self.faults.values().map(|(_, runs)| runs).sum::<u64>(),
             "faults": faults.collect::<Vec<_>>(),
             "hostile_actions": self.accepted.len(),

@@ -129,9 +129,13 @@ pub(super) fn found(protocol_version: u32) -> Result<World> {
             json!({"machine_id": machine, "slot": "A1", "member_id": buyer, "from_tab": true});
         world.must(buyer, "vend.quote", &quote)?;
     }
-    world.hand_out_keys();
+    if protocol_version >= dctrl_proto::account::SINCE_VERSION {
+ world.open_accounts("olga", "north", "alice", 2_000)?;
+ world.open_accounts("mallory", "south", "pupa", 100_000_000)?;
+}
+ world.hand_out_keys();
     world.choose_probes();
-    (world.report.blocks, world.report.story) = (0, Vec::new());
+    (world.report.blocks, world.report.site_entries, world.report.story) = Default::default();
 
     Ok(world)
 }
@@ -225,6 +229,25 @@ impl World {
         let hook = json!({"site_id": site, "id": format!("{}books", side.prefix()), "url": "https://example.org/", "senders": [wrap]});
         self.must(by, "webhook.set", &hook)?;
         Ok(())
+    }
+
+    /// A site keeps balances in euros. It says that a member has paid in cash, and sells her something.
+    fn open_accounts(&mut self, by: &str, site: &str, member: &str, cents: u64) -> Result<()> {
+        let side = Side::of(by).unwrap_or(Side::Neutral);
+        let (machine, product) = (format!("m-{site}"), format!("{}bar", side.prefix()));
+        let terms = json!({"site_id": site, "currency": "EUR", "offline_allowance": 500, "offline_hours": 72});
+        let price = json!({"price_fiat": {"currency": "EUR", "minor_units": 250}});
+        for (name, json) in [
+            ("account.terms", json!({"terms": terms})),
+            ("account.deposit", json!({"site_id": site, "member_id": member, "amount": cents})),
+            ("product.set", json!({"product": {"id": product, "name": "Bar", "price": price}})),
+            ("slot.set", json!({"machine_id": machine, "slot": "A2", "product_id": product, "capacity": 200})),
+            ("slot.restock", json!({"machine_id": machine, "slot": "A2", "added": 150})),
+        ] {
+            self.must(by, name, &json)?;
+        }
+        let quote = json!({"machine_id": machine, "slot": "A2", "member_id": member, "from_account": true});
+        self.must(member, "vend.quote", &quote).map(drop)
     }
 
     /// A member pays bitcoin into the wallet, and the honest nodes see it confirmed.

@@ -341,7 +341,8 @@ impl World {
             applied: &applied,
             bodies: &bodies,
         };
-        let mut found = self.checks.before(&block, &self.federation);
+        self.report.site_entries += block.site_entries();
+ let mut found = self.checks.before(&block, &self.federation);
         self.federation.state.apply(&applied.changes);
         found.extend(
             self.checks

@@ -164,7 +164,7 @@ impl World {
                 return;
             };
             let mut witness = vec![Vec::new()];
-            for place in 0..self.plan.threshold {
+            for place in 0..spent.leaf.threshold {
                 let kind = EcdsaSighashType::All;
                 let copayer = place % self.plan.malicious;
                 let signature = self.keys.sign(&raw, at, &spent, copayer, kind);
@@ -201,10 +201,7 @@ impl World {
             let spent = self.keys.spent_of(&psbt, at, 0)?;
             let mut by: BTreeMap<PublicKey, Vec<u8>> = BTreeMap::new();
             for signer in &version.signers {
-                let prints = &self.keys.fingerprints;
-                let copayer = prints
-                    .iter()
-                    .position(|one| one[..] == signer.fingerprint[..])?;
+                let copayer = (0..self.plan.copayers).find(|one| self.keys.is_theirs(*one, &signer.fingerprint))?;
                 by.insert(spent.leaf.keys[copayer], signer.signatures.get(at)?.clone());
             }
             for copayer in 0..self.plan.malicious {
@@ -212,10 +209,10 @@ impl World {
                 let signature = self.keys.sign(&psbt.unsigned_tx, at, &spent, copayer, kind);
                 by.insert(spent.leaf.keys[copayer], signature.to_vec());
             }
-            if by.len() < self.plan.threshold {
+            if by.len() < spent.leaf.threshold {
                 return None;
             }
-            let witness = self.keys.witness(&spent.leaf, &by);
+            let witness = crate::copayer_keys::Keys::witness(&spent.leaf, &by);
             raw.input[at].witness = Witness::from_slice(&witness);
         }
         Some(raw)
@@ -313,14 +310,14 @@ impl World {
             let Some(spent) = self.keys.spent_of(&psbt, at, 0) else {
                 return;
             };
-            let by: BTreeMap<PublicKey, Vec<u8>> = (0..self.plan.threshold)
+            let by: BTreeMap<PublicKey, Vec<u8>> = (0..spent.leaf.threshold)
                 .map(|copayer| {
                     let kind = EcdsaSighashType::All;
                     let signature = self.keys.sign(&raw, at, &spent, copayer, kind);
                     (spent.leaf.keys[copayer], signature.to_vec())
                 })
                 .collect();
-            let witness = self.keys.witness(&spent.leaf, &by);
+            let witness = crate::copayer_keys::Keys::witness(&spent.leaf, &by);
             raw.input[at].witness = Witness::from_slice(&witness);
         }
         let miners = self.net.miners();

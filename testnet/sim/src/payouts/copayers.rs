@@ -59,6 +59,8 @@ pub(super) struct People {
     /// Spent by a thief with all keys.
     pub(super) thefts: BTreeSet<Hash>,
     pub(super) has_stolen: bool,
+/// How often the wallet has been replaced.
+pub(super) wallet_changes: usize,
 }
 
 /// The address of somebody who is paid.
@@ -80,7 +82,7 @@ pub(super) fn script(address: &str) -> Option<ScriptBuf> {
 impl World {
     pub(super) fn people(&mut self) {
         self.pay_in();
-        self.ask_refund();
+        self.change_wallet(); self.sweep(); self.ask_refund();
         self.list_addresses();
         if self.wants_more() {
             self.propose();
@@ -243,7 +245,7 @@ impl World {
     }
 
     /// A copayer who is there, or the operator.
-    fn someone_present(&mut self) -> Party {
+    pub(super) fn someone_present(&mut self) -> Party {
         let number = usize::try_from(self.chance.below(self.plan.copayers as u64)).unwrap_or(0);
         if self.is_there(number) {
             Party::Copayer(number)

@@ -197,7 +197,7 @@ pub(crate) fn policy() -> Policy {
     }
 }
 
-fn rules(plan: &Plan, keys: &Keys) -> PayoutRules {
+pub(super) fn rules(plan: &Plan, keys: &Keys) -> PayoutRules {
     let tier = |sats_max, approvals, delay_ms| PayoutTier {
         sats_max,
         approvals,

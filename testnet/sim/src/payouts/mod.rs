@@ -31,6 +31,7 @@ mod planted;
 mod refunds;
 mod replicas;
 mod report;
+mod wallets;
 mod watchers;
 mod world;
 
@@ -77,7 +78,7 @@ pub fn find_planted(planted: Planted) -> Option<String> {
     }
     (0..PLANTED_SEEDS).find_map(|seed| {
         let mut plan = Plan::of(seed, 12);
-        plan.planted = Some(planted);
+        (plan.planted, plan.wallet_changes) = (Some(planted), 0);
         if planted == Planted::Unwatched {
             plan.reorg_max = plan::DEPTH_MAX;
         }

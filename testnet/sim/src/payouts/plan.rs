@@ -32,7 +32,9 @@ pub(super) struct Plan {
     pub(super) reorg_max: u32,
     /// Whether the whole wallet's keys are stolen, once.
     pub(super) theft: bool,
-    pub(super) planted: Option<Planted>,
+    /// How often the wallet is replaced during the storm, at most.
+ pub(super) wallet_changes: usize,
+ pub(super) planted: Option<Planted>,
     /// One reorganisation, at one step of the first payout.
     pub(super) blow: Option<Blow>,
 }
@@ -62,7 +64,7 @@ impl Plan {
             reorg_max: *[2, 5, 12, 40, DEPTH_MAX]
                 .get(usize::try_from(chance.below(5)).unwrap_or(0))
                 .unwrap_or(&2),
-            theft: chance.chance(150),
+            theft: chance.chance(150), wallet_changes: chance.pick(&[0, 0, 1, 4]).copied().unwrap_or(0),
             planted: None,
             blow: None,
         }
@@ -82,7 +84,7 @@ impl Plan {
             members: 4,
             payouts,
             reorg_max: 0,
-            theft: false,
+            theft: false, wallet_changes: 0,
             planted: None,
             blow: None,
         }

@@ -3,6 +3,7 @@
 //! What is approved is the id of the words that are shown: it is computed here, never taken
 //! from the node that was asked.
 
+mod wallet;
 mod words;
 
 use std::path::PathBuf;
@@ -152,6 +153,8 @@ pub enum DecisionsCommand {
         #[command(flatten)]
         propose: ProposeArgs,
     },
+    /// Propose a first wallet, or one that replaces the current one
+    ProposeWallet(wallet::WalletArgs),
     /// Propose that what was paused goes on
     ProposeResume {
         /// What was paused
@@ -277,6 +280,7 @@ pub async fn run(context: &mut Context, command: DecisionsCommand) -> Result<(),
             };
             propose(context, Kind::Release(release), 0, args).await
         }
+        DecisionsCommand::ProposeWallet(args) => wallet::propose(context, args).await,
         DecisionsCommand::Approve(args) => approve(context, args).await,
         DecisionsCommand::Pause {
             part,
@@ -419,7 +423,7 @@ pub(super) async fn propose(
     args: ProposeArgs,
 ) -> Result<(), Failure> {
     let is_new = match &kind {
-        Kind::DebtLimit(_) | Kind::Release(_) => true,
+        Kind::DebtLimit(_) | Kind::Release(_) | Kind::Wallet(_) => true,
         Kind::Policy(policy) => policy.money.iter().any(|it| it.debt_sats_max.is_some()),
         Kind::Payouts(rules) => rules.allow_uncovered,
         _ => false,
@@ -428,6 +432,12 @@ pub(super) async fn propose(
         context
             .require_version(SINCE_VERSION, "this decision")
             .await?;
+    }
+    if let Kind::Member(change) = &kind {
+        let rules = known(context).await?.rules;
+        if let Some(warning) = dctrl_ui::features::wallet::shortage(&rules, context.genesis()?, Some(change)) {
+            eprintln!("{warning}");
+        }
     }
     let (submit, made_at_ms) = args.submit.pinned();
     let decision = Decision {

@@ -15,6 +15,8 @@ mod seed;
 mod show;
 mod sign;
 
+pub(crate) use review::with_current_wallet;
+pub(crate) use seed::{NewSeedArgs, create as create_seed};
 use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
@@ -42,7 +44,7 @@ pub enum PayoutCommand {
     Propose {
         /// Who gets what, as ADDRESS=SATS; may be repeated
         #[arg(long = "to", value_name = "ADDRESS=SATS", value_parser = recipient)]
-        #[arg(required_unless_present_any = ["refunds", "split", "consolidate"])]
+        #[arg(required_unless_present_any = ["refunds", "split", "consolidate", "sweep"])]
         recipients: Vec<PayoutRecipient>,
         /// Pay the refunds that have waited longest, to the addresses that payers signed for
         #[arg(long, conflicts_with_all = ["recipients", "split"])]
@@ -53,6 +55,9 @@ pub enum PayoutCommand {
         /// Pay nobody: make one coin of the smallest ones, as many as one transaction may spend
         #[arg(long, conflicts_with_all = ["recipients", "refunds", "split", "most"])]
         consolidate: bool,
+        /// Pay nobody: move the coins of a wallet that was replaced into the current one
+        #[arg(long, conflicts_with_all = ["recipients", "refunds", "split", "most", "consolidate"])]
+        sweep: bool,
         /// Of refunds or shares, pay at most so many satoshi together
         #[arg(
             long,
@@ -145,6 +150,7 @@ pub async fn run(context: &mut Context, command: PayoutCommand) -> Result<(), Fa
             refunds,
             split,
             consolidate,
+            sweep,
             most,
             purpose,
             submit,
@@ -156,6 +162,7 @@ pub async fn run(context: &mut Context, command: PayoutCommand) -> Result<(), Fa
                 split,
                 sats_max: most,
                 consolidate,
+                sweep,
             };
             submit_and_show(context, &submit, &propose).await
         }
@@ -193,7 +200,7 @@ pub async fn run(context: &mut Context, command: PayoutCommand) -> Result<(), Fa
         PayoutCommand::Import(args) => sign::import(context, args).await,
         PayoutCommand::Seal(args) => seed::seal(context, &args),
         PayoutCommand::Wallet => {
-            let descriptor = review::wallet(context.genesis()?)?.multipath();
+            let descriptor = review::wallet(&with_current_wallet(context).await?)?.multipath();
             context.out.show(&descriptor, |descriptor| {
                 format!(
                     "{}\n",

@@ -37,6 +37,27 @@ pub enum ProductsCommand {
         #[command(flatten)]
         submit: SubmitArgs,
     },
+    /// Set a product's barcodes and its bottle deposit, which fridges use
+    Packaging {
+        /// The product's id
+        id: String,
+        /// A barcode; may be repeated. Those that are not named are removed
+        #[arg(long, value_name = "CODE")]
+        barcode: Vec<String>,
+        /// The deposit, in the currency of the price: `EUR:0.15` [default: none]
+        #[arg(long, value_name = "PRICE", value_parser = deposit)]
+        deposit: Option<dctrl_proto::v1::FiatPrice>,
+        /// How to submit.
+        #[command(flatten)]
+        submit: SubmitArgs,
+    },
+}
+
+fn deposit(text: &str) -> Result<dctrl_proto::v1::FiatPrice, String> {
+    match parse::price(text)? {
+        Price::PriceFiat(price) => Ok(price),
+        Price::PriceSats(_) => Err("a deposit needs a currency, as in EUR:0.15".to_owned()),
+    }
 }
 
 /// What changes of a product.
@@ -101,6 +122,19 @@ pub async fn run(context: &mut Context, command: ProductsCommand) -> Result<(), 
                 .await?;
             context.out.answer(&answer, versions)
         }
+        ProductsCommand::Packaging {
+            id,
+            barcode,
+            deposit,
+            submit,
+        } => {
+            let payload = dctrl_proto::v1::ProductPackaging {
+                product_id: id,
+                barcodes: barcode,
+                deposit,
+            };
+            submit_and_show(context, &submit, &payload).await
+        }
         ProductsCommand::Set { product, submit } => {
             let payload = product.change(context).await?;
             submit_and_show(context, &submit, &payload).await
@@ -149,6 +183,7 @@ mod tests {
                 name: "Club-Mate 0.5 l".into(),
                 version: 1,
                 price: Some(Price::PriceSats(1500)),
+                ..Default::default()
             }],
             next: String::new(),
         };

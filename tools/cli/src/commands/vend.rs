@@ -150,8 +150,8 @@ pub async fn run(context: &mut Context, command: VendCommand) -> Result<(), Fail
                 slot,
                 member_id: tab,
                 from_tab: true,
-                claim_key: Vec::new(),
                 price_sats_max: max_price.unwrap_or_default(),
+                ..Default::default()
             };
             submit_and_show(context, &submit, &payload).await
         }
@@ -300,7 +300,10 @@ fn describe(reply: &VendReply) -> String {
         vend.machine_id,
         vend.slot,
         or_dash(&vend.member_id),
-        sats(vend.price_sats),
+        vend.charge.as_ref().map_or_else(
+            || sats(vend.price_sats),
+            |it| money::amount(&it.currency, it.amount.cast_signed())
+        ),
         sats(vend.received_sats),
         vend_state(vend.state()),
     );

@@ -34,7 +34,8 @@ use self::{
     compare::{differences, without_origin},
     formats::Format,
 };
-use super::payout::{wallet, write_new};
+pub(crate) use self::{formats::network, setup::account_path};
+use super::payout::{wallet, with_current_wallet, write_new};
 use crate::{context::Context, failure::Failure, options::Global, output::Output};
 
 /// Longest file that is read, bytes: a wallet of 20 keys has about 5 KiB, but
@@ -49,6 +50,8 @@ pub enum WalletCommand {
     /// Say whether a file of another program describes the same wallet, and what differs
     #[command(visible_alias = "import")]
     Check(CheckArgs),
+    /// Create a copayer's seed, and print its public key
+    Seed(super::payout::NewSeedArgs),
     /// Write a copayer's key record: round 1 of BIP-129
     Key(setup::KeyArgs),
     /// Check all key records and write the descriptor: round 2 of BIP-129
@@ -87,11 +90,12 @@ pub struct CheckArgs {
 ///
 /// # Errors
 /// A file that is no wallet, or another one.
-pub fn run(global: &Global, command: WalletCommand) -> Result<(), Failure> {
+pub async fn run(global: &Global, command: WalletCommand) -> Result<(), Failure> {
     let mut out = Output::stdout(global.json);
     match command {
-        WalletCommand::Export(args) => export(&mut Context::new(global)?, &args),
-        WalletCommand::Check(args) => check(&mut Context::new(global)?, &args),
+        WalletCommand::Export(args) => export(&mut Context::new(global)?, &args).await,
+        WalletCommand::Check(args) => check(&mut Context::new(global)?, &args).await,
+        WalletCommand::Seed(args) => super::payout::create_seed(&mut out, &args),
         WalletCommand::Key(args) => setup::key(&mut out, &args),
         WalletCommand::Gather(args) => setup::gather(&mut out, &args),
     }
@@ -103,8 +107,8 @@ struct Exported {
     text: String,
 }
 
-fn export(context: &mut Context, args: &ExportArgs) -> Result<(), Failure> {
-    let genesis = context.genesis()?;
+async fn export(context: &mut Context, args: &ExportArgs) -> Result<(), Failure> {
+    let genesis = &with_current_wallet(context).await?;
     let wallet = wallet(genesis)?;
     let name = args.name.as_deref().unwrap_or(&genesis.name);
     let since_s = genesis.created_at_ms / 1000;
@@ -165,8 +169,8 @@ impl Checked {
     }
 }
 
-fn check(context: &mut Context, args: &CheckArgs) -> Result<(), Failure> {
-    let ours = wallet(context.genesis()?)?;
+async fn check(context: &mut Context, args: &CheckArgs) -> Result<(), Failure> {
+    let ours = wallet(&with_current_wallet(context).await?)?;
     let mut text = formats::text(&read(&args.file)?)?;
     if let Some(file) = &args.token_file {
         text = token(file)?.open(&text)?;

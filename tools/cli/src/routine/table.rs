@@ -7,6 +7,8 @@ use super::{Routine, routine};
 /// An argument is written as `field`, `[field]` if it may be left out, `--field`, or
 /// `--flag=field`.
 pub(super) const ROUTINES: &[Routine] = &[
+    routine::<v1::SaleUndo>("accounts undo", "machine_id sale_id"),
+    routine::<v1::BarcodeDismiss>("stock dismiss-barcode", "machine_id barcode"),
     routine::<v1::AddonRemove>("addons remove", "site_id id"),
     routine::<v1::ChainsClose>("chains close", "name"),
     routine::<v1::ContractNotice>("contracts notice", "contract_id"),

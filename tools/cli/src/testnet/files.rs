@@ -110,7 +110,7 @@ fn node_settings(plan: &Plan, node: &NodePlan) -> anyhow::Result<String> {
         "genesis = \"../genesis.json\"\nkey = \"node.key\"\ndata = \"data\"\n\n\
          [gossip]\nlisten = {}\n\n[bus]\nlisten = {}\ndoor = {}\n\n[api]\nlisten = {}\nreaders = \"known\"\n\n\
          [web]\nlisten = {}\nothers = {}\n\n[vault]\nfile = \"vault\"\nkey_file = \"vault.key\"\n\n\
-         [partners]\nlisten = {}\n\n[chain]\n{}\n[price]\nfixed = [\"EUR:60000\"]\n\n[log]\ndir = \"log\"\n",
+         [partners]\nlisten = {}\n\n{}[log]\ndir = \"log\"\n",
         quoted(&node.gossip()),
         quoted(&node.bus()),
         quoted(&node.door()),
@@ -118,7 +118,14 @@ fn node_settings(plan: &Plan, node: &NodePlan) -> anyhow::Result<String> {
         quoted(&node.pages()),
         serde_json::to_string(&others)?,
         quoted(&node.partners()),
-        chain_settings(plan)?,
+        if plan.args.no_bitcoin {
+            String::new()
+        } else {
+            format!(
+                "[chain]\n{}\n[price]\nfixed = [\"EUR:60000\"]\n\n",
+                chain_settings(plan)?
+            )
+        },
     ))
 }
 

@@ -20,6 +20,24 @@ pub const MACHINE: &str = "m1";
 /// The genesis for these keys.
 #[must_use]
 pub fn genesis(plan: &Plan, keys: &Keys, created_at_ms: u64) -> Genesis {
+    let mut genesis = with_bitcoin(plan, keys, created_at_ms);
+    if plan.args.no_bitcoin {
+        genesis.members.retain(|member| member.roles != ["copayer"]);
+        for (product, cents) in genesis.products.iter_mut().zip([150, 80, 1200]) {
+            product.price = Some(Price::PriceFiat(FiatPrice::of("EUR", cents)));
+        }
+        genesis = Genesis {
+            network: String::new(),
+            chain_genesis_hash: Vec::new(),
+            descriptor: String::new(),
+            payouts: None,
+            ..genesis
+        };
+    }
+    genesis
+}
+
+fn with_bitcoin(plan: &Plan, keys: &Keys, created_at_ms: u64) -> Genesis {
     Genesis {
         name: "testnet".to_owned(),
         network: "regtest".to_owned(),
@@ -94,7 +112,7 @@ fn payout_rules(keys: &Keys) -> PayoutRules {
         member_id: copayer_id(number),
         fingerprint: copayer.fingerprint.to_bytes().to_vec(),
     };
-    standard::payouts(copayers.map(copayer).collect())
+    dctrl_ui::features::wallet::standard_rules(copayers.map(copayer).collect())
 }
 
 /// In display order, so that a node on another chain refuses to start.
@@ -126,6 +144,7 @@ fn products() -> Vec<Product> {
         name: name.to_owned(),
         price: Some(price),
         version: 1,
+        ..Default::default()
     };
     let euros = FiatPrice {
         currency: "EUR".to_owned(),

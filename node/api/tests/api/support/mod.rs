@@ -228,6 +228,7 @@ impl TestNode {
             name: id.to_owned(),
             price: Some(Price::PriceSats(1500)),
             version: 0,
+            ..Default::default()
         };
         let payload = ProductSet {
             product: Some(product),

@@ -59,6 +59,16 @@ impl Good {
         }
     }
 
+    /// The same for a buyer who can pay in the currency, and so needs no exchange rate.
+    #[must_use]
+    pub fn in_currency(self) -> Self {
+        Self {
+            note: String::new(),
+            missing: String::new(),
+            ..self
+        }
+    }
+
     /// A slot without a product.
     #[must_use]
     pub fn empty(slot: &str) -> Self {

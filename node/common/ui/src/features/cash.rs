@@ -22,7 +22,14 @@ pub fn amount(currency: &str, minor_units: u64) -> String {
 pub fn price(vend: &Vend) -> String {
     match &vend.cash {
         Some(cash) if cash.paid => amount(&cash.currency, cash.price.into()) + " in cash",
-        _ => money::sats(vend.price_sats),
+        _ => match (
+            &vend.charge,
+            vend.posted.as_ref().filter(|_| !vend.takes_bitcoin()),
+        ) {
+            (Some(charge), _) => amount(&charge.currency, charge.amount),
+            (None, Some(posted)) => money::cost(posted),
+            (None, None) => money::sats(vend.price_sats),
+        },
     }
 }
 

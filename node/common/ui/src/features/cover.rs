@@ -64,6 +64,16 @@ pub fn parts(debt: &OperatorDebt) -> String {
 /// What needs somebody's attention.
 #[must_use]
 pub fn alerts(cover: &Cover) -> Vec<String> {
+    let unswept = (cover.unswept_sats.0 > 0).then(|| {
+        t!(
+            "cover-are-still-in-earlier",
+            sats = sats(cover.unswept_sats)
+        )
+    });
+    unswept.into_iter().chain(debt_alerts(cover)).collect()
+}
+
+fn debt_alerts(cover: &Cover) -> Vec<String> {
     if !cover.limited {
         return Vec::new();
     }

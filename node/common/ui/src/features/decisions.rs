@@ -1,5 +1,6 @@
 //! Describes what an operators' decision would change.
 
+use super::wallet;
 use dctrl_proto::v1::{
     Decision, FederationPart, FederationRules, Genesis, MemberChange, MemberStatus, PayoutRules,
     Policy, decision::Kind,
@@ -23,7 +24,11 @@ pub fn lines(decision: &Decision, rules: &FederationRules, genesis: &Genesis) ->
         None => vec![t!("decisions-nothing-that-this-version")],
         Some(Kind::Policy(new)) => changes("policy", &policy, new),
         Some(Kind::Payouts(new)) => changes("payouts", &payouts, new),
-        Some(Kind::Member(change)) => vec![member(change)],
+        Some(Kind::Member(change)) => [member(change)]
+            .into_iter()
+            .chain(wallet::shortage(rules, genesis, Some(change)))
+            .collect(),
+        Some(Kind::Wallet(change)) => wallet::lines(change, rules, genesis),
         Some(Kind::Recovery(it)) => vec![t!(
             "decisions-has-lost-all-keys",
             member = it.member_id,

@@ -1,5 +1,6 @@
 //! Describes each feature's records in words, so that pages and commands say the same thing.
 
+pub mod account;
 pub mod actions;
 pub mod cash;
 pub mod contract;
@@ -19,4 +20,5 @@ pub mod report;
 pub mod stock;
 pub mod task;
 pub mod vend;
+pub mod wallet;
 pub mod webhook;

@@ -11,7 +11,7 @@ use crate::{
 };
 
 /// Every report: its name, and how many of its first columns add up to one bar.
-pub const KINDS: [(ReportKind, &str, usize); 9] = [
+pub const KINDS: [(ReportKind, &str, usize); 10] = [
     (ReportKind::Income, "income", 3),
     (ReportKind::Members, "members", 6),
     (ReportKind::Balances, "balances", 0),
@@ -21,6 +21,7 @@ pub const KINDS: [(ReportKind, &str, usize); 9] = [
     (ReportKind::Cash, "cash", 0),
     (ReportKind::Chores, "chores", 1),
     (ReportKind::Settlement, "settlement", 1),
+    (ReportKind::Books, "books", 0),
 ];
 
 /// Rows that a page shows.
@@ -135,7 +136,108 @@ pub fn plot(report: &Report, columns: usize) -> Markup {
 }
 
 fn heading(name: &str) -> String {
-    crate::text::name_of("report-column", name)
+    match unit_of(name) {
+        Some((name, unit)) => format!("{} ({unit})", crate::text::name_of("report-column", name)),
+        None => crate::text::name_of("report-column", name),
+    }
+}
+
+/// Splits a column's name such as `sales_EUR`.
+fn unit_of(name: &str) -> Option<(&str, &str)> {
+    name.rsplit_once('_')
+        .filter(|(_, unit)| *unit == "sats" || unit.bytes().all(|byte| byte.is_ascii_uppercase()))
+}
+
+/// Reduces a report with columns in a currency to the amounts as they were paid or are owed, each
+/// named with its unit. Returns how many of its first columns add up to one bar.
+pub fn as_paid(kind: ReportKind, report: &mut Report, columns: usize) -> usize {
+    let currencies: std::collections::BTreeSet<&str> = report
+        .numbers
+        .iter()
+        .filter_map(|name| Some(unit_of(name)?.1))
+        .collect();
+    // With several clubs in it, some may bill in sats.
+    let is_one_club = report.request.iter().any(|it| !it.site_id.is_empty());
+    let (in_currency, in_sats, bar): (&[&str], &[&str], _) = match kind {
+        _ if currencies.is_empty() => return columns,
+        ReportKind::Income => (
+            &["dues_at_the_bank", "sales", "dues_billed", "shares"],
+            &["dues_in_bitcoin", "sales", "shares"],
+            2,
+        ),
+        ReportKind::Balances => (
+            &["balance", "dues_in_advance", "dues_open"],
+            &["tab", "dues_in_advance"],
+            0,
+        ),
+        ReportKind::Aging | ReportKind::Groups if is_one_club => (&[], &[], columns),
+        _ => {
+            return if report.numbers.len() < columns {
+                0
+            } else {
+                columns
+            };
+        }
+    };
+    let position = |name: &str| report.numbers.iter().position(|it| it == name);
+    let mut kept: Vec<(usize, String)> = position("members")
+        .map(|at| (at, "members".to_owned()))
+        .into_iter()
+        .collect();
+    for currency in &currencies {
+        let own = report
+            .numbers
+            .iter()
+            .filter_map(|name| unit_of(name).filter(|(_, unit)| unit == currency))
+            .map(|(name, _)| name);
+        let names = if in_currency.is_empty() {
+            own.collect()
+        } else {
+            in_currency.to_vec()
+        };
+        kept.extend(
+            names
+                .iter()
+                .map(|name| format!("{name}_{currency}"))
+                .filter_map(|name| Some((position(&name)?, name))),
+        );
+    }
+    let is_used = |at: &usize| report.rows.iter().any(|row| row.numbers[*at] != 0);
+    let sats: Vec<&str> = if is_one_club {
+        in_sats.to_vec()
+    } else {
+        report
+            .numbers
+            .iter()
+            .map(String::as_str)
+            .filter(|name| unit_of(name).is_none())
+            .collect()
+    };
+    kept.extend(
+        sats.iter()
+            .filter_map(|name| Some((position(name).filter(is_used)?, format!("{name}_sats")))),
+    );
+    kept.retain(|(at, name)| is_used(at) || !name.starts_with("shares_"));
+    keep_columns(report, kept);
+    report.notes = vec![t!("report-each-amount-is-in")];
+    bar
+}
+
+/// Keeps the columns at the given positions, under new names.
+fn keep_columns(report: &mut Report, kept: Vec<(usize, String)>) {
+    let pick = |all: &mut Vec<i64>| {
+        *all = kept
+            .iter()
+            .filter_map(|(at, _)| all.get(*at).copied())
+            .collect();
+    };
+    report
+        .rows
+        .iter_mut()
+        .for_each(|row| pick(&mut row.numbers));
+    pick(&mut report.totals);
+    report.decimals = kept.iter().map(|(at, _)| report.decimals[*at]).collect();
+    report.numbers = kept.into_iter().map(|(_, name)| name).collect();
 }
 
 fn labels(report: &Report, row: &ReportRow) -> Vec<String> {

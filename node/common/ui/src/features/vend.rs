@@ -5,7 +5,7 @@ use dctrl_proto::v1::{Sats, Vend, VendState};
 use crate::{
     components::stage::{Stage, Step},
     features::cash,
-    format::money::sats,
+    format::money::{self, sats},
 };
 
 /// Says where the unspent money is.
@@ -63,10 +63,45 @@ fn by_lightning(vend: &Vend) -> Option<Stage> {
     })
 }
 
+/// The explanation for a vend that a site account pays, or that bitcoin cannot pay.
+fn in_currency(vend: &Vend) -> Option<Stage> {
+    let charged = vend
+        .charge
+        .as_ref()
+        .map(|it| money::amount(&it.currency, it.amount.cast_signed()));
+    let (step, word, sentence) = match (vend.state(), charged) {
+        (VendState::Dispensed, Some(amount)) => (
+            Step::Take,
+            "Take it",
+            t!("vend-was-paid-from-your", amount = amount),
+        ),
+        (VendState::Failed | VendState::Credited, Some(amount)) => (
+            Step::Held,
+            "It did not come out",
+            t!("vend-you-are-not-charged", amount = amount),
+        ),
+        (VendState::Reserved, None) if !vend.takes_bitcoin() => (Step::Pay, "Pay", String::new()),
+        (VendState::Expired, None) if !vend.takes_bitcoin() => {
+            (Step::Over, "It is over", t!("vend-nothing-was-paid"))
+        }
+        _ => return None,
+    };
+    Some(Stage {
+        step,
+        word,
+        sentence,
+    })
+}
+
 /// Explains the current state of a vend.
 #[must_use]
 pub fn stage(vend: &Vend) -> Stage {
-    cash::stage(vend, by_lightning(vend).unwrap_or_else(|| by_state(vend)))
+    cash::stage(
+        vend,
+        by_lightning(vend)
+            .or_else(|| in_currency(vend))
+            .unwrap_or_else(|| by_state(vend)),
+    )
 }
 
 fn by_state(vend: &Vend) -> Stage {
@@ -142,7 +177,7 @@ fn by_state(vend: &Vend) -> Stage {
 /// Says what the claim code of a purchase is good for, unless it will never be worth anything.
 #[must_use]
 pub fn claim_code_note(vend: &Vend) -> Option<&'static str> {
-    if vend.claim_key.is_empty() || !vend.redeemed_by.is_empty() {
+    if vend.claim_key.is_empty() || !vend.redeemed_by.is_empty() || !vend.takes_bitcoin() {
         return None;
     }
     // Lightning and cash go back by themselves; but somebody may have paid on the chain as well.

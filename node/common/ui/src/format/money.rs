@@ -64,6 +64,12 @@ pub fn local(currency: &str, decimals: u32, units: i64) -> String {
     }
 }
 
+/// The same for an amount in the smallest unit that the currency has.
+#[must_use]
+pub fn amount(currency: &str, units: i64) -> String {
+    local(currency, dctrl_proto::currency::decimals(currency), units)
+}
+
 /// What an amount of sats is worth at a rate, in units with these decimals.
 #[must_use]
 pub fn worth(sats: i64, rate: &Rate, decimals: u32) -> i64 {

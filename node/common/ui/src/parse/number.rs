@@ -64,7 +64,10 @@ impl Number {
             return Self::of(before, Some(after));
         }
         match (mark, places >= GROUP) {
-            (',', false) => Self::of(&text, None),
+            // `1,500` euros may be one and a half.
+            (',', false) if places == 0 || after.trim_end_matches('0').len() > places => {
+                Self::of(&text, None)
+            }
             ('.', true) => Self::of(before, Some(after)),
             _ => {
                 // Only digits can be read in two ways.

@@ -55,7 +55,8 @@ pub(super) async fn list<S: Source>(
                 }),
         );
     }
-    if is_officer {
+    if is_officer && !status.network.is_empty() {
+ all.extend(source.genesis().and_then(|genesis| copayers(records, genesis)));
         all.extend(match source.cover().await? {
             Some(it) => Vec::from_iter(cover::alerts(&it).into_iter().map(|what| {
                 Todo::new(what, "")
@@ -67,6 +68,16 @@ pub(super) async fn list<S: Source>(
     }
     all.extend(records.iter().flat_map(|event| services(event, person)));
     Ok(all)
+}
+
+/// Too few copayers are left to pay anything out.
+fn copayers(records: &[Event], genesis: &dctrl_proto::v1::Genesis) -> Option<Todo> {
+    let rules = records.iter().find_map(|event| match event {
+        Event::Rules(changed) => changed.rules.as_ref(),
+        _ => None,
+    })?;
+    let todo = Todo::new(crate::features::wallet::shortage(rules, genesis, None)?, "");
+    Some(todo.at("/desk/wallet", t!("to-do-review")).by("dctrl decisions propose-wallet"))
 }
 
 /// A payout that waits for approvals or signatures.

@@ -110,6 +110,13 @@ fn condition(view: &MachineView, machine: &Machine) -> Vec<Todo> {
         };
         all.push(Todo::new(title, &view.not_sellable));
     }
+    let unknown = view.condition.iter().flat_map(|it| &it.unknown_barcodes);
+    all.extend(unknown.map(|barcode| {
+        Todo::new(
+            t!("to-do-somebody-scanned-unknown-barcode", name = name),
+            t!("to-do-say-which-product-is", barcode = barcode),
+        )
+    }));
     let alarms = view.condition.iter().flat_map(cash::needs);
     all.extend(alarms.map(|words| Todo::new(format!("{name}: {words}"), "")));
     all.extend(view.slots.iter().filter_map(|one| {

@@ -84,6 +84,7 @@ pub fn club(
     )?;
     let site = sites::find(state, site_id).ok_or_else(|| club_records::unknown(site_id))?;
     let mut reply = ClubReply {
+        without_bitcoin: !crate::core::address::has_wallet(state),
         height: tables::meta(state).height,
         name: site.name,
         keepers: custodians::of_club(state, Some(&club)),

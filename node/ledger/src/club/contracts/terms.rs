@@ -137,7 +137,11 @@ pub(super) fn require(
     };
     for (at, share) in terms.shares.iter().enumerate() {
         party(&share.member_id, format!("terms.shares[{at}].member_id"))?;
-        let payable = parse_address(&share.address, address::network(view.genesis)?).is_ok();
+        let payable = if view.genesis.has_wallet() {
+            parse_address(&share.address, address::network(view.genesis)?).is_ok()
+        } else {
+            share.address.is_empty()
+        };
         rule(
             payable,
             &format!("shares[{at}].address"),

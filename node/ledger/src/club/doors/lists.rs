@@ -121,7 +121,7 @@ pub(super) fn update_entry(scope: &mut Scope<'_>, at: &Entrance, fob_id: &[u8]) 
 }
 
 /// The rows of a table in which the block has changed what `matters`; a deleted one as it was.
-fn changed<M: Message + Default, T: PartialEq>(
+pub(in crate::club) fn changed<M: Message + Default, T: PartialEq>(
     scope: &Scope<'_>,
     table: &[u8],
     matters: fn(&M) -> T,
@@ -138,7 +138,7 @@ fn changed<M: Message + Default, T: PartialEq>(
 }
 
 /// The members who may open other doors than before.
-pub(super) fn members_in_doubt(scope: &Scope<'_>) -> BTreeSet<MemberId> {
+pub(in crate::club) fn members_in_doubt(scope: &Scope<'_>) -> BTreeSet<MemberId> {
     let mut whose = BTreeSet::new();
     whose.extend(
         changed(scope, members::keys::MEMBERS, Member::status)
@@ -166,7 +166,7 @@ pub(super) fn members_in_doubt(scope: &Scope<'_>) -> BTreeSet<MemberId> {
 }
 
 /// The fobs that the block has given out, changed or removed.
-pub(super) fn changed_fobs(scope: &Scope<'_>) -> Vec<Fob> {
+pub(in crate::club) fn changed_fobs(scope: &Scope<'_>) -> Vec<Fob> {
     changed(scope, fobs::keys::FOBS, |fob: &Fob| Fob {
         last: None,
         ..fob.clone()

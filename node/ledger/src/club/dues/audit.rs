@@ -17,10 +17,9 @@ pub(super) fn full(state: &dyn StateRead, found: &mut Findings) {
         for one in invoices::newest(state, &membership) {
             let is_over = matches!(one.state(), DuesState::Paid | DuesState::Waived);
             let settled = one.paid_sats + one.transferred_sats + one.waived_sats;
-            found.expect(
-                settled <= one.sats && is_over == (settled == one.sats),
-                || format!("Invoice {} does not add up.", one.id),
-            );
+            found.expect(settled <= one.sats && is_over != one.is_open(), || {
+                format!("Invoice {} does not add up.", one.id)
+            });
             found
                 .sums
                 .add(books::DUES, one.sats.signed() - one.waived_sats.signed());

@@ -18,7 +18,7 @@ pub(super) fn advance(scope: &mut Scope<'_>, file: &mut File) {
     let mut coming = file.membership.coming_sats;
     let mut open = std::mem::take(&mut file.open);
     for invoice in open.iter_mut().filter(|one| one.state() != Disputed) {
-        let is_coming = coming >= invoice.open_sats();
+        let is_coming = invoice.takes_bitcoin() && coming >= invoice.open_sats();
         coming = coming.saturating_sub(invoice.open_sats());
         if invoice.stage() == Locked && (is_coming || !locks(file)) {
             step(scope, invoice, Overdue, "The lock is lifted.");
@@ -104,9 +104,12 @@ fn lock(scope: &mut Scope<'_>, file: &mut File, invoice: &mut DuesInvoice) -> Re
         return Ok(());
     }
     let eve = lock_on.plus(-1).to_string();
-    let doubt = if let Err(why) = issue::rate(&scope.view(), &invoice.currency) {
+    let doubt = if let (true, Err(why)) = (
+        invoice.takes_bitcoin(),
+        issue::rate(&scope.view(), &invoice.currency),
+    ) {
         Some(why)
-    } else if !chain::is_healthy(scope) {
+    } else if invoice.takes_bitcoin() && !chain::is_healthy(scope) {
         Some("The nodes may have missed a payment on the chain.".to_owned())
     } else {
         let is_missing =
@@ -119,6 +122,7 @@ fn lock(scope: &mut Scope<'_>, file: &mut File, invoice: &mut DuesInvoice) -> Re
     }
     let cause = match is_refused {
         true => "The biller has refused it.".to_owned(),
+        false if !invoice.takes_bitcoin() => format!("It was unpaid on {}.", file.today),
         false => format!(
             "It was unpaid at bitcoin's block {}.",
             payments::tip(scope).height

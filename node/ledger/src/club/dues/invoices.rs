@@ -3,7 +3,7 @@
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
-    Billing, DuesInvoice, DuesState, DuesStep, MailKind, MemberId, Membership, Refusal, Sats,
+    Billing, DuesInvoice, DuesState, DuesStep, MailKind, MemberId, Membership, Refusal,
 };
 
 use super::keys;
@@ -53,7 +53,7 @@ pub(crate) fn find(state: &dyn StateRead, id: &str) -> Result<DuesInvoice, Refus
 
 pub(super) fn require_open(state: &dyn StateRead, id: &str) -> Result<DuesInvoice, Refusal> {
     let invoice = find(state, id)?;
-    ensure(invoice.open_sats() > Sats::ZERO, || {
+    ensure(invoice.is_open(), || {
         precond("dues.settled", "Nothing of this invoice is open.")
     })?;
     Ok(invoice)
@@ -101,7 +101,7 @@ pub(super) fn save(scope: &mut Scope<'_>, invoice: &DuesInvoice) {
     }
     let asked = text(keys::ASKED, &invoice.id);
     if invoice.billing() == Billing::Asked
-        && invoice.open_sats() > Sats::ZERO
+        && invoice.is_open()
         && invoice.state() != DuesState::Disputed
     {
         scope.put(asked, &invoice.id);

@@ -5,14 +5,14 @@ use dctrl_proto::v1::{
     Club, DuesInvoice, DuesState, FiatPrice, MailKind, Membership, Sats, Standing,
 };
 
-use super::{File, day, invoices, money};
+use super::{File, day, in_currency, invoices, money};
 use crate::StateRead;
 use crate::club::{clubs, contracts};
 use crate::core::scope::{Scope, View};
-use crate::core::{address, tables};
+use crate::core::tables;
 use crate::identity::club_records;
 use crate::money::exchange_rates::rates;
-use crate::money::{books, tabs};
+use crate::money::{books, tabs, wallet};
 
 /// Of one invoice: a bitcoin. So no club can make the books overflow.
 const SATS_MAX: Sats = Sats(100_000_000);
@@ -93,7 +93,7 @@ pub(super) fn rate(view: &View<'_>, currency: &str) -> Result<Option<u64>, Strin
 }
 
 fn price_sats(view: &View<'_>, invoice: &DuesInvoice) -> Result<Sats, String> {
-    address::require_unused(view).map_err(|refusal| refusal.message)?;
+    wallet::require_address(view).map_err(|refusal| refusal.message)?;
     let price = FiatPrice {
         currency: invoice.currency.clone(),
         minor_units: invoice.amount,
@@ -105,6 +105,24 @@ fn price_sats(view: &View<'_>, invoice: &DuesInvoice) -> Result<Sats, String> {
     };
     sats.filter(|sats| *sats <= SATS_MAX)
         .ok_or_else(|| "An invoice is for one bitcoin at most.".to_owned())
+}
+
+/// Books what an invoice asks for, and gives it an address if it takes bitcoin.
+fn bill(scope: &mut Scope<'_>, invoice: &mut DuesInvoice) {
+    if !invoice.takes_bitcoin() {
+        return in_currency::billed(scope, invoice, invoice.amount.cast_signed());
+    }
+    let address = tabs::address(scope, &invoice.member_id, true);
+    invoice.address.clone_from(&address.address);
+    scope.emit_record(tabs::records::top_up(address));
+    books::transfer(
+        scope,
+        &invoice.id,
+        "dues",
+        &money::owed(&invoice.member_id),
+        books::DUES,
+        invoice.sats,
+    );
 }
 
 /// Deals with the next period if its time has come, and says whether it has.
@@ -123,6 +141,7 @@ pub(super) fn next(scope: &mut Scope<'_>, file: &mut File) -> bool {
     } else if file.open.len() < OPEN_MAX {
         invoice.sats = match price_sats(&scope.view(), &invoice) {
             Ok(sats) => sats,
+            Err(_) if !invoice.currency.is_empty() && wallet::is_optional(scope) => Sats::ZERO,
             Err(why) => {
                 file.membership.paused = why;
                 file.retry(scope);
@@ -132,17 +151,7 @@ pub(super) fn next(scope: &mut Scope<'_>, file: &mut File) -> bool {
         // One that comes late gives as much time as any other.
         invoice.due_on = file.today.plus(notice).to_string();
         invoice.pay_by.clone_from(&invoice.due_on);
-        let address = tabs::address(scope, &invoice.member_id, true);
-        invoice.address.clone_from(&address.address);
-        scope.emit_record(tabs::records::top_up(address));
-        books::transfer(
-            scope,
-            &invoice.id,
-            "dues",
-            &money::owed(&invoice.member_id),
-            books::DUES,
-            invoice.sats,
-        );
+        bill(scope, &mut invoice);
         invoices::write(scope, &mut invoice, MailKind::Invoice, file.today);
         invoices::step(scope, &mut invoice, DuesState::Issued, "It was issued.");
         file.membership.invoices += 1;

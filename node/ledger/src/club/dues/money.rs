@@ -6,7 +6,7 @@
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::{DuesInvoice, DuesState, MailKind, MemberId, Membership, Sats};
 
-use super::{File, invoices};
+use super::{File, in_currency, invoices};
 use crate::StateRead;
 use crate::club::dues;
 use crate::core::scope::Scope;
@@ -115,14 +115,10 @@ pub(super) fn collect(scope: &mut Scope<'_>, file: &mut File) {
         }
     }
     // The first one counts, and none that a notice has waived behind it.
-    if file
-        .open
-        .first()
-        .is_some_and(|one| one.open_sats() == Sats::ZERO)
-    {
+    if file.open.first().is_some_and(|one| !one.is_open()) {
         file.membership.is_new = false;
     }
-    file.open.retain(|one| one.open_sats() > Sats::ZERO);
+    file.open.retain(|one| one.is_open());
 }
 
 /// Pays with what the club has received, and says what is left of that.
@@ -145,6 +141,7 @@ pub(super) fn transfer(
         );
         invoice.transferred_amount += amount;
         invoice.transferred_sats += sats;
+        in_currency::applied(scope, invoice, amount.cast_signed());
         paid(scope, invoice, "Money has come to the club.", today);
     }
     has - amount
@@ -152,7 +149,7 @@ pub(super) fn transfer(
 
 fn paid(scope: &mut Scope<'_>, invoice: &mut DuesInvoice, cause: &str, today: Day) {
     let state = match invoice.state() {
-        _ if invoice.open_sats() == Sats::ZERO => {
+        _ if !invoice.is_open() => {
             invoices::write(scope, invoice, MailKind::Receipt, today);
             DuesState::Paid
         }
@@ -164,6 +161,11 @@ fn paid(scope: &mut Scope<'_>, invoice: &mut DuesInvoice, cause: &str, today: Da
 
 /// What is open is not owed any more.
 pub(crate) fn waive(scope: &mut Scope<'_>, invoice: &mut DuesInvoice, cause: &str) {
+    if !invoice.takes_bitcoin() {
+        let amount = invoice.open_amount();
+        invoice.waived_amount += amount;
+        in_currency::billed(scope, invoice, -amount.cast_signed());
+    }
     let sats = invoice.open_sats();
     books::transfer(
         scope,
@@ -190,10 +192,7 @@ pub(super) fn recent(state: &dyn StateRead, membership: &Membership) -> Vec<Dues
 /// new one. Satoshi go back to the member's credit.
 pub(super) fn reopen(scope: &mut Scope<'_>, file: &mut File, way: Way, mut wanted: u64) {
     for mut invoice in recent(scope, &file.membership) {
-        let (taken, was_settled) = (
-            wanted.min(way.paid(&invoice)),
-            invoice.open_sats() == Sats::ZERO,
-        );
+        let (taken, was_settled) = (wanted.min(way.paid(&invoice)), !invoice.is_open());
         if taken == 0 {
             continue;
         }
@@ -210,6 +209,7 @@ pub(super) fn reopen(scope: &mut Scope<'_>, file: &mut File, way: Way, mut wante
             Way::Bank => {
                 let (sats, amount) = (invoice.transferred_sats, invoice.transferred_amount);
                 invoice.transferred_amount -= taken;
+                in_currency::applied(scope, &invoice, -taken.cast_signed());
                 invoice.transferred_sats = share(sats, amount - taken, amount);
                 (
                     books::DUES_KEPT.to_owned(),
@@ -226,7 +226,7 @@ pub(super) fn reopen(scope: &mut Scope<'_>, file: &mut File, way: Way, mut wante
             &to,
             sats,
         );
-        if was_settled && sats > Sats::ZERO {
+        if was_settled && invoice.is_open() {
             invoices::write(scope, &mut invoice, MailKind::Reopened, file.today);
             invoices::give_time(
                 scope,

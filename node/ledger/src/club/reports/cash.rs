@@ -31,8 +31,7 @@ pub(super) fn of_machines(past: &Past<'_>) -> Report {
             }
         }
     }
-    let note =
-        "Coins and notes in machines. They are the site's, and no part of its income in sats.";
+    let note = "Coins and notes in machines. They are the site's, and are not in the report of its income.";
     let mut report = table.without_zeros().report(
         &["month", "machine", "currency"],
         ["sold", "taken_out", "difference"],

@@ -129,8 +129,8 @@ pub(crate) fn cash(scope: &mut Scope<'_>, before: &Condition, now: &Condition) {
             .collect();
         Event::Condition(Condition {
             machine_id: one.machine_id.clone(),
-            readings: Vec::new(),
             cash,
+            ..Condition::default()
         })
     });
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use dctrl_proto::v1::{
-    GetReportRequest, JournalEntry, MemberId, Membership, Posting, Report, SignedSats,
+    DuesInvoice, GetReportRequest, JournalEntry, MemberId, Membership, Posting, Report, SignedSats,
 };
 
 use super::{Past, Table};
@@ -23,13 +23,9 @@ fn debit(entry: &JournalEntry, accounts: &str) -> i64 {
 }
 
 /// Dues that an entry bills, and that it settles by any payment.
-fn dues_of(entry: &JournalEntry) -> (i64, i64) {
+pub(super) fn dues_of(entry: &JournalEntry) -> (i64, i64) {
     let billed = -debit(entry, books::DUES);
     (billed, billed - debit(entry, books::DUES_OWED))
-}
-
-fn add<const N: usize>(row: &mut [i64; N], more: [i64; N]) {
-    row.iter_mut().zip(more).for_each(|(sum, one)| *sum += one);
 }
 
 pub(super) fn income(past: &Past<'_>) -> Report {
@@ -47,7 +43,7 @@ pub(super) fn income(past: &Past<'_>) -> Report {
             debit(&entry, books::SHARED),
         ];
         if more != [0; 5] && past.concerns(&entry) {
-            add(table.row(&[&past.zone.day(entry.time_ms).month()]), more);
+            table.add(&[&past.zone.day(entry.time_ms).month()], more);
         }
     }
     let numbers = [
@@ -58,21 +54,7 @@ pub(super) fn income(past: &Past<'_>) -> Report {
         "shares",
     ];
     let note = "In sats, where no currency is named. Dues count at the rate of their invoice; billed is less what was waived.";
-    let mut report = table.report(&["month"], numbers, note);
-    if let Some(club) = past.club.as_ref().filter(|club| !club.currency.is_empty()) {
-        let more = in_currency(past).report(&[], ["dues_billed", "dues_paid"], "");
-        report.numbers.extend(
-            more.numbers
-                .iter()
-                .map(|name| format!("{name}_{}", club.currency)),
-        );
-        report.decimals.extend([club.decimals; 2]);
-        report.totals.extend(more.totals);
-        for (row, more) in report.rows.iter_mut().zip(more.rows) {
-            row.numbers.extend(more.numbers);
-        }
-    }
-    report
+    table.report(&["month"], numbers, note)
 }
 
 fn months<const N: usize>(past: &Past<'_>) -> Table<N> {
@@ -82,32 +64,6 @@ fn months<const N: usize>(past: &Past<'_>) -> Table<N> {
             .map(|month| (vec![month.month()], [0; N]))
             .collect(),
     )
-}
-
-/// Dues billed and paid. What an invoice has so far is rounded, so that its parts add up to it;
-/// upwards, since the satoshi of a transfer were rounded down.
-fn in_currency(past: &Past<'_>) -> Table<2> {
-    let (mut table, mut so_far) = (months(past), BTreeMap::new());
-    for entry in past
-        .journal()
-        .filter(|one| dues_of(one) != (0, 0) && past.concerns(one))
-    {
-        let invoice = tables::must(dues::invoices::find(past.state, &entry.reference));
-        let (amount, whole) = (i128::from(invoice.amount), i128::from(invoice.sats));
-        let worth = |sats: i64| {
-            i64::try_from((i128::from(sats) * amount + whole - 1) / whole).unwrap_or_default()
-        };
-        let sats = so_far.entry(invoice.id).or_insert([0; 2]);
-        let before = *sats;
-        add(sats, dues_of(&entry).into());
-        if past.span_ms.contains(&entry.time_ms) {
-            add(
-                table.row(&[&past.zone.day(entry.time_ms).month()]),
-                [0, 1].map(|at| worth(sats[at]) - worth(before[at])),
-            );
-        }
-    }
-    table
 }
 
 pub(super) fn accounts(past: &Past<'_>) -> Report {
@@ -159,6 +115,30 @@ pub(super) fn balances(past: &Past<'_>) -> Report {
     )
 }
 
+pub(super) const AGES: [&str; 5] = [
+    "not_late",
+    "up_to_30_days",
+    "up_to_60_days",
+    "up_to_90_days",
+    "longer",
+];
+
+/// An invoice's position in [`AGES`].
+pub(super) fn age(past: &Past<'_>, invoice: &DuesInvoice) -> usize {
+    let late = dues::day(&invoice.due_on).until(past.last);
+    [0, 30, 60, 90].partition_point(|most| *most < late)
+}
+
+/// The labels of the rows of a member's plan and groups.
+pub(super) fn in_groups(one: &Membership) -> impl Iterator<Item = [&str; 2]> {
+    let plan = if one.plan_id().is_empty() {
+        "(family)"
+    } else {
+        one.plan_id()
+    };
+    std::iter::once(["plan", plan]).chain(one.groups().iter().map(|group| ["group", group]))
+}
+
 pub(super) fn aging(past: &Past<'_>) -> Report {
     let mut open = BTreeMap::<String, i64>::new();
     for entry in past.journal() {
@@ -171,38 +151,20 @@ pub(super) fn aging(past: &Past<'_>) -> Report {
     for (id, sats) in open.into_iter().filter(|(_, sats)| *sats != 0) {
         let invoice = tables::must(dues::invoices::find(past.state, &id));
         if past.member(&invoice.member_id).is_some() {
-            let late = dues::day(&invoice.due_on).until(past.last);
-            table.row(&[&invoice.member_id])
-                [[0, 30, 60, 90].partition_point(|most| *most < late)] += sats;
+            table.row(&[&invoice.member_id])[age(past, &invoice)] += sats;
         }
     }
-    let numbers = [
-        "not_late",
-        "up_to_30_days",
-        "up_to_60_days",
-        "up_to_90_days",
-        "longer",
-    ];
     table.report(
         &["member"],
-        numbers,
+        AGES,
         &format!("Open dues in sats, by how late they were on {}.", past.last),
     )
 }
 
 pub(super) fn groups(past: &Past<'_>) -> Report {
     let mut table = Table::new();
-    let mut count = |one: &Membership, more| {
-        let plan = if one.plan_id().is_empty() {
-            "(family)"
-        } else {
-            one.plan_id()
-        };
-        add(table.row(&["plan", plan]), more);
-        for group in one.groups() {
-            add(table.row(&["group", group]), more);
-        }
-    };
+    let mut count =
+        |one: &Membership, more| in_groups(one).for_each(|labels| table.add(&labels, more));
     for one in past.memberships.keys().filter_map(|id| past.member(id)) {
         count(one, [one.standing().runs().into(), 0, 0, 0]);
     }
@@ -251,7 +213,7 @@ pub(super) fn settlement(past: &Past<'_>) -> Report {
                 (books::CASH, [0, 0, 0, sats, -sats]),
             ] {
                 if let Some(id) = account.strip_prefix(accounts) {
-                    add(table.row(&[id]), more);
+                    table.add(&[id], more);
                 }
             }
         }
@@ -287,7 +249,7 @@ pub(super) fn chores(past: &Past<'_>) -> Report {
                 .strip_prefix(books::BUDGETS)
                 .filter(|site| site_id.is_empty() || site_id == *site)
             {
-                add(table.row(&[site, &entry.reference]), [amount_sats.0, 1]);
+                table.add(&[site, &entry.reference], [amount_sats.0, 1]);
             }
         }
     }

@@ -6,7 +6,7 @@ use dctrl_proto::calendar::{Day, Zone};
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
     BusBody, Club, GetReportRequest, JournalEntry, MachineChanged, MachineId, MemberId, Membership,
-    Refusal, SiteId,
+    Refusal, SiteEntry, SiteId,
 };
 
 use super::log;
@@ -15,7 +15,7 @@ use crate::club::dues;
 use crate::core::refuse::{ensure, invalid, not_found};
 use crate::core::tables;
 use crate::identity::sites;
-use crate::money::{books, vend_records};
+use crate::money::{accounts, books, vend_records, wallet};
 
 /// Of one report: a hundred years.
 const MONTHS_MAX: i64 = 1_200;
@@ -35,6 +35,10 @@ pub(super) struct Past<'s> {
     pub(super) last: Day,
     /// As they were at its end.
     pub(super) memberships: BTreeMap<MemberId, Membership>,
+    /// False if the federation was founded without bitcoin, and had booked none by then.
+    pub(super) has_bitcoin: bool,
+    /// The entries of the sites' own books that concern the site and group, up to the last month's end.
+    pub(super) site_entries: Vec<SiteEntry>,
     /// By machine: from which height on it stood at which site.
     places: BTreeMap<MachineId, Vec<(u64, SiteId)>>,
 }
@@ -45,6 +49,20 @@ fn month(field: &str, typed: &str, otherwise: Day) -> Result<Day, Refusal> {
         _ => Day::parse(&format!("{typed}-01"))
             .ok_or_else(|| invalid("report.month", field, "A month is written like 2027-01.")),
     }
+}
+
+/// The first and the last month that are asked for.
+fn span(request: &GetReportRequest, today: Day) -> Result<(Day, Day), Refusal> {
+    let to = month("to", &request.to, today.first(0))?;
+    let from = month("from", &request.from, to.first(-11))?;
+    ensure((from..from.first(MONTHS_MAX)).contains(&to), || {
+        invalid(
+            "report.range",
+            "from",
+            "The first month comes before the last, by a hundred years at most.",
+        )
+    })?;
+    Ok((from, to))
 }
 
 /// The time of the journal's last entry up to a height, by halving.
@@ -102,21 +120,16 @@ impl<'s> Past<'s> {
         )?;
 
         let zone = club.as_ref().map(Club::clocks).unwrap_or_default();
-        let to = month("to", &request.to, zone.day(known_ms).first(0))?;
-        let from = month("from", &request.from, to.first(-11))?;
-        ensure((from..from.first(MONTHS_MAX)).contains(&to), || {
-            invalid(
-                "report.range",
-                "from",
-                "The first month comes before the last, by a hundred years at most.",
-            )
-        })?;
+        let (from, to) = span(&request, zone.day(known_ms))?;
         (request.from, request.to) = (from.month(), to.month());
         let span_ms = zone.at_ms(from, 0)..zone.at_ms(to.first(1), 0);
         let changes = changes
             .into_iter()
             .take_while(|(at_ms, _)| *at_ms < span_ms.end);
-        Ok(Self {
+        let has_bitcoin = !wallet::is_optional(state) || booked_ms(state, request.height) > 0;
+        let mut past = Self {
+            has_bitcoin,
+            site_entries: Vec::new(),
             state,
             request,
             club,
@@ -131,7 +144,34 @@ impl<'s> Past<'s> {
             zone,
             span_ms,
             places,
-        })
+        };
+        past.site_entries = tables::rows(state, accounts::keys::ENTRIES)
+            .filter(|entry| past.has_entry(entry))
+            .collect();
+        Ok(past)
+    }
+
+    fn has_entry(&self, entry: &SiteEntry) -> bool {
+        let GetReportRequest {
+            site_id,
+            group,
+            height,
+            ..
+        } = &self.request;
+        let is_here = site_id.is_empty()
+            || *site_id == entry.site_id
+            || self.has_machine(&entry.machine_id, entry.height);
+        is_here
+            && entry.height <= *height
+            && entry.time_ms < self.span_ms.end
+            && (group.is_empty() || self.member(&entry.member_id).is_some())
+    }
+
+    /// Those of [`Self::site_entries`] that are in one currency.
+    pub(super) fn entries(&self, currency: &str) -> impl Iterator<Item = &SiteEntry> {
+        self.site_entries
+            .iter()
+            .filter(move |entry| entry.currency == currency)
     }
 
     /// The journal up to the height, and to the last month's end.

@@ -57,12 +57,21 @@ impl<'g> Unique<'g> {
 pub(super) fn check(genesis: &Genesis) -> Result<(), Vec<Refusal>> {
     let mut problems = Problems::default();
     problems.take(ids::text("name", &genesis.name));
-    problems.take(ids::bytes32(
-        "chain_genesis_hash",
-        &genesis.chain_genesis_hash,
-    ));
-    problems.take(address::network(genesis).map(drop));
-    problems.extend(address::check(genesis).err().unwrap_or_default());
+    if !address::is_left_out(genesis) {
+        problems.take(ids::bytes32(
+            "chain_genesis_hash",
+            &genesis.chain_genesis_hash,
+        ));
+        problems.take(address::network(genesis).map(drop));
+        problems.extend(address::check(genesis).err().unwrap_or_default());
+    } else if genesis.payouts.is_some()
+        || !genesis.network.is_empty()
+        || !genesis.chain_genesis_hash.is_empty()
+    {
+        let message =
+            "Without a descriptor, leave out network, chain_genesis_hash and payouts too.";
+        problems.add("genesis.descriptor", "descriptor", message);
+    }
     for feature in feature::all() {
         (feature.check)(genesis, &mut problems);
     }

@@ -16,7 +16,7 @@ use crate::core::refuse::{aborted, denied, ensure, exists, invalid, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{address, decided, ids, public_key};
-use crate::federation::decisions::{handover, keys, release};
+use crate::federation::decisions::{handover, keys, release, wallet};
 use crate::federation::partners;
 use crate::identity::invitations::issue;
 use crate::identity::members::suspension::{self, Origin};
@@ -38,7 +38,12 @@ pub(super) fn check(view: &View<'_>, decision: &Decision) -> Result<(), Refusal>
             require_present(decision, decided::present(view.state).policy_since_height)?;
             refuse_if_any(check_policy(policy))
         }
+        Kind::Wallet(change) => {
+            require_present(decision, decided::present(view.state).payouts_since_height)?;
+            wallet::check(view, change)
+        }
         Kind::Payouts(rules) => {
+            address::require_wallet(view.genesis.has_wallet())?;
             require_present(decision, decided::present(view.state).payouts_since_height)?;
             let genesis = overruled(view.genesis.clone(), &with_payouts(view, rules));
             refuse_if_any(payouts::check_rules(&genesis, &address::wallet(&genesis)))?;
@@ -49,7 +54,10 @@ pub(super) fn check(view: &View<'_>, decision: &Decision) -> Result<(), Refusal>
         Kind::Site(owner) => handover::check(view, owner),
         Kind::DebtLimit(limit) => debts::check_limit(view.state, limit),
         Kind::Release(it) => release::check(view.state, it),
-        Kind::Lightning(terms) => takers::check(view.state, terms).map(drop),
+        Kind::Lightning(terms) => {
+            address::require_wallet(view.genesis.has_wallet())?;
+            takers::check(view.state, terms).map(drop)
+        }
         Kind::Program(deploy) => programs::deploy::check(view.state, deploy).map(drop),
         Kind::Partner(agree) => partners::agree::check(view, agree),
         Kind::Invitation(invitation) => issue::check_decided(view, invitation),
@@ -134,6 +142,7 @@ pub(super) fn carry_out(scope: &mut Scope<'_>, decision: &Decision, proposed_by:
             }
             decided::keep(scope, rules);
         }
+        Some(Kind::Wallet(change)) => wallet::carry_out(scope, change),
         Some(Kind::Partner(agree)) => partners::agree::carry_out(scope, agree),
         Some(Kind::DebtLimit(it)) => debts::set_limit(scope, &it.operator_id, it.sats_max),
         Some(Kind::Release(it)) => release::carry_out(scope, it),
@@ -153,7 +162,7 @@ pub(super) fn carry_out(scope: &mut Scope<'_>, decision: &Decision, proposed_by:
 }
 
 /// Several faults as one refusal.
-fn refuse_if_any(faults: Vec<Refusal>) -> Result<(), Refusal> {
+pub(super) fn refuse_if_any(faults: Vec<Refusal>) -> Result<(), Refusal> {
     let mut faults = faults.into_iter();
     let Some(mut first) = faults.next() else {
         return Ok(());
@@ -173,7 +182,7 @@ fn require_present(decision: &Decision, since_height: u64) -> Result<(), Refusal
 }
 
 /// What is decided with these rules for payouts in it, and whom they name.
-fn with_payouts(view: &View<'_>, rules: &PayoutRules) -> FederationRules {
+pub(super) fn with_payouts(view: &View<'_>, rules: &PayoutRules) -> FederationRules {
     let mut decided = decided::present(view.state);
     let copayers = rules.copayers.iter().map(|one| &one.member_id);
     let sharers = rules.shares.iter().flat_map(|site| &site.shares);
@@ -190,7 +199,7 @@ fn with_payouts(view: &View<'_>, rules: &PayoutRules) -> FederationRules {
 }
 
 /// The record by which the rules for payouts know somebody.
-fn known<'a>(
+pub(super) fn known<'a>(
     genesis: &'a Genesis,
     decided: &'a FederationRules,
     id: &MemberId,

@@ -27,3 +27,10 @@ pub fn policy_since(state: &dyn StateRead) -> (u64, u64) {
 pub fn running(state: &dyn StateRead, part: FederationPart) -> Result<(), Refusal> {
     decided::require_running(&Scope::present(state).view(), part)
 }
+
+/// All wallets that the federation has had.
+#[must_use]
+pub fn wallets(state: &dyn StateRead) -> dctrl_proto::v1::WalletHistory {
+    let founded = Founded::of(state);
+    founded.genesis.wallets(founded.decided.wallets.as_ref())
+}

@@ -1,15 +1,16 @@
 //! Prices in satoshi or in a currency, wherever they stand.
 
-use dctrl_proto::currency::{DECIMALS_MAX, decimals_of};
+use dctrl_proto::currency::{DECIMALS_MAX, amount_in, decimals_of};
 use dctrl_proto::v1::product::Price;
 use dctrl_proto::v1::{Cost, Refusal, Sats};
 
 use crate::StateRead;
-use crate::core::ids;
 use crate::core::money::SATS_MAX;
 use crate::core::refuse::{ensure, invalid, precond, unavailable};
 use crate::core::scope::View;
+use crate::core::{address, ids};
 use crate::money::exchange_rates::{keys, rates};
+use crate::money::wallet;
 
 /// What a contract asks for a month at most, in sats or minor units: so no invoice overflows.
 pub(crate) const MONTH_MAX: u64 = 10_000_000_000;
@@ -33,15 +34,46 @@ pub(crate) fn units(cost: &Cost) -> u64 {
 /// Refuses a currency of which no node reports a rate: nothing could be sold for it.
 pub(crate) fn require_known(state: &dyn StateRead, at: &str, cost: &Cost) -> Result<(), Refusal> {
     let Some(fiat) = &cost.fiat else {
-        return Ok(());
+        return require_sats(state);
     };
     ensure(
-        state.get(&keys::price_votes(&fiat.currency)).is_some(),
+        state.get(&keys::price_votes(&fiat.currency)).is_some() || wallet::is_optional(state),
         || {
             let message = format!("No node reports a price of a bitcoin in {}.", fiat.currency);
             invalid("currency.unknown", format!("{at}.fiat.currency"), message)
         },
     )
+}
+
+/// Refuses a price in sats in a federation that has no bitcoin.
+pub(crate) fn require_sats(state: &dyn StateRead) -> Result<(), Refusal> {
+    ensure(address::has_wallet(state), || {
+        invalid(
+            "price.currency",
+            "price",
+            "Give the price in a currency, such as 1.50 EUR.",
+        )
+    })
+}
+
+/// What prices are compared in.
+#[derive(Clone, Copy)]
+pub(crate) enum Unit<'c> {
+    Sats,
+    /// The smallest unit of this currency. Prices in anything else do not count.
+    Currency(&'c str),
+}
+
+impl Unit<'_> {
+    pub(crate) fn value(self, view: &View<'_>, price: &Price) -> Option<u64> {
+        match (self, price) {
+            (Self::Sats, _) => in_sats(view, price).ok().map(|sats| sats.0),
+            (Self::Currency(currency), Price::PriceFiat(fiat)) => {
+                amount_in(fiat, currency).map(u64::from)
+            }
+            (Self::Currency(_), Price::PriceSats(_)) => None,
+        }
+    }
 }
 
 /// What it is now.

@@ -1,6 +1,6 @@
 //! What a payout waits for, and who.
 
-use dctrl_proto::v1::{Payout, PayoutRules, PayoutState};
+use dctrl_proto::v1::{Copayer, Payout, PayoutRules, PayoutState};
 
 use super::{DEPTH, current, is_over};
 
@@ -25,7 +25,7 @@ fn waits(rules: &PayoutRules, payout: &Payout) -> (String, Vec<String>) {
             let has_decided = |id: &str| payout.approvals.iter().any(|one| one.member_id == id);
             (
                 format!("{missing} more approval(s)"),
-                copayers(rules, has_decided),
+                copayers(&rules.copayers, has_decided),
             )
         }
         PayoutState::Confirmed | PayoutState::Invalidated => {
@@ -39,7 +39,10 @@ fn waits(rules: &PayoutRules, payout: &Payout) -> (String, Vec<String>) {
             let missing = needed.saturating_sub(signed);
             let has_signed = |id: &str| version.signers.iter().any(|one| one.member_id == id);
             let text = format!("{missing} more signature(s) of version {}", version.number);
-            (text, copayers(rules, has_signed))
+            (
+                text,
+                copayers(&super::rules::signing(rules, payout), has_signed),
+            )
         }
         PayoutState::Broadcast => ("a block".into(), Vec::new()),
         _ => {
@@ -53,8 +56,8 @@ fn waits(rules: &PayoutRules, payout: &Payout) -> (String, Vec<String>) {
 }
 
 /// The copayers who have not done it yet.
-fn copayers(rules: &PayoutRules, has_done: impl Fn(&str) -> bool) -> Vec<String> {
-    let ids = rules.copayers.iter().map(|one| one.member_id.as_str());
+fn copayers(all: &[Copayer], has_done: impl Fn(&str) -> bool) -> Vec<String> {
+    let ids = all.iter().map(|one| one.member_id.as_str());
     ids.filter(|id| !has_done(id))
         .map(|id| format!("member/{id}"))
         .collect()

@@ -1,13 +1,15 @@
 //! The transactions of a payout: pure functions of the state.
 
 use dctrl_proto::v1::{
-    Payout, PayoutKind, PayoutRecipient, PayoutRules, PayoutVersion, Refusal, Sats,
+    Payout, PayoutKind, PayoutRecipient, PayoutRules, PayoutVersion, Refusal, Sats, WalletHistory,
 };
-use dctrl_wallet::{Coin, Plan, PlanError, Recipient, Terms, fee_sats, plan_over};
+use dctrl_wallet::{Chain, Coin, Plan, PlanError, Recipient, Terms, Wallet, fee_sats, plan_over};
 use prost::Message;
 
 use super::rules::rules;
-use super::{VERSION_BYTES_MAX, VERSIONS_BYTES_MAX, VERSIONS_MAX, child, coins, current, fees};
+use super::{
+    DEPTH, VERSION_BYTES_MAX, VERSIONS_BYTES_MAX, VERSIONS_MAX, child, coins, current, fees,
+};
 use crate::core::address;
 use crate::core::refuse::{ensure, exhausted, invalid, precond};
 use crate::core::scope::View;
@@ -38,13 +40,71 @@ pub(crate) fn first(
 /// The first transaction of a payout that makes one coin of many small ones.
 pub(crate) fn consolidation(view: &View<'_>, draw: [u8; 2]) -> Result<PayoutVersion, Refusal> {
     let (terms, note) = first_terms(view, draw);
-    let wallet = address::wallet(view.genesis);
-    let plan = dctrl_wallet::consolidate(&wallet, &coins::free(view.state), &terms);
-    let mut version = version(&plan.map_err(|error| refused(&error))?, &terms);
-    version.number = 1;
-    version.set_kind(PayoutKind::Consolidation);
-    version.fee_note = note;
-    Ok(version)
+    let coins = of_wallet(view, None, coins::free(view.state));
+    let plan = dctrl_wallet::consolidate(&address::wallet(view.genesis), &coins, &terms);
+    Ok(to_ourselves(
+        &plan.map_err(|error| refused(&error))?,
+        &terms,
+        note,
+    ))
+}
+
+/// The first transaction of a payout that moves an earlier wallet's coins into the current one. The
+/// newest such wallet comes first, so that one whose keys are lost holds up no later one.
+pub(crate) fn sweep(view: &View<'_>, draw: [u8; 2]) -> Result<PayoutVersion, Refusal> {
+    let ((terms, note), free) = (first_terms(view, draw), coins::free(view.state));
+    let history = view.wallet_history();
+    let mut refusal = precond(
+        "payout.swept",
+        format!("No earlier wallet has a coin to sweep now. A coin needs {DEPTH} confirmations."),
+    );
+    for retired in (0..history.retired.len()).rev() {
+        let theirs: Vec<Coin> = free
+            .iter()
+            .filter(|coin| position(&history, coin) == retired)
+            .copied()
+            .collect();
+        let Some(coin) = theirs.first() else { continue };
+        match dctrl_wallet::sweep(&spender(view, coin, terms.change_index), &theirs, &terms) {
+            Ok(plan) => return Ok(to_ourselves(&plan, &terms, note)),
+            Err(PlanError::Funds { .. }) => {
+                refusal = precond(
+                    "payout.swept",
+                    "What is left in earlier wallets is not worth the fee.",
+                )
+            }
+            Err(error) => refusal = refused(&error),
+        }
+    }
+    Err(refusal)
+}
+
+fn to_ourselves(plan: &Plan, terms: &Terms, fee_note: String) -> PayoutVersion {
+    PayoutVersion {
+        number: 1,
+        kind: PayoutKind::Consolidation.into(),
+        fee_note,
+        ..version(plan, terms)
+    }
+}
+
+fn position(history: &WalletHistory, coin: &Coin) -> usize {
+    history.position(coin.chain == Chain::Change, coin.index)
+}
+
+/// Those of `coins` that are in the same wallet as `like`, or in the current one.
+fn of_wallet(view: &View<'_>, like: Option<&Coin>, mut coins: Vec<Coin>) -> Vec<Coin> {
+    let history = view.wallet_history();
+    let wanted = like.map_or(history.retired.len(), |coin| position(&history, coin));
+    coins.retain(|coin| position(&history, coin) == wanted);
+    coins
+}
+
+/// The wallet that spends a coin, with its change going to `change_index`.
+pub(super) fn spender(view: &View<'_>, coin: &Coin, change_index: u32) -> Wallet {
+    view.wallets()
+        .spending(coin.chain, coin.index, change_index)
+        .expect("coins and change belong to a wallet")
 }
 
 /// The terms of a payout that begins now, without recipients, and how their fee
@@ -204,9 +264,21 @@ fn raised(
 }
 
 fn make(view: &View<'_>, must: &[Coin], terms: &Terms) -> Result<PayoutVersion, Refusal> {
-    let wallet = address::wallet(view.genesis);
-    let coins = coins::spendable(view.state);
-    let plan = plan_over(&wallet, must, &coins, terms).map_err(|error| refused(&error))?;
+    let like = must.first();
+    let wallet = like.map_or_else(
+        || address::wallet(view.genesis),
+        |coin| spender(view, coin, terms.change_index),
+    );
+    let free = coins::free(view.state);
+    let (all, own) = (free.len(), of_wallet(view, like, free));
+    let can_sweep = like.is_none() && own.len() < all;
+    let plan = plan_over(&wallet, must, &coins::largest(own), terms).map_err(|error| {
+        let mut refusal = refused(&error);
+        if can_sweep && matches!(error, PlanError::Funds { .. }) {
+            refusal.message += " An earlier wallet still has coins: sweep them first.";
+        }
+        refusal
+    })?;
     Ok(version(&plan, terms))
 }
 

@@ -15,14 +15,14 @@ use dctrl_proto::v1::{
 };
 use dctrl_wallet::{Coin, Parent, Terms};
 
-use super::build::{refused, version};
+use super::build::{refused, spender, version};
 use super::rules::rules;
 use super::{OPEN_MAX, coins, current, fees, keep, money, version_of};
 use crate::StateRead;
 use crate::core::caller::Caller;
 use crate::core::refuse::{ensure, exists, precond};
 use crate::core::scope::{Scope, View};
-use crate::core::{address, tables};
+use crate::core::tables;
 use crate::money::payments;
 use crate::money::payouts::keys;
 
@@ -120,7 +120,7 @@ pub(super) fn make(
     change: Coin,
     terms: &Terms,
 ) -> Result<PayoutVersion, Refusal> {
-    let wallet = address::wallet(view.genesis);
+    let wallet = spender(view, &change, terms.change_index);
     let parent = Parent {
         change,
         fee_sats: parent.fee_sats.0,
@@ -149,7 +149,7 @@ pub(crate) fn order_child(
         sign_from_ms: time_ms,
         origins: origins(lifted, &parent),
         parent: Some(parent),
-        ..super::new(scope, caller)
+        ..super::new(scope, caller, &version)
     };
     super::rules::take_change_index(scope);
     coins::lock(scope, &mut payout, &version);

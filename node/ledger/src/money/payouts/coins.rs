@@ -40,8 +40,7 @@ pub(crate) fn payment_changed(scope: &mut Scope<'_>, payment: &Payment) {
 }
 
 /// The coins that a payout chooses among.
-pub(super) fn spendable(state: &dyn StateRead) -> Vec<Coin> {
-    let mut coins = free(state);
+pub(super) fn largest(mut coins: Vec<Coin>) -> Vec<Coin> {
     coins.sort_by_key(|coin| (Reverse(coin.sats), coin.outpoint));
     coins.truncate(COINS_MAX);
     coins
@@ -283,7 +282,7 @@ mod tests {
         rows.insert(payments::keys::TIP.to_vec(), Some(tip.encode_to_vec()));
         let mut state = MemoryState::default();
         state.apply(&rows);
-        let coins = spendable(&state);
+        let coins = largest(free(&state));
         assert_eq!((coins.len(), coins[0].sats), (COINS_MAX, 70_000));
     }
 }

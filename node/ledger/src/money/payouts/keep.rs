@@ -34,6 +34,7 @@ pub(crate) fn save(scope: &mut Scope<'_>, mut payout: Payout, detail: &str) {
         step(scope, &mut payout, detail);
     }
     let rules = rules::rules(scope.view().genesis);
+    payout.wallets.clone_from(&scope.view().decided.wallets);
     awaits::write(&rules, &mut payout);
     payout.rules.clone_from(&scope.view().decided.payouts);
     standing::write(scope, &mut payout);
@@ -53,6 +54,17 @@ pub(crate) fn save(scope: &mut Scope<'_>, mut payout: Payout, detail: &str) {
     };
     if before.as_ref().map(silent) != Some(silent(&payout)) {
         scope.emit_record(records::payout(payout));
+    }
+}
+
+/// Tells the open payouts which wallet they spend from, after that was replaced.
+pub(crate) fn wallet_changed(scope: &mut Scope<'_>) {
+    for (key, _) in scope.scan(keys::PAYOUTS_OPEN, None, super::OPEN_MAX) {
+        let payout = tables::must(find(
+            scope,
+            &String::from_utf8_lossy(&key[keys::PAYOUTS_OPEN.len()..]),
+        ));
+        save(scope, payout, "");
     }
 }
 

@@ -6,7 +6,7 @@ use prost::Message;
 
 use crate::StateRead;
 use crate::core::page::{Page, bad_cursor, filtered, page_rows};
-use crate::core::{address, tables};
+use crate::core::{founded::Founded, tables};
 use crate::money::payments;
 use crate::money::payouts::{self, keys};
 
@@ -86,19 +86,7 @@ pub struct WalletCoin {
 /// All of them.
 #[must_use]
 pub fn coins(state: &dyn StateRead) -> Vec<WalletCoin> {
-    let wallet = address::wallet(&tables::genesis(state));
-    let paid = tables::rows(state, keys::COINS)
-        .filter_map(|outpoint: Outpoint| payments::find(state, &outpoint));
-    let paid = paid.map(|it| {
-        (
-            it.outpoint,
-            it.amount_sats,
-            Chain::Payments,
-            it.address_index,
-        )
-    });
-    let change = tables::rows(state, keys::CHANGE_COINS)
-        .map(|it: ChangeCoin| (it.outpoint, it.amount_sats, Chain::Change, it.address_index));
+    let founded = Founded::of(state);
     let coin = |(outpoint, sats, chain, index): (Option<Outpoint>, _, _, _)| {
         let outpoint = outpoint.expect("a coin has its outpoint");
         let locked_by = state
@@ -110,6 +98,10 @@ pub fn coins(state: &dyn StateRead) -> Vec<WalletCoin> {
                 .iter()
                 .any(|version| !version.transaction.is_empty())
         };
+        let wallet = founded
+            .wallets()
+            .of(chain, index)
+            .expect("a coin belongs to a wallet");
         WalletCoin {
             leaves_by: locked_by.filter(is_signed).map(|payout| payout.id),
             script: wallet.script(chain, index).into_bytes(),
@@ -117,7 +109,42 @@ pub fn coins(state: &dyn StateRead) -> Vec<WalletCoin> {
             sats,
         }
     };
-    paid.chain(change).map(coin).collect()
+    all_coins(state).map(coin).collect()
+}
+
+fn all_coins(state: &dyn StateRead) -> impl Iterator<Item = (Option<Outpoint>, Sats, Chain, u32)> {
+    let paid = tables::rows(state, keys::COINS)
+        .filter_map(|outpoint: Outpoint| payments::find(state, &outpoint));
+    let paid = paid.map(|it| {
+        (
+            it.outpoint,
+            it.amount_sats,
+            Chain::Payments,
+            it.address_index,
+        )
+    });
+    paid.chain(
+        tables::rows(state, keys::CHANGE_COINS)
+            .map(|it: ChangeCoin| (it.outpoint, it.amount_sats, Chain::Change, it.address_index)),
+    )
+}
+
+/// What lies in wallets that were replaced, and is in no payout.
+#[must_use]
+pub fn unswept_sats(state: &dyn StateRead) -> Sats {
+    let Some(wallets) = crate::core::decided::present(state).wallets else {
+        return Sats::ZERO;
+    };
+    let is_left = |(outpoint, _, chain, index): &(Option<Outpoint>, Sats, Chain, u32)| {
+        wallets.position(*chain == Chain::Change, *index) < wallets.retired.len()
+            && outpoint
+                .iter()
+                .all(|it| state.get(&keys::coin_locked(it)).is_none())
+    };
+    all_coins(state)
+        .filter(is_left)
+        .map(|(_, sats, ..)| sats)
+        .sum()
 }
 
 #[cfg(test)]

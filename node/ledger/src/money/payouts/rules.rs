@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use dctrl_proto::action::Role;
 use dctrl_proto::v1::{
-    AllowedAddress, FederationPart, Genesis, MemberStatus, Payout, PayoutMeta, PayoutRecipient,
-    PayoutRules, PayoutSpent, PayoutState, PayoutTier, Refusal, Sats,
+    AllowedAddress, Copayer, FederationPart, Genesis, MemberStatus, Payout, PayoutMeta,
+    PayoutRecipient, PayoutRules, PayoutSpent, PayoutState, PayoutTier, Refusal, Sats,
 };
 use dctrl_wallet::Wallet;
 
@@ -30,6 +30,11 @@ const TIME_MS_MAX: u64 = 365 * DAY_MS;
 /// The rules; if the genesis has none, they allow nothing.
 pub(crate) fn rules(genesis: &Genesis) -> PayoutRules {
     genesis.payouts.clone().unwrap_or_default()
+}
+
+/// Those who sign a payout: the copayers of the wallet whose coins it spends.
+pub(super) fn signing(rules: &PayoutRules, payout: &Payout) -> Vec<Copayer> {
+    payout.former_copayers().unwrap_or(&rules.copayers).to_vec()
 }
 
 /// What is wrong with a genesis's rules.
@@ -347,6 +352,6 @@ pub(super) fn give_back_day(scope: &mut Scope<'_>, payout: &Payout) {
 }
 
 /// The counters of payouts, which are all zero before the first one.
-pub(super) fn counters(state: &dyn StateRead) -> PayoutMeta {
+pub(crate) fn counters(state: &dyn StateRead) -> PayoutMeta {
     tables::read(state, keys::PAYOUT_META).unwrap_or_default()
 }

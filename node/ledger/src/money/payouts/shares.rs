@@ -72,6 +72,17 @@ pub(crate) fn given_per_mille(view: &View<'_>, site: &SiteId) -> u32 {
             .sum::<u32>()
 }
 
+/// What a site's contract gives each member of an amount that the site has earned in its currency.
+pub(crate) fn of_amount(view: &View<'_>, site: &SiteId, amount: u64) -> Vec<(MemberId, u64)> {
+    let shares = of_site(view, site).0.shares;
+    let parts = cut(&shares, amount);
+    shares
+        .into_iter()
+        .map(|share| share.member_id)
+        .zip(parts)
+        .collect()
+}
+
 /// The address of each member who has a share.
 fn sharers(view: &View<'_>) -> BTreeMap<MemberId, String> {
     let founded = founded(view).iter().flat_map(|row| row.shares.clone());
@@ -81,9 +92,9 @@ fn sharers(view: &View<'_>) -> BTreeMap<MemberId, String> {
         .collect()
 }
 
-/// Who gets how much of `sats`, in the order of the list.
-fn cut(shares: &[Share], sats: Sats) -> Vec<Sats> {
-    let exact = |share: &Share| sats.0 * u64::from(share.per_mille);
+/// Who gets how much of an amount, in the order of the list.
+fn cut(shares: &[Share], amount: u64) -> Vec<u64> {
+    let exact = |share: &Share| amount * u64::from(share.per_mille);
     let shared: u64 = shares.iter().map(exact).sum::<u64>() / WHOLE;
     let mut parts: Vec<u64> = shares.iter().map(|share| exact(share) / WHOLE).collect();
     let left = shared - parts.iter().sum::<u64>();
@@ -92,7 +103,7 @@ fn cut(shares: &[Share], sats: Sats) -> Vec<Sats> {
     for at in by_fraction.into_iter().zip(0..left).map(|(at, _)| at) {
         parts[at] += 1;
     }
-    parts.into_iter().map(Sats).collect()
+    parts
 }
 
 /// A sale is shared.
@@ -120,7 +131,7 @@ pub(crate) fn accrue_at(
         per_mille: budget_per_mille,
         ..Share::default()
     });
-    let parts = cut(&shares, sats);
+    let parts: Vec<Sats> = cut(&shares, sats.0).into_iter().map(Sats).collect();
     let accounts: Vec<String> = members
         .iter()
         .map(books::share)
@@ -248,19 +259,13 @@ mod tests {
 
     #[test]
     fn parts_add_up_to_the_shared_part_and_the_largest_fractions_are_rounded_up() {
-        assert_eq!(
-            cut(&shares(&[333, 333, 334]), Sats(100)),
-            [33, 33, 34].map(Sats)
-        );
-        assert_eq!(cut(&shares(&[500, 500]), Sats(3)), [2, 1].map(Sats));
-        assert_eq!(
-            cut(&shares(&[100, 250, 50]), Sats(1_501)),
-            [150, 375, 75].map(Sats)
-        );
-        assert_eq!(cut(&shares(&[]), Sats(5)), []);
+        assert_eq!(cut(&shares(&[333, 333, 334]), 100), [33, 33, 34]);
+        assert_eq!(cut(&shares(&[500, 500]), 3), [2, 1]);
+        assert_eq!(cut(&shares(&[100, 250, 50]), 1_501), [150, 375, 75]);
+        assert_eq!(cut(&shares(&[]), 5), [0; 0]);
         for sats in 0..2_000 {
             let shares = shares(&[17, 333, 250, 1]);
-            let Sats(sum) = cut(&shares, Sats(sats)).iter().sum();
+            let sum: u64 = cut(&shares, sats).iter().sum();
             assert_eq!(sum, sats * 601 / WHOLE);
         }
     }

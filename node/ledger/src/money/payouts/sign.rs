@@ -6,7 +6,7 @@ use bitcoin::{Psbt, consensus};
 use dctrl_proto::v1::{Copayer, Payout, PayoutSigner, PayoutState, PayoutVersion, Refusal};
 use dctrl_wallet::{PartialSignature, check_returned, finish};
 
-use super::rules::rules;
+use super::rules::{rules, signing};
 use super::{current, is_over};
 use crate::core::refuse::{ensure, exists, invalid, precond};
 use crate::core::scope::{Scope, View};
@@ -45,7 +45,7 @@ pub(crate) fn signers(
     })?;
     let found = check_returned(&ordered(version), returned)
         .map_err(|deviation| invalid(deviation.rule(), "psbt", deviation.to_string()))?;
-    let copayers = rules(view.genesis).copayers;
+    let copayers = signing(&rules(view.genesis), payout);
     let mut signers: BTreeMap<usize, PayoutSigner> = BTreeMap::new();
     for one in &found {
         let (position, copayer) = copayer(&copayers, one)?;
@@ -92,7 +92,7 @@ fn ordered(version: &PayoutVersion) -> Psbt {
 /// Adds signatures to the newest version; with enough of them it becomes a
 /// transaction, and nodes are named to broadcast it.
 pub(crate) fn complete(scope: &mut Scope<'_>, payout: &mut Payout, fresh: Vec<PayoutSigner>) {
-    let rules = rules(scope.view().genesis);
+    let copayers = signing(&rules(scope.view().genesis), payout);
     let needed = usize::try_from(payout.signatures_needed).unwrap_or(usize::MAX);
     let (height, time_ms) = (scope.height(), scope.time_ms());
     let id = payout.id.clone();
@@ -108,7 +108,7 @@ pub(crate) fn complete(scope: &mut Scope<'_>, payout: &mut Payout, fresh: Vec<Pa
             ..signer
         }));
     let position_of = |signer: &PayoutSigner| {
-        let mut all = rules.copayers.iter();
+        let mut all = copayers.iter();
         all.position(|one| one.fingerprint == signer.fingerprint)
     };
     version.signers.sort_by_key(position_of);

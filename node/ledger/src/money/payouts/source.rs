@@ -46,7 +46,12 @@ impl Source {
 /// It says more than one thing, or nobody is owed anything.
 pub(crate) fn of(view: &View<'_>, propose: &PayoutPropose) -> Result<Source, Refusal> {
     let typed = !propose.recipients.is_empty();
-    let ways = [typed, propose.refunds, propose.split, propose.consolidate];
+    let ways = [
+        typed,
+        propose.refunds,
+        propose.split,
+        propose.consolidate || propose.sweep,
+    ];
     ensure(ways.iter().filter(|way| **way).count() <= 1, || {
         let message = "Name recipients, or pay refunds, or the split, or consolidate.";
         invalid("payout.source", "recipients", message)
@@ -172,6 +177,8 @@ fn due_refunds(view: &View<'_>, most: Sats, spare: &mut Spare) -> Vec<Owed> {
 /// The shares, or the same part of each if all are too much.
 fn due_shares(view: &View<'_>, most: Sats, spare: &mut Spare) -> Vec<Owed> {
     let mut due = shares::accrued(view);
+    // A contract from before the federation had a wallet names no address.
+    due.retain(|(_, address, _)| !address.is_empty());
     for (account, _, sats) in &mut due {
         *sats = spare.take(view, account, *sats, false);
     }

@@ -11,6 +11,7 @@ use crate::core::audit::{Change, Findings, Sums};
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::money::vend_records;
+use crate::vending::baskets;
 use crate::vending::catalogue::{self, keys, records};
 use crate::vending::programs::promotion;
 
@@ -49,6 +50,9 @@ pub(crate) fn release(scope: &mut Scope<'_>, vend: &mut Vend) {
 
 /// The unit held for `vend` has left the machine.
 pub(crate) fn sell(scope: &mut Scope<'_>, vend: &mut Vend) {
+    if !vend.basket.is_empty() {
+        return baskets::move_stock(scope, &vend.machine_id, &vend.basket, false);
+    }
     assert!(vend.holds_stock, "vend {} holds no unit to sell", vend.id);
     change(scope, vend, |slot| {
         slot.held -= 1;
@@ -60,6 +64,9 @@ pub(crate) fn sell(scope: &mut Scope<'_>, vend: &mut Vend) {
 
 /// Nobody knows where the unit held for `vend` is: it counts as missing.
 pub(crate) fn write_off(scope: &mut Scope<'_>, vend: &mut Vend) {
+    if !vend.basket.is_empty() {
+        return;
+    }
     assert!(vend.holds_stock, "vend {} holds no unit", vend.id);
     change(scope, vend, |slot| {
         slot.held -= 1;

@@ -67,7 +67,9 @@ pub(crate) fn offer(scope: &mut Scope<'_>, vend: &mut Vend) {
 pub(crate) fn follow(scope: &mut Scope<'_>, vend: &mut Vend) {
     let why = match vend.received_sats {
         Sats::ZERO if vends::is_open(vend.state()) => return,
-        _ if vend.tab_sats > Sats::ZERO || vend.is_paid_in_cash() => "It was paid at the machine.",
+        _ if vend.tab_sats > Sats::ZERO || vend.is_paid_in_currency() => {
+            "It was paid at the machine."
+        }
         Sats::ZERO => "The purchase is over.",
         _ => "Money has come on the chain.",
     };

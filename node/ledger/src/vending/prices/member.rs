@@ -8,7 +8,7 @@ use crate::StateRead;
 use crate::core::scope::View;
 use crate::identity::club_records;
 use crate::identity::sites::rights;
-use crate::money::exchange_rates::costs;
+use crate::money::exchange_rates::costs::Unit;
 use crate::vending::prices::{exist, holding, listed};
 use crate::vending::programs::promotion::{Promoted, Promotion};
 
@@ -29,6 +29,14 @@ impl Own {
         }
     }
 
+    /// The same without a promotion.
+    pub(crate) fn listed(view: &View<'_>, site_id: &SiteId, member_id: &MemberId) -> Self {
+        Self {
+            lists: lists(view, site_id, member_id),
+            promotion: None,
+        }
+    }
+
     pub(crate) fn is_empty(&self) -> bool {
         self.lists.is_empty() && self.promotion.is_none()
     }
@@ -40,12 +48,24 @@ impl Own {
         offered: &Product,
         usual_sats: Sats,
     ) -> (Option<(Price, Sats)>, Promoted) {
-        let listed = best(view, &self.lists, offered, usual_sats);
-        let best_sats = listed.as_ref().map_or(usual_sats, |(_, sats)| *sats);
+        let (own, promoted) = self.price_in(view, Unit::Sats, offered, usual_sats.0);
+        (own.map(|(price, sats)| (price, Sats(sats))), promoted)
+    }
+
+    /// The same in any unit.
+    pub(crate) fn price_in(
+        &self,
+        view: &View<'_>,
+        unit: Unit<'_>,
+        offered: &Product,
+        usual: u64,
+    ) -> (Option<(Price, u64)>, Promoted) {
+        let listed = best(view, unit, &self.lists, offered, usual);
+        let best = listed.as_ref().map_or(usual, |(_, value)| *value);
         let lowered = self
             .promotion
             .as_ref()
-            .map(|it| it.lower(view, offered, best_sats));
+            .map(|it| it.lower(view, unit, offered, best));
         let (lower, promoted) = lowered.unwrap_or_default();
         (lower.or(listed), promoted)
     }
@@ -86,13 +106,14 @@ fn reduced(mut price: Price, percent: u32) -> Price {
 }
 
 /// The best price that the lists have for what everybody is `offered`, and what it is now, if that
-/// is less than `usual_sats`.
+/// is less than `usual`.
 fn best(
     view: &View<'_>,
+    unit: Unit<'_>,
     lists: &[PriceList],
     offered: &Product,
-    usual_sats: Sats,
-) -> Option<(Price, Sats)> {
+    usual: u64,
+) -> Option<(Price, u64)> {
     let of = |list: &PriceList| {
         let off = || {
             offered
@@ -104,12 +125,12 @@ fn best(
         let price = listed(list, &offered.id)
             .map(|cost| cost.price())
             .or_else(off)?;
-        let sats = costs::in_sats(view, &price).ok()?;
-        Some((price, sats))
+        let value = unit.value(view, &price)?;
+        Some((price, value))
     };
     lists
         .iter()
         .filter_map(of)
-        .min_by_key(|(_, sats)| *sats)
-        .filter(|(_, sats)| *sats < usual_sats)
+        .min_by_key(|(_, value)| *value)
+        .filter(|(_, value)| *value < usual)
 }

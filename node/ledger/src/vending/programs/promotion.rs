@@ -1,7 +1,7 @@
 //! What a program takes off for one member.
 
 use dctrl_proto::v1::product::Price;
-use dctrl_proto::v1::{MemberId, Product, Program, Regular, Sats, SiteId, Vend};
+use dctrl_proto::v1::{MemberId, Product, Program, Regular, SiteId, Vend};
 use dctrl_wasm::{Entry, Number};
 
 use super::rule::{self, Rule, having};
@@ -11,7 +11,7 @@ use crate::core::keys::text;
 use crate::core::scope::{Scope, View};
 use crate::core::tables;
 use crate::identity::{club_records, machine_records};
-use crate::money::exchange_rates::costs;
+use crate::money::exchange_rates::costs::Unit;
 use crate::money::vend_records;
 
 /// The promotion that counts for a member at a site.
@@ -65,13 +65,14 @@ impl Promotion {
         Some(Self { rule, key })
     }
 
-    /// Its price for what everybody is `offered`, and what that is now, if less than `best_sats`.
+    /// Its price for what everybody is `offered`, and what that is now, if less than `best`.
     pub(crate) fn lower(
         &self,
         view: &View<'_>,
+        unit: Unit<'_>,
         offered: &Product,
-        best_sats: Sats,
-    ) -> (Option<(Price, Sats)>, Promoted) {
+        best: u64,
+    ) -> (Option<(Price, u64)>, Promoted) {
         let Self { rule, key } = self;
         let answer = offered
             .price
@@ -79,9 +80,9 @@ impl Promotion {
             .map(|list| rule.price(rule.world.clone(), &offered.id, list));
         match answer {
             Some(Err(fault)) => (None, Promoted::Failed(rule.program.clone().into(), fault)),
-            Some(Ok(price)) => match costs::in_sats(view, &price) {
-                Ok(sats) if sats < best_sats => {
-                    (Some((price, sats)), Promoted::Lowered(key.clone()))
+            Some(Ok(price)) => match unit.value(view, &price) {
+                Some(value) if value < best => {
+                    (Some((price, value)), Promoted::Lowered(key.clone()))
                 }
                 _ => (None, Promoted::No),
             },

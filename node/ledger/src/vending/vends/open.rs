@@ -18,7 +18,7 @@ fn unspent_sats(vend: &Vend) -> Sats {
 
 /// What a paid vend moves when it ends: its price, less what was forgiven or has gone back.
 pub(crate) fn at_stake_sats(vend: &Vend) -> Sats {
-    if vend.is_paid_in_cash() {
+    if vend.is_paid_in_currency() {
         return Sats::ZERO;
     }
     vend.price_sats - vend.forgiven_sats - vend.returned_sats
@@ -26,6 +26,10 @@ pub(crate) fn at_stake_sats(vend: &Vend) -> Sats {
 
 /// What must still come until the vend counts as paid.
 pub(crate) fn missing_sats(policy: &Policy, vend: &Vend) -> Sats {
+    // No amount of bitcoin pays for what has no price in sats.
+    if vend.price_sats == Sats::ZERO && vend.address.is_empty() {
+        return Sats::MAX;
+    }
     let least = vend.price_sats - money::forgivable_sats(policy, vend.price_sats);
     least.saturating_sub(unspent_sats(vend))
 }

@@ -76,6 +76,7 @@ pub(crate) fn genesis() -> Genesis {
                 name: "Mate".into(),
                 price: Some(Price::PriceSats(PRICE)),
                 version: 0,
+                ..Default::default()
             },
             Product {
                 id: "bar".into(),
@@ -86,6 +87,7 @@ pub(crate) fn genesis() -> Genesis {
                     decimals: None,
                 })),
                 version: 0,
+                ..Default::default()
             },
         ],
         slots: vec![

@@ -257,6 +257,7 @@ impl Federation {
             ready,
             detail: if ready { "" } else { "door open" }.into(),
             served: None,
+            ..Default::default()
         };
         self.submit(MACHINE, &heartbeat).unwrap();
     }

@@ -43,14 +43,10 @@ struct Profile {
 impl Profile {
     async fn load(admin: &mut Admin, id: MemberId) -> Result<Self, Refusal> {
         let reply = admin.membership(&id, true).await;
-        admin.move_to(
-            &reply
-                .iter()
-                .flat_map(|it| &it.club)
-                .map(|club| club.site_id.clone())
-                .next()
-                .unwrap_or_default(),
-        );
+        let club = reply.iter().flat_map(|it| &it.club).next();
+        admin
+            .move_to(&club.map(|club| club.site_id.clone()).unwrap_or_default())
+            .await?;
 
         let own = format!("{}/", admin.site_id);
         let roles = admin.records_by_id("role", [own].into()).await?.roles;
@@ -127,7 +123,8 @@ pub(super) async fn page(
         div class="columns" {
             div class="stack" {
                 @if admin.club().is_some() { (membership::card(admin, &profile).await?) (money::invoices(admin, &profile)) }
-                (money::balance(admin, &profile))
+                (crate::money::accounts::card(admin, &person.id, person.owes()).await?)
+                @if admin.site().has_wallet() { (money::balance(admin, &profile)) }
                 (money::history(admin, &profile).await?)
             }
             div class="stack" {

@@ -51,7 +51,7 @@ pub(super) fn invoices(admin: &Admin, Profile { person, reply, .. }: &Profile) -
         String::new(),
     ]);
     for one in &reply.invoices {
-        let is_open = one.open_sats() > Sats::ZERO && admin.can(Permission::Resolve);
+        let is_open = one.is_open() && admin.can(Permission::Resolve);
         let buttons = if is_open {
             decide(admin, &person.name, one)
         } else {
@@ -88,7 +88,7 @@ pub(super) fn invoices(admin: &Admin, Profile { person, reply, .. }: &Profile) -
     let open = reply
         .invoices
         .iter()
-        .rposition(|one| one.open_sats() > Sats::ZERO)
+        .rposition(|one| one.is_open())
         .map_or(0, |at| at + 1);
     let content = html! {
         @if person.owes() > 0 { p { (t!("money-they-owe", amount = admin.money(person.owes()))) } }
@@ -130,20 +130,25 @@ pub(super) fn balance(
         .form::<TabLimit>(limits)
         .fields(&["credit_limit_sats", "reason"], &choices);
     let buttons = html! {
-        @if admin.may_sign::<TabCash>() { (cash.titled()) }
+        @if admin.may_sign::<TabCash>() && admin.terms.is_none() { (cash.titled()) }
         @if admin.may_sign::<TabLimit>() { (limits.titled()) }
     };
     let sats = money::local("", 0, tab.balance_sats.0);
     let worth = admin
         .worth(tab.balance_sats.0, rates)
         .map(|units| admin.money(units))
-        .filter(|worth| *worth != sats);
+        .filter(|worth| *worth != sats && admin.terms.is_none());
     let content = html! {
         p class="sum" { (worth.as_ref().unwrap_or(&sats)) }
         @if worth.is_some() && tab.balance_sats.0 != 0 { small { (t!("money-it-is-kept-as", sats = sats)) } }
         @if limit.credit_limit_sats > Sats::ZERO { small { (t!("money-credit-limit", sats = money::sats(limit.credit_limit_sats))) } }
     };
-    parts::card(&t!("common-balance"), &buttons, &content)
+    let title = if admin.terms.is_some() {
+        t!("money-bitcoin-tab")
+    } else {
+        t!("common-balance")
+    };
+    parts::card(&title, &buttons, &content)
 }
 
 /// Invoices, payments, purchases and the last visit, the newest first.

@@ -55,6 +55,7 @@ pub fn standard(kind: MailKind) -> MailTemplate {
             "a payment has gone back",
             "A payment has gone back, so {open} for {period} are due on {pay_by}.\n\n{how_to_pay}",
         ),
+        MailKind::LowBalance => ("your balance is low", "{what}"),
         MailKind::Report => ("the month's reports", "{what}"),
         MailKind::Payout => ("a payout awaits you", "{what}"),
         MailKind::Alarm => ("a machine needs you", "{what}"),
@@ -94,11 +95,15 @@ pub fn invoice_values(club: &Club, view: &MembershipView, invoice: &DuesInvoice)
     if membership.terms.iter().any(|terms| terms.by_biller) && invoice.billing() == Billing::None {
         ways.push("They are collected on that day, unless you pay before.".to_owned());
     }
-    ways.push(format!(
-        "In bitcoin, {}:\n{}",
-        money::sats(sats),
-        money::uri(&invoice.address, sats)
-    ));
+    if invoice.takes_bitcoin() {
+        ways.push(format!(
+            "In bitcoin, {}:\n{}",
+            money::sats(sats),
+            money::uri(&invoice.address, sats)
+        ));
+    } else if club.bank_account.is_empty() {
+        ways.push("Please pay the treasurer.".to_owned());
+    }
     if !club.bank_account.is_empty() {
         ways.push(format!(
             "At the bank, {sum}:\n{}\nReference: {}",
@@ -139,10 +144,10 @@ pub fn example(reply: &ClubReply, template: &MailTemplate, now_ms: u64) -> Rende
         pay_by: from.to_string(),
         lock_on: from.plus(22).to_string(),
         amount,
-        sats: Sats(if club.currency.is_empty() {
-            amount
-        } else {
-            21_000
+        sats: Sats(match club.currency.as_str() {
+            _ if reply.without_bitcoin => 0,
+            "" => amount,
+            _ => 21_000,
         }),
         currency: club.currency.clone(),
         decimals: club.decimals,

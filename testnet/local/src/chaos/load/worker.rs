@@ -25,6 +25,7 @@ pub(super) async fn work(load: Arc<Load>, home: usize) {
                     name: format!("Product {} of worker {home}", version + 1),
                     price: Some(Price::PriceSats(1 + version)),
                     version: 0,
+                    ..Default::default()
                 }),
                 expected_version: version,
             };

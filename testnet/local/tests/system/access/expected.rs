@@ -47,6 +47,14 @@ const WAY_OUT: Those = &[MEMBERS, &[Suspended]];
 
 /// Who may sign each action somewhere. At which site, the ledger's own tests say.
 pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = [
+    ("account.convert", &[MEMBERS]),
+    ("account.correct", AT_A_SITE),
+    ("account.deposit", &[MEMBERS]),
+    ("account.limit", AT_A_SITE),
+    ("account.open", AT_A_SITE),
+    ("account.pay_dues", WAY_OUT),
+    ("account.pay_share", AT_A_SITE),
+    ("account.terms", RUN_A_SITE),
     ("addon.remove", RUN_A_SITE),
     ("addon.report", &[&[Node]]),
     ("addon.set", RUN_A_SITE),
@@ -54,6 +62,7 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("asset.move", FILL),
     ("asset.reserve", &[MEMBERS]),
     ("asset.set", FILL),
+    ("barcode.dismiss", FILL),
     ("budget.move", &[MEMBERS]),
     ("cash.count", CASH),
     ("chain.observe", &[&[Node]]),
@@ -156,6 +165,7 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("presence.set", &[MEMBERS]),
     ("price.observe", &[&[Node]]),
     ("prices.set", SELL),
+    ("product.packaging", SELL),
     ("product.set", SELL),
     ("program.report", &[&[Node]]),
     ("program.switch", RUN_A_SITE),
@@ -167,6 +177,9 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("release.publish", &[MEMBERS]),
     ("release.undo", &[MEMBERS]),
     ("route.set", FILL),
+    ("sale.charge", &[&[Machine]]),
+    ("sale.take", &[MEMBERS]),
+    ("sale.undo", &[MEMBERS]),
     ("site.grant", RUN_A_SITE),
     ("site.leave", WAY_OUT),
     ("site.remove", RUN_A_SITE),
@@ -262,6 +275,11 @@ pub(crate) const QUERIES: &[(&str, &str, Option<Those>)] = &[
         "Inbox",
         r#"{"site_id": "alpha", "after": "now", "until_caught_up": true}"#,
         Some(READ_A_SITE),
+    ),
+    (
+        "ListAccounts",
+        r#"{"member_id": "sitemember"}"#,
+        Some(&[OFFICERS[0], OFFICERS[1], &[SiteMember]]),
     ),
     ("ListContracts", "{}", Some(KNOWN)),
     (

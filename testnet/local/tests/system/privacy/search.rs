@@ -85,6 +85,10 @@ pub(super) async fn answers(
             "Inbox",
             json!({"site_id": "alpha", "until_caught_up": true}),
         ),
+        (
+            "ListAccounts",
+            json!({"site_id": "alpha", "member_id": "dora"}),
+        ),
         ("ListFobs", json!({"member_id": "dora"})),
         ("Search", json!({"query": "mark"})),
     ];

@@ -48,6 +48,7 @@ const METHODS: &[(&str, Method)] = methods! {
     GetVend GetVendRequest VendReply;
     Inbox InboxRequest InboxItem;
     ListContracts ListContractsRequest ContractList;
+    ListAccounts ListAccountsRequest AccountList;
     ListFobs ListFobsRequest FobList;
     ListJournal ListRequest JournalList;
     ListMachines ListRequest MachineList;

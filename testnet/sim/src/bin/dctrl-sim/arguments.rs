@@ -25,6 +25,9 @@ pub(crate) struct Arguments {
     /// Years of the world of dues, which has 500 members and the seed `--first`.
     #[arg(long, default_value_t = 10, value_parser = clap::value_parser!(u64).range(1..=50))]
     pub(crate) years: u64,
+    /// In the world of dues, the federation has no wallet, and everybody pays at the bank.
+    #[arg(long)]
+    pub(crate) no_bitcoin: bool,
     /// The protocol version of the world of insiders. In version 1 it finds faults.
     #[arg(long, default_value_t = NEWEST, value_parser = clap::value_parser!(u32).range(1..=i64::from(NEWEST)))]
     pub(crate) protocol_version: u32,

@@ -32,7 +32,7 @@ fn main() -> anyhow::Result<()> {
         run_payouts(&arguments)
     } else if arguments.world == WorldName::Dues {
         let (seed, years) = (arguments.first, arguments.years);
-        let counts = dctrl_sim::dues::run(seed, years, 500)?;
+        let counts = dctrl_sim::dues::run(seed, years, 500, !arguments.no_bitcoin)?;
         println!(
             "{}",
             serde_json::json!({"ok": true, "seed": seed, "years": years, "counts": counts})

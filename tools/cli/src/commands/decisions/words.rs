@@ -103,7 +103,7 @@ mod tests {
     fn genesis() -> Genesis {
         Genesis {
             policy: Some(standard::policy()),
-            payouts: Some(standard::payouts(Vec::new())),
+            payouts: Some(dctrl_ui::features::wallet::standard_rules(Vec::new())),
             ..Genesis::default()
         }
     }

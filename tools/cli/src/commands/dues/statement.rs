@@ -24,7 +24,7 @@ pub struct ImportArgs {
     site_id: SiteId,
     #[command(flatten)]
     sheet: SheetArgs,
-    /// Whose dues a transfer is; no member for none
+    /// Whose dues a transfer is; no member for none, and MEMBER:balance for their site account
     #[arg(long, value_name = "LINE=MEMBER", value_parser = sheets::pair)]
     assign: Vec<(String, String)>,
     /// All dues up to this day are in, whatever is unclear [default: the statement's last day, if nothing is]
@@ -43,7 +43,15 @@ pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), F
     let statement = args
         .sheet
         .read(|bytes, options| dctrl_import::bank::read(bytes, club.decimals, options))?;
-    let mut matcher = Matcher::new(&club, clubs::everybody(context, &args.site_id, true).await?);
+    let terms = crate::commands::accounts::if_any(context, &args.site_id)
+        .await?
+        .terms;
+    let has_accounts = terms.iter().any(|it| it.site_id == club.site_id);
+    let mut matcher = Matcher::with_accounts(
+        &club,
+        clubs::everybody(context, &args.site_id, true).await?,
+        has_accounts,
+    );
     let assigned = args.assign.into_iter().map(|(line, id)| (line, id.into()));
     let matches = matcher
         .find(&statement.transfers, &Vec::from_iter(assigned))
@@ -58,7 +66,10 @@ pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), F
         for (matched, recorded_for) in chunk.iter().zip(reply.recorded_for) {
             let mut outcome = matcher.apply(matched, recorded_for);
             if outcome.effect == Effect::Pay && !args.sheet.dry_run {
-                sheets::submit_row(context, &mut outcome, &matched.action).await?;
+                match &matched.deposit {
+                    Some(deposit) => sheets::submit_row(context, &mut outcome, deposit).await?,
+                    None => sheets::submit_row(context, &mut outcome, &matched.action).await?,
+                }
             }
             outcomes.push(outcome);
         }

@@ -13,7 +13,7 @@ use super::{card, card::Content, network::Network, rules::Rules};
 pub(super) fn genesis(
     cards: &[&Content],
     network: Network,
-    wallet: &Wallet,
+    wallet: Option<&Wallet>,
     rules: Rules,
 ) -> Genesis {
     let mut nodes: Vec<Node> = cards
@@ -42,9 +42,15 @@ pub(super) fn genesis(
     });
     Genesis {
         name: rules.name,
-        network: network.name().to_owned(),
-        chain_genesis_hash: network.chain_genesis_hash().to_vec(),
-        descriptor: wallet.descriptor(Chain::Payments).unwrap_or_default(),
+        network: wallet
+            .map(|_| network.name().to_owned())
+            .unwrap_or_default(),
+        chain_genesis_hash: wallet
+            .map(|_| network.chain_genesis_hash().to_vec())
+            .unwrap_or_default(),
+        descriptor: wallet
+            .and_then(|it| it.descriptor(Chain::Payments))
+            .unwrap_or_default(),
         nodes,
         members,
         machines,
@@ -54,7 +60,7 @@ pub(super) fn genesis(
         // The last card completes the federation.
         created_at_ms: cards.iter().map(|one| one.signed_at_ms).max().unwrap_or(0),
         consensus: rules.consensus,
-        payouts: Some(PayoutRules {
+        payouts: wallet.map(|_| PayoutRules {
             copayers,
             ..rules.payouts
         }),

@@ -25,9 +25,10 @@ pub struct GatherArgs {
     /// The cards of all operators and copayers, in any order
     #[arg(value_name = "CARD", required = true)]
     cards: Vec<PathBuf>,
-    /// The copayers' wallet: what `dctrl wallet gather` prints, or another program's file
+    /// The copayers' wallet: what `dctrl wallet gather` prints, or another program's file.
+    /// Without it the federation has no bitcoin
     #[arg(long, value_name = "FILE")]
-    wallet: PathBuf,
+    wallet: Option<PathBuf>,
     /// What differs from the standard rules, and products and slots to begin with. All operators
     /// need the same file
     #[arg(long, value_name = "FILE")]
@@ -76,7 +77,9 @@ pub(super) fn gather(out: &mut Output, args: &GatherArgs) -> Result<(), Failure>
     let warnings = faults::warnings(&cards);
     let genesis = founded(args, &cards, &mut faults);
     let made = match genesis {
-        Some((genesis, wallet)) if faults.is_empty() => keep(args, &genesis, &wallet, &mut faults)?,
+        Some((genesis, wallet)) if faults.is_empty() => {
+            keep(args, &genesis, wallet.as_ref(), &mut faults)?
+        }
         _ => None,
     };
     let gathered = Gathered {
@@ -112,11 +115,14 @@ fn founded(
     args: &GatherArgs,
     cards: &[Held],
     faults: &mut Vec<Fault>,
-) -> Option<(Genesis, Wallet)> {
+) -> Option<(Genesis, Option<Wallet>)> {
     let network = faults::most(cards)?;
     let contents: Vec<&Content> = cards.iter().map(|held| &held.card.card).collect();
-    let wallet = wallet_in(&args.wallet, network);
-    let wallet = wallet.map_err(|fault| faults.push(Fault::new(&args.wallet, fault)));
+    let wallet = args
+        .wallet
+        .as_ref()
+        .map(|file| wallet_in(file, network).map_err(|fault| faults.push(Fault::new(file, fault))))
+        .transpose();
     let rules = Rules::standard(
         contents
             .iter()
@@ -132,8 +138,21 @@ fn founded(
     };
     let (wallet, rules) = (wallet.ok()?, rules?);
     let before = faults.len();
-    signers(args, cards, &wallet, faults);
-    let genesis = found::genesis(&contents, network, &wallet, rules);
+    match args.wallet.as_ref().zip(wallet.as_ref()) {
+        Some((file, wallet)) => signers(file, cards, wallet, faults),
+        None => faults.extend(
+            cards
+                .iter()
+                .filter(|held| held.card.card.member.copayer.is_some())
+                .map(|held| {
+                    Fault::new(
+                        &held.file,
+                        "names a copayer's key: give the wallet with --wallet".to_owned(),
+                    )
+                }),
+        ),
+    }
+    let genesis = found::genesis(&contents, network, wallet.as_ref(), rules);
     // What is wrong with a card has been said of the card.
     if faults.len() == before && before == 0 {
         let refused = dctrl_ledger::genesis(&genesis).err().unwrap_or_default();
@@ -157,7 +176,7 @@ fn wallet_in(file: &Path, network: Network) -> Result<Wallet, String> {
 }
 
 /// Every key of the wallet has its copayer, and the other way round.
-fn signers(args: &GatherArgs, cards: &[Held], wallet: &Wallet, faults: &mut Vec<Fault>) {
+fn signers(file: &Path, cards: &[Held], wallet: &Wallet, faults: &mut Vec<Fault>) {
     let keys = wallet.keys().iter();
     let keys: Vec<Hex<4>> = keys.map(|key| Hex(key.fingerprint.to_bytes())).collect();
     let on_card = |held: &Held| held.card.card.member.copayer;
@@ -167,12 +186,12 @@ fn signers(args: &GatherArgs, cards: &[Held], wallet: &Wallet, faults: &mut Vec<
                 "has the key {print}, which is on no card: its holder makes the card with \
                  --copayer {print}"
             );
-            faults.push(Fault::new(&args.wallet, fault));
+            faults.push(Fault::new(file, fault));
         }
     }
     for held in cards {
         if let Some(print) = on_card(held).filter(|print| !keys.contains(print)) {
-            let wallet = args.wallet.display();
+            let wallet = file.display();
             let fault = format!("names the wallet's key {print}, which {wallet} does not have");
             faults.push(Fault::new(&held.file, fault));
         }
@@ -183,7 +202,7 @@ fn signers(args: &GatherArgs, cards: &[Held], wallet: &Wallet, faults: &mut Vec<
 fn keep(
     args: &GatherArgs,
     genesis: &Genesis,
-    wallet: &Wallet,
+    wallet: Option<&Wallet>,
     faults: &mut Vec<Fault>,
 ) -> Result<Option<Made>, Failure> {
     let cluster = cluster_id(genesis);
@@ -208,8 +227,8 @@ fn keep(
         nodes: genesis.nodes.len(),
         nodes_must_agree,
         nodes_may_fail,
-        signatures_needed: wallet.threshold(),
-        copayers: wallet.keys().len(),
+        signatures_needed: wallet.map_or(0, Wallet::threshold),
+        copayers: wallet.map_or(0, |it| it.keys().len()),
         cluster: hex::encode(cluster),
         digest: Spoken::of(&cluster).to_string(),
         digest_bits: BITS,

@@ -64,7 +64,8 @@ struct WrittenSlot {
 impl Rules {
     /// The standard rules, for so many copayers.
     pub(super) fn standard(copayers: usize) -> Self {
-        let payouts = standard::payouts(vec![Default::default(); copayers]);
+        let payouts =
+            dctrl_ui::features::wallet::standard_rules(vec![Default::default(); copayers]);
         Self {
             name: "dctrl".to_owned(),
             policy: standard::policy(),
@@ -223,6 +224,7 @@ fn product(written: &WrittenProduct) -> Result<Product, String> {
         name: written.name.clone(),
         price: Some(price),
         version: 1,
+        ..Default::default()
     })
 }
 

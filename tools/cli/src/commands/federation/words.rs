@@ -27,20 +27,27 @@ pub(super) fn agreement(genesis: &Genesis) -> (usize, usize) {
 }
 
 /// The whole genesis for people.
-pub(super) fn genesis(genesis: &Genesis, wallet: &Wallet) -> String {
+pub(super) fn genesis(genesis: &Genesis, wallet: Option<&Wallet>) -> String {
     let (quorum, may_fail) = agreement(genesis);
     let mut text = format!(
-        "{}: {} nodes on {}. {quorum} must agree, {may_fail} may fail.\n\n",
+        "{}: {} nodes{}. {quorum} must agree, {may_fail} may fail.\n\n",
         printable(&genesis.name),
         genesis.nodes.len(),
-        genesis.network
+        wallet
+            .map(|_| format!(" on {}", genesis.network))
+            .unwrap_or_default()
     );
     text += &people(genesis);
-    text += &format!(
-        "\nWallet: {} of {} copayers sign. Its first address is {}\n",
-        wallet.threshold(),
-        wallet.keys().len(),
-        wallet.address(Chain::Payments, 0)
+    text += &wallet.map_or_else(
+        || "\nThere is no bitcoin wallet. A decision can add one later.\n".to_owned(),
+        |wallet| {
+            format!(
+                "\nWallet: {} of {} copayers sign. Its first address is {}\n",
+                wallet.threshold(),
+                wallet.keys().len(),
+                wallet.address(Chain::Payments, 0)
+            )
+        },
     );
     text += &genesis.payouts.as_ref().map(payouts).unwrap_or_default();
     text += &genesis.policy.as_ref().map(policy).unwrap_or_default();

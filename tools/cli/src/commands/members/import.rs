@@ -7,6 +7,7 @@ use dctrl_auth::sealed;
 use dctrl_host::clock::now_ms;
 use dctrl_import::{
     matching::{
+        balances::Balances,
         fobs::Fobs,
         members::{Importer, PlannedAction},
     },
@@ -17,7 +18,7 @@ use dctrl_ui::parse::Digits;
 
 use crate::{
     clubs,
-    commands::fobs,
+    commands::{accounts, fobs},
     context::{Context, load_identity},
     failure::Failure,
     sheets::{self, SheetArgs},
@@ -53,6 +54,7 @@ pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), F
         return Err(Failure::usage("person.withheld", message));
     }
     let mut fobs = read_fobs(context, &args, &club, &mut list).await?;
+    let mut balances = read_balances(context, &args.site_id, &mut list).await?;
     let importer = Importer {
         club: &club,
         today: club.clocks().day(now_ms()),
@@ -73,6 +75,12 @@ pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), F
                 sheets::submit_row(context, &mut outcome, &add).await?;
             }
         }
+        if let Some(open) = balances
+            .action(&mut outcome)
+            .filter(|_| !args.sheet.dry_run)
+        {
+            sheets::submit_row(context, &mut outcome, &open).await?;
+        }
         outcomes.push(outcome);
     }
     let ignored = (!list.ignored.is_empty()).then(|| {
@@ -83,6 +91,23 @@ pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), F
     });
     args.sheet
         .print_outcomes(context, outcomes, ignored.as_slice())
+}
+
+async fn read_balances(
+    context: &Context,
+    site_id: &SiteId,
+    list: &mut List,
+) -> Result<Balances, Failure> {
+    if list.rows.iter().all(|row| row.balance.is_empty()) {
+        return Ok(Balances::default());
+    }
+    let mut known = accounts::if_any(context, site_id).await?;
+    let Some(terms) = known.terms.pop() else {
+        list.ignored
+            .push("balances, which take `dctrl accounts set`".to_owned());
+        return Ok(Balances::default());
+    };
+    Ok(Balances::read(&mut list.rows, terms, &known.accounts))
 }
 
 async fn read_fobs(

@@ -98,12 +98,43 @@ pub(super) fn newest(payout: &Payout) -> Result<&PayoutVersion, Failure> {
     newest.ok_or_else(|| wrong("payout.version", "the payout has no transaction"))
 }
 
+/// The genesis with the wallet that the federation has now, as a node reports it. Without an answer,
+/// such as on a computer that is kept offline, the genesis stays as it is.
+pub(crate) async fn with_current_wallet(
+    context: &crate::context::Context,
+) -> Result<Genesis, Failure> {
+    const TIMEOUT: std::time::Duration = std::time::Duration::from_secs(3);
+    let mut genesis = context.genesis()?.clone();
+    let events =
+        tokio::time::timeout(TIMEOUT, crate::commands::records::all(context, &["rules"])).await;
+    for event in events.into_iter().flatten().flatten() {
+        if let dctrl_proto::v1::bus_body::Event::Rules(changed) = event
+            && let Some(wallets) = changed.rules.and_then(|rules| rules.wallets)
+        {
+            (genesis.network, genesis.descriptor) = (wallets.network, wallets.descriptor);
+        }
+    }
+    Ok(genesis)
+}
+
+/// The wallet whose coins a certified payout spends.
+pub(super) fn spending(genesis: &Genesis, payout: &Payout) -> Result<Wallet, Failure> {
+    match payout.wallets {
+        None => wallet(genesis),
+        Some(_) => dctrl_ui::features::wallet::spending(payout, genesis)
+            .ok_or_else(|| wrong("payout.wallets", "its wallets cannot be read")),
+    }
+}
+
 /// The wallet of the genesis.
 ///
 /// # Errors
 /// Its descriptor is no wallet of our kind.
 pub(crate) fn wallet(genesis: &Genesis) -> Result<Wallet, Failure> {
     let bad = |message: String| Failure::usage("genesis.descriptor", message);
+    if !genesis.has_wallet() {
+        return Err(bad("this federation has no bitcoin wallet".to_owned()));
+    }
     let network = Network::from_str(&genesis.network).map_err(|error| bad(error.to_string()))?;
     Wallet::parse(&genesis.descriptor, network).map_err(|problems| {
         let problems: Vec<String> = problems.iter().map(ToString::to_string).collect();
@@ -120,7 +151,7 @@ pub(super) fn review(genesis: &Genesis, dossier: &Dossier) -> Result<Review, Fai
 }
 
 fn check(genesis: &Genesis, payout: &Payout, as_of: AsOf) -> Result<Review, Failure> {
-    let wallet = wallet(genesis)?;
+    let wallet = spending(genesis, payout)?;
     let version = newest(payout)?;
     let plan = remade(&wallet, payout, version)?;
     // What the operators have decided since the genesis stands in the payout itself.
@@ -137,6 +168,7 @@ fn check(genesis: &Genesis, payout: &Payout, as_of: AsOf) -> Result<Review, Fail
     let mut unusual = unusual(&rules, &wallet, payout, version, &plan);
     unusual.extend(known::unusual(payout, &known));
     unusual.extend(cover_warnings(payout, version));
+    unusual.extend(sweep_warning(payout));
     let pays = recipients(payout, version).iter().zip(known).enumerate();
     let pays = pays.map(|(position, (one, known))| Pays {
         origin: cover::origin(payout, position).as_deref().map(plain),
@@ -151,6 +183,8 @@ fn check(genesis: &Genesis, payout: &Payout, as_of: AsOf) -> Result<Review, Fail
     });
     let change = plan.change.map(|(sats, _)| Change {
         address: wallet
+            .successor()
+            .unwrap_or(&wallet)
             .address(Chain::Change, version.change_index)
             .to_string(),
         index: version.change_index,
@@ -187,6 +221,13 @@ fn check(genesis: &Genesis, payout: &Payout, as_of: AsOf) -> Result<Review, Fail
         pays: pays.collect(),
         signatures: as_of.signatures,
     })
+}
+
+fn sweep_warning(payout: &Payout) -> Option<String> {
+    let address = dctrl_ui::features::wallet::swept_to(payout)?;
+    Some(format!(
+        "the change goes to another wallet, whose first address is {address}"
+    ))
 }
 
 /// Who is paid: nobody by a cancellation.

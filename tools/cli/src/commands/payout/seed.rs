@@ -59,6 +59,60 @@ pub struct SealArgs {
     out: PathBuf,
 }
 
+/// Options of `dctrl wallet seed`.
+#[derive(Args, Clone, Debug)]
+pub struct NewSeedArgs {
+    /// The seed file to make; one that is there is not overwritten
+    #[arg(value_name = "FILE")]
+    out: PathBuf,
+    /// Of which network the wallet will be
+    #[arg(long, value_parser = crate::commands::wallet::network)]
+    network: bitcoin::Network,
+    /// Encrypt the seed with the passphrase on the first line of this file
+    #[arg(long, value_name = "FILE")]
+    passphrase_file: Option<PathBuf>,
+}
+
+/// Runs `dctrl wallet seed`.
+pub(crate) fn create(out: &mut crate::output::Output, args: &NewSeedArgs) -> Result<(), Failure> {
+    let (curve, mut entropy) = (bitcoin::secp256k1::Secp256k1::new(), [0; 32]);
+    getrandom::fill(&mut entropy).map_err(|error| anyhow::anyhow!("no random bytes: {error}"))?;
+    let master = Xpriv::new_master(args.network, &entropy).map_err(anyhow::Error::from)?;
+    let path = crate::commands::wallet::account_path(args.network);
+    let account = master
+        .derive_priv(&curve, &path)
+        .map_err(anyhow::Error::from)?;
+    let key = dctrl_wallet::Key {
+        fingerprint: master.fingerprint(&curve),
+        path,
+        xpub: bitcoin::bip32::Xpub::from_priv(&curve, &account),
+    };
+    let mut seed = serde_json::json!({"kind": PLAIN, "xprv": master});
+    if let Some(file) = &args.passphrase_file {
+        seed = serde_json::json!(sealed(
+            seed.to_string().into_bytes(),
+            &passphrase_in(file)?
+        )?);
+    }
+    write_secret(&args.out, &seed)?;
+    out.show(&serde_json::json!({"file": args.out, "key": key.to_string()}), |_| format!("The seed is in {}. Keep it secret, and keep a copy in a safe place.\nSend this public key to the operator who sets up the wallet:\n{key}\n", args.out.display()))
+}
+
+fn write_secret(file: &Path, secret: &impl Serialize) -> Result<(), Failure> {
+    let json = serde_json::to_string_pretty(secret).map_err(anyhow::Error::from)? + "\n";
+    let created = fs::OpenOptions::new()
+        .write(true)
+        .create_new(true)
+        .mode(0o600)
+        .open(file);
+    created
+        .and_then(|mut open| {
+            open.write_all(json.as_bytes())
+                .and_then(|()| open.sync_all())
+        })
+        .map_err(|error| wrong(file, error))
+}
+
 /// A master key that can sign.
 pub(super) struct Seed {
     /// From which every account is derived.
@@ -122,12 +176,7 @@ pub(super) fn seal(context: &mut Context, args: &SealArgs) -> Result<(), Failure
     let plain = read(&args.seed)?;
     serde_json::from_slice::<Plain>(&plain).map_err(|_| wrong(&args.seed, "is no seed file"))?;
     let sealed = sealed(plain, &passphrase_in(&args.passphrase_file)?)?;
-    let json = serde_json::to_string_pretty(&sealed).map_err(anyhow::Error::from)? + "\n";
-    let mut open = fs::OpenOptions::new();
-    let open = open.write(true).create_new(true).mode(0o600);
-    open.open(&args.out)
-        .and_then(|mut open| open.write_all(json.as_bytes()))
-        .map_err(|error| wrong(&args.out, error))?;
+    write_secret(&args.out, &sealed)?;
     context.out.show(&args.out, |out| {
         format!(
             "sealed in {}; now put the plain file where nobody finds it\n",

@@ -21,7 +21,7 @@ use super::{
     WhichArgs, dossier, handed,
     hwi::{self, SignerArgs},
     psbt,
-    review::{Review, newest, review, wallet},
+    review::{Review, newest, review, spending},
     seed::{self, SeedArgs},
 };
 use crate::{
@@ -48,6 +48,9 @@ pub struct SignArgs {
     /// Sign without asking; the review is shown all the same
     #[arg(long)]
     yes: bool,
+    /// For a sweep: the first address of the new wallet, as its copayers have told you
+    #[arg(long, value_name = "ADDRESS")]
+    new_wallet: Option<String>,
     /// How to submit.
     #[command(flatten)]
     submit: SubmitArgs,
@@ -106,10 +109,17 @@ pub(super) async fn sign(context: &mut Context, args: SignArgs) -> Result<(), Fa
     let review = review(context.genesis()?, &dossier)?;
     may_be_signed(&dossier.payout)?;
     eprint!("{}", review.words());
+    // The nodes must not be able to name a wallet of their own as the new one.
+    if let Some(address) = dctrl_ui::features::wallet::swept_to(&dossier.payout)
+        && args.new_wallet.as_ref() != Some(&address)
+    {
+        let message = "this moves coins into another wallet: get its first address from its copayers, not from a node, and give it with --new-wallet";
+        return Err(Failure::usage("payout.new_wallet", message));
+    }
     if !args.yes {
         confirm(&review)?;
     }
-    let wallet = wallet(context.genesis()?)?;
+    let wallet = spending(context.genesis()?, &dossier.payout)?;
     let ordered = ordered(&dossier.payout)?;
     let returned = match (&args.seed, &args.signer) {
         (Some(seed), _) => signed(&wallet, &ordered, &seed::open(seed)?)?,
@@ -215,7 +225,7 @@ pub(super) async fn export(context: &mut Context, args: ExportArgs) -> Result<()
     let dossier = dossier::open(context, &which).await?;
     let review = review(context.genesis()?, &dossier)?;
     eprint!("{}", review.words());
-    let wallet = wallet(context.genesis()?)?;
+    let wallet = spending(context.genesis()?, &dossier.payout)?;
     let ordered = ordered(&dossier.payout)?;
     let complete = if args.qr.is_some() && !args.previous {
         wallet.for_signers(&ordered)

@@ -6,44 +6,12 @@
 
 use std::str::FromStr;
 
-use bitcoin::{
-    base58,
-    bip32::{ChildNumber, DerivationPath, Fingerprint, Xpub},
-};
-use dctrl_wallet::Key;
+use bitcoin::bip32::{ChildNumber, DerivationPath, Fingerprint, Xpub};
+pub(super) use dctrl_wallet::Scripts;
+use dctrl_wallet::{Key, extended_key};
 
 use super::formats::wrong;
 use crate::failure::Failure;
-
-/// The kinds of scripts that an extended key is for, by its first letters.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Scripts {
-    /// xpub and tpub: of any kind, or P2SH if a program tells kinds apart.
-    Plain,
-    /// Zpub and Vpub.
-    Wsh,
-    /// Ypub and Upub.
-    ShWsh,
-    /// ypub, zpub, upub and vpub.
-    OneKey,
-}
-
-const MAIN: [u8; 4] = [0x04, 0x88, 0xb2, 0x1e];
-const TEST: [u8; 4] = [0x04, 0x35, 0x87, 0xcf];
-
-/// The first bytes of each kind, with those of the plain key.
-const VERSIONS: [([u8; 4], [u8; 4], Scripts); 10] = [
-    (MAIN, MAIN, Scripts::Plain),
-    ([0x04, 0x9d, 0x7c, 0xb2], MAIN, Scripts::OneKey),
-    ([0x04, 0xb2, 0x47, 0x46], MAIN, Scripts::OneKey),
-    ([0x02, 0x95, 0xb4, 0x3f], MAIN, Scripts::ShWsh),
-    ([0x02, 0xaa, 0x7e, 0xd3], MAIN, Scripts::Wsh),
-    (TEST, TEST, Scripts::Plain),
-    ([0x04, 0x4a, 0x52, 0x62], TEST, Scripts::OneKey),
-    ([0x04, 0x5f, 0x1c, 0xf6], TEST, Scripts::OneKey),
-    ([0x02, 0x42, 0x89, 0xef], TEST, Scripts::ShWsh),
-    ([0x02, 0x57, 0x54, 0x83], TEST, Scripts::Wsh),
-];
 
 /// An extended public key in any of its spellings.
 ///
@@ -54,15 +22,7 @@ pub(super) fn extended(text: &str) -> Result<(Xpub, Scripts), Failure> {
     if text.get(1..4) == Some("prv") {
         return Err(private());
     }
-    let none = || wrong(format!("{text:?} is no extended public key"));
-    let mut bytes = base58::decode_check(text).map_err(|_| none())?;
-    let (version, _) = bytes.split_first_chunk_mut::<4>().ok_or_else(none)?;
-    let (_, plain, scripts) = VERSIONS
-        .iter()
-        .find(|(known, ..)| known == version)
-        .ok_or_else(none)?;
-    *version = *plain;
-    Ok((Xpub::decode(&bytes).map_err(|_| none())?, *scripts))
+    extended_key(text).ok_or_else(|| wrong(format!("{text:?} is no extended public key")))
 }
 
 /// A file that can sign.
@@ -124,24 +84,6 @@ mod tests {
         let keys = Keys::from_seeds(&[[1; 32], [2; 32], [3; 32]]).unwrap();
         let wallet = dctrl_wallet::Wallet::parse(&keys.descriptor, bitcoin::Network::Regtest);
         wallet.unwrap().keys()[0].xpub
-    }
-
-    #[test]
-    fn every_spelling_of_an_extended_key_is_the_same_key() {
-        let plain = xpub();
-        let letters = [
-            "xpub", "ypub", "zpub", "Ypub", "Zpub", "tpub", "upub", "vpub", "Upub", "Vpub",
-        ];
-        for ((version, as_plain, scripts), letters) in VERSIONS.iter().zip(letters) {
-            let mut bytes = plain.encode();
-            bytes[..4].copy_from_slice(version);
-            let text = base58::encode_check(&bytes);
-            assert!(text.starts_with(letters), "{text}");
-            let (read, meant) = extended(&text).unwrap();
-            assert_eq!(read.encode()[4..], plain.encode()[4..]);
-            assert_eq!(read.encode()[..4], *as_plain);
-            assert_eq!(meant, *scripts);
-        }
     }
 
     #[test]

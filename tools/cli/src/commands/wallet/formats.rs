@@ -171,7 +171,7 @@ pub(super) fn wrong(message: impl Into<String>) -> Failure {
 }
 
 /// A network in the words of Bitcoin Core and of the configuration.
-pub(super) fn network(text: &str) -> Result<Network, String> {
+pub(crate) fn network(text: &str) -> Result<Network, String> {
     Network::from_str(text).map_err(|error| error.to_string())
 }
 

@@ -106,7 +106,7 @@ pub(super) fn key(out: &mut Output, args: &KeyArgs) -> Result<(), Failure> {
 }
 
 /// BIP-48: purpose, coin, first account, script type 2.
-fn account_path(network: Network) -> DerivationPath {
+pub(crate) fn account_path(network: Network) -> DerivationPath {
     let coin = u32::from(network != Network::Bitcoin);
     let steps = [48, coin, 0, 2].map(|index| ChildNumber::Hardened { index });
     DerivationPath::from(steps.to_vec())

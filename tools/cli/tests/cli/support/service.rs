@@ -142,6 +142,13 @@ impl dctrl_server::Dctrl for Script {
     async fn list_tabs(&self, _: Request<ListRequest>) -> Answer<TabList> {
         unscripted()
     }
+    async fn list_accounts(
+        &self,
+        _: Request<dctrl_proto::v1::ListAccountsRequest>,
+    ) -> Answer<dctrl_proto::v1::AccountList> {
+        Ok(tonic::Response::new(Default::default()))
+    }
+
     async fn list_fobs(&self, _: Request<ListFobsRequest>) -> Answer<FobList> {
         unscripted()
     }

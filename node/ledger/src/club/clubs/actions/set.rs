@@ -15,7 +15,7 @@ use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::identity::sites::rights;
 use crate::identity::{club_records, nodes, persons};
-use crate::money::exchange_rates::rates;
+use crate::money::{exchange_rates::rates, wallet};
 use crate::vending::prices;
 
 /// Plans, data custodians, and readers of reports.
@@ -53,6 +53,31 @@ fn check_plans(plans: &[DuesPlan]) -> Result<(), Refusal> {
             "That is more than dues can be.",
         )
     })
+}
+
+/// Refuses a new currency that the club could not bill in.
+fn require_currency(view: &View<'_>, club: &Club, has_members: bool) -> Result<(), Refusal> {
+    ensure(!has_members, || {
+        precond(
+            "club.currency",
+            "The currency stays once there are members.",
+        )
+    })?;
+    ensure(
+        club.currency.is_empty()
+            || wallet::is_optional(view.state)
+            || rates::fresh_median(view, &club.currency).is_some(),
+        || {
+            precond(
+                "price.stale",
+                format!(
+                    "The nodes report no price of a bitcoin in {}.",
+                    club.currency
+                ),
+            )
+        },
+    )?;
+    Ok(())
 }
 
 impl Action for ClubSet {
@@ -152,26 +177,19 @@ impl Action for ClubSet {
                 || precond("club.report_to", format!("{id} may not read at this site.")),
             )?;
         }
+        ensure(
+            view.genesis.has_wallet() || !club.currency.is_empty(),
+            || {
+                invalid(
+                    "currency.format",
+                    "club.currency",
+                    "Name the club's currency, such as EUR.",
+                )
+            },
+        )?;
         let all = club_records::memberships(state, &club.site_id);
         if (&before.currency, before.decimals) != (&club.currency, club.decimals) {
-            ensure(all.is_empty(), || {
-                precond(
-                    "club.currency",
-                    "The currency stays once there are members.",
-                )
-            })?;
-            ensure(
-                club.currency.is_empty() || rates::fresh_median(view, &club.currency).is_some(),
-                || {
-                    precond(
-                        "price.stale",
-                        format!(
-                            "The nodes report no price of a bitcoin in {}.",
-                            club.currency
-                        ),
-                    )
-                },
-            )?;
+            require_currency(view, &club, !all.is_empty())?;
         }
         for one in all.iter().filter(|one| one.standing().runs()) {
             clubs::terms::require(state, &club, one).map_err(|refusal| {

@@ -1,9 +1,9 @@
 //! `dues.billed`: the club's node says what the outside biller has answered. The money is the
 //! club's alone, so that node is believed.
 
-use dctrl_proto::v1::{Billing, DuesBilled, DuesInvoice, DuesState, MailKind, Refusal, Sats};
+use dctrl_proto::v1::{Billing, DuesBilled, DuesInvoice, DuesState, MailKind, Refusal};
 
-use crate::club::dues::{File, invoices, money};
+use crate::club::dues::{File, in_currency, invoices, money};
 use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{denied, ensure, precond};
@@ -36,16 +36,25 @@ impl Action for DuesBilled {
     }
 
     fn execute(self, mut invoice: Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
+        let file = File::of(scope, &invoice.member_id);
+        if self.paid {
+            in_currency::received(
+                scope,
+                &file,
+                &invoice.id,
+                invoice.billed_amount.cast_signed(),
+            );
+        }
         let File {
             today,
             mut membership,
             ..
-        } = File::of(scope, &invoice.member_id);
+        } = file;
         if self.paid {
             invoice.set_billing(Billing::Paid);
             let amount = invoice.billed_amount;
             membership.credit_amount += money::transfer(scope, &mut invoice, amount, today);
-        } else if invoice.open_sats() > Sats::ZERO
+        } else if invoice.is_open()
             && invoice.stage() == DuesState::Due
             && invoice.state() != DuesState::Disputed
         {

@@ -28,6 +28,15 @@ pub(crate) fn recorded_transfer(
     tables::read::<String>(state, &key(site_id, id)).map(MemberId::from)
 }
 
+pub(crate) fn record_transfer(
+    scope: &mut Scope<'_>,
+    site_id: &SiteId,
+    id: &str,
+    member_id: &MemberId,
+) {
+    scope.put(key(site_id, id), &member_id.to_string());
+}
+
 impl Action for DuesTransfer {
     type Plan = Membership;
 
@@ -76,10 +85,7 @@ impl Action for DuesTransfer {
     }
 
     fn execute(self, membership: Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
-        scope.put(
-            key(&membership.site_id, &self.id),
-            &self.member_id.to_string(),
-        );
+        record_transfer(scope, &membership.site_id, &self.id, &self.member_id);
         let mut file = dues::File::open(scope, membership);
         let credit = file.membership.credit_amount;
         if self.returned {
@@ -93,6 +99,13 @@ impl Action for DuesTransfer {
         } else {
             file.membership.credit_amount += self.amount;
         }
+        let amount = self.amount.cast_signed();
+        dues::in_currency::received(
+            scope,
+            &file,
+            &self.id,
+            if self.returned { -amount } else { amount },
+        );
         file.close(scope);
         self.member_id.into()
     }

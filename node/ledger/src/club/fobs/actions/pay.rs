@@ -3,7 +3,9 @@
 use dctrl_proto::fob::{PIN_SECRET_FIELD, PIN_SECRET_ID_BYTES, WRONG_PIN, pay_bytes};
 use dctrl_proto::site::Permission;
 use dctrl_proto::text;
-use dctrl_proto::v1::{Fob, FobPay, MemberId, Refusal, Sats, SiteId, Vend, VendState};
+use dctrl_proto::v1::{
+    Fob, FobPay, Machine, MemberId, Refusal, Sats, SiteId, Vend, VendCharge, VendState,
+};
 
 use crate::StateRead;
 use crate::club::fobs::{self, keys};
@@ -15,7 +17,7 @@ use crate::core::signatures::holds;
 use crate::core::{ids, public_key, tables};
 use crate::identity::sites::rights;
 use crate::identity::{club_records, foreign_members, machine_records, members};
-use crate::money::{tabs, vend_records};
+use crate::money::{accounts, tabs, vend_records};
 use crate::vending::programs::promotion::Promoted;
 use crate::vending::{catalogue, machines, prices, vends};
 
@@ -73,8 +75,26 @@ fn require_within(view: &View<'_>, fob: &Fob, sats: Sats, pay: &FobPay) -> Resul
     })
 }
 
+/// What the site account would be charged, or `None` if none pays at this machine.
+fn from_account(
+    view: &View<'_>,
+    machine: &Machine,
+    vend: &Vend,
+    fob: &Fob,
+) -> Option<Result<(VendCharge, Promoted), Refusal>> {
+    let terms = accounts::terms_at(view.state, &machine.site).filter(|terms| {
+        vend.basket.is_empty() && fobs::pays_from_account(view.state, fob, terms, machine)
+    })?;
+    let offered = catalogue::offered(view.state, vend)?;
+    Some(
+        vends::charge::plan(view, &terms, &machine.site, &fob.member_id, &offered)
+            .map_err(fobs::for_machine),
+    )
+}
+
 impl Action for FobPay {
-    type Plan = (Fob, Vend, Promoted);
+    /// With what a site account is charged, if that pays and not the tab.
+    type Plan = (Fob, Vend, Promoted, Option<VendCharge>);
 
     fn check(&self) -> Result<(), Refusal> {
         ids::id("vend_id", &self.vend_id)?;
@@ -113,29 +133,36 @@ impl Action for FobPay {
         )?;
         let fob = fobs::find(state, &self.fob_id)?;
         fobs::require_valid(&fob)?;
+        let refusal = match from_account(view, &machine, &vend, &fob) {
+            Some(Ok((charge, promoted))) => return Ok((fob, vend, promoted, Some(charge))),
+            Some(Err(refusal)) if refusal.rule != "account.price" => refusal,
+            _ => fobs::account::cannot_pay(),
+        };
         let theirs = prices::member::Own::new(view, &machine.site, &fob.member_id);
-        let own =
-            catalogue::offered(state, &vend).map(|it| theirs.price(view, &it, vend.price_sats));
+        let own = catalogue::offered(state, &vend)
+            .filter(|_| vend.basket.is_empty())
+            .map(|it| theirs.price(view, &it, vend.price_sats));
         let (own, promoted) = own.unwrap_or_default();
         vend.price_sats = own.map_or(vend.price_sats, |(_, sats)| sats);
         // A machine learns neither whose it is nor what is the matter with them.
         ensure(
-            fob.confirmed
+            !vend.address.is_empty()
+                && fob.confirmed
                 && (fob.everywhere || fobs::is_at_home(state, &fob, &machine.site))
                 && may_buy(view, &fob.member_id, &machine.site, vend.price_sats),
-            || denied("fob.tab", "This fob cannot pay now."),
+            || refusal,
         )?;
         require_within(view, &fob, vend.price_sats, self)?;
-        Ok((fob, vend, promoted))
+        Ok((fob, vend, promoted, None))
     }
 
     fn execute(
         self,
-        (mut fob, mut vend, promoted): Self::Plan,
+        (mut fob, mut vend, promoted, charge): Self::Plan,
         scope: &mut Scope<'_>,
         _: &Caller,
     ) -> String {
-        if !self.pin_key.is_empty() {
+        if !self.pin_key.is_empty() && charge.is_none() {
             let pin = [self.pin_key, self.pin_secret_id].concat();
             if !fob.has_pin {
                 (fob.has_pin, fob.new_pin_until_ms) = (true, 0);
@@ -148,11 +175,16 @@ impl Action for FobPay {
                 return WRONG_PIN.to_owned();
             }
         }
-        members::limits::cap(fob.day_sats).add(scope, keys::spent(&fob.id), vend.price_sats);
+        if charge.is_none() {
+            members::limits::cap(fob.day_sats).add(scope, keys::spent(&fob.id), vend.price_sats);
+        }
         vend.member_id = fob.member_id;
         vend.claim_key.clear();
         promoted.note(scope, &vend);
-        vends::pay_from_tab(scope, &mut vend);
+        match charge {
+            Some(charge) => vends::charge::pay(scope, &mut vend, charge),
+            None => vends::pay_from_tab(scope, &mut vend),
+        }
         vend.id
     }
 }

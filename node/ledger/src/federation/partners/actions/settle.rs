@@ -74,7 +74,7 @@ impl Action for PartnerPay {
             }],
             accounts: vec![account],
         };
-        Proposed::new(view, caller, source, false)
+        Proposed::new(view, caller, source, None)
     }
 
     fn execute(self, proposed: Proposed, scope: &mut Scope<'_>, caller: &Caller) -> String {

@@ -9,7 +9,7 @@ use crate::core::refuse::{ensure, exhausted, invalid, not_found};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::money::payments::{self, keys};
-use crate::money::{tabs, vend_records};
+use crate::money::{tabs, vend_records, wallet};
 
 impl Action for PaymentObserve {
     type Plan = ();
@@ -46,7 +46,7 @@ impl Action for PaymentObserve {
         let index = self.address_index;
         let issued = vend_records::at_address(view.state, index).is_some()
             || tabs::top_up(view.state, index).is_some();
-        ensure(issued, || {
+        ensure(issued && wallet::has_index(view, index), || {
             let message = format!("Address {index} has not been issued.");
             not_found("payment.address", message)
         })?;

@@ -19,6 +19,9 @@ pub(crate) struct Proposed {
     cover: Option<PayoutCover>,
 }
 
+/// Builds the transaction of a payout that pays nobody.
+type Inward = fn(&View<'_>, [u8; 2]) -> Result<PayoutVersion, Refusal>;
+
 impl Action for PayoutPropose {
     type Plan = Proposed;
 
@@ -28,7 +31,14 @@ impl Action for PayoutPropose {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Proposed, Refusal> {
         decided::require_running(view, FederationPart::Payouts)?;
-        Proposed::new(view, caller, payouts::source(view, self)?, self.consolidate)
+        let inward: Option<Inward> = match self {
+            Self { sweep: true, .. } => Some(payouts::sweep),
+            Self {
+                consolidate: true, ..
+            } => Some(payouts::consolidation),
+            _ => None,
+        };
+        Proposed::new(view, caller, payouts::source(view, self)?, inward)
     }
 
     fn execute(self, plan: Proposed, scope: &mut Scope<'_>, caller: &Caller) -> String {
@@ -41,19 +51,18 @@ impl Proposed {
         view: &View<'_>,
         caller: &Caller,
         source: Source,
-        consolidate: bool,
+        inward: Option<Inward>,
     ) -> Result<Self, Refusal> {
-        let tier = if consolidate {
+        let tier = if inward.is_some() {
             payouts::require_consolidation(view, caller)?
         } else {
             payouts::require_proposal(view, caller, &source)?
         };
         payouts::require_free_id(view, caller)?;
         let draw = [caller.action_id[30], caller.action_id[31]];
-        let version = if consolidate {
-            payouts::consolidation(view, draw)?
-        } else {
-            payouts::first(view, &source.recipients, draw)?
+        let version = match inward {
+            Some(build) => build(view, draw)?,
+            None => payouts::first(view, &source.recipients, draw)?,
         };
         let cover = payouts::require_cover(view, &source, version.fee_sats)?;
         Ok(Self {
@@ -85,7 +94,7 @@ impl Proposed {
             approvals_needed: tier.approvals,
             delay_ms: tier.delay_ms,
             cover,
-            ..payouts::new(scope, caller)
+            ..payouts::new(scope, caller, &version)
         };
         let id = payout.id.clone();
         payouts::take_day(scope, &payout);

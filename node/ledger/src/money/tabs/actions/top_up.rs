@@ -2,11 +2,10 @@
 
 use dctrl_proto::v1::{MemberId, Refusal, TabTopUp};
 
-use crate::core::address;
 use crate::core::caller::Caller;
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::money::tabs;
+use crate::money::{tabs, wallet};
 
 impl Action for TabTopUp {
     /// The member, and whether a fresh address is needed.
@@ -24,9 +23,11 @@ impl Action for TabTopUp {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         let member_id = caller.member_id()?.to_owned();
         let tab = tabs::tab(view.state, &member_id);
-        let fresh = tab.address.is_empty() || tab.address_used;
+        let fresh = tab.address.is_empty()
+            || tab.address_used
+            || wallet::is_retired(view.state, tab.address_index);
         if fresh {
-            address::require_unused(view)?;
+            wallet::require_address(view)?;
         }
         Ok((member_id, fresh))
     }

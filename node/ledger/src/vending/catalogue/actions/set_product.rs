@@ -1,6 +1,7 @@
 //! `product.set`: add a product or change its name or price.
 
 use dctrl_proto::action::Payload;
+use dctrl_proto::v1::product::Price;
 use dctrl_proto::v1::{EarlierProduct, Product, ProductSet, Refusal, Slot};
 
 use crate::StateRead;
@@ -52,7 +53,11 @@ impl Action for ProductSet {
 }
 
 /// A product has one price, so that whoever changes it does so wherever it is sold.
-fn require_all_sellers(state: &dyn StateRead, caller: &Caller, id: &str) -> Result<(), Refusal> {
+pub(crate) fn require_all_sellers(
+    state: &dyn StateRead,
+    caller: &Caller,
+    id: &str,
+) -> Result<(), Refusal> {
     for slot in catalogue::SLOTS_BY_PRODUCT.rows::<Slot>(state, id) {
         let site = machine_records::find(state, &slot.machine_id)?.site;
         rights::require(state, caller, ProductSet::ACTION, &site).map_err(|_| {
@@ -67,7 +72,16 @@ fn require_all_sellers(state: &dyn StateRead, caller: &Caller, id: &str) -> Resu
 /// The product as it would be.
 pub(crate) fn next_version(state: &dyn StateRead, change: &ProductSet) -> Result<Product, Refusal> {
     let mut product = change.product.clone().unwrap_or_default();
-    let version = catalogue::product(state, &product.id).map_or(0, |known| known.version);
+    if matches!(product.price, Some(Price::PriceSats(_))) {
+        costs::require_sats(state)?;
+    }
+    let Product {
+        version,
+        barcodes,
+        deposit,
+        ..
+    } = catalogue::product(state, &product.id).unwrap_or_default();
+    (product.barcodes, product.deposit) = (barcodes, deposit);
     ensure(change.expected_version == version, || {
         let expected = change.expected_version;
         let message = format!("The product is at version {version}, not {expected}.");

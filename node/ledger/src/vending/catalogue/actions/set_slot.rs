@@ -79,6 +79,8 @@ impl Action for SlotSet {
     }
 
     fn execute(self, slot: Slot, scope: &mut Scope<'_>, _: &Caller) -> String {
+        let product = catalogue::product_in(scope, &slot);
+        catalogue::barcodes::forget(scope, &slot.machine_id, &product.barcodes);
         stock::save(scope, slot);
         format!("{}/{}", self.machine_id, self.slot)
     }

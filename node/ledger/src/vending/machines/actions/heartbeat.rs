@@ -10,10 +10,10 @@ use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{Beacon, Machine, MachineHeartbeat, Refusal, ServedSlots};
 
 use crate::core::caller::Caller;
-use crate::core::ids;
 use crate::core::refuse::{ensure, invalid};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
+use crate::core::{decided, feature, ids};
 use crate::identity::machine_records;
 use crate::vending::catalogue::SLOTS_PER_MACHINE_MAX;
 use crate::vending::machines::{self, same_incarnation};
@@ -46,16 +46,32 @@ impl Action for MachineHeartbeat {
     }
 
     fn execute(self, mut machine: Machine, scope: &mut Scope<'_>, _: &Caller) -> String {
+        if scope.is_bounded() {
+            for feature in feature::all() {
+                (feature.machine_heard)(scope, &machine, &self);
+            }
+            let changes = scope
+                .view()
+                .decided
+                .wallets
+                .as_ref()
+                .map_or(0, |it| it.retired.len());
+            if (self.wallet_changes as usize) < changes {
+                decided::send(scope, &machine.id);
+            }
+        }
         let served = self.served.map(in_order);
         let unchanged = machine.ready == self.ready
             && machine.detail == self.detail
-            && machine.served == served;
+            && machine.served == served
+            && machine.is_fridge == self.is_fridge;
         let first = machine.heartbeat_at_ms == 0;
         let paid_for = !machine.queue.is_empty();
         machine.heartbeat_at_ms = scope.time_ms();
         machine.ready = self.ready;
         machine.detail = self.detail;
         machine.served = served;
+        machine.is_fridge = self.is_fridge;
         if first || !unchanged {
             machines::save(scope, machine);
         } else {

@@ -10,7 +10,7 @@ use crate::core::scope::{Scope, View};
 use crate::core::{feature, ids};
 use crate::identity::machine_records;
 use crate::vending::machines::same_incarnation;
-use crate::vending::{cash, conditions};
+use crate::vending::{baskets, cash, catalogue::barcodes, conditions};
 
 impl Action for MachineReport {
     type Plan = Machine;
@@ -24,6 +24,11 @@ impl Action for MachineReport {
         if let Some(cash) = &self.cash {
             ids::currency("cash.currency", &cash.currency)?;
             ids::id_or_none("cash.vend_id", &cash.vend_id)?;
+        }
+        self.sale.iter().try_for_each(baskets::check_charge)?;
+        ids::id_or_none("undone_sale_id", &self.undone_sale_id)?;
+        if !self.unknown_barcode.is_empty() {
+            barcodes::check("unknown_barcode", &self.unknown_barcode)?;
         }
         ids::id("sensor", &self.sensor)
     }
@@ -57,6 +62,14 @@ impl Action for MachineReport {
         }
         if let Some(moved) = &self.cash {
             cash::moved(scope, &machine.id, moved, self.observed_at_ms);
+        }
+        if self.sale.is_some() || !self.undone_sale_id.is_empty() {
+            for feature in feature::all() {
+                (feature.sale_reported)(scope, &machine, &self);
+            }
+        }
+        if !self.unknown_barcode.is_empty() {
+            barcodes::note_unknown(scope, &machine.id, &self.unknown_barcode);
         }
         let topic = format!("machine.{}.report", machine.id);
         let reported = MachineReported { report: Some(self) };

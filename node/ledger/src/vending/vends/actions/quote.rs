@@ -8,8 +8,9 @@ use dctrl_proto::action::Role;
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::VendState::{Quoted, Reserved};
 use dctrl_proto::v1::product::Price;
-use dctrl_proto::v1::{MemberId, Refusal, Sats, SiteId, Vend, VendQuote};
-use dctrl_wallet::Chain;
+use dctrl_proto::v1::{
+    Machine, MemberId, Product, Refusal, Sats, SiteId, Vend, VendCharge, VendQuote,
+};
 
 use crate::core::caller::Caller;
 use crate::core::refuse::{denied, ensure, invalid, not_found, precond};
@@ -20,11 +21,16 @@ use crate::identity::members::suspension;
 use crate::identity::sites::rights;
 use crate::identity::{club_records, foreign_members, members};
 use crate::money::exchange_rates::rates;
-use crate::money::{tabs, vend_records};
+use crate::money::{
+    accounts::{self, spending},
+    tabs, vend_records, wallet,
+};
+use crate::vending::baskets;
 use crate::vending::catalogue::{self, stock};
 use crate::vending::lightning;
 use crate::vending::machines::sellable;
 use crate::vending::prices::quote::{Priced, priced};
+use crate::vending::programs::promotion::Promoted;
 use crate::vending::vends::{self, quotes};
 
 /// A vend's id, from the id of the action that asked for it.
@@ -32,14 +38,112 @@ fn vend_id(caller: &Caller) -> String {
     ids::fresh('v', caller)
 }
 
+/// What is sold, and how it is paid.
+pub(crate) struct Quote {
+    /// Its price in sats is 0 if bitcoin cannot pay.
+    priced: Priced,
+    charge: Option<VendCharge>,
+}
+
+impl Quote {
+    fn in_currency(product: Product, promoted: Promoted, charge: Option<VendCharge>) -> Self {
+        Self {
+            priced: Priced {
+                product,
+                price_sats: Sats::ZERO,
+                promoted,
+            },
+            charge,
+        }
+    }
+}
+
+/// The price that the buyer pays, in the way that they have asked for.
+fn price(
+    quote: &VendQuote,
+    view: &View<'_>,
+    caller: &Caller,
+    machine: &Machine,
+    offered: Product,
+) -> Result<Quote, Refusal> {
+    if quote.from_account {
+        own_tab(caller, &quote.member_id)?;
+        spending::require_key(caller)?;
+        let terms = accounts::require_terms(view.state, &machine.site)?;
+        let (charge, promoted) =
+            vends::charge::plan(view, &terms, &machine.site, &quote.member_id, &offered)?;
+        ensure(
+            quote.amount_max == 0 || charge.amount <= quote.amount_max,
+            || precond("vend.price", "The price has gone up. Nothing was bought."),
+        )?;
+        return Ok(Quote::in_currency(offered, promoted, Some(charge)));
+    }
+    if !quote.basket.is_empty() {
+        ensure(caller.has(Role::Machine), || {
+            denied(
+                "vend.basket",
+                "Only a fridge asks for the price of a basket.",
+            )
+        })?;
+        baskets::require_fridge(machine)?;
+        wallet::require_address(view)?;
+        let (price_sats, total) = baskets::in_sats(view, machine, &quote.basket)?;
+        let priced = Priced {
+            product: offered.at(Some(&total)),
+            price_sats,
+            promoted: Promoted::No,
+        };
+        return Ok(Quote {
+            priced,
+            charge: None,
+        });
+    }
+    let in_sats = wallet::require_watched(view).and_then(|()| {
+        priced(
+            view,
+            caller,
+            &machine.site,
+            &quote.member_id,
+            offered.clone(),
+        )
+    });
+    // On a machine's own screen, a fob or cash can still pay.
+    let takes_currency = || {
+        caller.has(Role::Machine)
+            && (wallet::is_optional(view.state)
+                || accounts::terms_at(view.state, &machine.site).is_some())
+    };
+    match in_sats {
+        Ok(priced) => Ok(Quote {
+            priced,
+            charge: None,
+        }),
+        Err(_) if !quote.from_tab && takes_currency() => {
+            Ok(Quote::in_currency(offered, Promoted::No, None))
+        }
+        Err(refusal) => Err(refusal),
+    }
+}
+
 impl Action for VendQuote {
-    type Plan = Priced;
+    type Plan = Quote;
 
     fn check(&self) -> Result<(), Refusal> {
         ids::id("machine_id", &self.machine_id)?;
         ids::slot("slot", &self.slot)?;
+        if !self.basket.is_empty() {
+            baskets::check("basket", &self.basket)?;
+        }
+        let ways = [self.from_tab, self.from_account, !self.basket.is_empty()];
+        ensure(ways.iter().filter(|way| **way).count() <= 1, || {
+            invalid(
+                "vend.from_account",
+                "from_account",
+                "Choose one of from_tab, from_account and basket.",
+            )
+        })?;
         if self.member_id.is_empty() {
-            ensure(!self.from_tab, || {
+            ensure(!self.from_tab && !self.from_account, || {
                 let message = "A guest has no tab.";
                 invalid("vend.from_tab", "from_tab", message)
             })?;
@@ -55,7 +159,7 @@ impl Action for VendQuote {
         ids::id("member_id", &self.member_id)
     }
 
-    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Priced, Refusal> {
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Quote, Refusal> {
         caller.require_own(&self.machine_id)?;
         let machine = rights::known_machine(view.state, caller, &self.machine_id)?;
         if caller.member.is_some() && rights::is_private(view.state, &machine.site) {
@@ -70,21 +174,15 @@ impl Action for VendQuote {
         buyer(view, caller, &self.member_id, &machine.site)?;
         sellable::require(view, &machine)?;
         sellable::require_slot(&machine, &self.slot)?;
-        ensure(slot.stock > 0, || {
+        ensure(slot.stock > 0 || !self.basket.is_empty(), || {
             let message = format!("Slot {} of {} is empty.", slot.slot, machine.id);
             precond("slot.stock", message)
         })?;
         quotes::require_room(view, caller, &self.machine_id)?;
         let product = catalogue::product(view.state, &slot.product_id)
             .ok_or_else(|| not_found("product", "The slot's product is gone."))?;
-        let plan = priced(
-            view,
-            caller,
-            &machine.site,
-            &self.member_id,
-            slot.offers(&product),
-        )?;
-        let price_sats = plan.price_sats;
+        let plan = price(self, view, caller, &machine, slot.offers(&product))?;
+        let price_sats = plan.priced.price_sats;
         let most = self.price_sats_max;
         ensure(most == Sats::ZERO || price_sats <= most, || {
             let message =
@@ -106,20 +204,29 @@ impl Action for VendQuote {
         Ok(plan)
     }
 
-    fn execute(self, plan: Priced, scope: &mut Scope<'_>, caller: &Caller) -> String {
+    fn execute(
+        self,
+        Quote {
+            priced: plan,
+            charge,
+        }: Quote,
+        scope: &mut Scope<'_>,
+        caller: &Caller,
+    ) -> String {
+        // A promotion can make a price in sats 0, but only for a member who asks themselves.
+        let in_currency =
+            charge.is_some() || (plan.price_sats == Sats::ZERO && caller.has(Role::Machine));
         let rate = match &plan.product.price {
-            Some(Price::PriceFiat(fiat)) => rates::agree(scope, &fiat.currency),
+            Some(Price::PriceFiat(fiat)) if !in_currency => rates::agree(scope, &fiat.currency),
             _ => None,
         };
         let address_index = scope.take_address_index();
         // Nobody is to pay if the tab pays, so that no address is shown.
-        let address = if self.from_tab {
-            String::new()
+        let takes_bitcoin = !self.from_tab && !in_currency;
+        let address = if takes_bitcoin {
+            scope.address(address_index)
         } else {
-            scope
-                .wallet()
-                .address(Chain::Payments, address_index)
-                .to_string()
+            String::new()
         };
         let mut vend = Vend {
             id: vend_id(caller),
@@ -137,19 +244,26 @@ impl Action for VendQuote {
             posted: plan
                 .product
                 .price
-                .filter(|_| crate::vending::programs::exist(scope))
+                .filter(|_| {
+                    in_currency || !self.basket.is_empty() || crate::vending::programs::exist(scope)
+                })
                 .map(Into::into),
+            basket: self.basket,
             ..Vend::default()
         };
         scope.put_bytes(vend_records::newest_key(address_index), vend.id.as_bytes());
         vends::step(scope, &mut vend, Quoted, "A price was quoted.");
-        stock::hold(scope, &mut vend);
+        if vend.basket.is_empty() {
+            stock::hold(scope, &mut vend);
+        }
         plan.promoted.note(scope, &vend);
-        if !self.from_tab {
+        if takes_bitcoin {
             lightning::sale::offer(scope, &mut vend);
         }
         vends::step(scope, &mut vend, Reserved, "One unit is held.");
-        if self.from_tab {
+        if let Some(charge) = charge {
+            vends::charge::pay(scope, &mut vend, charge);
+        } else if self.from_tab {
             members::limits::count(scope, caller, vend.price_sats);
             vends::pay_from_tab(scope, &mut vend);
         } else {

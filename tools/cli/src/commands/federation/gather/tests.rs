@@ -53,7 +53,7 @@ impl Folder {
         let _ = fs::remove_file(&out);
         let args = GatherArgs {
             cards: cards.to_vec(),
-            wallet: self.dir.path().join("wallet.txt"),
+            wallet: Some(self.dir.path().join("wallet.txt")),
             rules: None,
             out: out.clone(),
         };
@@ -181,7 +181,7 @@ fn another_genesis_is_not_written_over() {
     let folder = Folder::new();
     let args = |cards| GatherArgs {
         cards,
-        wallet: folder.dir.path().join("wallet.txt"),
+        wallet: Some(folder.dir.path().join("wallet.txt")),
         rules: None,
         out: folder.dir.path().join("genesis.json"),
     };

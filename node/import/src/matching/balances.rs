@@ -1,0 +1,82 @@
+//! Finds the opening balances in a member list that have not been booked yet.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use dctrl_proto::account::AMOUNT_MAX;
+use dctrl_proto::currency::decimals;
+use dctrl_proto::v1::{AccountOpen, AccountTerms, MemberId, SiteAccount};
+use dctrl_ui::format::money;
+
+use super::{Effect, Outcome};
+use crate::members::Row;
+use crate::{bank, numbers};
+
+/// The balances of a list.
+#[derive(Debug, Default)]
+pub struct Balances {
+    terms: AccountTerms,
+    by_line: BTreeMap<usize, i64>,
+    /// Those whose account has an opening balance already.
+    opened: BTreeSet<MemberId>,
+}
+
+impl Balances {
+    /// Reads the column, and adds a fault to each row whose cell is no clear amount.
+    #[must_use]
+    pub fn read(rows: &mut [Row], terms: AccountTerms, accounts: &[SiteAccount]) -> Self {
+        let mark = numbers::common_mark(rows.iter().map(|row| bank::money::split(&row.balance)[1]));
+        let mut by_line = BTreeMap::new();
+        for row in rows.iter_mut().filter(|row| !row.balance.is_empty()) {
+            let fault = match bank::money::read(&row.balance, decimals(&terms.currency), mark) {
+                Ok((_, named)) if !named.is_empty() && named != terms.currency => {
+                    format!("is not in {}", terms.currency)
+                }
+                Ok((amount, _)) if amount.unsigned_abs() > AMOUNT_MAX => "is too large".to_owned(),
+                Ok((amount, _)) => {
+                    by_line.extend((amount != 0).then_some((row.line, amount)));
+                    continue;
+                }
+                Err(error) => error.to_string(),
+            };
+            row.faults
+                .push(format!("The balance {:?} {fault}.", row.balance));
+        }
+        let opened = accounts
+            .iter()
+            .filter(|it| it.has_opening_balance)
+            .map(|it| it.member_id.clone())
+            .collect();
+        Self {
+            terms,
+            by_line,
+            opened,
+        }
+    }
+
+    /// The action that books a row's balance, if there is any to book. The outcome says so.
+    pub fn action(&mut self, outcome: &mut Outcome) -> Option<AccountOpen> {
+        let amount = self
+            .by_line
+            .remove(&outcome.line)
+            .filter(|_| outcome.effect != Effect::Cannot)?;
+        let shown = money::amount(&self.terms.currency, amount);
+        if outcome.member_id.is_empty() {
+            outcome.description += &format!("; the balance of {shown} is not imported");
+            return None;
+        }
+        if !self.opened.insert(outcome.member_id.clone()) {
+            outcome.description += "; has an opening balance already";
+            return None;
+        }
+        outcome.description += &format!("; opening balance {shown}");
+        if outcome.effect == Effect::Nothing {
+            outcome.effect = Effect::Change;
+        }
+        Some(AccountOpen {
+            site_id: self.terms.site_id.clone(),
+            member_id: outcome.member_id.clone(),
+            amount: amount.unsigned_abs(),
+            owes: amount < 0,
+        })
+    }
+}

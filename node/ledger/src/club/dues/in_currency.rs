@@ -1,0 +1,142 @@
+//! Dues in the club's own books: what was paid in its currency, and invoices that take no bitcoin.
+
+use dctrl_proto::account::{SINCE_VERSION, books, named};
+use dctrl_proto::currency::decimals;
+use dctrl_proto::v1::{
+    AccountTerms, Club, DuesInvoice, DuesState, EntryKind, MemberId, Membership, SiteEntry,
+};
+
+use super::{File, day};
+use crate::StateRead;
+use crate::core::scope::Scope;
+use crate::money::accounts::{self, journal};
+
+/// The terms of the accounts that can pay a club's dues: the club's own, in its currency.
+pub(crate) fn account_terms(state: &dyn StateRead, club: &Club) -> Option<AccountTerms> {
+    accounts::terms_at(state, &club.site_id).filter(|terms| {
+        terms.site_id == club.site_id
+            && terms.currency == club.currency
+            && club.decimals == decimals(&club.currency)
+    })
+}
+
+/// An entry about an invoice, still without postings.
+fn about(invoice: &DuesInvoice, kind: EntryKind) -> SiteEntry {
+    SiteEntry {
+        site_id: invoice.site_id.clone(),
+        currency: invoice.currency.clone(),
+        member_id: invoice.member_id.clone(),
+        reference: invoice.id.clone(),
+        kind: kind.into(),
+        ..SiteEntry::default()
+    }
+}
+
+fn post(scope: &mut Scope<'_>, entry: SiteEntry) {
+    if scope.protocol_version() >= SINCE_VERSION && !entry.currency.is_empty() {
+        journal::post(scope, entry);
+    }
+}
+
+/// An invoice without sats was issued, or waived if `amount` is negative.
+pub(super) fn billed(scope: &mut Scope<'_>, invoice: &DuesInvoice, amount: i64) {
+    let postings = journal::transfer(
+        &named(books::DUES_OWED, &invoice.member_id),
+        books::DUES,
+        amount,
+    );
+    post(
+        scope,
+        SiteEntry {
+            postings,
+            ..about(invoice, EntryKind::Dues)
+        },
+    );
+}
+
+/// Money for dues has reached the club, or has gone back if `amount` is negative.
+pub(super) fn received(scope: &mut Scope<'_>, file: &File, reference: &str, amount: i64) {
+    let member_id = &file.membership.member_id;
+    post(
+        scope,
+        SiteEntry {
+            site_id: file.club.site_id.clone(),
+            currency: file.club.currency.clone(),
+            member_id: member_id.clone(),
+            reference: reference.to_owned(),
+            kind: EntryKind::Bank.into(),
+            postings: journal::transfer(books::BANK, &named(books::DUES_CREDIT, member_id), amount),
+            ..SiteEntry::default()
+        },
+    );
+}
+
+/// What the club has received pays an invoice, or no longer does if `amount` is negative. An invoice
+/// with sats is owed in the federation's books, so here only its payment counts as income.
+pub(super) fn applied(scope: &mut Scope<'_>, invoice: &DuesInvoice, amount: i64) {
+    if scope.protocol_version() < SINCE_VERSION {
+        return;
+    }
+    let [credit, owed] =
+        [books::DUES_CREDIT, books::DUES_OWED].map(|kind| named(kind, &invoice.member_id));
+    let to = if invoice.takes_bitcoin() {
+        books::DUES
+    } else {
+        &owed
+    };
+    // What was paid in advance under an earlier protocol version is not in these books.
+    let booked = -journal::balance(scope, &invoice.site_id, &invoice.currency, &credit);
+    let earlier = amount.saturating_sub(booked.max(0)).max(0);
+    let postings = [
+        journal::transfer(&credit, to, amount - earlier),
+        journal::transfer(books::OPENING, to, earlier),
+    ]
+    .concat();
+    post(
+        scope,
+        SiteEntry {
+            postings,
+            ..about(invoice, EntryKind::Dues)
+        },
+    );
+}
+
+/// Moves money from a member's site account to what they have paid for dues.
+pub(crate) fn from_account(
+    scope: &mut Scope<'_>,
+    terms: &AccountTerms,
+    membership: &mut Membership,
+    amount: u64,
+    by_id: &MemberId,
+) {
+    let [from, to] =
+        [books::MEMBERS, books::DUES_CREDIT].map(|kind| named(kind, &membership.member_id));
+    journal::post(
+        scope,
+        SiteEntry {
+            postings: journal::transfer(&from, &to, amount.cast_signed()),
+            by_id: by_id.clone(),
+            ..journal::draft(terms, &membership.member_id, EntryKind::Dues)
+        },
+    );
+    membership.credit_amount += amount;
+}
+
+/// Takes what is due from the member's site account, if the club does that. The oldest invoice comes
+/// first, and each is taken whole or not at all. Returns whether anything was taken.
+pub(super) fn collect(scope: &mut Scope<'_>, file: &mut File) -> bool {
+    let is_due =
+        |it: &&DuesInvoice| it.state() != DuesState::Disputed && day(&it.pay_by) <= file.today;
+    let Some(amount) = file.open.iter().find(is_due).map(DuesInvoice::open_amount) else {
+        return false;
+    };
+    let terms = account_terms(scope, &file.club).filter(|terms| {
+        terms.pays_dues
+            && amount.cast_signed()
+                <= accounts::account(scope, terms, &file.membership.member_id).balance
+    });
+    if let Some(terms) = &terms {
+        from_account(scope, terms, &mut file.membership, amount, &MemberId::NONE);
+    }
+    terms.is_some()
+}

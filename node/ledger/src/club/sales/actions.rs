@@ -1,0 +1,144 @@
+//! `sale.charge`, `sale.take` and `sale.undo`: buying from a fridge while it is online.
+
+use dctrl_proto::account::UNDO_MS;
+use dctrl_proto::site::Permission;
+use dctrl_proto::v1::{
+    BasketLine, FederationPart, Machine, MachineId, MemberId, Refusal, Sale, SaleCharge, SaleTake,
+    SaleUndo, SiteEntry,
+};
+
+use crate::club::{fobs, sales};
+use crate::core::caller::Caller;
+use crate::core::refuse::{denied, ensure, exists, not_found, precond};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::core::{decided, ids};
+use crate::identity::machine_records;
+use crate::identity::sites::rights;
+use crate::money::accounts::{self, journal, spending};
+use crate::vending::baskets;
+
+/// The entry of a sale, if the member can pay for it. A fridge need not be heard from: its door
+/// opens anyway.
+fn plan(
+    view: &View<'_>,
+    machine: &Machine,
+    sale_id: &str,
+    member_id: &MemberId,
+    seen: &[BasketLine],
+) -> Result<SiteEntry, Refusal> {
+    decided::require_running(view, FederationPart::Sales)?;
+    baskets::require_fridge(machine)?;
+    ensure(machine.enabled, || {
+        precond(
+            "machine.enabled",
+            format!("Machine {} is switched off.", machine.id),
+        )
+    })?;
+    ensure(
+        sales::find(view.state, &machine.id, sale_id).is_none(),
+        || exists("sale.booked", "This purchase is paid already."),
+    )?;
+    let terms = accounts::require_terms(view.state, &machine.site)?;
+    let lines = baskets::agreed(view, machine, member_id, &terms.currency, seen)?;
+    let entry = sales::entry(view, &terms, machine, member_id, lines);
+    ensure(
+        entry.postings.iter().any(|it| it.amount != 0) || entry.lines.iter().any(|it| !it.returned),
+        || {
+            precond(
+                "sale.deposit",
+                "You have paid no deposit that could go back.",
+            )
+        },
+    )?;
+    spending::require(view, &terms, &machine.site, member_id, -entry.change())?;
+    Ok(entry)
+}
+
+fn check_ids(machine_id: &MachineId, sale_id: &str) -> Result<(), Refusal> {
+    ids::id("machine_id", machine_id)?;
+    ids::id("sale_id", sale_id)
+}
+
+impl Action for SaleCharge {
+    type Plan = SiteEntry;
+
+    fn check(&self) -> Result<(), Refusal> {
+        baskets::check_charge(self)
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<SiteEntry, Refusal> {
+        caller.require_own(&self.machine_id)?;
+        let machine = machine_records::find(view.state, &self.machine_id)?;
+        let terms = accounts::require_terms(view.state, &machine.site)?;
+        let member_id = fobs::charged(view.state, &terms, &machine, self)?;
+        plan(view, &machine, &self.sale_id, &member_id, &self.lines).map_err(fobs::for_machine)
+    }
+
+    fn execute(self, entry: SiteEntry, scope: &mut Scope<'_>, _: &Caller) -> String {
+        sales::book(scope, &self.sale_id, entry);
+        self.sale_id
+    }
+}
+
+impl Action for SaleTake {
+    type Plan = SiteEntry;
+
+    fn check(&self) -> Result<(), Refusal> {
+        check_ids(&self.machine_id, &self.sale_id)?;
+        baskets::check("lines", &self.lines)
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<SiteEntry, Refusal> {
+        let (machine, member_id) = (
+            rights::known_machine(view.state, caller, &self.machine_id)?,
+            caller.member_id()?,
+        );
+        spending::require_key(caller)?;
+        let entry = plan(view, &machine, &self.sale_id, member_id, &self.lines)?;
+        Ok(SiteEntry {
+            by_id: member_id.clone(),
+            ..entry
+        })
+    }
+
+    fn execute(self, entry: SiteEntry, scope: &mut Scope<'_>, _: &Caller) -> String {
+        sales::book(scope, &self.sale_id, entry);
+        self.sale_id
+    }
+}
+
+impl Action for SaleUndo {
+    type Plan = Sale;
+
+    fn check(&self) -> Result<(), Refusal> {
+        check_ids(&self.machine_id, &self.sale_id)
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Sale, Refusal> {
+        let unknown = || not_found("sale", "There is no such purchase.");
+        let sale = sales::find(view.state, &self.machine_id, &self.sale_id).ok_or_else(unknown)?;
+        let entry = journal::entry(view.state, &sale.site_id, sale.entry_number);
+        if rights::require_admin_key(view.state, caller, &sale.site_id, Permission::Cash).is_err() {
+            ensure(caller.member_id()? == entry.member_id, unknown)?;
+            ensure(
+                entry.sold_offline_ms == 0 && view.time_ms <= entry.time_ms + UNDO_MS,
+                || {
+                    denied(
+                        "sale.late",
+                        "It is too late to undo this purchase yourself. Ask the treasurer.",
+                    )
+                },
+            )?;
+        }
+        ensure(!sale.undone, || {
+            exists("sale.undone", "This purchase is undone already.")
+        })?;
+        Ok(sale)
+    }
+
+    fn execute(self, sale: Sale, scope: &mut Scope<'_>, caller: &Caller) -> String {
+        sales::undo(scope, sale, &caller.signing_member().id);
+        self.sale_id
+    }
+}

@@ -1,0 +1,54 @@
+//! Sales that a machine reports afterwards. The goods are gone, so none of them is refused.
+
+use dctrl_proto::account;
+use dctrl_proto::v1::{BasketLine, Machine, MachineReport, MemberId, SaleCharge, SiteEntry};
+
+use crate::club::{fobs, sales};
+use crate::core::scope::Scope;
+use crate::money::accounts::{self, spending};
+use crate::vending::baskets;
+
+pub(super) fn reported(scope: &mut Scope<'_>, machine: &Machine, report: &MachineReport) {
+    if let Some(charge) = &report.sale
+        && sales::find(scope, &machine.id, &charge.sale_id).is_none()
+    {
+        book(scope, machine, charge, report.observed_at_ms);
+    }
+    if let Some(sale) =
+        sales::find(scope, &machine.id, &report.undone_sale_id).filter(|it| !it.undone)
+        && accounts::terms_at(scope, &machine.site)
+            .is_some_and(|terms| terms.site_id == sale.site_id)
+    {
+        sales::undo(scope, sale, &MemberId::NONE);
+    }
+}
+
+/// The member is charged whatever their balance. The site bears the sale if the fob has been blocked
+/// meanwhile, or if the machine claims more than it was allowed to sell.
+fn book(scope: &mut Scope<'_>, machine: &Machine, charge: &SaleCharge, at_ms: u64) {
+    let Some(terms) = accounts::terms_at(scope, &machine.site) else {
+        return;
+    };
+    let view = scope.view();
+    let member_id = fobs::charged(scope, &terms, machine, charge).unwrap_or_default();
+    let now = baskets::priced(&view, machine, &member_id, &terms.currency, &charge.lines);
+    let cheaper = |(seen, now): (&BasketLine, Result<BasketLine, _>)| BasketLine {
+        price: now.map_or(seen.price, |now| now.price.min(seen.price)),
+        ..seen.clone()
+    };
+    let lines: Vec<BasketLine> = charge.lines.iter().zip(now).map(cheaper).collect();
+    let total = account::total(&lines);
+    let is_allowed = total <= terms.offline_allowance.cast_signed()
+        && accounts::require_holder(scope, &terms, &machine.site, &member_id).is_ok()
+        && spending::is_within_day(&view, &terms, &member_id, total, terms.offline_allowance);
+    let payer = if is_allowed {
+        member_id
+    } else {
+        MemberId::NONE
+    };
+    let entry = SiteEntry {
+        sold_offline_ms: at_ms.clamp(1, scope.time_ms()),
+        ..sales::entry(&view, &terms, machine, &payer, lines)
+    };
+    sales::book(scope, &charge.sale_id, entry);
+}

@@ -1,0 +1,91 @@
+//! Who may spend how much from a site account.
+
+use dctrl_proto::site::Permission;
+use dctrl_proto::v1::{AccountTerms, MemberId, Refusal, Sats, SiteId};
+
+use super::journal::spent_today;
+use crate::core::caller::Caller;
+use crate::core::refuse::{denied, ensure, exhausted, precond};
+use crate::core::scope::View;
+use crate::identity::sites::rights;
+use crate::identity::{club_records, members};
+use crate::money::accounts;
+
+/// What a member could spend at a site now, with their credit. It refuses those who may not buy.
+pub(crate) fn available(
+    view: &View<'_>,
+    terms: &AccountTerms,
+    site_id: &SiteId,
+    member_id: &MemberId,
+) -> Result<i64, Refusal> {
+    let state = view.state;
+    let is_active = members::find(state, member_id)
+        .is_some_and(|one| members::suspension::is_active_at(state, &one, site_id));
+    ensure(
+        is_active && rights::is_shown(state, Some(member_id), site_id),
+        || denied("account.member", "This account cannot pay here now."),
+    )?;
+    club_records::require_unlocked(state, member_id, site_id)?;
+    members::limits::require_undisputed(view, member_id)?;
+    let account = accounts::account(state, terms, member_id);
+    // Guests and former members can spend what they have, but get no credit.
+    let has_credit = rights::has(state, member_id, site_id, Permission::Tab);
+    let credit = if has_credit { account.limit(terms) } else { 0 };
+    Ok(account.balance.saturating_add(credit.cast_signed()))
+}
+
+/// Refuses a purchase that the balance or the daily limit does not allow.
+pub(crate) fn require(
+    view: &View<'_>,
+    terms: &AccountTerms,
+    site_id: &SiteId,
+    member_id: &MemberId,
+    amount: i64,
+) -> Result<(), Refusal> {
+    let available = available(view, terms, site_id, member_id)?;
+    ensure(amount <= available.max(0), || {
+        precond(
+            "account.balance",
+            "The balance is too low for this. Top it up first.",
+        )
+    })?;
+    ensure(is_within_day(view, terms, member_id, amount, 0), || {
+        exhausted(
+            "account.day",
+            "That is more than the site lets one member spend in a day.",
+        )
+    })
+}
+
+/// Whether an amount stays within the daily limit, raised by `extra`.
+pub(crate) fn is_within_day(
+    view: &View<'_>,
+    terms: &AccountTerms,
+    member_id: &MemberId,
+    amount: i64,
+    extra: u64,
+) -> bool {
+    let spent = spent_today(
+        &accounts::account(view.state, terms, member_id),
+        view.time_ms,
+    );
+    terms.day_limit == 0
+        || amount <= 0
+        || spent.saturating_add_signed(amount) <= terms.day_limit + extra
+}
+
+/// Refuses a key that may spend nothing. For the others, the site's daily limit applies.
+pub(crate) fn require_key(caller: &Caller) -> Result<(), Refusal> {
+    ensure(
+        caller
+            .limits
+            .as_ref()
+            .is_none_or(|it| it.day_sats_max > Sats::ZERO),
+        || {
+            exhausted(
+                "key.day",
+                "This key may not spend money: sign with another one.",
+            )
+        },
+    )
+}

@@ -1,0 +1,178 @@
+//! Adding a wallet, and replacing it by one in which Alice takes Erin's place.
+
+use bitcoin::bip32::{DerivationPath, Xpub};
+use bitcoin::secp256k1::Secp256k1;
+use dctrl_ledger::query;
+use dctrl_proto::v1::decision::Kind;
+use dctrl_proto::v1::{Copayer, Genesis, PayoutPropose, PayoutState, VendState, WalletChange};
+use dctrl_wallet::{Chain, Wallet};
+
+use crate::common::genesis::DESCRIPTOR;
+use crate::common::nodes::rule;
+use crate::common::payouts::{CAROL, DAVE, master, newest, signed, transaction, with_payouts};
+use crate::common::{Federation, OPERATOR, PRICE};
+use crate::decisions::propose;
+
+/// Two of these copayers, each with the number of their key.
+fn change(copayers: [(&str, u8); 3]) -> WalletChange {
+    let curve = Secp256k1::new();
+    let path: DerivationPath = "48h/1h/0h/2h".parse().unwrap();
+    let keys = copayers.map(|(_, number)| {
+        let account = Xpub::from_priv(&curve, &master(number).derive_priv(&curve, &path).unwrap());
+        format!(
+            "[{}/48h/1h/0h/2h]{account}/<0;1>/*",
+            master(number).fingerprint(&curve)
+        )
+    });
+    let text = format!("wsh(sortedmulti(2,{}))", keys.join(","));
+    let mut genesis = Genesis::default();
+    with_payouts(&mut genesis);
+    let mut rules = genesis.payouts.unwrap();
+    rules.copayers = Vec::from(copayers.map(|(id, number)| Copayer {
+        member_id: id.into(),
+        fingerprint: master(number).fingerprint(&curve).to_bytes().into(),
+    }));
+    WalletChange {
+        descriptor: text.parse::<miniscript::Descriptor<miniscript::DescriptorPublicKey>>().unwrap().to_string(),
+        network: "regtest".into(),
+        payouts: Some(rules),
+    }
+}
+
+fn with_alice() -> WalletChange {
+    change([("carol", 0), ("dave", 1), ("alice", 7)])
+}
+
+fn address(descriptor: &str, chain: Chain, index: u32) -> bitcoin::Address {
+    Wallet::parse(descriptor, bitcoin::Network::Regtest)
+        .unwrap()
+        .address(chain, index)
+}
+
+#[test]
+fn new_quotes_use_the_new_wallet_and_an_old_quote_is_still_paid() {
+    let mut all = Federation::rich(&[60_000]);
+    let old = all.quote();
+    propose(&mut all, OPERATOR, Kind::Wallet(with_alice())).unwrap();
+    let new = all.quote();
+    assert_eq!(
+        old.address,
+        address(DESCRIPTOR, Chain::Payments, 1).to_string()
+    );
+    assert_eq!(
+        new.address,
+        address(&with_alice().descriptor, Chain::Payments, 2).to_string()
+    );
+    all.see(
+        &crate::common::NODES,
+        &crate::common::payment(&old, 1, PRICE),
+    );
+    all.confirm(&crate::common::payment(&old, 1, PRICE), 111);
+    assert_ne!(all.state_of(&old), VendState::Reserved);
+    assert!(
+        query::member(&all.state, &"alice".into())
+            .unwrap()
+            .roles
+            .contains(&"copayer".to_owned())
+    );
+}
+
+#[test]
+fn a_sweep_is_signed_with_the_old_keys_and_its_coin_with_the_new_ones() {
+    let mut all = Federation::rich(&[60_000, 70_000]);
+    let sweep = PayoutPropose {
+        sweep: true,
+        ..PayoutPropose::default()
+    };
+    assert!(all.submit(CAROL, &sweep).is_err());
+    propose(&mut all, OPERATOR, Kind::Wallet(with_alice())).unwrap();
+    let id = all.submit(CAROL, &sweep).unwrap();
+    let payout = all.approve_payout(DAVE, &all.payout(&id)).unwrap();
+    assert!(all.hand_in(&payout, signed(newest(&payout), 7)).is_err());
+    let payout = all.signed_by(&payout, &[0, 2]);
+    let outputs = transaction(newest(&payout)).output;
+    let to = address(
+        &with_alice().descriptor,
+        Chain::Change,
+        newest(&payout).change_index,
+    );
+    assert_eq!(
+        outputs
+            .iter()
+            .map(|it| &it.script_pubkey)
+            .collect::<Vec<_>>(),
+        [&to.script_pubkey()]
+    );
+    assert_eq!(
+        outputs[0].value.to_sat() + newest(&payout).fee_sats.0,
+        130_000
+    );
+    all.mined(&payout, &newest(&payout).txid, 111, 120);
+    assert!(all.submit(CAROL, &sweep).is_err());
+    let next = all.approved(&[20_000]);
+    assert!(all.hand_in(&next, signed(newest(&next), 2)).is_err());
+    assert_eq!(all.signed_by(&next, &[7, 0]).state(), PayoutState::Ready);
+}
+
+#[test]
+fn a_payout_that_is_under_way_is_finished_with_the_old_keys() {
+    let mut all = Federation::rich(&[60_000]);
+    let payout = all.approved(&[20_000]);
+    let payout = all.signed_by(&payout, &[2]);
+    propose(&mut all, OPERATOR, Kind::Wallet(with_alice())).unwrap();
+    assert_eq!(all.signed_by(&payout, &[0]).state(), PayoutState::Ready);
+}
+
+#[test]
+fn a_wallet_is_refused_unless_each_key_has_a_copayer_who_can_act() {
+    let mut all = Federation::rich(&[]);
+    let mut decide = |change| rule(propose(&mut all, OPERATOR, Kind::Wallet(change)));
+    assert_eq!(
+        decide(WalletChange {
+            network: "bitcoin".into(),
+            ..with_alice()
+        }),
+        "wallet.network"
+    );
+    assert_eq!(
+        decide(WalletChange {
+            descriptor: DESCRIPTOR.into(),
+            ..with_alice()
+        }),
+        "wallet.same"
+    );
+    for bad in [
+        change([("carol", 0), ("dave", 1), ("nobody", 7)]),
+        change([("carol", 0), ("dave", 1), ("dave", 7)]),
+        WalletChange {
+            descriptor: "wsh(nonsense)".into(),
+            ..with_alice()
+        },
+        WalletChange {
+            payouts: change([("carol", 0), ("dave", 1), ("alice", 8)]).payouts,
+            ..with_alice()
+        },
+    ] {
+        assert_ne!(decide(bad), "");
+    }
+}
+
+#[test]
+fn a_first_wallet_gives_out_addresses_once_the_nodes_see_the_chain() {
+    let mut all = Federation::with(|genesis| {
+        with_payouts(genesis);
+        genesis.payouts = None;
+        let price = genesis.products[0].price.clone();
+        crate::without_bitcoin::remove_wallet(genesis);
+        genesis.products[0].price = price;
+    });
+    assert_eq!(rule(all.try_quote("A1")), "wallet.none");
+    propose(&mut all, OPERATOR, Kind::Wallet(with_alice())).unwrap();
+    assert_eq!(rule(all.try_quote("A1")), "wallet.unwatched");
+    all.tip(99);
+    let vend = all.dispatched();
+    assert_eq!(
+        vend.address,
+        address(&with_alice().descriptor, Chain::Payments, 0).to_string()
+    );
+}

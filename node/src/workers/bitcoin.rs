@@ -1,0 +1,163 @@
+//! The workers that a federation needs only if it has a wallet: for payments, exchange rates, payouts
+//! and Lightning.
+
+use std::{
+    str::FromStr,
+    sync::{Arc, OnceLock},
+    time::Duration,
+};
+
+use bitcoin::Network;
+use dctrl_bitcoin::{
+    Backends, Board, Hash,
+    notifier::{self as chain_notifier, ChainNotifierConfig},
+    payout::{self, PayoutConfig},
+};
+use dctrl_client::subscriber::Common;
+use dctrl_client::worker::{Health, Running};
+use dctrl_ledger::query;
+use dctrl_lightning::invoice_worker;
+use dctrl_proto::v1::Genesis;
+use dctrl_store::Store;
+use dctrl_workers::exchange_rates::{self, FixedRate, Limits, PriceNotifierConfig};
+
+use super::on_bus::WorkersError;
+use crate::{config::Config, lightning, log_folder};
+
+/// How often a node without a wallet checks whether one has been decided on.
+const POLL: Duration = Duration::from_secs(2);
+
+/// What these workers share.
+pub(super) struct BitcoinWorkers {
+    config: Config,
+    /// As decisions have changed it.
+    genesis: Genesis,
+    common: Common,
+    backends: Backends,
+}
+
+/// Starts the workers as soon as the federation has a wallet. If this node's settings do not allow
+/// that, it says so and goes on ordering.
+pub(super) fn start_when_decided(
+    config: Config,
+    common: Common,
+    store: Store,
+    board: Arc<OnceLock<Board>>,
+) -> Result<Running, WorkersError> {
+    let health = Health::default();
+    let mut running = Running::new("wallet", health.clone());
+    let stop = running.stop_flag();
+    let work = move || {
+        while !query::decided_genesis(&store.snapshot()).has_wallet() {
+            if stop.wait(POLL) {
+                return;
+            }
+        }
+        let started =
+            BitcoinWorkers::new(&config, query::decided_genesis(&store.snapshot()), common)
+                .and_then(|it| it.start(&board));
+        let all = started.unwrap_or_else(|error| {
+ health.raise("settings", format!("This node cannot watch the wallet: {error}. Correct its settings and restart it."));
+ Vec::new() });
+        while !stop.wait(POLL) {
+            for one in &all {
+                match one.health().troubles().join(" ") {
+                    troubles if troubles.is_empty() => health.clear(one.name()),
+                    troubles => health.raise(one.name(), troubles),
+                }
+            }
+        }
+        all.iter().for_each(Running::stop);
+        all.into_iter().for_each(Running::join);
+    };
+    running
+        .spawn(work)
+        .map_err(dctrl_workers::StartError::from)?;
+    Ok(running)
+}
+
+impl BitcoinWorkers {
+    pub(super) fn new(
+        config: &Config,
+        genesis: Genesis,
+        common: Common,
+    ) -> Result<Self, WorkersError> {
+        Ok(Self {
+            backends: config.chain.backends()?,
+            config: config.clone(),
+            genesis,
+            common,
+        })
+    }
+
+    /// Starts all of them. `board` then says how the backends are doing.
+    pub(super) fn start(&self, board: &OnceLock<Board>) -> Result<Vec<Running>, WorkersError> {
+        let mut running = vec![self.chain()?, self.price()?];
+        running.extend(self.payout()?);
+        running.extend(self.lightning()?);
+        board.get_or_init(|| self.backends.board());
+        Ok(running)
+    }
+
+    pub(super) fn price(&self) -> Result<Running, WorkersError> {
+        let price = &self.config.price;
+        let fixed = price.fixed.iter().map(|text| FixedRate::from_str(text));
+        let config = PriceNotifierConfig {
+            fixed: fixed.collect::<Result<_, _>>()?,
+            sources: price.sources()?,
+            poll_every: Duration::from_secs(price.poll_s),
+            limits: Limits {
+                age_ms_max: price.age_ms_max,
+                spread_bps_max: price.spread_bps_max,
+            },
+            agreed_age_ms_max: u64::from(
+                self.genesis
+                    .policy
+                    .as_ref()
+                    .map_or(0, |it| it.price_age_ms_max),
+            ),
+        };
+        Ok(exchange_rates::start(self.common.clone(), config)?)
+    }
+
+    /// Where the genesis allows payouts.
+    fn payout(&self) -> Result<Option<Running>, WorkersError> {
+        if self.genesis.payouts.is_none() {
+            return Ok(None);
+        }
+        let config = PayoutConfig::new(self.backends.clone(), self.chain_genesis()?);
+        Ok(Some(payout::start(self.common.clone(), config)?))
+    }
+
+    /// Where the settings name a Lightning node.
+    fn lightning(&self) -> Result<Option<Running>, WorkersError> {
+        let genesis = &self.genesis;
+        let Some(kind) = lightning::kind(&self.config, &genesis.network)? else {
+            return Ok(None);
+        };
+        let config = invoice_worker::Config {
+            kind,
+            name: genesis.name.clone(),
+            low_sats: self.config.lightning.low_sats,
+        };
+        let started = invoice_worker::start(self.common.clone(), config);
+        Ok(Some(started.map_err(dctrl_workers::StartError::from)?))
+    }
+
+    fn chain_genesis(&self) -> Result<Hash, WorkersError> {
+        let hash = self.genesis.chain_genesis_hash.as_slice();
+        <[u8; 32]>::try_from(hash)
+            .map(Hash)
+            .map_err(|_| WorkersError::Network("chain_genesis_hash has not 32 bytes".into()))
+    }
+
+    pub(super) fn chain(&self) -> Result<Running, WorkersError> {
+        let genesis = &self.genesis;
+        let network = Network::from_str(&genesis.network)
+            .map_err(|error| WorkersError::Network(error.to_string()))?;
+        let hash = self.chain_genesis()?;
+        let mut config = ChainNotifierConfig::new(self.backends.clone(), network, hash);
+        config.cursor = Some(self.config.log.dir.join(log_folder::CURSOR));
+        Ok(chain_notifier::start(self.common.clone(), config)?)
+    }
+}
