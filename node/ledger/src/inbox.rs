@@ -126,7 +126,10 @@ impl Owner {
     #[must_use]
     pub fn is_concerned(&self, state: &dyn StateRead, topic: &str, event: &Event) -> bool {
         // Signs of life, and lists that the next one replaces.
-        if matches!(event, Event::Beacon(_) | Event::DoorList(_)) {
+        if matches!(
+            event,
+            Event::Beacon(_) | Event::DoorList(_) | Event::Allowance(_)
+        ) {
             return false;
         }
         let audience = audience_of(topic);

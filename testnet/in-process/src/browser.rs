@@ -82,8 +82,14 @@ impl Browser {
     /// Where all links of the page lead.
     #[must_use]
     pub fn links(&self) -> Vec<String> {
-        let links = self.document.find_all(|element| element.name == "a").into_iter();
-        links.filter_map(|link| link.attribute("href")).map(str::to_owned).collect()
+        let links = self
+            .document
+            .find_all(|element| element.name == "a")
+            .into_iter();
+        links
+            .filter_map(|link| link.attribute("href"))
+            .map(str::to_owned)
+            .collect()
     }
 
     /// Fills in and submits the only form that has this button and these fields.

@@ -34,8 +34,8 @@ pub struct Options {
     pub settings: String,
     /// The protocol version that it is founded with.
     pub protocol_version: u32,
-/// Without bitcoin there are no copayers, and `A1` costs 1.50 euros.
-pub has_bitcoin: bool,
+    /// Without bitcoin there are no copayers, and `A1` costs 1.50 euros.
+    pub has_bitcoin: bool,
 }
 
 impl Default for Options {
@@ -43,7 +43,8 @@ impl Default for Options {
         Self {
             nodes: 1,
             settings: String::new(),
-            protocol_version: NEWEST, has_bitcoin: true,
+            protocol_version: NEWEST,
+            has_bitcoin: true,
         }
     }
 }
@@ -124,7 +125,11 @@ impl Federation {
         wait_until("a node to be ready", || {
             self.nodes.iter_mut().for_each(Node::assert_running);
             let status = rest.try_get("status")?.json();
-            let is_ready = if status["network"] == "" { status["final_height"].as_u64() > Some(0) } else { status["chain_tip"].is_object() && status["rates"][0].is_object() };
+            let is_ready = if status["network"] == "" {
+                status["final_height"].as_u64() > Some(0)
+            } else {
+                status["chain_tip"].is_object() && status["rates"][0].is_object()
+            };
             is_ready.then_some(()).ok_or_else(|| status.to_string())
         });
     }
@@ -172,7 +177,9 @@ impl Federation {
 
     /// The address of the simulated chain.
     #[must_use]
-    pub fn chain_url(&self) -> String { format!("http://127.0.0.1:{}", self.ports.base() + CHAIN_PORT) }
+    pub fn chain_url(&self) -> String {
+        format!("http://127.0.0.1:{}", self.ports.base() + CHAIN_PORT)
+    }
 
     /// The federation's operator.
     #[must_use]
@@ -315,7 +322,13 @@ impl Drop for Federation {
 /// Runs `dctrl testnet init`, and returns the federation's id.
 fn create_files(folder: &Path, options: &Options, base_port: u16) -> [u8; 32] {
     let line = format!(
-        "testnet init --dir ./ --nodes {} --base-port {base_port}{}", options.nodes, if options.has_bitcoin { "" } else { " --no-bitcoin" }
+        "testnet init --dir ./ --nodes {} --base-port {base_port}{}",
+        options.nodes,
+        if options.has_bitcoin {
+            ""
+        } else {
+            " --no-bitcoin"
+        }
     );
     let _ = user::run(folder, &line, &[]).success();
     let file = folder.join("genesis.json");

@@ -63,8 +63,8 @@ pub struct Options {
     pub nodes: u16,
     /// Where bitcoin comes from.
     pub chain: ChainKind,
-/// Whether it has a wallet, a chain and an exchange rate at all.
-pub has_bitcoin: bool,
+    /// Whether it has a wallet, a chain and an exchange rate at all.
+    pub has_bitcoin: bool,
     /// Largest price sold on an unconfirmed payment, satoshi.
     pub zero_conf_sats_max: u64,
     /// How long an unconfirmed payment must have been seen, milliseconds; the
@@ -78,7 +78,9 @@ impl Default for Options {
     fn default() -> Self {
         Self {
             nodes: 4,
-            chain: ChainKind::Simulated, has_bitcoin: true, zero_conf_sats_max: 0,
+            chain: ChainKind::Simulated,
+            has_bitcoin: true,
+            zero_conf_sats_max: 0,
             zero_conf_wait_ms: None,
             bitcoind: None,
         }
@@ -132,7 +134,8 @@ impl Federation {
             arguments.extend(["--zero-conf-wait-ms".into(), wait_ms.to_string().into()]);
         }
         arguments.extend((!options.has_bitcoin).then(|| "--no-bitcoin".into()));
- if options.chain == ChainKind::Bitcoind { arguments.extend(chain::init_arguments(dir, base_port));
+        if options.chain == ChainKind::Bitcoind {
+            arguments.extend(chain::init_arguments(dir, base_port));
         }
         let said = Cli::new(programs.cli()).run(&arguments).await?;
         said.ok().context("`dctrl testnet init` refused")?;
@@ -173,7 +176,10 @@ impl Federation {
     /// # Errors
     /// If one of them does not come up.
     pub async fn start_with(&mut self, agent_environment: &[(&str, &str)]) -> Result<()> {
-        if self.options.has_bitcoin { self.start_chain().await?; } for node in 0..self.len() {
+        if self.options.has_bitcoin {
+            self.start_chain().await?;
+        }
+        for node in 0..self.len() {
             self.start_node(node)?;
         }
         self.nodes_ready().await?;

@@ -70,8 +70,8 @@ pub enum Name {
     /// A fob opens, also with the network down, and pays. Twins: a blocked fob; a list that is too old
     Door,
     /// Without bitcoin: scan, tap, pay from a balance in euros, undo. Twin: the internet is down for an hour
- Fridge,
-/// Coins buy; pick list, count, fill. Twins: fewer than expected; a driver dies; a warm fridge
+    Fridge,
+    /// Coins buy; pick list, count, fill. Twins: fewer than expected; a driver dies; a warm fridge
     Restock,
     /// A contract's shares become a payout, signed with Electrum and `dctrl`. Twin: a changed PSBT
     Split,
@@ -155,7 +155,10 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
         return Ok(end(&story, &arguments, name, gone, studio.seen()));
     }
     story.step("Making a federation of 4 operators");
-    let mut options = Options { has_bitcoin: name != Name::Fridge, ..Options::default() };
+    let mut options = Options {
+        has_bitcoin: name != Name::Fridge,
+        ..Options::default()
+    };
     if name == Name::Lightning {
         options.chain = ChainKind::Bitcoind;
     }
@@ -240,7 +243,7 @@ async fn with_pages(name: Name, stage: Stage<'_>) -> Result<Value> {
         (_, Some(mailbox)) => sign_in::go(stage, mailbox).await,
         (Name::Kiosk, _) => kiosk::go(stage).await,
         (Name::Fridge, _) => fridge::go(stage).await,
-(Name::Door, _) => door::go(stage).await,
+        (Name::Door, _) => door::go(stage).await,
         (Name::Restock, _) => restock::go(stage).await,
         (Name::Split, _) => split::go(stage).await,
         (Name::Chores, _) => chores::go(stage).await,

@@ -60,8 +60,8 @@ pub(crate) fn reduced(raw: &Transaction) -> dctrl_bitcoin::Transaction {
 
 /// One address of the wallet.
 pub(crate) struct Leaf {
- pub(crate) threshold: usize,
- /// By copayer.
+    pub(crate) threshold: usize,
+    /// By copayer.
     pub(crate) secrets: Vec<SecretKey>,
     pub(crate) keys: Vec<PublicKey>,
     /// The witness script.
@@ -78,8 +78,8 @@ pub(crate) struct Keys {
     /// With its checksum.
     pub(crate) descriptor: String,
     chains: Vec<[Xpriv; 2]>,
-/// The wallet that this one has replaced, which keeps the indexes below these, by chain.
-earlier: Option<(Rc<Keys>, [u32; 2])>,
+    /// The wallet that this one has replaced, which keeps the indexes below these, by chain.
+    earlier: Option<(Rc<Keys>, [u32; 2])>,
     leaves: RefCell<BTreeMap<(u32, u32), Rc<Leaf>>>,
 }
 
@@ -95,7 +95,8 @@ impl Keys {
         let path = DerivationPath::from_str(ACCOUNT).expect("a path");
         let (mut fingerprints, mut chains, mut texts) = (Vec::new(), Vec::new(), Vec::new());
         for number in 0..copayers {
-            let byte = u8::try_from(number + 1 + number.min(1) * generation * copayers).expect("few copayers");
+            let byte = u8::try_from(number + 1 + number.min(1) * generation * copayers)
+                .expect("few copayers");
             let master = Xpriv::new_master(Network::Regtest, &[byte; 32]).expect("a seed");
             let account = master.derive_priv(&curve, &path).expect("a key");
             let child = |chain| {
@@ -115,21 +116,34 @@ impl Keys {
             threshold,
             fingerprints,
             descriptor: format!("{text}#{sum}"),
-            chains, earlier: None, leaves: RefCell::default(), } }
+            chains,
+            earlier: None,
+            leaves: RefCell::default(),
+        }
+    }
 
     /// The same wallet once it has replaced `earlier`, at these indexes.
     pub(crate) fn after(self, earlier: Rc<Self>, ends: [u32; 2]) -> Self {
-        Self { earlier: Some((earlier, ends)), ..self }
+        Self {
+            earlier: Some((earlier, ends)),
+            ..self
+        }
     }
 
     /// Whether a copayer has, or had, the key with this fingerprint.
     pub(crate) fn is_theirs(&self, copayer: usize, print: &[u8]) -> bool {
-        self.fingerprints[copayer] == print || self.earlier.iter().any(|(keys, _)| keys.is_theirs(copayer, print))
+        self.fingerprints[copayer] == print
+            || self
+                .earlier
+                .iter()
+                .any(|(keys, _)| keys.is_theirs(copayer, print))
     }
 
     /// The address of a chain with an index.
     pub(crate) fn leaf(&self, chain: u32, index: u32) -> Rc<Leaf> {
-        if let Some((earlier, ends)) = &self.earlier && index < ends[usize::from(chain == CHANGE)] {
+        if let Some((earlier, ends)) = &self.earlier
+            && index < ends[usize::from(chain == CHANGE)]
+        {
             return earlier.leaf(chain, index);
         }
         if let Some(leaf) = self.leaves.borrow().get(&(chain, index)) {
@@ -156,7 +170,9 @@ impl Keys {
             .push_int(number(sorted.len()))
             .push_opcode(OP_CHECKMULTISIG)
             .into_script();
-        let leaf = Rc::new(Leaf { threshold: self.threshold, secrets,
+        let leaf = Rc::new(Leaf {
+            threshold: self.threshold,
+            secrets,
             keys,
             output: script.to_p2wsh(),
             script,
@@ -199,8 +215,7 @@ impl Keys {
     pub(crate) fn spent_of(&self, psbt: &Psbt, input: usize, copayer: usize) -> Option<Spent> {
         let described = &psbt.inputs[input];
         let mut sources = described.bip32_derivation.values();
-        let (_, path) =
-            sources.find(|(print, _)| self.is_theirs(copayer, print.as_bytes()))?;
+        let (_, path) = sources.find(|(print, _)| self.is_theirs(copayer, print.as_bytes()))?;
         let mut steps = path.into_iter().rev().map(|step| u32::from(*step));
         let (index, chain) = (steps.next()?, steps.next()?);
         Some(Spent {

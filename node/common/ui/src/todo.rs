@@ -90,8 +90,8 @@ pub trait Source {
     type Error;
 
     /// The federation's genesis, if it is at hand.
- fn genesis(&self) -> Option<&dctrl_proto::v1::Genesis>;
-/// The node's status.
+    fn genesis(&self) -> Option<&dctrl_proto::v1::Genesis>;
+    /// The node's status.
     async fn status(&self) -> Result<Status, Self::Error>;
     /// The records of [`TOPICS`], and at least the person's own sites and offers.
     async fn records(&self) -> Result<Vec<Event>, Self::Error>;

@@ -161,7 +161,7 @@ pub fn report(state: &dyn StateRead, request: GetReportRequest) -> Result<Report
         ReportKind::Settlement => return refuse("Settlement is of the whole federation."),
         ReportKind::Unspecified => {
             return refuse(
-                "Name income, members, balances, aging, groups, stock, cash, chores, settlement or books.",
+                "Name income, members, balances, aging, groups, stock, cash, chores or settlement.",
             );
         }
     };

@@ -129,10 +129,13 @@ fn undo(scope: &mut Scope<'_>, sale: Sale, by_id: &MemberId) {
         .postings
         .iter_mut()
         .for_each(|posting| posting.amount = -posting.amount);
-    let [own, deposits] = [books::MEMBERS, books::DEPOSITS].map(|kind| named(kind, &entry.member_id));
+    let [own, deposits] =
+        [books::MEMBERS, books::DEPOSITS].map(|kind| named(kind, &entry.member_id));
     let held = -journal::balance(scope, &entry.site_id, &entry.currency, &deposits);
     let paid_back = (entry.debit(books::DEPOSITS) - held).max(0);
-    entry.postings.extend(journal::transfer(&own, &deposits, paid_back));
+    entry
+        .postings
+        .extend(journal::transfer(&own, &deposits, paid_back));
     let entry = journal::post(scope, entry);
     baskets::move_stock(scope, &entry.machine_id, &entry.lines, true);
     save(

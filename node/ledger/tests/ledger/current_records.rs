@@ -29,8 +29,10 @@ pub(crate) fn all(state: &dyn StateRead, topics: &[&str], events: usize) -> Vec<
 pub(crate) fn fold<'b>(known: &mut Known, bodies: impl IntoIterator<Item = &'b BusBody>) {
     for body in bodies {
         let event = body.event.clone().expect("a body has its event");
-        // A question to a machine does not last.
-        if body.topic.starts_with("machine.") && matches!(event, Event::Invoice(_)) {
+        // A question to a machine does not last, and neither does its copy of the rules.
+        if body.topic.starts_with("machine.")
+            && matches!(event, Event::Invoice(_) | Event::Rules(_))
+        {
             continue;
         }
         let Some(name) = name(&event) else {
@@ -51,6 +53,8 @@ fn name(event: &Event) -> Option<String> {
         | Event::Report(_)
         | Event::Door(_)
         | Event::DoorList(_)
+        | Event::Allowance(_)
+        | Event::Sale(_)
         | Event::Change(_)
         | Event::Block(_)
         | Event::Evidence(_) => return None,
@@ -89,6 +93,9 @@ fn name(event: &Event) -> Option<String> {
         Event::Proposal(it) => hex::encode(it.proposal?.digest),
         Event::Tab(it) => it.tab?.tab?.member_id.into(),
         Event::TopUp(it) => it.top_up?.address_index.to_string(),
+        Event::AccountTerms(it) => it.site_id.into(),
+        Event::Account(it) => format!("{}/{}", it.site_id, it.member_id),
+        Event::SiteEntry(it) => format!("{}/{}", it.site_id, it.number),
         // The topic says which.
         Event::Rules(_) | Event::Machine(_) | Event::Rate(_) | Event::Tip(_) | Event::Roster(_) => {
             String::new()

@@ -33,7 +33,10 @@ fn change(copayers: [(&str, u8); 3]) -> WalletChange {
         fingerprint: master(number).fingerprint(&curve).to_bytes().into(),
     }));
     WalletChange {
-        descriptor: text.parse::<miniscript::Descriptor<miniscript::DescriptorPublicKey>>().unwrap().to_string(),
+        descriptor: text
+            .parse::<miniscript::Descriptor<miniscript::DescriptorPublicKey>>()
+            .unwrap()
+            .to_string(),
         network: "regtest".into(),
         payouts: Some(rules),
     }

@@ -23,7 +23,9 @@ use crate::common::{
 impl Source for CurrentUser {
     type Error = Refusal;
 
-fn genesis(&self) -> Option<&dctrl_proto::v1::Genesis> { Some(&self.site().service.gateway().identity.genesis) }
+    fn genesis(&self) -> Option<&dctrl_proto::v1::Genesis> {
+        Some(&self.site().service.gateway().identity.genesis)
+    }
 
     async fn status(&self) -> Result<Status, Refusal> {
         self.call(GetStatusRequest {}, |api, it| api.get_status(it))

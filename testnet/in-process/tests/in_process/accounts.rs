@@ -7,7 +7,10 @@ use dctrl_proto::calendar::Zone;
 use crate::club::start_club;
 
 fn balance(federation: &Federation, member: &str) -> serde_json::Value {
-    federation.operator().json(&format!("accounts statement alpha {member}"))["accounts"][0]["balance"].take()
+    federation
+        .operator()
+        .json(&format!("accounts statement alpha {member}"))["accounts"][0]["balance"]
+        .take()
 }
 
 #[test]
@@ -15,20 +18,42 @@ fn cash_is_paid_in_corrected_and_spent_at_a_machine() {
     let federation = start_club();
     let (operator, alice) = (federation.operator(), federation.user("alice"));
     let mut admin = operator.browser();
-    admin.open("/desk/settings").follow("Balances").submit("Switch on", &[("Credit limit", "5")]);
-    admin.follow("Alice").submit("Pay in or out", &[("Amount", "1.000")]).assert_shows("1000");
-    admin.open("/desk/balances/alice").submit("Pay in or out", &[("Amount", "20,00 €")]);
-    admin.submit("Correct the balance", &[("Amount of", "1.5"), ("Subtract", "yes"), ("Reason", "<b>counted twice")]);
+    admin
+        .open("/desk/settings")
+        .follow("Balances")
+        .submit("Switch on", &[("Credit limit", "5")]);
+    admin
+        .follow("Alice")
+        .submit("Pay in or out", &[("Amount", "1.000")])
+        .assert_shows("1000");
+    admin
+        .open("/desk/balances/alice")
+        .submit("Pay in or out", &[("Amount", "20,00 €")]);
+    admin.submit(
+        "Correct the balance",
+        &[
+            ("Amount of", "1.5"),
+            ("Subtract", "yes"),
+            ("Reason", "<b>counted twice"),
+        ],
+    );
     let machine = federation.start_machine();
     let mut phone = alice.browser();
     snapshot!("me_with_balance", phone.open("/me"));
     alice.cli("accounts buy alice --machine m1 --slot A2");
     operator.wait_for("accounts list alpha", "€16.00");
-    dctrl_in_process::wait_until("the pulse", || (machine.pulses() == 1).then_some(()).ok_or_else(String::new));
+    dctrl_in_process::wait_until("the pulse", || {
+        (machine.pulses() == 1)
+            .then_some(())
+            .ok_or_else(String::new)
+    });
     snapshot!("me_balance", phone.open("/me/balance/alpha"));
     snapshot!("admin_statement", admin.reload());
     snapshot!("admin_balances", admin.open("/desk/balances"));
-    snapshot!("cli_accounts", operator.transcript(&["accounts list alpha", "accounts statement alpha alice"]));
+    snapshot!(
+        "cli_accounts",
+        operator.transcript(&["accounts list alpha", "accounts statement alpha alice"])
+    );
     assert_eq!(phone.open("/desk/balances/carla").response().status, 403);
     federation.assert_consistent();
 }
@@ -38,26 +63,41 @@ fn opening_balances_are_imported_once_and_a_transfer_tops_up() {
     let federation = start_club();
     let operator = federation.operator();
     operator.cli("accounts set alpha --currency EUR");
-    federation.write("list.csv", "id;name;plan;balance\ndora;Dora Dahl;Full;-3,20\nemil;Emil Roth;Full;12,50 €\n");
+    federation.write(
+        "list.csv",
+        "id;name;plan;balance\ndora;Dora Dahl;Full;-3,20\nemil;Emil Roth;Full;12,50 €\n",
+    );
     for _ in 0..2 {
         operator.cli("members import alpha ./list.csv --yes");
     }
-    assert_eq!([balance(&federation, "dora"), balance(&federation, "emil")], [-320, 1_250]);
+    assert_eq!(
+        [balance(&federation, "dora"), balance(&federation, "emil")],
+        [-320, 1_250]
+    );
 
     let reference = federation_reference(&federation);
     let day = Zone::default().day(now_ms()).plus(-2);
-    let statement = format!("Buchungstag;Name;Verwendungszweck;Betrag\n{day};C. Weiss;{reference};30,00\n");
+    let statement =
+        format!("Buchungstag;Name;Verwendungszweck;Betrag\n{day};C. Weiss;{reference};30,00\n");
     let mut admin = operator.browser();
-    admin.open("/desk/bank").upload("Upload and check", &[], "bank.csv", &*statement).submit("Book the payments", &[]);
-    admin.upload("Upload and check", &[], "bank.csv", &*statement).assert_shows("Booked before: 1");
+    admin
+        .open("/desk/bank")
+        .upload("Upload and check", &[], "bank.csv", &*statement)
+        .submit("Book the payments", &[]);
+    admin
+        .upload("Upload and check", &[], "bank.csv", &*statement)
+        .assert_shows("Booked before: 1");
     assert_eq!(balance(&federation, "carla"), 3_000);
-    admin.open("/desk/balances/carla").submit("Pay dues from the balance", &[]);
+    admin
+        .open("/desk/balances/carla")
+        .submit("Pay dues from the balance", &[]);
     assert_eq!(balance(&federation, "carla"), 650);
 }
 
 /// What Carla writes on a transfer that tops up her balance.
 fn federation_reference(federation: &Federation) -> String {
-    let reply: dctrl_proto::v1::MembershipReply = serde_json::from_value(federation.operator().json("dues show carla")).unwrap();
+    let reply: dctrl_proto::v1::MembershipReply =
+        serde_json::from_value(federation.operator().json("dues show carla")).unwrap();
     reply.view.unwrap().membership.unwrap().top_up_reference()
 }
 
@@ -71,7 +111,13 @@ fn a_member_pays_at_the_fridge_by_phone_and_is_told_of_a_low_balance() {
     let _fridge = federation.start_machine_with(&[("DCTRL_AGENT__ACTUATOR__KIND", "none")]);
     let mut phone = alice.browser();
     snapshot!("me_fridge", phone.open("/me/fridge/m1"));
-    phone.submit("Show the total", &[("Soldering kit", "2")]).submit("Pay €5.00", &[]).assert_shows("€2.00");
-    snapshot!("email_low_balance", federation.mailbox().take("alice@example.org", "balance"));
+    phone
+        .submit("Show the total", &[("Soldering kit", "2")])
+        .submit("Pay €5.00", &[])
+        .assert_shows("€2.00");
+    snapshot!(
+        "email_low_balance",
+        federation.mailbox().take("alice@example.org", "balance")
+    );
     phone.submit("Undo", &[]).assert_shows("€7.00");
 }

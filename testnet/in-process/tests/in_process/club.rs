@@ -16,7 +16,9 @@ pub(crate) fn time_zone() -> &'static str {
 }
 
 /// The site `alpha` as a club with one plan, of which Carla is a member.
-pub(crate) fn start_club() -> Federation { found_club(Federation::start()) }
+pub(crate) fn start_club() -> Federation {
+    found_club(Federation::start())
+}
 
 pub(crate) fn found_club(federation: Federation) -> Federation {
     federation.add_site();

@@ -12,9 +12,16 @@ use crate::club::found_club;
 const MAY_MENTION: [&str; 2] = ["/desk/wallet", "/api"];
 
 fn mentions(name: &str, text: &str) -> Vec<String> {
-    let words = Regex::new(r"(?i)bitcoin|\b(sats?|btc|lightning|copayers?|wallets?|payouts?|tabs?|exchange rates?)\b").unwrap();
-    let lines = text.lines().filter(|line| words.is_match(line) && !line.contains("/desk/wallet"));
-    lines.map(|line| format!("{name}: {}", line.trim())).collect()
+    let words = Regex::new(
+        r"(?i)bitcoin|\b(sats?|btc|lightning|copayers?|wallets?|payouts?|tabs?|exchange rates?)\b",
+    )
+    .unwrap();
+    let lines = text
+        .lines()
+        .filter(|line| words.is_match(line) && !line.contains("/desk/wallet"));
+    lines
+        .map(|line| format!("{name}: {}", line.trim()))
+        .collect()
 }
 
 /// Follows every link, and returns the lines that mention bitcoin.
@@ -22,7 +29,9 @@ fn crawl(mut browser: Browser, start: &[&str]) -> Vec<String> {
     let mut paths: Vec<String> = start.iter().map(|path| (*path).to_owned()).collect();
     let (mut seen, mut found) = (BTreeSet::new(), Vec::new());
     while let Some(path) = paths.pop() {
-        let is_other = !path.starts_with('/') || path.contains("format=") || MAY_MENTION.iter().any(|it| path.starts_with(it));
+        let is_other = !path.starts_with('/')
+            || path.contains("format=")
+            || MAY_MENTION.iter().any(|it| path.starts_with(it));
         if is_other || !seen.insert(path.clone()) {
             continue;
         }
@@ -38,7 +47,10 @@ fn crawl(mut browser: Browser, start: &[&str]) -> Vec<String> {
 
 #[test]
 fn no_page_email_or_alert_mentions_bitcoin() {
-    let federation = found_club(Federation::start_with(&Options { has_bitcoin: false, ..Options::default() }));
+    let federation = found_club(Federation::start_with(&Options {
+        has_bitcoin: false,
+        ..Options::default()
+    }));
     let (operator, alice) = (federation.operator(), federation.user("alice"));
     operator.cli("accounts set alpha --currency EUR");
     operator.cli("accounts deposit alpha alice 7");

@@ -133,6 +133,7 @@ impl Campaign {
 
     async fn open(&self, programs: Programs, folder: &Path) -> Result<Stage> {
         let options = Options {
+            has_bitcoin: true,
             nodes: u16::try_from(self.plan.nodes).context("too many nodes")?,
             chain: ChainKind::Simulated,
             zero_conf_sats_max: self.manifest.zero_conf_sats_max,

@@ -124,6 +124,7 @@ async fn campaign(
 ) -> Result<Value> {
     let begun = Instant::now();
     let options = Options {
+        has_bitcoin: true,
         nodes: arguments.nodes,
         chain: ChainKind::Simulated,
         zero_conf_sats_max: ZERO_CONF_SATS,

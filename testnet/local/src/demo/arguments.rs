@@ -62,6 +62,7 @@ impl Arguments {
 
     pub(super) fn options(&self) -> Options {
         Options {
+            has_bitcoin: true,
             nodes: self.nodes,
             chain: self.chain,
             zero_conf_sats_max: ZERO_CONF_SATS_MAX,

@@ -24,10 +24,21 @@ struct Fridge<'b> {
 }
 
 pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
-    let Stage { federation, studio, story } = stage;
+    let Stage {
+        federation,
+        studio,
+        story,
+    } = stage;
     let home = &federation.pages_url(0);
     story.step("The operator switches balances on, and Alice hands over €20");
-    run(federation, &["decisions propose-site alpha --operator operator", "sites grant alpha alice --role member"]).await?;
+    run(
+        federation,
+        &[
+            "decisions propose-site alpha --operator operator",
+            "sites grant alpha alice --role member",
+        ],
+    )
+    .await?;
     let board = sign_in(federation, studio, LAPTOP, "operator").await?;
     open_accounts(&board, home).await?;
     let mut fridge = Fridge::fit(federation, studio.browser(KIOSK).await?).await?;
@@ -38,7 +49,9 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     fridge.teach(&board, home).await?;
     story.step("She pays with her phone, and brings the empty bottle back");
     let phone = studio.browser(PHONE).await?;
-    phone.open(&federation.sign_in_link(0, "alice").await?).await?;
+    phone
+        .open(&federation.sign_in_link(0, "alice").await?)
+        .await?;
     phone.press("Sign in").await?;
     phone.shows("My balance").await?;
     fridge.pay_by_phone(&phone).await?;
@@ -54,7 +67,11 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     fridge.take(&[MATE], "€1.65").await?;
     fridge.pay("balance is now").await?;
     let statement = booked(federation, 1_355).await?;
-    let offline = statement.entries.iter().filter(|it| it.sold_offline_ms > 0).count();
+    let offline = statement
+        .entries
+        .iter()
+        .filter(|it| it.sold_offline_ms > 0)
+        .count();
     ensure!(offline == 2, "{offline} offline sales were booked, of 2");
     let slots = federation.client()?.machine("fridge").await?.slots;
     ensure!(slots[0].stock == 16, "4 of 20 bottles were sold: {slots:?}");
@@ -80,7 +97,9 @@ async fn open_accounts(board: &Browser<'_>, home: &str) -> Result<()> {
     board.open(&format!("{home}desk/settings")).await?;
     board.press("Balances").await?;
     board.press("Switch on balances").await?;
-    board.enter(&[("Offline allowance", "4,00"), ("Low balance", "3")]).await?;
+    board
+        .enter(&[("Offline allowance", "4,00"), ("Low balance", "3")])
+        .await?;
     board.check_page("fridge-switch-on").await?;
     board.press("Switch on").await?;
     board.read("#done").await?;
@@ -94,7 +113,12 @@ async fn open_accounts(board: &Browser<'_>, home: &str) -> Result<()> {
 /// Waits until Alice has this balance, and returns her statement.
 async fn booked(federation: &Federation, cents: i64) -> Result<AccountList> {
     until(LIMIT, format!("a balance of {cents} cents"), async || {
-        let list: AccountList = serde_json::from_value(federation.cli().line("accounts statement alpha alice").await?)?;
+        let list: AccountList = serde_json::from_value(
+            federation
+                .cli()
+                .line("accounts statement alpha alice")
+                .await?,
+        )?;
         let balance = list.accounts.first().context("no account")?.balance;
         ensure!(balance == cents, "it is {balance}");
         Ok(Some(list))
@@ -110,20 +134,32 @@ impl<'b> Fridge<'b> {
             federation.pages_url(0)
         );
         let mut outpost = Outpost::fit(federation, "fridge", &settings).await?;
-        run(federation, &[
-            "key new fob.key",
-            &format!("fobs add alice {FOB} --site alpha --fob-key fob.key"),
-            &format!("products packaging club-mate --barcode {MATE} --deposit EUR:0.15"),
-            "slots set fridge 1 --product club-mate --capacity 40",
-            "slots set fridge 2 --product cookies --capacity 40",
-            "slots restock fridge 1 --added 20",
-        ]).await?;
-        let (reader, scanner) = (Wire::lay(&outpost.dir.join("reader"))?, Wire::lay(&outpost.dir.join("scanner"))?);
+        run(
+            federation,
+            &[
+                "key new fob.key",
+                &format!("fobs add alice {FOB} --site alpha --fob-key fob.key"),
+                &format!("products packaging club-mate --barcode {MATE} --deposit EUR:0.15"),
+                "slots set fridge 1 --product club-mate --capacity 40",
+                "slots set fridge 2 --product cookies --capacity 40",
+                "slots restock fridge 1 --added 20",
+            ],
+        )
+        .await?;
+        let (reader, scanner) = (
+            Wire::lay(&outpost.dir.join("reader"))?,
+            Wire::lay(&outpost.dir.join("scanner"))?,
+        );
         outpost.start()?;
         prints(federation, "machines list", "fridge: reader-2 works").await?;
         screen.open_until(&outpost.screen_url, "Club-Mate").await?;
         screen.check_page("fridge-empty-basket").await?;
-        Ok(Self { outpost, reader, scanner, screen })
+        Ok(Self {
+            outpost,
+            reader,
+            scanner,
+            screen,
+        })
     }
 
     async fn take(&self, barcodes: &[&str], total: &str) -> Result<()> {
@@ -157,7 +193,9 @@ impl<'b> Fridge<'b> {
     async fn teach(&self, board: &Browser<'_>, home: &str) -> Result<()> {
         self.scanner.tap(COOKIES).await?;
         self.screen.shows("This barcode is not known yet").await?;
-        board.open_until(&format!("{home}desk"), "unknown barcode").await?;
+        board
+            .open_until(&format!("{home}desk"), "unknown barcode")
+            .await?;
         board.check_page("fridge-to-do").await?;
         board.open(&format!("{home}desk/machines/fridge")).await?;
         board.check_page("fridge-machine").await?;
@@ -186,7 +224,9 @@ impl<'b> Fridge<'b> {
 
     async fn power_cut(&mut self, hours: u64) -> Result<()> {
         self.outpost.power_cut(Some(hours))?;
-        self.screen.open_until(&self.outpost.screen_url, "Club-Mate").await
+        self.screen
+            .open_until(&self.outpost.screen_url, "Club-Mate")
+            .await
     }
 
     /// Sells two bottles. Returns what it says to a stranger, and about a third bottle.

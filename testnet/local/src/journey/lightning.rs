@@ -89,8 +89,8 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     dues(federation, lightning, &admin_browser).await?;
     admin_browser.close().await?;
     story.step("The machine becomes a fridge, and a guest pays for two cans at once");
- let basket_sats = basket(federation, lightning, studio).await?;
- story.step("The operator closes the channel, and takes the coins out");
+    let basket_sats = basket(federation, lightning, studio).await?;
+    story.step("The operator closes the channel, and takes the coins out");
     close(federation, lightning).await?;
     Ok(json!({
         "payment_to_pin_p50_ms": times[TIMED / 2], "payment_to_pin_ms": times, "tap_to_qr_ms": tap_to_qr_ms,
@@ -100,18 +100,29 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
 }
 
 /// Returns what the guest has paid.
-async fn basket(federation: &mut Federation, lightning: &Lightning, studio: &super::Studio) -> Result<Value> {
+async fn basket(
+    federation: &mut Federation,
+    lightning: &Lightning,
+    studio: &super::Studio,
+) -> Result<Value> {
     federation.start_agent(&[("DCTRL_AGENT__ACTUATOR__KIND", "none")])?;
     let screen = studio.browser(KIOSK).await?;
-    screen.open_until(&federation.screen_url(), "Scan a barcode").await?;
+    screen
+        .open_until(&federation.screen_url(), "Scan a barcode")
+        .await?;
     federation.sells().await?;
     for total in ["1,500 sats", "3,000 sats"] {
         screen.touch(&slot()).await?;
         screen.shows(total).await?;
     }
-    screen.touch_until("#bitcoin", "svg.qr[aria-label*=pay]").await?;
+    screen
+        .touch_until("#bitcoin", "svg.qr[aria-label*=pay]")
+        .await?;
     screen.check_page("lightning-fridge").await?;
-    let mut paid = lightning.wallet.run(&["pay", &screen.scan().await?]).await?;
+    let mut paid = lightning
+        .wallet
+        .run(&["pay", &screen.scan().await?])
+        .await?;
     screen.read(".mark.take").await?;
     screen.close().await?;
     Ok(paid["payment"]["sats"].take())

@@ -30,11 +30,16 @@ impl Outpost {
         fs::create_dir(&dir)?;
         let (mut relays, mut dial) = (Relays::new(0, Ipv4Addr::LOCALHOST), Vec::new());
         for port in (0..4).flat_map(|node| federation.node_ports(node)) {
-            let relay = relays.open(LINK, (Ipv4Addr::LOCALHOST, port).into()).await?;
+            let relay = relays
+                .open(LINK, (Ipv4Addr::LOCALHOST, port).into())
+                .await?;
             dial.push(format!("tcp://127.0.0.1:{port}=tcp://127.0.0.1:{relay}"));
         }
         // Of the second node's ports, the last is free.
-        let (screen, clock) = (format!("127.0.0.1:{}", federation.base_port() + 19), dir.join("battery"));
+        let (screen, clock) = (
+            format!("127.0.0.1:{}", federation.base_port() + 19),
+            dir.join("battery"),
+        );
         let settings = format!(
             "genesis = '../genesis.json'\nkey = '../{id}.key'\nmachine = '{id}'\njournal = 'journal'\n\
              fob_key = '../fob.key'\ndial = {dial:?}\nheartbeat_s = 3\n\
@@ -42,18 +47,35 @@ impl Outpost {
         );
         fs::write(dir.join("agent.toml"), settings)?;
         fs::write(clock, (now_ms() / 1000).to_string())?;
-        Ok(Self { dir, screen_url: format!("http://{screen}/"), program: federation.programs().agent(), agent: None, relays })
+        Ok(Self {
+            dir,
+            screen_url: format!("http://{screen}/"),
+            program: federation.programs().agent(),
+            agent: None,
+            relays,
+        })
     }
 
     pub(super) fn start(&mut self) -> Result<()> {
         let mut command = Command::new(&self.program);
         command.arg("--config").arg(self.dir.join("agent.toml"));
-        self.agent = Some(Process::start("second agent", &command, &self.dir.join("agent.log"))?);
+        self.agent = Some(Process::start(
+            "second agent",
+            &command,
+            &self.dir.join("agent.log"),
+        )?);
         Ok(())
     }
 
     pub(super) fn network(&self, works: bool) {
-        self.relays.set(LINK, Weather::closed(if works { LinkState::Open } else { LinkState::Refused }));
+        self.relays.set(
+            LINK,
+            Weather::closed(if works {
+                LinkState::Open
+            } else {
+                LinkState::Refused
+            }),
+        );
     }
 
     /// This computer does not boot anew, so the agent's last mark is made one of another boot. The

@@ -52,7 +52,8 @@ pub(super) fn club() -> Club {
 }
 
 impl Ledger {
-    pub(super) fn new(has_bitcoin: bool) -> Result<Self> { let mut genesis = Genesis {
+    pub(super) fn new(has_bitcoin: bool) -> Result<Self> {
+        let mut genesis = Genesis {
             policy: Some(Policy {
                 price_age_ms_max: HOUR_MS.try_into()?,
                 ..policy()
@@ -65,7 +66,11 @@ impl Ledger {
             ..bare(vec![member("operator".into(), Party::Operator, "operator")])
         };
         if !has_bitcoin {
-            (genesis.descriptor, genesis.network, genesis.chain_genesis_hash) = Default::default();
+            (
+                genesis.descriptor,
+                genesis.network,
+                genesis.chain_genesis_hash,
+            ) = Default::default();
         }
         let mut state = MemoryState::default();
         state.apply(

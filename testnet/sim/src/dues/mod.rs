@@ -27,7 +27,8 @@ pub type Counts = BTreeMap<&'static str, u64>;
 ///
 /// # Errors
 /// The first thing that is wrong.
-pub fn run(seed: u64, years: u64, members: usize, has_bitcoin: bool) -> Result<Counts> { let mut world = world::World::new(seed, members, has_bitcoin)?;
+pub fn run(seed: u64, years: u64, members: usize, has_bitcoin: bool) -> Result<Counts> {
+    let mut world = world::World::new(seed, members, has_bitcoin)?;
     let hours = years * 8_766;
     world.live(hours / 2, true)?;
     let reports = world.ledger.reports(0)?;
@@ -49,7 +50,15 @@ mod tests {
     #[test]
     fn in_a_rough_year_nobody_is_locked_wrongly_and_the_books_are_exact() {
         let counts = super::run(1, 1, 200, true).unwrap();
-        for what in ["locks", "locks_held_back", "unlocks", "reopened", "part_payments", "quorum_outages", "locked_in_the_end"] {
+        for what in [
+            "locks",
+            "locks_held_back",
+            "unlocks",
+            "reopened",
+            "part_payments",
+            "quorum_outages",
+            "locked_in_the_end",
+        ] {
             assert!(counts[what] > 0, "{counts:?}");
         }
     }
@@ -57,7 +66,13 @@ mod tests {
     #[test]
     fn without_bitcoin_the_bank_statement_alone_locks_and_unlocks() {
         let counts = super::run(1, 1, 100, false).unwrap();
-        for what in ["locks", "unlocks", "reopened", "part_payments", "locked_in_the_end"] {
+        for what in [
+            "locks",
+            "unlocks",
+            "reopened",
+            "part_payments",
+            "locked_in_the_end",
+        ] {
             assert!(counts[what] > 0, "{counts:?}");
         }
     }

@@ -183,7 +183,8 @@ impl Truth {
         for (id, payer) in &self.payers {
             let (its, paid) = (view(id)?, payer.paid_before(today.plus(1)));
             let membership = its.membership.clone().unwrap_or_default();
-            let kept: (u64, u64) = if payer.at_bank { banked += paid;
+            let kept: (u64, u64) = if payer.at_bank {
+                banked += paid;
                 (
                     its.open.iter().map(DuesInvoice::open_amount).sum(),
                     membership.credit_amount,
@@ -226,17 +227,9 @@ impl Truth {
                 );
             }
         }
-        let booked: i64 = query::balances(&ledger.state, "asset:bitcoin")
-            .iter()
-            .map(|one| one.balance_sats.0)
-            .sum();
-        let reported = ledger.reports(0)?[0].totals[1];
-        ensure!(
-            [booked, reported] == [coins, used].map(u64::cast_signed),
-            "{booked} sats are booked of {coins}, {reported} reported of {used}"
-        );
+        check_wallet(ledger, coins, used)?;
         check_bank(ledger, banked)?;
- self.counts.extend([
+        self.counts.extend([
             ("locked_in_the_end", locked),
             ("blocks", query::meta(&ledger.state).height),
         ]);
@@ -247,8 +240,37 @@ impl Truth {
 /// The club's own books have every cent that has reached its bank account.
 fn check_bank(ledger: &Ledger, cents: u64) -> Result<()> {
     use dctrl_ledger::StateRead;
-    let row = ledger.state.get(format!("site-balance/{}/EUR/{}", super::SITE, dctrl_proto::account::books::BANK).as_bytes());
+    let row = ledger.state.get(
+        format!(
+            "site-balance/{}/EUR/{}",
+            super::SITE,
+            dctrl_proto::account::books::BANK
+        )
+        .as_bytes(),
+    );
     let booked = <i64 as prost::Message>::decode(&*row.unwrap_or_default())?;
-    ensure!(booked == cents.cast_signed(), "{booked} cents are booked of {cents}");
+    ensure!(
+        booked == cents.cast_signed(),
+        "{booked} cents are booked of {cents}"
+    );
+    Ok(())
+}
+
+/// The federation's books have every sat that was paid, and report those that have paid an invoice.
+fn check_wallet(ledger: &Ledger, coins: u64, used: u64) -> Result<()> {
+    let booked: i64 = query::balances(&ledger.state, "asset:bitcoin")
+        .iter()
+        .map(|one| one.balance_sats.0)
+        .sum();
+    let income = ledger.reports(0)?.remove(0);
+    let column = income
+        .numbers
+        .iter()
+        .position(|name| name == "dues_in_bitcoin");
+    let reported = column.map_or(0, |at| income.totals[at]);
+    ensure!(
+        [booked, reported] == [coins, used].map(u64::cast_signed),
+        "{booked} sats are booked of {coins}, {reported} reported of {used}"
+    );
     Ok(())
 }

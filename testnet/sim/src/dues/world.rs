@@ -25,7 +25,9 @@ pub(super) struct World {
     pub(super) truth: Truth,
     prng: Prng,
     zone: Zone,
-    chain: Chain, has_bitcoin: bool, hour: u64,
+    chain: Chain,
+    has_bitcoin: bool,
+    hour: u64,
     to_join: usize,
     /// By hour: who pays how many percent of what they owe then.
     plans: BTreeMap<u64, Vec<(MemberId, u64)>>,
@@ -40,7 +42,10 @@ pub(super) struct World {
 }
 
 impl World {
-    pub(super) fn new(seed: u64, members: usize, has_bitcoin: bool) -> Result<Self> { let mut world = Self { ledger: Ledger::new(has_bitcoin)?, has_bitcoin,
+    pub(super) fn new(seed: u64, members: usize, has_bitcoin: bool) -> Result<Self> {
+        let mut world = Self {
+            ledger: Ledger::new(has_bitcoin)?,
+            has_bitcoin,
             truth: Truth::default(),
             prng: Prng::new(seed),
             zone: club().clocks(),
@@ -95,7 +100,7 @@ impl World {
     }
 
     fn mishaps(&mut self) {
- let possible = &OUTAGES[..if self.has_bitcoin { OUTAGES.len() } else { 1 }];
+        let possible = &OUTAGES[..if self.has_bitcoin { OUTAGES.len() } else { 1 }];
         for (until, name) in self.away.iter_mut().zip(possible) {
             if self.prng.chance(1) {
                 let most = [6, 48, 48, 1_000][self.prng.below(4) as usize];
@@ -103,7 +108,8 @@ impl World {
                 self.truth.count(name);
             }
         }
-        if self.has_bitcoin && self.prng.chance(20) { self.truth.count("reorganisations");
+        if self.has_bitcoin && self.prng.chance(20) {
+            self.truth.count("reorganisations");
             for number in self.chain.reorganise(&mut self.prng) {
                 self.undo(number);
             }
@@ -235,13 +241,18 @@ impl World {
             self.away.map(|until| self.hour >= until),
             self.ledger.now_ms,
         );
-        if has_price && self.has_bitcoin { let minor_per_bitcoin = self.prng.between(2_000_000, 20_000_000);
+        if has_price && self.has_bitcoin {
+            let minor_per_bitcoin = self.prng.between(2_000_000, 20_000_000);
             self.ledger.nodes(&PriceObserve {
                 currency: "EUR".into(),
                 minor_per_bitcoin,
                 sources: 1,
             });
-            self.heard_ms[0] = now_ms; } if has_price && self.to_join > 0 && self.hour > 0 && self.prng.chance(400) { self.join(); }
+            self.heard_ms[0] = now_ms;
+        }
+        if has_price && self.to_join > 0 && self.hour > 0 && self.prng.chance(400) {
+            self.join();
+        }
         if self.hour % 100 == 99 {
             self.statement();
         }
@@ -261,7 +272,8 @@ impl World {
 
     fn block(&mut self, later_ms: u64) -> Result<()> {
         let time_ms = self.ledger.now_ms + later_ms;
-        let is_blind = self.has_bitcoin && self.heard_ms.iter().any(|at_ms| time_ms - at_ms > HOUR_MS);
+        let is_blind =
+            self.has_bitcoin && self.heard_ms.iter().any(|at_ms| time_ms - at_ms > HOUR_MS);
         for body in self.ledger.block(time_ms)? {
             match body.event {
                 Some(Event::TopUp(TopUpIssued { top_up: Some(it) })) => {

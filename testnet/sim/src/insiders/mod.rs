@@ -44,7 +44,9 @@ pub struct Report {
     /// The first of each kind.
     pub violations: Vec<Violation>,
     /// Each action that was carried out, with its signer.
-    pub story: Vec<String>, blocks: u64, site_entries: usize,
+    pub story: Vec<String>,
+    blocks: u64,
+    site_entries: usize,
     /// The names of the actions that the hostile side got through.
     accepted: BTreeSet<&'static str>,
 }
@@ -52,7 +54,9 @@ pub struct Report {
 /// What happened with all seeds.
 #[derive(Debug, Default)]
 pub struct Total {
-    runs: u64, blocks: u64, site_entries: usize,
+    runs: u64,
+    blocks: u64,
+    site_entries: usize,
     /// By kind: the first seed that found it, and how many did.
     pub faults: BTreeMap<String, (u64, u64)>,
     accepted: BTreeSet<&'static str>,
@@ -61,7 +65,8 @@ pub struct Total {
 impl Total {
     fn add(&mut self, seed: u64, report: Report) {
         self.runs += 1;
-        self.blocks += report.blocks; self.site_entries += report.site_entries;
+        self.blocks += report.blocks;
+        self.site_entries += report.site_entries;
         self.accepted.extend(report.accepted);
         for violation in report.violations {
             self.faults.entry(violation.kind).or_insert((seed, 0)).1 += 1;

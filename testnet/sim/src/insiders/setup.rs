@@ -130,12 +130,16 @@ pub(super) fn found(protocol_version: u32) -> Result<World> {
         world.must(buyer, "vend.quote", &quote)?;
     }
     if protocol_version >= dctrl_proto::account::SINCE_VERSION {
- world.open_accounts("olga", "north", "alice", 2_000)?;
- world.open_accounts("mallory", "south", "pupa", 100_000_000)?;
-}
- world.hand_out_keys();
+        world.open_accounts("olga", "north", "alice", 2_000)?;
+        world.open_accounts("mallory", "south", "pupa", 100_000_000)?;
+    }
+    world.hand_out_keys();
     world.choose_probes();
-    (world.report.blocks, world.report.site_entries, world.report.story) = Default::default();
+    (
+        world.report.blocks,
+        world.report.site_entries,
+        world.report.story,
+    ) = Default::default();
 
     Ok(world)
 }
@@ -239,14 +243,27 @@ impl World {
         let price = json!({"price_fiat": {"currency": "EUR", "minor_units": 250}});
         for (name, json) in [
             ("account.terms", json!({"terms": terms})),
-            ("account.deposit", json!({"site_id": site, "member_id": member, "amount": cents})),
-            ("product.set", json!({"product": {"id": product, "name": "Bar", "price": price}})),
-            ("slot.set", json!({"machine_id": machine, "slot": "A2", "product_id": product, "capacity": 200})),
-            ("slot.restock", json!({"machine_id": machine, "slot": "A2", "added": 150})),
+            (
+                "account.deposit",
+                json!({"site_id": site, "member_id": member, "amount": cents}),
+            ),
+            (
+                "product.set",
+                json!({"product": {"id": product, "name": "Bar", "price": price}}),
+            ),
+            (
+                "slot.set",
+                json!({"machine_id": machine, "slot": "A2", "product_id": product, "capacity": 200}),
+            ),
+            (
+                "slot.restock",
+                json!({"machine_id": machine, "slot": "A2", "added": 150}),
+            ),
         ] {
             self.must(by, name, &json)?;
         }
-        let quote = json!({"machine_id": machine, "slot": "A2", "member_id": member, "from_account": true});
+        let quote =
+            json!({"machine_id": machine, "slot": "A2", "member_id": member, "from_account": true});
         self.must(member, "vend.quote", &quote).map(drop)
     }
 

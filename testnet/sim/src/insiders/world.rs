@@ -342,7 +342,7 @@ impl World {
             bodies: &bodies,
         };
         self.report.site_entries += block.site_entries();
- let mut found = self.checks.before(&block, &self.federation);
+        let mut found = self.checks.before(&block, &self.federation);
         self.federation.state.apply(&applied.changes);
         found.extend(
             self.checks

@@ -201,7 +201,8 @@ impl World {
             let spent = self.keys.spent_of(&psbt, at, 0)?;
             let mut by: BTreeMap<PublicKey, Vec<u8>> = BTreeMap::new();
             for signer in &version.signers {
-                let copayer = (0..self.plan.copayers).find(|one| self.keys.is_theirs(*one, &signer.fingerprint))?;
+                let copayer = (0..self.plan.copayers)
+                    .find(|one| self.keys.is_theirs(*one, &signer.fingerprint))?;
                 by.insert(spent.leaf.keys[copayer], signer.signatures.get(at)?.clone());
             }
             for copayer in 0..self.plan.malicious {

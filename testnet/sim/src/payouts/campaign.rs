@@ -62,7 +62,11 @@ const MUST_MEET: &[&str] = &[
     "state PAYOUT_STATE_INVALIDATED",
     "state PAYOUT_STATE_REJECTED",
     "stolen",
-    "sweep PAYOUT_STATE_CONFIRMED", "taken_over", "tip_lies", "wallet_changed_during_payment", "wallet_changed_during_payout",
+    "sweep PAYOUT_STATE_CONFIRMED",
+    "taken_over",
+    "tip_lies",
+    "wallet_changed_during_payment",
+    "wallet_changed_during_payout",
 ];
 
 /// What is to be run.

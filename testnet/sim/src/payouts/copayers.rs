@@ -59,8 +59,8 @@ pub(super) struct People {
     /// Spent by a thief with all keys.
     pub(super) thefts: BTreeSet<Hash>,
     pub(super) has_stolen: bool,
-/// How often the wallet has been replaced.
-pub(super) wallet_changes: usize,
+    /// How often the wallet has been replaced.
+    pub(super) wallet_changes: usize,
 }
 
 /// The address of somebody who is paid.
@@ -82,7 +82,9 @@ pub(super) fn script(address: &str) -> Option<ScriptBuf> {
 impl World {
     pub(super) fn people(&mut self) {
         self.pay_in();
-        self.change_wallet(); self.sweep(); self.ask_refund();
+        self.change_wallet();
+        self.sweep();
+        self.ask_refund();
         self.list_addresses();
         if self.wants_more() {
             self.propose();

@@ -90,7 +90,8 @@ impl Net {
 
     /// The addresses from these indexes on belong to another wallet than was expected.
     pub(super) fn forget_from(&mut self, ends: [u32; 2]) {
-        self.ours.retain(|_, (chain, index)| *index < ends[usize::from(*chain == CHANGE)]);
+        self.ours
+            .retain(|_, (chain, index)| *index < ends[usize::from(*chain == CHANGE)]);
         for (known, end) in self.known_indices.iter_mut().zip(ends) {
             *known = end.min(*known);
         }

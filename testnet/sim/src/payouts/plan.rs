@@ -33,8 +33,8 @@ pub(super) struct Plan {
     /// Whether the whole wallet's keys are stolen, once.
     pub(super) theft: bool,
     /// How often the wallet is replaced during the storm, at most.
- pub(super) wallet_changes: usize,
- pub(super) planted: Option<Planted>,
+    pub(super) wallet_changes: usize,
+    pub(super) planted: Option<Planted>,
     /// One reorganisation, at one step of the first payout.
     pub(super) blow: Option<Blow>,
 }
@@ -64,7 +64,8 @@ impl Plan {
             reorg_max: *[2, 5, 12, 40, DEPTH_MAX]
                 .get(usize::try_from(chance.below(5)).unwrap_or(0))
                 .unwrap_or(&2),
-            theft: chance.chance(150), wallet_changes: chance.pick(&[0, 0, 1, 4]).copied().unwrap_or(0),
+            theft: chance.chance(150),
+            wallet_changes: chance.pick(&[0, 0, 1, 4]).copied().unwrap_or(0),
             planted: None,
             blow: None,
         }
@@ -84,7 +85,8 @@ impl Plan {
             members: 4,
             payouts,
             reorg_max: 0,
-            theft: false, wallet_changes: 0,
+            theft: false,
+            wallet_changes: 0,
             planted: None,
             blow: None,
         }

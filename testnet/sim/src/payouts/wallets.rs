@@ -4,7 +4,9 @@ use std::rc::Rc;
 
 use dctrl_ledger::query;
 use dctrl_proto::v1::decision::Kind;
-use dctrl_proto::v1::{Decision, DecisionPropose, Payout, PayoutPropose, WalletChange, WalletHistory};
+use dctrl_proto::v1::{
+    Decision, DecisionPropose, Payout, PayoutPropose, WalletChange, WalletHistory,
+};
 
 use super::checks::is_over;
 use super::copayers::{Intent, newest};
@@ -15,20 +17,32 @@ use crate::copayer_keys::Keys;
 /// Whether a payout moves coins from one wallet to another.
 pub(super) fn is_sweep(payout: &Payout) -> bool {
     let version = newest(payout);
-    payout.wallets.iter().zip(&version.inputs).any(|(history, input)| {
-        history.position(input.change, input.address_index) < history.position(true, version.change_index)
-    })
+    payout
+        .wallets
+        .iter()
+        .zip(&version.inputs)
+        .any(|(history, input)| {
+            history.position(input.change, input.address_index)
+                < history.position(true, version.change_index)
+        })
 }
 
 impl World {
     /// Every other wallet needs one more signature.
     fn next_wallet(&self) -> Keys {
         let generation = self.people.wallet_changes + 1;
-        Keys::of_generation(self.plan.threshold + generation % 2, self.plan.copayers, generation)
+        Keys::of_generation(
+            self.plan.threshold + generation % 2,
+            self.plan.copayers,
+            generation,
+        )
     }
 
     pub(super) fn change_wallet(&mut self) {
-        if !self.storm || self.people.wallet_changes == self.plan.wallet_changes || !self.chance.chance(8) {
+        if !self.storm
+            || self.people.wallet_changes == self.plan.wallet_changes
+            || !self.chance.chance(8)
+        {
             return;
         }
         let keys = self.next_wallet();
@@ -48,12 +62,19 @@ impl World {
 
     /// Only the indexes at which the wallet has changed are taken from the ledger.
     pub(super) fn follow_wallets(&mut self, history: &WalletHistory) {
-        let Some(retired) = history.retired.get(self.people.wallet_changes) else { return };
+        let Some(retired) = history.retired.get(self.people.wallet_changes) else {
+            return;
+        };
         let ends = [retired.address_index_end, retired.change_index_end];
         self.keys = Rc::new(self.next_wallet().after(Rc::clone(&self.keys), ends));
         self.net.forget_from(ends);
         self.people.wallet_changes += 1;
-        if self.people.deposits.iter().any(|txid| self.net.height_of(txid).is_none()) {
+        if self
+            .people
+            .deposits
+            .iter()
+            .any(|txid| self.net.height_of(txid).is_none())
+        {
             self.hit("wallet_changed_during_payment");
         }
         if !self.known.values().all(is_over) {
@@ -63,8 +84,21 @@ impl World {
 
     pub(super) fn sweep(&mut self) {
         if self.people.wallet_changes > 0 && self.wants_more() && self.chance.chance(30) {
-            let (creator, intent) = (self.someone_present(), Intent { wanted: true, ..Intent::default() });
-            self.send(creator, &PayoutPropose { sweep: true, ..PayoutPropose::default() }, Sent::Proposal(intent));
+            let (creator, intent) = (
+                self.someone_present(),
+                Intent {
+                    wanted: true,
+                    ..Intent::default()
+                },
+            );
+            self.send(
+                creator,
+                &PayoutPropose {
+                    sweep: true,
+                    ..PayoutPropose::default()
+                },
+                Sent::Proposal(intent),
+            );
         }
     }
 }

@@ -229,14 +229,18 @@ impl World {
                     let what = match newest(&payout).kind() {
                         PayoutKind::Child => "child",
                         PayoutKind::Consolidation if super::wallets::is_sweep(&payout) => "sweep",
- PayoutKind::Consolidation => "consolidation",
+                        PayoutKind::Consolidation => "consolidation",
                         _ => "state",
                     };
                     self.hit(&format!("{what} {}", payout.state().as_str_name()));
                 }
             }
-            Some(Event::Rules(changed)) => changed.rules.iter().flat_map(|it| &it.wallets).for_each(|it| self.follow_wallets(it)),
- Some(Event::TopUp(issued)) => {
+            Some(Event::Rules(changed)) => changed
+                .rules
+                .iter()
+                .flat_map(|it| &it.wallets)
+                .for_each(|it| self.follow_wallets(it)),
+            Some(Event::TopUp(issued)) => {
                 let address = issued.top_up.as_ref().map(|one| one.address.clone());
                 self.people.addresses.extend(address);
             }

@@ -435,7 +435,9 @@ pub(super) async fn propose(
     }
     if let Kind::Member(change) = &kind {
         let rules = known(context).await?.rules;
-        if let Some(warning) = dctrl_ui::features::wallet::shortage(&rules, context.genesis()?, Some(change)) {
+        if let Some(warning) =
+            dctrl_ui::features::wallet::shortage(&rules, context.genesis()?, Some(change))
+        {
             eprintln!("{warning}");
         }
     }

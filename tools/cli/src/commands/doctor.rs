@@ -89,7 +89,9 @@ fn if_allowed<T: Default>(answer: Result<T, Failure>) -> Result<T, Failure> {
 impl Source for Nodes<'_> {
     type Error = Failure;
 
-fn genesis(&self) -> Option<&dctrl_proto::v1::Genesis> { self.0.genesis().ok() }
+    fn genesis(&self) -> Option<&dctrl_proto::v1::Genesis> {
+        self.0.genesis().ok()
+    }
 
     async fn status(&self) -> Result<Status, Failure> {
         ask!(self, get_status, GetStatusRequest {})

@@ -56,7 +56,11 @@ pub(super) async fn list<S: Source>(
         );
     }
     if is_officer && !status.network.is_empty() {
- all.extend(source.genesis().and_then(|genesis| copayers(records, genesis)));
+        all.extend(
+            source
+                .genesis()
+                .and_then(|genesis| copayers(records, genesis)),
+        );
         all.extend(match source.cover().await? {
             Some(it) => Vec::from_iter(cover::alerts(&it).into_iter().map(|what| {
                 Todo::new(what, "")
@@ -77,7 +81,10 @@ fn copayers(records: &[Event], genesis: &dctrl_proto::v1::Genesis) -> Option<Tod
         _ => None,
     })?;
     let todo = Todo::new(crate::features::wallet::shortage(rules, genesis, None)?, "");
-    Some(todo.at("/desk/wallet", t!("to-do-review")).by("dctrl decisions propose-wallet"))
+    Some(
+        todo.at("/desk/wallet", t!("to-do-review"))
+            .by("dctrl decisions propose-wallet"),
+    )
 }
 
 /// A payout that waits for approvals or signatures.

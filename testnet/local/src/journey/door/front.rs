@@ -1,7 +1,5 @@
 //! A door whose network, power and battery clock can fail. Its lock is judged by the trace.
 
-
-
 use anyhow::{Result, ensure};
 
 use crate::federation::Federation;
@@ -13,7 +11,6 @@ use crate::wait::until;
 
 pub(in crate::journey) const READER: &str =
     "[[reader]]\nkind = 'serial'\ndevice = 'reader'\nformat = 'decimal'\n";
-
 
 pub(in crate::journey) struct Front {
     outpost: Outpost,
@@ -31,12 +28,19 @@ impl Front {
              [[sensor]]\nname = 'exit'\n{READER}[door]\nlock_line = 5\nopen_ms = 1000\nask_ms = 3000\nheld_s = 1\n"
         );
         let mut outpost = Outpost::fit(federation, "front", &settings).await?;
-        let (reader, sensors) = (Wire::lay(&outpost.dir.join("reader"))?, Wire::lay(&outpost.dir.join("sensors"))?);
+        let (reader, sensors) = (
+            Wire::lay(&outpost.dir.join("reader"))?,
+            Wire::lay(&outpost.dir.join("sensors"))?,
+        );
         outpost.start()?;
-        Ok(Self { screen_url: outpost.screen_url.clone(), outpost, reader, sensors, openings: 0 })
+        Ok(Self {
+            screen_url: outpost.screen_url.clone(),
+            outpost,
+            reader,
+            sensors,
+            openings: 0,
+        })
     }
-
-    
 
     pub(in crate::journey) fn network(&self, works: bool) {
         self.outpost.network(works);

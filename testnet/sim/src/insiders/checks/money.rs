@@ -152,8 +152,12 @@ impl Money {
         let own_debts = hostile.debts - now.lent_to_eve;
         let covered = now.wallet + honest.debts + now.lent_to_eve + self.gifts.min(own_debts);
         let claims = |it: Books| it.honest.claims + it.hostile.claims;
- let faults = [
-(block.acts.len() == 1 && block.site_entries() > 0 && claims(now) > claims(before), "a site account has become a claim on the wallet", claims(now) - claims(before)),
+        let faults = [
+            (
+                block.acts.len() == 1 && block.site_entries() > 0 && claims(now) > claims(before),
+                "a site account has become a claim on the wallet",
+                claims(now) - claims(before),
+            ),
             (
                 own_debts > DEBT_SATS_MAX.signed().0,
                 "an operator owes more than her limit",
