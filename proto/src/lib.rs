@@ -61,7 +61,7 @@ pub mod status;
 pub mod task_list;
 pub mod text;
 pub mod topic;
-mod wallet;
+pub mod wallet;
 pub mod webhook;
 
 /// Generated messages of package `dctrl.v1`, and the types of their ids and amounts.

@@ -2,6 +2,9 @@
 
 use crate::v1::{Copayer, Genesis, Payout, WalletHistory};
 
+/// The row of the state that proves the [`WalletHistory`]. It is absent until the wallet changes.
+pub const HISTORY_KEY: &str = "wallet/history";
+
 impl Genesis {
     /// Whether the federation has bitcoin. Ask the genesis as decisions have changed it.
     #[must_use]

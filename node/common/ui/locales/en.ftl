@@ -1065,6 +1065,7 @@ selected-changed-members =
 
 ## Settings
 
+settings-to-count-in-bitcoin = To count in bitcoin, leave the currency empty.
 settings-what-members-have-paid = What members have paid in, to spend at the fridge and at machines
 settings-create-club = Create a club
 settings-you-become-its-operator = You become its operator. This node keeps its members' personal data.
@@ -1133,7 +1134,7 @@ decisions-give-them-this-role = Give them this role
 decisions-take-this-role-away = Take this role away
 decisions-their-other-roles-stay = Their other roles stay.
 decisions-it-takes-effect-when = It takes effect when more than half of the operators have approved it.
-decisions-make-somebody-operator-copayer = Make somebody an operator, copayer, auditor or staff, or end that.
+decisions-make-somebody-operator-copayer = Give somebody a role in the federation, such as operator, or take it away.
 decisions-change-federation-roles = Change federation roles
 decisions-make-one-operator-only = Make one operator the only one who runs a site.
 decisions-assign-site = Assign a site
@@ -1142,7 +1143,7 @@ decisions-release-member = Release a member
 decisions-let-node-take-lightning = Let a node take Lightning payments, or stop that.
 decisions-set-up-lightning = Set up Lightning
 decisions-you-can-do-this = You can do this alone, and it holds for the whole federation at once. Resuming takes more than half of the operators.
-decisions-stop-all-sales-payouts = Stop all sales, payouts or sign-ins in an emergency.
+decisions-stop-all-sales-payouts = Pause a part of the federation in an emergency, such as all sales.
 decisions-propose-decision = Propose a decision
 decisions-propose-to-resume = Propose to resume
 decisions-approve-this-decision = Approve this decision?
@@ -1194,7 +1195,7 @@ files-file = File
 ## Log
 
 log-only-lines-with = Only lines with
-log-such-as-level-warn = Such as “level:warn since:2h payout”. This is the log of this node alone.
+log-such-as-level-warn = Such as “level:warn since:2h mail”. This is the log of this node alone.
 log-no-such-line = No such line.
 log-older-lines = Older lines
 

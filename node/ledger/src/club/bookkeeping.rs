@@ -51,10 +51,15 @@ fn for_cashier(
     site_id: &SiteId,
     member_id: &MemberId,
 ) -> Result<AccountTerms, Refusal> {
+    let terms = cash_terms(view, caller, site_id)?;
+    accounts::require_holder(view.state, &terms, site_id, member_id)?;
+    Ok(terms)
+}
+
+fn cash_terms(view: &View<'_>, caller: &Caller, site_id: &SiteId) -> Result<AccountTerms, Refusal> {
     rights::known_site(view.state, caller, site_id)?;
     let terms = accounts::require_terms(view.state, site_id)?;
     rights::require_admin_key(view.state, caller, &terms.site_id, Permission::Cash)?;
-    accounts::require_holder(view.state, &terms, site_id, member_id)?;
     Ok(terms)
 }
 
@@ -373,7 +378,7 @@ impl Action for AccountPayShare {
     }
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<AccountTerms, Refusal> {
-        let terms = for_cashier(view, caller, &self.site_id, &self.member_id)?;
+        let terms = cash_terms(view, caller, &self.site_id)?;
         ensure(
             self.amount.cast_signed()
                 <= accounts::account(view.state, &terms, &self.member_id).shares,

@@ -132,7 +132,7 @@ fn undo(scope: &mut Scope<'_>, sale: Sale, by_id: &MemberId) {
     let [own, deposits] =
         [books::MEMBERS, books::DEPOSITS].map(|kind| named(kind, &entry.member_id));
     let held = -journal::balance(scope, &entry.site_id, &entry.currency, &deposits);
-    let paid_back = (entry.debit(books::DEPOSITS) - held).max(0);
+    let paid_back = entry.debit(books::DEPOSITS).saturating_sub(held).max(0);
     entry
         .postings
         .extend(journal::transfer(&own, &deposits, paid_back));

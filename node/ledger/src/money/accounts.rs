@@ -87,8 +87,8 @@ pub(crate) fn account(
     }
 }
 
-/// Refuses somebody who has neither a role nor an account at the site, so that no site can book a
-/// debt to a stranger.
+/// Refuses somebody who has neither a role nor a statement at the site, so that no site can book a
+/// debt to a stranger, or to somebody who only has a share of its sales.
 pub(crate) fn require_holder(
     state: &dyn StateRead,
     terms: &AccountTerms,
@@ -96,9 +96,9 @@ pub(crate) fn require_holder(
     member_id: &MemberId,
 ) -> Result<(), Refusal> {
     let has_account = || {
-        state
-            .get(&keys::account(&terms.site_id, member_id))
-            .is_some()
+        !state
+            .scan(&keys::statement(&terms.site_id, member_id), None, 1)
+            .is_empty()
     };
     ensure(
         has_account() || !rights::roles(state, member_id, site_id).is_empty(),

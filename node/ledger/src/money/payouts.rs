@@ -40,6 +40,7 @@ mod expiry;
 mod fees;
 mod keep;
 pub(crate) mod keys;
+pub(crate) mod late;
 mod money;
 pub(crate) mod query;
 pub(crate) mod records;
@@ -115,7 +116,13 @@ pub(crate) static FEATURE: Feature = Feature {
     realign: tip_moved,
     check_invariants: audit::check_invariants,
     audit: audit::full,
-    provable: &[Provable::for_officers(keys::PAYOUTS)],
+    provable: &[
+        Provable::for_officers(keys::PAYOUTS),
+        Provable {
+            table: keys::WALLETS,
+            shown: |_, _, _| Ok(()),
+        },
+    ],
     derived: &[Derived::Total(&cover::OWED)],
     tip_moved,
     blocks_action: wallet::blocks_action,

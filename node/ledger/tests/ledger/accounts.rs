@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 
 use crate::clubs::{HOUR, club, merged};
 use crate::common::{ALICE, Federation, MACHINE, OPERATOR};
-use crate::fobs::{buy_with, give, tap};
+use crate::fobs::{give, tap};
 use crate::sites::{BOB, OTTO};
 
 pub(crate) fn of_bob(more: Value) -> Value {
@@ -59,7 +59,7 @@ impl Federation {
     }
 
     /// Bob buys the bar for €2.50 with his phone.
-    fn buy_bar(&mut self, outcome: Outcome) -> String {
+    pub(crate) fn buy_bar(&mut self, outcome: Outcome) -> String {
         let quote =
             json!({"machine_id": "m1", "slot": "A2", "member_id": "bob", "from_account": true});
         self.heartbeat(true);
@@ -238,7 +238,7 @@ fn a_member_tops_up_with_sats_of_her_own_and_not_with_credit() {
     all.does(BOB, "account.convert", convert);
     assert_eq!(
         (all.bobs().balance, all.balance("liability:tab:bob")),
-        (1_500, -2_000 + 817)
+        (1_500, -2_000 + 826)
     );
 }
 
@@ -247,33 +247,43 @@ fn a_fob_pays_from_the_account_first_and_then_from_the_tab() {
     let mut all = hall(json!({}));
     all.fill_tab(20_000);
     all.does(BOB, "fob.set", crate::fobs::sums(9, 0));
+    all.does(
+        OPERATOR,
+        "account.deposit",
+        of_bob(json!({"amount": 700, "paid_out": true})),
+    );
+    for balances in [(50, -20_000), (50, -20_000 + 413)] {
+        let vend = tap_for_bar(&mut all);
+        all.finish(&vend, Outcome::Dispensed);
+        assert_eq!(
+            (all.bobs().balance, all.balance("liability:tab:bob")),
+            balances
+        );
+    }
+}
+
+fn tap_for_bar(all: &mut Federation) -> dctrl_proto::v1::Vend {
     all.prices();
-    // 1,500 sats are €9.19.
-    assert_eq!(buy_with(&mut all, &tap(1), None, None), "");
-    assert_eq!(
-        (all.bobs().balance, all.balance("liability:tab:bob")),
-        (81, -20_000)
+    let id = all.makes(
+        MACHINE,
+        "vend.quote",
+        json!({"machine_id": "m1", "slot": "A2"}),
     );
-    assert_eq!(buy_with(&mut all, &tap(1), None, None), "");
-    assert_eq!(
-        (all.bobs().balance, all.balance("liability:tab:bob")),
-        (81, -18_500)
-    );
+    all.submit(MACHINE, &tap(1).pay(&all.cluster, &id, None, None))
+        .unwrap();
+    all.vend(&id)
 }
 
 #[test]
 fn bitcoin_that_arrives_for_a_vend_which_an_account_has_paid_goes_to_the_tab() {
     let mut all = hall(json!({}));
-    all.prices();
-    let vend = all.guest_quote();
-    all.submit(MACHINE, &tap(1).pay(&all.cluster, &vend.id, None, None))
-        .unwrap();
+    let vend = tap_for_bar(&mut all);
     all.finish(&vend, Outcome::Dispensed);
     all.pay(&vend, 9, 1_500);
     all.tip(110);
     assert_eq!(all.state_of(&vend), VendState::Dispensed);
     assert_eq!(
         (all.bobs().balance, all.balance("liability:tab:bob")),
-        (81, -1_500)
+        (750, -1_500)
     );
 }

@@ -20,7 +20,7 @@ fn change(copayers: [(&str, u8); 3]) -> WalletChange {
     let keys = copayers.map(|(_, number)| {
         let account = Xpub::from_priv(&curve, &master(number).derive_priv(&curve, &path).unwrap());
         format!(
-            "[{}/48h/1h/0h/2h]{account}/<0;1>/*",
+            "[{}/48h/1h/0h/2h]{account}/0/*",
             master(number).fingerprint(&curve)
         )
     });
@@ -177,5 +177,140 @@ fn a_first_wallet_gives_out_addresses_once_the_nodes_see_the_chain() {
     assert_eq!(
         vend.address,
         address(&with_alice().descriptor, Chain::Payments, 0).to_string()
+    );
+}
+
+#[test]
+fn a_share_that_was_signed_without_an_address_does_not_stand_in_the_way_of_a_wallet() {
+    use serde_json::json;
+    let mut all = crate::sites::two_sites_with(|genesis| {
+        with_payouts(genesis);
+        genesis.payouts = None;
+        crate::without_bitcoin::remove_wallet(genesis);
+    });
+    let terms = json!({"kind": "RevenueShare", "site_id": "hall", "title": "m1", "federation_per_mille": 900, "shares": [{"member_id": "bob", "per_mille": 100}]});
+    let id = all.makes(OPERATOR, "contract.propose", json!({"terms": terms}));
+    let digest = all.outputs().into_iter().find_map(|body| match body.event {
+        Some(dctrl_proto::v1::bus_body::Event::Contract(it)) => {
+            it.proposed.map(|it| hex::encode(it.digest))
+        }
+        _ => None,
+    });
+    for who in [OPERATOR, crate::sites::BOB, crate::sites::OTTO] {
+        all.says(
+            who,
+            "contract.sign",
+            &json!({"contract_id": id, "version": 1, "digest": digest}),
+        );
+    }
+    all.set_terms(json!({}));
+    all.pay_in(1_000);
+    assert_eq!(all.buy_bar(dctrl_proto::v1::Outcome::Dispensed), "");
+    assert_eq!((all.bobs().balance, all.bobs().shares), (750, 25));
+    all.does(
+        OPERATOR,
+        "account.pay_share",
+        crate::accounts::of_bob(json!({"amount": 25})),
+    );
+    assert_eq!(all.bobs().shares, 0);
+
+    let id = propose(&mut all, OPERATOR, Kind::Wallet(with_alice())).unwrap();
+    all.does(
+        crate::sites::OTTO,
+        "decision.approve",
+        json!({"decision_id": id}),
+    );
+    all.tip(99);
+    all.prices();
+    let vend = all.quote();
+    all.pay(&vend, 1, 90_000);
+    all.finish(&vend, dctrl_proto::v1::Outcome::Dispensed);
+    all.tip(110);
+    assert!(
+        all.submit(
+            CAROL,
+            &PayoutPropose {
+                split: true,
+                ..PayoutPropose::default()
+            }
+        )
+        .is_err()
+    );
+    assert!(all.balance("liability:share:bob") + all.balance("liability:tab:bob") < 0);
+}
+
+#[test]
+fn no_balance_is_paid_out_while_a_late_payment_lies_in_the_old_wallet() {
+    use crate::common::{ALICE, payouts::stranger};
+    use serde_json::json;
+    let mut all = Federation::rich(&[]);
+    let old = all.quote();
+    propose(&mut all, OPERATOR, Kind::Wallet(with_alice())).unwrap();
+    all.earn(&[200_000]);
+    all.wait(700_000);
+    let late = crate::common::payment(&old, 1, 80_000);
+    all.see(&crate::common::NODES, &late);
+    all.confirm(&late, 111);
+    all.tip(120);
+    all.does(
+        ALICE,
+        "refund.request",
+        json!({"sats": 80_000, "address": stranger(1)}),
+    );
+    let refunds = PayoutPropose {
+        refunds: true,
+        ..PayoutPropose::default()
+    };
+    assert_eq!(rule(all.submit(CAROL, &refunds)), "payout.unswept");
+
+    let id = all
+        .submit(
+            CAROL,
+            &PayoutPropose {
+                sweep: true,
+                ..PayoutPropose::default()
+            },
+        )
+        .unwrap();
+    let sweep = all.approve_payout(DAVE, &all.payout(&id)).unwrap();
+    let sweep = all.signed_by(&sweep, &[0, 1]);
+    assert_eq!(rule(all.submit(CAROL, &refunds)), "payout.unswept");
+    all.mined(&sweep, &newest(&sweep).txid, 121, 130);
+    all.submit(CAROL, &refunds).unwrap();
+}
+
+#[test]
+fn a_sweep_into_a_wallet_that_was_replaced_in_turn_is_redirected_by_a_bump() {
+    let mut all = Federation::rich(&[60_000]);
+    propose(&mut all, OPERATOR, Kind::Wallet(with_alice())).unwrap();
+    let id = all
+        .submit(
+            CAROL,
+            &PayoutPropose {
+                sweep: true,
+                ..PayoutPropose::default()
+            },
+        )
+        .unwrap();
+    all.approve_payout(DAVE, &all.payout(&id)).unwrap();
+    let third = change([("carol", 0), ("dave", 1), ("alice", 8)]);
+    propose(&mut all, OPERATOR, Kind::Wallet(third.clone())).unwrap();
+    all.does(CAROL, "payout.bump", serde_json::json!({"payout_id": id}));
+    let sweep = all.signed_by(&all.payout(&id), &[0, 1]);
+    let to = address(&third.descriptor, Chain::Change, 1).script_pubkey();
+    assert_eq!(transaction(newest(&sweep)).output[0].script_pubkey, to);
+    all.mined(&sweep, &newest(&sweep).txid, 111, 120);
+    assert_eq!(newest(&all.approved(&[20_000])).change_index, 2);
+}
+
+#[test]
+fn a_wallet_without_copayers_is_not_replaced() {
+    let mut all = Federation::with(|genesis| {
+        with_payouts(genesis);
+        genesis.payouts = None;
+    });
+    assert_eq!(
+        rule(propose(&mut all, OPERATOR, Kind::Wallet(with_alice()))),
+        "wallet.copayers"
     );
 }

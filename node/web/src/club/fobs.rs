@@ -58,13 +58,13 @@ pub(crate) async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
             }
         }
         @if list.fobs.is_empty() { p { "You have no fob. The operator of your site gives them out." } }
-        @for fob in &list.fobs { (section(fob, user.is_limited())) }
+        @for fob in &list.fobs { (section(fob, user.is_limited(), user.site().has_wallet())) }
     };
     Ok(user.page("Doors and fobs", &main))
 }
 
 /// The form that lets a fob work at another site.
-fn allow(body: &Value) -> Markup {
+fn allow(body: &Value, has_tab: bool) -> Markup {
     html! {
         details class="allow" {
             summary { "Use it at another site" }
@@ -74,14 +74,14 @@ fn allow(body: &Value) -> Markup {
                     "could then copy the fob, so do this only where you trust them."
                 }
                 (form::id("The id of that door or vending machine", "machine_id"))
-                (form::count("Sats a day that it may spend there", "day_sats", 0))
+                @if has_tab { (form::count("Sats a day that it may spend there", "day_sats", 0)) }
                 div class="acts" { button class="act second" { "Allow it there" } }
             }))
         }
     }
 }
 
-fn section(fob: &Fob, is_limited: bool) -> Markup {
+fn section(fob: &Fob, is_limited: bool, has_tab: bool) -> Markup {
     let id = hex::encode(&fob.id);
     let (body, chooses) = (json!({"fob_id": id}), now_ms() < fob.new_pin_until_ms);
     html! {
@@ -96,16 +96,20 @@ fn section(fob: &Fob, is_limited: bool) -> Markup {
             } @else if !fob.revoked {
                 @if chooses { p role="status" { "Buy something with it within the hour: the machine lets you choose the PIN." } }
                 details open[!fob.confirmed] {
-                    summary { "What it may spend" }
+                    summary { @if has_tab { "What it may spend" } @else { "Confirm it" } }
                     (form::signed("fob.set", &body, &html! {
-                        p class="quiet" { "Whoever finds or copies the fob can spend the first sum. Go on only if you have it in your hand." }
-                        (form::count("Sats a day", "day_sats", fob.day_sats.0))
-                        (form::count("Sats a day with a PIN, or 0 for no PIN", "pin_day_sats", fob.pin_day_sats.0))
-                        @if !fob.is_local { (form::switch(&format!("Not only at {}: I trust all operators with these sums", fob.site_id), "everywhere", fob.everywhere)) }
+                        @if has_tab {
+                            p class="quiet" { "Whoever finds or copies the fob can spend the first sum from your tab. Go on only if you have it in your hand." }
+                            (form::count("Sats a day", "day_sats", fob.day_sats.0))
+                            (form::count("Sats a day with a PIN, or 0 for no PIN", "pin_day_sats", fob.pin_day_sats.0))
+                        } @else {
+                            p class="quiet" { "Once it is confirmed, it can be used at other sites, too. Go on only if you have it in your hand." }
+                        }
+                        @if !fob.is_local { (form::switch(&format!("Not only at {}: I trust all operators with it", fob.site_id), "everywhere", fob.everywhere)) }
                         div class="acts" { button class="act second confirm" { @if fob.confirmed { "Change" } @else { "It is mine" } } }
                     }))
                 }
-                @if fob.confirmed && fob.origin.is_empty() { (allow(&body)) }
+                @if fob.confirmed && fob.origin.is_empty() { (allow(&body, has_tab)) }
                 @if fob.pin_day_sats > Sats::ZERO && !chooses {
                     @let anew = json!({"fob_id": id, "day_sats": fob.day_sats, "pin_day_sats": fob.pin_day_sats, "everywhere": fob.everywhere, "new_pin": true});
                     (confirm::button_with_warning("Choose a new PIN", "You do that at a machine, with a purchase within the hour.", "fob.set", &anew))

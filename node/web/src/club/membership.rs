@@ -37,7 +37,7 @@ pub(crate) fn status(membership: &Membership) -> Markup {
             (stage.mark())
             p {
                 (stage.sentence)
-                @if membership.standing() == Standing::Locked { " The tab is open again as soon as it is paid." }
+                @if membership.standing() == Standing::Locked { " The lock ends as soon as the dues are paid." }
             }
         }
     }

@@ -40,7 +40,8 @@ pub(crate) fn new_club(admin: &Admin) -> Markup {
             &json!({}),
             &choices,
         ))
-        .fields(&BASICS, &choices);
+        .fields(&BASICS, &choices)
+        .with(&in_sats(admin));
     let form = if admin.site_id.is_empty() {
         form.main()
     } else {
@@ -48,6 +49,10 @@ pub(crate) fn new_club(admin: &Admin) -> Markup {
     };
     form.note(t!("settings-you-become-its-operator"))
         .dialog(&title, &title, &t!("settings-create"))
+}
+
+fn in_sats(admin: &Admin) -> Markup {
+    html! { @if admin.site().has_wallet() { p class="quiet" { (t!("settings-to-count-in-bitcoin")) } } }
 }
 
 /// `GET /desk/settings`
@@ -138,7 +143,10 @@ fn forms_of(admin: &Admin, site: &Site, choices: &Choices) -> Markup {
         parts::card(
             &title,
             &html! {},
-            &form.fields(fields, choices).inline(&button),
+            &form
+                .fields(fields, choices)
+                .with(&html! { @if admin.club().is_none() { (in_sats(admin)) } })
+                .inline(&button),
         )
     };
     html! {

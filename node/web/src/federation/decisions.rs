@@ -53,6 +53,10 @@ pub(super) fn proposals(admin: &Admin, choices: &Choices) -> Markup {
         ),
     ];
     let has_wallet = admin.site().has_wallet();
+    let pausable = Choices {
+        left_out: if has_wallet { &[] } else { &["Payouts"] },
+        ..Choices::default()
+    };
     let pause = admin
         .form::<FederationPause>(json!({}))
         .grave(t!("decisions-you-can-do-this"));
@@ -61,7 +65,7 @@ pub(super) fn proposals(admin: &Admin, choices: &Choices) -> Markup {
             (parts::row(&t!("decisions-make-somebody-operator-copayer"), "", &role_form(admin, choices)))
             @if !has_wallet { (parts::row(&t!("decisions-take-payments-into-wallet"), "", &parts::link(&t!("decisions-add-shared-wallet"), "/desk/wallet"))) }
             @for (kind, text, title) in kinds.iter().filter(|(kind, ..)| has_wallet || *kind != "lightning") { (parts::row(text, "", &propose(admin, kind, title, choices))) }
-            (parts::row(&t!("decisions-stop-all-sales-payouts"), "", &pause.fields(&[""], choices).titled()))
+            (parts::row(&t!("decisions-stop-all-sales-payouts"), "", &pause.fields(&[""], &pausable).titled()))
         }
     };
     parts::card(&t!("decisions-propose-decision"), &html! {}, &rows)

@@ -19,6 +19,8 @@ pub(crate) struct Choices {
     pub(crate) products: Options,
     pub(crate) nodes: Options,
     pub(crate) plans: Options,
+    /// Values of fixed lists that are not on offer.
+    pub(crate) left_out: &'static [&'static str],
     /// Of amounts; empty for sats.
     pub(crate) currency: String,
     pub(crate) decimals: u32,
@@ -77,6 +79,7 @@ fn options(field: &Field, choices: &Choices) -> Options {
             field
                 .choices
                 .iter()
+                .filter(|it| !choices.left_out.contains(it))
                 .map(|it| ((*it).to_owned(), text::name_of("choice", it))),
         ),
     }

@@ -7,9 +7,9 @@ use dctrl_proto::{
     account::books,
     site::Permission,
     v1::{
-        AccountCorrect, AccountDeposit, AccountLimit, AccountList, AccountPayDues, AccountPayShare,
-        AccountTerms, AccountTermsSet, EntryKind, MemberId, Refusal, SaleUndo, SiteAccount,
-        SiteEntry,
+        AccountCorrect, AccountDeposit, AccountLimit, AccountList, AccountOpen, AccountPayDues,
+        AccountPayShare, AccountTerms, AccountTermsSet, EntryKind, MemberId, Refusal, SaleUndo,
+        SiteAccount, SiteEntry,
     },
 };
 use dctrl_ui::{
@@ -149,13 +149,15 @@ async fn shares(
     )
 }
 
+const OFFLINE_HOURS: u32 = 72;
+
 /// The form that switches balances on, or changes their limits.
 pub(crate) fn settings(admin: &Admin) -> Markup {
     let currency = admin.choices().currency;
     let usual = AccountTerms {
         site_id: admin.site_id.clone(),
         currency: currency.clone(),
-        offline_hours: 72,
+        offline_hours: OFFLINE_HOURS,
         ..AccountTerms::default()
     };
     let terms = admin.terms.clone().unwrap_or(usual);
@@ -166,8 +168,11 @@ pub(crate) fn settings(admin: &Admin) -> Markup {
         "terms.offline_",
         "terms.self_service",
     ];
-    fields.extend(currency.is_empty().then_some("terms.currency"));
     fields.extend(admin.club().map(|_| "terms.pays_dues"));
+    if currency.is_empty() {
+        // The limits are amounts in it, so they come afterwards.
+        fields = vec!["terms.currency"];
+    }
     let form = admin
         .composed::<AccountTermsSet>("balances", json!({"terms": terms}))
         .fields(&fields, &admin.choices());
@@ -193,6 +198,7 @@ pub(super) async fn save_terms(admin: Admin, mut posted: PostedForm) -> Result<P
     forms::set_currency(&mut posted, &currency);
     let before = admin.terms.clone().unwrap_or_else(|| AccountTerms {
         site_id: admin.site_id.clone(),
+        offline_hours: OFFLINE_HOURS,
         ..AccountTerms::default()
     });
     let mut set = forms::read(
@@ -219,7 +225,8 @@ fn buttons(admin: &Admin, account: &SiteAccount, owes: u64) -> Markup {
     html! {
         @if admin.has(Permission::Cash, &account.site_id) {
             (admin.form::<AccountDeposit>(body.clone()).fields(&["amount", "by_bank", "paid_out"], &choices).titled())
-            (admin.form::<AccountCorrect>(body).fields(&["amount", "subtract", "reason"], &choices).titled())
+            (admin.form::<AccountCorrect>(body.clone()).fields(&["amount", "subtract", "reason"], &choices).titled())
+            @if !account.has_opening_balance && account.balance == 0 { (admin.form::<AccountOpen>(body.clone()).fields(&["amount", "owes"], &choices).titled()) }
             (admin.form::<AccountLimit>(whose).fields(&["credit_limit"], &choices).titled())
             @if payable > 0 { (dues.fields(&["amount"], &choices).titled()) }
         }

@@ -51,7 +51,7 @@ pub(super) fn write(email: &AccountEmail, federation: &str, url: &str) -> Writte
         EmailReason::SessionCopied => (
             "You were signed out",
             "one of your sessions was used from two places, so it was ended.\n\
-             Somebody may have copied it. Sign in again, and look at your tab."
+             Somebody may have copied it. Sign in again, and look at your purchases."
                 .to_owned(),
         ),
     };
@@ -99,7 +99,7 @@ mod tests {
             (
                 EmailReason::SessionCopied,
                 "You were signed out",
-                "Hello bob,\n\none of your sessions was used from two places, so it was ended.\nSomebody may have copied it. Sign in again, and look at your tab.\n",
+                "Hello bob,\n\none of your sessions was used from two places, so it was ended.\nSomebody may have copied it. Sign in again, and look at your purchases.\n",
                 false,
             ),
         ] {

@@ -29,14 +29,16 @@ fn cash_is_paid_in_corrected_and_spent_at_a_machine() {
     admin
         .open("/desk/balances/alice")
         .submit("Pay in or out", &[("Amount", "20,00 €")]);
-    admin.submit(
-        "Correct the balance",
-        &[
-            ("Amount of", "1.5"),
-            ("Subtract", "yes"),
-            ("Reason", "<b>counted twice"),
-        ],
-    );
+    admin
+        .submit(
+            "Correct the balance",
+            &[
+                ("Amount of", "1.5"),
+                ("Subtract", "yes"),
+                ("Reason", "<b>counted twice"),
+            ],
+        )
+        .assert_shows("Correction: <b>counted twice");
     let machine = federation.start_machine();
     let mut phone = alice.browser();
     snapshot!("me_with_balance", phone.open("/me"));
@@ -68,7 +70,7 @@ fn opening_balances_are_imported_once_and_a_transfer_tops_up() {
         "id;name;plan;balance\ndora;Dora Dahl;Full;-3,20\nemil;Emil Roth;Full;12,50 €\n",
     );
     for _ in 0..2 {
-        operator.cli("members import alpha ./list.csv --yes");
+        operator.cli("members import alpha ./list.csv");
     }
     assert_eq!(
         [balance(&federation, "dora"), balance(&federation, "emil")],

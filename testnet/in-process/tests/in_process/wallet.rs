@@ -22,7 +22,7 @@ fn a_copayer_is_replaced_and_the_old_coins_are_swept() {
     let mut admin = operator.browser();
     snapshot!(
         "admin_wallet",
-        admin.open("/desk/bitcoin").follow("Replace the wallet")
+        admin.open("/desk/bitcoin").follow("Wallet and copayers")
     );
     let key = new_key(&federation, "alice");
     let replace = |key| [("Copayer 3", "Alice"), ("Public key of copayer 3", key)];
@@ -91,7 +91,7 @@ fn a_federation_without_bitcoin_adds_a_wallet_and_takes_a_payment() {
     let mut admin = operator.browser();
     admin
         .open("/desk/federation")
-        .follow("Add")
+        .follow("shared wallet")
         .submit("Show the first address", &fields)
         .submit("Propose this wallet", &[]);
     operator.rest().wait_for("status", |status| {

@@ -31,6 +31,7 @@ fn crawl(mut browser: Browser, start: &[&str]) -> Vec<String> {
     while let Some(path) = paths.pop() {
         let is_other = !path.starts_with('/')
             || path.contains("format=")
+            || path.contains("filter=")
             || MAY_MENTION.iter().any(|it| path.starts_with(it));
         if is_other || !seen.insert(path.clone()) {
             continue;
@@ -47,10 +48,14 @@ fn crawl(mut browser: Browser, start: &[&str]) -> Vec<String> {
 
 #[test]
 fn no_page_email_or_alert_mentions_bitcoin() {
-    let federation = found_club(Federation::start_with(&Options {
+    let options = Options {
         has_bitcoin: false,
         ..Options::default()
-    }));
+    };
+    let shop = Federation::start_with(&options);
+    shop.add_site();
+    let without_club = crawl(shop.operator().browser(), &["/desk"]);
+    let federation = found_club(Federation::start_with(&options));
     let (operator, alice) = (federation.operator(), federation.user("alice"));
     operator.cli("accounts set alpha --currency EUR");
     operator.cli("accounts deposit alpha alice 7");
@@ -69,6 +74,7 @@ fn no_page_email_or_alert_mentions_bitcoin() {
     found.extend(crawl(federation.browser(), &["/", "/m/m1"]));
     found.extend(crawl(alice.browser(), &["/me"]));
     found.extend(crawl(operator.browser(), &["/desk"]));
+    found.extend(without_club);
     found.sort();
     found.dedup();
     assert!(found.is_empty(), "{}", found.join("\n"));

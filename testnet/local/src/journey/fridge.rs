@@ -40,7 +40,7 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     )
     .await?;
     let board = sign_in(federation, studio, LAPTOP, "operator").await?;
-    open_accounts(&board, home).await?;
+    open_accounts(federation, &board, home).await?;
     let mut fridge = Fridge::fit(federation, studio.browser(KIOSK).await?).await?;
 
     story.step("She scans a bottle twice, taps the cookies, pays with her fob, and undoes it");
@@ -93,16 +93,24 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     Ok(json!({"balance_cents": 1_355, "offline_sales": offline, "refused_offline": refusals}))
 }
 
-async fn open_accounts(board: &Browser<'_>, home: &str) -> Result<()> {
+async fn open_accounts(federation: &Federation, board: &Browser<'_>, home: &str) -> Result<()> {
     board.open(&format!("{home}desk/settings")).await?;
     board.press("Balances").await?;
-    board.press("Switch on balances").await?;
+    board
+        .dialog("Switch on balances", &[("Currency", "eur")], "Switch on")
+        .await?;
+    board.press("Limits").await?;
     board
         .enter(&[("Offline allowance", "4,00"), ("Low balance", "3")])
         .await?;
-    board.check_page("fridge-switch-on").await?;
-    board.press("Switch on").await?;
-    board.read("#done").await?;
+    board.check_page("fridge-limits").await?;
+    board.press("Save").await?;
+    prints(
+        federation,
+        "accounts list alpha --json",
+        "\"offline_allowance\":400",
+    )
+    .await?;
     board.press("Alice").await?;
     board.press("Pay in or out").await?;
     board.enter(&[("Amount", "20")]).await?;

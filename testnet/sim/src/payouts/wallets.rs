@@ -28,14 +28,15 @@ pub(super) fn is_sweep(payout: &Payout) -> bool {
 }
 
 impl World {
-    /// Every other wallet needs one more signature.
+    /// Every other wallet needs one more signature, if enough copayers would give it.
     fn next_wallet(&self) -> Keys {
         let generation = self.people.wallet_changes + 1;
-        Keys::of_generation(
-            self.plan.threshold + generation % 2,
-            self.plan.copayers,
-            generation,
-        )
+        let can_sign = self
+            .plan
+            .copayers
+            .saturating_sub(self.plan.absent + self.plan.malicious);
+        let more = usize::from(generation % 2 == 1 && can_sign > self.plan.threshold);
+        Keys::of_generation(self.plan.threshold + more, self.plan.copayers, generation)
     }
 
     pub(super) fn change_wallet(&mut self) {

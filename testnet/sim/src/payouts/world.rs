@@ -269,7 +269,11 @@ impl World {
     /// The network knows which addresses are the wallet's.
     fn know_addresses(&mut self) {
         let payments = query::meta(self.replicas.state()).next_address_index;
-        let change = u32::try_from(self.known.len()).unwrap_or(u32::MAX) + 1;
+        let versions = self.known.values().flat_map(|payout| &payout.versions);
+        let change = versions
+            .map(|version| version.change_index + 2)
+            .max()
+            .unwrap_or(1);
         self.net.know(&self.keys, payments, change);
     }
 

@@ -80,7 +80,45 @@ fn record(kind: Kind, value: &[u8]) -> Result<Value, prost::DecodeError> {
     })
 }
 
-/// Runs `dctrl prove`. All nodes are asked, since one alone could show a state of the past.
+/// A proof with the block that it is for, and why other nodes gave none.
+type Newest = ((BlockHeader, Signatures), RowProof, Vec<(String, Failure)>);
+
+/// The newest proof of a row. All nodes are asked, since one alone could show a state of the past.
+pub(crate) async fn newest(context: &Context, key: &str) -> Result<Newest, Failure> {
+    let verifier = context.verifier()?.refreshed(&context.nodes).await;
+    let (mut all, mut failures) = (Vec::new(), Vec::new());
+    for (url, mut client) in context.nodes.iter() {
+        let proven = async {
+            let asked = tokio::time::timeout(
+                QUERY_TIMEOUT,
+                client.get_proof(GetProofRequest {
+                    key: key.to_owned(),
+                }),
+            )
+            .await;
+            let proof = asked
+                .map_err(|_| Failure::Unreachable("no answer in time".to_owned()))??
+                .into_inner();
+            Ok((check(context, &verifier, key, &proof).await?, proof))
+        };
+        match proven.await {
+            Ok(proven) => all.push(proven),
+            Err(failure) => failures.push((url.to_string(), failure)),
+        }
+    }
+    failures.sort_by_key(|(_, failure): &(_, Failure)| failure.is_unavailable());
+    let Some(((header, signatures), proof)) =
+        all.into_iter().max_by_key(|((header, _), _)| header.index)
+    else {
+        return Err(failures.into_iter().next().map_or_else(
+            || Failure::Unreachable("no node is named".to_owned()),
+            |(_, failure)| failure,
+        ));
+    };
+    Ok(((header, signatures), proof, failures))
+}
+
+/// Runs `dctrl prove`.
 ///
 /// # Errors
 /// If none of them proves anything.
@@ -94,31 +132,7 @@ pub async fn run(context: &mut Context, args: ProveArgs) -> Result<(), Failure> 
         "account/",
     ][args.kind as usize];
     let key = format!("{table}{}", args.id.trim().to_lowercase());
-    let verifier = context.verifier()?.refreshed(&context.nodes).await;
-    let (mut all, mut failures) = (Vec::new(), Vec::new());
-    for (url, mut client) in context.nodes.iter() {
-        let proven = async {
-            let asked = tokio::time::timeout(
-                QUERY_TIMEOUT,
-                client.get_proof(GetProofRequest { key: key.clone() }),
-            )
-            .await;
-            let proof = asked
-                .map_err(|_| Failure::Unreachable("no answer in time".to_owned()))??
-                .into_inner();
-            Ok((check(context, &verifier, &key, &proof).await?, proof))
-        };
-        match proven.await {
-            Ok(proven) => all.push(proven),
-            Err(failure) => failures.push((url, failure)),
-        }
-    }
-    failures.sort_by_key(|(_, failure): &(_, Failure)| failure.is_unavailable());
-    let Some(((header, signatures), proof)) =
-        all.into_iter().max_by_key(|((header, _), _)| header.index)
-    else {
-        return Err(failures.swap_remove(0).1);
-    };
+    let ((header, signatures), proof, failures) = newest(context, &key).await?;
     for (url, failure) in failures {
         eprintln!("{url}: {failure}");
     }

@@ -93,10 +93,12 @@ pub fn fob(fob: &Fob) -> String {
     match (fob.day_sats, fob.pin_day_sats) {
         _ if fob.revoked => "Blocked.".to_owned(),
         _ if !fob.confirmed => format!(
-            "Not confirmed: it opens doors at {} only, and pays nothing.",
+            "Not confirmed: it works at {} only, for doors and a balance there.",
             fob.site_id
         ),
-        (Sats::ZERO, Sats::ZERO) => "It opens doors, and pays nothing.".to_owned(),
+        (Sats::ZERO, Sats::ZERO) => {
+            "It opens doors, and can pay only from a balance at a site.".to_owned()
+        }
         (_, Sats::ZERO) => format!("It pays {day} a day {scope}."),
         _ if fob.is_pin_blocked() => format!("It pays {day} a day {scope}. Its PIN is blocked."),
         _ if !fob.has_pin => {

@@ -1,11 +1,12 @@
 //! Sales that a machine reports afterwards. The goods are gone, so none of them is refused.
 
-use dctrl_proto::account;
-use dctrl_proto::v1::{BasketLine, Machine, MachineReport, MemberId, SaleCharge, SiteEntry};
+use dctrl_proto::v1::{
+    AccountTerms, BasketLine, Machine, MachineReport, MemberId, Sale, SaleCharge, SiteEntry,
+};
 
 use crate::club::{fobs, sales};
 use crate::core::scope::Scope;
-use crate::money::accounts::{self, spending};
+use crate::money::accounts::{self, journal, spending};
 use crate::vending::baskets;
 
 pub(super) fn reported(scope: &mut Scope<'_>, machine: &Machine, report: &MachineReport) {
@@ -17,10 +18,18 @@ pub(super) fn reported(scope: &mut Scope<'_>, machine: &Machine, report: &Machin
     if let Some(sale) =
         sales::find(scope, &machine.id, &report.undone_sale_id).filter(|it| !it.undone)
         && accounts::terms_at(scope, &machine.site)
-            .is_some_and(|terms| terms.site_id == sale.site_id)
+            .is_some_and(|terms| may_undo(scope, machine, &terms, &sale))
     {
         sales::undo(scope, sale, &MemberId::NONE);
     }
+}
+
+/// A machine undoes a sale at once, but its report can wait for the network. A stolen key must not
+/// reach further back than that.
+fn may_undo(scope: &Scope<'_>, machine: &Machine, terms: &AccountTerms, sale: &Sale) -> bool {
+    let booked_ms = journal::entry(scope, &sale.site_id, sale.entry_number).time_ms;
+    let wait_ms = u64::from(terms.offline_hours.max(24)) * crate::core::money::HOUR_MS;
+    terms.site_id == sale.site_id && !machine.quarantined && scope.time_ms() <= booked_ms + wait_ms
 }
 
 /// The member is charged whatever their balance. The site bears the sale if the fob has been blocked
@@ -37,18 +46,20 @@ fn book(scope: &mut Scope<'_>, machine: &Machine, charge: &SaleCharge, at_ms: u6
         ..seen.clone()
     };
     let lines: Vec<BasketLine> = charge.lines.iter().zip(now).map(cheaper).collect();
-    let total = account::total(&lines);
-    let is_allowed = total <= terms.offline_allowance.cast_signed()
+    let theirs = sales::entry(&view, &terms, machine, &member_id, lines);
+    let total = -theirs.change();
+    let is_allowed = !machine.quarantined
+        && total <= terms.offline_allowance.cast_signed()
         && accounts::require_holder(scope, &terms, &machine.site, &member_id).is_ok()
         && spending::is_within_day(&view, &terms, &member_id, total, terms.offline_allowance);
-    let payer = if is_allowed {
-        member_id
+    let entry = if is_allowed {
+        theirs
     } else {
-        MemberId::NONE
+        sales::entry(&view, &terms, machine, &MemberId::NONE, theirs.lines)
     };
     let entry = SiteEntry {
         sold_offline_ms: at_ms.clamp(1, scope.time_ms()),
-        ..sales::entry(&view, &terms, machine, &payer, lines)
+        ..entry
     };
     sales::book(scope, &charge.sale_id, entry);
 }

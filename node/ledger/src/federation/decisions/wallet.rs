@@ -65,6 +65,15 @@ pub(super) fn check(view: &View<'_>, change: &WalletChange) -> Result<(), Refusa
             "This is the current wallet.",
         )
     })?;
+    ensure(
+        !now.has_wallet() || now.payouts.iter().any(|it| !it.copayers.is_empty()),
+        || {
+            precond(
+                "wallet.copayers",
+                "The current wallet has no copayers, so nobody could sweep it. Decide its rules for payouts first.",
+            )
+        },
+    )?;
     let rules = change.payouts.as_ref().ok_or_else(|| {
         invalid(
             "payout.rules",

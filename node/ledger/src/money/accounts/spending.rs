@@ -25,7 +25,11 @@ pub(crate) fn available(
         is_active && rights::is_shown(state, Some(member_id), site_id),
         || denied("account.member", "This account cannot pay here now."),
     )?;
-    club_records::require_unlocked(state, member_id, site_id)?;
+    club_records::require_unlocked(state, member_id, site_id).map_err(|refusal| Refusal {
+        message: "Your membership is locked for unpaid dues. Pay them, and you can buy again."
+            .to_owned(),
+        ..refusal
+    })?;
     members::limits::require_undisputed(view, member_id)?;
     let account = accounts::account(state, terms, member_id);
     // Guests and former members can spend what they have, but get no credit.

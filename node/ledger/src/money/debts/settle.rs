@@ -130,6 +130,7 @@ impl Action for DebtSettle {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<MemberId, Refusal> {
         let (id, operator_id) = (caller.member_id()?, debtor(view, caller));
         debts::require_known(view)?;
+        crate::money::payouts::late::require_swept(view)?;
         let due = debts::stored(view.state, &operator_id).due_sats();
         ensure(self.sats <= due, || {
             let who = debts::name(&operator_id);

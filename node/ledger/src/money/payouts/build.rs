@@ -169,7 +169,7 @@ fn next(
         fee_sats_min: 0,
         fee_sats_max: rules.fee_sats_max.0,
         fee_bps_max: rules.fee_bps_max,
-        change_index: before.change_index,
+        change_index: change_index(view, before),
         lock_time: payments::tip(view.state).height,
     };
     let mut size = u64::from(before.virtual_size) + GROWTH_BYTES;
@@ -201,6 +201,16 @@ fn next(
         fee_note
     };
     Ok(version)
+}
+
+/// A replacement keeps the address for its change, unless that wallet has been replaced meanwhile.
+fn change_index(view: &View<'_>, before: &PayoutVersion) -> u32 {
+    let history = view.wallet_history();
+    if history.position(true, before.change_index) < history.retired.len() {
+        super::rules::counters(view.state).next_change_index
+    } else {
+        before.change_index
+    }
 }
 
 /// The highest rate at which so many virtual bytes cost no more than this.

@@ -33,8 +33,10 @@ pub(crate) fn payment_changed(scope: &mut Scope<'_>, payment: &Payment) {
     );
     let spent = scope.get(&keys::coin_spent(outpoint)).is_some();
     if payment.booked && in_block && !spent {
+        super::late::note(scope, payment);
         scope.put(keys::coin(outpoint), outpoint);
     } else {
+        super::late::forget(scope, outpoint);
         scope.delete(keys::coin(outpoint));
     }
 }
@@ -225,6 +227,7 @@ pub(super) fn spend<'i>(
     for input in inputs {
         let outpoint = outpoint_of(input);
         scope.delete(keys::coin(outpoint));
+        super::late::forget(scope, outpoint);
         scope.delete(keys::change_coin(outpoint));
         scope.put_bytes(keys::coin_spent(outpoint), payout_id.as_bytes());
     }
@@ -239,6 +242,7 @@ pub(super) fn vanish(scope: &mut Scope<'_>, payout_id: &str, input: &PayoutInput
     if counted {
         spend(scope, payout_id, std::iter::once(input));
     } else {
+        super::late::forget(scope, outpoint);
         scope.delete(keys::coin(outpoint));
     }
     counted

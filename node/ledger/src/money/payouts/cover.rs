@@ -120,6 +120,9 @@ pub(crate) fn require_cover(
         return Ok(None);
     }
     debts::require_known(view)?;
+    if !source.accounts.is_empty() {
+        super::late::require_swept(view)?;
+    }
     if let Some(spare) = spare_sats(view).filter(|_| expense > Sats::ZERO) {
         ensure(expense + fee_sats <= spare, || {
             let message = format!(

@@ -59,6 +59,8 @@ pub(crate) fn save(scope: &mut Scope<'_>, mut payout: Payout, detail: &str) {
 
 /// Tells the open payouts which wallet they spend from, after that was replaced.
 pub(crate) fn wallet_changed(scope: &mut Scope<'_>) {
+    let history = scope.view().wallet_history();
+    scope.put(dctrl_proto::wallet::HISTORY_KEY.into(), &history);
     for (key, _) in scope.scan(keys::PAYOUTS_OPEN, None, super::OPEN_MAX) {
         let payout = tables::must(find(
             scope,
@@ -125,6 +127,9 @@ pub(crate) fn new_version(
         PayoutKind::Cancel => Sats::ZERO,
         _ => payout.amount_sats,
     };
+    if version.change_index != super::current(&payout).change_index {
+        super::rules::take_change_index(scope);
+    }
     coins::lock(scope, &mut payout, &version);
     money::reserve(scope, &mut payout, paid, version.fee_sats, detail);
     payout.versions.push(version);

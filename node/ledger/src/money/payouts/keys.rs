@@ -24,7 +24,14 @@ pub(crate) const COINS_LOCKED: &[u8] = b"coin-locked/";
 const COINS_SPENT: &[u8] = b"coin-spent/";
 
 /// Where all of its rows are.
+/// By outpoint: the sats of a coin that was paid to a wallet after that had been replaced.
+pub(super) const LATE_COINS: &[u8] = b"coin-late/";
+/// One row, a copy of the decided wallets that can be proven.
+pub(super) const WALLETS: &[u8] = b"wallet/";
+
 pub(crate) const TABLES: &[&[u8]] = &[
+    LATE_COINS,
+    WALLETS,
     PAYOUTS,
     PAYOUTS_NEWEST,
     PAYOUTS_OPEN,
@@ -87,4 +94,8 @@ pub(crate) fn coin_locked(of: &Outpoint) -> Vec<u8> {
 /// The payout that spent a coin.
 pub(crate) fn coin_spent(of: &Outpoint) -> Vec<u8> {
     outpoint(COINS_SPENT, of)
+}
+
+pub(super) fn late_coin(of: &Outpoint) -> Vec<u8> {
+    outpoint(LATE_COINS, of)
 }

@@ -69,7 +69,10 @@ impl Federation {
         let report = MachineReport {
             machine_id: "m1".into(),
             incarnation: self.incarnation(),
-            number: self.height,
+            number: query::machine(&self.state, &"m1".into())
+                .unwrap()
+                .last_report_number
+                + 1,
             sensor: "sale".into(),
             observed_at_ms: self.now_ms,
             ..report

@@ -44,7 +44,7 @@ fn the_list_has_the_fobs_that_can_pay_and_is_renewed_when_that_changes() {
         (list.amount, &list.fobs[..]),
         (600, &tap(1).id()[..LISTED_BYTES])
     );
-    assert_eq!(list.ends_ms, all.now_ms + 72 * HOUR - 5_000);
+    assert_eq!(list.ends_ms, all.now_ms + 72 * HOUR);
     let issued_ms = all.now_ms;
     assert_eq!(next_list(&mut all, issued_ms), None);
     all.does(
@@ -90,4 +90,40 @@ fn the_member_pays_even_beyond_her_balance_but_the_site_bears_what_was_not_allow
         (all.bobs().balance, all.booked(books::OFFLINE_LOSSES)),
         (-60, 1_000)
     );
+}
+
+#[test]
+fn empty_bottles_that_were_never_paid_for_hide_no_price() {
+    use dctrl_proto::v1::BasketLine;
+    let mut all = site();
+    let lines = [
+        BasketLine {
+            slot: "Z9".into(),
+            price: 90_000,
+            deposit: 0,
+            ..bars(1)
+        },
+        BasketLine {
+            deposit: 90_000,
+            returned: true,
+            ..bars(1)
+        },
+    ];
+    all.tell(MachineReport {
+        sale: Some(all.charge("s1", &lines)),
+        ..Default::default()
+    });
+    assert_eq!(all.bobs().balance, 1_000);
+}
+
+#[test]
+fn a_machine_cannot_undo_what_is_older_than_an_outage() {
+    let mut all = site();
+    report(&mut all, "s1", 1);
+    all.wait(73 * HOUR);
+    all.tell(MachineReport {
+        undone_sale_id: "s1".into(),
+        ..Default::default()
+    });
+    assert_eq!(all.bobs().balance, 735);
 }

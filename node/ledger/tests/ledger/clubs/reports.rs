@@ -184,7 +184,7 @@ fn a_clubs_income_is_reported_in_its_currency_too() {
     .unwrap();
     assert_eq!((&*made.numbers[6], made.decimals[6]), ("dues_paid_EUR", 2));
     assert_eq!(
-        [&made.rows[0].numbers[5..], &made.rows[1].numbers[5..]],
+        [&made.rows[0].numbers[5..7], &made.rows[1].numbers[5..7]],
         [[12_000, 2_000], [0, 10_000]]
     );
 }

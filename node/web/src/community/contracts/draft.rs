@@ -158,6 +158,7 @@ fn fields(
             !user.caller.sites.iter().any(|row| row.site_id == *id),
         )
     });
+    let has_wallet = user.site().has_wallet();
     let (price, currency) = terms.price.as_ref().map(typed).unwrap_or_default();
     let member = if terms.member_id.is_empty() {
         &user.member.id
@@ -176,13 +177,14 @@ fn fields(
             (form::hidden("kind", KINDS.into_iter().find(|(one, _)| *one == kind).unwrap_or(KINDS[0]).1))
             label { "Title" input name="title" value=(terms.title) autocomplete="off" required; }
             @if is_new { (form::choice("Site", "site", &sites)) }
-            @if kind == ContractKind::RevenueShare { (shares(terms)) } @else {
+            @if kind == ContractKind::RevenueShare { (shares(terms, has_wallet)) } @else {
                 @if is_new { (form::member("The member who pays", "member", member)) }
                 @if is_new && kind == ContractKind::Hosting { (form::line("The machine, if it is for one", "machine", &terms.machine_id)) }
                 @if kind == ContractKind::Membership { (form::line(&format!("The club's plan: {}", plans.join(", ")), "plan", &terms.plan_id)) }
                 div class="choices" {
                     (form::amount("Price for a month", "price", &price))
-                    (form::line("In sats, or a currency such as EUR", "currency", if currency.is_empty() { "sats" } else { currency }))
+                    @if has_wallet { (form::line("In sats, or a currency such as EUR", "currency", if currency.is_empty() { "sats" } else { currency })) }
+                    @else { (form::line("In a currency such as EUR", "currency", currency)) }
                 }
             }
             div class="choices" {
@@ -196,7 +198,7 @@ fn fields(
     }
 }
 
-fn shares(terms: &ContractTerms) -> Markup {
+fn shares(terms: &ContractTerms, has_wallet: bool) -> Markup {
     let rows = terms
         .shares
         .iter()
@@ -216,9 +218,13 @@ fn shares(terms: &ContractTerms) -> Markup {
                 (form::line(&format!("Member {}", at + 1), &format!("who{at}"), &one.member_id))
                 (form::amount("Their percent", &format!("percent{at}"), &percent(one.per_mille)))
             }
-            (form::line("Their bitcoin address", &format!("address{at}"), &one.address))
+            @if has_wallet { (form::line("Their bitcoin address", &format!("address{at}"), &one.address)) }
         }
-        (form::amount("Percent for the site's budget", "budget", &percent(terms.budget_per_mille)))
-        p class="quiet" { "The rest stays with the federation. The next step has room for more members." }
+        @if has_wallet {
+            (form::amount("Percent for the site's budget", "budget", &percent(terms.budget_per_mille)))
+            p class="quiet" { "The rest stays with the federation. The next step has room for more members." }
+        } @else {
+            p class="quiet" { "The rest stays with the site. The next step has room for more members." }
+        }
     }
 }

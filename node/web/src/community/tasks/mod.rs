@@ -55,7 +55,7 @@ pub(crate) async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
                 }))
             }
         }
-        @for one in &own.budgets { (budget(&user, &records, one)) }
+        @for one in own.budgets.iter().filter(|_| user.site().has_wallet()) { (budget(&user, &records, one)) }
     };
     Ok(user.page("Lists", &main))
 }

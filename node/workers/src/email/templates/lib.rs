@@ -44,8 +44,8 @@ pub fn standard(kind: MailKind) -> MailTemplate {
             "{open} for {period} were due on {pay_by}, and have not come. {lock}\n\n{how_to_pay}",
         ),
         MailKind::Locked => (
-            "your tab is locked",
-            "{open} for {period} are unpaid, so your tab is locked until you pay.\n\n{how_to_pay}",
+            "your membership is locked",
+            "{open} for {period} are unpaid, so your membership is locked until you pay.\n\n{how_to_pay}",
         ),
         MailKind::Receipt => (
             "thank you",
@@ -116,7 +116,7 @@ pub fn invoice_values(club: &Club, view: &MembershipView, invoice: &DuesInvoice)
     }
     let lock = (!invoice.lock_on.is_empty()).then(|| {
         format!(
-            "Without them, your tab is locked on {}.",
+            "Without them, your membership is locked on {}.",
             date::day(&invoice.lock_on)
         )
     });

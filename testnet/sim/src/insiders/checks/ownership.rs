@@ -17,7 +17,7 @@ use crate::insiders::cast::Side;
 const BOOKKEEPING: &str = "meta receipt request forgotten cursor index index-total quota-count debt \
     unbacked unbacked-by-age unbacked-in-payout unbacked-carried cash-box-filled persons-changed \
     report-last report-day membership-number fob-count message-count club-count payout-meta \
-    mail-number mail-lane mail-waiting mail-end door-pass text-custody-changed text-key-count \
+    mail-number mail-lane mail-waiting mail-end door-pass allowance-changed text-custody-changed text-key-count \
     erasure-round";
 
 /// How the names of tables end that say when something is looked at next. Their keys often name
@@ -34,12 +34,19 @@ const MAY_ADD: &[(&str, &str)] = &[
     ("contract.propose", "contract-by"),
     ("membership.apply", "club-member club-former"),
     ("tab.", "cash-payable"),
+    // A site owes others their shares of its sales.
+    ("machine.receipt", SITE_ACCOUNTS),
+    ("machine.report", SITE_ACCOUNTS),
+    ("sale.", SITE_ACCOUNTS),
     // A member writes to their club, enters it, and shares a list with others, who can leave it.
     ("message.post", "message"),
     ("door.open", "passage"),
     ("list.set", "list-by"),
 ];
 
+const SITE_ACCOUNTS: &str = "site-account site-account-of site-balance";
+const SITE_BOOKS: &str =
+    "site-entry site-entry-last site-balance site-account site-account-of site-statement";
 const PAID_DUES: &str = "dues dues-review dues-review-at membership";
 
 /// By the start of an action's name: the tables in which it may change rows that are not its own.
@@ -47,6 +54,11 @@ const MAY_CHANGE: &[(&str, &str)] = &[
     // Anybody is a customer at any machine.
     ("vend.quote", "machine slot order open-quote"),
     ("vend.cancel", "machine slot open-quote"),
+    // A site's member spends from her account there, and tops it up.
+    ("vend.quote", SITE_BOOKS),
+    ("account.deposit", SITE_BOOKS),
+    ("account.convert", SITE_BOOKS),
+    ("account.pay_share", SITE_ACCOUNTS),
     // Members join and leave, and the custodian notes that their data is to be destroyed.
     ("membership.apply", "club-member"),
     ("membership.end", "keeper"),

@@ -74,6 +74,9 @@ pub struct ExportArgs {
     /// them; signers with a camera sign without, and need far fewer codes
     #[arg(long, requires = "qr")]
     previous: bool,
+    /// For a sweep: the first address of the new wallet, as its copayers have told you
+    #[arg(long, value_name = "ADDRESS")]
+    new_wallet: Option<String>,
     /// With --qr: print what the codes say, a line each
     #[arg(long, requires = "qr")]
     text: bool,
@@ -96,6 +99,15 @@ pub struct ImportArgs {
     submit: SubmitArgs,
 }
 
+/// The nodes must not be able to name a wallet of their own as the new one.
+fn require_named(payout: &dctrl_proto::v1::Payout, named: Option<&str>) -> Result<(), Failure> {
+    if dctrl_ui::features::wallet::swept_to(payout).is_none_or(|address| named == Some(&address)) {
+        return Ok(());
+    }
+    let message = "this moves coins into another wallet: get its first address from its copayers, not from a node, and give it with --new-wallet";
+    Err(Failure::usage("payout.new_wallet", message))
+}
+
 /// Runs `dctrl payout sign`.
 ///
 /// # Errors
@@ -108,14 +120,8 @@ pub(super) async fn sign(context: &mut Context, args: SignArgs) -> Result<(), Fa
     let dossier = dossier::open(context, &args.which).await?;
     let review = review(context.genesis()?, &dossier)?;
     may_be_signed(&dossier.payout)?;
+    require_named(&dossier.payout, args.new_wallet.as_deref())?;
     eprint!("{}", review.words());
-    // The nodes must not be able to name a wallet of their own as the new one.
-    if let Some(address) = dctrl_ui::features::wallet::swept_to(&dossier.payout)
-        && args.new_wallet.as_ref() != Some(&address)
-    {
-        let message = "this moves coins into another wallet: get its first address from its copayers, not from a node, and give it with --new-wallet";
-        return Err(Failure::usage("payout.new_wallet", message));
-    }
     if !args.yes {
         confirm(&review)?;
     }
@@ -224,6 +230,7 @@ pub(super) async fn export(context: &mut Context, args: ExportArgs) -> Result<()
     };
     let dossier = dossier::open(context, &which).await?;
     let review = review(context.genesis()?, &dossier)?;
+    require_named(&dossier.payout, args.new_wallet.as_deref())?;
     eprint!("{}", review.words());
     let wallet = spending(context.genesis()?, &dossier.payout)?;
     let ordered = ordered(&dossier.payout)?;

@@ -1,0 +1,59 @@
+//! Coins that were paid to a wallet after it had been replaced.
+//!
+//! Those who hold its keys could pay into their own tab, take the coin back, and ask for a refund from
+//! the new wallet. The nodes notice that a coin is gone only when a payout spends it. So balances are
+//! not paid out until such coins have been swept.
+
+use dctrl_proto::v1::{Outpoint, Payment, Refusal, Sats};
+
+use super::{keys, rules::rules};
+use crate::StateRead;
+use crate::core::refuse::{ensure, precond};
+use crate::core::scope::{Scope, View};
+use crate::core::tables;
+use crate::money::{payments, wallet};
+
+/// Below this they hold nothing up, so that dust which is not worth sweeping cannot.
+const TOLERATED_SATS: u64 = 50_000;
+/// So many coins are above that amount, however small they are.
+const COINS_READ_MAX: usize = 200;
+
+/// A payment is about to become a coin.
+pub(super) fn note(scope: &mut Scope<'_>, payment: &Payment) {
+    let outpoint = payments::outpoint_of(payment);
+    if scope.is_bounded()
+        && wallet::is_retired(scope, payment.address_index)
+        && scope.get(&keys::coin(outpoint)).is_none()
+    {
+        scope.put(keys::late_coin(outpoint), &payment.amount_sats.0);
+    }
+}
+
+/// A coin is spent or gone.
+pub(super) fn forget(scope: &mut Scope<'_>, outpoint: &Outpoint) {
+    if scope.is_bounded() && scope.get(&keys::late_coin(outpoint)).is_some() {
+        scope.delete(keys::late_coin(outpoint));
+    }
+}
+
+/// Refuses to turn a balance into bitcoin while such coins wait. If their keys are lost, the operators
+/// can lift this with `allow_uncovered`.
+pub(crate) fn require_swept(view: &View<'_>) -> Result<(), Refusal> {
+    if view.decided.wallets.is_none() || rules(view.genesis).allow_uncovered {
+        return Ok(());
+    }
+    let late = view.state.scan(keys::LATE_COINS, None, COINS_READ_MAX);
+    let sats: Sats = late
+        .iter()
+        .map(|(key, value)| Sats(tables::decode(key, value)))
+        .sum();
+    ensure(
+        sats.0 < TOLERATED_SATS && late.len() < COINS_READ_MAX,
+        || {
+            let message = format!(
+                "{sats} sats were paid into a wallet after it was replaced. They have to be swept first."
+            );
+            precond("payout.unswept", message)
+        },
+    )
+}
