@@ -53,9 +53,12 @@ pub(super) fn start_when_decided(
                 return;
             }
         }
-        let started =
-            BitcoinWorkers::new(&config, query::decided_genesis(&store.snapshot()), common)
-                .and_then(|it| it.start(&board));
+        let mut genesis = query::decided_genesis(&store.snapshot());
+        // A decision names only the network, and the simulated chain has regtest's addresses.
+        if genesis.network == "regtest" && config.chain.simulated().is_some() {
+            genesis.chain_genesis_hash = dctrl_proto::genesis::simulated_chain_genesis().to_vec();
+        }
+        let started = BitcoinWorkers::new(&config, genesis, common).and_then(|it| it.start(&board));
         let all = started.unwrap_or_else(|error| {
  health.raise("settings", format!("This node cannot watch the wallet: {error}. Correct its settings and restart it."));
  Vec::new() });

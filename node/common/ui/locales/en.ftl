@@ -1113,7 +1113,7 @@ posted-form-form-is-too-long = The form is too long, or broke off. A file can ha
 
 ## Decisions
 
-decisions-take-payments-into-wallet = Take payments into a wallet that several people control
+decisions-take-payments-into-wallet = Take payments that several people control together
 decisions-add-shared-wallet = Add a shared wallet
 decisions-do-it-even-if = Do it even if too few copayers are left to sign payouts
 decisions-nothing-that-this-version = nothing that this version knows

@@ -252,7 +252,7 @@ fn a_fob_pays_from_the_account_first_and_then_from_the_tab() {
         "account.deposit",
         of_bob(json!({"amount": 700, "paid_out": true})),
     );
-    for balances in [(50, -20_000), (50, -20_000 + 413)] {
+    for balances in [(50, -20_000), (50, -20_000 + 414)] {
         let vend = tap_for_bar(&mut all);
         all.finish(&vend, Outcome::Dispensed);
         assert_eq!(

@@ -244,6 +244,7 @@ fn no_balance_is_paid_out_while_a_late_payment_lies_in_the_old_wallet() {
     use crate::common::{ALICE, payouts::stranger};
     use serde_json::json;
     let mut all = Federation::rich(&[]);
+    all.tip(99);
     let old = all.quote();
     propose(&mut all, OPERATOR, Kind::Wallet(with_alice())).unwrap();
     all.earn(&[200_000]);

@@ -33,7 +33,7 @@ fn cash_is_paid_in_corrected_and_spent_at_a_machine() {
         .submit(
             "Correct the balance",
             &[
-                ("Amount of", "1.5"),
+                ("Amount of", "1,50"),
                 ("Subtract", "yes"),
                 ("Reason", "<b>counted twice"),
             ],
@@ -67,7 +67,7 @@ fn opening_balances_are_imported_once_and_a_transfer_tops_up() {
     operator.cli("accounts set alpha --currency EUR");
     federation.write(
         "list.csv",
-        "id;name;plan;balance\ndora;Dora Dahl;Full;-3,20\nemil;Emil Roth;Full;12,50 €\n",
+        "member_id;name;plan;balance\ndora;Dora Dahl;Full;-3,20\nemil;Emil Roth;Full;12,50 €\n",
     );
     for _ in 0..2 {
         operator.cli("members import alpha ./list.csv");

@@ -148,9 +148,9 @@ impl<'b> Fridge<'b> {
                 "key new fob.key",
                 &format!("fobs add alice {FOB} --site alpha --fob-key fob.key"),
                 &format!("products packaging club-mate --barcode {MATE} --deposit EUR:0.15"),
-                "slots set fridge 1 --product club-mate --capacity 40",
-                "slots set fridge 2 --product cookies --capacity 40",
-                "slots restock fridge 1 --added 20",
+                "slots set --machine fridge --slot 1 --product club-mate --capacity 40",
+                "slots set --machine fridge --slot 2 --product cookies --capacity 40",
+                "slots restock --machine fridge --slot 1 --added 20",
             ],
         )
         .await?;
