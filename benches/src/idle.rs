@@ -41,6 +41,7 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
     let folder = tempfile::Builder::new().prefix("dctrl-idle-").tempdir()?;
     story.step(format!("Starting {} nodes and a machine", arguments.nodes));
     let options = Options {
+        has_bitcoin: true,
         nodes: arguments.nodes,
         chain: ChainKind::Simulated,
         zero_conf_sats_max: 0,

@@ -102,7 +102,7 @@ fn basket(shopping: &Shopping, appearance: &Appearance) -> Markup {
                                 @if line.deposits() > 0 { small { (t!("basket-page-includes-deposit", deposit = shopping.amount(line.deposits()))) } }
                             }
                             b { (shopping.amount(line.total())) }
-                            button class="act third" id={"less-" (number)} name="line" value=(number) disabled[!can_change] aria-label=(t!("basket-page-remove-one", name = name)) { "−" }
+                            button class="act second" id={"less-" (number)} name="line" value=(number) disabled[!can_change] aria-label=(t!("basket-page-remove-one", name = name)) { "−" }
                         }
                     }
                 }

@@ -10,6 +10,7 @@ const RULES: &[(&str, &str)] = &[
     (r"\(data:application/json[^)]*\)", "(<file>)"),
     (r"\bversion \d+\.\d+\.\d+", "version <version>"),
     // Bitcoin addresses, keys and ids. The id of a vend or a list begins with a letter for its kind.
+    (r"\[[0-9a-f]{8}/[^\]]*\]tpub\w+", "<public key>"),
     (r"(?i)\bbcrt1[0-9a-z]{20,}", "<address>"),
     (r"\b[a-z]?[0-9a-f]{12,}\b|\b[0-9a-f]{6,}…", "<hex>"),
     (r"(?m)^[0-9a-f]{8}  ", "<hex>     "),

@@ -155,14 +155,7 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
         return Ok(end(&story, &arguments, name, gone, studio.seen()));
     }
     story.step("Making a federation of 4 operators");
-    let mut options = Options {
-        has_bitcoin: name != Name::Fridge,
-        ..Options::default()
-    };
-    if name == Name::Lightning {
-        options.chain = ChainKind::Bitcoind;
-    }
-    let mut federation = Federation::init(options, founders, &dir).await?;
+    let mut federation = Federation::init(options(name), founders, &dir).await?;
     let gone = match &studio {
         Some(studio) => {
             with_pages(
@@ -196,6 +189,18 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
     federation.stop().await;
     let seen = studio.map_or_else(|| json!({}), |studio| studio.seen());
     Ok(end(&story, &arguments, name, gone, seen))
+}
+
+fn options(name: Name) -> Options {
+    Options {
+        has_bitcoin: name != Name::Fridge,
+        chain: if name == Name::Lightning {
+            ChainKind::Bitcoind
+        } else {
+            ChainKind::Simulated
+        },
+        ..Options::default()
+    }
 }
 
 /// Where browsers are opened, and the programs that the federation is founded with.

@@ -683,7 +683,6 @@ overview-joined-this-month = { $count } joined this month
 overview-dues-paid-this-month = Dues paid this month
 overview-billed = { $amount } billed
 overview-sales-this-month = Sales this month
-overview-paid-in-bitcoin-or = Paid in bitcoin or from balances
 overview-sales = Sales
 overview-income = Income
 
@@ -1036,8 +1035,6 @@ members-fill-in-members-name = Fill in the member's name.
 
 ## Reports
 
-reports-show-in-sats = Show in sats
-reports-in-sales-are-booked = In { $currency }. Sales are booked in bitcoin, and shown at today's rate.
 reports-whole-federation = The whole federation
 reports-report = Report
 reports-from = From
@@ -1750,7 +1747,7 @@ wallet-bitcoin-with-real-money = Bitcoin, with real money
 wallet-signet-for-testing = Signet, for testing
 wallet-testnet4-for-testing = Testnet4, for testing
 wallet-regtest-on-your-own = Regtest, on your own computer
-wallet-each-copayer-makes-multisignature = Each copayer makes a multisignature key (native segwit, P2WSH) in their own wallet, such as Sparrow or a hardware wallet, and sends you its public part. Paste those here. To remove a copayer, empty both of their fields.
+wallet-each-copayer-makes-multisignature = Each copayer makes a multisignature key (native segwit, P2WSH) in their own wallet, such as Sparrow or a hardware wallet, and sends you its public part. Somebody without a wallet program can run “dctrl wallet seed”. Paste the keys here, and leave the other rows empty.
 wallet-before-you-propose-wallet = Before you propose the wallet, every operator has to set a bitcoin backend and a source of exchange rates on their node. No address is given out until the nodes see bitcoin's blocks.
 wallet-network = Network
 wallet-copayer = Copayer { $number }

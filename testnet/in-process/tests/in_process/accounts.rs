@@ -77,7 +77,7 @@ fn opening_balances_are_imported_once_and_a_transfer_tops_up() {
         [-320, 1_250]
     );
 
-    let reference = federation_reference(&federation);
+    let reference = top_up_reference(&federation);
     let day = Zone::default().day(now_ms()).plus(-2);
     let statement =
         format!("Buchungstag;Name;Verwendungszweck;Betrag\n{day};C. Weiss;{reference};30,00\n");
@@ -91,13 +91,13 @@ fn opening_balances_are_imported_once_and_a_transfer_tops_up() {
         .assert_shows("Booked before: 1");
     assert_eq!(balance(&federation, "carla"), 3_000);
     admin
-        .open("/desk/balances/carla")
+        .open("/desk/members/carla")
         .submit("Pay dues from the balance", &[]);
     assert_eq!(balance(&federation, "carla"), 650);
 }
 
 /// What Carla writes on a transfer that tops up her balance.
-fn federation_reference(federation: &Federation) -> String {
+fn top_up_reference(federation: &Federation) -> String {
     let reply: dctrl_proto::v1::MembershipReply =
         serde_json::from_value(federation.operator().json("dues show carla")).unwrap();
     reply.view.unwrap().membership.unwrap().top_up_reference()

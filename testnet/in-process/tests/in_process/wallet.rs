@@ -37,6 +37,9 @@ fn a_copayer_is_replaced_and_the_old_coins_are_swept() {
         .assert_shows(&first_address)
         .assert_shows("are still in an earlier wallet");
 
+    operator
+        .cli("wallet export --format bsms")
+        .assert_prints(&first_address);
     deposit(&federation, &alice, 70_000);
     admin.submit("Propose the sweep", &[]);
     let id = operator.json("payout list")["payouts"][0]["id"].take();
@@ -46,15 +49,17 @@ fn a_copayer_is_replaced_and_the_old_coins_are_swept() {
         .open(&format!("/desk/bitcoin/{id}"))
         .assert_shows(&first_address)
         .submit("Approve", &[]);
-    let holders = admin.open("/desk/bitcoin").to_string();
+
     for number in [1, 2] {
         let (signer, sign) = (
             federation.user(&format!("copayer-{number}")),
             format!("payout sign {id} --seed ./keys/copayer-{number}.json --yes"),
         );
         assert!(
-            signer.try_cli(&sign).to_string().contains("--new-wallet"),
-            "{holders}"
+            signer
+                .try_cli(&sign)
+                .to_string()
+                .contains("give it with --new-wallet")
         );
         signer.cli(&format!("{sign} --new-wallet {first_address}"));
     }

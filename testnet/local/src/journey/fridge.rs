@@ -87,10 +87,12 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
         browser.open(&format!("{home}{path}")).await?;
         browser.check_page(name).await?;
     }
+    story.step("All nodes are away, and the vending machine sells to her fob, too");
+    vend_offline(federation, &fridge.screen).await?;
     for browser in [fridge.screen, board, phone] {
         browser.close().await?;
     }
-    Ok(json!({"balance_cents": 1_355, "offline_sales": offline, "refused_offline": refusals}))
+    Ok(json!({"balance_cents": 1_205, "offline_sales": offline + 1, "refused_offline": refusals}))
 }
 
 async fn open_accounts(federation: &Federation, board: &Browser<'_>, home: &str) -> Result<()> {
@@ -116,6 +118,29 @@ async fn open_accounts(federation: &Federation, board: &Browser<'_>, home: &str)
     board.enter(&[("Amount", "20")]).await?;
     board.press("Pay in or out").await?;
     board.shows("€20.00").await
+}
+
+async fn vend_offline(federation: &mut Federation, screen: &Browser<'_>) -> Result<()> {
+    let reader = Wire::lay(&federation.agent_dir().join("reader"))?;
+    super::fittings::refit(federation, "fob_key = '../fob.key'", READER).await?;
+    prints(federation, "machines list", "m1: reader-1 works").await?;
+    let nodes = [0, 1, 2, 3];
+    federation.kill_nodes(&nodes);
+    screen
+        .open_until(&federation.screen_url(), "There is no connection")
+        .await?;
+    screen.touch(&super::kiosk::slot()).await?;
+    screen.read("#total").await?;
+    reader.tap(FOB).await?;
+    screen.shows("when the connection is back").await?;
+    screen.check_page("fridge-machine-offline").await?;
+    nodes
+        .into_iter()
+        .try_for_each(|node| federation.start_node(node))?;
+    booked(federation, 1_205).await?;
+    let pulses = federation.trace().pulses()?.len();
+    ensure!(pulses == 1, "{pulses} pulses for one can");
+    Ok(())
 }
 
 /// Waits until Alice has this balance, and returns her statement.

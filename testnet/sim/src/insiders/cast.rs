@@ -20,8 +20,8 @@ const HONEST: [&str; 15] = [
     "olga", "otto", "alice", "bob", "carol", BYSTANDER, "m-north", "d-north", "m-spare",
     "copayer0", "copayer1", "copayer2", "north", "west", "attic",
 ];
-const HOSTILE: [&str; 8] = [
-    "mallory", "cashier", "pupa", "eve", "m-south", "d-south", "south", "annex",
+const HOSTILE: [&str; 9] = [
+    "mallory", "cashier", "pupa", "eve", "m-south", "d-south", "south", "annex", "f-south",
 ];
 
 /// A member like Eve who never does anything. What he may read, she may.

@@ -132,6 +132,7 @@ pub(super) fn found(protocol_version: u32) -> Result<World> {
     if protocol_version >= dctrl_proto::account::SINCE_VERSION {
         world.open_accounts("olga", "north", "alice", 2_000)?;
         world.open_accounts("mallory", "south", "pupa", 100_000_000)?;
+        world.open_fridge()?;
     }
     world.hand_out_keys();
     world.choose_probes();
@@ -265,6 +266,40 @@ impl World {
         let quote =
             json!({"machine_id": machine, "slot": "A2", "member_id": member, "from_account": true});
         self.must(member, "vend.quote", &quote).map(drop)
+    }
+
+    /// Mallory's own account buys from her fridge, and undoes that.
+    fn open_fridge(&mut self) -> Result<()> {
+        self.register_machine("mallory", "f-south", "south")?;
+        let incarnation = query::machine(&self.federation.state, &"f-south".into())?.incarnation;
+        let line = json!({"slot": "1", "product_id": "a-bar", "count": 2, "price": 250});
+        for (by, name, mut json) in [
+            (
+                "f-south",
+                "machine.heartbeat",
+                json!({"incarnation": incarnation, "nonce": "07".repeat(16), "ready": true, "is_fridge": true}),
+            ),
+            (
+                "mallory",
+                "slot.set",
+                json!({"slot": "1", "product_id": "a-bar", "capacity": 200}),
+            ),
+            (
+                "pupa",
+                "sale.take",
+                json!({"sale_id": "a-first", "lines": [line]}),
+            ),
+            (
+                "pupa",
+                "sale.take",
+                json!({"sale_id": "a-second", "lines": [line]}),
+            ),
+            ("pupa", "sale.undo", json!({"sale_id": "a-first"})),
+        ] {
+            json["machine_id"] = "f-south".into();
+            self.must(by, name, &json)?;
+        }
+        Ok(())
     }
 
     /// A member pays bitcoin into the wallet, and the honest nodes see it confirmed.
