@@ -40,6 +40,9 @@ impl Shopping {
                 t!("basket-page-scan-barcode-or-tap")
             }
             Progress::Choosing if self.lines.is_empty() => t!("basket-page-choose-product"),
+            Progress::Choosing if self.has_accounts && !self.takes_fobs => {
+                t!("basket-page-pay-with-your-phone")
+            }
             Progress::Choosing if self.has_accounts => t!("basket-page-hold-your-fob-to"),
             Progress::Choosing if self.takes_bitcoin => String::new(),
             Progress::Choosing => t!("basket-page-nothing-can-be-paid"),
@@ -117,7 +120,7 @@ fn basket(shopping: &Shopping, appearance: &Appearance) -> Markup {
             @if let Some(link) = shopping.link(appearance) {
                 div id="phone" data-link=(link) {
                     (qr::code(&link, &t!("basket-page-qr-code-to-pay")))
-                    p class="quiet" { (t!("basket-page-or-scan-this-code")) }
+                    @if shopping.takes_fobs { p class="quiet" { (t!("basket-page-or-scan-this-code")) } }
                 }
             }
             @if shopping.takes_bitcoin { (act("/bitcoin", "bitcoin", "act second", &t!("basket-page-pay-with-bitcoin"))) }

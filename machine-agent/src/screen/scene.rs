@@ -64,5 +64,6 @@ pub(super) struct Shopping {
     pub(super) is_returning: bool,
     pub(super) takes_empties: bool,
     pub(super) has_accounts: bool,
+    pub(super) takes_fobs: bool,
     pub(super) takes_bitcoin: bool,
 }

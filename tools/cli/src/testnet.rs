@@ -129,7 +129,7 @@ fn init(args: &InitArgs) -> Result<Made, Failure> {
                 api: node.api_url(),
             })
             .collect(),
-        chain_url: plan.chain_url(),
+        chain_url: plan.chain_url().filter(|_| !plan.args.no_bitcoin),
         dir,
     })
 }

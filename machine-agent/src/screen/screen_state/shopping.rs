@@ -122,6 +122,7 @@ impl Inside {
                 takes_empties: shop.is_fridge
                     && !shop.currency.is_empty()
                     && self.catalogue.has_deposits(),
+                takes_fobs: self.ways.takes_fobs,
                 has_accounts: !shop.currency.is_empty(),
                 takes_bitcoin: self.checkout.has_wallet() && !is_offline && shop.is_fridge,
                 is_offline,

@@ -20,7 +20,7 @@ pub(super) struct Ways {
     /// With its end.
     pub(super) verdict: Option<(Verdict, u64)>,
     pub(super) pad: Pad,
-    takes_fobs: bool,
+    pub(super) takes_fobs: bool,
     /// For the price at hand.
     takes_cash: bool,
 }
@@ -55,7 +55,7 @@ impl ScreenState {
         self.lock().shop.is_fridge = config.is_fridge();
         self.lock().ways = Ways {
             is_door: config.is_door(),
-            takes_fobs: config.fob_key.is_some(),
+            takes_fobs: config.fob_key.is_some() && !config.reader.is_empty(),
             ..Ways::default()
         };
     }

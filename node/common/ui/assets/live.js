@@ -134,7 +134,10 @@ let scanned = { code: "", at: 0 };
  */
 function scan(event) {
   const code = event.timeStamp - scanned.at < 300 ? scanned.code : "";
-  scanned = { code: /^[\dA-Za-z-]$/.test(event.key) ? code + event.key : code, at: event.timeStamp };
+  scanned = {
+    code: /^[\dA-Za-z-]$/.test(event.key) ? code + event.key : code,
+    at: event.timeStamp,
+  };
   if (event.key !== "Enter" || code.length < 4) return;
   scanned.code = "";
   event.preventDefault();

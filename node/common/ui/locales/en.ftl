@@ -99,7 +99,7 @@ action-account-pay-dues = Pay dues from the balance
 action-account-pay-share = Record a paid share
     .done = The share is booked as paid.
 action-sale-take = Pay for goods from a fridge
-    .done = It is paid from your balance. Enjoy!
+    .done = It is booked to your balance.
 action-sale-undo = Undo a purchase
     .done = The purchase is undone, and the money is back on the balance.
 action-barcode-dismiss = Dismiss a barcode
@@ -424,7 +424,7 @@ books-asset-cash = Cash
 books-asset-bank = Bank
 books-asset-bitcoin = Bitcoin received for balances
 books-asset-dues = Open dues
-books-liability-member = Members' balances
+books-liability-member = Members' balances, less what they owe
 books-liability-deposits = Bottle deposits
 books-liability-dues = Dues paid in advance
 books-liability-share = Shares owed
@@ -523,6 +523,7 @@ common-your-club-has-no-plans = Your club has no plans yet. A plan says what mem
 
 ## Pairing
 
+pairing-this-machine-has-no = This machine has no motors, so it will be a fridge.
 pairing-no-machine-shows-this = No machine shows this code. Check that its agent runs, and that it pairs with { $url }.
 pairing-such-as-front-door = Such as Front door, or Drinks machine.
 pairing-or-it-replaces-computer = Or it replaces the computer of
@@ -1668,10 +1669,11 @@ offline-there-is-no-connection-until = There is no connection. Until it is back,
 
 ## Basket page
 
+basket-page-pay-with-your-phone = Pay with your phone.
 basket-page-your-balance-is-now = Your balance is now { $balance }.
 basket-page-it-is-booked-to = It is booked to your balance when the connection is back.
 basket-page-fob-is-read-one = The fob is read. One moment.
-basket-page-scan-or-tap-each = Scan or tap each empty bottle.
+basket-page-scan-or-tap-each = Scan or tap each empty bottle. You get back at most the deposits that you have paid.
 basket-page-scan-barcode-or-tap = Scan a barcode, or tap a product.
 basket-page-choose-product = Choose a product.
 basket-page-hold-your-fob-to = Hold your fob to the reader to pay.
@@ -1685,7 +1687,7 @@ basket-page-back-to-products = Back to the products
 basket-page-includes-deposit = includes { $deposit } deposit
 basket-page-remove-one = Remove one: { $name }
 basket-page-qr-code-to-pay = A QR code to pay with your phone
-basket-page-or-scan-this-code = Or scan this code to pay with your phone.
+basket-page-or-scan-this-code = Or scan this code with your phone.
 basket-page-pay-with-bitcoin = Pay with bitcoin
 basket-page-back = { $amount } back
 basket-page-done = Done
@@ -1711,7 +1713,7 @@ account-empty-bottles-of =
        *[other] { $count } empty bottles of { $name }
     }
 account-paid-in-in-cash = Paid in, in cash
-account-paid-out-in-cash = Paid out in cash
+account-paid-out-in-cash = Cash paid out or taken back
 account-paid-in-by-bank = Paid in by bank transfer
 account-paid-back-by-bank = Paid back by bank transfer
 account-paid-in-with = Paid in with { $sats }
@@ -1729,6 +1731,8 @@ vend-nothing-was-paid = Nothing was paid.
 
 ## Wallet
 
+wallet-to-change-copayers-or = To change the copayers or the number of signatures, replace the wallet in these steps.
+wallet-wallet-can-be-replaced = A wallet can be replaced later, but never removed.
 wallet-choose-bitcoin-network = Choose the bitcoin network.
 wallet-choose-whose-each-key = Choose whose each key is.
 wallet-key-of-is-private = The key of { $name } is a private key. They have to make a new one, since it is no longer secret, and send only the public key.
@@ -1737,7 +1741,7 @@ wallet-key-of-is-for = The key of { $name } is for another network.
 wallet-or-their-key-is = { $name } or their key is in the list twice. Each copayer needs a key of their own.
 wallet-wallet-needs-at-least = A wallet needs at least two copayers.
 wallet-payout-can-need-1 = A payout can need 1 to { $all } signatures.
-wallet-replace-wallet = Replace the wallet
+wallet-replace-wallet = Wallet and copayers
 wallet-add-bitcoin-wallet = Add a bitcoin wallet
 wallet-download-descriptor = Download descriptor
 wallet-current-wallet = The current wallet
@@ -1762,7 +1766,7 @@ wallet-if-single-copayer-loses = If a single copayer loses their key, the money 
 wallet-each-of-them-imports = Each of them imports this descriptor into their own wallet, and keeps a copy. Without it, the keys alone cannot recover the money.
 wallet-as-qr-code = As a QR code
 wallet-descriptor-as-qr-code = The descriptor as a QR code
-wallet-their-wallet-then-has = Their wallet then has to show this as its first address. Compare it in person or by phone.
+wallet-their-wallet-then-has = Their wallet then has to show this as its first address. Compare it in person or by phone. A copayer with a seed file checks that the descriptor has the public key that “dctrl wallet seed” printed.
 wallet-wallet-is-used-as = The wallet is used as soon as more than half of the operators have approved it on the page Federation. Payments to older addresses still count.
 wallet-propose-this-wallet = Propose this wallet
 wallet-step-2-of-4 = Step 2 of 4: compare the first address
@@ -1833,6 +1837,7 @@ my-balance-show-price = Show the price
 
 ## Barcodes
 
+barcodes-barcode-barcode-belongs-to = The barcode { $barcode } belongs to { $name } already.
 barcodes-bottle-deposit = Bottle deposit
 barcodes-bottle-deposit-2 = Bottle deposit: { $why }
 barcodes-only-product-with-price = Only a product with a price in a currency can have a deposit.
@@ -1845,14 +1850,20 @@ barcodes-fridge-now-knows-this = The fridge now knows this barcode as { $name }.
 
 ## Buy on tab
 
+buy-on-tab-you-have-no-balance = You have no balance that pays at this machine's site.
 buy-on-tab-take-something = Take something
 buy-on-tab-your-balance-is = Your balance is { $balance }.
 buy-on-tab-from-your-bitcoin-tab = From your bitcoin tab: { $price }
 
 ## Fridge
 
+fridge-you-get-back-at = You get back at most the deposits that you have paid: { $amount }.
 fridge-there-is-no-such = There is no such fridge.
 fridge-show-total = Show the total
 fridge-get-deposit-back = Get the deposit back
 fridge-pay = Pay { $amount }
 fridge-choose-something-else = Choose something else
+
+## Amount
+
+amount-write-amount-without-sign = Write the amount without a sign.

@@ -26,7 +26,12 @@ impl Balances {
     pub fn read(rows: &mut [Row], terms: AccountTerms, accounts: &[SiteAccount]) -> Self {
         let mark = numbers::common_mark(rows.iter().map(|row| bank::money::split(&row.balance)[1]));
         let mut by_line = BTreeMap::new();
-        for row in rows.iter_mut().filter(|row| !row.balance.is_empty()) {
+        // A spreadsheet's accounting format shows zero as a dash.
+        let is_zero = |cell: &str| {
+            cell.trim_matches(|it: char| it.is_whitespace() || "-–€$£".contains(it))
+                .is_empty()
+        };
+        for row in rows.iter_mut().filter(|row| !is_zero(&row.balance)) {
             let fault = match bank::money::read(&row.balance, decimals(&terms.currency), mark) {
                 Ok((_, named)) if !named.is_empty() && named != terms.currency => {
                     format!("is not in {}", terms.currency)

@@ -68,7 +68,7 @@ impl QueryParams {
 
     /// Reads a number as minor units with the given decimals. An empty field is 0.
     pub(crate) fn number<N: TryFrom<u64>>(&self, name: &str, decimals: u32) -> Result<N, Refusal> {
-        let text = self.text(name);
+        let text = &self.text(name).replace(',', ".");
         let fraction = text
             .split_once('.')
             .map_or("", |(_, fraction)| fraction.trim_end_matches('0'));

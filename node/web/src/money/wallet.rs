@@ -166,7 +166,7 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
                 (t!("wallet-first-address"), wallet::first_address(it)),
             ])))
         }
-        @if admin.is("operator") { (keys(&admin, &draft, &admin.federation_people().await?, "")) }
+        @if admin.is("operator") { @if current.is_some() { p { (t!("wallet-to-change-copayers-or")) } } (keys(&admin, &draft, &admin.federation_people().await?, "")) }
     };
     Ok(admin.show(&title(&admin), &html! {}, &content))
 }
@@ -246,6 +246,7 @@ pub(super) async fn compare(admin: Admin, posted: PostedForm) -> Result<Response
     };
     let approve = html! {
         p { (t!("wallet-wallet-is-used-as")) }
+        @if !admin.site().has_wallet() { p { (t!("wallet-wallet-can-be-replaced")) } }
         (propose.main().inline(&t!("wallet-propose-this-wallet")))
     };
     let content = html! {

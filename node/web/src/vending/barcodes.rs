@@ -65,6 +65,28 @@ pub(super) fn read(
     Ok((now != before).then_some(now))
 }
 
+/// Refuses a barcode that another product has. The ledger checks only those in the same machine.
+pub(super) fn require_unique(
+    packaging: &ProductPackaging,
+    products: &[Product],
+) -> Result<(), Refusal> {
+    let others = || products.iter().filter(|it| it.id != packaging.product_id);
+    for barcode in packaging
+        .barcodes
+        .iter()
+        .filter_map(|it| dctrl_proto::account::barcode(it))
+    {
+        if let Some(other) = others().find(|it| it.barcodes.contains(&barcode)) {
+            return Err(invalid(t!(
+                "barcodes-barcode-barcode-belongs-to",
+                barcode = barcode,
+                name = other.name
+            )));
+        }
+    }
+    Ok(())
+}
+
 /// The name for a fridge's next slot. Its slots are only numbers, since nothing is wired to them.
 pub(super) fn free_slot(view: &MachineView) -> String {
     let mut names = (1..).map(|number: u32| number.to_string());

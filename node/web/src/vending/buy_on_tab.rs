@@ -66,7 +66,9 @@ pub(crate) async fn page(
             h2 { (dctrl_ui::features::names::machine(view)) }
             @let machine = view.machine.clone().unwrap_or_default();
             @let own = user.own_account(&machine.site).await?;
-            @if machine.is_fridge && own.is_some() {
+            @if own.is_none() && !site.has_wallet() {
+                p class="quiet" { (t!("buy-on-tab-you-have-no-balance")) }
+            } @else if machine.is_fridge && own.is_some() {
                 div class="acts" { a class="act" href={"/me/fridge/" (machine.id)} { (t!("buy-on-tab-take-something")) } }
             } @else {
                 @if !view.not_sellable.is_empty() { p role="status" { (view.not_sellable) } }

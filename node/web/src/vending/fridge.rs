@@ -144,6 +144,7 @@ pub(super) async fn page(
                     }
                 }
             }
+            @if lines.iter().any(|line| line.returned) { p class="quiet" { (t!("fridge-you-get-back-at", amount = amount(fridge.account.deposits))) } }
             (pay.main().inline(&match total(&lines) { ..0 => t!("fridge-get-deposit-back"), total => t!("fridge-pay", amount = amount(total)) }))
             p { a href={"/me/fridge/" (id)} { (t!("fridge-choose-something-else")) } }
         }

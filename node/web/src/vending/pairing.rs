@@ -129,6 +129,7 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
             };
             let found = match request.is_door {
                 true => t!("pairing-this-is-door-once", site = admin.site_name()),
+                false if request.slots.is_empty() => t!("pairing-this-machine-has-no"),
                 false => t!(
                     "pairing-this-is-vending-machine",
                     slots = request.slots.join(", ")

@@ -318,6 +318,7 @@ pub(super) async fn save(admin: Admin, mut posted: PostedForm) -> Result<Plan, R
         });
     }
     if let Some(packaging) = barcodes::read(&posted, &product)? {
+        barcodes::require_unique(&packaging, &all(&admin).await?)?;
         plan.add(&packaging);
     }
     if let Some(file) = posted.file.take() {

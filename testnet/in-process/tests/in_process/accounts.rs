@@ -67,7 +67,7 @@ fn opening_balances_are_imported_once_and_a_transfer_tops_up() {
     operator.cli("accounts set alpha --currency EUR");
     federation.write(
         "list.csv",
-        "member_id;name;plan;balance\ndora;Dora Dahl;Full;-3,20\nemil;Emil Roth;Full;12,50 €\n",
+        "member_id;name;plan;balance\ndora;Dora Dahl;Full;-3,20\nemil;Emil Roth;Full;12,50 €\nfritz;Fritz Fink;Full; - € \n",
     );
     for _ in 0..2 {
         operator.cli("members import alpha ./list.csv");
@@ -112,11 +112,20 @@ fn a_member_pays_at_the_fridge_by_phone_and_is_told_of_a_low_balance() {
     operator.cli("members enrol alpha alice --plan full --mail alice@example.org");
     let _fridge = federation.start_machine_with(&[("DCTRL_AGENT__ACTUATOR__KIND", "none")]);
     let mut phone = alice.browser();
+    let mut admin = operator.browser();
+    let product = [("Barcodes", "4029764001807"), ("Bottle deposit", "0,15")];
+    admin
+        .open("/desk/products")
+        .submit_near("Soldering kit", "Save", &product)
+        .assert_shows("Saved");
+    admin
+        .submit_near("Cookies", "Save", &product[..1])
+        .assert_shows("belongs to Soldering kit already");
     snapshot!("me_fridge", phone.open("/me/fridge/m1"));
     phone
         .submit("Show the total", &[("Soldering kit", "2")])
-        .submit("Pay €5.00", &[])
-        .assert_shows("€2.00");
+        .submit("Pay €5.30", &[])
+        .assert_shows("€1.70");
     snapshot!(
         "email_low_balance",
         federation.mailbox().take("alice@example.org", "balance")

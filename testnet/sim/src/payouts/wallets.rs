@@ -39,10 +39,19 @@ impl World {
         Keys::of_generation(self.plan.threshold + more, self.plan.copayers, generation)
     }
 
+    fn is_payment_waiting(&self) -> bool {
+        self.people
+            .deposits
+            .iter()
+            .any(|txid| self.net.height_of(txid).is_none())
+    }
+
     pub(super) fn change_wallet(&mut self) {
         if !self.storm
             || self.people.wallet_changes == self.plan.wallet_changes
-            || !self.chance.chance(8)
+            || !self
+                .chance
+                .chance(if self.is_payment_waiting() { 40 } else { 5 })
         {
             return;
         }
@@ -70,12 +79,7 @@ impl World {
         self.keys = Rc::new(self.next_wallet().after(Rc::clone(&self.keys), ends));
         self.net.forget_from(ends);
         self.people.wallet_changes += 1;
-        if self
-            .people
-            .deposits
-            .iter()
-            .any(|txid| self.net.height_of(txid).is_none())
-        {
+        if self.is_payment_waiting() {
             self.hit("wallet_changed_during_payment");
         }
         if !self.known.values().all(is_over) {

@@ -23,9 +23,13 @@ pub async fn run(context: &mut Context) -> Result<(), Failure> {
 
 fn human(status: &Status) -> String {
     let mut text = format!(
-        "{} on {}, cluster {}\nnode {} ({}), version {}\n",
+        "{}{}, cluster {}\nnode {} ({}), version {}\n",
         printable(&status.federation),
-        status.network,
+        if status.network.is_empty() {
+            String::new()
+        } else {
+            format!(" on {}", status.network)
+        },
         short(&status.cluster),
         printable(&status.node),
         status.node_index,
@@ -43,6 +47,7 @@ fn human(status: &Status) -> String {
     );
     match &status.chain_tip {
         Some(tip) => text += &format!("chain tip {} {}\n", tip.height, short(&tip.hash)),
+        None if status.network.is_empty() => {}
         None => text += "chain tip not agreed yet\n",
     }
     for backend in &status.chain_backends {

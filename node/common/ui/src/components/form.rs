@@ -189,7 +189,8 @@ pub fn day(label: &str, name: &str, value: &str) -> Markup {
 /// A number that may have decimals, for a form that only asks.
 #[must_use]
 pub fn amount(label: &str, name: &str, value: &str) -> Markup {
-    html! { label { (label) input name=(name) type="number" inputmode="decimal" min="0" step="any" value=(value); } }
+    // A browser's number field would turn `0,15` into 15.
+    html! { label { (label) input name=(name) inputmode="decimal" autocomplete="off" value=(value); } }
 }
 
 /// Lets the script in [`page::LATER`](super::page::LATER) queue the form until there is a network.

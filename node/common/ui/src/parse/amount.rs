@@ -16,6 +16,7 @@ pub fn amount(currency: &str, decimals: u32, text: &str) -> Result<u64, String> 
         .replace(sign.map_or("", |(_, sign)| sign), "");
     match bare.trim_matches([' ', ':']) {
         "0" | "0.00" | "0,00" => Ok(0),
+        bare if bare.starts_with(['-', '−']) => Err(t!("amount-write-amount-without-sign")),
         _ if currency.is_empty() => super::sats(text).map(|sats| sats.0),
         bare => super::price(&format!("{currency}:{bare}")).map(|price| match price {
             Price::PriceFiat(it) => {

@@ -54,6 +54,31 @@ pub(crate) fn forget(scope: &mut Scope<'_>, machine_id: &MachineId, codes: &[Str
     }
 }
 
+/// Refuses a product in a machine if another one there has one of its barcodes.
+fn require_unique(
+    state: &dyn crate::StateRead,
+    machine_id: &MachineId,
+    product: &Product,
+) -> Result<(), Refusal> {
+    let table = keys::slots_of(machine_id);
+    let slots = tables::rows::<Slot>(state, &table).filter(|slot| slot.product_id != product.id);
+    let mut others = slots.map(|slot| catalogue::product_in(state, &slot));
+    others
+        .find(|other| {
+            other
+                .barcodes
+                .iter()
+                .any(|code| product.barcodes.contains(code))
+        })
+        .map_or(Ok(()), |other| {
+            let message = format!(
+                "{} in machine {machine_id} has this barcode already.",
+                other.name
+            );
+            Err(invalid("barcode.taken", "barcodes", message))
+        })
+}
+
 impl Action for ProductPackaging {
     type Plan = Product;
 
@@ -99,6 +124,14 @@ impl Action for ProductPackaging {
         product.barcodes.sort();
         product.barcodes.dedup();
         product.deposit.clone_from(&self.deposit);
+        let slots = catalogue::SLOTS_BY_PRODUCT
+            .rows::<Slot>(view.state, id)
+            .into_iter();
+        let machines: std::collections::BTreeSet<MachineId> =
+            slots.map(|slot| slot.machine_id).collect();
+        machines
+            .iter()
+            .try_for_each(|machine_id| require_unique(view.state, machine_id, &product))?;
         Ok(product)
     }
 

@@ -217,4 +217,9 @@ fn an_unknown_barcode_is_noted_until_a_product_has_it() {
         json!({"machine_id": "m1", "barcode": "12345670"}),
     );
     assert_eq!(unknown(&all), [""; 0]);
+    let twin = json!({"product_id": "mate", "barcodes": ["4029764001807"]});
+    assert_eq!(
+        all.says(OPERATOR, "product.packaging", &twin),
+        "barcode.taken"
+    );
 }
