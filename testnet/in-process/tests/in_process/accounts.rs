@@ -115,11 +115,12 @@ fn a_member_pays_at_the_fridge_by_phone_and_is_told_of_a_low_balance() {
     let mut admin = operator.browser();
     let product = [("Barcodes", "4029764001807"), ("Bottle deposit", "0,15")];
     admin
-        .open("/desk/products")
-        .submit_near("Soldering kit", "Save", &product)
+        .open("/desk/products/soldering-kit")
+        .submit("Save", &product)
         .assert_shows("Saved");
     admin
-        .submit_near("Cookies", "Save", &product[..1])
+        .open("/desk/products/cookies")
+        .submit("Save", &product[..1])
         .assert_shows("belongs to Soldering kit already");
     snapshot!("me_fridge", phone.open("/me/fridge/m1"));
     phone
