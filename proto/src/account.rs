@@ -19,7 +19,7 @@ pub const UNDO_MS: u64 = 5 * 60 * 1000;
 
 /// The names of the accounts in a site's books. One that ends in `:` is followed by a member's id.
 pub mod books {
-    /// The site's till.
+    /// The site's cash box.
     pub const CASH: &str = "asset:cash";
     /// Its bank account.
     pub const BANK: &str = "asset:bank";

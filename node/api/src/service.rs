@@ -29,7 +29,7 @@ use dctrl_proto::v1::{
     GetPayoutRequest, GetPersonalDataRequest, GetPickListRequest, GetPricesRequest,
     GetProductRequest, GetPromisesRequest, GetProofRequest, GetReportRequest, GetRosterChain,
     GetStatusRequest, GetTabRequest, GetVendRequest, InboxItem, InboxRequest, Inventory,
-    Invitation, JournalList, ListAccountsRequest, ListContractsRequest, ListFobsRequest,
+    JournalList, ListAccountsRequest, ListContractsRequest, ListFobsRequest,
     ListMembershipsRequest, ListMessagesRequest, ListNodesRequest, ListPassagesRequest,
     ListPresentRequest, ListPromiseListsRequest, ListRequest, ListWebhooksRequest, MachineList,
     MemberList, MembershipList, MembershipReply, MessageList, NodeList, PassageList, PaymentList,
@@ -92,15 +92,6 @@ impl Service {
     #[must_use]
     pub fn gateway(&self) -> &Gateway {
         &self.gateway
-    }
-
-    /// For the node's pages: what the invitation with this key gives at `now_ms`.
-    ///
-    /// # Errors
-    /// That there is none, or why it has ended.
-    pub async fn invitation(&self, key: [u8; 32], now_ms: u64) -> Answer<Invitation> {
-        self.read(move |snapshot| Ok(query::open_invitation(snapshot, &key, now_ms)?))
-            .await
     }
 
     /// Identity of the federation.

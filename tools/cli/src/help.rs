@@ -21,7 +21,7 @@ const GROUPS: [(&str, &str); 10] = [
     ),
     (
         "Club: dues, doors and reports",
-        "club dues accounts mail contracts doors fobs report",
+        "club dues mail contracts doors accounts fobs report",
     ),
     (
         "Community: tasks, equipment and messages",

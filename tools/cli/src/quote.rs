@@ -126,7 +126,7 @@ pub(crate) async fn check_issued(
         return Ok(());
     }
     check_address(
-        &crate::commands::payout::with_current_wallet(context).await?,
+        &crate::commands::wallet::with_current_wallet(context).await?,
         index,
         given,
     )

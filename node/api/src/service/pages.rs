@@ -4,12 +4,21 @@ use std::collections::BTreeSet;
 
 use dctrl_host::clock::now_ms;
 use dctrl_ledger::{query, records};
-use dctrl_proto::v1::{BusBody, Guest, MachineView, MemberId, SiteId, bus_body::Event};
+use dctrl_proto::v1::{BusBody, Guest, Invitation, MachineView, MemberId, SiteId, bus_body::Event};
 use tonic::Request;
 
 use super::{Answer, Service};
 
 impl Service {
+    /// For the node's pages: what the invitation with this key gives at `now_ms`.
+    ///
+    /// # Errors
+    /// That there is none, or why it has ended.
+    pub async fn invitation(&self, key: [u8; 32], now_ms: u64) -> Answer<Invitation> {
+        self.read(move |snapshot| Ok(query::open_invitation(snapshot, &key, now_ms)?))
+            .await
+    }
+
     /// The records of a topic with these ids that the caller may see: [`records::with_ids`].
     ///
     /// # Errors

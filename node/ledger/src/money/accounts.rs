@@ -44,7 +44,7 @@ pub(crate) static FEATURE: Feature = Feature {
         },
     )],
     audit: audit::full,
-    blocks_site_removal: &[SiteBlocker::any(14, "members' accounts", |state, id| {
+    blocks_site_removal: &[SiteBlocker::any(15, "members' accounts", |state, id| {
         state.get(&keys::terms(id)).is_some()
     })],
     ..Feature::NONE

@@ -107,9 +107,12 @@ async fn basket(
 ) -> Result<Value> {
     federation.start_agent(&[("DCTRL_AGENT__ACTUATOR__KIND", "none")])?;
     let screen = studio.browser(KIOSK).await?;
+    // The agent still shows how its last purchase has ended.
     screen
-        .open_until(&federation.screen_url(), "Scan a barcode")
+        .open_until(&federation.screen_url(), "Choose again")
         .await?;
+    go_back(&screen).await?;
+    screen.shows("Scan a barcode").await?;
     federation.sells().await?;
     for total in ["1,500 sats", "3,000 sats"] {
         screen.touch(&slot()).await?;

@@ -15,7 +15,6 @@ mod seed;
 mod show;
 mod sign;
 
-pub(crate) use review::with_current_wallet;
 pub(crate) use seed::{NewSeedArgs, create as create_seed};
 use std::path::PathBuf;
 
@@ -200,7 +199,8 @@ pub async fn run(context: &mut Context, command: PayoutCommand) -> Result<(), Fa
         PayoutCommand::Import(args) => sign::import(context, args).await,
         PayoutCommand::Seal(args) => seed::seal(context, &args),
         PayoutCommand::Wallet => {
-            let descriptor = review::wallet(&with_current_wallet(context).await?)?.multipath();
+            let descriptor =
+                review::wallet(&super::wallet::with_current_wallet(context).await?)?.multipath();
             context.out.show(&descriptor, |descriptor| {
                 format!(
                     "{}\n",

@@ -10,6 +10,7 @@ mod bsms;
 mod caravan;
 mod coldcard;
 mod compare;
+mod current;
 mod descriptors;
 mod electrum;
 mod foreign;
@@ -29,13 +30,14 @@ use dctrl_host::settings::spelling;
 use dctrl_wallet::{Chain, Key, Wallet};
 use serde::Serialize;
 
+pub(crate) use self::current::with_current_wallet;
 use self::{
     bsms::Token,
     compare::{differences, without_origin},
     formats::Format,
 };
 pub(crate) use self::{formats::network, setup::account_path};
-use super::payout::{wallet, with_current_wallet, write_new};
+use super::payout::{wallet, write_new};
 use crate::{context::Context, failure::Failure, options::Global, output::Output};
 
 /// Longest file that is read, bytes: a wallet of 20 keys has about 5 KiB, but

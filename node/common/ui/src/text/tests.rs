@@ -3,8 +3,9 @@ use std::{collections::BTreeSet, fs, path::Path};
 use super::*;
 
 /// Messages whose ids are put together at run time.
-const SETS: [&str; 7] = [
+const SETS: [&str; 8] = [
     "action-",
+    "books-",
     "choice-",
     "column-",
     "mail-kind-",

@@ -98,33 +98,6 @@ pub(super) fn newest(payout: &Payout) -> Result<&PayoutVersion, Failure> {
     newest.ok_or_else(|| wrong("payout.version", "the payout has no transaction"))
 }
 
-/// The genesis with the wallet that the federation has now. A change counts only with a proof that a
-/// quorum has signed. Without one, such as on a computer that is kept offline, the genesis stays.
-pub(crate) async fn with_current_wallet(
-    context: &crate::context::Context,
-) -> Result<Genesis, Failure> {
-    use dctrl_proto::{v1::WalletHistory, wallet::HISTORY_KEY};
-    const TIMEOUT: std::time::Duration = std::time::Duration::from_secs(5);
-    let mut genesis = context.genesis()?.clone();
-    match tokio::time::timeout(
-        TIMEOUT,
-        crate::commands::prove::newest(context, HISTORY_KEY),
-    )
-    .await
-    {
-        Ok(Ok((_, proof, _))) if proof.present => {
-            let wallets: WalletHistory =
-                prost::Message::decode(&*proof.value).map_err(anyhow::Error::from)?;
-            (genesis.network, genesis.descriptor) = (wallets.network, wallets.descriptor);
-        }
-        Ok(Ok(_)) => {}
-        _ => eprintln!(
-            "This is the wallet of the genesis: no node has proven whether it was replaced."
-        ),
-    }
-    Ok(genesis)
-}
-
 /// The wallet whose coins a certified payout spends.
 pub(super) fn spending(genesis: &Genesis, payout: &Payout) -> Result<Wallet, Failure> {
     match payout.wallets {
