@@ -88,7 +88,7 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     story.step("The operator pays dues by Lightning");
     dues(federation, lightning, &admin_browser).await?;
     admin_browser.close().await?;
-    story.step("The machine becomes a fridge, and a guest pays for two cans at once");
+    story.step("The machine becomes a fridge, and a guest pays for two items at once");
     let basket_sats = basket(federation, lightning, studio).await?;
     story.step("The operator closes the channel, and takes the coins out");
     close(federation, lightning).await?;
@@ -114,13 +114,13 @@ async fn basket(
     go_back(&screen).await?;
     screen.shows("Scan a barcode").await?;
     federation.sells().await?;
-    for total in ["1,500 sats", "3,000 sats"] {
-        screen.touch(&slot()).await?;
-        screen.shows(total).await?;
+    for shown in ["Pay with bitcoin", "€5.00"] {
+        screen
+            .touch(&format!("#slot-{}", crate::federation::SLOT_FIAT))
+            .await?;
+        screen.shows(shown).await?;
     }
-    screen
-        .touch_until("#bitcoin", "svg.qr[aria-label*=pay]")
-        .await?;
+    screen.touch_until("#bitcoin", "svg.qr").await?;
     screen.check_page("lightning-fridge").await?;
     let mut paid = lightning
         .wallet

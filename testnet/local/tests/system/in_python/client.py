@@ -274,7 +274,9 @@ def found_a_club(node: Service, cluster: bytes, key: Path) -> None:
     assert list(listed.views) == [eva.view]
     aging = report_pb2.GetReportRequest(kind=report_pb2.REPORT_KIND_AGING)
     assert node.GetReport(aging).totals[0] == sum(one.sats for one in eva.invoices) > 0
-    assert not node.ListAccounts(account_pb2.ListAccountsRequest(member_id="eva")).accounts
+    assert not node.ListAccounts(
+        account_pb2.ListAccountsRequest(member_id="eva")
+    ).accounts
     fobs = node.ListFobs(fob_pb2.ListFobsRequest(member_id="eva")).fobs
     assert [fob.id for fob in fobs] == [fob_id]
     assert not node.ListPassages(door_pb2.ListPassagesRequest(machine_id="m1")).passages
