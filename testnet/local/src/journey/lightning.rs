@@ -91,7 +91,7 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     story.step("The machine becomes a fridge, and a guest pays for two items at once");
     let basket_sats = basket(federation, lightning, studio).await?;
     story.step("The operator closes the channel, and takes the coins out");
-    close(federation, lightning).await?;
+    close(federation, lightning, basket_sats).await?;
     Ok(json!({
         "payment_to_pin_p50_ms": times[TIMED / 2], "payment_to_pin_ms": times, "tap_to_qr_ms": tap_to_qr_ms,
         "paid_sats": paid["payment"]["sats"], "returned_after_jam_sats": returned_sats, "owed_sats": owed_sats,
@@ -104,7 +104,7 @@ async fn basket(
     federation: &mut Federation,
     lightning: &Lightning,
     studio: &super::Studio,
-) -> Result<Value> {
+) -> Result<usize> {
     federation.start_agent(&[("DCTRL_AGENT__ACTUATOR__KIND", "none")])?;
     let screen = studio.browser(KIOSK).await?;
     // The agent still shows how its last purchase has ended.
@@ -128,7 +128,12 @@ async fn basket(
         .await?;
     screen.read(".mark.take").await?;
     screen.close().await?;
-    Ok(paid["payment"]["sats"].take())
+    let sats = serde_json::from_value(paid["payment"]["sats"].take())?;
+    ensure!(
+        (8_333..8_500).contains(&sats),
+        "{sats} sats were paid for €5.00"
+    );
+    Ok(sats)
 }
 
 /// Milliseconds of each, ascending.
@@ -236,13 +241,13 @@ async fn dues(
     admin_browser.shows("700 sats have come").await
 }
 
-async fn close(federation: &Federation, lightning: &Lightning) -> Result<()> {
+async fn close(federation: &Federation, lightning: &Lightning, basket_sats: usize) -> Result<()> {
     let (site, bitcoind) = (&lightning.site, federation.chain()?.bitcoind()?);
     let status = site.run(&["status"]).await?;
     site.run(&["close", &text(&status["status"]["channels"][0]["id"])?[..8]])
         .await?;
-    // What it was funded with, all cans but the one that was not claimed, top-ups and dues.
-    let all = 100_000 + (TIMED + 3) * 1500 + 900 + 700;
+    // What it was funded with, all cans but the one that was not claimed, top-ups, dues and the basket.
+    let all = 100_000 + (TIMED + 3) * 1500 + 900 + 700 + basket_sats;
     until(
         LIMIT,
         format!("{all} sats in the node's wallet"),
