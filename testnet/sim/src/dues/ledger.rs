@@ -135,11 +135,21 @@ impl Ledger {
         if let Some(refused) = applied.receipts.iter().find(|one| one.refusal.is_some()) {
             bail!("{refused:?}");
         }
-        applied
+        let events = applied
             .outputs
             .iter()
-            .map(|bytes| Ok(BusBody::decode(&**bytes)?))
-            .collect()
+            .map(|bytes| BusBody::decode(&**bytes));
+        let mut events = events.collect::<Result<Vec<_>, _>>()?;
+        // A long bank statement does not fit into one block. A node submits the rest again.
+        self.waiting = applied
+            .deferred
+            .iter()
+            .map(|at| waiting[*at].clone())
+            .collect();
+        if !self.waiting.is_empty() {
+            events.extend(self.block(time_ms + 1)?);
+        }
+        Ok(events)
     }
 
     /// The club's six, income first.
