@@ -1,6 +1,6 @@
 //! Site accounts at the hall, in euros. Bob has fob 1.
 
-mod fridge;
+pub(crate) mod fridge;
 mod offline;
 
 use dctrl_ledger::audience::Reader;
@@ -26,6 +26,29 @@ impl Federation {
             more,
         );
         self.does(OPERATOR, "account.terms", json!({"terms": terms}));
+    }
+
+    /// Bob gets a tenth of the hall's sales.
+    pub(crate) fn share_with_bob(&mut self, address: &str) {
+        let share = json!({"member_id": "bob", "per_mille": 100, "address": address});
+        let terms = json!({
+            "kind": "RevenueShare", "site_id": "hall", "title": "m1",
+            "federation_per_mille": 900, "shares": [share],
+        });
+        let id = self.makes(OPERATOR, "contract.propose", json!({"terms": terms}));
+        let digest = self
+            .outputs()
+            .into_iter()
+            .find_map(|body| match body.event {
+                Some(dctrl_proto::v1::bus_body::Event::Contract(it)) => {
+                    it.proposed.map(|it| hex::encode(it.digest))
+                }
+                _ => None,
+            });
+        let sign = json!({"contract_id": id, "version": 1, "digest": digest});
+        for who in [OPERATOR, BOB, OTTO] {
+            self.says(who, "contract.sign", &sign);
+        }
     }
 
     pub(crate) fn pay_in(&mut self, cents: u64) {

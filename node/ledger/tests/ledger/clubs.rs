@@ -46,7 +46,7 @@ pub(crate) fn sealed(nodes: &[u8]) -> Value {
 }
 
 /// With these changes to its rules, and these terms for Bob, who has been there for years.
-fn club_with(changes: Value, terms: Value) -> Federation {
+pub(crate) fn club_with(changes: Value, terms: Value) -> Federation {
     let mut club = two_sites();
     club.announce();
     club.prices();

@@ -188,21 +188,7 @@ fn a_share_that_was_signed_without_an_address_does_not_stand_in_the_way_of_a_wal
         genesis.payouts = None;
         crate::without_bitcoin::remove_wallet(genesis);
     });
-    let terms = json!({"kind": "RevenueShare", "site_id": "hall", "title": "m1", "federation_per_mille": 900, "shares": [{"member_id": "bob", "per_mille": 100}]});
-    let id = all.makes(OPERATOR, "contract.propose", json!({"terms": terms}));
-    let digest = all.outputs().into_iter().find_map(|body| match body.event {
-        Some(dctrl_proto::v1::bus_body::Event::Contract(it)) => {
-            it.proposed.map(|it| hex::encode(it.digest))
-        }
-        _ => None,
-    });
-    for who in [OPERATOR, crate::sites::BOB, crate::sites::OTTO] {
-        all.says(
-            who,
-            "contract.sign",
-            &json!({"contract_id": id, "version": 1, "digest": digest}),
-        );
-    }
+    all.share_with_bob("");
     all.set_terms(json!({}));
     all.pay_in(1_000);
     assert_eq!(all.buy_bar(dctrl_proto::v1::Outcome::Dispensed), "");

@@ -85,6 +85,73 @@ impl Federation {
     }
 }
 
+/// One of each action on site accounts and fridges, all of which would be carried out now.
+pub(crate) fn account_actions() -> (Federation, [dctrl_proto::v1::SignedAction; 13]) {
+    let in_euros = json!({"currency": "EUR", "decimals": 2});
+    let mut all = crate::clubs::club_with(in_euros, json!({"plan_id": "year"}));
+    all.share_with_bob(&crate::common::payouts::stranger(1));
+    all.set_terms(json!({}));
+    all.pay_in(1_000);
+    all.fill_tab(2_000);
+    assert_eq!(crate::fobs::give(&mut all, OPERATOR, "hall", "bob", 1), "");
+    all.beat(None);
+    assert_eq!(all.sell("s1", &[bars(1)]), "");
+    let (cent, terms) = (
+        super::of_bob(json!({"amount": 1})),
+        json!({"site_id": "hall", "currency": "EUR"}),
+    );
+    let charge = json!(all.charge("s2", &[bars(1)]));
+    let actions = [
+        (
+            BOB,
+            "account.convert",
+            json!({"site_id": "hall", "amount": 100}),
+        ),
+        (
+            OPERATOR,
+            "account.correct",
+            super::of_bob(json!({"amount": 1, "reason": "flat"})),
+        ),
+        (OPERATOR, "account.deposit", cent.clone()),
+        (
+            OPERATOR,
+            "account.limit",
+            super::of_bob(json!({"credit_limit": 1})),
+        ),
+        (OPERATOR, "account.open", cent.clone()),
+        (
+            BOB,
+            "account.pay_dues",
+            json!({"member_id": "bob", "amount": 1}),
+        ),
+        (OPERATOR, "account.pay_share", cent),
+        (OPERATOR, "account.terms", json!({"terms": terms})),
+        (
+            OPERATOR,
+            "barcode.dismiss",
+            json!({"machine_id": "m1", "barcode": "12345670"}),
+        ),
+        (
+            OPERATOR,
+            "product.packaging",
+            json!({"product_id": "bar", "barcodes": ["12345670"]}),
+        ),
+        (MACHINE, "sale.charge", charge),
+        (
+            BOB,
+            "sale.take",
+            json!({"machine_id": "m1", "sale_id": "s3", "lines": [bars(1)]}),
+        ),
+        (
+            BOB,
+            "sale.undo",
+            json!({"machine_id": "m1", "sale_id": "s1"}),
+        ),
+    ];
+    let actions = actions.map(|(seed, name, json)| all.written(seed, name, &json));
+    (all, actions)
+}
+
 #[test]
 fn several_items_are_paid_once_at_no_more_than_the_price_that_was_seen() {
     let mut all = fridge(json!({}));
