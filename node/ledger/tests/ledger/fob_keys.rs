@@ -19,7 +19,10 @@ fn at_the_yard(number: u128) -> Tap {
 
 /// Bob has fob 1 from the hall, and is a member of the yard too, which has a gate.
 fn with_gate() -> Federation {
-    let mut all = hall();
+    add_gate(hall())
+}
+
+fn add_gate(mut all: Federation) -> Federation {
     all.does(BOB, "fob.set", sums(1, 0));
     all.does(OTTO, "machine.set", machine("gate", GATE, "yard"));
     all.does(
@@ -52,9 +55,11 @@ fn allow() -> Value {
     merged(id(1), json!({"machine_id": "gate"}))
 }
 
-/// A state, and one of each action about fob keys that it would accept.
-pub(crate) fn fob_key_actions() -> (Federation, [SignedAction; 2]) {
-    let mut all = with_gate();
+/// A state, and one of each action that it would accept about fob keys and about the site accounts
+/// that fobs pay from.
+pub(crate) fn fob_key_actions() -> (Federation, [SignedAction; 15]) {
+    let (all, on_accounts) = crate::accounts::fridge::account_actions();
+    let mut all = add_gate(all);
     hold(&mut all, &at_the_yard(1));
     let change = json!({"before": hex::encode(tap(1).id()), "after": hex::encode(tap(2).id())});
     let actions = [
@@ -65,7 +70,8 @@ pub(crate) fn fob_key_actions() -> (Federation, [SignedAction; 2]) {
             &json!({"site_id": "hall", "changes": [change]}),
         ),
     ];
-    (all, actions)
+    let actions = [&actions[..], &on_accounts].concat();
+    (all, actions.try_into().unwrap())
 }
 
 #[test]

@@ -17,7 +17,6 @@ use serde_json::{Value, json};
 use super::coverage::DEADLINES;
 use super::format::{Record, Step, Transaction, path};
 use super::player::Player;
-use crate::accounts::fridge::account_actions;
 use crate::clubs::sealed;
 use crate::common::{Federation, OPERATOR, STAFF};
 use crate::fob_keys::fob_key_actions;
@@ -284,9 +283,7 @@ fn compare_newer_actions<const N: usize>(
 #[test]
 #[ignore = "simulation"]
 fn no_action_and_no_deadline_reads_more_next_to_a_larger_club() {
-    let accounts = compare_newer_actions(account_actions());
     let (mut compared, grown) = compare(NEWEST, SAMPLES, |_| false);
-    compared.extend(accounts);
     compared.extend(compare_newer_actions(debt_and_offer_actions()));
     compared.extend(compare_newer_actions(fob_key_actions()));
     compared.extend(compare_newer_actions(text_actions()));
