@@ -196,10 +196,10 @@ impl Follower {
             self.wait(left.min(longest))?;
             self.read()?;
             self.dial_again()?;
-            let over = self.bell.take() || Instant::now() >= deadline;
             // Nothing would come before the deadline, and whoever asks must know.
-            let over = over || self.forgotten().is_some();
-            if self.ready.is_empty() && over {
+            let over = Instant::now() >= deadline || self.forgotten().is_some();
+            // The bell keeps ringing while frames are ready, because none of them may be handed out.
+            if self.ready.is_empty() && (self.bell.take() || over) {
                 // What was read last may have settled more.
                 self.note_settled();
                 return Ok(None);

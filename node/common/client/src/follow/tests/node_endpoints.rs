@@ -117,3 +117,18 @@ fn after_a_restart_none_of_the_first_nodes_is_needed() {
         None
     );
 }
+
+#[test]
+fn a_wake_up_is_not_lost_to_a_change_of_nodes_that_arrives_with_it() {
+    let fake = federation();
+    let mut follower = follower(&fake, &[0], &["b"], Position::default());
+    block(&fake, &["b"]);
+    take(&mut follower, 1);
+    let mut witness = super::follower(&fake, &[0], &["a"], Position::default());
+    moves_on(&fake);
+    take(&mut witness, 1);
+    follower.waker().wake();
+    let end = Instant::now() + DEADLINE;
+    assert!(follower.next(DEADLINE).unwrap().is_none());
+    assert!(Instant::now() < end, "it waited as if nobody had woken it");
+}
