@@ -42,11 +42,19 @@ impl MailKind {
             .to_lowercase()
     }
 
+    /// The first protocol version that sends it.
+    #[must_use]
+    pub fn since_version(self) -> u32 {
+        if self >= Self::LowBalance { 2 } else { 1 }
+    }
+
     /// Where it waits.
     #[must_use]
     pub fn lane(self) -> Lane {
         match self {
-            Self::Payout | Self::Uncertain | Self::Alarm => Lane::Urgent,
+            Self::Payout | Self::Uncertain | Self::Alarm | Self::SignedIn | Self::Recovery => {
+                Lane::Urgent
+            }
             Self::News => Lane::Bulk,
             _ => Lane::Usual,
         }
@@ -57,7 +65,12 @@ impl MailKind {
     pub fn is_essential(self) -> bool {
         !matches!(
             self,
-            Self::Reminder | Self::Receipt | Self::News | Self::Promise | Self::LowBalance
+            Self::Reminder
+                | Self::Receipt
+                | Self::News
+                | Self::Promise
+                | Self::LowBalance
+                | Self::Application
         )
     }
 

@@ -1,8 +1,9 @@
-//! What a key signs before it becomes a member's, and how keys of other kinds are named.
+//! What a key signs before it becomes a member's, how keys of other kinds are named, and what
+//! everyday keys may do.
 
 use ring::digest::{SHA256, digest};
 
-use crate::v1::{KeyKind, MemberId};
+use crate::v1::{AccountTerms, KeyKind, KeyOrigin, MemberId, MemberKey, Sats, SignInState};
 
 /// The bytes of `KeyAdd.proof`.
 #[must_use]
@@ -54,4 +55,81 @@ pub fn fingerprint(kind: KeyKind, public: &[u8]) -> Vec<u8> {
 #[must_use]
 pub fn wallet_message(bytes: &[u8]) -> String {
     format!("dctrl {}", hex::encode(digest(&SHA256, bytes)))
+}
+
+/// The challenge with which a passkey admits the device that has `key`.
+#[must_use]
+pub fn passkey_challenge(cluster: &[u8], key: &[u8], requested_ms: u64) -> Vec<u8> {
+    [
+        b"dctrl/passkey/1\0",
+        cluster,
+        key,
+        &requested_ms.to_be_bytes(),
+    ]
+    .concat()
+}
+
+/// For how long a sign-in link works.
+pub const LINK_MS: u64 = 30 * 60 * 1000;
+/// For how long an everyday key works.
+pub const EVERYDAY_KEY_MS: u64 = 90 * 24 * 60 * 60 * 1000;
+
+/// All that an everyday key may sign. A node or the staff can get such a key, so nothing here gives
+/// consent, adds a key, or spends without counting towards the daily limit.
+pub const EVERYDAY_ACTIONS: [&str; 28] = [
+    "account.convert",
+    "account.deposit",
+    "account.pay_dues",
+    "asset.reserve",
+    "claim.redeem",
+    "decision.withdraw",
+    "door.open",
+    "dues.dispute",
+    "dues.pay",
+    "fob.revoke",
+    "key.revoke",
+    "lightning.top_up",
+    "list.set",
+    "mail.choose",
+    "membership.end",
+    "message.edit",
+    "message.post",
+    "person.set",
+    "presence.set",
+    "promise.edit",
+    "promise.make",
+    "promise.step",
+    "recovery.request",
+    "sale.take",
+    "sale.undo",
+    "tab.top_up",
+    "vend.cancel",
+    "vend.quote",
+];
+
+impl MemberKey {
+    /// Whether an email link or staff have let it in.
+    #[must_use]
+    pub fn is_everyday(&self) -> bool {
+        matches!(self.origin(), KeyOrigin::Email | KeyOrigin::Staff)
+    }
+}
+
+impl SignInState {
+    /// What all everyday keys of the member together may take from the tab in 24 hours.
+    #[must_use]
+    pub fn day_limit(&self) -> Sats {
+        self.day_sats_max.unwrap_or(Sats(50_000))
+    }
+}
+
+impl AccountTerms {
+    /// What all keys with limits of one member together may spend from these books in 24 hours.
+    #[must_use]
+    pub fn key_limit(&self) -> u64 {
+        match self.everyday_limit {
+            0 => 50 * 10_u64.pow(crate::currency::decimals(&self.currency).max(2)),
+            limit => limit,
+        }
+    }
 }

@@ -61,9 +61,10 @@ impl PersonalDetails {
             iban,
             number,
             notes,
+            language,
         } = &mut self;
         *iban = iban.split_whitespace().collect::<String>().to_uppercase();
-        for text in [name, mail, phone, address, born_on, number, notes] {
+        for text in [name, mail, phone, address, born_on, number, notes, language] {
             let words = text.split(|sign: char| sign.is_whitespace() || sign.is_control());
             *text = words
                 .filter(|word| !word.is_empty())

@@ -1,15 +1,34 @@
 //! Tabs, held credit, refunds and the journal.
 
-use dctrl_ledger::{audience::Reader, query};
+use dctrl_ledger::{
+    audience::{self, Reader},
+    query,
+};
 use dctrl_proto::v1::{
-    JournalList, MemberId, RefundList, Refusal, RefusalCode, TabList, TabReply, VendList,
+    GetTabRequest, JournalList, RefundList, Refusal, RefusalCode, TabList, TabReply, VendList,
 };
 use dctrl_store::Snapshot;
 
 use crate::{page::Page, read::ReadError};
 
-pub(crate) fn tab(snapshot: &Snapshot<'_>, member_id: &MemberId) -> Result<TabReply, ReadError> {
+pub(crate) fn tab(
+    snapshot: &Snapshot<'_>,
+    reader: &Reader,
+    request: &GetTabRequest,
+) -> Result<TabReply, ReadError> {
+    let GetTabRequest {
+        member_id,
+        entries,
+        before,
+    } = request;
+    query::require_tab(snapshot, reader, member_id)?;
+    // A statement also shows what the member has done at other sites, so it is not for staff.
+    if *entries > 0 {
+        audience::require_self(reader, member_id)?;
+    }
     Ok(TabReply {
+        pending_sats: query::pending_top_ups(snapshot, member_id),
+        entries: query::tab_statement(snapshot, member_id, *entries as usize, *before),
         height: snapshot.height()?,
         tab: Some(query::tab(snapshot, member_id)?),
         lightning_sats_max: query::top_up_sats_max(snapshot),

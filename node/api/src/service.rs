@@ -250,10 +250,8 @@ impl Dctrl for Service {
 
     async fn get_tab(&self, request: Request<GetTabRequest>) -> Answer<TabReply> {
         let asker = self.asker_for("tab", &request)?;
-        let member_id = request.into_inner().member_id;
-        self.read_for(asker, move |snapshot, reader| {
-            query::require_tab(snapshot, reader, &member_id)?;
-            money::tab(snapshot, &member_id)
+        self.read_texts(asker, move |snapshot, reader, _| {
+            money::tab(snapshot, reader, request.get_ref())
         })
         .await
     }

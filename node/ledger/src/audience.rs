@@ -1,7 +1,7 @@
 //! Who may see which records and events.
 
 pub use crate::core::audience::{
-    Reader, described, require_known, require_officer, require_some, topics,
+    Reader, described, require_known, require_officer, require_self, require_some, topics,
 };
 pub use crate::identity::visibility::reader::reader;
 pub use crate::identity::visibility::{finds, sees};

@@ -8,3 +8,4 @@ pub(crate) mod dues;
 pub(crate) mod fobs;
 pub(crate) mod reports;
 pub(crate) mod sales;
+pub(crate) mod sign_in;

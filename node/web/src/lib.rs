@@ -167,6 +167,10 @@ pub fn router(site: Site) -> Router {
         .merge(assets::routes())
         .merge(member_routes)
         .fallback(not_found)
+        .layer(from_fn_with_state(
+            Arc::clone(&app),
+            common::language::choose,
+        ))
         .with_state(Arc::clone(&app))
         .merge(rest)
         .layer(map_response_with_state(app, security_headers))

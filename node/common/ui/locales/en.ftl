@@ -3,6 +3,36 @@
 # Labels and help texts of fields are in the .proto files. A translation replaces them with messages
 # such as `field-SlotSet-capacity`, with the attribute `.help`.
 
+## The language's own name, and its formats. A date can use $day, $dd, $month, $mm and $year.
+
+language-name = English
+date-day = { $day } { $month } { $year }
+date-month = { $month } { $year }
+date-time = { $day }, { $time }
+date-relative = { $days }, { $time } UTC
+date-today = today
+date-tomorrow = tomorrow
+date-yesterday = yesterday
+date-in-days = in { $count } days
+date-days-ago = { $count } days ago
+month-1 = Jan
+month-2 = Feb
+month-3 = Mar
+month-4 = Apr
+month-5 = May
+month-6 = Jun
+month-7 = Jul
+month-8 = Aug
+month-9 = Sep
+month-10 = Oct
+month-11 = Nov
+month-12 = Dec
+number-decimal-mark = { "." }
+number-thousands-mark = ,
+number-with-symbol = { $symbol }{ $number }
+number-with-code = { $code }{ "\u00A0" }{ $number }
+number-sats = { $number }{ "\u00A0" }sats
+
 ## Actions: the title of each, and what is said afterwards. The variables are the action's fields.
 
 action-done = Done.

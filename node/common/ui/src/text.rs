@@ -1,22 +1,9 @@
-//! Looks up text in the translation file, `locales/en.ftl`, which is written in Fluent.
-
-use std::sync::LazyLock;
+//! Looks up text in the translation files, `locales/*.ftl`, which are written in Fluent.
+//!
+//! Text comes in the [`Language`] that the caller has chosen further up, and otherwise in English.
 
 use dctrl_proto::field::Field;
-use fluent_bundle::{FluentArgs, FluentResource, FluentValue, concurrent::FluentBundle};
-
-const ENGLISH: &str = include_str!("../locales/en.ftl");
-
-static BUNDLE: LazyLock<FluentBundle<FluentResource>> = LazyLock::new(|| {
-    let resource = FluentResource::try_new(ENGLISH.to_owned()).expect("en.ftl is valid Fluent");
-    let mut bundle = FluentBundle::new_concurrent(vec!["en".parse().expect("a language")]);
-    // The marks that isolate variables would end up in terminals and emails.
-    bundle.set_use_isolating(false);
-    bundle
-        .add_resource(resource)
-        .expect("en.ftl has each id once");
-    bundle
-});
+use fluent_bundle::{FluentArgs, FluentValue};
 
 /// The text of a message, such as `t!("members-selected", count = 2)`. A variable that is called
 /// `count` chooses the plural form.
@@ -26,6 +13,12 @@ macro_rules! t {
         $crate::text::message($id, &[$((stringify!($name), $value.to_string())),*])
     };
 }
+
+mod language;
+mod recorded;
+
+pub use language::Language;
+pub use recorded::{recorded, refusal};
 
 /// Use [`t!`] instead. A message that is missing shows as its id.
 #[must_use]
@@ -37,9 +30,15 @@ pub fn message(id: &str, variables: &[(&str, String)]) -> String {
 /// there is no such message, or if it needs a variable that is not given.
 #[must_use]
 pub fn find(id: &str, variables: &[(&str, String)]) -> Option<String> {
+    find_in(Language::current(), id, variables)
+        .or_else(|| find_in(Language::ENGLISH, id, variables))
+}
+
+fn find_in(language: Language, id: &str, variables: &[(&str, String)]) -> Option<String> {
+    let bundle = language.bundle();
     let pattern = match id.split_once('.') {
-        Some((id, attribute)) => BUNDLE.get_message(id)?.get_attribute(attribute)?.value(),
-        None => BUNDLE.get_message(id)?.value()?,
+        Some((id, attribute)) => bundle.get_message(id)?.get_attribute(attribute)?.value(),
+        None => bundle.get_message(id)?.value()?,
     };
     let (mut arguments, mut errors) = (FluentArgs::new(), Vec::new());
     for (name, value) in variables {
@@ -48,7 +47,7 @@ pub fn find(id: &str, variables: &[(&str, String)]) -> Option<String> {
             _ => arguments.set(*name, value.as_str()),
         }
     }
-    let text = BUNDLE.format_pattern(pattern, Some(&arguments), &mut errors);
+    let text = bundle.format_pattern(pattern, Some(&arguments), &mut errors);
     errors.is_empty().then(|| text.into_owned())
 }
 
@@ -60,16 +59,25 @@ pub fn name_of(set: &str, value: &str) -> String {
     find(&id, &[]).unwrap_or_else(|| crate::features::names::from_id(value))
 }
 
+/// Text whose English is written elsewhere, as in a `.proto` file. Other languages have it under `id`.
+#[must_use]
+pub fn translated(id: &str, english: &str) -> String {
+    find(id, &[]).unwrap_or_else(|| match Language::current() {
+        Language::PSEUDO => language::accented(english).into_owned(),
+        _ => english.to_owned(),
+    })
+}
+
 /// A field's label.
 #[must_use]
 pub fn label(field: &Field) -> String {
-    find(&format!("field-{}", field.id), &[]).unwrap_or_else(|| field.label.to_owned())
+    translated(&format!("field-{}", field.id), field.label)
 }
 
 /// A field's help text; may be empty.
 #[must_use]
 pub fn help(field: &Field) -> String {
-    find(&format!("field-{}.help", field.id), &[]).unwrap_or_else(|| field.help.to_owned())
+    translated(&format!("field-{}.help", field.id), field.help)
 }
 
 #[cfg(test)]

@@ -60,6 +60,7 @@ fn details(row: &Row, before: &PersonalDetails) -> PersonalDetails {
         iban: newer(&row.iban, &before.iban),
         number: newer(&row.number, &before.number),
         notes: newer(&row.notes, &before.notes),
+        language: before.language.clone(),
     };
     details.tidied()
 }

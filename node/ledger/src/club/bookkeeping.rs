@@ -317,9 +317,8 @@ impl Action for AccountPayDues {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<AccountTerms, Refusal> {
         let (state, member_id) = (view.state, &self.member_id);
-        if caller.member_id()? == member_id {
-            accounts::spending::require_key(caller)?;
-        } else {
+        let is_own = caller.member_id()? == member_id;
+        if !is_own {
             caller.may(Self::ACTION, view)?;
             rights::require_admin_key(
                 state,
@@ -339,6 +338,9 @@ impl Action for AccountPayDues {
                 "The club keeps no balances in the currency of its dues.",
             )
         })?;
+        if is_own {
+            accounts::spending::require_key(view, caller, &terms, self.amount)?;
+        }
         let open = dues::invoices::open(state, &membership);
         ensure(
             self.amount <= open.iter().map(|it| it.open_amount()).sum(),
@@ -357,6 +359,9 @@ impl Action for AccountPayDues {
     }
 
     fn execute(self, terms: AccountTerms, scope: &mut Scope<'_>, caller: &Caller) -> String {
+        if caller.signing_member().id == self.member_id {
+            accounts::spending::count_key(scope, caller, &terms.site_id, self.amount);
+        }
         let mut file = dues::File::of(scope, &self.member_id);
         dues::in_currency::from_account(
             scope,

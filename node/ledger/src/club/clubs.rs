@@ -5,6 +5,8 @@ mod actions {
     pub(super) mod apply;
     pub(super) mod end;
     pub(super) mod enrol;
+    pub(super) mod page;
+    pub(super) mod request;
     pub(super) mod set;
 }
 pub(crate) mod contracted;
@@ -16,8 +18,8 @@ pub(crate) mod release;
 mod terms;
 
 use dctrl_proto::v1::{
-    Club, ClubSet, MemberId, Membership, MembershipApply, MembershipEnd, MembershipSet, Offer,
-    OfferAccept, Refusal, SiteId,
+    Club, ClubPage, ClubPageSet, ClubSet, MemberId, Membership, MembershipApply, MembershipEnd,
+    MembershipRequest, MembershipSet, Offer, OfferAccept, Refusal, SiteId,
 };
 
 use crate::StateRead;
@@ -36,6 +38,10 @@ const FORMER: &[u8] = b"club-former/";
 const COUNTS: &[u8] = b"club-count/";
 /// By applicant, among several operators: the price for which they have applied.
 const APPLIED_FOR: &[u8] = b"club-applied-for/";
+/// By club: its public page.
+const PAGES: &[u8] = b"club-page/";
+/// By club: how many strangers have applied lately.
+const REQUESTS: &[u8] = b"club-requests/";
 /// The last number that a membership got.
 const NUMBER: &[u8] = b"membership-number";
 
@@ -49,11 +55,15 @@ pub(crate) static FEATURE: Feature = Feature {
         COUNTS,
         NUMBER,
         APPLIED_FOR,
+        PAGES,
+        REQUESTS,
     ]],
     actions: &[
+        action::<ClubPageSet>(),
         action::<ClubSet>(),
         action::<MembershipApply>(),
         action::<MembershipEnd>(),
+        action::<MembershipRequest>(),
         action::<MembershipSet>(),
         action::<OfferAccept>(),
     ],
@@ -78,6 +88,11 @@ pub(crate) fn exist(state: &dyn StateRead) -> bool {
 pub(crate) fn save(scope: &mut Scope<'_>, club: Club) {
     scope.put(text(club_records::CLUBS, &club.site_id), &club);
     scope.emit_record(records::club(club));
+}
+
+/// What a club says about itself.
+pub(crate) fn page(state: &dyn StateRead, site_id: &SiteId) -> ClubPage {
+    tables::read(state, &text(PAGES, site_id)).unwrap_or_default()
 }
 
 fn former(site_id: &SiteId, member_id: &MemberId) -> Vec<u8> {

@@ -215,7 +215,10 @@ pub fn require_officer(reader: &Reader) -> Result<(), Refusal> {
 }
 
 /// Refuses whoever is neither this member nor an officer.
-pub(crate) fn require_self(reader: &Reader, member_id: &MemberId) -> Result<(), Refusal> {
+///
+/// # Errors
+/// UNAUTH or DENIED.
+pub fn require_self(reader: &Reader, member_id: &MemberId) -> Result<(), Refusal> {
     if reader.member_id() == Some(member_id) {
         return Ok(());
     }

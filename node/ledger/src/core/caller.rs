@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use dctrl_proto::action::{Description, Role};
+use dctrl_proto::member_key::EVERYDAY_ACTIONS;
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
     KeyLimits, MachineId, Member, MemberId, MemberStatus, Refusal, SignedAction,
@@ -120,6 +121,8 @@ pub(crate) struct Caller {
     pub(crate) key: [u8; 32],
     /// What that key may do less than the member.
     pub(crate) limits: Option<KeyLimits>,
+    /// An email link or staff have let that key in.
+    pub(crate) is_everyday: bool,
     /// The action as it was signed, for what keeps it as a proof.
     pub(crate) signed: Rc<SignedAction>,
 }
@@ -134,6 +137,8 @@ impl Caller {
             _ => None,
         };
         let limits = member.as_ref().and_then(|one| limits(one, &envelope.key));
+        let mut keys = member.iter().flat_map(|one| &one.keys);
+        let is_everyday = keys.any(|one| one.key == envelope.key && one.is_everyday());
         let is_suspended_locally = member.as_ref().is_some_and(|one| {
             one.status() != MemberStatus::Active
                 && state
@@ -148,6 +153,7 @@ impl Caller {
             member,
             key: envelope.key,
             limits,
+            is_everyday,
             signed: Rc::clone(&envelope.signed),
         })
     }
@@ -196,6 +202,9 @@ impl Caller {
         let Some(limits) = &self.limits else {
             return Ok(());
         };
+        if self.is_everyday {
+            return self.require_own_key_unless(EVERYDAY_ACTIONS.contains(&action.name));
+        }
         let listed = limits.actions.iter().any(|one| one == action.name);
         let usual = limits.desk || action.signers.contains(&Role::Member);
         ensure(listed || (limits.actions.is_empty() && usual), || {
@@ -204,6 +213,16 @@ impl Caller {
                 action.name
             );
             denied("key.action", message)
+        })
+    }
+
+    /// Refuses an everyday key, unless what it asks for is everyday use.
+    pub(crate) fn require_own_key_unless(&self, is_everyday_use: bool) -> Result<(), Refusal> {
+        ensure(!self.is_everyday || is_everyday_use, || {
+            denied(
+                "key.everyday",
+                "This needs full rights. Sign in with a passkey, or on a device that has them.",
+            )
         })
     }
 

@@ -25,6 +25,8 @@ pub(crate) fn check(key: &MemberKey) -> Result<(), Refusal> {
     let kind =
         KeyKind::try_from(key.kind).map_err(|_| wrong("key.kind", "There is no such kind."))?;
     match kind {
+        // Older protocol versions do not know it, and newer ones have `passkey.add`.
+        KeyKind::Passkey => return Err(wrong("key.kind", "There is no such kind.")),
         KeyKind::Ed25519 => {
             ensure(key.public.is_empty(), || {
                 wrong("key.public", "An Ed25519 key stands in `key`.")
@@ -67,6 +69,7 @@ pub(crate) fn is_canonical(signature: &[u8]) -> bool {
 /// Whether this key signed these bytes.
 pub(crate) fn holds(key: &MemberKey, bytes: &[u8], signature: &[u8]) -> bool {
     match key.kind() {
+        KeyKind::Passkey => false,
         KeyKind::Ed25519 => {
             is_canonical(signature) && signatures::holds(&key.key, bytes, signature)
         }

@@ -14,6 +14,7 @@ mod actions {
     pub(super) mod approve;
     pub(super) mod pause;
     pub(super) mod propose;
+    pub(super) mod request_recovery;
     pub(super) mod withdraw;
 }
 mod effect;
@@ -27,7 +28,9 @@ mod release;
 mod settle;
 mod wallet;
 
-use dctrl_proto::v1::{DecisionApprove, DecisionPropose, DecisionWithdraw, FederationPause};
+use dctrl_proto::v1::{
+    DecisionApprove, DecisionPropose, DecisionWithdraw, FederationPause, RecoveryRequest,
+};
 
 use crate::core::decided;
 use crate::core::feature::{Feature, Proposer};
@@ -41,6 +44,7 @@ pub(crate) static FEATURE: Feature = Feature {
         action::<DecisionPropose>(),
         action::<DecisionWithdraw>(),
         action::<FederationPause>(),
+        action::<RecoveryRequest>(),
     ],
     records: &[records::DECISIONS, decided::RULES],
     deadlines: &[&keys::DUE],

@@ -15,12 +15,12 @@ pub(crate) mod query;
 pub(crate) mod records;
 pub(crate) mod suspension;
 
-pub(crate) use holding::{KEYS_MAX, all_keys, save};
+pub(crate) use holding::{KEYS_MAX, all_keys, require_room, require_unheld, save};
 
 use dctrl_proto::action::Role;
 use dctrl_proto::v1::{
     Genesis, KeyAdd, KeyRevoke, Member, MemberId, MemberLeave, MemberSet, MemberStatus,
-    MemberSuspend, Refusal, TabView,
+    MemberSuspend, Refusal, SignInState, TabView,
 };
 use prost::Message;
 
@@ -108,6 +108,16 @@ pub(crate) fn find(state: &dyn StateRead, id: &MemberId) -> Option<Member> {
 /// The same, or NOTFOUND.
 pub(crate) fn require(state: &dyn StateRead, id: &MemberId) -> Result<Member, Refusal> {
     find(state, id).ok_or_else(|| not_found("member", format!("There is no member {id}.")))
+}
+
+/// What the ledger keeps about the member's ways in.
+pub(crate) fn sign_in_state(state: &dyn StateRead, id: &MemberId) -> SignInState {
+    tables::read(state, &keys::sign_in(id)).unwrap_or_default()
+}
+
+/// Whether they have ever been able to sign. Somebody whom a club has listed has not.
+pub(crate) fn has_signed_in(state: &dyn StateRead, member: &Member) -> bool {
+    !member.key.is_empty() || sign_in_state(state, &member.id).had_everyday_key
 }
 
 /// Whether the member runs a part of the federation, and may act.

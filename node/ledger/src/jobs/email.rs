@@ -113,7 +113,9 @@ pub(crate) fn enqueue(
     kind: MailKind,
     about: &str,
 ) -> u64 {
-    if !persons::person(scope, member_id).gets(kind) {
+    if scope.protocol_version() < kind.since_version()
+        || !persons::person(scope, member_id).gets(kind)
+    {
         return 0;
     }
     let (id, time_ms) = (

@@ -22,6 +22,7 @@ pub(crate) static FEATURE: Feature = Feature {
     tables: &[keys::TABLES],
     check_invariants: audit::check_invariants,
     audit: audit::full,
+    watched: &[keys::JOURNAL],
     provable: &[Provable {
         table: keys::ACCOUNTS,
         shown: query::require_account,

@@ -5,9 +5,9 @@ use dctrl_proto::member_key::invitation_id;
 use dctrl_proto::text::{Privacy, TextField, Texts, is_clear};
 use dctrl_proto::v1::{
     AccountCorrect, ContractDecline, ContractPropose, FobAdd, InvitationAccept, KeyAdd, ListSet,
-    MailNews, MemberId, MemberSet, MembershipSet, MessageEdit, MessagePost, PriceListSet,
-    PromiseEdit, PromiseList, PromiseMake, Refusal, SignedAction, TabCash, TabLimit, TabTransfer,
-    TextReaders,
+    MailNews, MemberId, MemberSet, MembershipRequest, MembershipSet, MessageEdit, MessagePost,
+    PriceListSet, PromiseEdit, PromiseList, PromiseMake, Refusal, SignedAction, TabCash, TabLimit,
+    TabTransfer, TextReaders,
 };
 
 use crate::club::contracts;
@@ -103,9 +103,16 @@ pub fn of_action(
     let own = match Principal::find(state, key)? {
         Principal::Member(id) => id,
         Principal::Invitation(_) => return of_newcomer(state, key, &read(payload)?),
+        Principal::Node(_) if action.name == MembershipRequest::NAME => {
+            let it: MembershipRequest = read(payload)?;
+            return Some(ActionTexts::new(TextUse::profile(
+                &it.site_id,
+                &it.member_id,
+                true,
+            )));
+        }
         _ => return None,
     };
-
     let on_tab = |member_id: MemberId| tabs::texts::usage(state, &member_id, None);
     let in_list = |id: &str| {
         Some(tasks::texts::usage(

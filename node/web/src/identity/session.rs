@@ -75,6 +75,11 @@ impl CookieJar {
     /// Sets a cookie, or removes it if `value` is `None`.
     pub(crate) fn set(self, response: &mut Response, name: &str, value: Option<&Secret>) {
         let (value, life) = value.map_or(("", 0), |value| (value.expose(), SESSION_LIFE));
+        self.set_for(response, name, value, life);
+    }
+
+    /// Sets a cookie for `life` seconds.
+    pub(crate) fn set_for(self, response: &mut Response, name: &str, value: &str, life: u64) {
         let secure = if self.is_secure { "; Secure" } else { "" };
         let line = format!(
             "{}={value}; Path=/; Max-Age={life}; HttpOnly; SameSite=Lax{secure}",

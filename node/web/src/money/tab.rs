@@ -16,8 +16,7 @@ use crate::common::{current_user::CurrentUser, error::ErrorPage};
 
 pub(crate) async fn tab_of(user: &CurrentUser) -> Result<TabReply, Refusal> {
     let request = GetTabRequest {
-        member_id: user.member.id.clone(),
-    };
+        member_id: user.member.id.clone(), ..Default::default() };
     let call = || user.call(request.clone(), |api, it| api.get_tab(it));
     let is_awaited = |reply: &TabReply| reply.invoice.iter().any(LightningInvoice::is_awaited);
     user.site().with_invoice(call, is_awaited).await

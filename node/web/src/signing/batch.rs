@@ -8,7 +8,10 @@ use dctrl_proto::{
     consent::Pending,
     v1::{Refusal, RefusalCode, SignedAction},
 };
-use dctrl_ui::features::{actions, names};
+use dctrl_ui::{
+    features::{actions, names},
+    text::Language,
+};
 use dctrl_vault::sign_in::Unsigned;
 use maud::{Markup, html};
 use prost::Message;
@@ -134,7 +137,9 @@ impl Batch {
             return Ok(progress_page);
         }
         // A task of its own, so that it does not stop half way if the browser hangs up.
-        let task = tokio::spawn(Arc::clone(&self).submit_all(user.clone(), signed));
+        let task = tokio::spawn(
+            Language::current().scope(Arc::clone(&self).submit_all(user.clone(), signed)),
+        );
         if self.plan.progress.is_some() {
             return Ok(progress_page);
         }

@@ -87,7 +87,10 @@ async fn list(context: &mut Context, page: &PageArgs) -> Result<(), Failure> {
 }
 
 async fn show(context: &mut Context, member: MemberId) -> Result<(), Failure> {
-    let request = GetTabRequest { member_id: member };
+    let request = GetTabRequest {
+        member_id: member,
+        ..GetTabRequest::default()
+    };
     let answer = context
         .nodes
         .query(async |mut client| client.get_tab(request.clone()).await)
@@ -165,8 +168,7 @@ mod tests {
                 balance_sats: SignedSats(-400),
                 debt_sats: Sats::ZERO,
                 available_sats: Sats(600),
-            }),
-        };
+            }), ..Default::default() };
         let expected = "\
 member       alice
 balance      -400 sats

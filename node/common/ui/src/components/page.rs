@@ -79,7 +79,7 @@ impl Page<'_> {
         let others = Some(self.others.join(" ")).filter(|others| !others.is_empty());
         html! {
             (DOCTYPE)
-            html lang="en" {
+            html lang=(crate::text::Language::current().code()) {
                 head {
                     meta charset="utf-8";
                     meta name="viewport" content="width=device-width, initial-scale=1";

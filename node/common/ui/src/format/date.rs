@@ -3,34 +3,54 @@
 use std::time::{Duration, UNIX_EPOCH};
 
 use dctrl_proto::calendar::Day;
+use jiff::civil::Date;
 use maud::{Markup, html};
+
+use crate::text;
 
 const DAY_MS: u64 = 24 * 60 * 60 * 1000;
 /// The last millisecond of the year 9999. RFC 3339 cannot express later times.
 pub(crate) const TIME_MS_MAX: u64 = 253_402_300_799_999;
 
+/// Fills in one of the translation file's patterns for dates.
+fn written(pattern: &str, date: Date) -> String {
+    let parts = [
+        ("day", date.day().to_string()),
+        ("dd", format!("{:02}", date.day())),
+        ("mm", format!("{:02}", date.month())),
+        (
+            "month",
+            text::message(&format!("month-{}", date.month()), &[]),
+        ),
+        ("year", date.year().to_string()),
+    ];
+    text::message(pattern, &parts)
+}
+
 /// Turns `2027-01-31` into `31 Jan 2027`. Anything that is not a date becomes empty.
 #[must_use]
-pub fn day(written: &str) -> String {
-    Day::parse(written)
-        .map(|day| day.0.strftime("%-d %b %Y").to_string())
+pub fn day(iso: &str) -> String {
+    Day::parse(iso)
+        .map(|day| written("date-day", day.0))
         .unwrap_or_default()
 }
 
 /// A time as the clocks of a zone show it: `31 Jan 2027, 18:05`.
 #[must_use]
 pub fn local(time_ms: u64, zone: &dctrl_proto::calendar::Zone) -> String {
-    zone.local(time_ms).strftime("%-d %b %Y, %H:%M").to_string()
+    let time = zone.local(time_ms);
+    t!(
+        "date-time",
+        day = written("date-day", time.date()),
+        time = time.strftime("%H:%M")
+    )
 }
 
 /// Turns `2027-01` into `Jan 2027`.
 #[must_use]
-pub fn month(written: &str) -> String {
-    let first = Day::parse(&format!("{written}-01"));
-    first.map_or_else(
-        || written.to_owned(),
-        |day| day.0.strftime("%b %Y").to_string(),
-    )
+pub fn month(iso: &str) -> String {
+    Day::parse(&format!("{iso}-01"))
+        .map_or_else(|| iso.to_owned(), |day| written("date-month", day.0))
 }
 
 /// A time in RFC 3339 with milliseconds: `2000-02-29T00:00:00.123Z`. It stops at the year 9999.
@@ -40,19 +60,22 @@ pub fn timestamp(time_ms: u64) -> String {
     humantime::format_rfc3339_millis(time).to_string()
 }
 
-/// A `<time>` element that reads like `yesterday, 2027-01-31 18:05 UTC`.
+/// A `<time>` element that reads like `yesterday, 31 Jan 2027, 18:05 UTC`.
 #[must_use]
 pub fn relative(time_ms: u64, now_ms: u64) -> Markup {
     let exact = timestamp(time_ms);
     let days = match i128::from(time_ms / DAY_MS) - i128::from(now_ms / DAY_MS) {
-        0 => "today".to_owned(),
-        1 => "tomorrow".to_owned(),
-        -1 => "yesterday".to_owned(),
-        days @ 2.. => format!("in {days} days"),
-        days => format!("{} days ago", -days),
+        0 => t!("date-today"),
+        1 => t!("date-tomorrow"),
+        -1 => t!("date-yesterday"),
+        days @ 2.. => t!("date-in-days", count = days),
+        days => t!("date-days-ago", count = -days),
     };
-    let (seconds, minutes) = (&exact[..19], &exact[..16]);
-    html! { time datetime={(seconds) "Z"} { (days) ", " (minutes.replace('T', " ")) " UTC" } }
+    let time = local(
+        time_ms.min(TIME_MS_MAX),
+        &dctrl_proto::calendar::Zone::default(),
+    );
+    html! { time datetime={(exact[..19]) "Z"} { (t!("date-relative", days = days, time = time)) } }
 }
 
 #[cfg(test)]
@@ -64,7 +87,7 @@ mod tests {
         let time_ms = 951_782_461_123;
         assert_eq!(
             relative(time_ms, time_ms + DAY_MS).into_string(),
-            r#"<time datetime="2000-02-29T00:01:01Z">yesterday, 2000-02-29 00:01 UTC</time>"#
+            r#"<time datetime="2000-02-29T00:01:01Z">yesterday, 29 Feb 2000, 00:01 UTC</time>"#
         );
         assert_eq!(timestamp(u64::MAX), "9999-12-31T23:59:59.999Z");
     }

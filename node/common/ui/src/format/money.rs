@@ -17,7 +17,7 @@ const RATE_DECIMALS: u32 = 2;
 /// `12 345 sats`, with spaces that do not break.
 #[must_use]
 pub fn sats(amount: Sats) -> String {
-    format!("{}\u{a0}sats", grouped(amount.0))
+    t!("number-sats", number = grouped(amount.0))
 }
 
 /// The sign of smallest units, the whole ones, and the rest with its point.
@@ -33,7 +33,7 @@ pub(crate) fn parts(units: i64, decimals: u32) -> (&'static str, u64, String) {
 fn with_point(fraction: &str) -> String {
     match fraction {
         "" => String::new(),
-        digits => format!(".{digits}"),
+        digits => t!("number-decimal-mark") + digits,
     }
 }
 
@@ -54,13 +54,20 @@ pub fn fiat(price: &FiatPrice) -> String {
 pub fn local(currency: &str, decimals: u32, units: i64) -> String {
     let (sign, whole, fraction) = parts(units, decimals);
     let sign = sign.replace('-', "−");
-    let number = format!("{}{fraction}", super::number::grouped_by(whole, ','));
-    match currency {
-        "" => format!("{sign}{}", sats(Sats(whole))),
-        "EUR" => format!("{sign}€{number}"),
-        "GBP" => format!("{sign}£{number}"),
-        "USD" => format!("{sign}${number}"),
-        _ => format!("{sign}{currency}\u{a0}{number}"),
+    let number = format!(
+        "{}{fraction}",
+        super::number::grouped_by(
+            whole,
+            t!("number-thousands-mark").chars().next().unwrap_or(',')
+        )
+    );
+    let with_symbol = |symbol: &str| t!("number-with-symbol", symbol = symbol, number = number);
+    sign + &match currency {
+        "" => sats(Sats(whole)),
+        "EUR" => with_symbol("€"),
+        "GBP" => with_symbol("£"),
+        "USD" => with_symbol("$"),
+        _ => t!("number-with-code", code = currency, number = number),
     }
 }
 

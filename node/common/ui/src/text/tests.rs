@@ -3,7 +3,12 @@ use std::{collections::BTreeSet, fs, path::Path};
 use super::*;
 
 /// Messages whose ids are put together at run time.
-const SETS: [&str; 8] = [
+const SETS: [&str; 13] = [
+    "recorded-",
+    "refusal-",
+    "date-day",
+    "date-month",
+    "month-",
     "action-",
     "books-",
     "choice-",
@@ -65,7 +70,8 @@ fn the_code_and_the_translation_file_have_the_same_messages_and_variables() {
         );
         used.insert(id);
     }
-    let ids = ENGLISH
+    let ids = language::FILES[0]
+        .1
         .lines()
         .filter(|line| line.starts_with(char::is_alphabetic));
     let ids = ids.filter_map(|line| line.split(' ').next());

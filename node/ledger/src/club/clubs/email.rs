@@ -17,6 +17,8 @@ pub struct EmailContext {
     pub name: String,
     /// That site's club.
     pub club: Club,
+    /// The language of the club that it is from, or else of the recipient's club; may be empty.
+    pub language: String,
     /// Whom it is for.
     pub view: MembershipView,
     /// If the words are the club's own.
@@ -29,7 +31,11 @@ pub struct EmailContext {
 #[must_use]
 pub fn email_context(state: &dyn StateRead, id: u64) -> Option<EmailContext> {
     let mail = email::find(state, id).ok()?;
+    let site_id = Some(mail.site_id.clone())
+        .filter(|id| !id.is_empty())
+        .unwrap_or_else(|| club_records::site_of(state, &mail.member_id));
     Some(EmailContext {
+        language: clubs::page(state, &site_id).language,
         name: sites::find(state, &mail.site_id)
             .map_or_else(|| tables::genesis(state).name, |site| site.name),
         club: club_records::find(state, &mail.site_id).unwrap_or_default(),

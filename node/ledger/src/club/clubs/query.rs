@@ -2,7 +2,7 @@
 
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
-    CallerReply, ClubNeed, ClubReply, DuesInvoice, DuesState, GetClubRequest,
+    CallerReply, Club, ClubNeed, ClubReply, DuesInvoice, DuesState, GetClubRequest,
     ListMembershipsRequest, MemberId, Membership, MembershipList, MembershipReply, MembershipSet,
     MembershipView, Refusal, Sats, SealedDetails, SiteId, SiteMember, Standing, WrappedKey,
 };
@@ -88,6 +88,7 @@ pub fn club(
         height: tables::meta(state).height,
         name: site.name,
         keepers: custodians::of_club(state, Some(&club)),
+        page: Some(super::page(state, site_id)),
         club: Some(club),
         ..ClubReply::default()
     };
@@ -204,7 +205,8 @@ pub(crate) fn view(state: &dyn StateRead, member_id: &MemberId) -> MembershipVie
         membership,
         person: Some(person),
         credit_sats: dues::money::credit_sats(state, member_id),
-        has_key: members::find(state, member_id).is_some_and(|one| !one.key.is_empty()),
+        has_key: members::find(state, member_id)
+            .is_some_and(|one| members::has_signed_in(state, &one)),
         ..MembershipView::default()
     }
 }
@@ -277,4 +279,34 @@ pub fn memberships(
 /// INVALID.
 pub fn check_membership(set: &MembershipSet) -> Result<(), Refusal> {
     Action::check(set)
+}
+
+/// What strangers may know of the clubs that are not private: their names, plans and pages, and
+/// their data custodians. With a `site_id`, only of that one.
+#[must_use]
+pub fn public_clubs(state: &dyn StateRead, site_id: Option<&SiteId>) -> Vec<ClubReply> {
+    let clubs: Vec<Club> = match site_id {
+        Some(site_id) => Vec::from_iter(club_records::find(state, site_id)),
+        None => tables::rows(state, club_records::CLUBS).collect(),
+    };
+    let public = |club: Club| {
+        Some(ClubReply {
+            name: sites::find(state, &club.site_id)?.name,
+            page: Some(super::page(state, &club.site_id)),
+            keepers: custodians::of_club(state, Some(&club)),
+            club: Some(Club {
+                site_id: club.site_id,
+                currency: club.currency,
+                decimals: club.decimals,
+                plans: club.plans,
+                ..Club::default()
+            }),
+            ..ClubReply::default()
+        })
+    };
+    clubs
+        .into_iter()
+        .filter(|club| !sites::rights::is_private(state, &club.site_id))
+        .filter_map(public)
+        .collect()
 }

@@ -81,6 +81,11 @@ impl Action for SaleCharge {
     }
 }
 
+/// What a sale takes from the balance; nothing if the empty bottles are worth more.
+fn cost(entry: &SiteEntry) -> u64 {
+    entry.change().min(0).unsigned_abs()
+}
+
 impl Action for SaleTake {
     type Plan = SiteEntry;
 
@@ -94,15 +99,17 @@ impl Action for SaleTake {
             rights::known_machine(view.state, caller, &self.machine_id)?,
             caller.member_id()?,
         );
-        spending::require_key(caller)?;
         let entry = plan(view, &machine, &self.sale_id, member_id, &self.lines)?;
+        let terms = accounts::require_terms(view.state, &machine.site)?;
+        spending::require_key(view, caller, &terms, cost(&entry))?;
         Ok(SiteEntry {
             by_id: member_id.clone(),
             ..entry
         })
     }
 
-    fn execute(self, entry: SiteEntry, scope: &mut Scope<'_>, _: &Caller) -> String {
+    fn execute(self, entry: SiteEntry, scope: &mut Scope<'_>, caller: &Caller) -> String {
+        spending::count_key(scope, caller, &entry.site_id, cost(&entry));
         sales::book(scope, &self.sale_id, entry);
         self.sale_id
     }

@@ -2,7 +2,9 @@
 
 use dctrl_proto::proposal::decision_id;
 use dctrl_proto::v1::decision::Kind;
-use dctrl_proto::v1::{Decision, DecisionApproval, MemberId, OpenDecision, ProposalState, Refusal};
+use dctrl_proto::v1::{
+    Decision, DecisionApproval, MailKind, MemberId, OpenDecision, ProposalState, Refusal,
+};
 
 use crate::StateRead;
 use crate::core::audit::Findings;
@@ -10,7 +12,8 @@ use crate::core::refuse::{ensure, invalid, not_found};
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::federation::decisions::{keys, records};
-use crate::identity::members::limits;
+use crate::identity::{club_records, members::limits};
+use crate::jobs::email;
 
 /// Decisions that one operator may have open: a liar's are bounded.
 pub(super) const PER_OPERATOR_MAX: usize = 4;
@@ -61,6 +64,19 @@ pub(super) fn recovers(open: &OpenDecision) -> Option<&MemberId> {
     match &of(open).kind {
         Some(Kind::Recovery(it)) => Some(&it.member_id),
         _ => None,
+    }
+}
+
+/// Whether a member has asked for it, and no operator has proposed it.
+pub(super) fn is_request(open: &OpenDecision) -> bool {
+    recovers(open) == Some(&open.proposed_by)
+}
+
+/// Emails the member whose keys it would replace, so that they can object.
+pub(super) fn warn(scope: &mut Scope<'_>, open: &OpenDecision) {
+    if let Some(member_id) = recovers(open) {
+        let site_id = club_records::site_of(scope, member_id);
+        email::enqueue(scope, member_id, &site_id, MailKind::Recovery, &open.id);
     }
 }
 

@@ -86,6 +86,7 @@ fn wait_for_objections(scope: &mut Scope<'_>, mut open: OpenDecision, member_id:
     }
     open.effective_at_ms = scope.time_ms() + DAY_MS;
     limits::recover(scope, member_id, true);
+    open::warn(scope, &open);
     open::save(
         scope,
         open,

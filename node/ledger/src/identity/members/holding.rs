@@ -1,15 +1,16 @@
 //! Whose each key is: a member's record names them, and each leads back to the member.
 
-use dctrl_proto::v1::Member;
+use dctrl_proto::v1::{Member, Refusal};
 
 use crate::StateRead;
 use crate::core::audit::Findings;
 use crate::core::caller::{Principal, drop_key, hold_key};
+use crate::core::refuse::{ensure, exhausted, exists};
 use crate::core::scope::Scope;
 use crate::core::{feature, tables};
 use crate::identity::members::{find, keys, records};
 
-/// Most keys of one member.
+/// Most keys of one member, besides their everyday keys.
 pub(crate) const KEYS_MAX: usize = 16;
 
 /// Every key by which the member signs.
@@ -18,6 +19,22 @@ pub(crate) fn all_keys(member: &Member) -> impl Iterator<Item = &Vec<u8>> {
         .into_iter()
         .filter(|key| !key.is_empty())
         .chain(member.keys.iter().map(|one| &one.key))
+}
+
+/// Refuses one more key. Everyday keys do not count, so that nobody else can fill the list.
+pub(crate) fn require_room(member: &Member) -> Result<(), Refusal> {
+    let everyday = member.keys.iter().filter(|one| one.is_everyday()).count();
+    ensure(all_keys(member).count() - everyday < KEYS_MAX, || {
+        let message = format!("You have {KEYS_MAX} keys: revoke one first.");
+        exhausted("key.count", message)
+    })
+}
+
+/// Refuses a key that is somebody's.
+pub(crate) fn require_unheld(state: &dyn StateRead, key: &[u8]) -> Result<(), Refusal> {
+    ensure(Principal::find(state, key).is_none(), || {
+        exists("key.held", "Somebody holds this key already.")
+    })
 }
 
 /// Gives a member this record, and emits it. Keys that it does not name are nobody's any more.

@@ -6,6 +6,8 @@ pub(crate) use crate::core::keys::{MEMBERS, member};
 use crate::core::keys::{SUSPENDED_BY, text};
 
 const SPENT: &[u8] = b"key-spent/";
+const SIGN_INS: &[u8] = b"sign-in/";
+const COUNTED: &[u8] = b"member-counted/";
 const RECOVERING: &[u8] = b"recovering/";
 const SUSPENSIONS_DECIDED: &[u8] = b"suspension-decided/";
 
@@ -13,6 +15,8 @@ const SUSPENSIONS_DECIDED: &[u8] = b"suspension-decided/";
 pub(crate) const TABLES: &[&[u8]] = &[
     MEMBERS,
     SPENT,
+    SIGN_INS,
+    COUNTED,
     RECOVERING,
     SUSPENDED_BY,
     SUSPENSIONS_DECIDED,
@@ -31,4 +35,14 @@ pub(crate) fn spent(key: &[u8]) -> Vec<u8> {
 /// There is one while another key is about to take the place of the member's.
 pub(crate) fn recovering(member_id: &MemberId) -> Vec<u8> {
     text(RECOVERING, member_id)
+}
+
+/// The member's `SignInState`.
+pub(crate) fn sign_in(member_id: &MemberId) -> Vec<u8> {
+    text(SIGN_INS, member_id)
+}
+
+/// How much of `what` the member has used lately, whichever key has signed.
+pub(crate) fn counted(member_id: &MemberId, what: &str) -> Vec<u8> {
+    text(COUNTED, &format!("{member_id}/{what}"))
 }

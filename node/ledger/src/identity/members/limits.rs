@@ -8,7 +8,7 @@ use crate::core::money::HOUR_MS;
 use crate::core::refuse::{denied, ensure, exhausted};
 use crate::core::scope::{Scope, View};
 use crate::core::spent::Cap;
-use crate::identity::members::keys;
+use crate::identity::members::{self, keys};
 
 /// Within 24 hours.
 pub(crate) fn cap(sats_max: Sats) -> Cap {
@@ -29,14 +29,32 @@ pub(crate) fn require_undisputed(view: &View<'_>, member: &MemberId) -> Result<(
     })
 }
 
+/// Everyday keys share one sum, because a node can make as many as it likes.
+fn spent(caller: &Caller) -> Vec<u8> {
+    match caller.is_everyday {
+        true => keys::counted(&caller.signing_member().id, "tab"),
+        false => keys::spent(&caller.key),
+    }
+}
+
 /// Refuses what the signer may not take from the own tab.
 pub(crate) fn require(view: &View<'_>, caller: &Caller, sats: Sats) -> Result<(), Refusal> {
     require_undisputed(view, caller.member_id()?)?;
     let Some(limits) = &caller.limits else {
         return Ok(());
     };
+    if caller.is_everyday {
+        let most = members::sign_in_state(view.state, caller.member_id()?).day_limit();
+        return ensure(
+            cap(most).allows(view.state, &spent(caller), view.time_ms, sats),
+            || {
+                let message = format!("Without full rights, you can spend {most} sats a day.");
+                exhausted("key.everyday_limit", message)
+            },
+        );
+    }
     let most = limits.day_sats_max;
-    let within = cap(most).allows(view.state, &keys::spent(&caller.key), view.time_ms, sats);
+    let within = cap(most).allows(view.state, &spent(caller), view.time_ms, sats);
     ensure(within, || {
         let message = format!("This key may take {most} sats a day: sign with another one.");
         exhausted("key.day", message)
@@ -46,7 +64,7 @@ pub(crate) fn require(view: &View<'_>, caller: &Caller, sats: Sats) -> Result<()
 /// Counts what the signer has taken.
 pub(crate) fn count(scope: &mut Scope<'_>, caller: &Caller, sats: Sats) {
     if let Some(limits) = &caller.limits {
-        cap(limits.day_sats_max).add(scope, keys::spent(&caller.key), sats);
+        cap(limits.day_sats_max).add(scope, spent(caller), sats);
     }
 }
 

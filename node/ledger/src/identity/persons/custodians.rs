@@ -7,8 +7,9 @@ use dctrl_proto::v1::{Club, DataKeeper, MemberId, Person, Refusal, SiteId, Wrapp
 
 use super::{CUSTODIANS, wake_custodians};
 use crate::StateRead;
+use crate::core::caller::Caller;
 use crate::core::keys::text;
-use crate::core::refuse::aborted;
+use crate::core::refuse::{aborted, denied, ensure};
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::sites::people;
@@ -35,6 +36,21 @@ pub(crate) fn of_club(state: &dyn StateRead, club: Option<&Club>) -> Vec<DataKee
         .filter(named)
         .filter_map(|name| custodian(state, &name))
         .collect()
+}
+
+/// Refuses a node that the club has not named, and any node if there is no club.
+pub(crate) fn require_named(
+    state: &dyn StateRead,
+    caller: &Caller,
+    club: Option<&Club>,
+) -> Result<(), Refusal> {
+    let name = nodes::names(state)
+        .remove(&caller.node())
+        .unwrap_or_default();
+    ensure(
+        club.is_some_and(|club| club.keepers.contains(&name)),
+        || denied("club.custodian", "Only the club's data custodians do this."),
+    )
 }
 
 /// Those for which a member's data is sealed.

@@ -64,6 +64,7 @@ pub fn caller(state: &dyn StateRead, key: &[u8]) -> Result<CallerReply, Refusal>
         return Ok(caller);
     };
     let member = members::require(state, &id)?;
+    caller.sign_in = Some(members::sign_in_state(state, &id));
     let usable = |mut roles: Vec<String>| {
         // Every role includes membership, and so does a record without any role.
         if roles != ["guest"] && !roles.iter().any(|role| role == "member") {

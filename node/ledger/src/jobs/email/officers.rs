@@ -56,6 +56,13 @@ pub(crate) fn alarm(scope: &mut Scope<'_>, machine: &Machine, words: &str) {
     }
 }
 
+/// Those who can accept an application.
+pub(crate) fn application(scope: &mut Scope<'_>, site_id: &SiteId, applicant_id: &MemberId) {
+    for id in in_charge(scope, site_id, Permission::People) {
+        email::enqueue(scope, &id, site_id, MailKind::Application, applicant_id);
+    }
+}
+
 /// Those who can let a webhook go on.
 pub(crate) fn webhook_paused(scope: &mut Scope<'_>, hook: &Webhook) {
     let words = format!(

@@ -1,12 +1,13 @@
 //! Who may spend how much from a site account.
 
 use dctrl_proto::site::Permission;
-use dctrl_proto::v1::{AccountTerms, MemberId, Refusal, Sats, SiteId};
+use dctrl_proto::v1::{AccountTerms, KeyLimits, MemberId, Refusal, Sats, SiteId};
 
 use super::journal::spent_today;
 use crate::core::caller::Caller;
 use crate::core::refuse::{denied, ensure, exhausted, precond};
-use crate::core::scope::View;
+use crate::core::scope::{Scope, View};
+use crate::core::spent::Cap;
 use crate::identity::sites::rights;
 use crate::identity::{club_records, members};
 use crate::money::accounts;
@@ -78,18 +79,46 @@ pub(crate) fn is_within_day(
         || spent.saturating_add_signed(amount) <= terms.day_limit + extra
 }
 
-/// Refuses a key that may spend nothing. For the others, the site's daily limit applies.
-pub(crate) fn require_key(caller: &Caller) -> Result<(), Refusal> {
-    ensure(
-        caller
-            .limits
-            .as_ref()
-            .is_none_or(|it| it.day_sats_max > Sats::ZERO),
-        || {
-            exhausted(
-                "key.day",
-                "This key may not spend money: sign with another one.",
-            )
-        },
-    )
+/// The sum that all keys with limits of the signer share in these books, and where it is counted.
+fn key_cap(caller: &Caller, terms: &AccountTerms) -> Option<(Cap, Vec<u8>)> {
+    caller.limits.as_ref()?;
+    let what = format!("account/{}", terms.site_id);
+    Some((
+        members::limits::cap(Sats(terms.key_limit())),
+        members::keys::counted(&caller.signing_member().id, &what),
+    ))
+}
+
+/// Refuses what the signer's key may not spend from their own account.
+pub(crate) fn require_key(
+    view: &View<'_>,
+    caller: &Caller,
+    terms: &AccountTerms,
+    amount: u64,
+) -> Result<(), Refusal> {
+    let may_spend = |it: &KeyLimits| caller.is_everyday || it.day_sats_max > Sats::ZERO;
+    ensure(caller.limits.as_ref().is_none_or(may_spend), || {
+        exhausted(
+            "key.day",
+            "This key may not spend money: sign with another one.",
+        )
+    })?;
+    let is_within = key_cap(caller, terms).is_none_or(|(cap, key)| {
+        amount == 0 || cap.allows(view.state, &key, view.time_ms, Sats(amount))
+    });
+    ensure(is_within, || {
+        exhausted(
+            "key.everyday_limit",
+            "That is more than you can spend in a day without full rights.",
+        )
+    })
+}
+
+/// Counts what [`require_key`] has let pass.
+pub(crate) fn count_key(scope: &mut Scope<'_>, caller: &Caller, site_id: &SiteId, amount: u64) {
+    if let Some((cap, key)) =
+        accounts::terms_at(scope, site_id).and_then(|terms| key_cap(caller, &terms))
+    {
+        cap.add(scope, key, Sats(amount));
+    }
 }

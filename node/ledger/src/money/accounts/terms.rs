@@ -26,6 +26,7 @@ impl Action for AccountTermsSet {
         check_amount("terms.credit_limit", terms.credit_limit, 0)?;
         check_amount("terms.low_balance", terms.low_balance, 0)?;
         check_amount("terms.day_limit", terms.day_limit, 0)?;
+        check_amount("terms.everyday_limit", terms.everyday_limit, 0)?;
         check_amount("terms.offline_allowance", terms.offline_allowance, 0)?;
         let hours = u32::from(terms.offline_allowance > 0)..=OFFLINE_HOURS_MAX;
         ensure(hours.contains(&terms.offline_hours), || {

@@ -1,6 +1,6 @@
 //! Reads of payments and of bitcoin's tip.
 
-use dctrl_proto::v1::{ChainTip, MachineId, Outpoint, Payment, Refusal, Vend};
+use dctrl_proto::v1::{ChainTip, MachineId, MemberId, Outpoint, Payment, Refusal, Sats, Vend};
 
 use crate::StateRead;
 use crate::core::audience::Reader;
@@ -66,4 +66,19 @@ fn parse_outpoint(text: &str) -> Result<Outpoint, Refusal> {
     let txid = hex::decode(txid).map_err(|_| bad_cursor())?;
     let vout = vout.parse().map_err(|_| bad_cursor())?;
     Ok(Outpoint { txid, vout })
+}
+
+/// What has been seen on its way to a member's tab, and does not count yet.
+#[must_use]
+pub fn pending_top_ups(state: &dyn StateRead, member_id: &MemberId) -> Sats {
+    let open = [keys::SEEN, keys::CONFIRMING]
+        .into_iter()
+        .flat_map(|table| tables::rows(state, table));
+    let is_top_up = |one: &Payment| {
+        crate::money::tabs::query::top_up(state, one.address_index).is_some_and(|it| !it.for_dues)
+    };
+    open.filter_map(|outpoint: Outpoint| super::find(state, &outpoint))
+        .filter(|one| one.member_id == member_id && !one.booked && is_top_up(one))
+        .map(|one| one.amount_sats)
+        .sum()
 }

@@ -68,8 +68,7 @@ impl Profile {
         let names = admin.full_names(named.cloned().collect()).await?;
         let (tab, fobs) = (
             GetTabRequest {
-                member_id: id.clone(),
-            },
+                member_id: id.clone(), ..Default::default() },
             ListFobsRequest {
                 member_id: id.clone(),
                 ..ListFobsRequest::default()

@@ -65,7 +65,7 @@ pub fn standard(kind: MailKind) -> MailTemplate {
         MailKind::Webhook => ("a webhook is paused", "{what}"),
         MailKind::Addon => ("about an add-on", "{what}"),
         MailKind::Loan => ("a loan has run out", "{what}"),
-        MailKind::News | MailKind::Unspecified => ("news", ""),
+        _ => ("news", ""),
     };
     MailTemplate {
         kind: kind.into(),

@@ -163,6 +163,7 @@ impl Fields {
             iban: self.iban.unwrap_or(before.iban),
             number: self.number.unwrap_or(before.number),
             notes: self.notes.unwrap_or(before.notes),
+            language: before.language,
         };
         sealed::seal(id, details, keepers).map_err(Failure::Refused)
     }

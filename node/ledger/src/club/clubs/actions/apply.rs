@@ -1,6 +1,9 @@
 //! `membership.apply`: a member asks to be taken into a club.
 
-use dctrl_proto::v1::{Membership, MembershipApply, MembershipTerms, Refusal, Standing};
+use crate::StateRead;
+use dctrl_proto::v1::{
+    Club, MemberId, Membership, MembershipApply, MembershipTerms, Refusal, Standing,
+};
 
 use crate::club::{clubs, dues};
 use crate::core::caller::Caller;
@@ -10,6 +13,48 @@ use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::identity::sites::rights;
 use crate::identity::{club_records, responsibility};
+
+/// The membership of somebody who applies for a plan.
+pub(super) fn plan(
+    state: &dyn StateRead,
+    club: &Club,
+    id: &MemberId,
+    plan_id: &str,
+) -> Result<Membership, Refusal> {
+    let mut membership = clubs::at(state, id, &club.site_id)?;
+    ensure(!membership.standing().runs(), || {
+        exists("membership", "You are a member there already.")
+    })?;
+    ensure(membership.standing() != Standing::Banned, || {
+        denied("membership.banned", "This club has banned you.")
+    })?;
+    membership.terms = Some(MembershipTerms {
+        plan_id: plan_id.to_owned(),
+        ..MembershipTerms::default()
+    });
+    membership.last_on.clear();
+    (membership.own_notice, membership.released) = (false, false);
+    clubs::terms::require(state, club, &membership)?;
+    Ok(membership)
+}
+
+pub(super) fn carry_out(scope: &mut Scope<'_>, mut membership: Membership) {
+    dues::status::enter(
+        scope,
+        &mut membership,
+        Standing::Applied,
+        "The club has not answered yet.",
+    );
+    clubs::keep(scope, &membership);
+    if responsibility::is_enforced(&scope.view())
+        && let Some(club) = club_records::find(scope, &membership.site_id)
+    {
+        scope.put(
+            clubs::applied_for(&membership.member_id),
+            &clubs::price(&club, membership.plan_id()),
+        );
+    }
+}
 
 impl Action for MembershipApply {
     type Plan = Membership;
@@ -24,40 +69,17 @@ impl Action for MembershipApply {
         ensure(rights::is_shown(state, Some(id), &self.site_id), || {
             club_records::unknown(&self.site_id)
         })?;
-        let club = club_records::require(state, &self.site_id)?;
-        let mut membership = clubs::at(state, id, &self.site_id)?;
-        ensure(!membership.standing().runs(), || {
-            exists("membership", "You are a member there already.")
-        })?;
-        ensure(membership.standing() != Standing::Banned, || {
-            denied("membership.banned", "This club has banned you.")
-        })?;
-        membership.terms = Some(MembershipTerms {
-            plan_id: self.plan_id.clone(),
-            ..MembershipTerms::default()
-        });
-        membership.last_on.clear();
-        (membership.own_notice, membership.released) = (false, false);
-        clubs::terms::require(state, &club, &membership)?;
-        Ok(membership)
+        plan(
+            state,
+            &club_records::require(state, &self.site_id)?,
+            id,
+            &self.plan_id,
+        )
     }
 
-    fn execute(self, mut membership: Membership, scope: &mut Scope<'_>, _: &Caller) -> String {
-        dues::status::enter(
-            scope,
-            &mut membership,
-            Standing::Applied,
-            "The club has not answered yet.",
-        );
-        clubs::keep(scope, &membership);
-        if responsibility::is_enforced(&scope.view())
-            && let Some(club) = club_records::find(scope, &self.site_id)
-        {
-            scope.put(
-                clubs::applied_for(&membership.member_id),
-                &clubs::price(&club, &self.plan_id),
-            );
-        }
-        membership.member_id.into()
+    fn execute(self, membership: Membership, scope: &mut Scope<'_>, _: &Caller) -> String {
+        let id = membership.member_id.clone();
+        carry_out(scope, membership);
+        id.into()
     }
 }

@@ -2,7 +2,7 @@
 
 use dctrl_proto::action::Role;
 use dctrl_proto::calendar::Day;
-use dctrl_proto::v1::{DuesInvoice, Membership, MembershipEnd, Refusal, Sats, Standing};
+use dctrl_proto::v1::{DuesInvoice, MailKind, Membership, MembershipEnd, Refusal, Sats, Standing};
 
 use crate::StateRead;
 use crate::club::contracts;
@@ -14,6 +14,7 @@ use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::identity::club_records;
 use crate::identity::sites::people;
+use crate::jobs::email;
 
 /// The last day: that of the period that runs, or of the last one for which something was paid.
 fn last_day(state: &dyn StateRead, file: &File) -> Day {
@@ -83,6 +84,8 @@ impl Action for MembershipEnd {
             contracts::membership::require_none(view.state, &self.member_id, &membership.site_id)?;
         }
         let is_own = caller.member_id()? == self.member_id;
+        // Taking a notice back is consent to further dues.
+        caller.require_own_key_unless(!self.withdraw)?;
         let given = if is_own {
             &mut membership.own_notice
         } else {
@@ -98,7 +101,14 @@ impl Action for MembershipEnd {
         Ok(membership)
     }
 
-    fn execute(self, membership: Membership, scope: &mut Scope<'_>, _: &Caller) -> String {
+    fn execute(self, membership: Membership, scope: &mut Scope<'_>, caller: &Caller) -> String {
+        let kind = match membership.standing() {
+            _ if self.ban => None,
+            Standing::Applied => {
+                (caller.signing_member().id != self.member_id).then_some(MailKind::Declined)
+            }
+            _ => Some(MailKind::Notice),
+        };
         let mut file = File::open(scope, membership);
         if self.withdraw {
             if !file.membership.own_notice && !file.membership.club_notice {
@@ -126,6 +136,15 @@ impl Action for MembershipEnd {
             contracts::membership::ban(scope, &self.member_id, &file.club.site_id, file.today);
         }
         let site_id = file.club.site_id.clone();
+        if let Some(kind) = kind {
+            email::enqueue(
+                scope,
+                &self.member_id,
+                &site_id,
+                kind,
+                &file.membership.last_on,
+            );
+        }
         file.close(scope);
         if self.ban {
             people::end_offices(scope, &site_id, &self.member_id);

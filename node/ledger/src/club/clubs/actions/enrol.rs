@@ -3,8 +3,8 @@
 use dctrl_proto::action::Payload;
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::{
-    Club, Member, MemberId, MemberStatus, Membership, MembershipSet, Offer, Refusal, RefusalCode,
-    SealedDetails, SiteId, SiteMember, Standing,
+    Club, MailKind, Member, MemberId, MemberStatus, Membership, MembershipSet, Offer, Refusal,
+    RefusalCode, SealedDetails, SiteId, SiteMember, Standing,
 };
 
 use crate::StateRead;
@@ -18,6 +18,7 @@ use crate::core::{ids, tables};
 use crate::identity::members::suspension;
 use crate::identity::sites::{people, rights};
 use crate::identity::{club_records, members, offers, persons, responsibility};
+use crate::jobs::email;
 
 pub(crate) enum Plan {
     Enrol(Box<Enrolment>),
@@ -97,7 +98,7 @@ fn needs_consent(view: &View<'_>, caller: &Caller, club: &Club, set: &Membership
         Some(one) if one.standing() == Standing::Applied => {
             !is_own && !is_as_applied(view, club, &one, set)
         }
-        Some(one) if one.own_notice && !member.key.is_empty() => true,
+        Some(one) if one.own_notice && members::has_signed_in(view.state, &member) => true,
         _ => !is_own,
     }
 }
@@ -276,6 +277,11 @@ impl Enrolment {
         }
         if let Some(details) = self.details {
             persons::keep_sealed(scope, id, details);
+        }
+        if club_records::membership(scope, id)
+            .is_ok_and(|before| before.standing() == Standing::Applied)
+        {
+            email::enqueue(scope, id, &self.membership.site_id, MailKind::Accepted, "");
         }
         dues::File::open(scope, self.membership).close(scope);
     }

@@ -11,8 +11,32 @@ use crate::core::refuse::{ensure, exhausted, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, public_key};
-use crate::identity::responsibility;
 use crate::identity::sites::rights;
+use crate::identity::{club_records, responsibility};
+
+/// Refuses a fob for somebody who would come and go as a club's member without ever being billed.
+/// Its guests and its staff need no plan.
+fn require_plan(view: &View<'_>, add: &FobAdd) -> Result<(), Refusal> {
+    let (state, id) = (view.state, &add.member_id);
+    let charges =
+        || club_records::nearest(state, &add.site_id).is_some_and(|club| !club.plans.is_empty());
+    let is_unbilled = || {
+        rights::roles(state, id, &add.site_id)
+            .iter()
+            .map(String::as_str)
+            .eq(["member"])
+            && !club_records::membership(state, id).is_ok_and(|one| one.standing().runs())
+    };
+    ensure(
+        !(responsibility::is_tracked(view) && charges() && is_unbilled()),
+        || {
+            precond(
+                "fob.plan",
+                "They have no plan yet. Give them one first, or make them a guest.",
+            )
+        },
+    )
+}
 
 impl Action for FobAdd {
     type Plan = Vec<Fob>;
@@ -48,6 +72,7 @@ impl Action for FobAdd {
                 )
             },
         )?;
+        require_plan(view, self)?;
         let mut gone = Vec::from_iter(fobs::find(state, &self.fob_id));
         ensure(
             gone.iter()

@@ -49,10 +49,12 @@ pub(crate) fn prepare(
     let by = caller.member_id()?;
     let all = open::all(view.state);
     let own = all.iter().filter(|one| one.proposed_by == by).count();
+    // Members' requests have their own limit, so that they cannot crowd out proposals.
+    let count = all.iter().filter(|one| !open::is_request(one)).count();
     ensure(
-        own < open::PER_OPERATOR_MAX && all.len() < open::OPEN_MAX,
+        own < open::PER_OPERATOR_MAX && count < open::OPEN_MAX,
         || {
-            let message = format!("{} proposals are open, {own} of them yours.", all.len());
+            let message = format!("{count} proposals are open, {own} of them yours.");
             exhausted("decision.open", message)
         },
     )?;

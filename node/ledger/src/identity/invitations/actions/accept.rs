@@ -51,7 +51,7 @@ fn accepted(caller: &Caller, member_id: &MemberId) -> Vec<u8> {
 fn is_first_key(view: &View<'_>, caller: &Caller, member: &Member) -> bool {
     let issued = tables::must(invitations::find(view.state, &invitation_id(&caller.key)));
     let site_id = club_records::site_of(view.state, &member.id);
-    member.key.is_empty()
+    !members::has_signed_in(view.state, member)
         && member.status() == MemberStatus::Active
         && member.roles == ["member"]
         && issued

@@ -1,15 +1,15 @@
 //! `key.add`: a member signs with one more key.
 
 use dctrl_proto::member_key::key_proof_bytes;
-use dctrl_proto::v1::{KeyAdd, Member, MemberKey, Refusal};
+use dctrl_proto::v1::{KeyAdd, KeyOrigin, Member, MemberKey, Refusal};
 
-use crate::core::caller::{Caller, Principal, is_over};
+use crate::core::caller::{Caller, is_over};
 use crate::core::money::SATS_MAX;
-use crate::core::refuse::{ensure, exhausted, exists, invalid, unauth};
+use crate::core::refuse::{ensure, invalid, unauth};
 use crate::core::registry::{self, Action};
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, key_kinds, tables};
-use crate::identity::members::{self, KEYS_MAX, all_keys};
+use crate::identity::members::{self};
 
 /// Most actions that a key's limits name.
 const ACTIONS_MAX: usize = 32;
@@ -49,13 +49,8 @@ impl Action for KeyAdd {
                 registry::find(name, view.protocol_version)?;
             }
         }
-        ensure(Principal::find(view.state, &new.key).is_none(), || {
-            exists("key.held", "Somebody holds this key already.")
-        })?;
-        ensure(all_keys(&member).count() < KEYS_MAX, || {
-            let message = format!("You have {KEYS_MAX} keys: revoke one first.");
-            exhausted("key.count", message)
-        })?;
+        members::require_unheld(view.state, &new.key)?;
+        members::require_room(&member)?;
         let cluster = tables::meta(view.state).cluster;
         let bytes = key_proof_bytes(&cluster, &member.id);
         ensure(key_kinds::holds(&new, &bytes, &self.proof), || {
@@ -64,6 +59,8 @@ impl Action for KeyAdd {
         })?;
         member.keys.push(MemberKey {
             since_ms: view.time_ms,
+            origin: KeyOrigin::Member.into(),
+            credential_id: Vec::new(),
             ..new
         });
         Ok(member)

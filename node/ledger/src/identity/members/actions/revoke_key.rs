@@ -20,10 +20,14 @@ impl Action for KeyRevoke {
     }
 
     fn guard(&self, _: &View<'_>, caller: &Caller) -> Result<Member, Refusal> {
-        if caller.key[..] != self.key[..] {
+        let mut member = caller.signing_member().clone();
+        let is_everyday = member
+            .keys
+            .iter()
+            .any(|one| one.key == self.key && one.is_everyday());
+        if caller.key[..] != self.key[..] && !is_everyday {
             caller.require_full()?;
         }
-        let mut member = caller.signing_member().clone();
         if member.key == self.key {
             // The next one takes its place.
             let full = member

@@ -68,7 +68,7 @@ fn price(
 ) -> Result<Quote, Refusal> {
     if quote.from_account {
         own_tab(caller, &quote.member_id)?;
-        spending::require_key(caller)?;
+
         let terms = accounts::require_terms(view.state, &machine.site)?;
         let (charge, promoted) =
             vends::charge::plan(view, &terms, &machine.site, &quote.member_id, &offered)?;
@@ -76,6 +76,7 @@ fn price(
             quote.amount_max == 0 || charge.amount <= quote.amount_max,
             || precond("vend.price", "The price has gone up. Nothing was bought."),
         )?;
+        spending::require_key(view, caller, &terms, charge.amount)?;
         return Ok(Quote::in_currency(offered, promoted, Some(charge)));
     }
     if !quote.basket.is_empty() {
@@ -161,6 +162,8 @@ impl Action for VendQuote {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Quote, Refusal> {
         caller.require_own(&self.machine_id)?;
+        // A payment on the chain can vanish, and would be the member's debt.
+        caller.require_own_key_unless(self.from_tab || self.from_account)?;
         let machine = rights::known_machine(view.state, caller, &self.machine_id)?;
         if caller.member.is_some() && rights::is_private(view.state, &machine.site) {
             let permission = if self.from_tab {
@@ -262,6 +265,7 @@ impl Action for VendQuote {
         }
         vends::step(scope, &mut vend, Reserved, "One unit is held.");
         if let Some(charge) = charge {
+            spending::count_key(scope, caller, &charge.site_id, charge.amount);
             vends::charge::pay(scope, &mut vend, charge);
         } else if self.from_tab {
             members::limits::count(scope, caller, vend.price_sats);

@@ -1,0 +1,165 @@
+//! `key.issue` and `everyday.set`: keys that somebody else vouches for.
+
+use dctrl_proto::action::Role;
+use dctrl_proto::member_key::{EVERYDAY_KEY_MS, LINK_MS};
+use dctrl_proto::site::Permission;
+use dctrl_proto::v1::{
+    Club, EverydaySet, KeyIssue, KeyLimits, KeyOrigin, MailKind, Member, MemberKey, Refusal,
+};
+
+use super::{drop_oldest, is_fresh, save, signing_in};
+use crate::core::caller::{Caller, has_role};
+use crate::core::money::SATS_MAX;
+use crate::core::refuse::{denied, ensure, invalid, precond};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::core::{ids, public_key};
+use crate::identity::persons::{self, custodians};
+use crate::identity::sites::rights;
+use crate::identity::{club_records, foreign_members, members, responsibility};
+use crate::jobs::email;
+
+/// Everyday keys of one member. The oldest makes room.
+const KEYS_MAX: usize = 4;
+
+/// Refuses a signer who has no say about this member, and says how the key has come about.
+fn origin(
+    view: &View<'_>,
+    caller: &Caller,
+    club: Option<&Club>,
+    issue: &KeyIssue,
+) -> Result<KeyOrigin, Refusal> {
+    let (state, id) = (view.state, &issue.member_id);
+    if !caller.has(Role::Node) {
+        let may =
+            |club: &Club| rights::may_assist(view, caller, &club.site_id, Permission::Invite, id);
+        ensure(club.is_some_and(may), || {
+            denied(
+                "site.permission",
+                "Only the staff of their club can sign in a member, and only one without an admin role.",
+            )
+        })?;
+        return Ok(KeyOrigin::Staff);
+    }
+    custodians::require_named(state, caller, club)?;
+    ensure(
+        persons::person(state, id)
+            .details
+            .is_some_and(|it| it.has_mail),
+        || precond("sign_in.address", "This member has no email address."),
+    )?;
+    let last_ms = members::sign_in_state(state, id).link_ms;
+    ensure(is_fresh(view, issue.requested_ms, last_ms, LINK_MS), || {
+        precond(
+            "sign_in.link",
+            "This link has been used, or has expired. Ask for a new one.",
+        )
+    })?;
+    Ok(KeyOrigin::Email)
+}
+
+impl Action for KeyIssue {
+    /// The member with the new key.
+    type Plan = Member;
+
+    fn check(&self) -> Result<(), Refusal> {
+        ids::id("member_id", &self.member_id)?;
+        public_key::check("key", &self.key)
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Member, Refusal> {
+        let (state, id) = (view.state, &self.member_id);
+        let site_id = club_records::site_of(state, id);
+        let origin = origin(
+            view,
+            caller,
+            club_records::find(state, &site_id).as_ref(),
+            self,
+        )?;
+        let mut member = signing_in(view, id, &self.key)?;
+        foreign_members::require_ours(state, id)?;
+        ensure(
+            !has_role(&member, Role::Operator) && !has_role(&member, Role::Copayer),
+            || {
+                denied(
+                    "sign_in.officer",
+                    "Operators and copayers sign in with a passkey, a password or one of their devices.",
+                )
+            },
+        )?;
+        ensure(!members::sign_in_state(state, id).disabled, || {
+            denied(
+                "sign_in.disabled",
+                "Signing in by email or with the help of staff is switched off for this account.",
+            )
+        })?;
+        if !members::has_signed_in(state, &member) {
+            members::QUOTA.require(view, &responsibility::for_site(state, &site_id))?;
+        }
+        if member.keys.iter().filter(|one| one.is_everyday()).count() >= KEYS_MAX {
+            drop_oldest(&mut member, MemberKey::is_everyday);
+        }
+        member.keys.push(MemberKey {
+            key: self.key.clone(),
+            limits: Some(KeyLimits {
+                expires_at_ms: view.time_ms + EVERYDAY_KEY_MS,
+                ..KeyLimits::default()
+            }),
+            since_ms: view.time_ms,
+            origin: origin.into(),
+            ..MemberKey::default()
+        });
+        Ok(member)
+    }
+
+    fn execute(self, member: Member, scope: &mut Scope<'_>, caller: &Caller) -> String {
+        let site_id = club_records::site_of(scope, &member.id);
+        if !members::has_signed_in(scope, &member) {
+            members::QUOTA.take(
+                scope,
+                &member.id,
+                &responsibility::for_site(scope, &site_id),
+            );
+        }
+        if let Some(helper) = &caller.member {
+            email::enqueue(scope, &member.id, &site_id, MailKind::SignedIn, &helper.id);
+        }
+        save(scope, member, |state| {
+            state.had_everyday_key = true;
+            if caller.has(Role::Node) {
+                state.link_ms = self.requested_ms;
+            }
+        })
+    }
+}
+
+impl Action for EverydaySet {
+    type Plan = Member;
+    /// A club must not be able to keep a member from closing this way in.
+    const ALSO_SUSPENDED: bool = true;
+
+    fn check(&self) -> Result<(), Refusal> {
+        ensure(self.day_sats_max <= SATS_MAX, || {
+            invalid(
+                "key.sats",
+                "day_sats_max",
+                "That is more than there will ever be.",
+            )
+        })
+    }
+
+    fn guard(&self, _: &View<'_>, caller: &Caller) -> Result<Member, Refusal> {
+        caller.require_full()?;
+        let mut member = caller.signing_member().clone();
+        member
+            .keys
+            .retain(|one| !(self.disabled && one.is_everyday()));
+        Ok(member)
+    }
+
+    fn execute(self, member: Member, scope: &mut Scope<'_>, _: &Caller) -> String {
+        save(scope, member, |state| {
+            (state.disabled, state.day_sats_max) = (self.disabled, Some(self.day_sats_max));
+        })
+    }
+}

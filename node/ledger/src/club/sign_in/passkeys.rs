@@ -1,0 +1,163 @@
+//! `passkey.add` and `passkey.sign_in`.
+//!
+//! Responses are checked as in WebAuthn level 3, section 5.8.1.2, which needs no JSON parser. The
+//! address of the pages is not checked: the ledger does not know it, and a browser offers a passkey
+//! only at the address for which it was made.
+
+use base64::{Engine, engine::general_purpose::URL_SAFE_NO_PAD};
+use dctrl_proto::member_key::{fingerprint, passkey_challenge};
+use dctrl_proto::v1::{KeyKind, KeyOrigin, Member, MemberKey, PasskeyAdd, PasskeySignIn, Refusal};
+use ring::digest::{SHA256, digest};
+use ring::signature::{ECDSA_P256_SHA256_ASN1, RSA_PKCS1_2048_8192_SHA256, UnparsedPublicKey};
+
+use super::{CLOCK_MS_MAX, drop_oldest, is_fresh, save, signing_in};
+use crate::core::caller::Caller;
+use crate::core::refuse::{ensure, invalid, precond, unauth};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::core::{ids, public_key, tables};
+use crate::identity::members;
+
+/// How a `SubjectPublicKeyInfo` begins for P-256, whose key has 65 bytes, and for RSA with 2048
+/// bits, whose key has 270.
+const P256: &[u8] = b"\x30\x59\x30\x13\x06\x07\x2a\x86\x48\xce\x3d\x02\x01\x06\x08\x2a\x86\x48\xce\x3d\x03\x01\x07\x03\x42\x00";
+const RSA: &[u8] = b"\x30\x82\x01\x22\x30\x0d\x06\x09\x2a\x86\x48\x86\xf7\x0d\x01\x01\x01\x05\x00\x03\x82\x01\x0f\x00";
+const CREDENTIAL_ID_BYTES_MAX: usize = 1023;
+/// Of each part of a response.
+const RESPONSE_BYTES_MAX: usize = 2048;
+/// Where the authenticator's flags are, and those for a user who is present and verified.
+const FLAGS_AT: usize = 32;
+const PRESENT_AND_VERIFIED: u8 = 0b101;
+
+fn verifier(public: &[u8]) -> Option<UnparsedPublicKey<&[u8]>> {
+    match (public.strip_prefix(P256), public.strip_prefix(RSA)) {
+        (Some(key), _) if key.len() == 65 => {
+            Some(UnparsedPublicKey::new(&ECDSA_P256_SHA256_ASN1, key))
+        }
+        (_, Some(key)) if key.len() == 270 => {
+            Some(UnparsedPublicKey::new(&RSA_PKCS1_2048_8192_SHA256, key))
+        }
+        _ => None,
+    }
+}
+
+/// Whether the passkey has admitted this very key, at this federation and time.
+fn admits(passkey: &MemberKey, cluster: &[u8], it: &PasskeySignIn) -> bool {
+    let challenge = URL_SAFE_NO_PAD.encode(passkey_challenge(cluster, &it.key, it.requested_ms));
+    let start = format!(r#"{{"type":"webauthn.get","challenge":"{challenge}""#);
+    let flags = it
+        .authenticator_data
+        .get(FLAGS_AT)
+        .copied()
+        .unwrap_or_default();
+    let signed = [
+        &it.authenticator_data,
+        digest(&SHA256, &it.client_data).as_ref(),
+    ]
+    .concat();
+    it.client_data.starts_with(start.as_bytes())
+        && flags & PRESENT_AND_VERIFIED == PRESENT_AND_VERIFIED
+        && verifier(&passkey.public).is_some_and(|key| key.verify(&signed, &it.signature).is_ok())
+}
+
+impl Action for PasskeyAdd {
+    /// The member with the passkey.
+    type Plan = Member;
+
+    fn check(&self) -> Result<(), Refusal> {
+        ensure(
+            (1..=CREDENTIAL_ID_BYTES_MAX).contains(&self.credential_id.len())
+                && verifier(&self.public).is_some(),
+            || {
+                invalid(
+                    "passkey.kind",
+                    "public",
+                    "This kind of passkey is not supported. It has to be ES256, or RS256 with 2048 bits.",
+                )
+            },
+        )
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Member, Refusal> {
+        caller.require_full()?;
+        let mut member = caller.signing_member().clone();
+        // With the id in it, nobody can block a passkey by adding it first.
+        let key = fingerprint(
+            KeyKind::Passkey,
+            &[member.id.as_bytes(), b"\0", &self.public].concat(),
+        );
+        members::require_unheld(view.state, &key)?;
+        members::require_room(&member)?;
+        member.keys.push(MemberKey {
+            key,
+            kind: KeyKind::Passkey.into(),
+            public: self.public.clone(),
+            credential_id: self.credential_id.clone(),
+            since_ms: view.time_ms,
+            ..MemberKey::default()
+        });
+        Ok(member)
+    }
+
+    fn execute(self, member: Member, scope: &mut Scope<'_>, _: &Caller) -> String {
+        save(scope, member, |_| {})
+    }
+}
+
+impl Action for PasskeySignIn {
+    /// The member with the device's key.
+    type Plan = Member;
+
+    fn check(&self) -> Result<(), Refusal> {
+        ids::id("member_id", &self.member_id)?;
+        let parts = [&self.authenticator_data, &self.client_data, &self.signature];
+        ensure(
+            parts.iter().all(|part| part.len() <= RESPONSE_BYTES_MAX),
+            || {
+                invalid(
+                    "passkey.response",
+                    "",
+                    "The passkey's response is too long.",
+                )
+            },
+        )?;
+        public_key::check("key", &self.key)
+    }
+
+    fn guard(&self, view: &View<'_>, _: &Caller) -> Result<Member, Refusal> {
+        let (state, cluster) = (view.state, tables::meta(view.state).cluster);
+        let keys = members::find(state, &self.member_id)
+            .unwrap_or_default()
+            .keys;
+        let passkey = keys
+            .iter()
+            .find(|one| one.kind() == KeyKind::Passkey && one.credential_id == self.credential_id);
+        ensure(passkey.is_some_and(|it| admits(it, &cluster, self)), || {
+            unauth(
+                "passkey.unknown",
+                "This passkey does not sign you in here. It may have been removed.",
+            )
+        })?;
+        let last_ms = members::sign_in_state(state, &self.member_id).passkey_ms;
+        ensure(
+            is_fresh(view, self.requested_ms, last_ms, CLOCK_MS_MAX),
+            || precond("passkey.expired", "That has taken too long. Try again."),
+        )?;
+        let mut member = signing_in(view, &self.member_id, &self.key)?;
+        if members::require_room(&member).is_err() {
+            drop_oldest(&mut member, |one| one.origin() == KeyOrigin::Passkey);
+        }
+        members::require_room(&member)?;
+        member.keys.push(MemberKey {
+            key: self.key.clone(),
+            since_ms: view.time_ms,
+            origin: KeyOrigin::Passkey.into(),
+            ..MemberKey::default()
+        });
+        Ok(member)
+    }
+
+    fn execute(self, member: Member, scope: &mut Scope<'_>, _: &Caller) -> String {
+        save(scope, member, |state| state.passkey_ms = self.requested_ms)
+    }
+}

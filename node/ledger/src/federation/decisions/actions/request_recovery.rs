@@ -1,0 +1,104 @@
+//! `recovery.request`: a member asks for full rights on a new device.
+
+use dctrl_proto::proposal::decision_id;
+use dctrl_proto::v1::decision::Kind;
+use dctrl_proto::v1::{
+    Decision, KeyRecovery, MailKind, MemberId, OpenDecision, RecoveryRequest, Refusal, Sats, SiteId,
+};
+
+use crate::StateRead;
+use crate::core::caller::Caller;
+use crate::core::money::DAY_MS;
+use crate::core::refuse::{ensure, exhausted, exists};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::core::spent::Cap;
+use crate::core::{public_key, tables};
+use crate::federation::decisions::effect;
+use crate::federation::decisions::open::{self, is_request, recovers};
+use crate::identity::{club_records, members, responsibility};
+use crate::jobs::email;
+
+/// For how long the operators can approve.
+const WAITS_MS: u64 = 14 * DAY_MS;
+/// Open requests of one operator's members.
+const PER_OPERATOR_MAX: usize = 16;
+
+/// A member asks three times a day at most, because each time the operators get an email.
+fn cap(member_id: &MemberId) -> (Cap, Vec<u8>) {
+    (
+        members::limits::cap(Sats(3)),
+        members::keys::counted(member_id, "recovery"),
+    )
+}
+
+fn operator_of(state: &dyn StateRead, member_id: &MemberId) -> MemberId {
+    responsibility::for_site(state, &club_records::site_of(state, member_id))
+}
+
+impl Action for RecoveryRequest {
+    type Plan = OpenDecision;
+    /// A suspended member still has a balance to take out.
+    const ALSO_SUSPENDED: bool = true;
+
+    fn check(&self) -> Result<(), Refusal> {
+        public_key::check("key", &self.key)
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<OpenDecision, Refusal> {
+        let (state, id) = (view.state, caller.member_id()?);
+        let decision = Decision {
+            kind: Some(Kind::Recovery(KeyRecovery {
+                member_id: id.clone(),
+                key: self.key.clone(),
+            })),
+            expires_at_ms: view.time_ms + WAITS_MS,
+            ..Decision::default()
+        };
+        effect::check(view, &decision)?;
+        members::require_unheld(state, &self.key)?;
+        let all = open::all(state);
+        ensure(all.iter().all(|one| recovers(one) != Some(id)), || {
+            exists(
+                "recovery.open",
+                "There is such a request already. Cancel it first.",
+            )
+        })?;
+        let (operator_id, (cap, counted)) = (operator_of(state, id), cap(id));
+        let waiting = all
+            .iter()
+            .filter(|one| is_request(one) && operator_of(state, &one.proposed_by) == operator_id);
+        ensure(
+            waiting.count() < PER_OPERATOR_MAX
+                && cap.allows(state, &counted, view.time_ms, Sats(1)),
+            || {
+                exhausted(
+                    "recovery.count",
+                    "There have been too many such requests. Try again tomorrow, or ask an operator.",
+                )
+            },
+        )?;
+        Ok(OpenDecision {
+            id: decision_id(&tables::meta(state).cluster, &decision),
+            decision: Some(decision),
+            proposed_by: id.clone(),
+            ..OpenDecision::default()
+        })
+    }
+
+    fn execute(self, open: OpenDecision, scope: &mut Scope<'_>, _: &Caller) -> String {
+        let (id, (cap, counted)) = (open.id.clone(), cap(&open.proposed_by));
+        cap.add(scope, counted, Sats(1));
+        for operator in members::operators(scope) {
+            email::enqueue(scope, &operator.id, &SiteId::NONE, MailKind::Approval, &id);
+        }
+        open::warn(scope, &open);
+        let open = OpenDecision {
+            height: scope.height(),
+            time_ms: scope.time_ms(),
+            ..open
+        };
+        open::save(scope, open, "");
+        id
+    }
+}
