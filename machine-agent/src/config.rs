@@ -11,6 +11,7 @@ use std::path::{Path, PathBuf};
 use dctrl_client::follow::{Federation, FederationError};
 use dctrl_host::settings::{Detours, GenesisError, SettingsError, read_genesis};
 use dctrl_proto::v1::{Genesis, MachineId};
+use dctrl_ui::text::Language;
 use serde::Deserialize;
 
 use crate::actuator::{ActuatorError, Interface, LINES_MAX};
@@ -75,6 +76,8 @@ pub struct Config {
     pub door: DoorConfig,
     /// What people see.
     pub screen: ScreenKind,
+    /// The code of the language in which they see it.
+    pub language: String,
     /// Where a browser on the machine finds it.
     pub screen_listen: SocketAddr,
     /// The site's colour.
@@ -175,6 +178,9 @@ pub enum ConfigError {
     /// A line cannot be pulsed and listened to.
     #[error("line {0} is a slot's or door's, and a sensor's, button's or reader's, too")]
     LineOfBoth(u32),
+    /// A language without a translation file.
+    #[error("`language`: {0:?} is not one of the known languages: {known}", known = language_codes())]
+    Language(String),
     /// Settings that do not fit together.
     #[error("{0}")]
     Misfits(String),
@@ -184,6 +190,10 @@ pub enum ConfigError {
     /// The actuator cannot be opened.
     #[error(transparent)]
     Actuator(#[from] ActuatorError),
+}
+
+fn language_codes() -> String {
+    Vec::from_iter(Language::all().map(Language::code)).join(", ")
 }
 
 impl Config {
@@ -225,7 +235,16 @@ impl Config {
             let message = "with `actuator.kind = \"none\"` the machine is a fridge: set `screen = \"page\"`, and name no [[slot]] and no lock";
             return Err(ConfigError::Misfits(message.to_owned()));
         }
+        if Language::find(&config.language).is_none() {
+            return Err(ConfigError::Language(config.language));
+        }
         Self::fitting(config)
+    }
+
+    /// The language of the screen, unless a buyer has chosen another.
+    #[must_use]
+    pub fn language(&self) -> Language {
+        Language::find(&self.language).unwrap_or_default()
     }
 
     /// Reads the genesis.

@@ -105,8 +105,8 @@ pub fn pair(config: &mut Config, show: &mut dyn FnMut(&str)) -> anyhow::Result<(
     let code = request.code(&cluster_id(&genesis));
     show(&t!("pairing-pairing-code", code = code));
     show(&t!("pairing-open-desk-machines-choose", url = url));
-    let screen =
-        (config.screen == ScreenKind::Page).then(|| show_on_screen(config, &genesis.name, &code));
+    let serve = || show_on_screen(config, &genesis.name, &code);
+    let screen = (config.screen == ScreenKind::Page).then(|| config.language().apply(serve));
     let screen = screen.transpose()?;
     let reply = until_some(url, show, || {
         let mut response = client

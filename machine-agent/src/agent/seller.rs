@@ -127,7 +127,8 @@ impl Agent {
                     sale_id,
                     lines,
                 } => {
-                    let end = self.sell_offline(&tap, &sale_id, &lines, time_ms, report)?;
+                    let sell = || self.sell_offline(&tap, &sale_id, &lines, time_ms, report);
+                    let end = screen_state.language().apply(sell)?;
                     screen_state.sold_offline(&sale_id, end);
                 }
             }

@@ -304,6 +304,12 @@ pub const SCHEMA: &[Key] = &[
         "What people see: nothing, a page for a browser on this machine, or text on this terminal.",
     ),
     Key::with_default(
+        "language",
+        Kind::Text,
+        "en",
+        "The screen's language, as a code such as de. On a page, buyers can choose another.",
+    ),
+    Key::with_default(
         "screen_listen",
         Kind::SocketAddress,
         "127.0.0.1:8088",

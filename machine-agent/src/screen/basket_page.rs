@@ -133,9 +133,9 @@ fn receipt(shopping: &Shopping, paid: Paid) -> Markup {
     let stage = Stage {
         step: Step::Take,
         word: if shopping.is_fridge {
-            "Paid"
+            t!("dues-paid")
         } else {
-            "Take it"
+            t!("basket-page-take-it")
         },
         sentence: shopping.prompt(),
     };

@@ -8,7 +8,7 @@ use dctrl_proto::v1::{
     BasketLine, Machine, MachineId, OfflineAllowance, Product, Rate, Slot, Vend,
 };
 use dctrl_ui::components::goods::Good;
-use dctrl_ui::{features::account, format::money, t};
+use dctrl_ui::{features::account, format::money, t, text::recorded};
 
 /// Goods of one machine.
 #[derive(Debug, Default)]
@@ -59,13 +59,18 @@ impl Catalogue {
     pub(super) fn trouble(&self) -> Option<String> {
         let machine = self.machine.as_ref()?;
         if !machine.enabled {
-            return Some("The machine is switched off by its operator.".to_owned());
+            return Some(t!("catalogue-machine-is-switched-off"));
         }
         if machine.quarantined {
-            return Some("The machine waits for its operator.".to_owned());
+            return Some(t!("catalogue-machine-waits-for-its"));
         }
         let ready = machine.ready || machine.heartbeat_at_ms == 0;
-        (!ready).then(|| format!("The machine is not ready: {}.", machine.detail))
+        (!ready).then(|| {
+            t!(
+                "catalogue-machine-is-not-ready",
+                why = recorded(&machine.detail)
+            )
+        })
     }
 
     /// All slots, in their order.
@@ -81,9 +86,9 @@ impl Catalogue {
             };
             let is_served = served.is_none_or(|served| served.slots.contains(&slot.slot));
             let missing = match (slot.stock, is_served) {
-                (0, _) => "Sold out",
-                (_, false) => "Out of order",
-                _ => "",
+                (0, _) => t!("machine-sold-out"),
+                (_, false) => t!("shop-out-of-order"),
+                _ => String::new(),
             };
             let good = Good::new(&slot.slot, &slot.offers(product), &rates, has_picture);
             let lacks_rate = !good.missing.is_empty();
@@ -92,7 +97,7 @@ impl Catalogue {
             } else {
                 good
             }
-            .but(missing)
+            .but(&missing)
         };
         self.slots.values().map(good).collect()
     }

@@ -12,7 +12,7 @@ use dctrl_client::follow::Position;
 use dctrl_host::files::Replacement;
 use dctrl_proto::claim::{CLAIM_SECRET_BYTES, ClaimKey};
 use dctrl_proto::v1::{MachineId, RulesChanged, Vend, VendState};
-use dctrl_ui::{components::stage::Step, features::vend};
+use dctrl_ui::{components::stage::Step, features::vend, t};
 use dctrl_wallet::{Chain, Wallets};
 use serde::{Deserialize, Serialize};
 
@@ -199,8 +199,8 @@ impl Checkout {
                 address = vend.address,
                 "this is not the federation's address"
             );
-            let why = "The price was not genuine. Do not pay anything that you have seen here.";
-            self.refused(&claim, why.to_owned(), now);
+            let why = t!("checkout-price-was-not-genuine");
+            self.refused(&claim, why, now);
             return true;
         }
         let purchase = Purchase {

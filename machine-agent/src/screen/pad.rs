@@ -5,6 +5,7 @@ mod tests;
 
 use super::keys::Key;
 use dctrl_proto::fob::Tap;
+use dctrl_ui::t;
 
 /// So long after the last touch a fob is forgotten: the next one must not buy with it.
 const TIMEOUT_MS: u64 = 20_000;
@@ -34,16 +35,40 @@ pub(super) enum Hitch {
     Refused(String),
 }
 
+/// What the buyer is asked to type.
+#[derive(Clone, Copy)]
+enum Prompt {
+    Pin,
+    NewPin,
+    WrongPin,
+    Again,
+    Differed,
+}
+
+impl Prompt {
+    fn text(self) -> String {
+        match self {
+            Self::Pin => t!("pad-your-pin-please"),
+            Self::NewPin => t!("pad-choose-pin-of-4"),
+            Self::WrongPin => t!("pad-that-pin-was-wrong"),
+            Self::Again => t!("pad-same-pin-again"),
+            Self::Differed => t!("pad-two-pins-were-different"),
+        }
+    }
+}
+
 #[derive(Default)]
 enum State {
     #[default]
     Free,
     /// It pays for the next price.
     Shown(Tap),
+    /// The price is old, so the fob has to be shown again.
+    Unconfirmed,
     Paying,
     Typing {
         wish: Wish,
-        prompt: &'static str,
+        prompt: Prompt,
         typed: String,
         is_new: bool,
     },
@@ -80,10 +105,7 @@ impl Pad {
             (State::Paying, _) => {}
             (State::Typing { wish, .. }, _) if wish.tap == tap => {}
             (_, None) => self.go(now_ms, State::Shown(tap)),
-            _ if is_old => {
-                let why = "Did you choose this? Then hold your fob there once more.";
-                self.go(now_ms, State::Refused(why.to_owned()));
-            }
+            _ if is_old => self.go(now_ms, State::Unconfirmed),
             (_, Some(vend_id)) => {
                 self.go(now_ms, State::Paying);
                 return Some(Wish {
@@ -114,9 +136,9 @@ impl Pad {
             return;
         }
         let (prompt, is_new) = match hitch {
-            Hitch::Pin => ("Your PIN, please", false),
-            Hitch::NewPin => ("Choose a PIN of 4 to 8 digits", true),
-            Hitch::WrongPin => ("That PIN was wrong", false),
+            Hitch::Pin => (Prompt::Pin, false),
+            Hitch::NewPin => (Prompt::NewPin, true),
+            Hitch::WrongPin => (Prompt::WrongPin, false),
             Hitch::Refused(why) => return self.go(now_ms, State::Refused(why)),
         };
         self.go(
@@ -150,9 +172,9 @@ impl Pad {
                     self.go(now_ms, State::Paying);
                     return Some(wish);
                 }
-                prompt = "The same PIN again";
+                prompt = Prompt::Again;
                 if first.is_some() {
-                    (wish.pin, prompt) = (None, "They differed: choose a PIN");
+                    (wish.pin, prompt) = (None, Prompt::Differed);
                 }
             }
             _ => typed.extend(key.digit().filter(|_| typed.len() < *DIGITS.end())),
@@ -170,19 +192,20 @@ impl Pad {
     }
 
     /// What is asked, and how many digits were typed.
-    pub(super) fn prompt(&self) -> Option<(&'static str, usize)> {
+    pub(super) fn prompt(&self) -> Option<(String, usize)> {
         match &self.state {
-            State::Typing { prompt, typed, .. } => Some((prompt, typed.len())),
+            State::Typing { prompt, typed, .. } => Some((prompt.text(), typed.len())),
             _ => None,
         }
     }
 
     /// It is the same for a fob that nobody knows.
-    pub(super) fn hint(&self) -> Option<&str> {
+    pub(super) fn hint(&self) -> Option<String> {
         match &self.state {
-            State::Shown(_) => Some("The fob is read: it pays for what you choose now."),
-            State::Paying => Some("The fob is read. One moment."),
-            State::Refused(why) => Some(why),
+            State::Shown(_) => Some(t!("pad-fob-is-read-it")),
+            State::Paying => Some(t!("basket-page-fob-is-read-one")),
+            State::Refused(why) => Some(why.clone()),
+            State::Unconfirmed => Some(t!("pad-did-you-choose-this")),
             State::Free | State::Typing { .. } => None,
         }
     }

@@ -15,6 +15,7 @@ use dctrl_proto::v1::{
     BasketLine, GetActionRequest, MachineId, Receipt, Refusal, RefusalCode, SignedAction, Stage,
     VendCancel, VendQuote,
 };
+use dctrl_ui::{t, text};
 
 use super::checkout::Claim;
 use super::pad::{Hitch, Wish};
@@ -73,33 +74,39 @@ impl Quoter {
     fn work(&self, asks: &Receiver<Ask>) {
         while !self.stop.is_set() {
             match asks.recv_timeout(TICK) {
-                Ok(Ask::Charge {
-                    tap,
-                    sale_id,
-                    lines,
-                }) => self.charge(tap, sale_id, lines),
-                Ok(Ask::Price {
-                    slot,
-                    basket,
-                    claim,
-                }) => {
-                    if let Err(why) = self.price(slot, basket, &claim) {
-                        self.screen_state.refused(&claim, why);
-                    }
-                }
-                Ok(Ask::GiveUp { vend_id }) => {
-                    // Refused if money is on its way: then the vend goes on.
-                    if let Err(error) = self.submit(&VendCancel { vend_id }) {
-                        tracing::info!(%error, "a price is not given up");
-                    }
-                }
-                Ok(Ask::Pay(wish)) => {
-                    if let Err(hitch) = self.pay(&wish) {
-                        self.screen_state.hitch(wish, hitch);
-                    }
-                }
+                Ok(ask) => self.screen_state.language().apply(|| self.answer(ask)),
                 Err(RecvTimeoutError::Timeout) => self.poll(),
                 Err(RecvTimeoutError::Disconnected) => return,
+            }
+        }
+    }
+
+    fn answer(&self, ask: Ask) {
+        match ask {
+            Ask::Charge {
+                tap,
+                sale_id,
+                lines,
+            } => self.charge(tap, sale_id, lines),
+            Ask::Price {
+                slot,
+                basket,
+                claim,
+            } => {
+                if let Err(why) = self.price(slot, basket, &claim) {
+                    self.screen_state.refused(&claim, why);
+                }
+            }
+            Ask::GiveUp { vend_id } => {
+                // Refused if money is on its way: then the vend goes on.
+                if let Err(error) = self.submit(&VendCancel { vend_id }) {
+                    tracing::info!(%error, "a price is not given up");
+                }
+            }
+            Ask::Pay(wish) => {
+                if let Err(hitch) = self.pay(&wish) {
+                    self.screen_state.hitch(wish, hitch);
+                }
             }
         }
     }
@@ -137,8 +144,7 @@ impl Quoter {
     /// That it has paid comes over the bus.
     fn pay(&self, wish: &Wish) -> Result<(), Hitch> {
         let deadline = Instant::now() + PRICE_TIMEOUT;
-        let silence =
-            || Hitch::Refused("No answer came. Try again: it is paid once at most.".to_owned());
+        let silence = || Hitch::Refused(t!("quoter-no-answer-came-try"));
         let refused = |refusal: &Refusal| {
             if wish.pin.is_none() {
                 self.pin_has_secret.set(refusal.field == PIN_SECRET_FIELD);
@@ -211,7 +217,7 @@ impl Quoter {
             RpcError::Refused(refusal) => words(&refusal),
             error => {
                 tracing::warn!(%error, "no price can be asked for");
-                "The machine cannot reach the others now. Nothing was paid.".to_owned()
+                t!("quoter-machine-has-no-connection")
             }
         })?;
         while self.screen_state.is_asking(claim) && !self.stop.is_set() {
@@ -221,7 +227,7 @@ impl Quoter {
             }
             if Instant::now() >= deadline {
                 self.screen_state.stalled(None);
-                return Err("No price came in time. Nothing was paid.".to_owned());
+                return Err(t!("quoter-no-price-came-in"));
             }
             self.stop.wait(FRAME);
         }
@@ -239,31 +245,32 @@ fn hitch(refusal: &Refusal) -> Hitch {
 }
 
 fn why_not(refusal: &Refusal) -> String {
-    let why = match refusal.rule.as_str() {
-        "account.balance" => "Your balance is too low for this. Nothing was paid.",
-        "account.day" => "That is more than you may spend today. Nothing was paid.",
-        "account.terms" => "Fobs cannot pay for this here: the site keeps no balances.",
-        "sale.price" | "sale.deposit" | "sale.booked" | "federation.paused" => &refusal.message,
-        "fob" | "fob.tab" => "This fob cannot pay now. If you are a member, your page says why.",
-        "fob.revoked" => "This fob is blocked.",
-        "fob.day" => "That is more than this fob may spend today.",
-        "fob.pin_machine" => {
-            "That takes your PIN, which works only at the machine where you chose it."
+    match refusal.rule.as_str() {
+        "account.balance" => t!("quoter-your-balance-is-too"),
+        "account.day" => t!("quoter-that-is-more-than"),
+        "account.terms" => t!("quoter-fobs-cannot-pay-for"),
+        "sale.price" | "sale.deposit" | "sale.booked" | "federation.paused" => {
+            text::refusal(refusal)
         }
-        "fob.pin_blocked" => "The PIN is blocked. Ask for a new one on your page.",
-        _ => "That did not work, and nothing was paid. Try again.",
-    };
-    why.to_owned()
+        "fob" | "fob.tab" => t!("quoter-this-fob-cannot-pay"),
+        "fob.revoked" => t!("quoter-this-fob-is-blocked"),
+        "fob.day" => t!("quoter-that-is-more-than-this"),
+        "fob.pin_machine" => {
+            t!("quoter-that-takes-your-pin")
+        }
+        "fob.pin_blocked" => t!("quoter-pin-is-blocked-ask"),
+        _ => t!("quoter-that-did-not-work"),
+    }
 }
 
 /// For whoever stands before the machine.
 fn words(refusal: &Refusal) -> String {
     match (refusal.code(), refusal.rule.as_str()) {
-        (_, "slot.stock") => "Somebody has just bought the last one.".to_owned(),
-        (_, "price.stale") => "There is no exchange rate now. Try something else.".to_owned(),
+        (_, "slot.stock") => t!("quoter-somebody-has-just-bought"),
+        (_, "price.stale") => t!("quoter-there-is-no-exchange"),
         (RefusalCode::Exhausted, _) => {
-            "Too many prices wait to be paid. Try again soon.".to_owned()
+            t!("quoter-too-many-purchases-are")
         }
-        _ => refusal.message.clone(),
+        _ => text::refusal(refusal),
     }
 }

@@ -29,7 +29,7 @@ pub(super) enum Scene {
     Shopping(Box<Shopping>),
     /// A PIN is typed, for `what`.
     Pin {
-        prompt: &'static str,
+        prompt: String,
         what: String,
         digits: usize,
     },

@@ -1,5 +1,6 @@
 //! Catalogue and checkout, with whoever waits for a change of them.
 
+mod language;
 mod shopping;
 mod ways;
 
@@ -13,6 +14,7 @@ use dctrl_proto::v1::{BasketLine, BusBody, Genesis, MachineId, Sats, VendState};
 use dctrl_ui::{
     components::{pictures::Pictures, stage::Step},
     features::vend,
+    t,
 };
 use tokio::sync::watch;
 
@@ -67,6 +69,7 @@ struct Inside {
     checkout: Checkout,
     ways: ways::Ways,
     shop: shopping::Shop,
+    language: language::Choice,
     marked: usize,
     /// By the clock that nobody can set.
     touched_ms: u64,
@@ -117,6 +120,7 @@ impl ScreenState {
             checkout,
             ways: ways::Ways::default(),
             shop: shopping::Shop::default(),
+            language: language::Choice::default(),
             marked: 0,
             touched_ms: boot_ms,
             heard_ms: boot_ms,
@@ -137,6 +141,10 @@ impl ScreenState {
     }
 
     fn notify_change(&self) {
+        let mut inside = self.lock();
+        let now = inside.now();
+        inside.reset_language(now);
+        drop(inside);
         self.changed.send_modify(|changes| *changes += 1);
     }
 
@@ -167,7 +175,8 @@ impl ScreenState {
                 let is_paid = !vend.basket.is_empty()
                     && vend.state() >= VendState::PaymentSeen
                     && vend.state() != VendState::Expired;
-                let is_news = inside.checkout.hear(vend, at, now);
+                let language = inside.language.current();
+                let is_news = language.apply(|| inside.checkout.hear(vend, at, now));
                 if is_news && is_paid {
                     inside.shop.basket.clear(now.boot_ms, String::new());
                 }
@@ -219,7 +228,8 @@ impl ScreenState {
         let freed = is_void
             | inside.checkout.tick(now)
             | inside.ways.tick(now.boot_ms)
-            | inside.shop.tick(now.boot_ms);
+            | inside.shop.tick(now.boot_ms)
+            | inside.reset_language(now);
         let quiet = (inside.is_offline(now), inside.is_idle(now));
         let turned = std::mem::replace(&mut inside.quiet, quiet) != quiet;
         drop(inside);
@@ -269,7 +279,10 @@ impl ScreenState {
                 })
                 .is_ok();
         if !asked {
-            let why = "The machine is busy. Try again.".to_owned();
+            let why = inside
+                .language
+                .current()
+                .apply(|| t!("shopping-machine-is-busy-try"));
             inside.checkout.refused(&claim, why, now);
         }
         drop(inside);
@@ -421,10 +434,10 @@ impl ScreenState {
                     return Scene::Offline;
                 }
                 if let Some((prompt, digits)) = inside.ways.pad.prompt() {
-                    let what = format!(
-                        "{} for {}",
-                        inside.catalogue.product(&purchase.vend).name,
-                        dctrl_ui::format::money::sats(purchase.vend.price_sats)
+                    let what = t!(
+                        "purchases-for",
+                        product = inside.catalogue.product(&purchase.vend).name,
+                        price = dctrl_ui::format::money::sats(purchase.vend.price_sats)
                     );
                     return Scene::Pin {
                         prompt,

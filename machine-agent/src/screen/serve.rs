@@ -18,6 +18,7 @@ use dctrl_ui::components::{
     page::{ICON, ICON_PATH, SCRIPT, SCRIPT_PATH, STYLE, STYLE_PATH, policy},
     pictures,
 };
+use dctrl_ui::text::Language;
 use tokio::runtime::Builder;
 use tokio::sync::watch;
 
@@ -99,6 +100,7 @@ fn routes(shared: Arc<Shared>) -> Router {
             "/bitcoin",
             post(|state, headers| press(state, headers, ScreenState::pay_with_bitcoin)),
         )
+        .route("/language", post(switch_language))
         .route("/less", post(less))
         .route("/scan", post(scan))
         .route(STYLE_PATH, get(style))
@@ -156,13 +158,12 @@ async fn show(State(shared): State<Arc<Shared>>) -> Response {
     } = &*shared;
     // Before the scene: what changes between the two is shown again.
     let version = *screen_state.changes().borrow();
-    let scene = screen_state.scene(&appearance.pictures);
+    let shown = screen_state.language().apply(|| {
+        let scene = screen_state.scene(&appearance.pictures);
+        page::page(&scene, &screen_state.hint(), appearance, version)
+    });
     let headers = [("content-type", "text/html; charset=utf-8")];
-    (
-        headers,
-        page::page(&scene, &screen_state.hint(), appearance, version).into_string(),
-    )
-        .into_response()
+    (headers, shown.into_string()).into_response()
 }
 
 async fn changes(State(shared): State<Arc<Shared>>, RawQuery(seen): RawQuery) -> Response {
@@ -217,6 +218,18 @@ async fn press(
 ) -> Response {
     if is_from_here(&headers) {
         does(&shared.screen_state);
+    }
+    see()
+}
+
+async fn switch_language(
+    State(shared): State<Arc<Shared>>,
+    headers: HeaderMap,
+    body: Body,
+) -> Response {
+    let code = field("language", &headers, body).await;
+    if let Some(language) = code.as_deref().and_then(Language::find) {
+        shared.screen_state.switch_language(language);
     }
     see()
 }

@@ -12,8 +12,9 @@ use dctrl_client::worker::{Running, Stop};
 use dctrl_proto::v1::Sats;
 use dctrl_ui::{
     components::{checkout::Checkout, pictures::Pictures, qr, stage::Step},
-    features::vend,
+    features::{door, vend},
     format::money,
+    t,
 };
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
@@ -75,14 +76,12 @@ fn draw(
             (shown, polls) = (Some(version), 0);
             let size = terminal::window_size().ok().filter(|size| size.rows > 0);
             let size = size.map(|size| (size.columns.into(), size.rows.into()));
-            let text = fitted(
-                screen_state.scene(&Pictures::default()),
-                appearance,
-                &typed,
-                size,
-            );
-            // In the empty line below the title, so that a code still fits.
-            let text = text.replacen("\n\n", &format!("\n{}\n", screen_state.hint()), 1);
+            let text = screen_state.language().apply(|| {
+                let scene = screen_state.scene(&Pictures::default());
+                let text = fitted(scene, appearance, &typed, size);
+                // In the empty line below the title, so that a code still fits.
+                text.replacen("\n\n", &format!("\n{}\n", screen_state.hint()), 1)
+            });
             let mut to = io::stdout().lock();
             queue!(
                 to,
@@ -154,16 +153,18 @@ fn fitted(
     }
 }
 
-fn text(scene: &Scene, appearance: &Appearance, typed: &str) -> String {
+pub(super) fn text(scene: &Scene, appearance: &Appearance, typed: &str) -> String {
+    let notice = |heading: String, words: &str| format!("{}\n\n{words}\n", heading.to_uppercase());
     let body = match scene {
-        Scene::Starting => "Starting: the machine asks the others what it sells.\n".to_owned(),
-        Scene::Idle => "Press a key to see what there is.\n".to_owned(),
-        Scene::Offline => {
-            "NO CONNECTION\n\nThe machine sells nothing now. Do not pay anything.\n".to_owned()
-        }
-        Scene::Broken(why) => format!("OUT OF ORDER\n\n{why}\n"),
+        Scene::Starting => t!("terminal-starting-machine-is-loading") + "\n",
+        Scene::Idle => t!("terminal-press-key-to-see") + "\n",
+        Scene::Offline => notice(
+            t!("page-no-connection"),
+            &t!("terminal-machine-sells-nothing-now"),
+        ),
+        Scene::Broken(why) => notice(t!("shop-out-of-order"), why),
         Scene::Choose { goods, marked } => {
-            let mut all = "What would you like?\n\n".to_owned();
+            let mut all = t!("shop-what-would-you-like") + "\n\n";
             for good in goods {
                 let mark = if marked.as_ref() == Some(&good.slot) {
                     ">"
@@ -177,10 +178,14 @@ fn text(scene: &Scene, appearance: &Appearance, typed: &str) -> String {
                 };
                 all += &format!("{mark} {:4} {:24} {end}\n", good.slot, good.name);
             }
-            all + &format!("\nType the slot and Enter: {typed}\n")
+            format!("{all}\n{} {typed}\n", t!("terminal-type-slot-and-enter"))
         }
-        Scene::Asking(slot) => format!("One moment: the price of {slot} is on its way.\n"),
-        Scene::Refused(why) => format!("NOT NOW\n\n{why}\n\nEnter: choose again\n"),
+        Scene::Asking(slot) => t!("terminal-one-moment-price-of", slot = slot) + "\n",
+        Scene::Refused(why) => format!(
+            "{}\n{}\n",
+            notice(t!("shop-not-now"), why),
+            t!("terminal-enter-choose-again")
+        ),
         Scene::Buying(sale) => sale_of(sale, appearance),
         Scene::Shopping(shopping) => basket(shopping, typed),
         Scene::Pin {
@@ -188,20 +193,20 @@ fn text(scene: &Scene, appearance: &Appearance, typed: &str) -> String {
             what,
             digits,
         } => format!(
-            "{what}\n\n{prompt}: {}\n\nEnter: go on   Esc: back\n",
-            "*".repeat(*digits)
+            "{what}\n\n{prompt}: {}\n\n{}   {}\n",
+            "*".repeat(*digits),
+            t!("terminal-enter-go-on"),
+            t!("terminal-esc-back")
         ),
-        Scene::Door(verdict) => verdict
-            .map_or(
-                "Hold your fob to the reader.",
-                dctrl_ui::features::door::at_the_reader,
-            )
-            .to_owned(),
+        Scene::Door(None) => t!("page-hold-your-fob-to"),
+        Scene::Door(Some(verdict)) => door::at_the_reader(*verdict),
     };
-    format!(
-        "{} - machine {}\n\n{body}",
-        appearance.federation, appearance.machine
-    )
+    let title = t!(
+        "terminal-machine",
+        federation = appearance.federation,
+        machine = appearance.machine
+    );
+    format!("{title}\n\n{body}")
 }
 
 fn basket(shopping: &Shopping, typed: &str) -> String {
@@ -218,13 +223,15 @@ fn basket(shopping: &Shopping, typed: &str) -> String {
             .map(|(name, line)| format!("  {name:29} {}", shopping.amount(line.total()))),
     );
     lines.extend(
-        (!shopping.lines.is_empty()).then(|| format!("  {:29} {}", "Total", shopping.total())),
+        (!shopping.lines.is_empty())
+            .then(|| format!("  {:29} {}", t!("terminal-total"), shopping.total())),
     );
     format!(
-        "{}\n{}\n{}\nType a slot or barcode and Enter, or Esc to start over: {typed}\n",
+        "{}\n{}\n{}\n{} {typed}\n",
         lines.join("\n"),
         shopping.note,
-        shopping.prompt()
+        shopping.prompt(),
+        t!("terminal-type-slot-or-barcode")
     )
 }
 
@@ -237,30 +244,28 @@ fn sale_of(sale: &Sale, appearance: &Appearance) -> String {
         ..
     } = sale;
     let head = format!("{}: {}\n", product.name, stage.word.to_uppercase());
+    let cancel = t!("terminal-esc-cancel");
     if stage.step == Step::Pay && !vend.takes_bitcoin() {
-        return format!("{head}\n{}\nEsc: cancel\n", money::price(product));
+        return format!("{head}\n{}\n{cancel}\n", money::price(product));
     }
     if stage.step == Step::Pay {
         let checkout = Checkout::new(vend, product, sale.time_ms);
         let price = checkout.price.as_ref().map(|price| format!(" ({price})"));
         let drawn = qr::blocks(&money::scanned(&checkout.uri())).unwrap_or_default();
         let end = if vend.cash.iter().any(|cash| cash.kept > 0) {
-            format!("{} Esc: cancel", stage.sentence)
+            format!("{} {cancel}", stage.sentence)
         } else if vend.received_sats == Sats::ZERO {
-            "Esc: cancel".to_owned()
+            cancel
         } else {
             format!(
-                "If you do not pay the rest, this code is worth what has come: {code}\n\
-                 Esc: let the next one choose"
+                "{} {code}\n{}",
+                t!("page-if-you-do-not"),
+                t!("terminal-esc-let-next-one")
             )
         };
-        return format!(
-            "{head}{drawn}{}{}, {} left\n{}\n{end}\n",
-            money::sats(checkout.sats),
-            price.unwrap_or_default(),
-            checkout.left(),
-            checkout.address,
-        );
+        let amount = money::sats(checkout.sats) + &price.unwrap_or_default();
+        let due = t!("terminal-left", amount = amount, time = checkout.left());
+        return format!("{head}{drawn}{due}\n{}\n{end}\n", checkout.address);
     }
     let Some(worth) = vend::claim_code_note(vend) else {
         return format!("{head}\n{}\n", stage.sentence);
@@ -271,8 +276,10 @@ fn sale_of(sale: &Sale, appearance: &Appearance) -> String {
     };
     let drawn = qr::blocks(&taken).unwrap_or_default();
     format!(
-        "{head}{}\n{drawn}Claim code {code}\n{worth}\nEnter: go on\n",
-        stage.sentence
+        "{head}{}\n{drawn}{}\n{worth}\n{}\n",
+        stage.sentence,
+        t!("terminal-claim-code", code = code),
+        t!("terminal-enter-go-on")
     )
 }
 

@@ -5,8 +5,6 @@ use unicode_normalization::UnicodeNormalization;
 
 use crate::{BYTES_MAX, SheetError};
 
-pub(crate) const SAVE_AS_CSV: &str = "open it and save the sheet as CSV (UTF-8)";
-
 /// How much of a file is inspected to detect its kind.
 const START_BYTES: usize = 4096;
 
@@ -18,17 +16,14 @@ pub fn text(bytes: &[u8]) -> Result<String, SheetError> {
         return Err(SheetError::TooLarge);
     }
     let start = &bytes[..bytes.len().min(START_BYTES)];
-    if let Some((kind, remedy)) = binary_format(start) {
-        return Err(SheetError::Format { kind, remedy });
+    if let Some(message) = binary_format(start) {
+        return Err(SheetError::Format(message));
     }
     // A byte order mark goes before the guess.
     let (decoded, _, is_damaged) = utf_16(start).unwrap_or_else(|| narrow(bytes)).decode(bytes);
     let decoded = decoded.trim_end_matches(['\0', '\x1a']);
     if decoded.contains('\0') {
-        return Err(SheetError::Format {
-            kind: "not text",
-            remedy: "save it as text (UTF-8)",
-        });
+        return Err(SheetError::Format(t!("encoding-file-is-not-text")));
     }
     let lines = decoded.replace("\r\n", "\n").replace('\r', "\n");
     if is_damaged {
@@ -40,22 +35,19 @@ pub fn text(bytes: &[u8]) -> Result<String, SheetError> {
     Ok(lines.replace(['\u{feff}', '\u{200b}'], "").nfc().collect())
 }
 
-fn binary_format(start: &[u8]) -> Option<(&'static str, &'static str)> {
+fn binary_format(start: &[u8]) -> Option<String> {
     let has = |mark: &[u8]| start.windows(mark.len()).any(|window| window == mark);
     let is_zip = start.starts_with(b"PK\x03\x04");
     if is_zip && has(b"opendocument") {
-        Some(("an OpenDocument file (ods)", SAVE_AS_CSV))
+        Some(t!("encoding-file-is-opendocument-file"))
     } else if is_zip && (has(b"xl/") || has(b"[Content_Types]") || has(b"docProps/")) {
-        Some(("an Excel workbook (xlsx)", SAVE_AS_CSV))
+        Some(t!("encoding-file-is-excel-workbook", format = "xlsx"))
     } else if is_zip || start.starts_with(b"\x1f\x8b") {
-        Some(("an archive", "unpack it and use the files inside"))
+        Some(t!("encoding-file-is-archive-unpack"))
     } else if start.starts_with(b"\xd0\xcf\x11\xe0") {
-        Some(("an Excel workbook (xls)", SAVE_AS_CSV))
+        Some(t!("encoding-file-is-excel-workbook", format = "xls"))
     } else if start.starts_with(b"%PDF") {
-        Some((
-            "a PDF",
-            "export the data as CSV, or a bank statement as CAMT.053",
-        ))
+        Some(t!("encoding-file-is-pdf-export"))
     } else {
         None
     }

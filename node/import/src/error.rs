@@ -1,5 +1,7 @@
 //! Why a whole file, or a typed day, cannot be read.
 
+use std::fmt;
+
 use crate::BYTES_MAX;
 use crate::records::{COLUMNS_MAX, ROWS_MAX};
 
@@ -7,45 +9,85 @@ use crate::records::{COLUMNS_MAX, ROWS_MAX};
 #[derive(Debug, thiserror::Error)]
 #[expect(missing_docs, reason = "each message describes its variant")]
 pub enum SheetError {
-    #[error("the file is larger than {} MiB: split it", BYTES_MAX >> 20)]
     TooLarge,
-    #[error("line {line}: a table has at most {ROWS_MAX} rows and {COLUMNS_MAX} columns: split it")]
-    TooManyCells { line: usize },
-    #[error("the file is empty")]
-    Empty,
-    #[error("the file is {kind}: {remedy}")]
-    Format {
-        kind: &'static str,
-        remedy: &'static str,
+    TooManyCells {
+        line: usize,
     },
-    #[error("line {line}: the text is damaged or mixes encodings: save the file again as UTF-8")]
-    Encoding { line: usize },
-    #[error("line {line}: a quote (\") is opened and not closed: close it or take it out")]
-    UnclosedQuote { line: usize },
-    #[error(
-        "found no column for `{field}`; line {line} has {headers}. \
-         Name it with `--column {field}=HEADER`, or add a row of headers if there is none"
-    )]
+    Empty,
+    /// Says what the file is instead, and what to do.
+    Format(String),
+    Encoding {
+        line: usize,
+    },
+    UnclosedQuote {
+        line: usize,
+    },
     MissingColumn {
         field: &'static str,
         line: usize,
         headers: String,
     },
-    #[error("`--column` knows no field {field}; the fields are {fields}")]
-    UnknownField { field: String, fields: String },
-    #[error("no column is headed {header}; line {line} has {headers}")]
+    UnknownField {
+        field: String,
+        fields: String,
+    },
     UnknownHeader {
         header: String,
         line: usize,
         headers: String,
     },
-    #[error("{typed} is not a day: write it like 2027-01-31")]
-    NoDay { typed: String },
-    #[error(
-        "{typed} may begin with the day or with the month: \
-         say which with `--dates dmy|mdy`, or write it like 2027-01-31"
-    )]
-    AmbiguousDay { typed: String },
-    #[error("the XML is damaged ({0}): download the statement again")]
+    NoDay {
+        typed: String,
+    },
+    AmbiguousDay {
+        typed: String,
+    },
     Xml(#[from] roxmltree::Error),
+}
+
+impl fmt::Display for SheetError {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str(&match self {
+            Self::TooLarge => t!("error-file-is-larger-than", size = BYTES_MAX >> 20),
+            Self::TooManyCells { line } => t!(
+                "error-line-table-has-at",
+                line = line,
+                rows = ROWS_MAX,
+                columns = COLUMNS_MAX
+            ),
+            Self::Empty => t!("error-file-is-empty"),
+            Self::Format(message) => message.clone(),
+            Self::Encoding { line } => t!("error-line-text-is-damaged", line = line),
+            Self::UnclosedQuote { line } => t!("error-line-quote-is-opened", line = line),
+            // These two are about options of the command line.
+            Self::MissingColumn {
+                field,
+                line,
+                headers,
+            } => format!(
+                "found no column for `{field}`; line {line} has {headers}. \
+                 Name it with `--column {field}=HEADER`, or add a row of headers if there is none"
+            ),
+            Self::UnknownField { field, fields } => {
+                format!("`--column` knows no field {field}; the fields are {fields}")
+            }
+            Self::UnknownHeader {
+                header,
+                line,
+                headers,
+            } => t!(
+                "error-no-column-is-headed",
+                header = header,
+                line = line,
+                headers = headers
+            ),
+            Self::NoDay { typed } => t!("error-is-not-day-write", typed = typed),
+            Self::AmbiguousDay { typed } => t!(
+                "error-may-begin-with-day",
+                typed = typed,
+                option = "--dates dmy|mdy"
+            ),
+            Self::Xml(error) => t!("error-xml-is-damaged-download", error = error),
+        })
+    }
 }

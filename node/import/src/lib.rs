@@ -8,6 +8,9 @@
 //!
 //! Nothing here opens a file, reads a clock, uses the network or prints.
 
+#[macro_use]
+extern crate dctrl_ui;
+
 pub mod bank;
 mod columns;
 mod dates;

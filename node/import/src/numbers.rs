@@ -3,17 +3,26 @@
 /// What stands between thousands and never before decimals.
 const SPACERS: [char; 6] = [' ', '\u{a0}', '\u{202f}', '\u{2009}', '\'', '’'];
 
-/// Each message continues a sentence that begins with the cell.
-#[derive(Debug, thiserror::Error)]
+/// Why a cell is no amount.
+#[derive(Debug)]
 pub(crate) enum NumberError {
-    #[error("is not an amount")]
     Malformed,
-    #[error("has more decimals than the currency")]
     TooFine,
-    #[error("is too large")]
     TooLarge,
-    #[error("may have thousands or decimals: write it without a mark for thousands, like 1234.00")]
     Ambiguous,
+}
+
+impl NumberError {
+    /// Says what is wrong with `cell`.
+    pub(crate) fn explain(&self, cell: &str) -> String {
+        let cell = crate::words::shown(cell);
+        match self {
+            Self::Malformed => t!("numbers-is-not-amount", cell = cell),
+            Self::TooFine => t!("numbers-has-more-decimals-than", cell = cell),
+            Self::TooLarge => t!("numbers-is-too-large", cell = cell),
+            Self::Ambiguous => t!("numbers-may-have-thousands-or", cell = cell),
+        }
+    }
 }
 
 /// The decimal mark on which all numbers that show one agree.

@@ -42,18 +42,13 @@ const BASE_64: GeneralPurpose = GeneralPurpose::new(
 /// # Errors
 /// It is something else, which is named.
 pub fn decoded(bytes: Vec<u8>) -> Result<Vec<u8>, PsbtError> {
-    let none = || {
-        malformed(
-            "it is neither bytes nor base64, hexadecimal, JSON or the parts of QR codes; save the \
-             signed PSBT with the signer's program",
-        )
-    };
+    let none = || malformed(t!("psbt-it-is-neither-bytes"));
     if let Some(found) = Found::of(bytes.clone()) {
         return found.psbt();
     }
     let text = spelling::text(&bytes).map_err(|_| none())?;
     if text.trim().is_empty() {
-        return Err(malformed("it is empty"));
+        return Err(malformed(t!("psbt-it-is-empty")));
     }
     if parts::are_parts(&text) {
         return parts::join(&text);
@@ -69,7 +64,7 @@ pub fn decoded(bytes: Vec<u8>) -> Result<Vec<u8>, PsbtError> {
 fn malformed(message: impl ToString) -> PsbtError {
     PsbtError {
         rule: "psbt.malformed",
-        message: format!("This is no PSBT: {}.", message.to_string()),
+        message: t!("psbt-this-is-no-psbt", why = message),
     }
 }
 
@@ -95,12 +90,9 @@ impl Found {
             Self::Psbt(bytes) => Ok(bytes),
             Self::Transaction(transaction) => Err(PsbtError {
                 rule: "psbt.final",
-                message: format!(
-                    "This is a finished transaction, {}, not a PSBT. Hand in the PSBT that the \
-                     signer gives back before it is finished (of Bitcoin Core, what \
-                     walletprocesspsbt answers; of a memory card, the file that ends in .psbt); \
-                     the nodes finish and broadcast it.",
-                    transaction.compute_txid()
+                message: t!(
+                    "psbt-this-is-finished-transaction",
+                    txid = transaction.compute_txid()
                 ),
             }),
         }
@@ -145,7 +137,7 @@ fn in_json(answer: &Value) -> Result<Option<Found>, PsbtError> {
                 .as_str()
                 .map_or_else(|| said.to_string(), str::to_owned);
             let said = dctrl_ui::terminal::safe::printable(&said);
-            Err(malformed(format!("it is an error of the signer: {said}")))
+            Err(malformed(t!("psbt-it-is-error-of", said = said)))
         }
         (found, _) => Ok(found),
     }

@@ -2,7 +2,6 @@
 
 use crate::Reading;
 use crate::columns::{Columns, Field, Vocabulary};
-use crate::encoding::SAVE_AS_CSV;
 use crate::records::{ROWS_MAX, Record, Records};
 use crate::words::{folded, has_digit, is_among, shown};
 use crate::{Options, SheetError};
@@ -35,10 +34,7 @@ impl Table {
         options: &Options,
     ) -> Result<Self, SheetError> {
         if text.trim_start().starts_with('<') {
-            return Err(SheetError::Format {
-                kind: "XML or HTML",
-                remedy: SAVE_AS_CSV,
-            });
+            return Err(SheetError::Format(t!("table-file-is-xml-or")));
         }
         text.push('\n');
         let vocabulary = Vocabulary::new(fields, &options.columns)?;
@@ -163,9 +159,11 @@ impl Table {
         let (cells, headers) = (row.cells.len(), self.headers.cells.len());
         let separator = char::from(self.separator);
         (cells > headers).then(|| {
-            format!(
-                "{cells} cells under {headers} headers: \
-                 put quotes around a cell that holds {separator:?}, or add the missing header"
+            t!(
+                "table-cells-under-headers-put",
+                cells = cells,
+                headers = headers,
+                separator = format!("{separator:?}")
             )
         })
     }

@@ -49,6 +49,25 @@ pub struct CustodyWork {
     pub text_shares: Vec<SharedTextKey>,
 }
 
+/// How to write to a member. The vault keeps these in memory, to find members by their address.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Contact {
+    /// Whose it is.
+    pub member_id: MemberId,
+    /// Their full name; may be empty.
+    pub name: String,
+    /// As it is stored.
+    pub address: String,
+    /// The code of their language; may be empty.
+    pub language: String,
+}
+
+/// Whether somebody who types `typed` means this address.
+pub(crate) fn is_address(address: &str, typed: &str) -> bool {
+    let folded = |text: &'_ str| text.trim().to_lowercase();
+    !address.is_empty() && folded(address) == folded(typed)
+}
+
 /// What the ledger says, at one height.
 #[derive(Clone, Debug)]
 pub struct Custody {
@@ -201,7 +220,7 @@ impl Unsealed {
             next.texts.clear();
         }
         let text_shares = next.keep_text_keys(&keyring, custody);
-        let (mut shares, mut erased) = (Vec::new(), Vec::new());
+        let (mut shares, mut erased, mut contacts) = (Vec::new(), Vec::new(), Vec::new());
         for (person, lacking) in &custody.persons {
             let (id, version) = (&person.member_id, person.version);
             next.members.remove(id);
@@ -209,8 +228,9 @@ impl Unsealed {
             let mut wraps = person.details.iter().flat_map(|details| &details.wraps);
             let is_given = wraps.any(|wrap| wrap.node == custody.custodian.node);
             if (is_given || before.members.contains_key(id))
-                && let Some((node, key, _)) = before.open(person)
+                && let Some((node, key, details)) = before.open(person)
             {
+                contacts.push((id, details));
                 let wraps = lacking
                     .iter()
                     .filter(|_| is_given)
@@ -241,12 +261,62 @@ impl Unsealed {
                 },
             )?;
         }
-        self.has_seen_all = true;
+        self.note_seen(custody, contacts);
         Ok(CustodyWork {
             announce,
             shares,
             text_shares,
         })
+    }
+
+    /// Brings what is kept in memory up to date.
+    fn note_seen(&mut self, custody: &Custody, opened: Vec<(&MemberId, PersonalDetails)>) {
+        self.has_seen_all = true;
+        if !custody.is_partial {
+            self.contacts.clear();
+        }
+        for (person, _) in &custody.persons {
+            self.contacts.remove(&person.member_id);
+        }
+        for (
+            id,
+            PersonalDetails {
+                name,
+                mail,
+                language,
+                ..
+            },
+        ) in opened
+        {
+            self.contacts.insert(
+                id.clone(),
+                Contact {
+                    member_id: id.clone(),
+                    name,
+                    address: mail,
+                    language,
+                },
+            );
+        }
+    }
+
+    /// The members who have this email address. A family can share one.
+    ///
+    /// # Errors
+    /// If that cannot be noted.
+    pub fn with_address(&mut self, typed: &str, now: u64) -> Result<Vec<Contact>, Refusal> {
+        let all = self
+            .contacts
+            .values()
+            .filter(|one| is_address(&one.address, typed));
+        let found: Vec<Contact> = all.take(NOTED_MAX).cloned().collect();
+        let ids: Vec<&str> = found.iter().map(|one| one.member_id.as_str()).collect();
+        self.note(
+            "sign-in",
+            &format!("looked up an address: [{}]", ids.join(" ")),
+            now,
+        )?;
+        Ok(found)
     }
 
     /// Opens personal data for `who`; nothing if this vault has no key to it.

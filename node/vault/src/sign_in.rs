@@ -17,7 +17,7 @@ use dctrl_proto::action::Payload;
 use dctrl_proto::v1::{Refusal, RefusalCode::Unauth, SignedAction};
 use serde::{Deserialize, Serialize};
 
-use crate::{Secret, Unsealed};
+use crate::{Secret, Unsealed, data_keys::is_address};
 pub use email::{AccountEmail, EmailReason, MAIL_PASSWORD_PATH};
 pub use enrol::{Application, Step};
 pub use password::Challenge;
@@ -25,6 +25,8 @@ pub use session::{Overview, SESSION_LIFE, SessionView, Tokens, Unsigned};
 
 /// What is remembered for a member to look at.
 const ACCESSES_MAX: usize = 12;
+/// Accounts that can sign in with one email address. Each costs a hash.
+const SHARING_MAX: usize = 4;
 /// For how long a revocation can be ordered, seconds.
 const ORDER_WITHIN: u64 = 60 * 60;
 
@@ -93,7 +95,7 @@ pub(crate) struct Pending {
     enrolments: Expiring<enrol::Enrolment>,
     /// By ticket: the member who has shown the password.
     challenges: Expiring<String>,
-    /// By the id that was typed, whether it is somebody's or not; and by address.
+    /// By the id or email address that was typed, whether it is somebody's or not; and by address.
     wrong_passwords: Expiring<u32>,
     /// By account: the code that was mailed.
     codes: Expiring<Secret>,
@@ -134,6 +136,26 @@ impl<'k> SignIn<'k> {
 
     fn account(&self, member_id: &str) -> Option<Account> {
         self.vault.contents().accounts.get(member_id).cloned()
+    }
+
+    /// The accounts that somebody means who types a member id or an email address.
+    fn accounts_named(&self, typed: &str) -> Vec<Account> {
+        let is_meant = |one: &&Account| {
+            let contact = self.vault.contacts.get(one.member_id.as_str());
+            let mut addresses = contact
+                .map(|it| &it.address)
+                .into_iter()
+                .chain([&one.address]);
+            one.member_id == typed || addresses.any(|address| is_address(address, typed))
+        };
+        let all: Vec<&Account> = self
+            .vault
+            .contents()
+            .accounts
+            .values()
+            .filter(is_meant)
+            .collect();
+        all.into_iter().take(SHARING_MAX).cloned().collect()
     }
 
     fn note(&mut self, member_id: &str, what: &str) -> Result<(), Refusal> {
@@ -187,13 +209,13 @@ impl<'k> SignIn<'k> {
     }
 }
 
-/// A member's id as the ledger writes it, where phones begin with a capital and end with a space.
-/// One that is too long stays too long.
+/// A member id or an email address, without the capital and the space that phones add. One that is
+/// too long stays too long.
 fn typed_id(typed: &str) -> String {
     typed
         .trim()
         .chars()
-        .take(33)
+        .take(255)
         .collect::<String>()
         .to_lowercase()
 }

@@ -7,15 +7,15 @@ use std::sync::Arc;
 
 use dctrl_auth::text_cipher::Keyring;
 use dctrl_host::files::Replacement;
-use dctrl_proto::v1::Refusal;
 use dctrl_proto::v1::RefusalCode::{Exhausted, Precond, Unavailable};
+use dctrl_proto::v1::{MemberId, Refusal};
 use serde::{Deserialize, Serialize};
 use zeroize::Zeroizing;
 
 use crate::Secret;
 use crate::audit::Audit;
 use crate::cipher::{self, Key};
-use crate::data_keys::DataKeys;
+use crate::data_keys::{Contact, DataKeys};
 use crate::leases::Lease;
 use crate::lock::{Lock, Locking};
 use crate::secrets::{OPERATOR, Version};
@@ -111,6 +111,8 @@ pub struct Unsealed {
     contents: Contents,
     /// Whether it has seen everybody's data keys since it was opened.
     pub(crate) has_seen_all: bool,
+    /// Of everybody whose details it can open.
+    pub(crate) contacts: BTreeMap<MemberId, Contact>,
     /// Made from the data keys when it is first needed after a change.
     pub(crate) keyring: Option<Arc<Keyring>>,
 }
@@ -134,6 +136,7 @@ impl Unsealed {
             bytes: 0,
             contents: Contents::default(),
             has_seen_all: false,
+            contacts: BTreeMap::new(),
             keyring: None,
         };
         made.change(OPERATOR, "init", now, |_| ())?;
@@ -165,6 +168,7 @@ impl Unsealed {
             bytes: plain.len(),
             contents,
             has_seen_all: false,
+            contacts: BTreeMap::new(),
             keyring: None,
         };
         open.note(OPERATOR, "unseal", now)?;

@@ -11,31 +11,37 @@ use crate::{AppState, common::response};
 
 /// `GET /api`
 pub(crate) async fn page(State(app): State<Arc<AppState>>) -> Response {
+    let title = t!("api-reference-api");
     let frame = Page {
-        title: "API",
+        title: &title,
         site: app.site.name(),
         ..Page::default()
     };
     let main = html! {
-        h1 { "API" }
+        h1 { (title) }
         p {
-            "Ask with GET; answers are JSON. " a href={(ROOT) "/openapi.json"} { "OpenAPI 3.1" }
-            " describes every field, and " a href={(ROOT) "/asyncapi.json"} { "AsyncAPI 3.0" }
-            " the WebSocket at " code { (dctrl_api::sockets::PATH) } ", the bus and webhooks."
+            (t!("api-reference-read-with-get-requests")) " "
+            a href={(ROOT) "/openapi.json"} lang="en" { "OpenAPI 3.1" }
         }
         p {
-            "Records of people are shown to them alone. To see yours, send "
-            code { "Authorization: Bearer TOKEN" } " with a token of " code { "dctrl key token" } "."
+            (t!("api-reference-websocket-bus-and-webhooks")) " "
+            a href={(ROOT) "/asyncapi.json"} lang="en" { "AsyncAPI 3.0" }
         }
+        p { (t!("api-reference-path-of-websocket")) " " code { (dctrl_api::sockets::PATH) } }
         p {
-            "To change something, ask for a draft, sign the bytes in " code { "sign" }
-            " with your Ed25519 key, and hand in " code { "body" } ", your " code { "key" } " and the "
-            code { "signature" } "."
+            (t!("api-reference-people-can-see-only")) " "
+            code { "Authorization: Bearer TOKEN" }
         }
+        p { (t!("api-reference-to-get-token")) " " code { "dctrl key token" } }
+        p {
+            (t!("api-reference-to-change-something-first")) " "
+            code { "sign" }
+        }
+        p { (t!("api-reference-then-submit-these-fields")) " " code { "body" } ", " code { "key" } ", " code { "signature" } }
         dl class="wide" {
             @for one in operations() {
                 dt { code { (one.method) " " (one.path) } }
-                dd { (one.summary) }
+                dd lang="en" { (one.summary) }
             }
         }
     };

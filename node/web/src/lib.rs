@@ -11,7 +11,7 @@
 //! - `hosting`: files, add-ons, pricing scripts, webhooks and the log.
 //! - `federation`: decisions, partners, visits and the block explorer.
 //!
-//! `my_page` collects sections from several features for members. `admin` has the overview and what
+//! `my_pages` collects sections from several features for members. `admin` has the overview and what
 //! the admin pages share, `forms` derives forms from the `.proto` files, and `signing` turns a posted
 //! form into signed actions. `common` has what all handlers share.
 //!
@@ -32,7 +32,7 @@ mod forms;
 mod hosting;
 mod identity;
 mod money;
-mod my_page;
+mod my_pages;
 mod signing;
 mod vending;
 
@@ -59,7 +59,9 @@ use dctrl_ui::components::{
 use dctrl_vault::VaultHandle;
 use tokio::sync::watch;
 
-use common::{assets, error::ErrorPage, memory::Memory, posted_form::File};
+use common::{
+    assets, email_limits::EmailLimits, error::ErrorPage, memory::Memory, posted_form::File,
+};
 use identity::{pairing::PairingRequests, session, sign_in};
 use vending::open_quotes::OpenQuotes;
 
@@ -119,6 +121,9 @@ struct AppState {
     uploads: Memory<File>,
     /// One entry for each test email of the last hour.
     test_emails: Memory<()>,
+    email_limits: EmailLimits,
+    /// Keys with which staff sign members in.
+    handovers: Memory<sign_in::by_staff::Handover>,
     machine_pairings: vending::pairing::Pairings,
 }
 
@@ -140,15 +145,17 @@ pub fn router(site: Site) -> Router {
         notices: Memory::new(1, 16 << 20),
         uploads: Memory::new(2, 96 << 20),
         test_emails: Memory::new(10, 16 << 20),
+        email_limits: EmailLimits::default(),
+        handovers: Memory::new(1, 16 << 20),
         machine_pairings: vending::pairing::Pairings::default(),
         site,
     });
     let member_routes = Router::new()
-        .route("/me", get(my_page::page).post(signing::submit))
         .route("/start", get(admin::overview::start))
         .route("/desk", get(admin::overview::page))
         .route("/me/actions", get(forms::all_actions::list))
         .route("/me/actions/{action}", get(forms::all_actions::page))
+        .merge(my_pages::member_routes())
         .merge(signing::member_routes())
         .merge(money::member_routes())
         .merge(identity::member_routes())
@@ -181,7 +188,7 @@ async fn not_found(uri: Uri) -> Response {
     if uri.path().starts_with("/api/") {
         return rest::unknown(&uri);
     }
-    let message = format!("There is no page at {}.", uri.path());
+    let message = t!("src-there-is-no-page", path = uri.path());
     ErrorPage::from(Refusal::rule(RefusalCode::Notfound, "http.path", message)).into_response()
 }
 

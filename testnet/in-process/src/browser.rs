@@ -151,7 +151,10 @@ impl Browser {
     #[track_caller]
     pub fn sign_in(&mut self, member_id: &str, code: &str) -> &mut Self {
         self.open("/sign-in")
-            .submit("Go on", &[("Member id", member_id), ("Password", PASSWORD)])
+            .submit(
+                "Continue",
+                &[("Email address", member_id), ("Password", PASSWORD)],
+            )
             .submit("Sign in", &[("The code", code)])
     }
 

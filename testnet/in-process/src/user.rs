@@ -141,9 +141,9 @@ impl<'f> User<'f> {
         let fields = [
             ("Member id", self.id.as_str()),
             ("New password", PASSWORD),
-            ("Mail address", &address),
+            ("Email address", &address),
         ];
-        browser.open("/sign-in/new").submit("Go on", &fields);
+        browser.open("/sign-in/new").submit("Continue", &fields);
         let key = browser.word_after("--day 20000");
         self.cli(&format!("key add {key} --label password {limits}"));
         let code = browser.follow("I have done that").authenticator_code(0);

@@ -143,15 +143,24 @@ impl ScreenState {
     fn at_shop<T>(&self, step: impl FnOnce(&mut Inside, Moment) -> T) -> T {
         let mut inside = self.lock();
         let now = inside.now();
-        let result = step(&mut inside, now);
+        let language = inside.language.current();
+        let result = language.apply(|| step(&mut inside, now));
         drop(inside);
         self.notify_change();
         result
     }
 
+    /// The same for something that the buyer does.
+    fn touch_shop<T>(&self, step: impl FnOnce(&mut Inside, Moment) -> T) -> T {
+        self.at_shop(|inside, now| {
+            inside.touched_ms = now.boot_ms;
+            step(inside, now)
+        })
+    }
+
     /// Puts one unit from a slot into the basket.
     pub(in crate::screen) fn add(&self, slot: &str) {
-        self.at_shop(|inside, now| {
+        self.touch_shop(|inside, now| {
             let Inside {
                 shop, catalogue, ..
             } = inside;
@@ -182,7 +191,7 @@ impl ScreenState {
 
     /// Takes one unit off the basket's line with this number.
     pub(in crate::screen) fn remove(&self, number: usize) {
-        self.at_shop(|Inside { shop, .. }, now| {
+        self.touch_shop(|Inside { shop, .. }, now| {
             if let Some(line) = shop
                 .basket
                 .lines
@@ -202,7 +211,7 @@ impl ScreenState {
         let slot = self.lock().catalogue.slot_with(&code);
         match slot {
             Some(slot) => drop(self.choose(&slot)),
-            None => self.at_shop(|Inside { shop, .. }, now| {
+            None => self.touch_shop(|Inside { shop, .. }, now| {
                 shop.basket
                     .say(now.boot_ms, t!("shopping-this-barcode-is-not"));
                 shop.request(Request::UnknownBarcode(code));
@@ -212,7 +221,7 @@ impl ScreenState {
 
     /// Switches between taking goods and returning empty bottles.
     pub(in crate::screen) fn switch_returning(&self) {
-        self.at_shop(|Inside { shop, .. }, now| {
+        self.touch_shop(|Inside { shop, .. }, now| {
             shop.is_returning ^= shop.is_fridge;
             shop.basket.say(now.boot_ms, String::new());
         });
@@ -230,12 +239,14 @@ impl ScreenState {
 
     /// Undoes the purchase that is on a fridge's screen.
     pub(in crate::screen) fn undo(&self) {
-        self.at_shop(|Inside { shop, .. }, now| {
+        self.touch_shop(|Inside { shop, language, .. }, now| {
             if shop.is_fridge && matches!(shop.basket.progress, Progress::Paid(_)) {
                 shop.request(Request::Undo {
                     sale_id: shop.basket.sale_id.clone(),
                 });
                 shop.basket.clear(now.boot_ms, undone());
+                // The buyer still has to read that note.
+                language.has_paid = false;
             }
         });
     }
@@ -254,7 +265,7 @@ impl ScreenState {
 
     /// Lets a fob pay for the basket. Returns false if the screen shows something else.
     pub(super) fn tap_basket(&self, tap: &Tap) -> bool {
-        self.at_shop(|inside, now| {
+        self.touch_shop(|inside, now| {
             let is_free = matches!(inside.checkout.hand(), Hand::Free | Hand::Refused { .. });
             if !is_free || (inside.shop.basket.lines.is_empty() && !inside.uses_basket(now)) {
                 return false;

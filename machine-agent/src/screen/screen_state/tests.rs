@@ -1,3 +1,5 @@
+mod languages;
+
 use dctrl_proto::v1::product::Price;
 use dctrl_proto::v1::{
     Machine, MachineChanged, Product, Slot, SlotChanged, VendChanged, VendState,

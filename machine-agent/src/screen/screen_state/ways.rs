@@ -3,6 +3,7 @@
 use dctrl_proto::currency::cash_price;
 use dctrl_proto::fob::Tap;
 use dctrl_proto::v1::{Vend, VendState, Verdict};
+use dctrl_ui::t;
 
 use super::{Ask, Inside, ScreenState};
 use crate::clock;
@@ -52,6 +53,7 @@ impl Inside {
 
 impl ScreenState {
     pub(in crate::screen) fn set_up(&self, config: &Config) {
+        self.lock().language.configured = config.language();
         self.lock().shop.is_fridge = config.is_fridge();
         self.lock().ways = Ways {
             is_door: config.is_door(),
@@ -148,18 +150,18 @@ impl ScreenState {
         let inside = self.lock();
         let is_only_way = inside.unpaid().is_some_and(|vend| !vend.takes_bitcoin());
         let offer = match (inside.ways.takes_fobs, inside.ways.takes_cash) {
-            _ if inside.unpaid().is_none() || inside.ways.pad.prompt().is_some() => "",
-            (true, true) if is_only_way => "Hold your fob to the reader, or put in cash.",
-            (true, false) if is_only_way => "Hold your fob to the reader.",
-            (false, true) if is_only_way => "Put in coins or notes.",
+            _ if inside.unpaid().is_none() || inside.ways.pad.prompt().is_some() => String::new(),
+            (true, true) if is_only_way => t!("ways-hold-your-fob-to"),
+            (true, false) if is_only_way => t!("page-hold-your-fob-to"),
+            (false, true) if is_only_way => t!("ways-put-in-coins-or"),
             (false, false) if is_only_way => {
-                "This machine takes no payment. Buy from it on your phone."
+                t!("ways-this-machine-takes-no")
             }
-            (true, true) => "You can also pay with cash, or with your fob.",
-            (true, false) => "You can also pay with your fob.",
-            (false, true) => "You can also pay with cash.",
-            (false, false) => "",
+            (true, true) => t!("ways-you-can-also-pay"),
+            (true, false) => t!("ways-you-can-also-pay-with"),
+            (false, true) => t!("ways-you-can-also-pay-with-cash"),
+            (false, false) => String::new(),
         };
-        inside.ways.pad.hint().unwrap_or(offer).to_owned()
+        inside.ways.pad.hint().unwrap_or(offer)
     }
 }

@@ -4,7 +4,10 @@ use std::collections::BTreeSet;
 
 use dctrl_host::clock::now_ms;
 use dctrl_ledger::{query, records};
-use dctrl_proto::v1::{BusBody, Guest, Invitation, MachineView, MemberId, SiteId, bus_body::Event};
+use dctrl_proto::v1::{
+    BusBody, ClubReply, Guest, Invitation, MachineView, MemberId, Refusal, SignInState, SiteId,
+    bus_body::Event,
+};
 use tonic::Request;
 
 use super::{Answer, Service};
@@ -16,6 +19,24 @@ impl Service {
     /// That there is none, or why it has ended.
     pub async fn invitation(&self, key: [u8; 32], now_ms: u64) -> Answer<Invitation> {
         self.read(move |snapshot| Ok(query::open_invitation(snapshot, &key, now_ms)?))
+            .await
+    }
+
+    /// What strangers may know of all clubs, or of one: [`query::public_clubs`].
+    ///
+    /// # Errors
+    /// The store cannot be read.
+    pub async fn public_clubs(&self, site_id: Option<SiteId>) -> Result<Vec<ClubReply>, Refusal> {
+        self.read_state(move |state| Ok(query::public_clubs(state, site_id.as_ref())))
+            .await
+    }
+
+    /// For a page that has checked a link to this member: their ways in, if there is such a member.
+    ///
+    /// # Errors
+    /// The store cannot be read.
+    pub async fn sign_in_state(&self, member_id: MemberId) -> Result<Option<SignInState>, Refusal> {
+        self.read_state(move |state| Ok(query::sign_in_state(state, &member_id)))
             .await
     }
 

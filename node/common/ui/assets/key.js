@@ -2,9 +2,14 @@
 // script makes the key, which never leaves this browser, shows it with each request, and signs
 // what a form asks for.
 
+import * as passkey from "./passkey.js";
+
 export const held = /** @type {HTMLElement} */ (document.querySelector("main"));
 /** The federation: its identity in hexadecimal. */
 export const cluster = held.dataset.cluster ?? "";
+
+/** @type {Record<string, string>} What the scripts can say, in the language of the page. */
+export const texts = JSON.parse(held.dataset.texts ?? "{}");
 
 /** Milliseconds after which the page is looked at again, while something is going on. */
 const LOOK_AGAIN = 3000;
@@ -157,12 +162,12 @@ export class Refused extends Error {
 export async function post(at, body, more = {}) {
   const headers = { "content-type": "application/json", ...more };
   const answer = await ask(at, { method: "POST", headers, body: JSON.stringify(body) });
-  const said = await answer.json().catch(() => ({ detail: "The answer cannot be read." }));
+  const said = await answer.json().catch(() => ({ detail: texts.noAnswer }));
   if (answer.ok) return said;
   throw answer.status < 500 ? new Refused(said) : new Error(said.detail);
 }
 
-const NO_ANSWER = "The page does not answer. Try again in a little while.";
+
 
 /** What the page showed last. */
 let last = "";
@@ -170,11 +175,11 @@ let last = "";
 /** Shows the page as it is for us. */
 export async function show() {
   const answer = await ask(location.href, { headers: { accept: "text/html" } });
-  if (answer.status >= 500 && held.querySelector("[data-keep]")) throw new TypeError(NO_ANSWER);
+  if (answer.status >= 500 && held.querySelector("[data-keep]")) throw new TypeError(texts.noAnswer);
   if (answer.redirected) history.replaceState(null, "", answer.url);
   const page = new DOMParser().parseFromString(await answer.text(), "text/html");
   const fresh = page.querySelector("main");
-  if (!fresh) throw new TypeError(NO_ANSWER);
+  if (!fresh) throw new TypeError(texts.noAnswer);
   if (fresh.innerHTML === last) return;
   last = fresh.innerHTML;
   held.replaceChildren(...fresh.childNodes);
@@ -211,11 +216,11 @@ export function named(form, name) {
  */
 async function send(at, body) {
   const answer = await ask(at, { method: "POST", body }).catch(() => {
-    throw new Error(NO_ANSWER);
+    throw new Error(texts.noAnswer);
   });
   if (answer.ok) return await answer.json();
   const page = new DOMParser().parseFromString(await answer.text(), "text/html");
-  const detail = page.getElementById("problem")?.textContent ?? NO_ANSWER;
+  const detail = page.getElementById("problem")?.textContent ?? texts.noAnswer;
   throw answer.status < 500 ? new Refused({ detail }) : new Error(detail);
 }
 
@@ -234,11 +239,11 @@ const unsure = new Map();
  */
 async function act(form, button) {
   const fields = new FormData(form, button);
-  const texts = [...fields].map(([name, value]) => [name, String(value)]);
-  const said = JSON.stringify(texts);
+  const pairs = [...fields].map(([name, value]) => [name, String(value)]);
+  const said = JSON.stringify(pairs);
   const stamp = unsure.get(said) ?? `${Date.now() + ahead + FORM_VALID}.${crypto.randomUUID()}`;
   unsure.set(said, stamp);
-  const body = form.enctype === "multipart/form-data" ? fields : new URLSearchParams(texts);
+  const body = form.enctype === "multipart/form-data" ? fields : new URLSearchParams(pairs);
   body.set("_stamp", stamp);
   try {
     /** @type {{sign: string[], finish: string}} */
@@ -256,6 +261,61 @@ async function act(form, button) {
 }
 
 /**
+ * @param {HTMLFormElement} form
+ * @param {Record<string, string>} values of its hidden fields
+ */
+function fill(form, values) {
+  for (const [name, value] of Object.entries(values)) {
+    /** @type {HTMLInputElement} */ (form.elements.namedItem(name)).value = value;
+  }
+}
+
+/** @returns {never} */
+function noPasskey() {
+  throw new Error(texts.noPasskey);
+}
+
+/**
+ * @param {HTMLFormElement} form
+ * @param {string} terms for whom it is, as JSON
+ */
+async function addPasskey(form, terms) {
+  const member = JSON.parse(terms);
+  const known = member.known.map(unhex);
+  const made = await passkey.create({ ...member, known }).catch(noPasskey);
+  fill(form, { credential_id: hex(made.id), public: hex(made.key) });
+  await act(form, null);
+}
+
+/** Has a passkey admit this browser's key. */
+async function signInWithPasskey() {
+  const [key, requested_ms] = [await publicKey(await own()), Math.floor(Date.now() + ahead)];
+  const rest = unhex(cluster + key + requested_ms.toString(16).padStart(16, "0"));
+  const challenge = joined([utf8("dctrl/passkey/1\0"), rest]);
+  const { id, response } = await passkey.use(challenge).catch(noPasskey);
+  await post("/sign-in/passkey", {
+    member_id: new TextDecoder().decode(response.userHandle ?? undefined),
+    credential_id: hex(id),
+    key,
+    requested_ms,
+    authenticator_data: hex(response.authenticatorData),
+    client_data: hex(response.clientDataJSON),
+    signature: hex(response.signature),
+  });
+}
+
+/** Destroys this browser's key, and all that it has kept of the member's pages. */
+async function signOut() {
+  await database("readwrite", (keys) => keys.delete(cluster));
+  Object.keys(localStorage).filter((one) => one.includes(cluster))
+    .forEach((one) => localStorage.removeItem(one));
+  // A cookie for a new key takes the place of the old one.
+  await keepPass();
+  await fetch("/sign-out", { method: "POST", redirect: "manual" });
+  location.assign("/me");
+}
+
+/**
  * Makes a key for the command line, has it added, and saves it as a file. The node never sees its
  * secret.
  * @param {HTMLFormElement} form
@@ -265,9 +325,7 @@ async function addKeyFile(form, member) {
   const made = await crypto.subtle.generateKey({ name: "Ed25519" }, true, ["sign", "verify"]);
   const pair = /** @type {CryptoKeyPair} */ (made);
   const { key, proof } = await agreed("key", "", member, pair);
-  for (const [name, value] of [["key.key", key], ["proof", proof]]) {
-    /** @type {HTMLInputElement} */ (form.elements.namedItem(name)).value = value;
-  }
+  fill(form, { "key.key": key, proof });
   await act(form, null);
   // In PKCS #8, an Ed25519 key ends with its seed.
   const seed = hex((await crypto.subtle.exportKey("pkcs8", pair.privateKey)).slice(-32));
@@ -317,19 +375,24 @@ function tell(form, error) {
 async function submit(event) {
   const form = /** @type {HTMLFormElement} */ (event.target);
   const member = named(form, "member_id").toLowerCase();
-  const { join: invitation, knock: pairing, keyFile, signIn } = form.dataset;
-  const isSigned = new FormData(form).has("_stamp");
-  if (!isSigned && !invitation && !signIn && pairing === undefined) return;
+  const { join: invitation, knock: pairing, keyFile, signIn, newPasskey } = form.dataset;
+  const [isSigned, withPasskey, signsOut] = ["_stamp", "_passkey", "_sign_out"]
+    .map((name) => new FormData(form).has(name));
+  const isOurs = isSigned || withPasskey || signsOut || invitation || signIn;
+  if (!isOurs && pairing === undefined) return;
   event.preventDefault();
   if (form.dataset.busy) return;
   form.dataset.busy = "yes";
   try {
     let then = named(form, "_then");
     if (keyFile) await addKeyFile(form, keyFile);
+    else if (newPasskey) await addPasskey(form, newPasskey);
+    else if (withPasskey) await signInWithPasskey();
     else if (isSigned) then = await act(form, event.submitter);
     else if (invitation) await join(await agreed("invitation", invitation, member), form);
     else if (signIn) await join(await agreed("key", "", signIn), form);
-    else await post("/me/knock", await agreed("key", "", member));
+    else if (!signsOut) await post("/me/knock", await agreed("key", "", member));
+    if (signsOut) return await signOut();
     if (then && new URL(then, location.href).href !== location.href) return location.assign(then);
     last = "";
     await show();
@@ -382,5 +445,5 @@ if (globalThis.crypto?.subtle) {
     if (held.dispatchEvent(new Event("unreachable", { cancelable: true }))) giveUp(error);
   });
 } else {
-  giveUp("This page needs an address that begins with https.");
+  giveUp(texts.needsHttps);
 }

@@ -4,7 +4,7 @@
 // An action is stored with its signature before it is sent, and the same bytes go out until their
 // end is known: it happens once, whichever answer is lost.
 
-import { ask, cluster, held, named, post, Refused, show, signature } from "./key.js";
+import { ask, cluster, held, named, post, Refused, show, signature, texts } from "./key.js";
 
 /**
  * @typedef {{
@@ -106,12 +106,12 @@ function row(entry) {
   const values = Object.entries(after).filter(isNew).map(([, value]) => value);
   const what = element("span", "what", entry.words, element("small", "prose", values.join(" · ")));
   if (!entry.refused) return element("li", "", what);
-  const forget = element("button", "act third", "Forget it");
+  const forget = element("button", "act third", texts.forget);
   forget.addEventListener("click", () => {
     store(entry.id, undefined);
     draw();
   });
-  const why = element("p", "fault below", `Not taken: ${entry.refused}`);
+  const why = element("p", "fault below", `${texts.notTaken} ${entry.refused}`);
   return element("li", "", what, forget, why);
 }
 
@@ -137,8 +137,8 @@ function draw() {
   document.getElementById("later")?.remove();
   const all = outbox().filter((one) => one.page === location.pathname || one.refused);
   if (!all.length && !(isOffline && held.querySelector("[data-keep]"))) return;
-  const title = isOffline ? "No network" : "Not on the list yet";
-  const note = isOffline ? "This is how it was. What you do here is sent when it is back." : "";
+  const title = isOffline ? texts.noNetwork : texts.notSent;
+  const note = isOffline ? texts.offline : "";
   const box = element("div", "", element("h2", "", title), note);
   box.append(element("ul", "rows", ...all.map(row)));
   box.id = "later";

@@ -47,6 +47,7 @@ async function renew(ask = () => fetch(location.href, { headers: { accept: "text
   const focused = document.activeElement?.id;
   main.replaceChildren(...fresh.childNodes);
   document.title = page.title;
+  document.documentElement.lang = page.documentElement.lang;
   came = performance.now();
   if (focused) document.getElementById(focused)?.focus();
   countDown();
@@ -144,6 +145,15 @@ function scan(event) {
   renew(() => fetch("/scan", { method: "POST", body: new URLSearchParams({ code }) }));
 }
 
+/** A page that waits for something says after how many milliseconds it wants to be fetched anew. */
+async function keepWaiting() {
+  const waiting = () => /** @type {HTMLElement | null} */ (main.querySelector("[data-waiting]"));
+  const isUsed = document.hidden || document.querySelector(":popover-open, details[open] form");
+  if (waiting() && !isUsed) await renew();
+  setTimeout(keepWaiting, Number(waiting()?.dataset.waiting ?? 500));
+}
+
+if (!isScreen) setTimeout(keepWaiting, 500);
 if (main.dataset.live) listen(main.dataset.live);
 if (isScreen) {
   document.addEventListener("keydown", step);

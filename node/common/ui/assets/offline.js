@@ -3,7 +3,7 @@
 
 const KEPT = "dctrl";
 const EMPTY_PAGE = "/me/lists";
-const FILES = ["style.css", "live.js", "key.js", "later.js", "icon.svg"];
+const FILES = ["style.css", "live.js", "key.js", "passkey.js", "later.js", "icon.svg"];
 
 /**
  * @typedef {Event & {

@@ -553,6 +553,29 @@ common-your-club-has-no-plans = Your club has no plans yet. A plan says what mem
 
 ## Pairing
 
+pairing-this-is-no-key = This is no key with its proof.
+pairing-too-many-browsers-wait = Too many browsers wait here. Try again in some minutes.
+pairing-use-device-that-is = Use a device that is signed in
+pairing-that-device-shows-your = That device shows your member id under Account.
+pairing-your-member-id = Your member id
+pairing-show-code = Show a code
+pairing-type-this-code-on = Type this code on the device that is signed in, under Account. It works for 15 minutes.
+pairing-if-you-are-signed = If you are signed in at another node
+pairing-paste-this-long-code = Paste this long code there instead:
+pairing-by-command-line = By command line
+pairing-let-another-browser-in = Let another browser in
+pairing-no-browser-of-yours = No browser of yours shows this code. A code works for 15 minutes. If that browser is at another node, paste its long code.
+pairing-code-that-it-shows = The code that it shows
+pairing-password-at = password at { $node }
+pairing-allow-password = Allow a password
+pairing-let-browser-in = Let a browser in
+pairing-what-is-it-such = What is it? Such as “phone”
+pairing-rights = Rights
+pairing-how-many-sats-it = How many sats it may spend a day
+pairing-without-any-limit-it = Without any limit it can do all that you can, and revoke your other keys.
+pairing-allow-it = Allow it
+pairing-it-shows-code-and = It shows the code { $code }, and could spend your money. If somebody else gave you this code or link, cancel.
+pairing-this-needs-device-with = This needs a device with full rights, such as the one with which you joined.
 pairing-this-machine-has-no = This machine has no motors, so it will be a fridge.
 pairing-no-machine-shows-this = No machine shows this code. Check that its agent runs, and that it pairs with { $url }.
 pairing-such-as-front-door = Such as Front door, or Drinks machine.
@@ -577,6 +600,30 @@ pairing-enter-this-code-on = Enter this code on the admin pages, under Machines.
 
 ## Door
 
+door-come-in = Come in.
+door-this-door-is-switched = This door is switched off by its operator.
+door-network-is-down-and = The network is down, and this fob is not on the door's list.
+door-network-is-down-and-doors = The network is down, and the door's list is too old.
+door-network-is-down-and-door = The network is down, and the door has no list.
+door-network-is-down-and-door-does = The network is down, and the door does not know the time.
+door-please-close-door = Please close the door.
+door-this-fob-does-not = This fob does not open this door. If you are a member, your page says why.
+door-nobody = nobody
+door-by-fob-or-phone = By fob or phone.
+door-by-fob = By fob.
+door-closed-without-network = Closed without a network.
+door-without-network-for-up = Without a network for up to { $hours } h; fobs on its list: { $listed }.
+door-for = For: { $who }.
+door-it-pays-day-everywhere = It pays { $day } a day everywhere.
+door-it-pays-day-at = It pays { $day } a day at { $site }.
+door-blocked = Blocked.
+door-not-confirmed-it-works = Not confirmed: it works at { $site } only, for doors and a balance there.
+door-it-opens-doors-and = It opens doors, and can pay only from a balance at a site.
+door-its-pin-is-blocked = Its PIN is blocked.
+door-it-pays-day-everywhere-and = It pays { $day } a day everywhere, and { $with_pin } once it has a PIN.
+door-it-pays-day-at-and = It pays { $day } a day at { $site }, and { $with_pin } once it has a PIN.
+door-it-pays-day-everywhere-and-with = It pays { $day } a day everywhere, and { $with_pin } with its PIN.
+door-it-pays-day-at-and-with = It pays { $day } a day at { $site }, and { $with_pin } with its PIN.
 door-opened = Opened
 door-unknown-fob = An unknown fob
 door-closed-fob-is-blocked = Closed: the fob is blocked
@@ -596,6 +643,8 @@ door-opened-by-phone = Opened by phone
 
 ## Report
 
+report-of-rows = { $shown } of { $count } rows
+report-sats = { $column } (sats)
 report-each-amount-is-in = Each amount is in the currency in which it was paid or is owed.
 report-total = Total
 report-reports-numbers = The report's numbers
@@ -687,6 +736,7 @@ menu-my-page = My page
 
 ## Admin
 
+admin-utc = { $time } UTC
 admin-these-pages-are-for = These pages are for the people who run a club, such as its operators, treasurer and staff. You have no such role now, or this browser or password is not allowed to use it.
 admin-this-site-takes-no = This site takes no dues yet. Its operator can change that under Settings.
 admin-your-role-at-does = Your role at { $site } does not allow this.
@@ -743,6 +793,7 @@ admin-fobs-this-node-does-not = This node does not have the site's fob key.
 
 ## Bank
 
+bank-file-is-download-statement = the file is { $kind }: download the statement as CAMT.053 or CSV
 bank-for-their-balance-not = For their balance, not for dues
 bank-what-you-skip-is = What you skip is not kept. It comes up again when you upload this statement again.
 bank-use-this-if-you = Use this if you have recorded the payments by hand, or if the rest of a statement is not dues.
@@ -959,6 +1010,7 @@ invite-invitations-are-on-way =
 
 ## Access
 
+access-do-this-only-in-person = Do this only in person, or when you are sure that it is { $name }. On their new device, they choose “Use a device that is signed in”, enter their member id, { $id }, and tell you the code. After the operators have approved and a day has passed, that device replaces all their keys.
 access-they-have-no-fob = They have no fob.
 access-do-this-only-in = Do this only in person, or when you are sure that it is { $name }. They open these pages on their new device, enter their member id, { $id }, and tell you the code. After the operators have approved and a day has passed, that device replaces all their keys.
 access-code-on-new-device = Code on the new device
@@ -979,6 +1031,14 @@ access-proposed-it-new-device = Proposed it. The new device is let in one day af
 
 ## Membership
 
+membership-receipt = Receipt
+membership-lock-ends-as-soon = The lock ends as soon as the dues are paid.
+membership-since = Since
+membership-in-advance = In advance
+membership-next-invoice = Next invoice
+membership-for = { $amount } for { $period }.
+membership-due-on = { $id }, due on { $day }
+membership-earlier-ones = Earlier ones
 membership-paid-by = Paid by
 membership-also-pays-for = Also pays for
 membership-reduction = Reduction
@@ -1025,6 +1085,7 @@ member-this-erases-details-name = This erases the details, name, messages, fobs 
 
 ## Money
 
+money-no-price = no price
 money-bitcoin-tab = Bitcoin tab
 money-for-dues-that-were = For dues that were paid in cash. It pays the oldest open invoice first.
 money-they-owe = They owe { $amount }.
@@ -1045,6 +1106,21 @@ money-nothing-has-happened-yet = Nothing has happened yet.
 
 ## Members
 
+members-somebody-who-joined-on = Somebody who joined on that day was erased: remove the row, or give it a new member_id.
+members-there-is-no-name = There is no name.
+members-they-joined-on-and = They joined on { $day }, and an import cannot change that.
+members-club-lists-people-at = A club lists { $most } people at most.
+members-duplicate-of-line = a duplicate of line { $line }
+members-line-is-same-person = Line { $line } is the same person, but differs in: { $changed }.
+members-from = { $terms }, from { $day }
+members-give-notice-before = give notice before { $day }
+members-up-to-date = up to date
+members-has-left-according-to = has left according to the list, but is still a member: give notice for them
+members-has-left = has left
+members-import-does-not-take = { $status }; an import does not take them in again
+members-is-not-one-member = { $payer } is not one member with a plan, who could pay.
+members-it-names-no-plan = It names no plan: choose one for such rows ({ $option }).
+members-club-has-no-plan = The club has no plan called { $name }.
 members-applications = Applications
 members-owe-money = Open invoices
 members-never-signed-in = Never signed in
@@ -1133,6 +1209,25 @@ upload-not-imported = Not imported: { $columns }
 
 ## Error
 
+error-no-money-has-moved = No money has moved.
+error-it-may-still-happen = It may still happen. If you reload this very page, it happens only once.
+error-what-you-have-paid = What you have paid is not lost: keep the address of this page.
+error-there-is-nothing-here = There is nothing here
+error-link-may-be-old = The link may be old or mistyped.
+error-not-at-this-moment = Not at this moment
+error-try-again-in-little = Try again in a little while.
+error-that-does-not-work = That does not work
+error-try-something-else-or = Try something else, or ask whoever runs this place.
+error-technical-details = Technical details
+error-file-is-larger-than = the file is larger than { $size } MiB: split it
+error-line-table-has-at = line { $line }: a table has at most { $rows } rows and { $columns } columns: split it
+error-file-is-empty = the file is empty
+error-line-text-is-damaged = line { $line }: the text is damaged or mixes encodings: save the file again as UTF-8
+error-line-quote-is-opened = line { $line }: a quote (") is opened and not closed: close it or take it out
+error-no-column-is-headed = no column is headed { $header }; line { $line } has { $headers }
+error-is-not-day-write = { $typed } is not a day: write it like 2027-01-31
+error-may-begin-with-day = { $typed } may begin with the day or with the month: say which ({ $option }), or write it like 2027-01-31
+error-xml-is-damaged-download = the XML is damaged ({ $error }): download the statement again
 error-somebody-else-has-changed = Somebody else has changed this since you opened the page, so nothing was saved. Reload the page to see their change, and then make yours again.
 
 ## Posted form
@@ -1141,6 +1236,16 @@ posted-form-form-is-too-long = The form is too long, or broke off. A file can ha
 
 ## Decisions
 
+decisions-is-to-get-full = { $name } is to get full rights on a new device, in place of all their others. Approve only if they have told you in person or by phone that it shows the code { $code }.
+decisions-asks-for-full-rights = { $name } asks for full rights on a new device
+decisions-sales = sales
+decisions-payouts = payouts
+decisions-sign-ins = sign-ins
+decisions-all-things = all things
+decisions-all-sales-are-paused = All sales are paused
+decisions-all-payouts-are-paused = All payouts are paused
+decisions-all-sign-ins-are = All sign-ins are paused
+decisions-all-things-are-paused = All things are paused
 decisions-take-payments-into-wallet = Take payments that several people control together
 decisions-add-shared-wallet = Add a shared wallet
 decisions-do-it-even-if = Do it even if too few copayers are left to sign payouts
@@ -1196,6 +1301,7 @@ all-actions-there-is-no-such = There is no such action.
 
 ## Inputs
 
+inputs-sats = sats
 inputs-choose = Choose…
 
 ## Forms
@@ -1217,6 +1323,13 @@ addons-it-is-empty = It is empty.
 
 ## Files
 
+files-there-are-no-files = There are no files for you.
+files-older-files = Older files
+files-on-pages-of-node = on the pages of node { $node }
+files-for-staff = for staff
+files-for-members = for members
+files-for-everybody = for everybody
+files-remove-for-good = Remove for good
 files-who-can-open-it = Who can open it
 files-file = File
 
@@ -1249,15 +1362,60 @@ webhooks-skip-to-new-events = Skip to new events
 
 ## Data copy
 
+data-copy-all-data-about = All data about { $member_id }
+data-copy-this-is-what-federation = This is what the federation stores now. The file also has the keys and signatures. Times are in UTC.
+data-copy-texts-that-are-not = Texts that are not for staff, such as private messages, show as [encrypted]. Only the member's own copy has them.
+data-copy-download-as-json = Download as JSON
 data-copy-all-data-about-me = All data about me
 data-copy-all-data-about-this = All data about this member
 
 ## Join
 
+join-you-have-signed-in = You have signed in by email since this invitation was sent, so you no longer need it.
+join-and = { $first } and { $second }
+join-you-are-invited = You are invited
+join-join-as = Join { $name } as { $role }.
+join-club-keeps-its-members = The club keeps its members' data at another node. Open this invitation there:
+join-to-join-your-browser = To join, your browser makes a key, and that takes scripts, this once. Or run this on a computer:
+join-this-browsers-key-has = This browser's key has limits. Open the link in the one with which you joined.
+join-you-are-signed-in = You are signed in as { $name }.
+join-first-site-that-you = The first site that you join looks after you: its staff sees your tab.
+join-what-shall-we-call = What shall we call you?
+join-your-member-id-is = Your member id is
+join-you-need-it-to = You need it to sign in on another device.
+join-members-and-staff-of = The members and staff of your site can read your name, and so can whoever runs this node. A nickname will do. This browser becomes your key, so use your own, and no private window.
+join-join = Join
 join-this-invitation-is-for = This invitation is for somebody else than { $name }, who is signed in here. Open it in their own browser.
 
 ## Keys
 
+keys-devices-and-passkeys = Devices and passkeys
+keys-in-use-here = { $name } (in use here)
+keys-added-on = Added on { $time }
+keys-ends-on = Ends on { $time }
+keys-get-full-rights = Get full rights
+keys-passkey = Passkey
+keys-device-signed-in-with = Device signed in with a passkey
+keys-device-signed-in-by = Device signed in by email
+keys-device-signed-in-by-staff = Device signed in by staff
+keys-device = Device { $code }
+keys-full-rights = Full rights
+keys-everyday-use = Everyday use
+keys-up-to-day-and = Up to { $sats } a day, and the admin pages
+keys-up-to-day = Up to { $sats } a day
+keys-limited-rights-and-admin = Limited rights, and the admin pages
+keys-limited-rights = Limited rights
+keys-it-can-then-no = It can then no longer sign in or sign anything. This cannot be undone.
+keys-sign-out = Sign out
+keys-this-device-stops-working = This device stops working for your account, until you sign in on it again.
+keys-you-can-sign-in = You can sign in again with your passkey.
+keys-this-is-your-only = This is your only device with full rights. Add a passkey first, or you will have to ask the operators to get them back.
+keys-in-case-you-lose = In case you lose this device
+keys-passkey-signs-you-in = A passkey signs you in on any device, with your fingerprint, face or PIN.
+keys-signing-in-by-email = Signing in by email
+keys-you-have-switched-this = You have switched this off.
+keys-link-by-email-or = A link by email, or your club's staff, can sign a device in for everyday use.
+keys-all-such-devices-together = All such devices together can spend this much in 24 hours: { $limits }.
 keys-key = Key { $code }
 keys-this-is-key-that = This is the key that you are using now. You will be signed out, and need another of your devices to get back in.
 keys-device-or-key-file = The device or key file that has this key can no longer sign in or sign anything. This cannot be undone.
@@ -1272,6 +1430,19 @@ keys-it-works-on-admin-pages = It works on the admin pages too.
 
 ## Personal data
 
+personal-data-contact-details = Contact details
+personal-data-name-and-keys = Name and keys
+personal-data-prepaid-balance = Prepaid balance
+personal-data-purchases = Purchases
+personal-data-tasks = Tasks
+personal-data-task-lists = Task lists
+personal-data-earlier-states-of-membership = Earlier states of the membership
+personal-data-entries-in-books = Entries in the books
+personal-data-door-entries = Door entries
+personal-data-email-settings = Email settings
+personal-data-emails = Emails
+personal-data-versions-of-contracts = Versions of contracts
+personal-data-receipts-for-signed-actions = Receipts for signed actions
 personal-data-my-details = My details
 personal-data-this-erases-your-details = This erases your details, name, messages and other texts, fobs and door entries, and your password. Nobody can bring them back. Your id and the amounts in the books stay.
 personal-data-personal-data = Personal data
@@ -1294,6 +1465,7 @@ register-this-needs-protocol-version = This needs protocol version 1. Upgrade th
 
 ## Roles
 
+roles-this-is-for-guests = This is for guests and helpers, who get no invoices. Members apply on the public page, or you add them under Members.
 roles-they-cannot-sign-in = They cannot sign in yet: invite them from their page.
 roles-treasurer-sees-all-members = A treasurer sees all members, corrects their details and books payments. Staff look after products, stock, cash and fobs. A restocker only fills machines. An operator can do everything.
 roles-hand-it-to = Hand it to
@@ -1331,6 +1503,15 @@ link-this-sign-in-link-has = This sign-in link has been used. Ask for a new one.
 
 ## Sign in
 
+sign-in-email-address-or-member = Email address or member id
+sign-in-new-password-of-10 = New password, of 10 characters or more
+sign-in-password = Password
+sign-in-i-forgot-it = I forgot it
+sign-in-sign-in-another-way = Sign in another way
+sign-in-code-that-was-mailed = The code that was mailed to you
+sign-in-code-of-your-app = The code of your app
+sign-in-one-of-your-recovery = One of your recovery codes will do, too.
+sign-in-one-more-step = One more step
 sign-in-this-node-has-no = This node has no mail server. Whoever runs it can add one to its settings.
 
 ## Bitcoin
@@ -1367,6 +1548,7 @@ claim-this-is-no-claim = This is no claim code. Was it cut off?
 
 ## Cover
 
+cover-federations-staff = the federation's staff
 cover-are-still-in-earlier = { $sats } are still in an earlier wallet. Sweep them into the current one.
 cover-short = { $size } short
 cover-to-spare = { $size } to spare
@@ -1430,6 +1612,11 @@ payout-copayers = Copayers
 
 ## Psbt
 
+psbt-it-is-neither-bytes = it is neither bytes nor base64, hexadecimal, JSON or the parts of QR codes; save the signed PSBT with the signer's program
+psbt-it-is-empty = it is empty
+psbt-this-is-no-psbt = This is no PSBT: { $why }.
+psbt-this-is-finished-transaction = This is a finished transaction, { $txid }, not a PSBT. Hand in the PSBT that the signer gives back before it is finished (of Bitcoin Core, what walletprocesspsbt answers; of a memory card, the file that ends in .psbt); the nodes finish and broadcast it.
+psbt-it-is-error-of = it is an error of the signer: { $said }
 psbt-you-have-signed-you = You have signed. You can also hand in what another copayer has signed.
 psbt-this-federation-has-no = This federation has no usable wallet.
 psbt-signed-file = Signed file
@@ -1571,6 +1758,12 @@ submit-its-id-is = Its id is { $id }
 
 ## Cash
 
+cash-in-cash = { $amount } in cash
+cash-ask-whoever-runs-this = Ask whoever runs this machine for your cash: it is noted.
+cash-take-your-from-coin = Take your { $change } from the coin return. If it is not there, ask whoever runs this machine.
+cash-of-are-in = { $paid } of { $price } are in.
+cash-it-did-not-come = It did not come out
+cash-machine-cannot-say-if = The machine cannot say. If it did not, ask whoever runs it for your cash.
 cash-cash-inside-sold-in = Cash: { $inside } inside, { $sold } sold in all.
 cash-all-counts-together-differed = All counts together differed by { $difference }.
 cash-of-change-did-not = { $owed } of change did not come out
@@ -1605,6 +1798,7 @@ lightning-machine-has-dispensed-and = Machine { $machine } has dispensed, and th
 
 ## Offer
 
+offer-and = { $first } and { $next }
 offer-machine-moves-from-to = Machine { $machine } moves from { $site } to { $to_site }, where the contract with { $who } no longer covers it.
 offer-may-owe-up-to = { $who } may owe up to { $credit } on their tab, as credit from { $by }.
 offer-becomes-at = { $who } becomes { $roles } at { $site }.
@@ -1640,6 +1834,7 @@ partner-took-it-and-fell = { $job }: took it and fell silent
 
 ## Program
 
+program-staff = staff
 program-program-at-runs-module = program { $id } at { $site } runs the module with SHA-256 { $digest }
 program-prices-are-to-of = prices are { $percent_min } to { $percent_max } % of the list price
 program-it-runs-off-chain = { $prices }; it runs off-chain every { $seconds } s, where nodes must agree
@@ -1683,6 +1878,30 @@ webhook-sent-by-delivered = { $topics } · sent by { $senders } · { $delivered 
 
 ## List
 
+list-budget-has = The budget has { $amount }.
+list-tags = Tags
+list-nothing-is-open = Nothing is open.
+list-ended = Ended
+list-trash-for-30-days = Trash, for 30 days
+list-who-has-kept-their = Who has kept their word
+list-add-chore = Add a chore
+list-new-chore = New chore
+list-pledge-something = Pledge something
+list-new-pledge = New pledge
+list-to-which-member-optional = To which member (optional)
+list-promise-to-pay = Promise to pay
+list-new-settlement = New settlement
+list-to-which-member-leave = To which member (leave empty to settle your own tab)
+list-sats-for-them = Sats for them
+list-who-has-this-list = Who has this list
+list-all-members-of = All members of { $site }
+list-stop-sharing = Stop sharing
+list-whoever-runs-one-of = Whoever runs one of the club's data custodians could read it, too.
+list-share-it-with-this = Share it with this member, too
+list-remove-list = Remove the list
+list-its-finished-tasks-are = Its finished tasks are deleted with it. This cannot be undone.
+list-remove-it = Remove it
+list-leave-this-list = Leave this list
 list-there-is-no-such = There is no such list
 
 ## Seller
@@ -1699,6 +1918,7 @@ offline-there-is-no-connection-until = There is no connection. Until it is back,
 
 ## Basket page
 
+basket-page-take-it = Take it
 basket-page-pay-with-your-phone = Pay with your phone.
 basket-page-your-balance-is-now = Your balance is now { $balance }.
 basket-page-it-is-booked-to = It is booked to your balance when the connection is back.
@@ -1725,6 +1945,9 @@ basket-page-undo = Undo
 
 ## Catalogue
 
+catalogue-machine-is-switched-off = The machine is switched off by its operator.
+catalogue-machine-waits-for-its = The machine waits for its operator.
+catalogue-machine-is-not-ready = The machine is not ready: { $why }.
 catalogue-plus-deposit = plus { $deposit } deposit
 
 ## Shopping
@@ -1737,6 +1960,9 @@ shopping-choose-something-first-then = Choose something first, then hold your fo
 
 ## Account
 
+account-account = Account
+account-for-these-pages-and = For these pages and for emails
+account-saved-your-language = Saved your language.
 account-empty-bottles-of =
     { $count ->
         [one] Empty bottle of { $name }
@@ -1755,6 +1981,40 @@ account-share-of-sales = Share of sales
 
 ## Vend
 
+vend-your-are-back-on = Your { $amount } are back on your tab.
+vend-your-are-kept-for = Your { $amount } are kept for you: ask whoever runs this machine.
+vend-your-are-kept-for-you = Your { $amount } are kept for you: the claim code is worth them.
+vend-your-were-never-taken = Your { $amount } were never taken, and go back to your wallet.
+vend-scan-code-with-lightning = Scan the code. With Lightning you pay only if it comes out.
+vend-lightning-did-not-work = Lightning did not work
+vend-pay-on-chain-or = Pay on the chain, or cancel.
+vend-it-is-coming = It is coming
+vend-your-payment-is-held = Your payment is held, and taken only if it comes out.
+vend-did-it-come-out = Did it come out?
+vend-machine-cannot-say = The machine cannot say.
+vend-it-is-over = It is over
+vend-scan-code-with-bitcoin = Scan the code with a bitcoin wallet, or open it by the link.
+vend-pay-rest = Pay the rest
+vend-came-are-missing = { $received } came, { $missing } are missing.
+vend-payment-seen = Payment seen
+vend-machine-takes-order-as = The machine takes the order as soon as it is free.
+vend-paid-machine-is-at = Paid. The machine is at work.
+vend-paid-and-dispensed-enjoy = Paid and dispensed. Enjoy!
+vend-machine-cannot-say-operator = The machine cannot say. An operator looks at it; until then your money is held and not spent.
+vend-paid-too-little = Paid too little
+vend-rest-did-not-come = The rest did not come in time.
+vend-you-are-not-charged-for = You are not charged for it.
+vend-paid-too-late = Paid too late
+vend-payment-came-after-time = The payment came after the time was over.
+vend-no-payment-has-counted = No payment has counted. Choose again, and do not pay the old code.
+vend-your-payment-is-on = Your payment is on its way.
+vend-that-counts-in-moment = That counts in a moment, or with the next block.
+vend-this-code-is-worth = This code is worth what you have paid on the chain as well.
+vend-if-nothing-comes-out = If nothing comes out, this code is worth your money.
+vend-this-code-is-worth-your = This code is worth your money.
+vend-lightning-goes-back-by = Lightning goes back by itself. If you have paid on the chain, this code is worth your money.
+vend-if-you-have-paid = If you have paid all the same, this code is worth your money.
+vend-you-have-paid-more = You have paid more than the price: this code is worth the rest.
 vend-was-paid-from-your = { $amount } was paid from your balance. Enjoy!
 vend-you-are-not-charged = You are not charged for it: { $amount } is back on your balance.
 vend-nothing-was-paid = Nothing was paid.
@@ -1815,6 +2075,28 @@ wallet-payouts-need-copayers-but = Payouts need { $needed } copayers, but only {
 
 ## My dues
 
+my-dues-my-membership = My membership
+my-dues-my-dues = My dues
+my-dues-join-club = Join a club
+my-dues-object = Object
+my-dues-invoice-is-then-on = The invoice is then on hold until the club has decided. Tell them why you object.
+my-dues-put-advance-onto-my = Put the advance onto my tab
+my-dues-your-membership-ends-with = Your membership ends with the current period, or with the last one that you have paid for.
+my-dues-take-my-notice-back = Take my notice back
+my-dues-to-pay = To pay
+my-dues-are-on-their-way = { $sats } are on their way.
+my-dues-in-bitcoin-are-open = In bitcoin, { $sats } are open.
+my-dues-pay-from-my-tab = Pay from my tab
+my-dues-pay-from-my-tab-2 = Pay { $sats } from my tab
+my-dues-pay-by-lightning = Pay by Lightning
+my-dues-pay-on-chain = Pay on-chain
+my-dues-dues-as-qr-code = The dues as a QR code for a bitcoin wallet
+my-dues-open-wallet = Open wallet
+my-dues-pay-at-bank = Pay at the bank
+my-dues-your-payment-counts-once = Your payment counts once the club has imported its bank statement.
+my-dues-there-is-no-club = There is no club to join.
+my-dues-its-staff-can-then = Its staff can then read your details. Dues begin when they accept you.
+my-dues-apply = Apply
 my-dues-pay-from-my-balance = Pay { $amount } from my balance
 my-dues-please-pay-treasurer = Please pay the treasurer.
 
@@ -1897,3 +2179,1318 @@ fridge-choose-something-else = Choose something else
 ## Amount
 
 amount-write-amount-without-sign = Write the amount without a sign.
+
+## Api reference
+
+api-reference-api = API
+api-reference-read-with-get-requests = Read with GET requests. The answers are JSON. Every field is described here:
+api-reference-websocket-bus-and-webhooks = The WebSocket, the bus and webhooks are described here:
+api-reference-path-of-websocket = The path of the WebSocket:
+api-reference-people-can-see-only = People can see only their own records. To see yours, send this header:
+api-reference-to-get-token = To get a token:
+api-reference-to-change-something-first = To change something, first ask for a draft. With your Ed25519 key, sign the bytes in this field:
+api-reference-then-submit-these-fields = Then submit these fields:
+
+## Detail
+
+detail-digest = Digest
+detail-paid-so-far = Paid so far: { $amount }.
+detail-version-to-be-signed = Version { $number }, to be signed
+detail-version-for-later = Version { $number }, for later
+detail-version = Version { $number }
+detail-propose-other-terms = Propose other terms
+detail-it-ends-as-early = It ends as early as its terms allow. Only a new version that all sign undoes that.
+detail-earlier-versions = Earlier versions
+detail-to-save-copy-that = To save a copy that can be verified without a node:
+detail-sign-this-version = Sign this version
+detail-turn-it-down = Turn it down
+detail-why = Why
+
+## Draft
+
+draft-change-terms = Change the terms
+draft-contract-for-membership = A contract for membership
+draft-contract-for-hosting = A contract for hosting
+draft-contract-for-revenue-share = A contract for revenue share
+draft-whatever-else-is-agreed = Whatever else is agreed
+draft-this-binds-nobody-yet = This binds nobody yet. All parties sign it next, you too.
+draft-propose-it = Propose it
+draft-title = Title
+draft-member-who-pays = The member who pays
+draft-machine-if-it-is = The machine, if it is for one
+draft-clubs-plan = The club's plan: { $plans }
+draft-price-for-month = Price for a month
+draft-in-sats-or-currency = In sats, or a currency such as EUR
+draft-in-currency-such-as = In a currency such as EUR
+draft-first-day-if-not = First day, if not at once
+draft-last-day-if-it = Last day, if it has one
+draft-minimum-term-in-months = Minimum term, in months
+draft-notice-in-days = Notice, in days
+draft-go-on = Go on
+draft-member = Member { $number }
+draft-their-percent = Their percent
+draft-their-bitcoin-address = Their bitcoin address
+draft-percent-for-sites-budget = Percent for the site's budget
+draft-rest-stays-with-federation = The rest stays with the federation. The next step has room for more members.
+draft-rest-stays-with-site = The rest stays with the site. The next step has room for more members.
+
+## Contracts
+
+contracts-membership = membership
+contracts-hosting = hosting
+contracts-revenue-share = revenue share
+contracts-for-membership = For membership
+contracts-for-hosting = For hosting
+contracts-for-revenue-share = For revenue share
+contracts-for-you-to-sign = For you to sign
+contracts-contracts = Contracts
+contracts-there-are-none-yet = There are none yet.
+contracts-propose-one = Propose one
+
+## Equipment
+
+equipment-things = Things
+equipment-to-borrow = To borrow
+equipment-your-sites-lend-nothing = Your sites lend nothing yet.
+equipment-list-key-or-tool = List a key or tool
+equipment-its-label-such-as = Its label, such as drill-1
+equipment-its-name = Its name
+equipment-where-it-is-kept = Where it is kept, and other notes
+equipment-goods-on-their-way = Goods on their way
+equipment-reserve-it = Reserve it
+equipment-it-is-at = It is at { $site }
+equipment-it-is-back = It is back
+equipment-lend-it = Lend it
+equipment-to-this-member = To this member
+equipment-due-back-on-optional = Due back on (optional)
+equipment-history-and-more = History and more
+equipment-edit-name-and-notes = Edit name and notes
+equipment-send-it-to-another = Send it to another site
+equipment-retire-it = Retire it
+equipment-it-is-lost-or = It is lost or worn out. Its loan and reservations end.
+equipment-put-into-of = Put into { $slot } of { $machine }
+equipment-how-many = How many
+equipment-send-goods-from = Send goods from { $machine }
+
+## Messages
+
+messages-messages = Messages
+messages-messages-are-for-members = Messages are for the members of a site. You do not belong to a site yet.
+messages-sites = Sites
+messages-your-message-at = Your message at { $site }
+messages-staff = The staff
+messages-operators = The operators
+messages-older-messages = Older messages
+messages-nobody-sees-when-app = Nobody sees when an app of yours is connected.
+messages-show-it = Show it
+messages-members-see-when-app = Members see when an app of yours is connected.
+messages-hide-it = Hide it
+messages-who-is-connected = Who is connected
+messages-nobody-is-connected-to = Nobody is connected to this node.
+messages-removed-by = Removed by { $name }.
+messages-edited-version = Edited: version { $version }
+messages-replaced = Replaced
+messages-new-version = The new version
+messages-remove-it-with-all = Remove it with all its versions
+
+## Community
+
+community-lists = Lists
+community-files = Files
+community-community = Community
+
+## Search
+
+search-words-or-how-they = Words, or how they begin
+search-this-node-is-still = This node is still reading its records. Search again later to get all results.
+search-nothing-that-you-may = Nothing that you may see has all these words.
+search-kinds = Kinds
+search-contracts =
+    { $count ->
+        [one] { $count } contract
+       *[other] { $count } contracts
+    }
+search-members =
+    { $count ->
+        [one] { $count } member
+       *[other] { $count } members
+    }
+search-products =
+    { $count ->
+        [one] { $count } product
+       *[other] { $count } products
+    }
+search-messages =
+    { $count ->
+        [one] { $count } message
+       *[other] { $count } messages
+    }
+search-promises =
+    { $count ->
+        [one] { $count } promise
+       *[other] { $count } promises
+    }
+search-assets =
+    { $count ->
+        [one] { $count } asset
+       *[other] { $count } assets
+    }
+search-events =
+    { $count ->
+        [one] { $count } event
+       *[other] { $count } events
+    }
+search-contract = contract
+search-member = member
+search-product = product
+search-message = message
+search-promise = promise
+search-asset = asset
+search-event = event
+
+## Tasks
+
+tasks-me = Me
+tasks-you-have-none-yet = You have none yet. A list holds chores, pledges and settlements.
+tasks-make-list = Make a list
+tasks-make-it = Make it
+tasks-how-many-sats = How many sats
+tasks-budget-of = Budget of { $site }
+tasks-it-pays-rewards-for = It pays the rewards for chores. Only the site's operators can take money out.
+tasks-give-some-from-my = Give some from my tab
+tasks-take-some-onto-my = Take some onto my tab
+tasks-take = Take
+
+## Task
+
+task-every-weeks =
+    { $count ->
+        [one] every week
+       *[other] every { $count } weeks
+    }
+task-every-days =
+    { $count ->
+        [one] every day
+       *[other] every { $count } days
+    }
+task-every-years =
+    { $count ->
+        [one] every year
+       *[other] every { $count } years
+    }
+task-every-months =
+    { $count ->
+        [one] every month
+       *[other] every { $count } months
+    }
+task-once = once
+task-settles-tab = { $by } settles the tab
+task-to = { $by } to { $to }
+task-growing = { $amount }, growing
+task-due = due { $day }
+task-text = “{ $text }”
+task-days-before =
+    { $count ->
+        [one] { $count } day before
+       *[other] { $count } days before
+    }
+task-two-changes-of-have = Two changes of the { $name } have met. It is { $there } now; { $member } wanted { $wanted }.
+task-kept-of = kept { $kept } of { $all } ({ $percent })
+task-kept-of-earned = kept { $kept } of { $all } ({ $percent }), earned { $earned }
+task-i-do-it = I do it
+task-pay-it = Pay it
+task-it-is-done = It is done
+task-confirm = Confirm
+task-not-yet = Not yet
+task-keep-it = Keep it
+task-take-other = Take the other
+task-restore = Restore
+task-delete-for-good = Delete for good
+task-delete = Delete
+task-change = Change { $title }
+task-withdraw = Withdraw
+task-change-2 = Change: { $title }
+task-due-on = Due on
+task-how-often = How often
+task-reward-in-sats = Reward in sats
+task-more-for-each-month = More for each month that it waits
+task-highest-reward-0-for = Highest reward (0 for no limit)
+task-notes = Notes
+task-tag = Tag
+task-new-tag = New tag
+task-reminder-in-days-before = Reminder, in days before it is due (0 for none)
+
+## Blocks
+
+blocks-this-node-has-none = This node has none of these blocks.
+blocks-block = Block { $height }
+blocks-earlier = Earlier
+blocks-later = Later
+blocks-blocks = Blocks
+blocks-round = Round
+blocks-signed = Signed
+blocks-not-yet = not yet
+blocks-by-nodes = by { $nodes } nodes
+blocks-state-digest = State digest
+blocks-digest-of-actions = Digest of the actions
+blocks-previous-block = Previous block
+blocks-its-actions = Its actions: { $count }
+blocks-actions-id-has-64 = An action's id has 64 hexadecimal digits.
+blocks-id = Id
+blocks-in-block = in block { $height }
+blocks-refused = Refused
+blocks-carried-out = Carried out
+blocks-yes = yes
+blocks-for = for { $subject }
+blocks-action = An action
+
+## Graph
+
+graph-fork = a fork
+graph-waits = waits
+graph-latest-events = The latest events
+graph-each-node-signs-events = Each node signs events that refer to the latest events it has received. From these alone, all nodes work out the same order. The newest events are on top, and filled ones have been ordered. A famous event was seen early by most nodes, and decides the order of those before it.
+graph-picture = Picture
+graph-table = Table
+graph-events-of-table-column = The events of the table, a column for each node
+graph-layer = Layer
+graph-event = Event
+graph-parents = Parents
+graph-state = State
+graph-famous = famous
+
+## Explorer
+
+explorer-open-these-pages-by = Open these pages by their address, or as localhost.
+explorer-is-whole-number-such = `{ $name }` is a whole number, such as 12.
+explorer-more-events = More events
+explorer-this-node = This node: { $node }
+explorer-final = Final
+explorer-block = block { $height }
+explorer-waiting = Waiting
+explorer-actions-events = { $actions } actions, { $events } events
+explorer-version = Version
+explorer-protocol-version-of = { $version }, protocol version { $current } of { $newest }
+explorer-blocks-height-or-id = A block's height, or the id of an action or event
+explorer-find = Find
+explorer-others = The others
+explorer-nodes = The nodes
+explorer-graph = The graph
+explorer-this-is-not-among = This is not among the last { $events } events of the epoch.
+explorer-created-by-its-nodes = Created, by its node's clock
+explorer-event = Event { $id }
+explorer-from-block = From block { $height }
+explorer-who-nodes-were = Who the nodes were
+
+## Peers
+
+peers-has-signed-two-histories = Has signed two histories.
+peers-silent = Silent.
+peers-never-heard = Never heard.
+peers-heard-s-ago-level = Heard { $seconds } s ago, level with this node.
+peers-heard-s-ago-blocks = Heard { $seconds } s ago; blocks behind: { $blocks }.
+peers-at-its-event = At its event { $number }.
+peers-this-node-has-no = This node has no peers.
+peers-peers = Peers
+peers-this-node-knows-of = This node knows of no node that has signed two histories.
+peers-has-signed-two-histories-2 = { $node } has signed two histories
+peers-proof-consists-of-both = The proof consists of both events' headers with the node's signatures. To remove the node for good:
+peers-proof = The proof
+peers-that-was-in-earlier = That was in an earlier epoch. The node's log has the proof.
+peers-forks = Forks
+
+## Viewer
+
+viewer-rosters = Rosters
+
+## Visits
+
+visits-you-are-guest-from = You are a guest from { $home }. Your tab here is filled from the one at home.
+visits-no-site-is-open = No site is open to you at the moment.
+visits-other-federations = Other federations
+visits-be-guest-there = Be a guest there
+visits-to-be-guest-there = To be a guest there, use a key without limits.
+visits-end-visit = End the visit
+visits-what-you-have-taken = What you have taken along comes back, and your devices are signed out there.
+visits-this-federation-has-no = This federation has no contract with another one.
+visits-you-are-guest-there = You are a guest there. { $taken } have left your tab for it, and { $returned } came back.
+visits-sign-in-there-with = Sign in there with this device within a day. To use your fob there, ask their staff.
+visits-go-to = Go to { $name }
+visits-part-of-your-tab = Part of your tab moves there, and is topped up after each purchase. Their operators see your id and name, and could take up to your daily limit.
+visits-sats-to-take-along = Sats to take along, or 0 for doors alone
+visits-sats-day-at-most = Sats a day at most
+visits-change-amounts-or-add = Change the amounts, or add a device
+visits-be-guest = Be a guest
+
+## Content
+
+content-side-is-number-of = `side` is a number of pixels.
+content-add-on-does-not = The add-on does not answer. Its operators find why in the log, under { $id }.
+
+## Words that have another meaning elsewhere
+
+# The title of the page, not the button.
+search-title = Search
+# The last day of a reservation.
+equipment-reserve-to = To
+# The site that something is sent to.
+equipment-send-to = To
+# A button that donates money.
+tasks-give-to-budget = Give
+# A button that frees a chore for others.
+task-give-up-claim = Release
+# A noun: whether a role is given or taken.
+decisions-kind-of-change = Change
+# The nodes have agreed on its position. Nothing was bought.
+explorer-put-in-order = Ordered
+explorer-event-is-ordered = ordered
+
+## Camt
+
+camt-line = line { $line }: { $fault }
+camt-entry-has-no-valid = the entry has no valid day of booking
+camt-entry-says-neither-debit = the entry says neither debit nor credit
+camt-transfers-of-this-batch = the { $transfers } transfers of this batch do not add up to its amount, { $amount }
+
+## Sheet
+
+sheet-row-has-both-debit = the row has both a debit and a credit
+sheet-row-has-no-amount = the row has no amount
+sheet-says-neither-debit-nor = { $cell } says neither debit nor credit
+
+## Xml
+
+xml-file-is-xml-but = the file is XML, but no CAMT statement: download the statement as CAMT.053 or CSV
+
+## Encoding
+
+encoding-file-is-not-text = the file is not text: save it as text (UTF-8)
+encoding-file-is-opendocument-file = the file is an OpenDocument file (ods): open it and save the sheet as CSV (UTF-8)
+encoding-file-is-excel-workbook = the file is an Excel workbook ({ $format }): open it and save the sheet as CSV (UTF-8)
+encoding-file-is-archive-unpack = the file is an archive: unpack it and use the files inside
+encoding-file-is-pdf-export = the file is a PDF: export the data as CSV, or a bank statement as CAMT.053
+
+## Balances
+
+balances-is-not-in = { $cell } is not in { $currency }
+balances-balance = Balance: { $fault }.
+balances-balance-of-is-not = the balance of { $amount } is not imported
+balances-has-opening-balance-already = has an opening balance already
+balances-opening-balance = opening balance { $amount }
+
+## Directory
+
+directory-number-is-that-of = The number { $number } is that of { $name } ({ $id }).
+directory-has-this-name-and = { $id } has this name and another address: say in a column member_id who is meant.
+
+## Fobs
+
+fobs-doors-and-fobs = Doors and fobs
+fobs-you-were-given-fob = You were given a fob.
+fobs-my-doors-and-fobs = My doors and fobs
+fobs-where-i-may-enter = Where I may enter
+fobs-nowhere-at-moment = Nowhere at the moment.
+fobs-open = Open { $name }
+fobs-you-have-no-fob = You have no fob. The operator of your site gives them out.
+fobs-use-it-at-another = Use it at another site
+fobs-hold-it-to-reader = Hold it to a reader there, and send this within two minutes. That site's operator could then copy the fob, so do this only where you trust them.
+fobs-id-of-that-door = The id of that door or vending machine
+fobs-sats-day-that-it = Sats a day that it may spend there
+fobs-allow-it-there = Allow it there
+fobs-text = “{ $label }”
+fobs-fob-at = Fob { $id } at { $site }
+fobs-last-used-at = Last used at { $machine }:
+fobs-to-confirm-or-change = To confirm or change it, use a key without limits, such as that of your first phone.
+fobs-buy-something-with-it = Buy something with it within the hour: the machine lets you choose the PIN.
+fobs-what-it-may-spend = What it may spend
+fobs-confirm-it = Confirm it
+fobs-whoever-finds-or-copies = Whoever finds or copies the fob can spend the first sum from your tab. Go on only if you have it in your hand.
+fobs-sats-day = Sats a day
+fobs-sats-day-with-pin = Sats a day with a PIN, or 0 for no PIN
+fobs-once-it-is-confirmed = Once it is confirmed, it can be used at other sites, too. Go on only if you have it in your hand.
+fobs-not-only-at-i = Not only at { $site }: I trust all operators with it
+fobs-it-is-mine = It is mine
+fobs-choose-new-pin = Choose a new PIN
+fobs-you-do-that-at = You do that at a machine, with a purchase within the hour.
+fobs-block-it = Block it
+fobs-it-is-lost-or = It is lost, or not yours. Only an operator can give it out again.
+fobs-but-fob-was-given = but the fob was given to { $owner }
+fobs-new-fob = a new fob
+
+## Transfers
+
+transfers-recorded-before-for = Recorded before, for { $name }
+transfers-it-is-in-record = It is in { $currency }: record it by hand
+transfers-there-is-no-single = There is no single member with this reference, account or name
+transfers-it-was-returned-perhaps = It was returned, perhaps with a fee
+transfers-undoes-payment = Undoes a payment
+transfers-tops-up-balance = Tops up the balance
+transfers-it-has-no-reference = It has no reference, and no invoice of that amount was open on that day
+transfers-part-of = a part of { $invoice }
+transfers-in-advance = { $amount } in advance
+
+## Row
+
+row-column = column { $header }: { $cause }
+row-lies-in-future = { $day } lies in the future
+row-is-not-whole-percentage = { $cell } is not a whole percentage from 0 to 100
+row-cell-runs-into-next = the cell runs into the next row: look for a stray quote (")
+row-row-has-no-name = the row has no name
+
+## Numbers
+
+numbers-is-not-amount = { $cell } is not an amount
+numbers-has-more-decimals-than = { $cell } has more decimals than the currency
+numbers-is-too-large = { $cell } is too large
+numbers-may-have-thousands-or = { $cell } may have thousands or decimals: write it without a mark for thousands, like 1234.00
+
+## Parts
+
+parts-bytes-are-too-many = { $length } bytes are too many for QR codes: take a file instead
+parts-parts-make-no-psbt = The parts make no PSBT: { $why }.
+
+## Bbqr
+
+bbqr-psbt-of-bytes-needs = a PSBT of { $length } bytes needs { $total } parts
+bbqr-they-belong-to-more = they belong to more than one PSBT
+bbqr-part-is-not-one = part { $index } is not one of { $total }
+bbqr-part-of-is-missing = part { $number } of { $total } is missing
+bbqr-what-was-compressed-cannot = what was compressed cannot be read
+bbqr-part-has-unknown-header = a part has an unknown header
+bbqr-they-hold-something-else = they hold something else, of type { $kind }
+bbqr-part-has-characters-that = a part has characters that do not belong there
+
+## Uniform
+
+uniform-is-none-of = { $kind } is none of { $kinds }
+uniform-part-says-of-itself = a part says of itself that it is one of several
+uniform-number-of-parts-is = a number of parts is not within 1 and { $most }
+uniform-lines-are-not-enough = { $lines } lines are not enough for its { $total } parts
+uniform-they-hold-no-byte = they hold no byte string
+
+## Table
+
+table-file-is-xml-or = the file is XML or HTML: open it and save the sheet as CSV (UTF-8)
+table-cells-under-headers-put = { $cells } cells under { $headers } headers: put quotes around a cell that holds { $separator }, or add the missing header
+
+## Opt out
+
+opt-out-this-unsubscribe-link-is = This unsubscribe link is not valid.
+opt-out-less-mail = Less mail?
+opt-out-you-would-get-no = You would get no news, reminders or receipts any more. Invoices and warnings still come.
+opt-out-get-only-essential-mail = Get only essential mail
+opt-out-you-get-only-essential = You get only essential mail
+opt-out-to-change-that-open = To change that, open your details or tell the club.
+opt-out-less-mail-2 = Less mail
+
+## Offers
+
+offers-nothing-changes-unless-you = Nothing changes unless you accept.
+offers-end-of-offer = End of the offer:
+
+## Tab
+
+tab-are-on-their-way = { $sats } are on their way. They count once the bitcoin network has confirmed them.
+tab-whole-statement = Whole statement
+tab-my-tab = My tab
+tab-of-this-is-still = { $sats } of this is still with an operator. You can spend it, but a refund in bitcoin may have to wait.
+tab-you-owe-for-payment = You owe { $sats } for a payment that vanished. Until it is paid, you cannot buy on the tab.
+tab-buy-on-tab = Buy on the tab
+tab-top-up-on-chain = Top up on-chain
+tab-your-address-as-qr = Your address as a QR code for a wallet
+tab-payment-to-this-address = A payment to this address is added to your tab once it has enough confirmations.
+tab-give-some-to-member = Give some to a member
+tab-ask-staff-for-cash = Ask staff for cash
+tab-ask = Ask
+tab-their-member-id = Their member id
+
+## Top up
+
+top-up-top-up-at-once = Top up at once, by Lightning
+top-up-how-many-sats-up = How many sats, up to { $most }
+top-up-show-invoice = Show the invoice
+top-up-onto-your-tab-time = { $sats } onto your tab. Time left: { $minutes } min.
+top-up-topped-up = Topped up
+top-up-have-arrived = { $sats } have arrived.
+top-up-invoice-is-no-longer = The invoice is no longer valid
+top-up-if-your-wallet-has = { $why } If your wallet has paid it all the same, keep its proof of payment and ask an operator.
+top-up-one-moment = One moment
+top-up-your-top-up-of = Your top-up of { $sats } is being prepared.
+top-up-invoice-as-qr-code = The invoice as a QR code for a bitcoin wallet
+
+## Buy
+
+buy-this-form-was-sent = This form was sent from another site.
+buy-nothing-was-chosen = Nothing was chosen.
+buy-no-claim-code-can = No claim code can be made now.
+buy-this-federation-takes-real = This federation takes real money only.
+
+## Checkout
+
+checkout-payment-as-qr-code = The payment as a QR code for a bitcoin wallet
+checkout-time-left = Time left:
+checkout-bitcoin-address = Bitcoin address
+checkout-lightning-invoice-alone = The Lightning invoice alone
+checkout-open-lightning-wallet = Open Lightning wallet
+checkout-price-was-not-genuine = The price was not genuine. Do not pay anything that you have seen here.
+checkout-buy-something-else = Buy something else
+checkout-pay-with-play-money = Pay with play money
+checkout-your-claim-code = Your claim code
+checkout-keep-it-and-show = Keep it, and show it to nobody but whoever pays you back.
+checkout-members-can-put-money = Members can put the money on their balance.
+checkout-received = Received
+checkout-returned = Returned
+checkout-kept-for-you = Kept for you
+checkout-if-this-page-stops = If this page stops responding, continue here:
+
+## Live
+
+live-too-many-pages-are = Too many pages are open. Reload this one.
+
+## Purchases
+
+purchases-open-purchases = Open purchases
+purchases-from-your-balance-you = { $price } from your balance. You have { $left } left.
+purchases-from-your-tab-you = { $price } from your tab. You have { $left } left.
+purchases-you-have-made-no = You have made no such purchase.
+purchases-take-your = Take your { $name }
+purchases-bought = Bought
+purchases-for = { $product } for { $price }
+
+## Shop
+
+shop-for-programs = For programs:
+shop-api = the API
+shop-at = At { $site }.
+shop-of-slots-have-something = { $full } of { $total } slots have something
+shop-not-selling-now = Not selling now
+shop-out-of-order = Out of order
+shop-not-now = Not now
+shop-there-is-no-machine = There is no machine { $id } for guests. Members buy under My page.
+shop-what-would-you-like = What would you like?
+shop-from-machine = From machine { $id }
+shop-this-machine-does-not = This machine does not sell now.
+
+## Words that have another meaning elsewhere
+
+# An invoice that is not paid yet.
+invoice-state-still-open = Open
+# The button that transfers sats to another member.
+tab-give-sats = Give
+
+## Pad
+
+pad-your-pin-please = Your PIN, please
+pad-choose-pin-of-4 = Choose a PIN of 4 to 8 digits
+pad-that-pin-was-wrong = That PIN was wrong
+pad-same-pin-again = The same PIN again
+pad-two-pins-were-different = The two PINs were different. Choose a PIN
+pad-fob-is-read-it = The fob is read: it pays for what you choose now.
+pad-did-you-choose-this = Did you choose this? Then hold your fob there once more.
+
+## Page
+
+page-starting = Starting
+page-welcome = Welcome
+page-choose = Choose
+page-pin = PIN
+page-machine-is-loading-its = The machine is loading its products.
+page-thirsty-hungry-curious = Thirsty? Hungry? Curious?
+page-see-what-there-is = See what there is
+page-no-connection = No connection
+page-machine-cannot-sell-anything = The machine cannot sell anything until the connection is back.
+page-do-not-pay-anything = Do not pay anything now. What you have paid is safe.
+page-there-is-nothing-in = There is nothing in this machine yet.
+page-price-of-is-on = The price of { $slot } is on its way.
+page-choose-again = Choose again
+page-digits =
+    { $count ->
+        [one] { $count } digit
+       *[other] { $count } digits
+    }
+page-ok = OK
+page-hold-your-fob-to = Hold your fob to the reader.
+page-more = { $due } more
+page-give-it-back = Give it back
+page-let-next-one-choose = Let the next one choose
+page-i-have-code = I have the code
+page-if-you-do-not = If you do not pay the rest, this code is worth what has come:
+page-scan-code-with-bitcoin = Scan the code with a bitcoin wallet.
+page-claim-code-as-qr = The claim code as a QR code
+page-take-photo-of-it = Take a photo of it.
+page-purchase = Purchase { $id }
+
+## Quoter
+
+quoter-no-answer-came-try = No answer came. Try again: it is paid once at most.
+quoter-machine-has-no-connection = The machine has no connection now. Nothing was paid.
+quoter-no-price-came-in = No price came in time. Nothing was paid.
+quoter-your-balance-is-too = Your balance is too low for this. Nothing was paid.
+quoter-that-is-more-than = That is more than you may spend today. Nothing was paid.
+quoter-fobs-cannot-pay-for = Fobs cannot pay for this here: the site keeps no balances.
+quoter-this-fob-cannot-pay = This fob cannot pay now. If you are a member, your page says why.
+quoter-this-fob-is-blocked = This fob is blocked.
+quoter-that-is-more-than-this = That is more than this fob may spend today.
+quoter-that-takes-your-pin = That takes your PIN, which works only at the machine where you chose it.
+quoter-pin-is-blocked-ask = The PIN is blocked. Ask for a new one on your page.
+quoter-that-did-not-work = That did not work, and nothing was paid. Try again.
+quoter-somebody-has-just-bought = Somebody has just bought the last one.
+quoter-there-is-no-exchange = There is no exchange rate now. Try something else.
+quoter-too-many-purchases-are = Too many purchases are waiting for payment. Try again soon.
+
+## Ways
+
+ways-hold-your-fob-to = Hold your fob to the reader, or put in cash.
+ways-put-in-coins-or = Put in coins or notes.
+ways-this-machine-takes-no = This machine takes no payment. Buy from it on your phone.
+ways-you-can-also-pay = You can also pay with cash, or with your fob.
+ways-you-can-also-pay-with = You can also pay with your fob.
+ways-you-can-also-pay-with-cash = You can also pay with cash.
+
+## Terminal
+
+terminal-starting-machine-is-loading = Starting: the machine is loading its products.
+terminal-press-key-to-see = Press a key to see what there is.
+terminal-machine-sells-nothing-now = The machine sells nothing now. Do not pay anything.
+terminal-type-slot-and-enter = Type the slot and Enter:
+terminal-one-moment-price-of = One moment: the price of { $slot } is on its way.
+terminal-enter-choose-again = Enter: choose again
+terminal-enter-go-on = Enter: go on
+terminal-esc-back = Esc: back
+terminal-machine = { $federation } - machine { $machine }
+terminal-total = Total
+terminal-type-slot-or-barcode = Type a slot or barcode and Enter, or Esc to start over:
+terminal-esc-cancel = Esc: cancel
+terminal-esc-let-next-one = Esc: let the next one choose
+terminal-left = { $amount }, { $time } left
+terminal-claim-code = Claim code { $code }
+
+## Form
+
+form-type-name-then-pick = Type a name, then pick
+
+## Goods
+
+goods-about = about { $sats }
+goods-no-exchange-rate = No exchange rate
+goods-nothing-in-it = Nothing in it
+
+## Contract
+
+contract-all-that-have-no = all that have no shares of their own
+contract-month-as-dues-by = { $price } a month, as dues by the plan { $plan }
+contract-month-in-advance-from = { $price } a month, in advance, from the tab into the site's budget
+contract-pays = Pays
+contract-paid-to = { $member }, paid to { $address }
+contract-sites-budget = the site's budget
+contract-federation = the federation
+contract-when-it-is-agreed = when it is agreed
+contract-days-to-end-of =
+    { $count ->
+        [one] { $count } day, to the end of a period of the plan
+       *[other] { $count } days, to the end of a period of the plan
+    }
+contract-days-to-end-of-month =
+    { $count ->
+        [one] { $count } day, to the end of a month
+       *[other] { $count } days, to the end of a month
+    }
+contract-months =
+    { $count ->
+        [one] { $count } month
+       *[other] { $count } months
+    }
+contract-begins = Begins
+contract-least-term = Least term
+contract-decided-by-operators-from = Decided by the operators, from { $day } on.
+contract-more-than-half-of = more than half of the operators
+contract-operator-of = an operator of { $site }
+contract-and-for = { $first }, and for { $next }
+contract-agreed-from-on = Agreed from { $day } on.
+contract-it-waits-for = It waits for { $parties }.
+contract-signed-by = Signed by { $names }.
+contract-it-begins-on = It begins on { $day }.
+contract-since = Since { $day }.
+contract-it-binds-nobody-until = It binds nobody until all have signed.
+contract-has-given-notice = { $name } has given notice.
+contract-last-day = Last day: { $day }.
+contract-are-owed-they-are = { $amount } are owed; they are taken from the tab when they are there.
+
+## Message
+
+message-to = to { $readers }
+
+## Number
+
+number-bytes =
+    { $count ->
+        [one] { $count } byte
+       *[other] { $count } bytes
+    }
+number-kib = { $size } KiB
+number-mib = { $size } MiB
+
+## Fob
+
+fob-spreadsheet-has-rounded-fobs = A spreadsheet has rounded the fob's number: keep that column as text.
+fob-that-may-be-thousands = That may be thousands: leave the comma out, or give the card five digits, as in 4,00711.
+fob-fobs-number-is-like = A fob's number is like 0012345678 (ten digits), 188,24910 or 00:BC:61:4E.
+
+## Parse
+
+parse-is-no-amount-write = `{ $text }` is no amount: write `1500` for satoshi, or `0.000015 BTC`
+parse-is-no-whole-number = `{ $text }` is no whole number of satoshi: for bitcoin write `{ $number } BTC`
+parse-could-be-satoshi-or = `{ $text }` could be { $whole } satoshi or a fraction: write `{ $whole }`, or for bitcoin `{ $number } BTC`
+parse-could-be-or-write = `{ $text }` could be { $whole } or { $fraction }: write the one that you mean, without a comma
+parse-is-too-large-or = `{ $text }` is too large, or has a fraction of a satoshi
+
+## Payee
+
+payee-is-no-bitcoin-address = `{ $text }` is no bitcoin address
+payee-say-how-much-write = say how much: write ADDRESS=SATS, or a URI with an amount
+payee-has-small-letters-and = { $address } has small letters and capitals, so it was changed or mistyped: copy it again
+payee-is-no-bitcoin-address-it = { $address } is no bitcoin address: it was cut off or mistyped, copy it again
+payee-uris-amount-is-no = the URI's amount `{ $value }` is no number of bitcoin with a point
+payee-uri-asks-for-two = the URI asks for two amounts
+payee-uri-demands-which-is = the URI demands `{ $name }`, which is not known here: ask for a plain address
+
+## Price
+
+price-is-no-price-write = `{ $shown }` is no price: write `1500` for sats, or a currency in three capitals, such as `EUR:2.50`
+price-is-no-price-has = `{ $shown }` is no price: { $unit } has no decimals, write `{ $example }`
+price-is-no-price-has-decimals =
+    { $count ->
+        [one] `{ $shown }` is no price: { $unit } has { $count } decimal, write `{ $example }`
+       *[other] `{ $shown }` is no price: { $unit } has { $count } decimals, write `{ $example }`
+    }
+price-it-could-be-or = { $problem }; it could be { $whole } or { $fraction }
+
+## Zone
+
+zone-this-is-not-time = This is not a time zone. Write one such as Europe/Berlin or America/Vancouver.
+
+## Roles: by themselves, and inside a sentence
+
+role-operator = Operator
+role-treasurer = Treasurer
+role-staff = Staff
+role-restocker = Restocker
+role-member = Member
+role-guest = Guest
+role-copayer = Copayer
+role-auditor = Auditor
+role-in-sentence-operator = operator
+role-in-sentence-treasurer = treasurer
+role-in-sentence-staff = staff
+role-in-sentence-restocker = restocker
+role-in-sentence-member = member
+role-in-sentence-guest = guest
+role-in-sentence-copayer = copayer
+role-in-sentence-auditor = auditor
+
+## States of invoices, contracts, tasks, members, doors and other things
+
+status-invoice-upcoming = Upcoming
+status-invoice-issued = Open
+status-invoice-due = Due
+status-invoice-grace = Late
+status-invoice-overdue = Overdue
+status-invoice-locked = Locked
+status-invoice-part-paid = Paid in part
+status-invoice-paid = Paid
+status-invoice-waived = Waived
+status-invoice-disputed = Disputed
+status-invoice-paused = Paused
+status-lightning-being-made = being made
+status-lightning-open = open
+status-lightning-held = held
+status-lightning-being-claimed = being claimed
+status-lightning-claimed = claimed
+status-lightning-being-returned = being returned
+status-lightning-returned = returned
+status-lightning-closed = closed
+status-task-deleted = Deleted
+status-task-to-confirm = To confirm
+status-task-kept = Kept
+status-task-not-kept = Not kept
+status-task-withdrawn = Withdrawn
+status-task-overdue = Overdue
+status-task-open = Open
+status-task-claimed = Claimed
+status-task-promised = Promised
+status-contract-proposed = To be signed
+status-contract-agreed = Agreed
+status-contract-active = In force
+status-contract-ended = Ended
+status-contract-void = Not agreed
+status-member-active = active
+status-member-suspended = suspended
+status-member-left = left
+status-equipment-retired = Retired
+status-slot-empty = Empty
+status-open-to-partner = Open
+verdict-open = Open
+verdict-alarm = Alarm
+verdict-closed = Closed
+
+## The fields of a task, inside a sentence
+
+task-field-title = title
+task-field-notes = notes
+task-field-day-due = day due
+task-field-repetition = repetition
+task-field-reminder = reminder
+task-field-growth-in-a-month = growth in a month
+task-field-highest-reward = highest reward
+task-field-amount = amount
+task-field-is-empty = empty
+
+## A period of notice, and the key that clears a PIN
+
+contract-notice-period = Notice
+page-clear-digits = Clear
+
+## Months in full
+
+month-long-1 = January
+month-long-2 = February
+month-long-3 = March
+month-long-4 = April
+month-long-5 = May
+month-long-6 = June
+month-long-7 = July
+month-long-8 = August
+month-long-9 = September
+month-long-10 = October
+month-long-11 = November
+month-long-12 = December
+month-long-with-year = { $month } { $year }
+
+## More kinds of email
+
+mail-kind-unspecified = Email
+mail-kind-news = News
+mail-kind-report = Report
+mail-kind-payout = Payout
+mail-kind-uncertain = Uncertain sale
+mail-kind-alarm = Alarm
+mail-kind-contract = Contract
+mail-kind-promise = Task
+mail-kind-loan = Loan
+mail-kind-webhook = Webhook
+mail-kind-addon = Add-on
+mail-kind-low-balance = Low balance
+mail-kind-application = Application
+mail-kind-accepted = Application accepted
+mail-kind-declined = Application declined
+mail-kind-notice = Notice of termination
+mail-kind-signed-in = Sign-in by staff
+mail-kind-recovery = Key recovery
+mail-kind-approval = Request for approval
+
+## More columns and rows of reports
+
+report-column-month = Month
+report-column-machine = Machine
+report-column-slot = Slot
+report-column-product = Product
+report-column-put-in = Put in
+report-column-sold = Sold
+report-column-missing = Missing
+report-column-left = Left
+report-column-currency = Currency
+report-column-taken-out = Taken out
+report-column-difference = Difference
+report-column-account = Account
+report-column-opening = Opening
+report-column-change = Change
+report-column-closing = Closing
+report-column-member = Member
+report-column-standing = Standing
+report-column-tab = Tab
+report-column-balance = Balance
+report-column-dues-in-advance = Dues in advance
+report-column-dues-open = Dues open
+report-column-dues-paid = Dues paid
+report-column-not-late = Not late
+report-column-up-to-30-days = Up to 30 days
+report-column-up-to-60-days = Up to 60 days
+report-column-up-to-90-days = Up to 90 days
+report-column-longer = Longer
+report-column-kind = Kind
+report-column-name = Name
+report-column-members = Members
+report-column-site = Site
+report-column-rewards = Rewards
+report-column-chores = Chores
+report-column-shares-earned = Shares earned
+report-column-shares-unpaid = Shares unpaid
+report-column-holds-by-lightning = Holds by lightning
+report-column-holds-in-cash = Holds in cash
+report-column-is-owed = Is owed
+report-column-active = Active
+report-column-overdue = Overdue
+report-column-locked = Locked
+report-column-suspended = Suspended
+report-column-applied = Applied
+report-row-plan = plan
+report-row-group = group
+report-row-family = (family)
+
+## The standard wording of emails. One without a text of its own says what the node puts together.
+
+email-kind-invoice =
+    Your dues for { $period } are { $amount }, due on { $pay_by }.
+
+    { $how_to_pay }
+    .subject = your dues for { $period }
+email-kind-reminder =
+    { $open } for { $period } are still open, due on { $pay_by }.
+
+    { $how_to_pay }
+    .subject = a reminder of your dues
+email-kind-warning =
+    { $open } for { $period } were due on { $pay_by }, and have not come. { $lock }
+
+    { $how_to_pay }
+    .subject = your dues are overdue
+email-kind-locked =
+    { $open } for { $period } are unpaid, so your membership is locked until you pay.
+
+    { $how_to_pay }
+    .subject = your membership is locked
+email-kind-receipt =
+    Invoice { $invoice } of { $amount } for { $period } is paid.
+    .subject = thank you
+email-kind-reopened =
+    A payment has gone back, so { $open } for { $period } are due on { $pay_by }.
+
+    { $how_to_pay }
+    .subject = a payment has gone back
+email-kind-news =
+    .subject = news
+email-kind-low-balance =
+    .subject = your balance is low
+email-kind-report =
+    .subject = the month's reports
+email-kind-payout =
+    .subject = a payout awaits you
+email-kind-alarm =
+    .subject = a machine needs you
+email-kind-uncertain =
+    .subject = did it come out?
+email-kind-contract =
+    .subject = about a contract
+email-kind-promise =
+    .subject = something is due
+email-kind-webhook =
+    .subject = a webhook is paused
+email-kind-addon =
+    .subject = about an add-on
+email-kind-loan =
+    .subject = a loan has run out
+email-kind-application =
+    Somebody has applied for membership. You can accept or decline the application on the page below.
+    .subject = a new application
+email-kind-accepted =
+    Your application has been accepted. Welcome! Your first invoice comes in an email of its own.
+    .subject = welcome
+email-kind-declined =
+    We are sorry, but your application has been declined.
+    .subject = about your application
+email-kind-notice =
+    .subject = the end of your membership
+email-kind-signed-in =
+    On { $what }, the club's staff let a new device into your account.
+
+    If you did not ask for that, sign in on the page below, remove the device, and tell the board.
+    .subject = staff have signed you in
+email-kind-recovery =
+    Somebody says that they are you and have lost their devices. They are asking for full rights to your account, in place of all the devices and passkeys that you have. { $what }
+
+    If that is you, there is nothing to do. If not, sign in on the page below and press “I object”.
+    .subject = is this you?
+email-kind-approval =
+    A member says that they have lost their devices, and asks for full rights on a new one. Before you approve, ask them in person or by phone for the code that it shows.
+    .subject = a member asks for full rights
+
+## Emails about passwords
+
+account-email =
+    Hello { $id },
+
+    { $text }
+    { "" }
+account-email-code =
+    you have asked for a code:
+
+    { $code }
+
+    It counts once, for ten minutes. Tell it to nobody.
+    If that was not you, set up a new password from your page.
+    That signs everybody out.
+    .subject = Your code
+account-email-reset =
+    here you can choose a new password:
+
+    { $link }
+
+    The link counts once, for 30 minutes.
+    If you have not asked for it, nothing needs to be done.
+    .subject = A new password
+account-email-changed =
+    your password was changed.
+    If that was not you, set up a new password from your page.
+    That signs everybody out.
+    .subject = Your password was changed
+account-email-wrong-codes =
+    several codes in a row were wrong, so none counts for a while.
+    If that was not you, set up a new password from your page.
+    That signs everybody out.
+    .subject = Too many wrong codes
+account-email-copied =
+    one of your sessions was used from two places, so it was ended.
+    Somebody may have copied it. Sign in again, and look at your purchases.
+    .subject = You were signed out
+
+## What the pages' scripts say
+
+script-no-answer = The page does not answer. Try again in a little while.
+script-needs-https = This page needs an address that begins with https.
+script-no-passkey = No passkey was used. Try again, or choose another way.
+script-forget = Forget it
+script-not-taken = Not taken:
+script-no-network = No network
+script-not-sent = Not on the list yet
+script-offline = This is how it was. What you do here is sent when it is back.
+
+## Actions for joining and signing in
+
+action-club-page = Save the public page
+    .done = Saved the public page.
+action-everyday-set = Limit email links
+    .done = Saved the limit.
+action-key-issue = Sign a member in
+    .done = Made the link.
+action-passkey-add = Add a passkey
+    .done = Added the passkey.
+action-recovery-request = Ask for full rights
+    .done = Asked the operators for full rights.
+
+## Tabs
+
+tabs-buy = Buy
+
+## Application
+
+application-this-club-takes-no = This club takes no applications at the moment.
+application-this-club-takes-no-applications = This club takes no applications online. Please ask its board.
+application-this-club-takes-applications = This club takes applications at another address:
+application-become-member = Become a member
+application-full-name = Full name
+application-clubs-staff-can-read = The club's staff can read these details, and its members see your first name. Dues begin when the board accepts you.
+application-i-have-account-already = I have an account already
+application-fill-in-your-name = Fill in your name and your email address.
+application-choose-one-of-plans = Choose one of the plans.
+application-somebody-has-applied-to = Somebody has applied to { $club } with this email address. If that was you, confirm it with this link. It works once, for two days.
+application-open-it-on-phone = Open it on the phone or computer that you want to use. If you did not apply, there is nothing to do: nothing has been stored.
+application-check-your-email = Check your email
+application-we-have-sent-link = We have sent a link to { $to }. Open it to send your application to the board.
+application-confirm-your-application = { $club }: confirm your application
+application-this-link-has-expired = This link has expired, or is not complete. Please apply again.
+application-your-application-is-in = Your application is in
+application-board-will-answer-by = The board will answer by email.
+application-go-to-my-page = Go to my page
+application-confirm-your-application-2 = Confirm your application
+application-club = Club
+application-this-browser-stays-signed = This browser stays signed in as { $name }. The applicant can sign in by email on another one.
+application-this-also-signs-you = This also signs you in here, so use your own device and no private window.
+application-send-my-application = Send my application
+
+## Public page
+
+public-page-there-is-no-such = There is no such club.
+public-page-clubs = Clubs
+public-page-clubs-language = The club's language
+public-page-for-emails-to-members = For emails to members who have not chosen their own.
+public-page-site-is-private-so = The site is private, so nobody sees this page.
+public-page-this-node-sends-no = This node sends no email, so nobody can apply here yet.
+public-page-logo = Logo
+public-page-view = View
+public-page-public-page = Public page
+
+## Assets
+
+assets-there-is-no-such = There is no such picture.
+
+## Current user
+
+current-user-this-node-cannot-read = This node cannot read your club's names, messages and tasks. For those, go here:
+
+## Custodians
+
+custodians-or = or
+custodians-node-whose-address-your = the node { $node }, whose address your club can tell you
+
+## Email limits
+
+email-limits-too-many-emails-have = Too many emails have been asked for. Look in your spam folder, or try again in an hour.
+
+## Language
+
+language-language = Language
+
+## Query
+
+query-does-not-fit-here = “{ $text }” does not fit here: write a number with { $decimals } decimals at most.
+
+## Recovery
+
+recovery-is-this-you = Is this you?
+recovery-on-full-rights-to = On { $time }, full rights to your account were requested for a device that shows the code { $code }. It would replace all your devices and passkeys.
+recovery-operators-have-approved-unless = The operators have approved. Unless you object, it takes effect on { $time }. Until then, nothing can be paid from your account.
+recovery-if-that-was-you = If that was you, there is nothing to do. If not, object, and then check your devices under Account.
+recovery-i-object = I object
+
+## By email
+
+by-email-email-me-link = Email me a link
+by-email-if-is-members-address = If { $address } is a member's address, a link is on its way. It works once, for 30 minutes.
+by-email-if-nothing-comes-look = If nothing comes, look in your spam folder, or ask your club which address it has for you.
+by-email-use-this-link-to = Use this link to sign in. It works once, for 30 minutes.
+by-email-if-you-did-not = If you did not ask for it, there is nothing to do.
+by-email-your-link-to-sign = { $site }: your link to sign in
+by-email-this-link-has-been = This link has been used, or has expired.
+by-email-this-browser-is-signed = This browser is signed in as { $name }. To sign in as somebody else, first sign out under Account.
+by-email-sign-in-as-on = Sign in as { $name } on this device?
+
+## By staff
+
+by-staff-do-this-only-in = Do this only in person. Whoever scans the code can buy, pay dues and open doors as { $name }, within a daily limit. { $name } is told by email.
+by-staff-sign-them-in = Sign them in
+by-staff-sign-in-on-new = Sign { $name } in on a new device
+by-staff-show-code = Show the code
+by-staff-this-code-has-been = This code has been used, or has expired. Staff can make a new one.
+by-staff-let-scan-this-code = Let { $name } scan this code. It works once, for an hour.
+by-staff-link-as-qr-code = The link as a QR code
+
+## Full rights
+
+full-rights-you-are-signed-in = You are signed in for everyday use: you can buy, top up, pay dues and open doors. Taking money out, adding passkeys and the admin pages need full rights.
+full-rights-with-your-passkey-at = With your passkey, at once
+full-rights-ask-operators = Ask the operators
+full-rights-they-check-that-it = They check that it is you. A day after they approve, this browser gets full rights, and all your other devices and passkeys stop working. You get an email at each step.
+full-rights-this-needs-browser-with = This needs a browser with scripts.
+full-rights-ask-for-full-rights = Ask for full rights
+full-rights-there-is-request-from = There is a request from another device. You can object to it on your page.
+full-rights-approved = Approved
+full-rights-this-browser-gets-full = This browser gets full rights on { $time }. Until then, nothing can be paid from your account.
+full-rights-waiting-for-operators = Waiting for the operators
+full-rights-tell-operator-this-code = Tell an operator this code, in person or by phone:
+
+## Options
+
+options-use-password = Use a password
+options-i-have-lost-my = I have lost my phone
+options-not-member-yet = Not a member yet?
+options-use-passkey = Use a passkey
+options-lost-your-phone = Lost your phone?
+options-if-you-have-passkey = If you have a passkey
+options-it-gives-this-device = It gives this device full rights at once. Then remove the lost phone under Account.
+options-if-club-has-your = If the club has your email address
+options-link-lets-you-buy = A link lets you buy, pay dues and open doors right away. You can then ask for full rights, which also signs the lost phone out.
+options-if-you-have-neither = If you have neither
+options-ask-your-clubs-staff = Ask your club's staff. They can sign you in on the spot, with a code that you scan.
+
+## Reset
+
+reset-forgotten-password = A forgotten password
+reset-if-this-account-has = If this account has a password and an email address here, a link is on its way. It works once, for 30 minutes.
+reset-code-of-your-app = The code of your app, or a recovery code
+reset-change-it = Change it
+reset-new-password = A new password
+reset-whoever-was-signed-in = Whoever was signed in with the old one is signed out.
+reset-your-password-is-changed = Your password is changed
+
+## Sessions
+
+sessions-you-have-recovery-codes =
+    { $count ->
+        [one] You have one recovery code left.
+       *[other] You have { $count } recovery codes left.
+    }
+sessions-set-up-new-password = Set up a new password
+sessions-you-have-none-setting = You have none. Setting one up needs full rights.
+sessions-with-password-and-one = With a password and a one-time code, you can sign in at this address on any browser.
+sessions-set-up-password = Set up a password
+sessions-nobody-is-signed-in = Nobody is signed in with it.
+sessions-signed-in-on = Signed in on { $time }
+sessions-end-this-session = End this session
+sessions-recent-activity = Recent activity
+
+## Set up
+
+set-up-authenticator-app = an authenticator app
+set-up-email = an email
+set-up-with-password-any-browser = With a password, any browser can sign in at this address, also without scripts. This node then signs for you, within a daily limit.
+set-up-member-id = Member id
+set-up-email-address-for-codes = Email address, for codes, warnings and a forgotten password
+set-up-at-each-sign-in = At each sign-in, a code comes from
+set-up-allow-password = Allow the password
+set-up-connect-your-app = Connect your app
+set-up-allow-it-on-device = Allow it on a device that has full rights: type this code there, under Account.
+set-up-i-have-done-that = I have done that
+set-up-that-is-this-browser = That is this browser
+set-up-with-it-works-on = With { $option } it works on the admin pages too. Whoever runs this node could then approve in your name, so do that only at your own node.
+set-up-scan-this-with-authenticator = Scan this with an authenticator app, or type the key below.
+set-up-open-app = Open the app
+set-up-key-as-qr-code = The key as a QR code for an authenticator app
+set-up-finish = Finish
+set-up-write-these-recovery-codes = Write these recovery codes down: they are shown only now. Each can take the place of a code, once.
+set-up-i-have-them = I have them
+set-up-your-password-is-ready = Your password is ready
+
+## Src
+
+src-there-is-no-page = There is no page at { $path }.
+
+## Receipt
+
+receipt-issued-by = Issued by
+receipt-receipt-number = Receipt number
+receipt-you-have-no-such = You have no such receipt.
+receipt-change-of-balance = Change of the balance
+receipt-balance-afterwards = Balance afterwards
+receipt-amount-paid = Amount paid
+receipt-dues-for = Dues for { $period }
+
+## My pages
+
+my-pages-home = Home
+my-pages-hello = Hello
+my-pages-hello-2 = Hello, { $name }
+my-pages-your-membership-is-suspended = Your membership is suspended. Your balance stays yours. Ask an operator.
+my-pages-you-have-left-your = You have left. Your balance stays yours. Ask an operator.
+
+## Compose
+
+compose-notice-was-taken-back = The notice was taken back, so your membership goes on.
+compose-we-confirm-that-your = We confirm that your membership ends on { $day }. Invoices for the time after that are cancelled.
+compose-request-is-no-longer = The request is no longer open.
+compose-operators-have-not-approved = The operators have not approved it yet.
+compose-operators-have-approved-it = The operators have approved it. It takes effect on { $time }.
+compose-your-balance-is-you = Your balance is { $balance }. You can top it up in cash.
+compose-your-balance-is-you-can = Your balance is { $balance }. You can top it up in cash, or by bank transfer:
+compose-reference = Reference: { $reference }
+compose-reports-of-are-attached = The reports of { $month } are attached, as of height { $height }.
+compose-income-in-sats-where = Income, in sats where no currency is named
+
+## Templates
+
+templates-with-earlier-invoices-and = With earlier invoices and payments, { $sum } are open.
+templates-they-are-collected-on = They are collected on that day, unless you pay before.
+templates-in-bitcoin = In bitcoin, { $sats }:
+templates-at-bank = At the bank, { $sum }:
+templates-your-page-has-quickest = Your page has the quickest ways to pay.
+templates-without-them-your-membership = Without them, your membership is locked on { $day }.
+templates-to-get-only-essential = To get only essential mail:

@@ -9,7 +9,7 @@ use csv::{Terminator, WriterBuilder};
 use dctrl_proto::calendar::Day;
 use jiff::Timestamp;
 
-use crate::format::money;
+use crate::{format::money, text::Language};
 
 const IN_MEMORY: &str = "writing to memory cannot fail";
 
@@ -102,7 +102,8 @@ impl Dialect {
             Field::Text(text) => vec![text],
             Field::Number(number) => vec![number.to_string()],
             Field::Decimal(units, decimals) => {
-                let (sign, whole, part) = money::parts(units, decimals);
+                // The separator decides on the decimal mark, whatever the reader's language is.
+                let (sign, whole, part) = Language::ENGLISH.apply(|| money::parts(units, decimals));
                 let has_comma = self.spreadsheet && self.separator == b';';
                 vec![format!(
                     "{sign}{whole}{}",

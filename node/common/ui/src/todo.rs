@@ -16,7 +16,7 @@ use dctrl_proto::{
     },
 };
 
-use crate::features::names::Names;
+use crate::{features::names::Names, text::recorded};
 
 pub use federation::payout;
 pub use machines::{uncertain, unserved};
@@ -179,6 +179,6 @@ pub async fn list<S: Source>(
         .alerts
         .iter()
         .filter(|alert| !is_about_a_machine(alert));
-    all.extend(alerts.map(|alert| Todo::new(alert.clone(), "")));
+    all.extend(alerts.map(|alert| Todo::new(recorded(alert), "")));
     Ok(all)
 }

@@ -20,19 +20,6 @@ const PART_AMOUNTS: [&str; 4] = [
 /// The bank transaction codes for unpaid, reversed and returned payments.
 const RETURN_CODES: &str = "UPDD PRDD RCDD RRTN RPCR UPCQ";
 
-/// Why one entry cannot be read.
-#[derive(Debug, thiserror::Error)]
-enum Fault {
-    #[error("the entry has no valid day of booking")]
-    Day,
-    #[error("the entry says neither debit nor credit")]
-    Direction,
-    #[error("{0} {1}")]
-    Amount(String, NumberError),
-    #[error("the {0} transfers of this batch do not add up to its amount, {1}")]
-    Batch(usize, String),
-}
-
 pub(super) fn read(text: &str, decimals: u32) -> Result<Statement, SheetError> {
     let body = text.trim_start();
     let document = xml::parse(body)?;
@@ -44,7 +31,7 @@ pub(super) fn read(text: &str, decimals: u32) -> Result<Statement, SheetError> {
         .filter(|node| is_among(node.tag_name().name(), "Stmt Rpt Ntfctn"))
         .collect();
     if accounts.is_empty() {
-        return Err(xml::NOT_CAMT);
+        return Err(xml::not_camt());
     }
     let mut statement = Statement::default();
     let mut faults = Vec::new();
@@ -69,7 +56,9 @@ pub(super) fn read(text: &str, decimals: u32) -> Result<Statement, SheetError> {
     for (offset, fault) in faults {
         line += text[counted..offset].matches('\n').count();
         counted = offset;
-        statement.faults.push(format!("line {line}: {fault}"));
+        statement
+            .faults
+            .push(t!("camt-line", line = line, fault = fault));
     }
     Ok(statement)
 }
@@ -85,16 +74,15 @@ fn until(account: Element) -> Option<Date> {
         .or_else(|| day(account, &["FrToDt/ToDtTm"]))
 }
 
-fn transfers(entry: Element, own_iban: &str, decimals: u32) -> Result<Vec<Transfer>, Fault> {
+fn transfers(entry: Element, own_iban: &str, decimals: u32) -> Result<Vec<Transfer>, String> {
     let booked_on = day(
         entry,
         &["BookgDt/Dt", "BookgDt/DtTm", "ValDt/Dt", "ValDt/DtTm"],
     )
-    .ok_or(Fault::Day)?;
-    let sign = direction(entry).ok_or(Fault::Direction)?;
+    .ok_or_else(|| t!("camt-entry-has-no-valid"))?;
+    let sign = direction(entry).ok_or_else(|| t!("camt-entry-says-neither-debit"))?;
     let written = first(entry, &["Amt"]);
-    let total =
-        sign * units(written, decimals).map_err(|error| Fault::Amount(shown(written), error))?;
+    let total = sign * units(written, decimals).map_err(|error| error.explain(written))?;
     let currency = all(entry, "Amt")
         .first()
         .and_then(|amount| amount.attribute("Ccy"));
@@ -134,7 +122,13 @@ fn transfers(entry: Element, own_iban: &str, decimals: u32) -> Result<Vec<Transf
         .into_iter()
         .filter_map(amounts_at)
         .find(|amounts| amounts.iter().copied().try_fold(0, i64::checked_add) == Some(total))
-        .ok_or_else(|| Fault::Batch(parts.len(), shown(written)))?;
+        .ok_or_else(|| {
+            t!(
+                "camt-transfers-of-this-batch",
+                transfers = parts.len(),
+                amount = shown(written)
+            )
+        })?;
     Ok(parts
         .iter()
         .zip(amounts)

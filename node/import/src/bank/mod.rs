@@ -11,8 +11,6 @@ use jiff::civil::Date;
 use crate::words::{distinct, joined, one_line};
 use crate::{Options, SheetError};
 
-const DOWNLOAD: &str = "download the statement as CAMT.053 or CSV";
-
 /// The transfers in a file.
 #[derive(Clone, Default, Debug, PartialEq)]
 pub struct Statement {
@@ -51,10 +49,10 @@ pub struct Transfer {
 pub fn read(bytes: &[u8], decimals: u32, options: &Options) -> Result<Statement, SheetError> {
     let text = crate::text(bytes)?;
     if let Some(kind) = other_format(&text) {
-        return Err(SheetError::Format {
-            kind,
-            remedy: DOWNLOAD,
-        });
+        return Err(SheetError::Format(t!(
+            "bank-file-is-download-statement",
+            kind = kind
+        )));
     }
     let mut statement = if text.trim_start().starts_with('<') {
         camt::read(&text, decimals)?

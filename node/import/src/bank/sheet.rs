@@ -1,7 +1,7 @@
 //! Read a bank's CSV by the meaning of its headers; there is no list of banks.
 
 use super::{Statement, Transfer, fields::*, money, remittance};
-use crate::numbers::{self, NumberError};
+use crate::numbers;
 use crate::words::{code, folded, has_digit, is_among, key, mentions, one_line, shown};
 use crate::{Options, SheetError, columns::Field, dates::Calendar, records::Record, table::Table};
 
@@ -13,21 +13,6 @@ const RETURNS: &str = "ruecklastschrift rueckbelastung rueckbuchung lastschriftr
     retouren storno stornierung stornering returned reversal chargeback unpaid rejet impaye";
 /// People write the text too, so past its first word only these count, for money going out.
 const RETURNS_IN_TEXT: &str = "ruecklastschrift rueckbelastung lastschriftrueckgabe";
-
-/// Why one row cannot be read.
-#[derive(Debug, thiserror::Error)]
-enum Fault {
-    #[error(transparent)]
-    Day(#[from] SheetError),
-    #[error("{0} {1}")]
-    Amount(String, NumberError),
-    #[error("the row has no amount")]
-    NoAmount,
-    #[error("the row has both a debit and a credit")]
-    BothSides,
-    #[error("{0} says neither debit nor credit")]
-    Direction(String),
-}
 
 /// A table, and what all its rows together say about how to read each.
 struct Sheet<'a> {
@@ -70,8 +55,11 @@ pub(super) fn read(
             .overflow(row)
             .filter(|_| sheet.unheaded_direction(row).is_none());
         match (overflow, sheet.transfer(row)) {
-            (Some(fault), _) => statement.faults.push(format!("line {}: {fault}", row.line)),
-            (None, Err(fault)) => statement.faults.push(format!("line {}: {fault}", row.line)),
+            (Some(fault), _) | (None, Err(fault)) => {
+                statement
+                    .faults
+                    .push(t!("camt-line", fault = fault, line = row.line))
+            }
             (None, Ok(transfer)) => statement.transfers.push(transfer),
         }
     }
@@ -90,9 +78,12 @@ impl Sheet<'_> {
         !(is_unbooked || is_balance || is_remark)
     }
 
-    fn transfer(&self, row: &Record) -> Result<Transfer, Fault> {
+    fn transfer(&self, row: &Record) -> Result<Transfer, String> {
         let table = self.table;
-        let booked_on = self.calendar.day(table.cell(row, BOOKED_ON))?;
+        let booked_on = self
+            .calendar
+            .day(table.cell(row, BOOKED_ON))
+            .map_err(|error| error.to_string())?;
         let (mut amount, amount_currency) = self.amount(row)?;
         let mut currency = table.cell(row, CURRENCY);
         if amount > 0
@@ -149,7 +140,7 @@ impl Sheet<'_> {
         })
     }
 
-    fn amount(&self, row: &Record) -> Result<(i64, String), Fault> {
+    fn amount(&self, row: &Record) -> Result<(i64, String), String> {
         if let Some((units, currency)) = self.money(row, AMOUNT)? {
             let units = self
                 .direction(row)?
@@ -161,12 +152,12 @@ impl Sheet<'_> {
             (Some((units, currency)), None | Some((0, _))) => {
                 Ok((units * self.debit_sign, currency))
             }
-            (Some(_), Some(_)) => Err(Fault::BothSides),
-            (None, None) => Err(Fault::NoAmount),
+            (Some(_), Some(_)) => Err(t!("sheet-row-has-both-debit")),
+            (None, None) => Err(t!("sheet-row-has-no-amount")),
         }
     }
 
-    fn direction(&self, row: &Record) -> Result<Option<i64>, Fault> {
+    fn direction(&self, row: &Record) -> Result<Option<i64>, String> {
         let said = self.table.cell(row, DIRECTION);
         if self.has_signs && said.is_empty() {
             Ok(None)
@@ -177,7 +168,7 @@ impl Sheet<'_> {
         } else {
             money::direction(said)
                 .map(Some)
-                .ok_or_else(|| Fault::Direction(shown(said)))
+                .ok_or_else(|| t!("sheet-says-neither-debit-nor", cell = shown(said)))
         }
     }
 
@@ -186,11 +177,9 @@ impl Sheet<'_> {
         self.table.one_beyond(row).and_then(money::direction)
     }
 
-    fn money(&self, row: &Record, field: Field) -> Result<Option<(i64, String)>, Fault> {
-        let read = |cell| {
-            money::read(cell, self.decimals, self.mark)
-                .map_err(|error| Fault::Amount(shown(cell), error))
-        };
+    fn money(&self, row: &Record, field: Field) -> Result<Option<(i64, String)>, String> {
+        let read =
+            |cell| money::read(cell, self.decimals, self.mark).map_err(|error| error.explain(cell));
         self.table.cells(row, field).next().map(read).transpose()
     }
 }

@@ -11,10 +11,9 @@ const ATTRIBUTES_MAX: usize = 256;
 /// It does the same with the prefixes of namespaces.
 const PREFIXES_MAX: usize = 32;
 
-pub(super) const NOT_CAMT: SheetError = SheetError::Format {
-    kind: "XML, but no CAMT statement",
-    remedy: super::DOWNLOAD,
-};
+pub(super) fn not_camt() -> SheetError {
+    SheetError::Format(t!("xml-file-is-xml-but"))
+}
 
 pub(super) type Element<'a> = Node<'a, 'a>;
 
@@ -29,7 +28,7 @@ pub(super) fn parse(text: &str) -> Result<Document<'_>, SheetError> {
         .split('<')
         .any(|tag| tag.matches('=').count() > ATTRIBUTES_MAX);
     if is_crowded || prefixes.len() > PREFIXES_MAX || !text.contains("BkToCstmr") {
-        return Err(NOT_CAMT);
+        return Err(not_camt());
     }
     Ok(Document::parse(text)?)
 }

@@ -9,7 +9,8 @@ use dctrl_ui::format::money;
 
 use super::{Effect, Outcome};
 use crate::members::Row;
-use crate::{bank, numbers};
+use crate::numbers::{self, NumberError};
+use crate::{bank, words};
 
 /// The balances of a list.
 #[derive(Debug, Default)]
@@ -34,17 +35,22 @@ impl Balances {
         for row in rows.iter_mut().filter(|row| !is_zero(&row.balance)) {
             let fault = match bank::money::read(&row.balance, decimals(&terms.currency), mark) {
                 Ok((_, named)) if !named.is_empty() && named != terms.currency => {
-                    format!("is not in {}", terms.currency)
+                    t!(
+                        "balances-is-not-in",
+                        cell = words::shown(&row.balance),
+                        currency = terms.currency
+                    )
                 }
-                Ok((amount, _)) if amount.unsigned_abs() > AMOUNT_MAX => "is too large".to_owned(),
+                Ok((amount, _)) if amount.unsigned_abs() > AMOUNT_MAX => {
+                    NumberError::TooLarge.explain(&row.balance)
+                }
                 Ok((amount, _)) => {
                     by_line.extend((amount != 0).then_some((row.line, amount)));
                     continue;
                 }
-                Err(error) => error.to_string(),
+                Err(error) => error.explain(&row.balance),
             };
-            row.faults
-                .push(format!("The balance {:?} {fault}.", row.balance));
+            row.faults.push(t!("balances-balance", fault = fault));
         }
         let opened = accounts
             .iter()
@@ -66,14 +72,14 @@ impl Balances {
             .filter(|_| outcome.effect != Effect::Cannot)?;
         let shown = money::amount(&self.terms.currency, amount);
         if outcome.member_id.is_empty() {
-            outcome.description += &format!("; the balance of {shown} is not imported");
+            outcome.add_remark(&t!("balances-balance-of-is-not", amount = shown));
             return None;
         }
         if !self.opened.insert(outcome.member_id.clone()) {
-            outcome.description += "; has an opening balance already";
+            outcome.add_remark(&t!("balances-has-opening-balance-already"));
             return None;
         }
-        outcome.description += &format!("; opening balance {shown}");
+        outcome.add_remark(&t!("balances-opening-balance", amount = shown));
         if outcome.effect == Effect::Nothing {
             outcome.effect = Effect::Change;
         }

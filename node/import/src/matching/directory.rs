@@ -105,9 +105,11 @@ impl Directory {
             return if fits {
                 Ok(self.by_id.get(id))
             } else {
-                Err(format!(
-                    "The number {} is that of {} ({id}).",
-                    row.number, it.name
+                Err(t!(
+                    "directory-number-is-that-of",
+                    id = id,
+                    number = row.number,
+                    name = it.name
                 ))
             };
         }
@@ -125,9 +127,7 @@ impl Directory {
             }
         }
         doubt.map_or(Ok(None), |id| {
-            Err(format!(
-                "{id} has this name and another address: say in a column member_id who is meant."
-            ))
+            Err(t!("directory-has-this-name-and", id = id))
         })
     }
 }

@@ -70,7 +70,7 @@ impl Fobs {
                     {
                         return Err(LooksHexadecimal { line: row.line });
                     }
-                    Err(why) => row.faults.push(why.to_owned()),
+                    Err(why) => row.faults.push(why),
                 }
             }
         }
@@ -96,14 +96,14 @@ impl Fobs {
             if let Some(owner) = self.owners.get(&fob_id) {
                 if *owner != outcome.member_id {
                     outcome.effect = Effect::Cannot;
-                    outcome.description += &format!("; but the fob was given to {owner}");
+                    outcome.add_remark(&t!("fobs-but-fob-was-given", owner = owner));
                 }
                 continue;
             }
             if outcome.effect == Effect::Nothing {
                 outcome.effect = Effect::Change;
             }
-            outcome.description += "; a new fob";
+            outcome.add_remark(&t!("fobs-new-fob"));
             self.owners
                 .insert(fob_id.clone(), outcome.member_id.clone());
             return Some(FobAdd {

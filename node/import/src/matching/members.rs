@@ -5,9 +5,9 @@
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::{
     Club, MemberId, Membership, MembershipSet, MembershipTerms, MembershipView, PersonalDetails,
-    Standing,
+    Refusal, Standing,
 };
-use dctrl_ui::features::dues;
+use dctrl_ui::{features::dues, format::date, text};
 
 use super::{
     Effect, Outcome,
@@ -84,21 +84,29 @@ fn conflicts(
 ) -> Vec<String> {
     let mut faults = Vec::new();
     if !has_id && !joined_on.is_empty() && directory.erased.contains(joined_on) {
-        faults.push("Somebody who joined on that day was erased: remove the row, or give it a new member_id.".to_owned());
+        faults.push(t!("members-somebody-who-joined-on"));
     }
     if !has_id && name.is_empty() {
-        faults.push("There is no name.".to_owned());
+        faults.push(t!("members-there-is-no-name"));
     }
     if !was.joined_on.is_empty() && !joined_on.is_empty() && was.joined_on != joined_on {
-        faults.push(format!(
-            "They have joined on {}, and that stays.",
-            was.joined_on
+        faults.push(t!(
+            "members-they-joined-on-and",
+            day = date::day(&was.joined_on)
         ));
     }
     if was.member_id.is_empty() && directory.count() >= Club::LISTED_MAX as usize {
-        faults.push(format!("A club lists {} people at most.", Club::LISTED_MAX));
+        faults.push(t!("members-club-lists-people-at", most = Club::LISTED_MAX));
     }
     faults
+}
+
+/// Why the ledger would refuse a membership, with the field that is at fault.
+fn with_field(refusal: &Refusal) -> String {
+    let mut fields = dctrl_proto::field::of("MembershipSet").iter();
+    let field = fields.find(|field| field.path == refusal.field);
+    let label = field.map_or_else(|| refusal.field.clone(), text::label);
+    format!("{label}: {}", text::refusal(refusal))
 }
 
 impl Importer<'_> {
@@ -170,19 +178,26 @@ impl Importer<'_> {
             .into_iter()
             .zip(before.details.fields())
             .filter(|(now, before)| now != before);
-        let changed: Vec<&str> = differ
-            .map(|((name, _), _)| name)
-            .chain((set.terms != before.membership.terms).then_some("terms"))
+        let changed: Vec<String> = differ
+            .map(|((name, _), _)| text::name_of("column", name))
+            .chain((set.terms != before.membership.terms).then(|| t!("partner-terms")))
             .collect();
         let changed = changed.join(", ");
         match before.line {
             Some(line) if changed.is_empty() => {
-                return Err((Effect::Nothing, format!("a duplicate of line {line}")));
+                return Err((
+                    Effect::Nothing,
+                    t!("members-duplicate-of-line", line = line),
+                ));
             }
             Some(line) => {
                 return Err((
                     Effect::Cannot,
-                    format!("Line {line} is the same person, with another {changed}."),
+                    t!(
+                        "members-line-is-same-person",
+                        line = line,
+                        changed = changed
+                    ),
                 ));
             }
             None => {}
@@ -193,32 +208,40 @@ impl Importer<'_> {
             standing: Standing::Active.into(),
             ..before.membership
         };
-        let (effect, mut description) = match is_new {
+        let (effect, description) = match is_new {
             true => (
                 Effect::Add,
-                format!(
-                    "{}, from {}",
-                    dues::terms(self.club, &membership),
-                    set.billed_from
-                ),
+                self.describe_new(row, &membership, &set.billed_from),
             ),
             false => (Effect::Change, changed.clone()),
         };
-        description.extend(
-            row.left_on
-                .filter(|_| is_new)
-                .map(|day| format!("; give notice before {day}")),
-        );
         directory.add(Entry {
             membership,
             details: now.clone(),
             line: Some(row.line),
         });
         if changed.is_empty() {
-            return Err((Effect::Nothing, "up to date".to_owned()));
+            return Err((Effect::Nothing, t!("members-up-to-date")));
         }
         let details = (now != before.details).then_some(now);
         Ok((effect, description, PlannedAction { set, details }))
+    }
+
+    /// A new member's terms, and when they start and end.
+    fn describe_new(&self, row: &Row, membership: &Membership, billed_from: &str) -> String {
+        let start = t!(
+            "members-from",
+            terms = dues::terms(self.club, membership),
+            day = date::day(billed_from)
+        );
+        let Some(last) = row.left_on else {
+            return start;
+        };
+        let end = t!(
+            "members-give-notice-before",
+            day = date::day(&last.to_string())
+        );
+        format!("{start}; {end}")
     }
 
     /// Skips former members. An import neither ends a membership nor revives one.
@@ -229,19 +252,15 @@ impl Importer<'_> {
                 .map_or(row.has_left, |day| Day(day) < self.today),
         );
         if has_left && it.standing().runs() && before.line.is_none() && it.last_on.is_empty() {
-            Err((
-                Effect::Unclear,
-                "has left according to the list, but is still a member: give notice for them"
-                    .to_owned(),
-            ))
+            Err((Effect::Unclear, t!("members-has-left-according-to")))
         } else if has_left {
-            Err((Effect::Nothing, "has left".to_owned()))
+            Err((Effect::Nothing, t!("members-has-left")))
         } else if !it.member_id.is_empty() && !it.standing().runs() {
             Err((
                 Effect::Nothing,
-                format!(
-                    "{}; an import does not take them in again",
-                    it.standing().word()
+                t!(
+                    "members-import-does-not-take",
+                    status = text::name_of("status", &it.standing().word())
                 ),
             ))
         } else {
@@ -261,7 +280,7 @@ impl Importer<'_> {
             &before.membership,
             row.faults.clone(),
         );
-        faults.extend(now.check().err().map(|refusal| refusal.message));
+        faults.extend(now.check().err().map(|refusal| text::refusal(&refusal)));
         let terms = self
             .terms(row, directory, was)
             .map_err(|why| faults.push(why))
@@ -298,7 +317,7 @@ impl Importer<'_> {
             faults.extend(
                 dctrl_ledger::query::check_membership(&set)
                     .err()
-                    .map(|it| format!("{}: {}", it.field, it.message)),
+                    .map(|refusal| with_field(&refusal)),
             );
         }
         if faults.is_empty() {
@@ -325,9 +344,9 @@ impl Importer<'_> {
                 .map(|member| &member.membership)
                 .filter(|member| member.standing().runs() && member.payer_id().is_empty());
             let payer = payer.ok_or_else(|| {
-                format!(
-                    "{:?} is not one member with a plan, who could pay.",
-                    row.payer
+                t!(
+                    "members-is-not-one-member",
+                    payer = format!("{:?}", row.payer)
                 )
             })?;
             (terms.plan_id, terms.payer_id) = (String::new(), payer.member_id.clone());
@@ -340,13 +359,14 @@ impl Importer<'_> {
                 .filter(|cell| !cell.is_empty())
                 .or(self.plan.as_ref())
                 .or(only);
-            let named = named.ok_or("It names no plan: choose one for such rows (--plan).")?;
+            let named = named.ok_or_else(|| t!("members-it-names-no-plan", option = "--plan"))?;
             let plan = self.club.plan(named).or_else(|| {
                 plans
                     .iter()
                     .find(|plan| [folded(&plan.id), folded(&plan.name)].contains(&folded(named)))
             });
-            let plan = plan.ok_or_else(|| format!("The club has no plan called {named:?}."))?;
+            let plan =
+                plan.ok_or_else(|| t!("members-club-has-no-plan", name = format!("{named:?}")))?;
             (terms.plan_id, terms.payer_id) = (plan.id.clone(), MemberId::NONE);
         }
         Ok(terms)

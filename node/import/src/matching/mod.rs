@@ -52,9 +52,16 @@ pub struct Outcome {
     /// The details or the reason, for people.
     #[serde(rename = "what")]
     pub description: String,
-    /// The same without the name, date and amount that the row itself has.
+    /// The same without the name, date, amount and text that the row itself has.
     #[serde(skip)]
     pub reason: String,
+}
+
+impl Outcome {
+    /// Adds one more item to the description.
+    fn add_remark(&mut self, remark: &str) {
+        self.description.extend(["; ", remark]);
+    }
 }
 
 /// Turns the names of groups into sorted ids: `Große Werkstatt` becomes `grosse-werkstatt`.

@@ -243,21 +243,25 @@ impl<'c> Matcher<'c> {
             by,
             ..
         } = matched;
+        let mut quoted = String::new();
         let (effect, why) = if !recorded_for.is_empty() {
             (
                 Effect::Nothing,
-                format!("recorded before, for {recorded_for}"),
+                t!("transfers-recorded-before-for", name = recorded_for),
             )
         } else if *by == MatchedBy::Manual && action.member_id.is_empty() {
-            (Effect::Nothing, "no dues".to_owned())
+            (Effect::Nothing, t!("bank-not-dues"))
         } else if !transfer.currency.is_empty() && transfer.currency != self.club.currency {
             (
                 Effect::Unclear,
-                format!("but in {}: record it by hand", transfer.currency),
+                t!("transfers-it-is-in-record", currency = transfer.currency),
             )
         } else {
             self.pay(matched).map_or_else(
-                |why| (Effect::Unclear, format!("{why} ({:.60})", transfer.text)),
+                |why| {
+                    quoted = format!(" ({:.60})", transfer.text);
+                    (Effect::Unclear, why)
+                },
                 |description| (Effect::Pay, description),
             )
         };
@@ -266,7 +270,7 @@ impl<'c> Matcher<'c> {
             if action.returned { "to" } else { "from" },
         );
         let description = format!(
-            "{} {amount} {way} {}: {why}",
+            "{} {amount} {way} {}: {why}{quoted}",
             transfer.booked_on,
             or_dash(&transfer.name)
         );
@@ -287,17 +291,17 @@ impl<'c> Matcher<'c> {
             deposit,
             by,
         }: &Match<'_>,
-    ) -> Result<String, &'static str> {
+    ) -> Result<String, String> {
         let open = self
             .open
             .get_mut(&action.member_id)
-            .ok_or("no single member has this reference, account or name")?;
+            .ok_or_else(|| t!("transfers-there-is-no-single"))?;
         if transfer.is_return && *by != MatchedBy::Manual {
-            return Err("it has gone back, perhaps with a fee");
+            return Err(t!("transfers-it-was-returned-perhaps"));
         } else if action.returned {
-            return Ok("undoes a payment".to_owned());
+            return Ok(t!("transfers-undoes-payment"));
         } else if deposit.is_some() {
-            return Ok("tops up the balance".to_owned());
+            return Ok(t!("transfers-tops-up-balance"));
         }
         let issued = open.iter().filter(|(_, due, _)| {
             Day(transfer.booked_on).until(*due) <= self.club.notice_days.into()
@@ -308,7 +312,7 @@ impl<'c> Matcher<'c> {
             [sum, *amount].contains(&action.amount)
         });
         if *by == MatchedBy::Sender && !fits {
-            return Err("no reference, and no invoice of that amount was open on that day");
+            return Err(t!("transfers-it-has-no-reference"));
         }
         let (mut left, mut paid) = (action.amount, Vec::new());
         for (id, _, amount) in open.iter_mut() {
@@ -316,13 +320,18 @@ impl<'c> Matcher<'c> {
             (left, *amount) = (left - part, *amount - part);
             paid.extend((part > 0).then(|| {
                 if *amount > 0 {
-                    format!("a part of {id}")
+                    t!("transfers-part-of", invoice = id)
                 } else {
                     id.clone()
                 }
             }));
         }
-        paid.extend((left > 0).then(|| format!("{} in advance", dues::amount(self.club, left))));
+        paid.extend((left > 0).then(|| {
+            t!(
+                "transfers-in-advance",
+                amount = dues::amount(self.club, left)
+            )
+        }));
         Ok(paid.join(", "))
     }
 }

@@ -22,7 +22,8 @@ pub(super) fn read(table: &Table, record: &Record, calendar: &Calendar, today: D
     let is_ticked = is_among(&key(cell(LEFT_ON)), YES);
     let mut faults = Vec::from_iter(table.overflow(record));
     let mut fault = |field, cause: String| {
-        faults.push(format!("column {}: {cause}", shown(table.header(field))))
+        let header = shown(table.header(field));
+        faults.push(t!("row-column", header = header, cause = cause));
     };
     let said =
         |field| Some(cell(field)).filter(|typed| !typed.is_empty() && !is_among(&key(typed), NO));
@@ -58,28 +59,24 @@ pub(super) fn read(table: &Table, record: &Record, calendar: &Calendar, today: D
         faults: Vec::new(),
     };
     if let Some(day) = row.born_on.take_if(|day| *day > today) {
-        fault(BORN_ON, format!("{day} lies in the future"));
+        let day = dctrl_ui::format::date::day(&day.to_string());
+        fault(BORN_ON, t!("row-lies-in-future", day = day));
     }
     if let (Some(typed), None) = (said(REDUCTION_PERCENT), row.reduction_percent) {
-        fault(
-            REDUCTION_PERCENT,
-            format!("{} is not a whole percentage from 0 to 100", shown(typed)),
-        );
+        let cause = t!("row-is-not-whole-percentage", cell = shown(typed));
+        fault(REDUCTION_PERCENT, cause);
     }
     // Two stray quotes make valid CSV of the rows between them.
     for field in [ID, NUMBER, NAME, FIRST_NAME, LAST_NAME, MAIL] {
         if cell(field).contains('\n') && cell(field).contains(char::from(table.separator)) {
-            fault(
-                field,
-                "the cell runs into the next row: look for a stray quote (\")".into(),
-            );
+            fault(field, t!("row-cell-runs-into-next"));
         }
     }
     if [&row.name, &row.id, &row.number, &row.mail]
         .iter()
         .all(|said| said.is_empty())
     {
-        faults.push("the row has no name".into());
+        faults.push(t!("row-row-has-no-name"));
     }
     Row { faults, ..row }
 }

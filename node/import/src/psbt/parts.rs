@@ -28,7 +28,7 @@ pub enum PartFormat {
 pub fn split(format: PartFormat, psbt: &[u8]) -> Result<Vec<String>, PsbtError> {
     if psbt.len() > PSBT_BYTES_MAX {
         let length = psbt.len();
-        let message = format!("{length} bytes are too many for QR codes: take a file instead");
+        let message = t!("parts-bytes-are-too-many", length = length);
         return Err(PsbtError {
             rule: "psbt.size",
             message,
@@ -67,7 +67,7 @@ pub fn join(text: &str) -> Result<Vec<u8>, PsbtError> {
 fn wrong(message: impl ToString) -> PsbtError {
     PsbtError {
         rule: "psbt.parts",
-        message: format!("The parts make no PSBT: {}.", message.to_string()),
+        message: t!("parts-parts-make-no-psbt", why = message),
     }
 }
 

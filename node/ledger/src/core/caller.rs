@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use dctrl_proto::action::{Description, Role};
-use dctrl_proto::member_key::EVERYDAY_ACTIONS;
+
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
     KeyLimits, MachineId, Member, MemberId, MemberStatus, Refusal, SignedAction,
@@ -202,9 +202,7 @@ impl Caller {
         let Some(limits) = &self.limits else {
             return Ok(());
         };
-        if self.is_everyday {
-            return self.require_own_key_unless(EVERYDAY_ACTIONS.contains(&action.name));
-        }
+
         let listed = limits.actions.iter().any(|one| one == action.name);
         let usual = limits.desk || action.signers.contains(&Role::Member);
         ensure(listed || (limits.actions.is_empty() && usual), || {

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use dctrl_proto::action::{Description, Payload};
+use dctrl_proto::member_key::EVERYDAY_ACTIONS;
 use dctrl_proto::v1::Refusal;
 use dctrl_proto::{consent, text};
 
@@ -120,6 +121,7 @@ impl ActionKind {
 
     fn admit(&self, caller: &Caller, view: &View<'_>) -> Result<(), Refusal> {
         caller.require_at_home(view.state, self.description)?;
+        caller.require_own_key_unless(EVERYDAY_ACTIONS.contains(&self.description.name))?;
         if self.also_suspended {
             caller.require_role(self.description.signers)?;
             return caller.require_in_time(view.time_ms);

@@ -55,11 +55,12 @@ fn allow() -> Value {
     merged(id(1), json!({"machine_id": "gate"}))
 }
 
-/// A state, and one of each action that it would accept about fob keys and about the site accounts
-/// that fobs pay from.
-pub(crate) fn fob_key_actions() -> (Federation, [SignedAction; 15]) {
+/// A state, and one of each action that it would accept about fob keys, site accounts and
+/// signing in.
+pub(crate) fn fob_key_actions() -> (Federation, [SignedAction; 22]) {
     let (all, on_accounts) = crate::accounts::fridge::account_actions();
     let mut all = add_gate(all);
+    let for_signing_in = crate::sign_in::sign_in_actions(&mut all);
     hold(&mut all, &at_the_yard(1));
     let change = json!({"before": hex::encode(tap(1).id()), "after": hex::encode(tap(2).id())});
     let actions = [
@@ -70,7 +71,7 @@ pub(crate) fn fob_key_actions() -> (Federation, [SignedAction; 15]) {
             &json!({"site_id": "hall", "changes": [change]}),
         ),
     ];
-    let actions = [&actions[..], &on_accounts].concat();
+    let actions = [&actions[..], &on_accounts, &for_signing_in].concat();
     (all, actions.try_into().unwrap())
 }
 

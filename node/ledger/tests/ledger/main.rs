@@ -59,6 +59,7 @@ mod risk;
 mod rosters;
 mod served;
 mod side_chains;
+mod sign_in;
 mod signatures;
 mod site_histories;
 mod site_roles;

@@ -444,3 +444,29 @@ fn a_tip_alone_makes_a_top_up_final() {
     }
     assert_eq!(federation.balance(TAB), -500_000);
 }
+
+#[test]
+fn a_statement_has_the_entries_of_one_tab_and_nobody_elses_postings() {
+    let mut federation = Federation::new();
+    cash(&mut federation, "alice", 5_000).unwrap();
+    federation.does(
+        ALICE,
+        "tab.transfer",
+        serde_json::json!({"to_member_id": "stefan", "sats": 500}),
+    );
+    let page =
+        |count, before| query::tab_statement(&federation.state, &"alice".into(), count, before);
+    let all = page(10, 0);
+    let postings = all
+        .iter()
+        .flat_map(|entry| &entry.postings)
+        .map(|one| (one.account.as_str(), one.amount_sats.0));
+    assert_eq!(
+        Vec::from_iter(postings),
+        [
+            ("liability:tab:alice", 500),
+            ("liability:tab:alice", -5_000)
+        ]
+    );
+    assert_eq!([page(1, 0), page(1, all[0].number)].concat(), all);
+}

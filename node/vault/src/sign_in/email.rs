@@ -36,6 +36,8 @@ pub enum EmailReason {
         subject: String,
         /// Plain text. It may hold a link that signs somebody in.
         text: Secret,
+        /// Somebody is waiting for it.
+        is_urgent: bool,
     },
 }
 

@@ -81,8 +81,8 @@ pub struct Challenge {
 }
 
 impl SignIn<'_> {
-    /// Takes a password. Each try costs one hash and one line of the log, and an id is answered
-    /// and locked alike whether it has an account or not.
+    /// Takes a password, with a member id or an email address. Each try costs one hash and one line
+    /// of the log, and is answered and locked alike whether it has an account or not.
     ///
     /// # Errors
     /// UNAUTH; EXHAUSTED with the wait; a pause.
@@ -119,13 +119,21 @@ impl SignIn<'_> {
 
     fn try_password(&mut self, member_id: &str, password: &Secret) -> Result<Challenge, Refusal> {
         let id = typed_id(member_id);
-        let account = self.account(&id);
+        let accounts = self.accounts_named(&id);
+        if accounts.is_empty() {
+            std::hint::black_box(Hashed::nobodys().is_of(password));
+        }
+        let account = accounts
+            .iter()
+            .find(|one| one.password.is_of(password))
+            .cloned();
         // What is nobody's id may be a password in the wrong field.
-        let who = if account.is_some() { id.as_str() } else { "?" };
-        let is_right = account
+        let who = account
             .as_ref()
-            .map_or_else(Hashed::nobodys, |one| one.password.clone())
-            .is_of(password);
+            .or(accounts.first())
+            .map_or("?", |one| &one.member_id)
+            .to_owned();
+        let who = who.as_str();
         let (end, tries) = self
             .pending
             .wrong_passwords
@@ -136,12 +144,12 @@ impl SignIn<'_> {
             self.note(who, "password while locked")?;
             return Err(self.locked(end));
         }
-        let Some(account) = account.filter(|_| is_right) else {
+        let Some(account) = account else {
             self.note(who, "wrong password")?;
             self.pending
                 .wrong_passwords
                 .insert(id, (self.now + LOCK, tries + 1));
-            let message = "This id and password do not belong together at this node.";
+            let message = "The email address or the password is wrong.";
             return Err(Refusal::rule(Unauth, "password.wrong", message));
         };
         self.note(who, "right password")?;
@@ -151,7 +159,7 @@ impl SignIn<'_> {
         let ticket = Secret::fresh();
         self.pending
             .challenges
-            .insert(ticket.name(), (self.now + CHALLENGE_LIFE, id));
+            .insert(ticket.name(), (self.now + CHALLENGE_LIFE, who.to_owned()));
         Ok(Challenge {
             ticket,
             by_mail: account.factor.is_mailed(),
@@ -162,8 +170,14 @@ impl SignIn<'_> {
     ///
     /// # Errors
     /// The disk.
-    pub fn forgot(&mut self, member_id: &str) -> Result<(), Refusal> {
-        let id = typed_id(member_id);
+    pub fn forgot(&mut self, typed: &str) -> Result<(), Refusal> {
+        let accounts = self.accounts_named(&typed_id(typed));
+        accounts
+            .into_iter()
+            .try_for_each(|one| self.send_reset(one.member_id))
+    }
+
+    fn send_reset(&mut self, id: String) -> Result<(), Refusal> {
         let sent = self.pending.resets.get(&id);
         let is_due = sent.is_none_or(|(end, _)| end + RESET_AGAIN <= self.now + RESET_LIFE);
         let Some(account) = self

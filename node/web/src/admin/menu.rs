@@ -29,7 +29,7 @@ fn groups(admin: &Admin) -> [(String, Vec<Entry>); 6] {
             "/desk/members",
             t!("menu-members"),
             reads,
-            &["/desk/import", "/desk/selected", "/desk/register"],
+            &["/desk/import", "/desk/selected", "/desk/sign-in"],
         ),
         (
             "/desk/email",

@@ -17,7 +17,6 @@ use axum::{
     response::{IntoResponse, Response},
 };
 use dctrl_host::clock::now_ms;
-use dctrl_http::Client;
 use dctrl_proto::{
     action::Payload,
     calendar::{Day, Zone},
@@ -27,7 +26,7 @@ use dctrl_proto::{
 use dctrl_ui::{
     csv::Field,
     features::names,
-    format::{date, money},
+    format::money,
     table::{Cell, sort_key},
 };
 use maud::{Markup, html};
@@ -109,14 +108,7 @@ impl Admin {
             .clubs;
         own.sites.sort_by_cached_key(|site| sort_key(&site.name));
         let params = QueryParams::parse(parts.uri.query().unwrap_or_default());
-        let cookies = CookieJar::of(
-            user.site(),
-            parts
-                .extensions
-                .get::<Client>()
-                .copied()
-                .unwrap_or_default(),
-        );
+        let cookies = CookieJar::of_request(user.site(), parts);
         let remembered = cookies.get(&parts.headers, SITE_COOKIE).unwrap_or_default();
         let wishes = [params.text("site"), remembered.expose()]
             .map(SiteId::from)
@@ -271,7 +263,7 @@ impl Admin {
 
     /// A time on the club's clocks. Without a club it is in UTC, and says so.
     pub(crate) fn time(&self, time_ms: u64) -> String {
-        date::local(time_ms, &self.zone()) + if self.club().is_some() { "" } else { " UTC" }
+        crate::common::time::LocalZone::of(self.club()).time(time_ms)
     }
 
     pub(crate) fn time_cell(&self, time_ms: u64) -> Cell {

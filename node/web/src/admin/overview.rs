@@ -46,12 +46,6 @@ pub(crate) async fn start(user: CurrentUser) -> Response {
 
 /// `GET /desk`
 pub(crate) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
-    if !admin.params.text("code").is_empty() {
-        return Ok(redirect(&format!(
-            "/desk/register?{}",
-            admin.params.with(&[])
-        )));
-    }
     let todos = todo::list::<CurrentUser>(&admin, Some(&admin.caller), now_ms()).await?;
     let status = admin.own_status().await?;
     let (views, months) = (

@@ -75,7 +75,7 @@ impl Person {
             .roles
             .iter()
             .filter(|role| dctrl_proto::site::is_admin_role(role));
-        offices.map(|role| text::name_of("choice", role)).collect()
+        offices.map(|role| text::name_of("role", role)).collect()
     }
 }
 

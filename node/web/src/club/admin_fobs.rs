@@ -165,8 +165,7 @@ pub(super) async fn give_by_number(admin: Admin, posted: PostedForm) -> Result<P
     let key = fob_key::find(&admin)
         .await
         .ok_or_else(|| invalid(t!("admin-fobs-this-node-does-not")))?;
-    let number = parse::fob(posted.text("number"), Digits::Printed);
-    let number = number.map_err(|why| invalid(why.replace("; or say --hex", "")))?;
+    let number = parse::fob(posted.text("number"), Digits::Printed).map_err(invalid)?;
     let add = FobAdd {
         site_id: admin.site_id.clone(),
         fob_id: key.fob(number).id(),

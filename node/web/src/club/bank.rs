@@ -153,7 +153,7 @@ pub(super) async fn review(admin: Admin, Path(id): Path<String>) -> Result<Respo
     let read = matched(&admin, &file.bytes, params, &[]).await;
     let content = html! {
         @match &read {
-            Err(refusal) => p class="fault" role="alert" { (refusal.message) },
+            Err(refusal) => p class="fault" role="alert" { (dctrl_ui::text::refusal(refusal)) },
             Ok(matched) => {
                 @for fault in &matched.faults { p class="fault" { (t!("bank-this-row-cannot-be", fault = upload::for_pages(fault))) } }
                 @let form = Form::new::<DuesTransfer>("/desk/bank", json!({})).to(format!("/desk/do/book?site={}", admin.site_id));
@@ -202,8 +202,7 @@ fn tables(
         (NOT_DUES.to_owned(), t!("bank-not-dues")),
     ];
     let options: Vec<_> = options.into_iter().chain(members).collect();
-    let table = |effect: Effect, last: [String; 2]| {
-        let [why, whose] = last;
+    let table = |effect: Effect, [why, whose]: [String; 2]| {
         let mut table = Table::new(&[
             t!("bank-from-and-reference"),
             t!("bank-date"),
@@ -257,32 +256,13 @@ fn tables(
 fn reason(people: &People, outcome: &Outcome) -> String {
     let member = people.all.iter().find(|one| one.id == outcome.member_id);
     let invoices = member.iter().flat_map(|one| &one.view.open);
-    // The matcher adds the transfer's text in brackets, which the row shows already.
-    let reason = outcome
-        .reason
-        .split(" (")
-        .next()
-        .unwrap_or_default()
-        .to_owned();
-    let reason = invoices.fold(reason, |text, one| {
+    let reason = invoices.fold(outcome.reason.clone(), |text, one| {
         text.replace(&one.id, &dctrl_ui::features::dues::period(one))
     });
-    let mut letters = people
-        .names
-        .in_sentence(&reason)
-        .chars()
-        .collect::<Vec<_>>();
-    letters
-        .iter_mut()
-        .take(1)
-        .for_each(char::make_ascii_uppercase);
+    let reason = people.names.in_sentence(&reason);
     match member.filter(|_| outcome.effect == Effect::Unclear) {
-        Some(one) => t!(
-            "bank-it-may-be-from",
-            why = String::from_iter(letters),
-            name = one.name
-        ),
-        None => String::from_iter(letters),
+        Some(one) => t!("bank-it-may-be-from", why = reason, name = one.name),
+        None => reason,
     }
 }
 

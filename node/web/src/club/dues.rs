@@ -42,7 +42,7 @@ pub(super) fn invoice_tag(invoice: &DuesInvoice) -> (Tone, String) {
         DuesState::Paid => (Tone::Good, t!("dues-paid")),
         DuesState::Waived => (Tone::Plain, t!("dues-waived")),
         DuesState::Upcoming | DuesState::Unspecified | DuesState::Issued => {
-            (Tone::Plain, t!("common-open"))
+            (Tone::Plain, t!("invoice-state-still-open"))
         }
         DuesState::Due => (Tone::Warning, t!("common-due")),
         DuesState::Grace => (Tone::Warning, t!("dues-late")),

@@ -106,7 +106,7 @@ pub(super) async fn preview(admin: Admin, posted: PostedForm) -> Result<Response
         text: news.text.clone(),
     };
     let right = match template.check() {
-        Err(refusal) => html! { p class="fault" role="alert" { (refusal.message) } },
+        Err(refusal) => html! { p class="fault" role="alert" { (text::refusal(&refusal)) } },
         Ok(()) => {
             let mut email = templates::example(&reply, &template, now_ms());
             email.text = email
@@ -166,6 +166,7 @@ async fn send_test(
         club = admin.site_name()
     );
     let reason = EmailReason::Written {
+        is_urgent: false,
         subject: t!("email-test", subject = email.subject),
         text: format!("{sender}\n\n{}", email.text).into(),
     };
@@ -220,7 +221,7 @@ async fn shown(
         @if left_out > 0 { small { (t!("email-members-have-no-working", count = left_out)) } }
         @match &tested {
             Some(Ok(text)) => p class="note" role="status" { (text) },
-            Some(Err(refusal)) => p class="fault" role="alert" { (refusal.message) },
+            Some(Err(refusal)) => p class="fault" role="alert" { (text::refusal(refusal)) },
             None => {}
         }
         div class="bar" {

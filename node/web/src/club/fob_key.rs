@@ -50,11 +50,13 @@ pub(crate) async fn for_new_reader(admin: &Admin) -> Result<Identity, Refusal> {
         return Err(invalid(t!("fob-key-pair-reader-at-one")));
     }
     let (path, has_fobs) = (path(admin), !admin_fobs::issued(admin).await?.is_empty());
+    // The vault's thread does not know the reader's language.
+    let lost = t!("fob-key-this-sites-fobs-were", path = path);
     let secret = admin.site().vault()?.ask(move |kept, now| {
         let vault = kept.vault.unsealed()?;
         match vault.get(&Asker::Node, &path, None, now) {
             Err(refusal) if refusal.code() == RefusalCode::Notfound && has_fobs => {
-                Err(invalid(t!("fob-key-this-sites-fobs-were", path = path)))
+                Err(invalid(lost))
             }
             Err(refusal) if refusal.code() == RefusalCode::Notfound => {
                 let seed = Secret::from(hex::encode(random::<32>()));

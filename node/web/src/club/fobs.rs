@@ -22,15 +22,15 @@ async fn own(user: &CurrentUser) -> Result<FobList, Refusal> {
     user.call(request, |api, it| api.list_fobs(it)).await
 }
 
-/// The section on the member's own page.
+/// The section on the member's own page, while a fob waits to be confirmed.
 pub(crate) async fn summary(user: &CurrentUser) -> Result<Markup, Refusal> {
     let list = own(user).await?;
     Ok(html! {
-        @if !list.fobs.is_empty() || !list.doors.is_empty() {
+        @if list.fobs.iter().any(|fob| !fob.confirmed && !fob.revoked) {
             section {
-                h2 { "Doors and fobs" }
-                @if list.fobs.iter().any(|fob| !fob.confirmed && !fob.revoked) { p { "You were given a fob." } }
-                div class="acts" { a class="act second" id="fobs" href=(PATH) { "My doors and fobs" } }
+                h2 { (t!("fobs-doors-and-fobs")) }
+                p { (t!("fobs-you-were-given-fob")) }
+                div class="acts" { a class="act second" id="fobs" href=(PATH) { (t!("fobs-my-doors-and-fobs")) } }
             }
         }
     })
@@ -40,44 +40,56 @@ pub(crate) async fn summary(user: &CurrentUser) -> Result<Markup, Refusal> {
 pub(crate) async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
     let list = own(&user).await?;
     let main = html! {
-        h1 data-still { "Doors and fobs" }
+        h1 data-still { (t!("fobs-doors-and-fobs")) }
         section {
-            h2 { "Where I may enter" }
-            @if list.doors.is_empty() { p { "Nowhere at the moment." } }
+            h2 { (t!("fobs-where-i-may-enter")) }
+            @if list.doors.is_empty() { p { (t!("fobs-nowhere-at-moment")) } }
             ul class="rows" {
                 @for one in &list.doors {
                     li {
                         span { (one.name) }
                         @if one.by_phone {
                             (form::signed_then("door.open", &json!({"machine_id": one.machine_id}), PATH, &html! {
-                                button class="act" id={"open-" (one.machine_id)} aria-label={"Open " (one.name)} { "Open" }
+                                button class="act" id={"open-" (one.machine_id)} aria-label=(t!("fobs-open", name = one.name)) { (t!("common-open")) }
                             }))
                         }
                     }
                 }
             }
         }
-        @if list.fobs.is_empty() { p { "You have no fob. The operator of your site gives them out." } }
+        @if list.fobs.is_empty() { p { (t!("fobs-you-have-no-fob")) } }
         @for fob in &list.fobs { (section(fob, user.is_limited(), user.site().has_wallet())) }
     };
-    Ok(user.page("Doors and fobs", &main))
+    Ok(user.page(&t!("fobs-doors-and-fobs"), &main))
 }
 
 /// The form that lets a fob work at another site.
 fn allow(body: &Value, has_tab: bool) -> Markup {
     html! {
         details class="allow" {
-            summary { "Use it at another site" }
+            summary { (t!("fobs-use-it-at-another")) }
             (form::signed("fob.allow", body, &html! {
                 p class="quiet" {
-                    "Hold it to a reader there, and send this within two minutes. That site's operator "
-                    "could then copy the fob, so do this only where you trust them."
+                    (t!("fobs-hold-it-to-reader"))
                 }
-                (form::id("The id of that door or vending machine", "machine_id"))
-                @if has_tab { (form::count("Sats a day that it may spend there", "day_sats", 0)) }
-                div class="acts" { button class="act second" { "Allow it there" } }
+                (form::id(&t!("fobs-id-of-that-door"), "machine_id"))
+                @if has_tab { (form::count(&t!("fobs-sats-day-that-it"), "day_sats", 0)) }
+                div class="acts" { button class="act second" { (t!("fobs-allow-it-there")) } }
             }))
         }
+    }
+}
+
+fn title(fob: &Fob) -> String {
+    let id = if fob.label.is_empty() {
+        short(&fob.id)
+    } else {
+        t!("fobs-text", label = fob.label)
+    };
+    if fob.origin.is_empty() {
+        t!("admin-fobs-fob", id = id)
+    } else {
+        t!("fobs-fob-at", id = id, site = fob.site_id)
     }
 }
 
@@ -86,37 +98,37 @@ fn section(fob: &Fob, is_limited: bool, has_tab: bool) -> Markup {
     let (body, chooses) = (json!({"fob_id": id}), now_ms() < fob.new_pin_until_ms);
     html! {
         section {
-            h2 { "Fob " @if fob.label.is_empty() { (short(&fob.id)) } @else { "“" (fob.label) "”" } @if !fob.origin.is_empty() { " at " (fob.site_id) } }
+            h2 { (title(fob)) }
             p { (door::fob(fob)) }
             @if let Some(last) = &fob.last {
-                p class="quiet" { "At " (last.machine_id) ", " (time::relative(last.time_ms)) ". " (door::log_entry(last)) "." }
+                p class="quiet" { (t!("fobs-last-used-at", machine = last.machine_id)) " " (time::relative(last.time_ms)) ". " (door::log_entry(last)) "." }
             }
             @if !fob.revoked && is_limited {
-                p class="quiet" { "To confirm or change it, use a key without limits, such as that of your first phone." }
+                p class="quiet" { (t!("fobs-to-confirm-or-change")) }
             } @else if !fob.revoked {
-                @if chooses { p role="status" { "Buy something with it within the hour: the machine lets you choose the PIN." } }
+                @if chooses { p role="status" { (t!("fobs-buy-something-with-it")) } }
                 details open[!fob.confirmed] {
-                    summary { @if has_tab { "What it may spend" } @else { "Confirm it" } }
+                    summary { @if has_tab { (t!("fobs-what-it-may-spend")) } @else { (t!("fobs-confirm-it")) } }
                     (form::signed("fob.set", &body, &html! {
                         @if has_tab {
-                            p class="quiet" { "Whoever finds or copies the fob can spend the first sum from your tab. Go on only if you have it in your hand." }
-                            (form::count("Sats a day", "day_sats", fob.day_sats.0))
-                            (form::count("Sats a day with a PIN, or 0 for no PIN", "pin_day_sats", fob.pin_day_sats.0))
+                            p class="quiet" { (t!("fobs-whoever-finds-or-copies")) }
+                            (form::count(&t!("fobs-sats-day"), "day_sats", fob.day_sats.0))
+                            (form::count(&t!("fobs-sats-day-with-pin"), "pin_day_sats", fob.pin_day_sats.0))
                         } @else {
-                            p class="quiet" { "Once it is confirmed, it can be used at other sites, too. Go on only if you have it in your hand." }
+                            p class="quiet" { (t!("fobs-once-it-is-confirmed")) }
                         }
-                        @if !fob.is_local { (form::switch(&format!("Not only at {}: I trust all operators with it", fob.site_id), "everywhere", fob.everywhere)) }
-                        div class="acts" { button class="act second confirm" { @if fob.confirmed { "Change" } @else { "It is mine" } } }
+                        @if !fob.is_local { (form::switch(&t!("fobs-not-only-at-i", site = fob.site_id), "everywhere", fob.everywhere)) }
+                        div class="acts" { button class="act second confirm" { @if fob.confirmed { (t!("common-change")) } @else { (t!("fobs-it-is-mine")) } } }
                     }))
                 }
                 @if fob.confirmed && fob.origin.is_empty() { (allow(&body, has_tab)) }
                 @if fob.pin_day_sats > Sats::ZERO && !chooses {
                     @let anew = json!({"fob_id": id, "day_sats": fob.day_sats, "pin_day_sats": fob.pin_day_sats, "everywhere": fob.everywhere, "new_pin": true});
-                    (confirm::button_with_warning("Choose a new PIN", "You do that at a machine, with a purchase within the hour.", "fob.set", &anew))
+                    (confirm::button_with_warning(&t!("fobs-choose-new-pin"), &t!("fobs-you-do-that-at"), "fob.set", &anew))
                 }
             }
             @if !fob.revoked {
-                (confirm::button_with_warning("Block it", "It is lost, or not yours. Only an operator can give it out again.", "fob.revoke", &body))
+                (confirm::button_with_warning(&t!("fobs-block-it"), &t!("fobs-it-is-lost-or"), "fob.revoke", &body))
             }
         }
     }

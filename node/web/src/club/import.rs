@@ -78,7 +78,7 @@ async fn rows(
     let mut list = members::read(bytes, &options).map_err(|error| upload::explain(&error))?;
     let present = admin.memberships(true).await?;
     if let Some(view) = present.iter().find(|view| !view.withheld.is_empty()) {
-        return Err(invalid(view.withheld.clone()));
+        return Err(invalid(dctrl_ui::text::recorded(&view.withheld)));
     }
     let (mut fobs, mut note) = (Fobs::default(), String::new());
     if list.rows.iter().any(|row| !row.fob.is_empty()) {
@@ -199,7 +199,7 @@ pub(super) async fn review(admin: Admin, Path(id): Path<String>) -> Result<Respo
     let listing = Listing::new(&admin, table, (3, false));
     let content = html! {
         @match &read {
-            Err(refusal) => p class="fault" role="alert" { (refusal.message) },
+            Err(refusal) => p class="fault" role="alert" { (dctrl_ui::text::refusal(refusal)) },
             Ok((_, note)) if !note.is_empty() => p class="note" { (note) },
             Ok(_) => {}
         }

@@ -2,7 +2,7 @@
 
 use dctrl_auth::invitation;
 use dctrl_proto::v1::{Invitation, InvitationMake, Refusal};
-use dctrl_ui::components::form;
+use dctrl_ui::{components::form, text::Language};
 use dctrl_vault::sign_in::{AccountEmail, EmailReason};
 use maud::{Markup, html};
 use serde_json::json;
@@ -53,6 +53,20 @@ pub(super) fn all(admin: &Admin, people: &[Person]) -> Markup {
     }
 }
 
+fn wording(name: &str, club: &str, link: String) -> EmailReason {
+    let paragraphs = [
+        t!("invite-hello", name = name),
+        t!("invite-you-can-now-sign", club = club),
+        link,
+        t!("invite-link-works-once-for", days = DAYS),
+    ];
+    EmailReason::Written {
+        subject: t!("invite-your-invitation-to-sign", club = club),
+        text: paragraphs.join("\n\n").into(),
+        is_urgent: false,
+    }
+}
+
 /// `POST /desk/do/invite`
 pub(super) async fn send(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
     admin.site().require_mail()?;
@@ -67,6 +81,12 @@ pub(super) async fn send(admin: Admin, posted: PostedForm) -> Result<Plan, Refus
     if invited.is_empty() {
         return Err(invalid(t!("invite-nobody-can-be-invited")));
     }
+    let page = admin
+        .club_reply(&admin.site_id)
+        .await?
+        .page
+        .unwrap_or_default();
+    let language = Language::find(&page.language).unwrap_or_else(Language::current);
     let (mut plan, club) = (Plan::default(), admin.site_name());
     for one in &invited {
         let occasion = format!(
@@ -85,16 +105,14 @@ pub(super) async fn send(admin: Admin, posted: PostedForm) -> Result<Plan, Refus
             member_id: one.id.clone(),
             operator: false,
         };
-        let paragraphs = [
-            t!("invite-hello", name = one.name),
-            t!("invite-you-can-now-sign", club = club),
-            format!("{}/join/{code}", admin.origin),
-            t!("invite-link-works-once-for", days = DAYS),
-        ];
-        let reason = EmailReason::Written {
-            subject: t!("invite-your-invitation-to-sign", club = club),
-            text: paragraphs.join("\n\n").into(),
-        };
+        let own = one
+            .view
+            .details
+            .as_ref()
+            .and_then(|it| Language::find(&it.language));
+        let reason = own
+            .unwrap_or(language)
+            .apply(|| wording(&one.name, club, format!("{}/join/{code}", admin.origin)));
         let step = plan.add(&InvitationMake {
             invitation: Some(invitation),
         });

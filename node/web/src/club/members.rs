@@ -117,10 +117,10 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
         @if manages { (invite::all(&admin, &people.all)) (parts::link(&t!("common-roles"), "/desk/people"))
             (parts::link(&t!("members-import"), "/desk/import")) }
         (listing.export_button())
-        @if manages { (add_form(&admin)) } @else if admin.is("operator") { (parts::link(&t!("members-add-member"), "/desk/register")) }
+        @if manages { (add_form(&admin)) } @else if admin.is("operator") { (parts::link(&t!("members-add-member"), "/desk/people")) }
     };
     let content = html! {
-        @if let Some(one) = people.all.iter().find(|one| !one.view.withheld.is_empty()) { p class="note" role="status" { (one.view.withheld) } }
+        @if let Some(one) = people.all.iter().find(|one| !one.view.withheld.is_empty()) { p class="note" role="status" { (dctrl_ui::text::recorded(&one.view.withheld)) } }
         @if people.all.is_empty() {
             (parts::empty(&t!("members-there-are-no-members"), &html! { @if manages { (parts::link(&t!("common-import-members"), "/desk/import")) } }))
         } @else {

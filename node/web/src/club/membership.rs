@@ -7,6 +7,7 @@ use dctrl_proto::v1::{
 use dctrl_ui::{
     features::dues,
     format::{date, money},
+    text::recorded,
 };
 use maud::{Markup, html};
 
@@ -37,7 +38,7 @@ pub(crate) fn status(membership: &Membership) -> Markup {
             (stage.mark())
             p {
                 (stage.sentence)
-                @if membership.standing() == Standing::Locked { " The lock ends as soon as the dues are paid." }
+                @if membership.standing() == Standing::Locked { " " (t!("membership-lock-ends-as-soon")) }
             }
         }
     }
@@ -50,15 +51,15 @@ pub(crate) fn terms(club: &Club, membership: &Membership, reply: &MembershipRepl
         .map_or(Sats::ZERO, |view| view.credit_sats);
     html! {
         dl {
-            dt { "Terms" } dd { (dues::terms(club, membership)) }
-            @if !membership.joined_on.is_empty() { dt { "Since" } dd { (date::day(&membership.joined_on)) } }
-            @if !membership.last_on.is_empty() { dt { "Last day" } dd { (date::day(&membership.last_on)) } }
-            @if !membership.groups().is_empty() { dt { "Groups" } dd { (membership.groups().join(", ")) } }
-            @if !club.bank_account.is_empty() { dt { "Reference" } dd { (membership.reference()) } }
-            @if sats > Sats::ZERO { dt { "In advance" } dd { (money::sats(sats)) } }
-            @if membership.credit_amount > 0 { dt { "In advance" } dd { (dues::amount(club, membership.credit_amount)) } }
+            dt { (t!("partner-terms")) } dd { (dues::terms(club, membership)) }
+            @if !membership.joined_on.is_empty() { dt { (t!("membership-since")) } dd { (date::day(&membership.joined_on)) } }
+            @if !membership.last_on.is_empty() { dt { (t!("membership-last-day")) } dd { (date::day(&membership.last_on)) } }
+            @if !membership.groups().is_empty() { dt { (t!("membership-groups")) } dd { (membership.groups().join(", ")) } }
+            @if !club.bank_account.is_empty() { dt { (t!("my-balance-reference")) } dd { (membership.reference()) } }
+            @if sats > Sats::ZERO { dt { (t!("membership-in-advance")) } dd { (money::sats(sats)) } }
+            @if membership.credit_amount > 0 { dt { (t!("membership-in-advance")) } dd { (dues::amount(club, membership.credit_amount)) } }
             @if let Some(next) = &reply.upcoming {
-                dt { "Next" } dd { (dues::billed(next)) " for " (dues::period(next)) ". " (membership.paused) }
+                dt { (t!("membership-next-invoice")) } dd { (t!("membership-for", amount = dues::billed(next), period = dues::period(next))) " " (recorded(&membership.paused)) }
             }
         }
     }
@@ -75,13 +76,14 @@ pub(crate) fn invoices(
             li {
                 span class="what" {
                     (dues::period(one)) ": " (dues::billed(one))
-                    small { (one.id) @if one.is_open() { ", due on " (date::day(&one.pay_by)) } }
+                    small { @if one.is_open() { (t!("membership-due-on", id = one.id, day = date::day(&one.pay_by))) } @else { (one.id) } }
                     @if let Some(last) = one.history.last() {
-                        small { (date::day(&zone.day(last.time_ms).to_string())) ": " (last.cause) }
+                        small { (date::day(&zone.day(last.time_ms).to_string())) ": " (recorded(&last.cause)) }
                     }
                 }
                 (dues::state(one).mark())
                 @if one.is_open() { div class="below" { (actions(one)) } }
+                @if one.state() == dctrl_proto::v1::DuesState::Paid { a class="below" href={"/me/dues/" (one.id)} { (t!("membership-receipt")) } }
             }
         }
     };
@@ -96,10 +98,10 @@ pub(crate) fn invoices(
     html! {
         @if !recent.is_empty() {
             section id="invoices" {
-                h2 { "Invoices" }
+                h2 { (t!("money-invoices")) }
                 ul class="rows" { @for one in recent { (row(one)) } }
                 @if !earlier.is_empty() {
-                    details { summary { "Earlier ones" } ul class="rows" { @for one in earlier { (row(one)) } } }
+                    details { summary { (t!("membership-earlier-ones")) } ul class="rows" { @for one in earlier { (row(one)) } } }
                 }
             }
         }

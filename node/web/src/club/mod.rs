@@ -1,6 +1,7 @@
 //! Pages for members, dues, the bank, email, doors, key fobs, reports and the club's settings.
 
 mod admin_fobs;
+mod application;
 mod bank;
 mod doors;
 mod dues;
@@ -14,6 +15,7 @@ mod members;
 mod membership;
 pub(crate) mod my_dues;
 pub(crate) mod opt_out;
+mod public_page;
 mod reports;
 mod selected;
 pub(crate) mod settings;
@@ -31,7 +33,18 @@ use crate::{
 
 /// The routes that need no sign-in.
 pub(crate) fn public_routes() -> Router<Arc<AppState>> {
-    Router::new().route(opt_out::ROUTE, get(opt_out::page).post(opt_out::submit))
+    Router::new()
+        .route("/", get(public_page::home))
+        .route("/club/{site}", get(public_page::page))
+        .route(
+            "/club/{site}/apply",
+            get(application::page).post(application::send),
+        )
+        .route(
+            "/apply/{ticket}",
+            get(application::ask).post(application::confirm),
+        )
+        .route(opt_out::ROUTE, get(opt_out::page).post(opt_out::submit))
 }
 
 /// The routes for members who are signed in.
@@ -63,5 +76,9 @@ pub(crate) fn member_routes() -> Router<Arc<AppState>> {
         .route("/desk/do/plan", composed(dues::save_plan))
         .route("/desk/do/fob", composed(admin_fobs::give_by_number))
         .route("/desk/do/create-club", composed(settings::create))
+        .route(
+            "/desk/do/public-page",
+            signing::with_file(composed(public_page::save)),
+        )
         .route("/desk/do/club", composed(settings::save))
 }

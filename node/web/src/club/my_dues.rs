@@ -2,7 +2,7 @@
 
 use axum::response::Response;
 use dctrl_proto::v1::{
-    Club, DuesInvoice, DuesState, MembershipView, Refusal, Sats, SiteAccount, TabReply,
+    Club, DuesInvoice, DuesState, Membership, MembershipView, Refusal, Sats, SiteAccount, TabReply,
 };
 use dctrl_ui::{
     components::{form, qr},
@@ -25,17 +25,17 @@ pub(crate) async fn summary(user: &CurrentUser) -> Result<Markup, Refusal> {
     let has_clubs = reply.club.is_some() || user.sees_any("club").await?;
     let open: u64 = view.payable().map(DuesInvoice::open_amount).sum();
     Ok(html! {
-        @if has_clubs || !reply.keepers.is_empty() {
+        @if has_clubs {
             section {
-                h2 { "My membership" }
+                h2 { (t!("my-dues-my-membership")) }
                 @if let Some(membership) = &view.membership { (membership::status(membership)) }
                 div class="acts" {
                     @if open > 0 {
-                        a class="act" id="dues" href="/me/dues" { "Pay " (dues::amount(&reply.club.unwrap_or_default(), open)) }
+                        a class="act" id="dues" href="/me/dues" { (t!("fridge-pay", amount = dues::amount(&reply.club.unwrap_or_default(), open))) }
                     } @else if has_clubs {
-                        a class="act second" id="dues" href="/me/dues" { @if view.membership.as_ref().is_some_and(|it| !it.released) { "My dues" } @else { "Join a club" } }
+                        a class="act second" id="dues" href="/me/dues" { @if view.membership.as_ref().is_some_and(|it| !it.released) { (t!("my-dues-my-dues")) } @else { (t!("my-dues-join-club")) } }
                     }
-                    a class="act third" id="my-details" href="/me/details" { "My details" }
+
                 }
             }
         }
@@ -53,34 +53,34 @@ pub(crate) async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
     let object = |one: &DuesInvoice| {
         html! {
             @if !one.was_disputed && one.stage() != DuesState::Locked {
-                (confirm::button_with_warning("Object", "It then waits until the club has decided. Tell them why.", "dues.dispute", &json!({"invoice_id": one.id})))
+                (confirm::button_with_warning(&t!("my-dues-object"), &t!("my-dues-invoice-is-then-on"), "dues.dispute", &json!({"invoice_id": one.id})))
             }
         }
     };
     let main = html! {
-        h1 { "My dues" }
+        h1 { (t!("my-dues-my-dues")) }
         @if let Some(membership) = &view.membership {
             (membership::status(membership))
             (bill(&user, &its, &view, &tab, user.own_account(&its.site_id).await?.map(|(_, account)| account)))
             (membership::terms(&its, membership, &reply))
             @if view.credit_sats > Sats::ZERO {
-                (form::button("dues.pay", &json!({"sats": view.credit_sats, "back": true}), "Put the advance onto my tab"))
+                (form::button("dues.pay", &json!({"sats": view.credit_sats, "back": true}), &t!("my-dues-put-advance-onto-my")))
             }
             (membership::invoices(&reply, object))
             @if !membership.standing().has_ended() && !membership.own_notice {
                 (confirm::button_with_warning(
-                    "Give notice",
-                    "It ends with the period that runs, or the last that you have paid.",
+                    &t!("membership-give-notice"),
+                    &t!("my-dues-your-membership-ends-with"),
                     "membership.end",
                     &json!({"member_id": user.member.id}),
                 ))
             } @else if membership.standing().runs() && membership.own_notice {
-                (form::button("membership.end", &json!({"member_id": user.member.id, "withdraw": true}), "Take my notice back"))
+                (form::button("membership.end", &json!({"member_id": user.member.id, "withdraw": true}), &t!("my-dues-take-my-notice-back")))
             }
         }
         @if view.membership.iter().all(|one| one.standing().has_ended()) { (offers(&user).await?) }
     };
-    Ok(user.page("My dues", &main))
+    Ok(user.page(&t!("my-dues-my-dues"), &main))
 }
 
 /// Shows the open amount and each way to pay it.
@@ -113,51 +113,61 @@ fn bill(
         .invoice
         .as_ref()
         .filter(|it| it.for_dues && it.sats == sats && !it.bolt11.is_empty());
-    let uri = money::uri(&newest.address, sats);
     let open: u64 = view.payable().map(DuesInvoice::open_amount).sum();
     let account = account.filter(|it| it.site_id == club.site_id && it.currency == club.currency);
     let from_balance = account.map_or(0, |it| open.min(it.balance.max(0).unsigned_abs()));
     let by_bank = sats > Sats::ZERO || view.payable().any(|one| !one.takes_bitcoin());
     html! {
         section id="bill" {
-            h2 { "To pay" }
+            h2 { (t!("my-dues-to-pay")) }
             p class="sum" { (dues::amount(club, open)) }
             @if from_balance > 0 {
                 (form::button("account.pay_dues", &json!({"member_id": user.member.id, "amount": from_balance}), &t!("my-dues-pay-from-my-balance", amount = dues::amount(club, from_balance))))
             }
             @if by_bank && sats == Sats::ZERO && club.bank_account.is_empty() { p { (t!("my-dues-please-pay-treasurer")) } }
-            @if membership.coming_sats > Sats::ZERO { p id="coming" { (money::sats(membership.coming_sats)) " are on their way." } }
+            @if membership.coming_sats > Sats::ZERO { p id="coming" { (t!("my-dues-are-on-their-way", sats = money::sats(membership.coming_sats))) } }
             @if let Some(invoice) = offered {
                 (top_up::bill(invoice, &newest.address))
-                @if user.session.is_some() { a class="act third" href="/me/dues" { "Look again" } }
+                @if !user.has_own_key() { a class="act third" href="/me/dues" { (t!("admin-fobs-look-again")) } }
             } @else if sats > Sats::ZERO {
-                @if !club.currency.is_empty() || membership.coming_sats > Sats::ZERO { p { "In bitcoin, " (money::sats(sats)) " are open." } }
+                @if !club.currency.is_empty() || membership.coming_sats > Sats::ZERO { p { (t!("my-dues-in-bitcoin-are-open", sats = money::sats(sats))) } }
                 div class="acts" {
                     @if has >= sats {
-                        (form::signed("dues.pay", &json!({"sats": sats}), &html! { button class="act" id="from-tab" { "Pay from my tab" } }))
+                        (form::signed("dues.pay", &json!({"sats": sats}), &html! { button class="act" id="from-tab" { (t!("my-dues-pay-from-my-tab")) } }))
                     } @else if has > Sats::ZERO {
-                        (form::button("dues.pay", &json!({"sats": has}), &format!("Pay {} from my tab", money::sats(has))))
+                        (form::button("dues.pay", &json!({"sats": has}), &t!("my-dues-pay-from-my-tab-2", sats = money::sats(has))))
                     }
                     @if tab.lightning_sats_max >= sats {
                         (form::signed("lightning.top_up", &json!({"sats": sats, "for_dues": true}), &html! {
-                            button.submit_as_node.second[has >= sats] id="by-lightning" { "Pay by Lightning" }
+                            button.act.second[has >= sats] id="by-lightning" { (t!("my-dues-pay-by-lightning")) }
                         }))
                     }
                 }
-                details open[has.max(tab.lightning_sats_max) < sats] {
-                    summary { "Pay on the chain" }
-                    (qr::code(&money::scanned(&uri), "The dues as a QR code for a bitcoin wallet"))
-                    p { a class="act second" href=(uri) { "Open wallet" } }
-                    code class="code" id="address" { (newest.address) }
-                }
+                (on_chain(&newest.address, sats, has.max(tab.lightning_sats_max) < sats))
             }
-            @if by_bank && !club.bank_account.is_empty() {
-                details open[sats == Sats::ZERO] {
-                    summary { "Pay at the bank" }
-                    dl { dt { "To" } dd { (club.bank_account) } dt { "Reference" } dd { (membership.reference()) } }
-                    p class="quiet" { "It counts when the club has read its statement." }
-                }
-            }
+            @if by_bank && !club.bank_account.is_empty() { (bank_details(club, membership, sats == Sats::ZERO)) }
+        }
+    }
+}
+
+fn on_chain(address: &str, sats: Sats, is_open: bool) -> Markup {
+    let uri = money::uri(address, sats);
+    html! {
+        details open[is_open] {
+            summary { (t!("my-dues-pay-on-chain")) }
+            (qr::code(&money::scanned(&uri), &t!("my-dues-dues-as-qr-code")))
+            p { a class="act second" href=(uri) { (t!("my-dues-open-wallet")) } }
+            code class="code" id="address" { (address) }
+        }
+    }
+}
+
+fn bank_details(club: &Club, membership: &Membership, is_open: bool) -> Markup {
+    html! {
+        details open[is_open] {
+            summary { (t!("my-dues-pay-at-bank")) }
+            dl { dt { (t!("email-to")) } dd { (club.bank_account) } dt { (t!("my-balance-reference")) } dd { (membership.reference()) } }
+            p class="quiet" { (t!("my-dues-your-payment-counts-once")) }
         }
     }
 }
@@ -166,14 +176,14 @@ fn bill(
 async fn offers(user: &CurrentUser) -> Result<Markup, Refusal> {
     let records = user.records_with_sites(&["club"]).await?;
     Ok(html! {
-        @if records.clubs.is_empty() { p { "No site takes dues." } }
+        @if records.clubs.is_empty() { p { (t!("my-dues-there-is-no-club")) } }
         @for one in records.clubs.iter().filter(|one| !one.plans.is_empty()) {
             section {
                 h2 { (records.name_of(&one.site_id)) }
                 (form::signed("membership.apply", &json!({"site_id": one.site_id}), &html! {
-                    label { "Plan" select name="plan_id" { @for plan in &one.plans { option value=(plan.id) { (dues::plan(one, plan)) } } } }
-                    p class="quiet" { "Its staff can then read your details. Dues begin when they accept you." }
-                    div class="acts" { button class="act" id={"apply-" (one.site_id)} { "Apply" } }
+                    label { (t!("common-plan")) select name="plan_id" { @for plan in &one.plans { option value=(plan.id) { (dues::plan(one, plan)) } } } }
+                    p class="quiet" { (t!("my-dues-its-staff-can-then")) }
+                    div class="acts" { button class="act" id={"apply-" (one.site_id)} { (t!("my-dues-apply")) } }
                 }))
             }
         }

@@ -32,7 +32,7 @@ fn member(app: &AppState, (id, presented): (MemberId, String)) -> Result<MemberI
         Refusal::rule(
             RefusalCode::Notfound,
             "mail.link",
-            "This is the link of no mail.",
+            t!("opt-out-this-unsubscribe-link-is"),
         )
     })
 }
@@ -44,11 +44,11 @@ pub(crate) async fn page(
 ) -> Result<Response, ErrorPage> {
     member(&app, path)?;
     let main = html! {
-        h1 { "Less mail?" }
-        p { "You would get no news, reminders or receipts any more. Invoices and warnings still come." }
-        form class="acts" method="post" { button class="act" id="opt-out" { "Get only essential mail" } }
+        h1 { (t!("opt-out-less-mail")) }
+        p { (t!("opt-out-you-would-get-no")) }
+        form class="acts" method="post" { button class="act" id="opt-out" { (t!("opt-out-get-only-essential-mail")) } }
     };
-    Ok(app.site.page("Less mail?", &main))
+    Ok(app.site.page(&t!("opt-out-less-mail"), &main))
 }
 
 /// Unsubscribes the member. An email program may post here directly.
@@ -63,8 +63,8 @@ pub(crate) async fn submit(
         })
         .await?;
     let main = html! {
-        h1 id="done" { "You get only essential mail" }
-        p { "To change that, open " a href="/me/details" { "your details" } " or tell the club." }
+        h1 id="done" { (t!("opt-out-you-get-only-essential")) }
+        p { (t!("opt-out-to-change-that-open")) " " a href="/me/details" { (t!("personal-data-my-details")) } }
     };
-    Ok(app.site.page("Less mail", &main))
+    Ok(app.site.page(&t!("opt-out-less-mail-2"), &main))
 }

@@ -118,6 +118,15 @@ async fn put_names(admin: &Admin, report: &mut Report) -> Result<(), Refusal> {
                 cells.for_each(|name| *name = text::name_of("books", &name.replace(':', "-")))
             }
             "machine" => cells.for_each(|id| *id = names::from_id(id)),
+            "standing" => cells.for_each(|word| *word = text::name_of("status", word)),
+            "kind" => cells.for_each(|word| match word.as_str() {
+                "plan" => *word = t!("common-plan"),
+                "group" => *word = t!("selected-group"),
+                _ => {}
+            }),
+            "name" => cells
+                .filter(|name| name.as_str() == "(family)")
+                .for_each(|name| *name = t!("members-family")),
             _ => {}
         }
     }
@@ -127,10 +136,10 @@ async fn put_names(admin: &Admin, report: &mut Report) -> Result<(), Refusal> {
 fn content(result: &Result<Report, Refusal>, columns: usize) -> maud::Markup {
     html! {
         @match result {
-            Err(refusal) => p class="fault" role="status" { (refusal.message) },
+            Err(refusal) => p class="fault" role="status" { (text::refusal(refusal)) },
             Ok(result) if result.rows.is_empty() => p id="about" { (t!("reports-there-is-nothing-to")) },
             Ok(result) => {
-                p class="quiet" id="about" { (result.notes.join(" ")) }
+                p class="quiet" id="about" { (Vec::from_iter(result.notes.iter().map(|note| text::recorded(note))).join(" ")) }
                 @let plot = report::plot(result, columns);
                 @if !plot.0.is_empty() { section { (plot) } }
                 (report::table(result))

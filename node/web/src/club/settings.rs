@@ -109,7 +109,7 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
         div class="columns" {
             div class="stack" {
                 @match admin.current_site().filter(|_| manages) {
-                    Some(site) => (forms_of(&admin, site, &choices)),
+                    Some(site) => { (forms_of(&admin, site, &choices)) @if admin.club().is_some() { (super::public_page::card(&admin).await?) } }
                     None => p class="quiet" { (t!("settings-only-sites-operators-can")) },
                 }
             }

@@ -105,10 +105,7 @@ pub(super) fn explain(error: &SheetError) -> Refusal {
 /// The same for the fault of one row.
 pub(super) fn for_pages(fault: &str) -> String {
     fault
-        .replace(
-            "with `--dates dmy|mdy`",
-            &t!("upload-under-how-columns-were"),
-        )
+        .replace("--dates dmy|mdy", &t!("upload-under-how-columns-were"))
         .replace(" (--plan)", "")
 }
 

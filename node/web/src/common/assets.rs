@@ -8,11 +8,10 @@ use axum::{
     response::{IntoResponse, Response},
     routing::get,
 };
-use dctrl_proto::v1::{Refusal, RefusalCode};
 use dctrl_ui::components::{
     page::{
-        ICON, ICON_PATH, KEY, KEY_PATH, LATER, LATER_PATH, OFFLINE, OFFLINE_PATH, SCRIPT,
-        SCRIPT_PATH, STYLE_PATH,
+        APP_ICON, APP_ICON_PATH, ICON, ICON_PATH, KEY, KEY_PATH, LATER, LATER_PATH, MANIFEST_PATH,
+        OFFLINE, OFFLINE_PATH, PASSKEY, PASSKEY_PATH, SCRIPT, SCRIPT_PATH, STYLE_PATH,
     },
     pictures,
 };
@@ -23,7 +22,7 @@ use crate::AppState;
 /// How long a browser may cache the stylesheet, scripts and pictures.
 const CACHE_CONTROL: &str = "max-age=300";
 
-pub(crate) async fn file(kind: &'static str, text: &'static str) -> Response {
+pub(crate) async fn file(kind: &'static str, text: impl IntoResponse) -> Response {
     (
         [("content-type", kind), ("cache-control", CACHE_CONTROL)],
         text,
@@ -50,11 +49,25 @@ async fn picture(
     Path(product): Path<String>,
 ) -> Result<Response, ErrorPage> {
     let (kind, bytes) = app.site.pictures.get(&product).ok_or_else(|| {
-        let message = "There is no such picture.";
-        Refusal::rule(RefusalCode::Notfound, "picture", message)
+        let message = t!("assets-there-is-no-such");
+        super::error::not_found(message)
     })?;
     let headers = [("content-type", kind), ("cache-control", CACHE_CONTROL)];
     Ok((headers, bytes.to_vec()).into_response())
+}
+
+/// The app is named after the club if this node serves only one.
+async fn manifest(State(app): State<Arc<AppState>>) -> Result<Response, ErrorPage> {
+    let clubs = app.site.own_clubs().await?;
+    let manifest = serde_json::json!({
+        "name": if let [club] = &clubs[..] { &club.name } else { app.site.name() },
+        "start_url": "/me",
+        "scope": "/",
+        "display": "standalone",
+        "background_color": "#fbfaf8",
+        "icons": [{"src": APP_ICON_PATH, "sizes": "512x512", "type": "image/png", "purpose": "any maskable"}],
+    });
+    Ok(file("application/manifest+json", manifest.to_string()).await)
 }
 
 /// The routes of all static files.
@@ -63,6 +76,9 @@ pub(crate) fn routes() -> Router<Arc<AppState>> {
         .route(STYLE_PATH, get(style_file))
         .route(SCRIPT_PATH, get(script))
         .route(KEY_PATH, get(|| file("text/javascript", KEY)))
+        .route(PASSKEY_PATH, get(|| file("text/javascript", PASSKEY)))
+        .route(APP_ICON_PATH, get(|| file("image/png", APP_ICON)))
+        .route(MANIFEST_PATH, get(manifest))
         .route(LATER_PATH, get(|| file("text/javascript", LATER)))
         .route(OFFLINE_PATH, get(|| file("text/javascript", OFFLINE)))
         .route(ICON_PATH, get(|| file("image/svg+xml", ICON)))

@@ -7,7 +7,7 @@ use axum::{
     http::{HeaderMap, header, request::Parts},
     response::{IntoResponse, Response},
 };
-use dctrl_auth::token;
+use dctrl_auth::{Identity, token};
 use dctrl_host::clock;
 use dctrl_hosting::Hosting;
 use dctrl_proto::{
@@ -33,7 +33,11 @@ use super::{
 };
 use crate::{
     AppState, Service, Site,
-    identity::{pairing, pass, session::Session},
+    identity::{
+        everyday, pass,
+        session::{CookieJar, Session},
+        sign_in,
+    },
     signing,
 };
 
@@ -58,50 +62,46 @@ pub(crate) struct CurrentUser {
     pub(crate) session: Option<String>,
     /// The refresh token of that session.
     pub(crate) refresh: Option<Session>,
+    /// The key with which this node signs for them, if an email link or staff have signed them in.
+    pub(crate) everyday_key: Option<Arc<Identity>>,
     pub(crate) credentials: MetadataMap,
+    /// The path of the page that they have asked for.
+    path: String,
 }
 
 impl FromRequestParts<Arc<AppState>> for Visitor {
     type Rejection = ErrorPage;
 
     async fn from_request_parts(parts: &mut Parts, app: &Arc<AppState>) -> Result<Self, ErrorPage> {
-        let refresh = parts.extensions.get::<Session>().cloned();
-        let (key, credentials, session) =
-            if let Some(value) = parts.headers.get(header::AUTHORIZATION) {
-                let headers = HeaderMap::from_iter([(header::AUTHORIZATION, value.clone())]);
-                let credentials = MetadataMap::from_headers(headers);
-                let text = dctrl_proto::bearer::token(&credentials).unwrap_or_default();
-                let owner = token::owner(text, app.site.cluster(), clock::now())?;
-                (
-                    owner.key,
-                    credentials,
-                    refresh.as_ref().map(|_| owner.terms.session),
-                )
-            } else if let Some(key) = pass::key_of(&app.site, parts) {
-                (key, dctrl_api::vouch_for(&key), None)
-            } else {
-                return Ok(Self::Anonymous);
-            };
-        let request = with_credentials(GetCallerRequest::default(), &credentials);
-        let mut caller = match reply_or_refusal(app.site.service.get_caller(request).await) {
-            Err(refusal) if refusal.code() == RefusalCode::Unauth => CallerReply::default(),
-            caller => caller?,
-        };
-        Ok(match caller.member.take() {
-            Some(member) => {
-                let app = Arc::clone(app);
-                Self::Member(Box::new(CurrentUser {
-                    app,
-                    key,
-                    member,
-                    caller,
-                    session,
-                    refresh,
-                    credentials,
-                }))
-            }
-            None if session.is_some() => Self::Anonymous,
-            None => Self::UnknownKey(key),
+        if let Some(value) = parts.headers.get(header::AUTHORIZATION) {
+            let headers = HeaderMap::from_iter([(header::AUTHORIZATION, value.clone())]);
+            let credentials = MetadataMap::from_headers(headers);
+            let text = dctrl_proto::bearer::token(&credentials).unwrap_or_default();
+            let owner = token::owner(text, app.site.cluster(), clock::now())?;
+            let refresh = parts.extensions.get::<Session>().cloned();
+            let session = refresh.as_ref().map(|_| owner.terms.session);
+            return Ok(
+                match CurrentUser::find(app, parts, owner.key, credentials).await? {
+                    Some(user) => Self::Member(Box::new(CurrentUser {
+                        session,
+                        refresh,
+                        ..user
+                    })),
+                    None if session.is_some() => Self::Anonymous,
+                    None => Self::UnknownKey(owner.key),
+                },
+            );
+        }
+        let own_key = pass::key_of(&app.site, parts);
+        if let Some(key) = own_key
+            && let Some(user) =
+                CurrentUser::find(app, parts, key, dctrl_api::vouch_for(&key)).await?
+        {
+            return Ok(Self::Member(Box::new(user)));
+        }
+        Ok(match CurrentUser::with_everyday_key(app, parts).await? {
+            Some(user) => Self::Member(Box::new(user)),
+            None => own_key.map_or(Self::Anonymous, Self::UnknownKey),
         })
     }
 }
@@ -112,8 +112,10 @@ impl FromRequestParts<Arc<AppState>> for CurrentUser {
     async fn from_request_parts(parts: &mut Parts, app: &Arc<AppState>) -> Result<Self, Response> {
         match Visitor::from_request_parts(parts, app).await {
             Ok(Visitor::Member(user)) => Ok(*user),
-            Ok(Visitor::UnknownKey(key)) => Err(pairing::unknown_key_page(app, &key)),
-            Ok(Visitor::Anonymous) => Err(pairing::anonymous_page(app)),
+            Ok(Visitor::UnknownKey(key)) => {
+                Err(sign_in::options::page(app, &parts.uri, Some(&key)))
+            }
+            Ok(Visitor::Anonymous) => Err(sign_in::options::page(app, &parts.uri, None)),
             Err(error) => Err(error.into_response()),
         }
     }
@@ -126,6 +128,54 @@ impl AsRef<Self> for CurrentUser {
 }
 
 impl CurrentUser {
+    /// The member who has this key.
+    async fn find(
+        app: &Arc<AppState>,
+        request: &Parts,
+        key: [u8; 32],
+        credentials: MetadataMap,
+    ) -> Result<Option<Self>, Refusal> {
+        let question = with_credentials(GetCallerRequest::default(), &credentials);
+        let mut caller = match reply_or_refusal(app.site.service.get_caller(question).await) {
+            Err(refusal) if refusal.code() == RefusalCode::Unauth => return Ok(None),
+            caller => caller?,
+        };
+        Ok(caller.member.take().map(|member| Self {
+            app: Arc::clone(app),
+            key,
+            member,
+            caller,
+            session: None,
+            refresh: None,
+            everyday_key: None,
+            credentials,
+            path: request.uri.path().to_owned(),
+        }))
+    }
+
+    /// The member whose everyday key the request has in a cookie.
+    pub(crate) async fn with_everyday_key(
+        app: &Arc<AppState>,
+        request: &Parts,
+    ) -> Result<Option<Self>, Refusal> {
+        let Some(identity) =
+            everyday::key_of(CookieJar::of_request(&app.site, request), &request.headers)
+        else {
+            return Ok(None);
+        };
+        let key = identity.public_key();
+        let user = Self::find(app, request, key, dctrl_api::vouch_for(&key)).await?;
+        Ok(user.map(|user| Self {
+            everyday_key: Some(Arc::new(identity)),
+            ..user
+        }))
+    }
+
+    /// Whether their browser signs with a key of its own. Otherwise this node signs for them.
+    pub(crate) fn has_own_key(&self) -> bool {
+        self.session.is_none() && self.everyday_key.is_none()
+    }
+
     pub(crate) fn site(&self) -> &Site {
         &self.app.site
     }
@@ -143,17 +193,17 @@ impl CurrentUser {
         main: &Markup,
     ) -> Response {
         let main = html! { (signing::notice(self)) (self.custodian_notice()) (main) };
-        match self.session {
-            Some(_) => {
-                let page = Page {
-                    title,
-                    site: self.site().name(),
-                    side_bar,
-                    ..Page::default()
-                };
-                response::page(&page, &form::stamped(&main, &signing::stamp()))
-            }
-            None => self.site().page_with_key(title, side_bar, &main),
+        let tabs = crate::my_pages::tabs(&self.path);
+        let page = Page {
+            title,
+            site: self.site().name(),
+            side_bar,
+            tabs: Some(&tabs),
+            ..Page::default()
+        };
+        match self.has_own_key() {
+            true => self.site().with_key(page, &main),
+            false => response::page(&page, &form::stamped(&main, &signing::stamp())),
         }
     }
 
@@ -194,7 +244,7 @@ impl CurrentUser {
         html! {
             @if !custodians.is_empty() {
                 p class="notice" role="note" id="custodians" {
-                    "This node cannot read your club's names, messages and tasks. For those, go to "
+                    (t!("current-user-this-node-cannot-read")) " "
                     (super::custodians::links(custodians, "/me")) "."
                 }
             }

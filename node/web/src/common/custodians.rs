@@ -7,10 +7,10 @@ use maud::{Markup, html};
 pub(crate) fn links(custodians: &[DataKeeper], path: &str) -> Markup {
     html! {
         @for (at, one) in custodians.iter().enumerate() {
-            @if at > 0 { " or " }
+            @if at > 0 { " " (t!("custodians-or")) " " }
             @if ["https://", "http://"].iter().any(|scheme| one.pages_url.starts_with(scheme)) {
                 a href={(one.pages_url) (path)} { (one.pages_url) }
-            } @else { "the node " (one.node) ", whose address your club can tell you" }
+            } @else { (t!("custodians-node-whose-address-your", node = one.node)) }
         }
     }
 }

@@ -3,7 +3,7 @@
 use axum::response::{IntoResponse, Response};
 use dctrl_http::problem;
 use dctrl_proto::v1::{Refusal, RefusalCode};
-use dctrl_ui::components::page::Page;
+use dctrl_ui::{components::page::Page, text};
 use maud::html;
 
 /// Refuses what somebody has entered.
@@ -27,7 +27,7 @@ pub(crate) struct ErrorPage {
     refusal: Refusal,
     back: String,
     /// Says what has happened to the visitor's money.
-    money: &'static str,
+    money: String,
 }
 
 impl ErrorPage {
@@ -36,7 +36,7 @@ impl ErrorPage {
         Self {
             refusal,
             back: back.into(),
-            money: "No money has moved. ",
+            money: t!("error-no-money-has-moved"),
         }
     }
 
@@ -44,8 +44,7 @@ impl ErrorPage {
     pub(crate) fn after_action(refusal: Refusal, back: impl Into<String>) -> Self {
         let mut error = Self::before_payment(refusal, back);
         if error.refusal.code() == RefusalCode::Unavailable {
-            error.money =
-                "It may still happen. If you reload this very page, it happens only once. ";
+            error.money = t!("error-it-may-still-happen");
         }
         error
     }
@@ -55,7 +54,7 @@ impl ErrorPage {
         Self {
             refusal,
             back: back.into(),
-            money: "What you have paid is not lost: keep the address of this page. ",
+            money: t!("error-what-you-have-paid"),
         }
     }
 }
@@ -65,7 +64,7 @@ impl From<Refusal> for ErrorPage {
         Self {
             refusal,
             back: "/".to_owned(),
-            money: "",
+            money: String::new(),
         }
     }
 }
@@ -73,28 +72,35 @@ impl From<Refusal> for ErrorPage {
 impl IntoResponse for ErrorPage {
     fn into_response(self) -> Response {
         let (title, advice) = match self.refusal.code() {
-            RefusalCode::Notfound => ("There is nothing here", "The link may be old or mistyped."),
-            RefusalCode::Exhausted | RefusalCode::Unavailable => {
-                ("Not at this moment", "Try again in a little while.")
-            }
+            RefusalCode::Notfound => (
+                t!("error-there-is-nothing-here"),
+                t!("error-link-may-be-old"),
+            ),
+            RefusalCode::Exhausted | RefusalCode::Unavailable => (
+                t!("error-not-at-this-moment"),
+                t!("error-try-again-in-little"),
+            ),
             _ => (
-                "That does not work",
-                "Try something else, or ask whoever runs this place.",
+                t!("error-that-does-not-work"),
+                t!("error-try-something-else-or"),
             ),
         };
         let page = Page {
-            title,
+            title: &title,
             site: "DCTRL",
             ..Page::default()
         };
+        let sentence = text::refusal(&self.refusal);
         let main = html! {
             h1 { (title) }
-            p id="problem" {
-                (self.refusal.message)
-                @if self.refusal.code() == RefusalCode::Unavailable { " " (self.money) }
+            p id="problem" { (sentence) @if self.refusal.code() == RefusalCode::Unavailable { " " (self.money) }
             }
-            p class="quiet" { @if self.refusal.code() != RefusalCode::Unavailable { (self.money) } (advice) }
-            div class="acts" { a class="act" href=(self.back) { "Back" } }
+            p class="quiet" { @if self.refusal.code() != RefusalCode::Unavailable { (self.money) " " } (advice) }
+            // A sentence for a whole error code leaves out names and numbers.
+            @if sentence != self.refusal.message {
+                details { summary { (t!("error-technical-details")) } p lang="en" { (self.refusal.message) } }
+            }
+            div class="acts" { a class="act" href=(self.back) { (t!("common-back")) } }
         };
         let headers = [("content-type", "text/html; charset=utf-8")];
         let text = page.with(&main).into_string();

@@ -19,7 +19,10 @@ impl From<Refusal> for Problem {
 
 impl IntoResponse for Problem {
     fn into_response(self) -> Response {
-        problem::refused(&self.0)
+        problem::refused(&Refusal {
+            message: dctrl_ui::text::refusal(&self.0),
+            ..self.0
+        })
     }
 }
 

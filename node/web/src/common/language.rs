@@ -12,6 +12,9 @@ use axum::{
 use dctrl_http::Client;
 use dctrl_ui::text::Language;
 
+use maud::{Markup, html};
+
+use super::query::QueryParams;
 use crate::{AppState, identity::session::CookieJar};
 
 const COOKIE: &str = "dctrl-language";
@@ -45,4 +48,24 @@ pub(crate) async fn choose(
 /// Has the browser use this language from now on.
 pub(crate) fn keep(jar: CookieJar, response: &mut Response, language: Language) {
     jar.set_for(response, COOKIE, language.code(), COOKIE_LIFE_S);
+}
+
+/// Links to the page at `here` in each language.
+pub(crate) fn links(here: &str) -> Markup {
+    let (path, query) = here.split_once('?').unwrap_or((here, ""));
+    let params = QueryParams::parse(query);
+    html! {
+        nav class="languages" aria-label=(t!("language-language")) {
+            @for one in Language::all() {
+                a href={(path) "?" (params.with(&[("language", one.code())]))} lang=(one.code()) aria-current=[(one == Language::current()).then_some("true")] { (one.name()) }
+            }
+        }
+    }
+}
+
+/// All languages by their codes, for a list.
+pub(crate) fn options() -> Vec<(String, String)> {
+    Language::all()
+        .map(|one| (one.code().to_owned(), one.name()))
+        .collect()
 }

@@ -4,6 +4,7 @@ pub(crate) mod assets;
 pub(crate) mod confirm;
 pub(crate) mod current_user;
 pub(crate) mod custodians;
+pub(crate) mod email_limits;
 pub(crate) mod error;
 pub(crate) mod json;
 pub(crate) mod language;

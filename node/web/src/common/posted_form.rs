@@ -45,7 +45,7 @@ pub(crate) fn require_same_origin(headers: &HeaderMap) -> Result<(), Refusal> {
         .get("sec-fetch-site")
         .is_some_and(|from| from != "same-origin")
     {
-        let message = "This form was sent from another site.";
+        let message = t!("buy-this-form-was-sent");
         return Err(Refusal::rule(RefusalCode::Denied, "http.origin", message));
     }
     Ok(())

@@ -85,8 +85,10 @@ impl QueryParams {
             })
             .and_then(|units| units.try_into().ok());
         number.ok_or_else(|| {
-            let message = format!(
-                "“{text:.20}” does not fit here: write a number with {decimals} decimals at most."
+            let message = t!(
+                "query-does-not-fit-here",
+                decimals = decimals,
+                text = format!("{text:.20}")
             );
             Refusal::field(RefusalCode::Invalid, "form.number", name, message)
         })

@@ -28,21 +28,28 @@ impl Site {
     }
 
     /// Renders a page whose script sends the browser's own key and signs with it.
-    pub(crate) fn page_with_key(
-        &self,
-        title: &str,
-        side_bar: Option<&Markup>,
-        main: &Markup,
-    ) -> Response {
-        let cluster = &hex::encode(self.cluster());
+    pub(crate) fn page_with_key(&self, title: &str, main: &Markup) -> Response {
+        self.with_key(
+            Page {
+                title,
+                ..Page::default()
+            },
+            main,
+        )
+    }
+
+    /// The same with a menu.
+    pub(crate) fn with_key(&self, frame: Page<'_>, main: &Markup) -> Response {
+        let (cluster, node) = (
+            &hex::encode(self.cluster()),
+            &hex::encode(self.identity.public_key()),
+        );
         page(
             &Page {
-                title,
                 site: self.name(),
                 cluster,
-                node: &hex::encode(self.identity.public_key()),
-                side_bar,
-                ..Page::default()
+                node,
+                ..frame
             },
             main,
         )

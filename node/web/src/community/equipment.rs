@@ -8,6 +8,7 @@ use dctrl_proto::{
 use dctrl_ui::{
     components::form,
     features::{inventory, names::Names},
+    text::recorded,
 };
 use maud::{Markup, html};
 use serde_json::{Value, json};
@@ -62,30 +63,30 @@ pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Respo
         .collect();
     names.0.extend(user.names(borrowers).await?.0);
     let main = html! {
-        h1 data-still { "Things" }
+        h1 data-still { (t!("equipment-things")) }
         @if manages { (form::members(&names)) }
         (navigation(PATH))
         section {
-            h2 { "To borrow" }
-            @if all.assets.is_empty() { p { "Your sites lend nothing yet." } }
+            h2 { (t!("equipment-to-borrow")) }
+            @if all.assets.is_empty() { p { (t!("equipment-your-sites-lend-nothing")) } }
             ul class="rows" { @for one in &all.assets { (asset(&user, &sites, &names, one)) } }
-            @if !all.next.is_empty() { a class="act third" href={(PATH) "?after=" (all.next)} { "More" } }
+            @if !all.next.is_empty() { a class="act third" href={(PATH) "?after=" (all.next)} { (t!("menu-more")) } }
             @if !managed_sites.is_empty() {
-                (action_form("List a key or tool", "asset.set", &json!({}), &html! {
-                    (form::id("Its label, such as drill-1", "asset_id")) (form::text("Its name", "name"))
-                    (form::note("Where it lies, and what to know", "notes")) (form::choice("Site", "site_id", &managed_sites))
+                (action_form(&t!("equipment-list-key-or-tool"), "asset.set", &json!({}), &html! {
+                    (form::id(&t!("equipment-its-label-such-as"), "asset_id")) (form::text(&t!("equipment-its-name"), "name"))
+                    (form::note(&t!("equipment-where-it-is-kept"), "notes")) (form::choice(&t!("common-site"), "site_id", &managed_sites))
                 }))
             }
         }
         @if !machines.is_empty() {
             section id="shipments" {
-                h2 { "Goods on their way" }
+                h2 { (t!("equipment-goods-on-their-way")) }
                 ul class="rows" { @for one in &all.shipments { (shipment(&machines, one)) } }
                 @for view in machines.iter().filter(|view| !view.slots.is_empty()) { (send(&sites, view)) }
             }
         }
     };
-    Ok(user.page("Things", &main))
+    Ok(user.page(&t!("equipment-things"), &main))
 }
 
 /// A form that is folded away behind its title.
@@ -112,18 +113,18 @@ fn asset(user: &CurrentUser, sites: &Sites<'_>, names: &Names, it: &Asset) -> Ma
                         span class="quiet" { (inventory::reservation(one, names)) }
                         @if one.member_id == user.member.id || manages(&it.site_id) {
                             @let body = json!({"asset_id": it.id, "from_on": one.from_on, "cancel": true});
-                            (form::signed("asset.reserve", &body, &html! { button class="act third" { "Cancel" } }))
+                            (form::signed("asset.reserve", &body, &html! { button class="act third" { (t!("common-cancel")) } }))
                         }
                     }
                 }
                 @if it.to_site_id.is_empty() && user.has(Permission::Tab, &it.site_id) {
-                    (action_form("Reserve it", "asset.reserve", &body, &html! {
-                        div class="choices" { (form::day("From", "from_on", "")) (form::day("To", "until_on", "")) }
+                    (action_form(&t!("equipment-reserve-it"), "asset.reserve", &body, &html! {
+                        div class="choices" { (form::day(&t!("reports-from"), "from_on", "")) (form::day(&t!("equipment-reserve-to"), "until_on", "")) }
                     }))
                 }
                 @for site_id in [&it.to_site_id, &it.site_id].into_iter().filter(|id| !it.to_site_id.is_empty() && manages(id)) {
                     @let body = json!({"asset_id": it.id, "site_id": site_id, "arrived": true});
-                    div class="acts" { (form::button("asset.move", &body, &format!("It is at {site_id}"))) }
+                    div class="acts" { (form::button("asset.move", &body, &t!("equipment-it-is-at", site = site_id))) }
                 }
                 @if it.to_site_id.is_empty() && manages(&it.site_id) { (staff_actions(sites, names, it)) }
             }
@@ -140,19 +141,19 @@ fn staff_actions(sites: &Sites<'_>, names: &Names, it: &Asset) -> Markup {
         .collect();
     let set = |retired: bool| json!({"asset_id": it.id, "site_id": it.site_id, "expected_version": it.version, "name": it.name, "retired": retired});
     html! {
-        @if !it.holder_id.is_empty() { div class="acts back" { (form::button("asset.lend", &body, "It is back")) } }
-        (action_form(if it.holder_id.is_empty() { "Lend it" } else { "Give more time" }, "asset.lend", &body, &html! {
-            (form::member("To this member", "member_id", &it.holder_id))
-            (form::day("Until, if it has a last day", "until_on", &it.until_on))
+        @if !it.holder_id.is_empty() { div class="acts back" { (form::button("asset.lend", &body, &t!("equipment-it-is-back"))) } }
+        (action_form(&if it.holder_id.is_empty() { t!("equipment-lend-it") } else { t!("money-give-more-time") }, "asset.lend", &body, &html! {
+            (form::member(&t!("equipment-to-this-member"), "member_id", &it.holder_id))
+            (form::day(&t!("equipment-due-back-on-optional"), "until_on", &it.until_on))
         }))
         details {
-            summary { "History and more" }
-            @for one in it.history.iter().rev() { small { (names.of(&one.member_id)) " " (one.what) ", " (time::relative(one.time_ms)) } }
-            (action_form("Change its words", "asset.set", &set(false), &html! {
-                (form::line("Its name", "name", &it.name)) (form::line("Where it lies, and what to know", "notes", &it.notes))
+            summary { (t!("equipment-history-and-more")) }
+            @for one in it.history.iter().rev() { small { (names.of(&one.member_id)) " " (recorded(&one.what)) ", " (time::relative(one.time_ms)) } }
+            (action_form(&t!("equipment-edit-name-and-notes"), "asset.set", &set(false), &html! {
+                (form::line(&t!("equipment-its-name"), "name", &it.name)) (form::line(&t!("equipment-where-it-is-kept"), "notes", &it.notes))
             }))
-            @if !others.is_empty() { (action_form("Send it to another site", "asset.move", &body, &form::choice("To", "site_id", &others))) }
-            (button_with_warning("Retire it", "It is lost or worn out. Its loan and reservations end.", "asset.set", &set(true)))
+            @if !others.is_empty() { (action_form(&t!("equipment-send-it-to-another"), "asset.move", &body, &form::choice(&t!("equipment-send-to"), "site_id", &others))) }
+            (button_with_warning(&t!("equipment-retire-it"), &t!("equipment-it-is-lost-or"), "asset.set", &set(true)))
         }
     }
 }
@@ -171,7 +172,7 @@ fn shipment(machines: &[MachineView], it: &Shipment) -> Markup {
                     @let body = json!({"shipment_id": it.id, "machine_id": slot.machine_id, "slot": slot.slot});
                     @let fits = coming.min(slot.capacity - slot.stock - slot.held);
                     @if fits > 0 {
-                        (action_form(&format!("Put into {} of {}", slot.slot, slot.machine_id), "stock.receive", &body, &form::count("How many", "units", fits.into())))
+                        (action_form(&t!("equipment-put-into-of", slot = slot.slot, machine = slot.machine_id), "stock.receive", &body, &form::count(&t!("equipment-how-many"), "units", fits.into())))
                     }
                 }
             }
@@ -182,15 +183,15 @@ fn shipment(machines: &[MachineView], it: &Shipment) -> Markup {
 fn send(sites: &Sites<'_>, view: &MachineView) -> Markup {
     let id = view.machine.as_ref().map_or("", |one| &one.id);
     action_form(
-        &format!("Send goods from {id}"),
+        &t!("equipment-send-goods-from", machine = id),
         "stock.send",
         &json!({"machine_id": id}),
         &html! {
             label {
-                "Slot"
+                (t!("common-slot"))
                 select name="slot" { @for one in &view.slots { option value=(one.slot) { (one.slot) ": " (one.stock) " × " (one.product_id) } } }
             }
-            (form::number("How many", "units")) (form::choice("To", "to_site_id", sites))
+            (form::number(&t!("equipment-how-many"), "units")) (form::choice(&t!("equipment-send-to"), "to_site_id", sites))
         },
     )
 }

@@ -61,42 +61,42 @@ pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Respo
     let names = user.names(ids).await?;
     let live = writes.then(|| stream(&[format!("message.{site_id}")], list.height));
     let main = html! {
-        h1 data-still data-follow=[live] { "Messages" }
+        h1 data-still data-follow=[live] { (t!("messages-messages")) }
         (navigation(PATH))
-        @if site_id.is_empty() { p { "Messages are for the members of a site, and you are none yet." } }
+        @if site_id.is_empty() { p { (t!("messages-messages-are-for-members")) } }
         @if sites.len() > 1 {
-            nav aria-label="Sites" {
+            nav aria-label=(t!("messages-sites")) {
                 @for id in &sites { a href={(PATH) "?site=" (id)} aria-current=[(*id == site_id).then_some("page")] { (records.name_of(id)) } }
             }
         }
         @if writes && is_newest {
             (form::signed("message.post", &json!({"site_id": site_id}), &html! {
-                (form::lines(&format!("Your message at {}", records.name_of(site_id)), "text", "", 3))
-                (form::choice("For", "group", &[("", "All members"), ("staff", "The staff"), ("operator", "The operators")]))
-                div class="acts" { button class="act" id="post" { "Send" } }
+                (form::lines(&t!("messages-your-message-at", site = records.name_of(site_id)), "text", "", 3))
+                (form::choice(&t!("common-for"), "group", &[("", t!("common-all-members").as_str()), ("staff", t!("messages-staff").as_str()), ("operator", t!("messages-operators").as_str())]))
+                div class="acts" { button class="act" id="post" { (t!("email-send")) } }
             }))
         }
         @if !list.messages.is_empty() { section { ul class="rows" { @for one in &list.messages { (row(&user, &names, one)) } } } }
         @if list.next_before_ms > 0 {
-            a class="act third" id="older" href={(PATH) "?site=" (site_id) "&before=" (list.next_before_ms)} { "Older ones" }
+            a class="act third" id="older" href={(PATH) "?site=" (site_id) "&before=" (list.next_before_ms)} { (t!("messages-older-messages")) }
         }
         @if let Some(present) = &present { (presence(present, &names)) }
     };
-    Ok(user.page("Messages", &main))
+    Ok(user.page(&t!("messages-messages"), &main))
 }
 
 fn presence(present: &PresentList, names: &Names) -> Markup {
     let (now, change) = if present.hidden {
-        ("Nobody sees when an app of yours is connected.", "Show it")
+        (t!("messages-nobody-sees-when-app"), t!("messages-show-it"))
     } else {
-        ("Members see when an app of yours is connected.", "Hide it")
+        (t!("messages-members-see-when-app"), t!("messages-hide-it"))
     };
     html! {
         details id="presence" {
-            summary { "Who is connected" }
-            p { @if present.member_ids.is_empty() { "Nobody, at this node." } @else { (present.member_ids.iter().map(|id| names.of(id)).collect::<Vec<_>>().join(", ")) } }
+            summary { (t!("messages-who-is-connected")) }
+            p { @if present.member_ids.is_empty() { (t!("messages-nobody-is-connected-to")) } @else { (present.member_ids.iter().map(|id| names.of(id)).collect::<Vec<_>>().join(", ")) } }
             p class="quiet" { (now) }
-            (form::button("presence.set", &json!({"hidden": !present.hidden}), change))
+            (form::button("presence.set", &json!({"hidden": !present.hidden}), &change))
         }
     }
 }
@@ -109,23 +109,23 @@ fn row(user: &CurrentUser, names: &Names, it: &SiteMessage) -> Markup {
             span class="what" { strong { (names.with_id(&it.author_id)) } (message::readers(it, names)) }
             small { (time::relative(it.time_ms)) }
             div class="below" {
-                @if it.removed_by.is_empty() { p class="prose" { (it.text) } } @else { p class="quiet" { "Removed by " (names.of(&it.removed_by)) "." } }
+                @if it.removed_by.is_empty() { p class="prose" { (it.text) } } @else { p class="quiet" { (t!("messages-removed-by", name = names.of(&it.removed_by))) } }
                 @if !it.earlier.is_empty() {
                     details {
-                        summary { "Edited: version " (it.version) }
-                        @for one in it.earlier.iter().rev() { small { "Until " (time::relative(one.until_ms)) } p class="prose quiet" { (one.text) } }
+                        summary { (t!("messages-edited-version", version = it.version)) }
+                        @for one in it.earlier.iter().rev() { small { (t!("messages-replaced")) ": " (time::relative(one.until_ms)) } p class="prose quiet" { (one.text) } }
                     }
                 }
                 @if it.removed_by.is_empty() && (is_own || user.has(Permission::People, &it.site_id)) {
                     details class="edit" {
-                        summary { @if is_own { "Change" } @else { "Remove" } }
+                        summary { @if is_own { (t!("common-change")) } @else { (t!("common-remove")) } }
                         @if is_own {
                             (form::signed("message.edit", &body(false), &html! {
-                                (form::lines("The new version", "text", &it.text, 3))
-                                div class="acts" { button class="act second save" { "Save" } }
+                                (form::lines(&t!("messages-new-version"), "text", &it.text, 3))
+                                div class="acts" { button class="act second save" { (t!("common-save")) } }
                             }))
                         }
-                        (form::signed("message.edit", &body(true), &html! { button class="act third" { "Remove it with all its versions" } }))
+                        (form::signed("message.edit", &body(true), &html! { button class="act third" { (t!("messages-remove-it-with-all")) } }))
                     }
                 }
             }

@@ -13,15 +13,6 @@ use maud::{Markup, html};
 
 use crate::{AppState, hosting::files, signing};
 
-const PAGES: [(&str, &str); 6] = [
-    (tasks::PATH, "Lists"),
-    (messages::PATH, "Messages"),
-    (equipment::PATH, "Things"),
-    (contracts::PATH, "Contracts"),
-    (files::PATH, "Files"),
-    (search::PATH, "Search"),
-];
-
 /// The routes for members who are signed in.
 pub(crate) fn member_routes() -> Router<Arc<AppState>> {
     Router::new()
@@ -46,10 +37,18 @@ pub(crate) fn member_routes() -> Router<Arc<AppState>> {
 
 /// The links to the community pages. `here` is the path of the current one.
 pub(crate) fn navigation(here: &str) -> Markup {
+    let pages = [
+        (tasks::PATH, "lists", t!("community-lists")),
+        (messages::PATH, "messages", t!("messages-messages")),
+        (equipment::PATH, "things", t!("equipment-things")),
+        (contracts::PATH, "contracts", t!("contracts-contracts")),
+        (files::PATH, "files", t!("community-files")),
+        (search::PATH, "search", t!("search-title")),
+    ];
     html! {
-        nav aria-label="With others" {
-            @for (path, name) in PAGES {
-                a href=(path) id=(name.to_lowercase()) aria-current=[(path == here).then_some("page")] { (name) }
+        nav aria-label=(t!("community-community")) {
+            @for (path, id, name) in pages {
+                a href=(path) id=(id) aria-current=[(path == here).then_some("page")] { (name) }
             }
         }
     }

@@ -1,7 +1,8 @@
 //! Searches everything that a member may see.
 
 use axum::response::Response;
-use dctrl_proto::v1::{SearchHit, SearchRequest, dctrl_server::Dctrl};
+use dctrl_proto::v1::{SearchFacet, SearchHit, SearchRequest, dctrl_server::Dctrl};
+use dctrl_ui::text::recorded;
 use maud::{Markup, html};
 
 use super::{contracts, equipment, messages, navigation, tasks};
@@ -38,26 +39,63 @@ pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Respo
         )
     };
     let main = html! {
-        h1 data-still { "Search" }
+        h1 data-still { (t!("search-title")) }
         (navigation(PATH))
         form method="get" action=(PATH) role="search" {
-            label { "Words, or how they begin" input type="search" name="q" value=(query) maxlength="200"; }
-            div class="acts" { button class="act" id="find" { "Search" } }
+            label { (t!("search-words-or-how-they")) input type="search" name="q" value=(query) maxlength="200"; }
+            div class="acts" { button class="act" id="find" { (t!("common-search")) } }
         }
-        @if found.incomplete { p role="status" { "This node is still reading its records. Search again for all." } }
-        @if !query.is_empty() && found.hits.is_empty() { p role="status" id="nothing" { "Nothing that you may see has all these words." } }
+        @if found.incomplete { p role="status" { (t!("search-this-node-is-still")) } }
+        @if !query.is_empty() && found.hits.is_empty() { p role="status" id="nothing" { (t!("search-nothing-that-you-may")) } }
         @if !found.facets.is_empty() {
-            nav aria-label="Kinds" id="facets" {
-                a href=(link("", 0)) aria-current=[kind.is_empty().then_some("page")] { "All" }
+            nav aria-label=(t!("search-kinds")) id="facets" {
+                a href=(link("", 0)) aria-current=[kind.is_empty().then_some("page")] { (t!("common-all")) }
                 @for one in &found.facets {
-                    a href=(link(&one.kind, 0)) aria-current=[(one.kind == kind).then_some("page")] { (one.count) @if one.more { "+" } " " (one.kind) @if one.count != 1 { "s" } }
+                    a href=(link(&one.kind, 0)) aria-current=[(one.kind == kind).then_some("page")] { (facet(one)) }
                 }
             }
         }
         @if !found.hits.is_empty() { section id="hits" { ul class="rows" { @for one in found.hits.iter().take(PAGE_SIZE as usize) { (row(&user, one)) } } } }
-        @if found.hits.len() > PAGE_SIZE as usize { a class="act third" href=(link(kind, offset.saturating_add(PAGE_SIZE))) { "More" } }
+        @if found.hits.len() > PAGE_SIZE as usize { a class="act third" href=(link(kind, offset.saturating_add(PAGE_SIZE))) { (t!("menu-more")) } }
     };
-    Ok(user.page("Search", &main))
+    Ok(user.page(&t!("search-title"), &main))
+}
+
+/// How many hits there are of one kind.
+fn facet(facet: &SearchFacet) -> String {
+    let count = format!("{}{}", facet.count, if facet.more { "+" } else { "" });
+    match facet.kind.as_str() {
+        "contract" => t!("search-contracts", count = count),
+        "member" => t!("search-members", count = count),
+        "product" => t!("search-products", count = count),
+        "message" => t!("search-messages", count = count),
+        "promise" => t!("search-promises", count = count),
+        "asset" => t!("search-assets", count = count),
+        "event" => t!("search-events", count = count),
+        other => format!("{count} {other}"),
+    }
+}
+
+fn kind_name(kind: &str) -> String {
+    match kind {
+        "contract" => t!("search-contract"),
+        "member" => t!("search-member"),
+        "product" => t!("search-product"),
+        "message" => t!("search-message"),
+        "promise" => t!("search-promise"),
+        "asset" => t!("search-asset"),
+        "event" => t!("search-event"),
+        other => other.to_owned(),
+    }
+}
+
+/// The node writes the titles of messages and events. The others are people's own.
+fn title(hit: &SearchHit) -> String {
+    match (hit.kind.as_str(), hit.title.split_once(" at ")) {
+        ("message", Some((id, site))) => t!("common-id-at-site", id = id, site = site),
+        ("event", _) => recorded(&hit.title),
+        _ => hit.title.clone(),
+    }
 }
 
 /// The page that shows a hit, if there is one.
@@ -89,10 +127,10 @@ fn row(user: &CurrentUser, hit: &SearchHit) -> Markup {
     html! {
         li {
             span class="what" {
-                @if let Some(url) = url(user, hit) { a href=(url) { (hit.title) } } @else { strong { (hit.title) } }
-                small { @for (at, part) in hit.snippet.iter().enumerate() { @if at % 2 == 1 { mark { (part) } } @else { (part) } } }
+                @if let Some(url) = url(user, hit) { a href=(url) { (title(hit)) } } @else { strong { (title(hit)) } }
+                small lang=[(hit.kind == "event").then_some("en")] { @for (at, part) in hit.snippet.iter().enumerate() { @if at % 2 == 1 { mark { (part) } } @else { (part) } } }
             }
-            small { (hit.kind) @if hit.time_ms > 0 { ", " (time::relative(hit.time_ms)) } }
+            small { (kind_name(&hit.kind)) @if hit.time_ms > 0 { ", " (time::relative(hit.time_ms)) } }
         }
     }
 }

@@ -1,8 +1,8 @@
 //! The admin cards for proposing and approving decisions, and for pausing and resuming services.
 
 use dctrl_proto::v1::{
-    DecisionApprove, DecisionPropose, DecisionWithdraw, FederationPause, FederationPaused,
-    OpenDecision, decision::Kind,
+    DecisionApprove, DecisionPropose, DecisionWithdraw, FederationPart, FederationPause,
+    FederationPaused, OpenDecision, decision::Kind,
 };
 use dctrl_ui::features::{decisions, names::Names};
 use maud::{Markup, html};
@@ -14,6 +14,7 @@ use crate::{
     common::{records::Records, time},
     forms,
     forms::Choices,
+    identity::recovery,
     signing::Plan,
 };
 use dctrl_proto::v1::{Decision, MemberChange, Refusal};
@@ -76,7 +77,7 @@ fn role_form(admin: &Admin, choices: &Choices) -> Markup {
         .into_iter()
         .filter(|role| *role != "copayer" || admin.site().has_wallet());
     let roles: Vec<_> = roles
-        .map(|role| (role.to_owned(), dctrl_ui::text::name_of("choice", role)))
+        .map(|role| (role.to_owned(), dctrl_ui::text::name_of("role", role)))
         .collect();
     let changes = [
         ("give".to_owned(), t!("decisions-give-them-this-role")),
@@ -85,7 +86,7 @@ fn role_form(admin: &Admin, choices: &Choices) -> Markup {
     let fields = html! {
         label { (t!("common-member")) (forms::select("member", &choices.members, "", true, true)) }
         label { (t!("common-role")) (forms::select("role", &roles, "", true, true)) }
-        label { (t!("common-change")) small { (t!("decisions-their-other-roles-stay")) } (forms::select("change", &changes, "", false, true)) }
+        label { (t!("decisions-kind-of-change")) small { (t!("decisions-their-other-roles-stay")) } (forms::select("change", &changes, "", false, true)) }
         (forms::inputs("Decision", &["reason"], &json!({}), choices))
         @if admin.site().has_wallet() { (dctrl_ui::components::form::switch(&t!("decisions-do-it-even-if"), "anyway", false)) }
     };
@@ -142,16 +143,21 @@ pub(super) fn paused(
     records: &Records,
     names: &Names,
 ) -> Markup {
-    let part = decisions::part(pause.part());
+    let title = match pause.part() {
+        FederationPart::Sales => t!("decisions-all-sales-are-paused"),
+        FederationPart::Payouts => t!("decisions-all-payouts-are-paused"),
+        FederationPart::SignIns => t!("decisions-all-sign-ins-are"),
+        FederationPart::Unspecified => t!("decisions-all-things-are-paused"),
+    };
     let mut kinds = records
         .open
         .iter()
         .filter_map(|one| one.decision.as_ref()?.kind.as_ref());
     let is_proposed = kinds.any(|kind| matches!(kind, Kind::Resume(it) if it.part == pause.part));
-    let resume = json!({"decision": {"kind": {"resume": {"part": part}}, "expires_at_ms": time::in_days(PROPOSAL_DAYS)}});
+    let resume = json!({"decision": {"kind": {"resume": {"part": pause.part()}}, "expires_at_ms": time::in_days(PROPOSAL_DAYS)}});
     let buttons = html! { @if admin.is("operator") && !is_proposed { (admin.form::<DecisionPropose>(resume).inline(&t!("decisions-propose-to-resume"))) } };
     parts::card(
-        &t!("to-do-all-are-paused", part = part),
+        &title,
         &buttons,
         &html! { p { (names.of(&pause.by)) ": " (pause.reason) } },
     )
@@ -164,7 +170,14 @@ pub(super) fn open(admin: &Admin, open: &OpenDecision, records: &Records, names:
         &records.rules,
         &admin.site().service.gateway().identity.genesis,
     );
-    let lines: Vec<String> = lines.iter().map(|line| names.in_sentence(line)).collect();
+    let mut lines: Vec<String> = lines.iter().map(|line| names.in_sentence(line)).collect();
+    if let Some(it) = recovery::recovery(open) {
+        lines = vec![t!(
+            "decisions-is-to-get-full",
+            name = names.of(&it.member_id),
+            code = recovery::code(open)
+        )];
+    }
     let approvals: Vec<&str> = open
         .approvals
         .iter()
@@ -192,10 +205,7 @@ pub(super) fn open(admin: &Admin, open: &OpenDecision, records: &Records, names:
         ]))
     };
     parts::card(
-        &t!(
-            "to-do-proposes-decision",
-            name = names.of(&open.proposed_by)
-        ),
+        &decisions::title(open, names.of(&open.proposed_by)),
         &buttons,
         &content,
     )

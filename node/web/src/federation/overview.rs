@@ -39,7 +39,7 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let buttons = html! {
         (parts::link(&t!("common-partners"), "/desk/partners"))
         (parts::link(&t!("overview-explorer"), "/chain"))
-        @if is_operator { (parts::link(&t!("common-log"), "/desk/log")) (parts::link(&t!("common-add-member-by-their-code"), "/desk/register")) }
+        @if is_operator { (parts::link(&t!("common-log"), "/desk/log"))  }
     };
     let content = html! {
         div class="columns" {

@@ -26,8 +26,8 @@ pub(crate) async fn of_guest(user: &CurrentUser) -> Result<Option<Markup>, Refus
         .records_by_id("reciprocal", [guest.partner_id].into())
         .await?;
     Ok(Some(html! { p id="guest" {
-        "You are a guest from " (home.reciprocal.first().map_or("", |it| &it.name)) ". Your tab here is filled from the one at home."
-        @if user.caller.sites.is_empty() { " No site is open to you at the moment." }
+        (t!("visits-you-are-guest-from", home = home.reciprocal.first().map_or("", |it| &it.name)))
+        @if user.caller.sites.is_empty() { " " (t!("visits-no-site-is-open")) }
     } }))
 }
 
@@ -37,8 +37,8 @@ pub(crate) async fn summary(user: &CurrentUser) -> Result<Markup, Refusal> {
     Ok(
         html! { @if records.reciprocal.iter().any(|one| one.in_force) {
             section {
-                h2 { "Other federations" }
-                div class="acts" { a class="act second" id="visits" href=(PATH) { "Be a guest there" } }
+                h2 { (t!("visits-other-federations")) }
+                div class="acts" { a class="act second" id="visits" href=(PATH) { (t!("visits-be-guest-there")) } }
             }
         } },
     )
@@ -84,31 +84,30 @@ pub(crate) async fn page(
             h2 { (partner.name) }
             @if let Some(visit) = visit { (totals(visit)) }
             @if visit.is_some() && begun.as_ref() == Some(id) { (link(partner, &code)) }
-            @else if user.is_limited() { p class="quiet" { "To be a guest there, use a key without limits." } }
+            @else if user.is_limited() { p class="quiet" { (t!("visits-to-be-guest-there")) } }
             @else { (form::signed_then("visit.begin", &body, &format!("{PATH}?occasion={occasion}&begun={id}"), &sums(visit))) }
-            @if visit.is_some() { (confirm::button_with_warning("End the visit", "What you have taken along comes back, and your devices are signed out there.", "visit.end", &json!({"partner_id": id}))) }
+            @if visit.is_some() { (confirm::button_with_warning(&t!("visits-end-visit"), &t!("visits-what-you-have-taken"), "visit.end", &json!({"partner_id": id}))) }
         } });
     }
     let main = html! {
-        h1 data-still { "Other federations" }
-        @if sections.is_empty() { p { "This federation has no contract with another one." } }
+        h1 data-still { (t!("visits-other-federations")) }
+        @if sections.is_empty() { p { (t!("visits-this-federation-has-no")) } }
         @for section in sections { (section) }
     };
-    Ok(user.page("Other federations", &main))
+    Ok(user.page(&t!("visits-other-federations"), &main))
 }
 
 fn totals(visit: &PartnerVisit) -> Markup {
     html! { p {
-        "You are a guest there. " (money::sats(visit.taken_sats)) " have left your tab for it, and "
-        (money::sats(visit.returned_sats)) " came back."
+        (t!("visits-you-are-guest-there", taken = money::sats(visit.taken_sats), returned = money::sats(visit.returned_sats)))
     } }
 }
 
 fn link(partner: &Reciprocal, code: &str) -> Markup {
     html! {
-        p { "Let this device in there, within a day. For your fob, ask at their desk." }
+        p { (t!("visits-sign-in-there-with")) }
         @if partner.pages_url.is_empty() { code class="code" { "dctrl invitations accept " (code) } }
-        @else { div class="acts" { a class="act" id="there" href={(partner.pages_url) "/join/" (code)} { "Go to " (partner.name) } } }
+        @else { div class="acts" { a class="act" id="there" href={(partner.pages_url) "/join/" (code)} { (t!("visits-go-to", name = partner.name)) } } }
     }
 }
 
@@ -117,9 +116,9 @@ fn sums(visit: Option<&PartnerVisit>) -> Markup {
         .and_then(|it| it.told.as_ref())
         .map_or(BALANCE_SATS, |sent_terms| sent_terms.purse_sats);
     html! {
-        p class="quiet" { "You take some of your tab along, and it is filled up after each purchase. Their operators learn your id and name, and could take the sum for a day." }
-        (form::count("Sats to take along, or 0 for doors alone", "purse_sats", balance.0))
-        (form::count("Sats a day at most", "day_sats", visit.map_or(DAY_SATS, |it| it.day_sats).0))
-        div class="acts" { button class="act begin" { @if visit.is_some() { "Change, or let a device in" } @else { "Be a guest" } } }
+        p class="quiet" { (t!("visits-part-of-your-tab")) }
+        (form::count(&t!("visits-sats-to-take-along"), "purse_sats", balance.0))
+        (form::count(&t!("visits-sats-day-at-most"), "day_sats", visit.map_or(DAY_SATS, |it| it.day_sats).0))
+        div class="acts" { button class="act begin" { @if visit.is_some() { (t!("visits-change-amounts-or-add")) } @else { (t!("visits-be-guest")) } } }
     }
 }

@@ -6,7 +6,7 @@ use dctrl_proto::{
     site::Permission,
     v1,
 };
-use dctrl_ui::features::actions;
+use dctrl_ui::{features::actions, text};
 use maud::html;
 use serde_json::json;
 
@@ -76,12 +76,13 @@ pub(crate) async fn page(
         ..Choices::default()
     };
     let title = actions::title(action);
+    let summary = format!("action-{}.summary", action.name.replace(['.', '_'], "-"));
     let form = Form::of(action, PATH, json!({}))
         .fields(&[""], &choices)
         .main();
     let main = html! {
         h1 data-still { (title) }
-        p { (action.summary) }
+        p { (text::translated(&summary, action.summary)) }
         (form.inline(&title))
         p { a href=(PATH) { (t!("common-back")) } }
     };

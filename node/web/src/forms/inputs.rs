@@ -88,9 +88,9 @@ fn options(field: &Field, choices: &Choices) -> Options {
 fn input(field: &Field, values: &[String], choices: &Choices) -> Markup {
     let (name, value, mut options) = (field.path, values.join(", "), options(field, choices));
     let unit = match field.kind {
-        Kind::Amount if !choices.currency.is_empty() => choices.currency.as_str(),
-        Kind::Amount | Kind::Sats => "sats",
-        _ => "",
+        Kind::Amount if !choices.currency.is_empty() => choices.currency.clone(),
+        Kind::Amount | Kind::Sats => t!("inputs-sats"),
+        _ => String::new(),
     };
     let label = html! {
         (text::label(field)) @if !unit.is_empty() { " (" (unit) ")" }

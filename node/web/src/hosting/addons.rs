@@ -137,5 +137,5 @@ fn text(admin: &Admin, title: &str, text: &str) -> Response {
 }
 
 fn lines(text: &str) -> Markup {
-    html! { @if text.is_empty() { p { (t!("addons-it-is-empty")) } } @else { pre class="log" { (text) } } }
+    html! { @if text.is_empty() { p { (t!("addons-it-is-empty")) } } @else { pre class="log" lang="en" { (text) } } }
 }

@@ -32,7 +32,7 @@ pub(crate) async fn file(
             RefusalCode::Invalid,
             "file.side",
             "side",
-            "`side` is a number of pixels.",
+            t!("content-side-is-number-of"),
         )
     })?;
     let who = match param("ticket") {
@@ -60,9 +60,7 @@ pub(crate) async fn addon(State(app): State<Arc<AppState>>, request: Request) ->
                 why = refusal.message,
                 "an add-on does not answer"
             );
-            refusal.message = format!(
-                "The add-on does not answer. Its operators find why in the log, under {id}."
-            );
+            refusal.message = t!("content-add-on-does-not", id = id);
             (StatusCode::BAD_GATEWAY, ErrorPage::from(refusal)).into_response()
         }
         Err(refusal) => ErrorPage::from(refusal).into_response(),

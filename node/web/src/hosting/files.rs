@@ -5,7 +5,7 @@ use dctrl_proto::{
     action::Payload,
     v1::{FileName, FilePut, FileRemove, Refusal, ShownTo, SiteFile},
 };
-use dctrl_ui::{components::form, features::program, format::number};
+use dctrl_ui::{components::form, format::number};
 use maud::{Markup, html};
 use serde_json::json;
 
@@ -52,24 +52,32 @@ pub(crate) async fn page(
         ));
     }
     let main = html! {
-        h1 { "Files" }
+        h1 { (t!("community-files")) }
         (navigation(PATH))
-        @if rest.is_empty() { p { "There are no files for you." } } @else {
+        @if rest.is_empty() { p { (t!("files-there-are-no-files")) } } @else {
             ul class="rows" { @for file in rest.iter().take(FILES_MAX) { (row(file, &user, &records)) } }
         }
-        @if rest.len() > FILES_MAX { p { a href={(PATH) "?from=" (from + FILES_MAX)} { "Older files" } } }
+        @if rest.len() > FILES_MAX { p { a href={(PATH) "?from=" (from + FILES_MAX)} { (t!("files-older-files")) } } }
         (upload(&user, &records))
         @if !pages.is_empty() {
-            h2 { "Add-ons" }
+            h2 { (t!("common-add-ons")) }
             ul class="rows" { @for (addon, link) in pages { li {
                 span class="what" {
                     @if let Some(link) = &link { a href=(link) id={"open-" (addon.id)} { (addon.id) } } @else { (addon.id) }
-                    small { (records.name_of(&addon.site_id)) @if link.is_none() { " · on the pages of node " (addon.node) } }
+                    small { (records.name_of(&addon.site_id)) @if link.is_none() { " · " (t!("files-on-pages-of-node", node = addon.node)) } }
                 }
             } } }
         }
     };
-    Ok(user.page("Files", &main))
+    Ok(user.page(&t!("community-files"), &main))
+}
+
+fn audience(shown_to: ShownTo) -> String {
+    match shown_to {
+        ShownTo::Staff => t!("files-for-staff"),
+        ShownTo::Members => t!("files-for-members"),
+        ShownTo::Everybody => t!("files-for-everybody"),
+    }
 }
 
 fn row(file: &SiteFile, user: &CurrentUser, records: &Records) -> Markup {
@@ -78,12 +86,12 @@ fn row(file: &SiteFile, user: &CurrentUser, records: &Records) -> Markup {
         @if file.media_type.starts_with("image/") { img class="thumbnail" src={(link) "&side=128"} alt="" loading="lazy"; }
         span class="what" {
             a href=(link) { (file.name) }
-            small { (records.name_of(&file.site_id)) " · " (number::size(file.bytes)) " · for " (program::shown_to(file.shown_to())) " · " (time::relative(file.time_ms)) }
+            small { (records.name_of(&file.site_id)) " · " (number::size(file.bytes)) " · " (audience(file.shown_to())) " · " (time::relative(file.time_ms)) }
         }
         @if user.may(FileRemove::ACTION, &file.site_id, records) {
             details class="below" {
-                summary { "Remove" }
-                (form::button("file.remove", &json!({"site_id": file.site_id, "name": file.name}), "Remove for good"))
+                summary { (t!("common-remove")) }
+                (form::button("file.remove", &json!({"site_id": file.site_id, "name": file.name}), &t!("files-remove-for-good")))
             }
         }
     } }

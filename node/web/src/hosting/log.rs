@@ -2,7 +2,7 @@
 
 use axum::response::Response;
 use dctrl_proto::v1::{LogLine, LogPage, LogRequest, RefusalCode, local_server::Local};
-use dctrl_ui::format::date;
+use dctrl_ui::{format::date, text};
 use maud::{Markup, html};
 
 use crate::{admin::Admin, common::error::ErrorPage};
@@ -31,7 +31,7 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     };
     let (found, wrong) = match admin.call_hosting(request, |api, it| api.get_log(it)).await {
         Err(refusal) if refusal.code() == RefusalCode::Invalid => {
-            (LogPage::default(), Some(refusal.message))
+            (LogPage::default(), Some(text::refusal(&refusal)))
         }
         found => (found?, None),
     };
@@ -57,7 +57,7 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
 
 fn row(line: &LogLine) -> Markup {
     html! { li {
-        span class="what log" {
+        span class="what log" lang="en" {
             span class=[["warn", "error"].contains(&line.level.as_str()).then_some("fault")] { (line.message) }
             small {
                 (date::timestamp(line.time_ms)) " " (line.level) " " (line.source)

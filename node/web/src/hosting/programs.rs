@@ -5,7 +5,7 @@ use dctrl_proto::{
     site::Permission,
     v1::{Program, ProgramSwitch},
 };
-use dctrl_ui::features::program;
+use dctrl_ui::{features::program, text::recorded};
 use maud::{Markup, html};
 use serde_json::json;
 
@@ -35,9 +35,9 @@ fn card(admin: &Admin, it: &Program, site: &str) -> Markup {
         div id={"program-" (it.id)} {
             p { (program::state(it)) }
             @if !it.fault.is_empty() {
-                p class="fault" { (it.fault) " " (t!("programs-it-has-failed-since", time = admin.time(it.fault_ms))) }
+                p class="fault" { (recorded(&it.fault)) " " (t!("programs-it-has-failed-since", time = admin.time(it.fault_ms))) }
             }
-            @if !it.trouble.is_empty() { p class="fault" { (it.trouble) } }
+            @if !it.trouble.is_empty() { p class="fault" { (recorded(&it.trouble)) } }
             @if !program::memos(it).is_empty() { p class="quiet" { (program::memos(it)) } }
             div class="list" { @for version in it.versions.iter().rev() {
                 @let number = version.number;

@@ -28,9 +28,9 @@ pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Respo
         .filter(|id: &MemberId| !id.is_empty())
         .unwrap_or_else(|| user.member.id.clone());
     let title = if member_id == user.member.id {
-        "All data about me".to_owned()
+        t!("data-copy-all-data-about-me")
     } else {
-        format!("All data about {member_id}")
+        t!("data-copy-all-data-about", member_id = member_id)
     };
     let data = user
         .call(GetPersonalDataRequest { member_id }, |api, it| {
@@ -40,12 +40,12 @@ pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Respo
     let file = serde_json::to_string_pretty(&data).unwrap_or_default();
     let main = html! {
         h1 data-still { (title) }
-        p { "This is what the federation stores now. The file also has the keys and signatures. Times are in UTC." }
+        p { (t!("data-copy-this-is-what-federation")) }
         @if data.member_id != user.member.id {
-            p class="notice" { "Texts that are not for staff, such as private messages, show as [encrypted]. Only the member's own copy has them." }
+            p class="notice" { (t!("data-copy-texts-that-are-not")) }
         }
         div class="acts" {
-            a class="act second" id="download" download={(data.member_id) ".json"} href=(data_url("application/json", &file)) { "Download as JSON" }
+            a class="act second" id="download" download={(data.member_id) ".json"} href=(data_url("application/json", &file)) { (t!("data-copy-download-as-json")) }
         }
         @for section in sections(&data) {
             section { details open[section.is_main] {

@@ -55,7 +55,7 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
             (terms(&wanted))
             (admin.form::<InvitationMake>(json!({"invitation": wanted})).main().inline(&t!("invite-create-link")))
         },
-        Err(refusal) => html! { p role="status" { (refusal.message) } },
+        Err(refusal) => html! { p role="status" { (dctrl_ui::text::refusal(&refusal)) } },
     };
     let back = if wanted.member_id.is_empty() {
         "/desk/people".to_owned()

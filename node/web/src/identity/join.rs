@@ -11,7 +11,7 @@ use dctrl_auth::invitation;
 use dctrl_host::clock::now_ms;
 use dctrl_proto::member_key::opaque_member_id;
 use dctrl_proto::v1::{Invitation, InvitationAccept, MemberId};
-use dctrl_ui::components::form;
+use dctrl_ui::{components::form, text};
 use maud::{Markup, html};
 
 use crate::{
@@ -28,9 +28,14 @@ use crate::{
 /// The role that an invitation grants, such as `staff`.
 pub(crate) fn granted_role(invitation: &Invitation) -> String {
     match invitation.site_id.as_str() {
-        "" if invitation.operator => "operator".to_owned(),
-        "" => "member".to_owned(),
-        _ => invitation.roles.join(" and "),
+        "" if invitation.operator => text::name_of("role-in-sentence", "operator"),
+        "" => text::name_of("role-in-sentence", "member"),
+        _ => invitation
+            .roles
+            .iter()
+            .map(|role| text::name_of("role-in-sentence", role))
+            .reduce(|first, second| t!("join-and", first = first, second = second))
+            .unwrap_or_default(),
     }
 }
 
@@ -58,35 +63,42 @@ pub(crate) async fn page(
         Some(dctrl_proto::v1::bus_body::Event::Site(it)) => it.site.unwrap_or_default().name,
         _ => site.name().to_owned(),
     };
-    let main = html! {
-        h1 { "You are invited" }
-        p { "Join " (name) " as " strong { (granted_role(&invitation)) } "." }
+    let state = site
+        .service
+        .sign_in_state(invitation.member_id.clone())
+        .await?
+        .unwrap_or_default();
+    let main = html! { h1 { (t!("join-you-are-invited")) }
+        p { (t!("join-join-as", name = name, role = granted_role(&invitation))) }
         @match visitor {
             Visitor::Anonymous | Visitor::UnknownKey(_) if !elsewhere.is_empty() => p class="notice" id="custodians" {
-                "The club keeps its members' data at another node. Open this invitation at "
+                (t!("join-club-keeps-its-members")) " "
                 (custodians::links(&elsewhere, &format!("/join/{code}"))) "."
             },
+            Visitor::Anonymous | Visitor::UnknownKey(_) if state.had_everyday_key => {
+                p { (t!("join-you-have-signed-in")) }
+                div class="acts" { a class="act" href="/me" { (t!("application-go-to-my-page")) } }
+            }
             Visitor::Anonymous => { div data-anonymous {} noscript {
                 p {
-                    "To join, your browser makes a key, and that takes scripts, this once. Or run this "
-                    "on a computer:"
+                    (t!("join-to-join-your-browser"))
                 }
                 code class="code" { "dctrl invitations accept " (code) @if invitation.member_id.is_empty() { " --name NAME" } @else { " --member " (invitation.member_id) } } } }
             Visitor::Member(user) if ![&MemberId::NONE, &user.member.id].contains(&&invitation.member_id) => p {
                 (t!("join-this-invitation-is-for", name = user.name()))
             },
             Visitor::Member(user) if user.is_limited() => p {
-                "This browser's key has limits. Open the link in the one with which you joined."
+                (t!("join-this-browsers-key-has"))
             },
             Visitor::Member(user) => (accepting(&key, &html! {
-                p { "You are signed in as " (user.member.id) "." }
-                p class="quiet" { "The first site that you join looks after you: its staff sees your tab." }
+                p { (t!("join-you-are-signed-in", name = user.member.id)) }
+                p class="quiet" { (t!("join-first-site-that-you")) }
                 (form::hidden("member_id", &user.member.id)) (form::hidden("name", &user.member.id))
             })),
             Visitor::UnknownKey(own) => (accepting(&key, &newcomer(&invitation, &own))),
         }
     };
-    Ok(site.page_with_key("You are invited", None, &main))
+    Ok(site.page_with_key(&t!("join-you-are-invited"), &main))
 }
 
 fn newcomer(invitation: &Invitation, own_key: &[u8; 32]) -> Markup {
@@ -94,12 +106,11 @@ fn newcomer(invitation: &Invitation, own_key: &[u8; 32]) -> Markup {
         .filter(|id| !id.is_empty())
         .unwrap_or_else(|| opaque_member_id(own_key));
     html! {
-        (form::text("What shall we call you?", "name"))
+        (form::text(&t!("join-what-shall-we-call"), "name"))
         (form::hidden("member_id", &id))
-        p { "Your member id is " strong id="member-id" { (id) } ". You need it to sign in on another device." }
+        p { (t!("join-your-member-id-is")) " " strong id="member-id" { (id) }  }
         p class="quiet" {
-            "The members and staff of your site can read your name, and so can whoever runs this node. "
-            "A nickname will do. This browser becomes your key, so use your own, and no private window."
+            (t!("join-members-and-staff-of"))
         }
     }
 }
@@ -108,7 +119,7 @@ fn accepting(key: &[u8; 32], inside: &Markup) -> Markup {
     html! {
         form data-join=(hex::encode(key)) {
             (inside) (form::hidden(form::THEN, "/me"))
-            div class="acts" { button class="act" id="accept" { "Join" } }
+            div class="acts" { button class="act" id="accept" { (t!("join-join")) } }
         }
     }
 }

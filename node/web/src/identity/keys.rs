@@ -1,82 +1,176 @@
-//! The part of a member's page that lists their keys and password sessions, and adds a key.
+//! The parts of a member's pages about their devices and passkeys.
 
 use dctrl_auth::key_code;
-use dctrl_proto::v1::{KeyRevoke, MemberKey};
+use dctrl_host::clock::now_ms;
+use dctrl_proto::v1::{
+    EverydaySet, KeyKind, KeyOrigin, KeyRevoke, Member, MemberKey, Refusal, SiteId,
+};
 use dctrl_ui::{components::form, format::money};
-use dctrl_vault::sign_in::Overview;
 use maud::{Markup, html};
 use serde_json::json;
 
-use super::{pairing::PairingRequest, session::sign_out_button};
+use super::{session::sign_out_button, sign_in::full_rights};
 use crate::{
-    common::{current_user::CurrentUser, time},
-    forms::{self, Form},
+    common::{current_user::CurrentUser, time::LocalZone},
+    forms::{self, Choices, Form},
+    my_pages::ACCOUNT,
     signing,
 };
 
-/// For how many days the key behind a password is valid.
-const PASSWORD_DAYS: u64 = 365;
+pub(crate) fn has_passkey(member: &Member) -> bool {
+    member.keys.iter().any(|one| one.kind() == KeyKind::Passkey)
+}
 
-pub(crate) fn devices(user: &CurrentUser) -> Markup {
+/// The ledger keeps a member's last Ed25519 key without limits.
+fn is_last(member: &Member, key: &[u8]) -> bool {
+    key == member.key
+        && !member
+            .keys
+            .iter()
+            .any(|one| one.limits.is_none() && one.kind() == KeyKind::Ed25519)
+}
+
+pub(crate) fn devices(user: &CurrentUser, zone: &LocalZone) -> Markup {
     let member = &user.member;
     let first = MemberKey {
         key: member.key.clone(),
-
         ..MemberKey::default()
     };
-    let can_go = |key: &MemberKey| match user.is_limited() {
-        true => key.key == user.key && user.session.is_none(),
-        false => key.key != member.key || member.keys.iter().any(|one| one.limits.is_none()),
+    let has_ended = |key: &MemberKey| {
+        key.is_everyday() && key.limits.iter().any(|it| it.expires_at_ms <= now_ms())
+    };
+    let all = [&first]
+        .into_iter()
+        .chain(&member.keys)
+        .filter(|key| !key.key.is_empty() && !has_ended(key));
+    let can_go = |key: &MemberKey| {
+        key.key != user.key
+            && !is_last(member, &key.key)
+            && (key.is_everyday() || !user.is_limited())
     };
     html! {
         section {
-            h2 { "My keys" }
+            h2 { (t!("keys-devices-and-passkeys")) }
             ul class="rows" id="devices" {
-                @for key in [&first].into_iter().chain(&member.keys) {
+                @for key in all {
                     li {
                         span class="what" {
-                            (name(key))
-                            @if key.key == user.key { " (in use here)" }
-                            @if let Some(limits) = &key.limits {
-                                small {
-                                    "Up to " (money::sats(limits.day_sats_max)) " a day"
-                                    @if limits.desk { ", and the admin pages" }
-                                    @if limits.expires_at_ms > 0 { ". End: " (time::relative(limits.expires_at_ms)) }
-                                }
-                            }
+                            @if key.key == user.key { (t!("keys-in-use-here", name = name(key))) } @else { (name(key)) }
+                            small { (rights(user, key)) }
+                            @if key.since_ms > 0 { small { (t!("keys-added-on", time = zone.time(key.since_ms))) } }
+                            @if let Some(end_ms @ 1..) = key.limits.as_ref().map(|it| it.expires_at_ms) { small { (t!("keys-ends-on", time = zone.time(end_ms))) } }
                         }
-                        @if can_go(key) {
-                            (revoke(user, key))
-                        }
+                        @if can_go(key) { (remove(key)) }
                     }
                 }
             }
-            @if user.session.is_none() && !user.is_limited() { div class="acts" { (key_file(user)) } }
+            div class="acts" {
+                @if user.everyday_key.is_some() { a class="act second" href=(full_rights::PATH) { (t!("keys-get-full-rights")) } }
+                @if user.has_own_key() && !user.is_limited() { (add_passkey(user, ACCOUNT)) (key_file(user)) }
+            }
         }
     }
 }
 
-/// A key's label. The first key has none, and which one is first can change, so a key without a
-/// label goes by its code.
+/// The first key has no label, and which one is first can change, so such a key goes by its code.
 fn name(key: &MemberKey) -> String {
-    match <[u8; 32]>::try_from(key.key.as_slice()) {
-        Ok(bytes) if key.label.is_empty() => t!("keys-key", code = key_code::of(&bytes)),
-        _ => key.label.clone(),
+    let code = key
+        .key
+        .as_slice()
+        .try_into()
+        .map(key_code::of)
+        .unwrap_or_default();
+    match (key.kind(), key.origin()) {
+        _ if !key.label.is_empty() => key.label.clone(),
+        (KeyKind::Passkey, _) => t!("keys-passkey"),
+        (_, KeyOrigin::Passkey) => t!("keys-device-signed-in-with"),
+        (_, KeyOrigin::Email) => t!("keys-device-signed-in-by"),
+        (_, KeyOrigin::Staff) => t!("keys-device-signed-in-by-staff"),
+        (_, KeyOrigin::Member) => t!("keys-device", code = code),
     }
 }
 
-fn revoke(user: &CurrentUser, key: &MemberKey) -> Markup {
-    let consequences = match key.key == user.key {
-        true => t!("keys-this-is-key-that"),
-        false => t!("keys-device-or-key-file"),
-    };
-    let form =
-        Form::new::<KeyRevoke>("/me", json!({"key": hex::encode(&key.key)})).grave(consequences);
-    form.dialog(
+fn rights(user: &CurrentUser, key: &MemberKey) -> String {
+    match &key.limits {
+        None => t!("keys-full-rights"),
+        Some(_) if key.is_everyday() => t!("keys-everyday-use"),
+        Some(limits) => match (
+            user.site().has_wallet(),
+            limits.desk,
+            money::sats(limits.day_sats_max),
+        ) {
+            (true, true, sats) => t!("keys-up-to-day-and", sats = sats),
+            (true, false, sats) => t!("keys-up-to-day", sats = sats),
+            (false, true, _) => t!("keys-limited-rights-and-admin"),
+            (false, false, _) => t!("keys-limited-rights"),
+        },
+    }
+}
+
+fn remove(key: &MemberKey) -> Markup {
+    let form = Form::new::<KeyRevoke>(ACCOUNT, json!({"key": hex::encode(&key.key)}));
+    form.grave(t!("keys-it-can-then-no")).dialog(
         &t!("keys-revoke"),
         &t!("keys-revoke-question", name = name(key)),
         &t!("keys-revoke"),
     )
+}
+
+/// The page's script revokes the browser's key if the ledger allows that, and then destroys it.
+pub(crate) fn sign_out(user: &CurrentUser) -> Markup {
+    let (member, title) = (&user.member, t!("keys-sign-out"));
+    let marker = form::hidden("_sign_out", "");
+    if !user.has_own_key() {
+        return sign_out_button(user);
+    }
+    if !is_last(member, &user.key) {
+        let form =
+            Form::new::<KeyRevoke>("/me", json!({"key": hex::encode(user.key)})).with(&marker);
+        return form
+            .note(t!("keys-this-device-stops-working"))
+            .dialog(&title, &title, &title);
+    }
+    forms::dialog(&title, "second", &title, &title, |cancel| {
+        html! {
+            form {
+                (marker)
+                @if has_passkey(member) { p { (t!("keys-you-can-sign-in")) } }
+                @else { p class="fault" { (t!("keys-this-is-your-only")) } }
+                div class="acts" { (cancel) button.act.danger[!has_passkey(member)] { (title) } }
+            }
+        }
+    })
+}
+
+/// The page's script has the passkey made, and fills in the hidden fields.
+fn add_passkey(user: &CurrentUser, then: &str) -> Markup {
+    let known = user
+        .member
+        .keys
+        .iter()
+        .filter(|one| one.kind() == KeyKind::Passkey)
+        .map(|one| hex::encode(&one.credential_id));
+    let terms = json!({"site": user.site().name(), "id": user.member.id, "name": user.name(), "known": Vec::from_iter(known)});
+    html! {
+        form method="post" action=(signing::PATH) data-new-passkey=(terms) {
+            (form::hidden(form::ACTION, "passkey.add")) (form::hidden(form::BODY, "{}")) (form::hidden(form::THEN, then))
+            @for name in [form::STAMP, "credential_id", "public"] { (form::hidden(name, "")) }
+            button class="act second" { (t!("action-passkey-add")) }
+        }
+    }
+}
+
+/// Suggests a passkey to somebody who would lose their full rights with this device.
+pub(crate) fn passkey_advice(user: &CurrentUser) -> Markup {
+    html! {
+        @if user.has_own_key() && is_last(&user.member, &user.key) && !has_passkey(&user.member) {
+            section {
+                h2 { (t!("keys-in-case-you-lose")) }
+                p { (t!("keys-passkey-signs-you-in")) }
+                div class="acts" { (add_passkey(user, "/me")) }
+            }
+        }
+    }
 }
 
 /// The page's script makes the key, fills in the hidden fields, and saves the file.
@@ -101,126 +195,47 @@ fn key_file(user: &CurrentUser) -> Markup {
     })
 }
 
-/// The section about the member's password. It is empty if the node has no vault.
-pub(crate) async fn password(user: &CurrentUser) -> Markup {
-    if user.site().vault.is_none() {
-        return html! {};
+/// States what email links and staff can spend in the member's name, and lets them change it.
+pub(crate) async fn everyday_limit(user: &CurrentUser) -> Result<Markup, Refusal> {
+    let is_officer = user
+        .member
+        .roles
+        .iter()
+        .any(|role| ["operator", "copayer"].contains(&role.as_str()));
+    if is_officer
+        || user
+            .membership(&user.member.id, false)
+            .await?
+            .club
+            .is_none()
+    {
+        return Ok(html! {});
     }
-    let id = user.member.id.clone();
-    let overview = user.site().sign_in(move |it| Ok(it.overview(&id))).await;
-    html! {
-        section {
-            h2 { "My password" }
-            @match overview {
-                Err(refusal) => p class="quiet" { (refusal.message) },
-                Ok(Some(overview)) => (account(user, &overview)),
-                Ok(None) => {
-                    p class="quiet" { "With one, any browser can sign in at this node." }
-                    div class="acts" { a class="act second" id="set-up" href="/sign-in/new" { "Set one up" } }
-                }
+    let (state, has_wallet) = (
+        user.caller.sign_in.unwrap_or_default(),
+        user.site().has_wallet(),
+    );
+    let books = user.accounts(&SiteId::NONE, &user.member.id).await?.terms;
+    let limits = books
+        .iter()
+        .map(|terms| money::amount(&terms.currency, terms.key_limit().cast_signed()));
+    let limits = Vec::from_iter(limits.chain(has_wallet.then(|| money::sats(state.day_limit()))));
+    let form = Form::new::<EverydaySet>(
+        ACCOUNT,
+        json!({"disabled": state.disabled, "day_sats_max": state.day_limit()}),
+    );
+    let form = form.fields(
+        if has_wallet { &[""] } else { &["disabled"] },
+        &Choices::default(),
+    );
+    Ok(html! {
+        section id="everyday" {
+            h2 { (t!("keys-signing-in-by-email")) }
+            @if state.disabled { p { (t!("keys-you-have-switched-this")) } } @else {
+                p { (t!("keys-link-by-email-or")) }
+                @if !limits.is_empty() { p { (t!("keys-all-such-devices-together", limits = limits.join(" + "))) } }
             }
+            @if !user.is_limited() { div class="acts" { (form.dialog(&t!("decisions-kind-of-change"), &t!("keys-signing-in-by-email"), &t!("common-save"))) } }
         }
-    }
-}
-
-fn account(user: &CurrentUser, overview: &Overview) -> Markup {
-    html! {
-        @if overview.sessions.is_empty() { p { "Nobody is signed in with it." } }
-        ul class="rows" id="sessions" {
-            @for session in &overview.sessions {
-                @let is_here = user.session.as_ref() == Some(&session.id);
-                li {
-                    span class="what" {
-                        (session.device) @if is_here { " (this browser)" }
-                        small { "Signed in " (time::relative(session.since * 1000)) }
-                    }
-                    @if !is_here { (form::button("token.revoke", &json!({"id": session.id}), "Sign out")) }
-                }
-            }
-        }
-        details {
-            summary { "What has happened with it" }
-            ul class="rows" id="accesses" {
-                @for access in &overview.accesses {
-                    li { span class="what" { (access.what) small { (time::relative(access.time * 1000)) } } }
-                }
-            }
-        }
-        p class="quiet" {
-            "Recovery codes left: " (overview.recovery_codes) ". For new ones, or another password, "
-            "app or address, " a href="/sign-in/new" { "set it up anew" } "."
-        }
-    }
-}
-
-/// Asks for the code that another browser shows.
-pub(crate) fn ask_code(was_wrong: bool) -> Markup {
-    html! {
-        section {
-            h2 { "Let another browser in" }
-            @if was_wrong {
-                p class="fault" role="status" {
-                    "No browser that wants to be yours shows this code. Look again: it is good "
-                    "for 15 minutes. If that browser is at another node, paste its long code."
-                }
-            }
-            form method="get" action="/me" {
-                (form::text("The code that it shows", "code"))
-                div class="acts" { button class="act second" id="find" { "Go on" } }
-            }
-        }
-    }
-}
-
-/// The form that adds the key of a pairing request, and then goes to the page `then`.
-pub(crate) fn admit(user: &CurrentUser, pairing: &PairingRequest, then: &str) -> Markup {
-    let mut key = json!({"key": hex::encode(pairing.key)});
-    // A label is personal, so only a data custodian takes one.
-    let has_label = user.caller.custodians_elsewhere.is_empty();
-    if pairing.is_password && has_label {
-        key["label"] = format!(
-            "password at {}",
-            user.site().service.gateway().identity.name
-        )
-        .into();
-    }
-    if pairing.is_password {
-        key["limits"] = json!({"expires_at_ms": time::in_days(PASSWORD_DAYS)});
-    }
-    let fields = html! {
-        @if pairing.is_password {
-            (form::number("How many sats it may spend a day", "key.limits.day_sats_max"))
-        } @else {
-            @if has_label { (form::text("What is it? Such as “phone”", "key.label")) }
-            label {
-                "How many sats it may spend a day"
-                small { "Without any limit it can do all that you can, and revoke your other keys." }
-                input name="key.limits.day_sats_max" type="number" inputmode="numeric" min="0" value="20000";
-            }
-            (form::hidden(form::NUMBER, "key.limits.day_sats_max"))
-        }
-        @if user.has_admin_access() {
-            (form::switch(&match pairing.is_password {
-                true => t!("keys-it-works-on-admin"),
-                false => t!("keys-it-works-on-admin-pages"),
-            }, "key.limits.desk", false))
-        }
-        div class="acts" {
-            button class="act" id="admit" { "Allow it" }
-            a class="act third" href="/me" { "Cancel" }
-        }
-    };
-    html! {
-        h1 { @if pairing.is_password { "Allow a password" } @else { "Let a browser in" } }
-        p {
-            "It shows " strong { (key_code::of(&pairing.key)) } ", and could spend from your tab. If "
-            "somebody else gave you this code or link, cancel."
-        }
-        @if user.is_limited() {
-            p class="fault" { "This takes a key without limits, such as that with which you joined." }
-            (sign_out_button(user))
-        } @else {
-            (form::signed_then("key.add", &json!({"key": key, "proof": hex::encode(&pairing.proof)}), then, &fields))
-        }
-    }
+    })
 }

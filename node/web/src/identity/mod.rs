@@ -1,6 +1,7 @@
 //! Pages for signing in, keys, invitations, sites and personal data.
 
 pub(crate) mod data_copy;
+pub(crate) mod everyday;
 mod invite;
 mod join;
 pub(crate) mod keys;
@@ -9,12 +10,13 @@ pub(crate) mod pairing;
 pub(crate) mod pass;
 pub(crate) mod personal_data;
 pub(crate) mod recovery;
-mod register;
+
 pub(crate) mod roles;
 pub(crate) mod session;
 
 pub(crate) mod sign_in;
 
+pub(crate) mod ticket;
 mod vault_api;
 
 use std::sync::Arc;
@@ -50,7 +52,7 @@ pub(crate) fn member_routes() -> Router<Arc<AppState>> {
         .route("/me/do/details", composed(personal_data::save))
         .route("/desk/people", get(roles::page))
         .route("/desk/invite", get(invite::page))
-        .route("/desk/register", get(register::page))
+        .route("/desk/sign-in/{id}", get(sign_in::by_staff::code))
         .route("/desk/do/hand-over", composed(roles::hand_over))
-        .route("/desk/do/register", composed(register::run))
+        .route("/desk/do/sign-in", composed(sign_in::by_staff::issue))
 }

@@ -16,12 +16,12 @@ pub(crate) async fn to_answer(user: &CurrentUser) -> Result<Markup, Refusal> {
         @for one in offers.iter().filter(|one| !one.accepted) {
             @let body = json!({"offer_id": one.id});
             section class="offer" {
-                h2 { (one.offered_by) " asks for your consent" }
+                h2 { (t!("to-do-asks-for-your-consent", name = one.offered_by)) }
                 p { (offer::terms(one)) }
-                p class="quiet" { "Nothing changes unless you accept. The offer ends " (time::relative(one.expires_at_ms)) "." }
+                p class="quiet" { (t!("offers-nothing-changes-unless-you")) " " (t!("offers-end-of-offer")) " " (time::relative(one.expires_at_ms)) "." }
                 div class="acts" {
-                    (form::button("offer.accept", &body, "Accept"))
-                    (form::button("offer.decline", &body, "Decline"))
+                    (form::button("offer.accept", &body, &t!("membership-accept-label")))
+                    (form::button("offer.decline", &body, &t!("membership-decline")))
                 }
             }
         }

@@ -17,10 +17,20 @@ use dctrl_ui::components::form;
 use maud::{Markup, html};
 use serde::Deserialize;
 
-use crate::AppState;
+use serde_json::json;
+
+use super::session::sign_out_button;
+use crate::{
+    AppState,
+    common::{current_user::CurrentUser, time},
+    my_pages::ACCOUNT,
+};
 
 /// How long a pairing code is valid.
 const CODE_LIFETIME: Duration = Duration::from_secs(15 * 60);
+/// For how many days the key behind a password is valid.
+const PASSWORD_DAYS: u64 = 365;
+const DAY_LIMIT: &str = "key.limits.day_sats_max";
 /// How many pairing requests can wait at once.
 const WAITING_MAX: usize = 1_000;
 /// The ledger's limit on the length of an id.
@@ -29,7 +39,6 @@ const ID_BYTES_MAX: usize = 32;
 /// A request to add a key to a member.
 #[derive(Clone, Debug)]
 pub(crate) struct PairingRequest {
-    /// Empty for somebody who is not a member yet.
     pub(crate) member_id: MemberId,
     pub(crate) key: [u8; 32],
     /// The key's signature, which says that it is meant for this member.
@@ -125,7 +134,7 @@ pub(crate) async fn create(
         && proof.len() == 64
         && body.member_id.len() <= ID_BYTES_MAX;
     if !fits {
-        return refused(StatusCode::BAD_REQUEST, "This is no key with its proof.");
+        return refused(StatusCode::BAD_REQUEST, &t!("pairing-this-is-no-key"));
     }
     let pairing = PairingRequest {
         member_id: body.member_id,
@@ -137,90 +146,122 @@ pub(crate) async fn create(
     if app.pairings.add(pairing) {
         (StatusCode::OK, Json(serde_json::json!({})))
     } else {
-        let message = "Too many browsers wait here. Try again in some minutes.";
+        let message = &t!("pairing-too-many-browsers-wait");
         refused(StatusCode::SERVICE_UNAVAILABLE, message)
     }
 }
 
-/// The page for a browser that has sent no credentials.
-pub(crate) fn anonymous_page(app: &AppState) -> Response {
-    let title = t!("common-sign-in");
-    let main = html! {
-        div data-anonymous {
-            h1 { (title) }
-            (password(app, "act"))
-            @if app.site.vault.is_none() {
-                noscript { p { (t!("pairing-this-node-has-no")) } }
-            }
-        }
-    };
-    app.site.page_with_key(&title, None, &main)
-}
-
-fn password(app: &AppState, class: &str) -> Markup {
+/// The form with which a new browser asks for a code.
+pub(crate) fn ask_for_code() -> Markup {
     html! {
-        @if app.site.vault.is_some() {
-            div class="acts" { a class=(class) id="password" href="/sign-in" { "Sign in with a password" } }
+        details class="needs-script" {
+            summary { (t!("pairing-use-device-that-is")) }
+            form data-knock {
+                p class="quiet" { (t!("pairing-that-device-shows-your")) }
+                (form::id(&t!("pairing-your-member-id"), "member_id"))
+                div class="acts" { button class="act second" id="knock" { (t!("pairing-show-code")) } }
+            }
         }
     }
 }
 
-/// The page that helps a browser with an unknown key to pair.
-pub(crate) fn unknown_key_page(app: &AppState, key: &[u8; 32]) -> Response {
-    let main = html! {
-        h1 { "Let this browser in" }
-        @if let Some(pairing) = app.pairings.find_by_key(key) {
-            (code_section(key, &pairing))
-        } @else {
-            p {
-                "This browser has a key of its own, which never leaves it. Once it is let in, it "
-                "signs for you."
-            }
-        }
+/// The code that a new browser shows, once it has asked for one.
+pub(crate) fn code_section(app: &AppState, key: &[u8; 32]) -> Option<Markup> {
+    let long_code = hex::encode(key) + &hex::encode(app.pairings.find_by_key(key)?.proof);
+    Some(html! {
         section {
-            h2 { "I am a member" }
-            form data-knock {
-                (form::id("Your member id", "member_id"))
-                div class="acts" { button class="act" id="knock" { "Show a code" } }
+            p { (t!("pairing-type-this-code-on")) }
+            p class="sum" id="code" { (key_code::of(key)) }
+            details {
+                summary { (t!("pairing-if-you-are-signed")) }
+                p { (t!("pairing-paste-this-long-code")) }
+                code class="code" id="long-code" { (long_code) }
             }
-            (password(app, "act third"))
-        }
-        section {
-            h2 { "I want to become one" }
-            form data-knock {
-                div class="acts" { button class="act second" id="join" { "Show a code" } }
+            details {
+                summary { (t!("pairing-by-command-line")) }
+                code class="code" { "dctrl key add --label phone " (long_code) }
             }
         }
-    };
-    app.site.page_with_key("Let this browser in", None, &main)
+    })
 }
 
-fn code_section(key: &[u8; 32], pairing: &PairingRequest) -> Markup {
+/// Asks for the code that a new browser shows.
+pub(crate) fn enter_code(was_wrong: bool) -> Markup {
     html! {
-        p { "It shows this code:" }
-        p class="sum" id="code" { (key_code::of(key)) }
-        @if pairing.member_id.is_empty() {
-            p { "Tell it to an operator, who makes you a member. Then this page is yours." }
-        } @else {
-            p {
-                "Type it on " (pairing.member_id) "'s page in a browser that is signed in, under "
-                em { "Let another browser in" } ". It is good for 15 minutes." }
-            p { (t!("pairing-if-you-have-lost")) }
-            details {
-                summary { "If you are signed in at another node" }
-                p { "Paste this long code there instead:" }
-                code class="code" id="long-code" { (hex::encode(key)) (hex::encode(&pairing.proof)) }
+        section {
+            h2 { (t!("pairing-let-another-browser-in")) }
+            @if was_wrong {
+                p class="fault" role="status" { (t!("pairing-no-browser-of-yours")) }
             }
-            details {
-                summary { "By command line" }
-                p { "On the computer that has the key file:" }
-                code class="code" {
-                    "dctrl key add --label phone "
-                    (hex::encode(key)) (hex::encode(&pairing.proof))
+            form method="get" action=(ACCOUNT) {
+                (form::text(&t!("pairing-code-that-it-shows"), "code"))
+                div class="acts" { button class="act second" id="find" { (t!("common-continue")) } }
+            }
+        }
+    }
+}
+
+/// The page that adds the key of a request, and then goes to the page `then`.
+pub(crate) fn admit(user: &CurrentUser, request: &PairingRequest, then: &str) -> Response {
+    let mut key = json!({"key": hex::encode(request.key)});
+    // A label is personal, so only a data custodian takes one.
+    let has_label = user.caller.custodians_elsewhere.is_empty();
+    if request.is_password {
+        key["limits"] = json!({"expires_at_ms": time::in_days(PASSWORD_DAYS)});
+        if has_label {
+            key["label"] = t!(
+                "pairing-password-at",
+                node = user.site().service.gateway().identity.name
+            )
+            .into();
+        }
+    }
+    let (title, as_admin) = match request.is_password {
+        true => (t!("pairing-allow-password"), t!("keys-it-works-on-admin")),
+        false => (
+            t!("pairing-let-browser-in"),
+            t!("keys-it-works-on-admin-pages"),
+        ),
+    };
+    let fields = html! {
+        @if has_label && !request.is_password { (form::text(&t!("pairing-what-is-it-such"), "key.label")) }
+        @if !user.site().has_wallet() {
+            // Any sum above zero lets a key spend from site accounts, within their own daily limit.
+            label {
+                (t!("pairing-rights"))
+                select name=(DAY_LIMIT) {
+                    option value="1" { (t!("keys-limited-rights")) }
+                    @if !request.is_password { option value="" { (t!("keys-full-rights")) } }
                 }
             }
+            (form::hidden(form::NUMBER, DAY_LIMIT))
+        } @else if request.is_password {
+            (form::number(&t!("pairing-how-many-sats-it"), DAY_LIMIT))
+        } @else {
+            label {
+                (t!("pairing-how-many-sats-it"))
+                small { (t!("pairing-without-any-limit-it")) }
+                input name=(DAY_LIMIT) type="number" inputmode="numeric" min="0" value="20000";
+            }
+            (form::hidden(form::NUMBER, DAY_LIMIT))
         }
-    }
+        @if user.has_admin_access() { (form::switch(&as_admin, "key.limits.desk", false)) }
+        div class="acts" {
+            button class="act" id="admit" { (t!("pairing-allow-it")) }
+            a class="act third" href=(ACCOUNT) { (t!("common-cancel")) }
+        }
+    };
+    let main = html! {
+        h1 { (title) }
+        p { (t!("pairing-it-shows-code-and", code = key_code::of(&request.key))) }
+        @if user.is_limited() {
+            p class="fault" { (t!("pairing-this-needs-device-with")) }
+            (sign_out_button(user))
+        } @else {
+            (form::signed_then("key.add", &json!({"key": key, "proof": hex::encode(&request.proof)}), then, &fields))
+        }
+    };
+    user.page(&title, &main)
 }
 
 #[cfg(test)]

@@ -5,7 +5,6 @@
 
 use axum::http::request::Parts;
 use dctrl_host::clock::now_s;
-use dctrl_http::Client;
 use ring::signature::{ED25519, UnparsedPublicKey};
 
 use super::session::CookieJar;
@@ -17,14 +16,7 @@ const LIFE_S_MAX: u64 = 15 * 24 * 60 * 60;
 /// The key that has signed the request's cookie, which is written as `KEY.END.SIGNATURE`.
 pub(crate) fn key_of(site: &Site, request: &Parts) -> Option<[u8; 32]> {
     let node = hex::encode(site.identity.public_key());
-    let jar = CookieJar::of(
-        site,
-        request
-            .extensions
-            .get::<Client>()
-            .copied()
-            .unwrap_or_default(),
-    );
+    let jar = CookieJar::of_request(site, request);
     let pass = jar.get_of_script(&request.headers, &format!("dctrl-pass-{}", &node[..8]))?;
     let [key, end, signature] = pass.expose().split('.').collect::<Vec<_>>()[..] else {
         return None;

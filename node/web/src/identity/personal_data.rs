@@ -74,7 +74,7 @@ fn sections(reply: &MembershipReply) -> Markup {
         section id="details" {
             h2 { (t!("personal-data-personal-data")) }
             @if !view.withheld.is_empty() {
-                p role="status" { (view.withheld) }
+                p role="status" { (dctrl_ui::text::recorded(&view.withheld)) }
             } @else if custodians.is_empty() {
                 p { (t!("personal-data-no-node-keeps-personal")) }
             } @else {

@@ -1,35 +1,53 @@
-//! Warns a member that operators want to replace their keys, and lets them object.
+//! Warns a member that their keys are to be replaced, and lets them object.
 
-use dctrl_proto::v1::{MemberId, OpenDecision, decision::Kind};
+use dctrl_auth::key_code;
+use dctrl_proto::v1::{KeyRecovery, OpenDecision, Refusal, decision::Kind};
 use dctrl_ui::components::form;
 use maud::{Markup, html};
 use serde_json::json;
 
-use crate::common::{current_user::CurrentUser, error::ErrorPage};
+use crate::common::{current_user::CurrentUser, time::LocalZone};
 
-/// Loads the open decisions that would replace the member's keys.
-pub(crate) async fn recoveries(
-    user: &CurrentUser,
-    member_id: &MemberId,
-) -> Result<Vec<OpenDecision>, ErrorPage> {
-    let open = user.records(&["decision"]).await?.open;
-    let of = |one: &OpenDecision| match one.decision.as_ref().and_then(|it| it.kind.as_ref()) {
-        Some(Kind::Recovery(it)) => it.member_id == member_id,
-        _ => false,
-    };
-    Ok(open.into_iter().filter(of).collect())
+pub(crate) fn recovery(open: &OpenDecision) -> Option<&KeyRecovery> {
+    match open.decision.as_ref()?.kind.as_ref()? {
+        Kind::Recovery(it) => Some(it),
+        _ => None,
+    }
 }
 
-pub(crate) fn objection(open: &OpenDecision) -> Markup {
+/// The key that would take the place of all others.
+pub(crate) fn new_key(open: &OpenDecision) -> &[u8] {
+    recovery(open).map_or(&[], |it| &it.key)
+}
+
+/// The code that the device with that key shows.
+pub(crate) fn code(open: &OpenDecision) -> String {
+    new_key(open)
+        .try_into()
+        .map(key_code::of)
+        .unwrap_or_default()
+}
+
+/// Loads the open decisions that would replace the user's keys.
+pub(crate) async fn of(user: &CurrentUser) -> Result<Vec<OpenDecision>, Refusal> {
+    let mut open = user.records(&["decision"]).await?.open;
+    open.retain(|one| recovery(one).is_some_and(|it| it.member_id == user.member.id));
+    Ok(open)
+}
+
+pub(crate) fn objection(open: &OpenDecision, zone: &LocalZone) -> Markup {
     html! {
         section {
-            h2 { "Is somebody taking your place?" }
+            h2 { (t!("recovery-is-this-you")) }
+            p { (t!("recovery-on-full-rights-to", time = zone.time(open.time_ms), code = code(open))) }
             p {
-                "Operators have been told that you have lost your keys, and want to give your "
-                "tab to another one. If that is not so, object. Until it is settled, nothing "
-                "leaves your tab."
+                @if open.effective_at_ms > 0 {
+                    (t!("recovery-operators-have-approved-unless", time = zone.time(open.effective_at_ms)))
+                } @else {
+                    (t!("recovery-if-that-was-you"))
+                }
             }
-            (form::button("decision.withdraw", &json!({"decision_id": open.id}), "I object"))
+            (form::button("decision.withdraw", &json!({"decision_id": open.id}), &t!("recovery-i-object")))
         }
     }
 }

@@ -121,7 +121,7 @@ pub(super) async fn hand_over(admin: Admin, posted: PostedForm) -> Result<Plan, 
     let mut done = t!(
         "roles-is-now",
         name = to.name,
-        role = text::name_of("choice", &role).to_lowercase()
+        role = text::name_of("role-in-sentence", &role)
     );
     if !to.view.has_key {
         done = format!("{done} {}", t!("roles-they-cannot-sign-in"));
@@ -193,7 +193,11 @@ fn new_invitation(admin: &Admin) -> Markup {
         "operator",
     ]
     .into_iter();
-    let roles = roles.filter(|role| admin.can(Permission::People) || !is_admin_role(role));
+    // A club's members apply on its public page, or are added with a plan.
+    let is_offered = |role: &&str| *role != "member" || admin.club().is_none();
+    let roles = roles
+        .filter(is_offered)
+        .filter(|role| admin.can(Permission::People) || !is_admin_role(role));
     let roles: Vec<_> = roles
         .map(|role| (role.to_owned(), text::name_of("choice", role)))
         .collect();
@@ -208,7 +212,7 @@ fn new_invitation(admin: &Admin) -> Markup {
     forms::dialog(&title, "second", &title, &title, |cancel| {
         html! {
             form method="get" action="/desk/invite" {
-                @if admin.club().is_some() { p { (t!("roles-whoever-joins-by-this")) } }
+                @if admin.club().is_some() { p { (t!("roles-this-is-for-guests")) } }
                 (form::hidden("site", &admin.site_id))
                 @if !admin.site_id.is_empty() { label { (t!("common-role")) (forms::select("role", &roles, "", false, false)) } }
                 label { (t!("roles-how-many-people")) input name="uses" type="number" min="1" max="1000" value="1" required; }

@@ -8,20 +8,21 @@ use std::{sync::Arc, time::Duration};
 use axum::{
     Extension,
     extract::{Request, State},
-    http::{HeaderMap, HeaderValue, Method, header},
+    http::{HeaderMap, HeaderValue, Method, header, request::Parts},
     middleware::Next,
     response::{IntoResponse, Response},
 };
 use dctrl_auth::token;
 use dctrl_host::clock;
 use dctrl_http::Client;
-use dctrl_proto::v1::RefusalCode;
+use dctrl_proto::v1::{KeyRevoke, RefusalCode};
 use dctrl_vault::{
     Secret,
     sign_in::{SESSION_LIFE, Tokens},
 };
 use maud::{Markup, html};
 
+use super::everyday;
 use crate::{
     AppState, Site,
     common::{
@@ -57,6 +58,17 @@ impl CookieJar {
         Self {
             is_secure: has_tls || client.0.is_some(),
         }
+    }
+
+    pub(crate) fn of_request(site: &Site, request: &Parts) -> Self {
+        Self::of(
+            site,
+            request
+                .extensions
+                .get::<Client>()
+                .copied()
+                .unwrap_or_default(),
+        )
     }
 
     /// Adds the prefix that keeps other hosts in the domain from setting the cookie.
@@ -158,13 +170,23 @@ pub(crate) async fn sign_out(
     _: PostedForm,
 ) -> Response {
     let jar = CookieJar::of(&app.site, client);
-    let refresh = jar.get(&headers, REFRESH).unwrap_or_default();
-    let page = match app.site.sign_in(move |it| it.sign_out(&refresh)).await {
-        Err(refusal) if refusal.code() != RefusalCode::Unauth => {
+    let mut outcome = Ok(());
+    if let Some(refresh) = jar.get(&headers, REFRESH) {
+        outcome = app.site.sign_in(move |it| it.sign_out(&refresh)).await;
+    }
+    if let Some(key) = everyday::key_of(jar, &headers) {
+        let revoke = KeyRevoke {
+            key: key.public_key().to_vec(),
+        };
+        outcome = outcome.and(app.site.submit_as(&key, &revoke).await.map(drop));
+    }
+    let mut page = match outcome {
+        Err(refusal) if refusal.code() == RefusalCode::Unavailable => {
             ErrorPage::from(refusal).into_response()
         }
-        _ => redirect("/sign-in"),
+        _ => redirect("/me"),
     };
+    everyday::forget(jar, &mut page);
     jar.set_session(page, None)
 }
 
@@ -182,11 +204,12 @@ pub(crate) fn device(headers: &HeaderMap) -> String {
     }
 }
 
+/// For somebody for whom this node signs. A browser with its own key signs out on the account page.
 pub(crate) fn sign_out_button(user: &CurrentUser) -> Markup {
     html! {
-        @if user.session.is_some() {
+        @if !user.has_own_key() {
             form class="acts" method="post" action="/sign-out" {
-                button class="act second" id="sign-out" { "Sign out" }
+                button class="act second" id="sign-out" { (t!("keys-sign-out")) }
             }
         }
     }

@@ -46,7 +46,7 @@ fn settle(admin: &Admin, form: Form) -> Markup {
 }
 
 fn debts(admin: &Admin, it: &Cover, people: &People) -> Markup {
-    let name = |id| people.names.in_sentence(cover::debtor(id));
+    let name = |id| people.names.in_sentence(&cover::debtor(id));
     let mut table = Table::new(&[
         t!("cover-owed-by"),
         t!("common-for"),

@@ -7,8 +7,10 @@ mod cover;
 pub(crate) mod my_balance;
 mod payout;
 mod psbt;
+pub(crate) mod receipt;
 mod statement;
 pub(crate) mod tab;
+mod tab_statement;
 pub(crate) mod top_up;
 mod wallet;
 
@@ -24,6 +26,9 @@ pub(crate) fn member_routes() -> Router<Arc<AppState>> {
         .route("/me/claim", get(claim::page))
         .route("/me/do/claim", composed(claim::redeem))
         .route("/me/balance/{site}", get(my_balance::page))
+        .route("/me/balance/{site}/{entry}", get(receipt::of_entry))
+        .route("/me/dues/{invoice}", get(receipt::of_invoice))
+        .route(tab_statement::PATH, get(tab_statement::page))
         .route("/desk/balances", get(accounts::page))
         .route("/desk/balances/{member}", get(accounts::statement))
         .route("/desk/do/balances", composed(accounts::save_terms))

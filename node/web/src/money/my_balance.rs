@@ -8,17 +8,13 @@ use axum::{
 use dctrl_host::clock::now_ms;
 use dctrl_proto::{
     account::UNDO_MS,
-    calendar::Zone,
     currency::decimals,
     v1::{
         AccountConvert, AccountDeposit, AccountTerms, FiatPrice, Product, Refusal, SaleUndo,
         SiteId, product::Price,
     },
 };
-use dctrl_ui::{
-    features::account,
-    format::{date, money},
-};
+use dctrl_ui::{features::account, format::money};
 use maud::{Markup, html};
 use serde_json::json;
 
@@ -28,35 +24,38 @@ use crate::{
         current_user::CurrentUser,
         error::{ErrorPage, not_found},
         query::QueryParams,
+        time::LocalZone,
     },
     forms::{Choices, Form},
 };
 
 /// Entries on the member's own page, and on one page of the statement.
-const SUMMARY_ROWS: u32 = 4;
+pub(super) const SUMMARY_ROWS: u32 = 4;
 const PAGE_ROWS: u32 = 50;
 
 fn path(site_id: &SiteId) -> String {
     format!("/me/balance/{site_id}")
 }
 
-/// The time zone of a site's club, and the words that name it if there is none.
-async fn zone(user: &CurrentUser, site_id: &SiteId) -> Result<(Zone, &'static str), Refusal> {
-    let club = user
-        .records_by_id("club", [site_id.to_string()].into())
-        .await?
-        .clubs
-        .pop();
-    Ok(club.map_or((Zone::default(), " UTC"), |club| (club.clocks(), "")))
+async fn zone(user: &CurrentUser, site_id: &SiteId) -> Result<LocalZone, Refusal> {
+    Ok(LocalZone::of(
+        user.records_by_id("club", [site_id.to_string()].into())
+            .await?
+            .clubs
+            .first(),
+    ))
 }
 
-fn rows(statement: &Statement, (zone, suffix): &(Zone, &str), then: &str) -> Markup {
+fn rows(statement: &Statement, zone: &LocalZone, then: &str) -> Markup {
     let undone = statement.undone();
     html! {
-        ul class="rows" {
+        ul class="rows entries" {
             @for entry in &statement.entries {
                 li {
-                    span class="what" { (statement.text(entry)) small { (date::local(account::time_ms(entry), zone)) (suffix) } }
+                    span class="what" {
+                        a href={(path(&entry.site_id)) "/" (entry.number)} { (statement.text(entry)) }
+                        small { (zone.time(account::time_ms(entry))) }
+                    }
                     b { @if entry.change() > 0 { "+" } (money::amount(&entry.currency, entry.change())) }
                     @if can_be_undone(entry, &undone) && entry.sold_offline_ms == 0 && now_ms() < entry.time_ms + UNDO_MS {
                         (Form::new::<SaleUndo>(then, json!({"machine_id": entry.machine_id, "sale_id": entry.reference})).inline(&t!("basket-page-undo")))
@@ -133,7 +132,7 @@ pub(super) async fn page(
             (rows(&statement, &zone(&user, site_id).await?, &path(site_id)))
             @if !statement.next.is_empty() { a class="act second" href={(path(site_id)) "?before=" (statement.next)} { (t!("my-balance-earlier-entries")) } }
         }
-        p { a href="/me" { (t!("menu-my-page")) } }
+
     };
     Ok(user.page(&title, &main))
 }

@@ -9,6 +9,7 @@ use dctrl_ui::{
     features::{cover, names::Names},
     format::money,
     table::Table,
+    text::recorded,
 };
 use maud::{Markup, html};
 use serde_json::json;
@@ -45,7 +46,7 @@ pub(super) async fn page(admin: Admin, Path(id): Path<String>) -> Result<Respons
         let text = if is_seen {
             t!("payout-bitcoin-network-has-seen")
         } else {
-            names.in_sentence(&step.detail)
+            names.in_sentence(&recorded(&step.detail))
         };
         history.row([admin.time(step.time_ms), text]);
     }
@@ -115,7 +116,7 @@ fn waits_for(payout: &Payout) -> String {
         PayoutState::Signing => String::new(),
         _ if payout.awaits.contains("(s)") => String::new(),
         // A delay, for example.
-        _ => payout.awaits.clone(),
+        _ => recorded(&payout.awaits),
     }
 }
 

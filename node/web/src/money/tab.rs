@@ -1,8 +1,7 @@
 //! The part of a member's page that shows their balance, with top-ups and transfers.
 
 use dctrl_proto::v1::{
-    GetTabRequest, LightningInvoice, Refusal, Sats, SignedSats, TabReply, TabView,
-    dctrl_server::Dctrl,
+    GetTabRequest, LightningInvoice, Refusal, Sats, TabReply, dctrl_server::Dctrl,
 };
 use dctrl_ui::{
     components::{form, qr},
@@ -11,12 +10,14 @@ use dctrl_ui::{
 use maud::{Markup, html};
 use serde_json::json;
 
-use super::top_up;
+use super::{my_balance::SUMMARY_ROWS, tab_statement, top_up};
 use crate::common::{current_user::CurrentUser, error::ErrorPage};
 
 pub(crate) async fn tab_of(user: &CurrentUser) -> Result<TabReply, Refusal> {
     let request = GetTabRequest {
-        member_id: user.member.id.clone(), ..Default::default() };
+        member_id: user.member.id.clone(),
+        ..GetTabRequest::default()
+    };
     let call = || user.call(request.clone(), |api, it| api.get_tab(it));
     let is_awaited = |reply: &TabReply| reply.invoice.iter().any(LightningInvoice::is_awaited);
     user.site().with_invoice(call, is_awaited).await
@@ -24,44 +25,52 @@ pub(crate) async fn tab_of(user: &CurrentUser) -> Result<TabReply, Refusal> {
 
 pub(crate) async fn section(user: &CurrentUser, is_guest: bool) -> Result<Markup, ErrorPage> {
     let reply = tab_of(user).await?;
+    let entries = tab_statement::load(user, SUMMARY_ROWS, 0).await?.entries;
     let view = reply.tab.clone().unwrap_or_default();
     let address = view.tab.clone().unwrap_or_default();
     Ok(html! {
         section {
-            h2 { "My tab" }
-            p class="sum" id="balance" { (balance(&view)) }
+            h2 { (t!("tab-my-tab")) }
+            p class="sum" id="balance" { (balance(&reply)) }
+            @if reply.pending_sats > Sats::ZERO {
+                p class="mark seen" id="on-its-way" role="status" data-waiting="10000" {
+                    (t!("tab-are-on-their-way", sats = money::sats(reply.pending_sats)))
+                }
+            }
             @if reply.unbacked_sats > Sats::ZERO {
                 p class="quiet" {
-                    (money::sats(reply.unbacked_sats)) " of this is still with an operator. You can "
-                    "spend it, but a refund in bitcoin may have to wait."
+                    (t!("tab-of-this-is-still", sats = money::sats(reply.unbacked_sats)))
                 }
             }
             @if view.debt_sats > Sats::ZERO {
                 p class="fault" {
-                    "You owe " (money::sats(view.debt_sats)) " for a payment that vanished. Until "
-                    "it is paid, you cannot buy on the tab."
+                    (t!("tab-you-owe-for-payment", sats = money::sats(view.debt_sats)))
                 }
             }
             div class="acts" {
-                a class="act" href="/me/buy" id="buy" { "Buy on the tab" }
+                a class="act" href="/me/buy" id="buy" { (t!("tab-buy-on-tab")) }
                 @if !is_guest && (address.address.is_empty() || address.address_used) {
-                    (form::button("tab.top_up", &json!({}), "Top up"))
+                    (form::button("tab.top_up", &json!({}), &t!("my-balance-top-up")))
                 }
             }
-            @if !is_guest { (top_up::section(&reply, user.session.is_some())) }
+            @if !is_guest { (top_up::section(&reply, !user.has_own_key())) }
             @if !address.address.is_empty() && !address.address_used {
                 details {
-                    summary { "Top up on the chain" }
+                    summary { (t!("tab-top-up-on-chain")) }
                     @let uri = format!("bitcoin:{}", address.address);
-                    (qr::code(&uri.to_uppercase(), "Your address as a QR code for a wallet"))
-                    p { a class="act second" href=(uri) { "Open wallet" } }
+                    (qr::code(&uri.to_uppercase(), &t!("tab-your-address-as-qr")))
+                    p { a class="act second" href=(uri) { (t!("my-dues-open-wallet")) } }
                     code class="code" id="address" { (address.address) }
-                    p class="quiet" { "What is paid there is yours when it is deep enough in the chain." }
+                    p class="quiet" { (t!("tab-payment-to-this-address")) }
                 }
             }
-            @if !is_guest {
-                (to_somebody("Give some to a member", "tab.transfer", "to_member_id", "Give"))
-                (to_somebody("Ask staff for cash", "tab.request_cash", "from_member_id", "Ask"))
+            @if !entries.is_empty() {
+                (tab_statement::rows(user, &entries).await?)
+                p { a href=(tab_statement::PATH) { (t!("tab-whole-statement")) } }
+            }
+            @if !is_guest && user.everyday_key.is_none() {
+                (to_somebody(&t!("tab-give-some-to-member"), "tab.transfer", "to_member_id", &t!("tab-give-sats")))
+                (to_somebody(&t!("tab-ask-staff-for-cash"), "tab.request_cash", "from_member_id", &t!("tab-ask")))
             }
         }
     })
@@ -72,18 +81,14 @@ fn to_somebody(title: &str, action: &str, field: &str, word: &str) -> Markup {
         details {
             summary { (title) }
             (form::signed_then(action, &json!({}), "/me", &html! {
-                (form::id("Their member id", field))
-                (form::number("How many sats", "sats"))
+                (form::id(&t!("tab-their-member-id"), field))
+                (form::number(&t!("tasks-how-many-sats"), "sats"))
                 div class="acts" { button class="act second" { (word) } }
             }))
         }
     }
 }
 
-fn balance(view: &TabView) -> String {
-    let sats = money::sats(view.balance_sats.unsigned_abs());
-    match view.balance_sats {
-        SignedSats(..0) => format!("−{sats}"),
-        _ => sats,
-    }
+pub(crate) fn balance(reply: &TabReply) -> String {
+    money::amount("", reply.tab.as_ref().map_or(0, |view| view.balance_sats.0))
 }

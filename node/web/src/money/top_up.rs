@@ -8,6 +8,7 @@ use dctrl_ui::{
         stage::{Stage, Step},
     },
     format::{money, number},
+    text::recorded,
 };
 use maud::{Markup, html};
 use serde_json::json;
@@ -23,15 +24,15 @@ pub(crate) fn section(reply: &TabReply, is_static: bool) -> Markup {
                 (stage.mark())
                 p { (stage.sentence) }
                 @if stage.step == Step::Pay { (bill(invoice, tab.map_or("", |tab| &tab.address))) }
-                @if is_static && !stage.step.is_end() { a class="act third" href="/me" { "Look again" } }
+                @if is_static && !stage.step.is_end() { a class="act third" href="/me" { (t!("admin-fobs-look-again")) } }
             }
         }
         @if reply.lightning_sats_max > Sats::ZERO {
             details {
-                summary id="by-lightning" { "Top up at once, by Lightning" }
+                summary id="by-lightning" { (t!("top-up-top-up-at-once")) }
                 (form::signed("lightning.top_up", &json!({}), &html! {
-                    (form::number(&format!("How many sats, up to {}", number::grouped(reply.lightning_sats_max.0)), "sats"))
-                    div class="acts" { button class="act second" id="ask-invoice" { "Show the invoice" } }
+                    (form::number(&t!("top-up-how-many-sats-up", most = number::grouped(reply.lightning_sats_max.0)), "sats"))
+                    div class="acts" { button class="act second" id="ask-invoice" { (t!("top-up-show-invoice")) } }
                 }))
             }
         }
@@ -48,23 +49,24 @@ fn stage(invoice: &LightningInvoice) -> Stage {
                 .div_ceil(60_000);
             (
                 Step::Pay,
-                "Pay",
-                format!("{sats} onto your tab. Time left: {minutes} min."),
+                t!("cover-pay"),
+                t!("top-up-onto-your-tab-time", sats = sats, minutes = minutes),
             )
         }
-        InvoiceState::Claimed => (Step::Take, "Topped up", format!("{sats} have come.")),
+        InvoiceState::Claimed => (
+            Step::Take,
+            t!("top-up-topped-up"),
+            t!("top-up-have-arrived", sats = sats),
+        ),
         InvoiceState::Returning | InvoiceState::Returned | InvoiceState::Closed => (
             Step::Over,
-            "The invoice is over",
-            format!(
-                "{} If your wallet has paid it all the same, keep its proof of payment and ask an operator.",
-                invoice.detail
-            ),
+            t!("top-up-invoice-is-no-longer"),
+            t!("top-up-if-your-wallet-has", why = recorded(&invoice.detail)),
         ),
         _ => (
             Step::Coming,
-            "One moment",
-            format!("Your top-up of {sats} is being prepared."),
+            t!("top-up-one-moment"),
+            t!("top-up-your-top-up-of", sats = sats),
         ),
     };
     Stage {
@@ -78,8 +80,8 @@ fn stage(invoice: &LightningInvoice) -> Stage {
 pub(crate) fn bill(invoice: &LightningInvoice, address: &str) -> Markup {
     let uri = money::unified(address, invoice.sats, Some(&invoice.bolt11));
     html! {
-        (qr::code(&money::scanned(&uri), "The invoice as a QR code for a bitcoin wallet"))
-        p { a class="act second" id="wallet" href=(uri) { "Open wallet" } }
+        (qr::code(&money::scanned(&uri), &t!("top-up-invoice-as-qr-code")))
+        p { a class="act second" id="wallet" href=(uri) { (t!("my-dues-open-wallet")) } }
         (checkout::invoice(&invoice.bolt11))
     }
 }

@@ -118,8 +118,8 @@ impl Draft {
             .filter(|it| (1..=keys.len()).contains(it));
         let threshold =
             threshold.ok_or_else(|| t!("wallet-payout-can-need-1", all = keys.len()))?;
-        let wallet =
-            Wallet::of(threshold, &keys, network).map_err(|problems| problems[0].to_string())?;
+        let wallet = Wallet::of(threshold, &keys, network)
+            .map_err(|problems| dctrl_ui::text::recorded(&problems[0].to_string()))?;
         Ok((wallet, copayers))
     }
 }

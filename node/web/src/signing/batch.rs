@@ -17,7 +17,7 @@ use maud::{Markup, html};
 use prost::Message;
 use ring::digest::{SHA256, digest};
 
-use super::{PATH, Plan, Request, Step, too_old};
+use super::{PATH, Plan, Request, SUBJECT, Step, too_old};
 use crate::{
     Site,
     common::{
@@ -125,6 +125,13 @@ impl Batch {
         self.progress.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
+    /// The page to show once all actions have ended.
+    pub(super) fn next_page(&self) -> String {
+        let last = self.progress().outcomes.last().cloned();
+        self.then
+            .replace(SUBJECT, &last.and_then(Result::ok).unwrap_or_default())
+    }
+
     /// Submits the actions, and returns the page to show next. A long batch goes on meanwhile.
     pub(super) async fn run(
         self: Arc<Self>,
@@ -147,7 +154,7 @@ impl Batch {
         let outcomes = self.progress().outcomes.clone();
         match &outcomes[..] {
             [Err(refusal), ..] => Err(ErrorPage::after_action(refusal.clone(), &self.back)),
-            all if all.iter().all(Result::is_ok) => Ok(self.then.clone()),
+            all if all.iter().all(Result::is_ok) => Ok(self.next_page()),
             _ => Ok(progress_page),
         }
     }
@@ -173,7 +180,9 @@ impl Batch {
                 break;
             }
         }
-        if let Some((step, subject)) = last.filter(|_| !has_failed) {
+        // A page about what was made needs no notice.
+        if let Some((step, subject)) = last.filter(|_| !has_failed && !self.then.contains(SUBJECT))
+        {
             let is_pending = Pending::of(&subject).is_some();
             let text = match self.plan.done.clone().filter(|_| !is_pending) {
                 Some(done) => done,

@@ -2,7 +2,7 @@
 //!
 //! A handler reads the form and returns a [`Plan`]. A browser with its own key gets the bytes to
 //! sign, and sends the signatures back. For a password session the vault signs, and important
-//! actions ask for the second factor again.
+//! actions ask for the second factor again. An everyday key comes in a cookie, and signs at once.
 
 mod batch;
 mod pages;
@@ -23,7 +23,7 @@ use dctrl_proto::{
     v1::{Refusal, SignedAction},
 };
 use dctrl_ui::components::form;
-use dctrl_vault::sign_in::AccountEmail;
+use dctrl_vault::sign_in::{AccountEmail, Unsigned};
 use serde_json::{Value, json};
 
 use crate::{
@@ -57,6 +57,8 @@ const ADMIN_PATHS: [&str; 13] = [
     "/desk/stock/{machine}",
     "/desk/webhooks",
 ];
+/// In the path of the page to show next, this stands for the id of what the action has made.
+pub(crate) const SUBJECT: &str = "{subject}";
 /// For how long the forms of a page can be sent.
 const PAGE_LIFE_MS: u64 = 60 * 60 * 1000;
 /// The field for the second factor.
@@ -214,7 +216,11 @@ impl Request {
         Self {
             user,
             stamp: posted.text(form::STAMP).to_owned(),
-            back: then.clone(),
+            back: if then.contains(SUBJECT) {
+                "/me".to_owned()
+            } else {
+                then.clone()
+            },
             then,
         }
     }
@@ -230,6 +236,23 @@ impl Request {
         };
         if user.refresh.is_some() {
             return with_vault(user, &id, batch, "").await.into_response();
+        }
+        if let Some(key) = &user.everyday_key {
+            let sign = |one: Unsigned| {
+                key.sign_encoded(
+                    user.site().cluster(),
+                    one.request_id,
+                    one.expires_at_ms,
+                    one.action,
+                    one.payload,
+                )
+            };
+            let signed = batch.unsigned.iter().cloned().map(sign).collect();
+            return batch
+                .run(user, &id, signed)
+                .await
+                .map(|then| redirect(&then))
+                .into_response();
         }
         let sign = |body: Vec<u8>| hex::encode(action::signing_bytes(&body));
         let all: Vec<String> = batch.bodies(user.site()).map(sign).collect();

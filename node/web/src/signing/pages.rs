@@ -5,12 +5,13 @@ use axum::{
     http::{HeaderValue, header},
     response::Response,
 };
-use dctrl_proto::v1::Refusal;
+use dctrl_proto::{action::Description, field, v1::Refusal};
 use dctrl_ui::{
     features::{actions, names},
     table::Table,
+    text,
 };
-use maud::html;
+use maud::{Markup, html};
 
 use super::{Batch, CODE, PATH, find};
 use crate::{
@@ -32,7 +33,7 @@ pub(super) fn second_factor(
 ) -> Response {
     let steps = &batch.plan.steps;
     let main = html! {
-        @if refusal.rule == sign_in::CODE_NEEDED { p { (refusal.message) } }
+        @if refusal.rule == sign_in::CODE_NEEDED { p { (text::refusal(refusal)) } }
         @for step in steps.iter().take(LISTED_MAX) {
             section {
                 h2 { (actions::title(step.action)) }
@@ -40,7 +41,7 @@ pub(super) fn second_factor(
                 dl {
                     @for (name, value) in actions::values(&step.action.payload_to_json(&step.payload)) {
                         @if !["", "0", "false"].contains(&value.as_str()) && value.len() <= VALUE_BYTES_MAX {
-                            dt { (names::from_id(&name)) } dd { (value) }
+                            (signed_value(step.action, &name, &value))
                         }
                     }
                 }
@@ -58,6 +59,22 @@ pub(super) fn second_factor(
     sign_in::page(user.site(), &t!("pages-is-it-you"), Some(refusal), &main)
 }
 
+/// One value of a payload, under its field's label. A field without one has only its English name.
+fn signed_value(action: &Description, name: &str, value: &str) -> Markup {
+    let described = field::of(action.payload)
+        .iter()
+        .find(|one| one.path.replace('.', "_") == name);
+    let value = match described {
+        Some(one) if one.choices.contains(&value) => text::name_of("choice", value),
+        _ if value == "true" => t!("blocks-yes"),
+        _ => value.to_owned(),
+    };
+    html! {
+        @if let Some(one) = described { dt { (text::label(one)) } } @else { dt lang="en" { (names::from_id(name)) } }
+        dd { (value) }
+    }
+}
+
 /// `GET /me/sign/{batch}`. It reloads until the batch has ended, and then lists what has failed.
 pub(super) async fn progress(
     user: CurrentUser,
@@ -72,13 +89,13 @@ pub(super) async fn progress(
             let label = Some(step.label.clone()).filter(|label| !label.is_empty());
             failed.row([
                 label.unwrap_or_else(|| actions::title(step.action)),
-                refusal.message.clone(),
+                text::refusal(refusal),
             ]);
         }
     }
     let done = tried - failed.count();
     if progress.has_ended && failed.count() == 0 {
-        return Ok(redirect(&batch.then));
+        return Ok(redirect(&batch.next_page()));
     }
     let title = batch
         .plan

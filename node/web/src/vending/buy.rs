@@ -30,7 +30,7 @@ fn require_same_origin(headers: &HeaderMap) -> Result<(), Refusal> {
     if is_from_here(headers) {
         return Ok(());
     }
-    let message = "This form was sent from another site.";
+    let message = t!("buy-this-form-was-sent");
     Err(Refusal::rule(RefusalCode::Denied, "http.origin", message))
 }
 
@@ -47,7 +47,7 @@ pub(crate) async fn choose(
     let form = axum::body::to_bytes(body, FORM_BYTES_MAX).await;
     let slot = form.ok().and_then(|form| query::field(&form, "slot"));
     let slot = slot.ok_or_else(|| {
-        let message = "Nothing was chosen.";
+        let message = t!("buy-nothing-was-chosen");
         error(Refusal::rule(RefusalCode::Invalid, "form.slot", message))
     })?;
     let mut secret = [0; CLAIM_SECRET_BYTES];
@@ -55,7 +55,7 @@ pub(crate) async fn choose(
     let key = filled.ok().and_then(|()| ClaimKey::new(&secret));
     let key = key.ok_or_else(|| {
         let (code, rule) = (RefusalCode::Unavailable, "node.random");
-        error(Refusal::rule(code, rule, "No claim code can be made now."))
+        error(Refusal::rule(code, rule, t!("buy-no-claim-code-can")))
     })?;
     let quote = VendQuote {
         machine_id: machine_id.clone(),
@@ -118,7 +118,7 @@ pub(crate) async fn play(
     let error = |refusal| ErrorPage::after_purchase(refusal, back.clone());
     require_same_origin(&headers).map_err(error)?;
     let Some(pay) = &app.site.play_money else {
-        let message = "This federation takes real money only.";
+        let message = t!("buy-this-federation-takes-real");
         return Err(error(Refusal::rule(
             RefusalCode::Denied,
             "chain.real",

@@ -71,7 +71,7 @@ pub(crate) async fn page(
             } @else if machine.is_fridge && own.is_some() {
                 div class="acts" { a class="act" href={"/me/fridge/" (machine.id)} { (t!("buy-on-tab-take-something")) } }
             } @else {
-                @if !view.not_sellable.is_empty() { p role="status" { (view.not_sellable) } }
+                @if !view.not_sellable.is_empty() { p role="status" { (dctrl_ui::text::recorded(&view.not_sellable)) } }
                 @if let Some((terms, account)) = &own { p class="quiet" { (t!("buy-on-tab-your-balance-is", balance = money::amount(&terms.currency, account.balance))) } }
                 ul class="goods" {
                     @for (slot, good) in shop::goods(&site.photos_in(view).await?, view, &products, &status, own.is_some()) {
@@ -112,5 +112,10 @@ fn button(slot: &Slot, good: &Good, member_id: &MemberId, way: &serde_json::Valu
     quote["member_id"] = json!(member_id);
     let id = format!("tab-{}-{}", slot.machine_id, slot.slot);
     let button = html! { button class="good" id=(id) { (goods::inside(good)) } };
-    form::signed_then("vend.quote", &quote, "/me", &button)
+    form::signed_then(
+        "vend.quote",
+        &quote,
+        &super::purchases::path(crate::signing::SUBJECT),
+        &button,
+    )
 }

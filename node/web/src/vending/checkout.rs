@@ -77,7 +77,7 @@ pub(crate) async fn page(
     let live = live::path(&vend);
     let ended = stage.step.is_end();
     let frame = Page {
-        title: stage.word,
+        title: &stage.word,
         site: site.name(),
         live: &live,
         others: &others,
@@ -93,10 +93,10 @@ pub(crate) async fn page(
             (checkout.render(&actions(&checkout, &vend, site.play_money.is_some(), &query)))
             @if let Some(invoice) = &checkout.invoice { (checkout::invoice(invoice)) }
         }
-        @if let Some((code, worth)) = code.as_ref().zip(vend::claim_code_note(&vend)) { (claim(code, worth)) }
+        @if let Some((code, worth)) = code.as_ref().zip(vend::claim_code_note(&vend)) { (claim(code, &worth)) }
         @if ended {
             div class="acts" {
-                a class="act" href={"/m/" (vend.machine_id)} { "Buy something else" }
+                a class="act" href={"/m/" (vend.machine_id)} { (t!("checkout-buy-something-else")) }
             }
         }
         (details(&vend))
@@ -112,15 +112,15 @@ fn actions(checkout: &Checkout, vend: &Vend, plays: bool, query: &str) -> Markup
         div class="acts" {
             @if plays {
                 form method="post" action={(at) "/play" (query)} {
-                    button class="act" id="play" { "Pay with play money" }
+                    button class="act" id="play" { (t!("checkout-pay-with-play-money")) }
                 }
-                a class="act second" id="wallet" href=(checkout.uri()) { "Open wallet" }
+                a class="act second" id="wallet" href=(checkout.uri()) { (t!("my-dues-open-wallet")) }
             } @else {
-                a class="act" id="wallet" href=(checkout.uri()) { "Open wallet" }
+                a class="act" id="wallet" href=(checkout.uri()) { (t!("my-dues-open-wallet")) }
             }
             @if vend.received_sats == Sats::ZERO {
                 form method="post" action={(at) "/cancel" (query)} {
-                    button class="act third" id="cancel" { "Cancel" }
+                    button class="act third" id="cancel" { (t!("common-cancel")) }
                 }
             }
         }
@@ -129,10 +129,9 @@ fn actions(checkout: &Checkout, vend: &Vend, plays: bool, query: &str) -> Markup
 
 fn claim(code: &str, worth: &str) -> Markup {
     html! {
-        h2 { "Your claim code" }
+        h2 { (t!("checkout-your-claim-code")) }
         p {
-            (worth) " Keep it, and show it to nobody but whoever pays you back. Members can "
-            a href="/me/claim" { "put the money on their balance" } "."
+            (worth) " " (t!("checkout-keep-it-and-show")) " " a href="/me/claim" { (t!("checkout-members-can-put-money")) }
         }
         code class="code" id="claim" { (code) }
     }
@@ -141,16 +140,16 @@ fn claim(code: &str, worth: &str) -> Markup {
 fn details(vend: &Vend) -> Markup {
     html! {
         dl {
-            dt { "Machine" } dd { (vend.machine_id) ", slot " (vend.slot) }
-            dt { "Purchase" } dd { code { (vend.id) } }
+            dt { (t!("machines-machine")) } dd { (t!("products-slot", machine = vend.machine_id, slot = vend.slot)) }
+            dt { (t!("claim-purchase")) } dd { code { (vend.id) } }
             @if vend.received_sats > Sats::ZERO {
-                dt { "Received" } dd { (money::sats(vend.received_sats)) }
+                dt { (t!("checkout-received")) } dd { (money::sats(vend.received_sats)) }
             }
             @if vend.returned_sats > Sats::ZERO {
-                dt { "Returned" } dd { (money::sats(vend.returned_sats)) }
+                dt { (t!("checkout-returned")) } dd { (money::sats(vend.returned_sats)) }
             }
             @if vend.credited_sats > Sats::ZERO {
-                dt { "Kept for you" } dd { (money::sats(vend.credited_sats)) }
+                dt { (t!("checkout-kept-for-you")) } dd { (money::sats(vend.credited_sats)) }
             }
         }
     }
@@ -159,7 +158,7 @@ fn details(vend: &Vend) -> Markup {
 fn elsewhere(others: &[String]) -> Markup {
     html! {
         p class="quiet" {
-            "If this page stops answering, it goes on at "
+            (t!("checkout-if-this-page-stops")) " "
             @for (at, other) in others.iter().enumerate() {
                 @if at > 0 { ", " }
                 a href=(other) rel="noopener" { (host(other)) }

@@ -34,7 +34,7 @@ pub(crate) async fn changes(
     app.site.vend(&id).await?;
     let client = client.map(|Extension(client)| client).unwrap_or_default();
     let ticket = app.live.enter(client.0).ok_or_else(|| {
-        let message = "Too many pages are open; load this one anew.";
+        let message = t!("live-too-many-pages-are");
         Refusal::rule(RefusalCode::Exhausted, "web.live", message)
     })?;
     let held = (ticket, app.open_quotes.watch(&id));

@@ -49,7 +49,8 @@ pub(super) async fn page(mut admin: Admin, Path(id): Path<String>) -> Result<Res
     let (mut vends, products) = (admin.uncertain_vends().await?, products::all(&admin).await?);
     vends.retain(|vend| vend.machine_id == machine.id && may(VendResolve::ACTION));
     let (tone, word) = status_tag(&view);
-    let subtitle = html! { (parts::tag(tone, &word)) " " (view.not_sellable) };
+    let subtitle =
+        html! { (parts::tag(tone, &word)) " " (dctrl_ui::text::recorded(&view.not_sellable)) };
     let buttons = html! {
         @if may(SlotRestock::ACTION) && !view.slots.is_empty() { a class="act" href={"/desk/stock/" (id)} { (t!("common-count-and-fill")) } }
     };
@@ -145,8 +146,7 @@ fn slots(admin: &Admin, view: &MachineView, machine: &Machine, products: &[Produ
         ]);
     }
     table.sort(0, false);
-    let add = new_slot(admin, view, machine);
-    let add = html! { @if may(SlotSet::ACTION) && !products.is_empty() { (add.fields(&[""], &choices).titled()) } };
+    let add = html! { @if may(SlotSet::ACTION) && !products.is_empty() { (new_slot(admin, view, machine).fields(&[""], &choices).titled()) } };
     parts::card(
         &t!("common-slots"),
         &add,
@@ -158,7 +158,7 @@ fn condition(admin: &Admin, view: &MachineView, counts_cash: bool) -> Markup {
     let condition = view.condition.clone().unwrap_or_default();
     let content = html! {
         @if condition.readings.is_empty() && condition.cash.is_empty() { p class="quiet" { (t!("machine-it-has-reported-no")) } }
-        @for one in &condition.readings { p class=[one.alarm.then_some("fault")] { (one.words) } }
+        @for one in &condition.readings { p class=[one.alarm.then_some("fault")] { (dctrl_ui::text::recorded(&one.words)) } }
         @for one in &condition.cash {
             @let choices = Choices { currency: one.currency.clone(), decimals: decimals(&one.currency), ..Choices::default() };
             @let count = admin.form::<CashCount>(json!({"machine_id": condition.machine_id, "currency": one.currency}));

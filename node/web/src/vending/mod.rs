@@ -16,7 +16,7 @@ mod price_lists;
 mod products;
 pub(crate) mod purchases;
 mod restock;
-mod shop;
+pub(crate) mod shop;
 
 use std::sync::Arc;
 
@@ -30,7 +30,7 @@ use crate::{AppState, signing};
 /// The routes that need no sign-in.
 pub(crate) fn public_routes() -> Router<Arc<AppState>> {
     Router::new()
-        .route("/", get(shop::home))
+        .route("/shop", get(shop::machines))
         .route("/m/{machine}", get(shop::machine))
         .route("/m/{machine}/photos", get(photos::of_machine))
         .route(dctrl_auth::machine_pairing::PATH, post(pairing::announce))
@@ -49,6 +49,7 @@ pub(crate) fn member_routes() -> Router<Arc<AppState>> {
             "/me/buy/{machine}",
             get(buy_on_tab::page).post(signing::submit),
         )
+        .route("/me/purchase/{vend}", get(purchases::page))
         .route("/me/fridge/{machine}", get(fridge::page))
         .route("/desk/do/barcode", signing::composed(barcodes::assign))
         .route("/desk/products", get(products::page))

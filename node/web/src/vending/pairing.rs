@@ -146,7 +146,7 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
         Err(refusal) => html! {
             p { (t!("pairing-new-agent-shows-code")) }
             code class="code" { "pair_with = \"" (admin.origin) "\"" }
-            @if !code.is_empty() { p class="fault" role="alert" { (refusal.message) } }
+            @if !code.is_empty() { p class="fault" role="alert" { (dctrl_ui::text::refusal(&refusal)) } }
             form method="get" {
                 (form::text(&t!("pairing-pairing-code-label"), "code"))
                 div class="acts" { button class="act" { (t!("common-continue")) } }

@@ -140,7 +140,7 @@ fn editor(admin: &Admin, product: &Product, machines: &[MachineView]) -> Form {
         .filter(|it| !it.is_empty())
         .unwrap_or_else(|| {
             if admin.site().has_wallet() {
-                "sats".to_owned()
+                t!("inputs-sats")
             } else {
                 t!("products-with-its-currency")
             }
@@ -375,7 +375,10 @@ async fn photo(
         .take_bytes(&who, name, bytes, Some(PHOTO_SIDE))
         .await;
     let mut put = put.map_err(|refusal| Refusal {
-        message: t!("products-photo-named", why = refusal.message),
+        message: t!(
+            "products-photo-named",
+            why = dctrl_ui::text::refusal(&refusal)
+        ),
         ..refusal
     })?;
     put.set_shown_to(ShownTo::Everybody);

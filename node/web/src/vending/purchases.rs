@@ -1,61 +1,170 @@
-//! The part of a member's page that lists their latest purchases.
+//! A member's purchases from machines: the latest ones, and the page of each, which is its result
+//! at first and its receipt later.
 
-use dctrl_proto::v1::{ListRequest, Member, Vend, dctrl_server::Dctrl};
-use dctrl_ui::features::{cash, vend};
+use axum::{extract::Path, response::Response};
+use dctrl_host::clock::now_ms;
+use dctrl_proto::v1::{GetVendRequest, ListRequest, Refusal, Vend, VendState, dctrl_server::Dctrl};
+use dctrl_ui::{
+    components::stage::{Stage, Step},
+    features::{cash, names, vend},
+    format::money,
+};
 use maud::{Markup, html};
 
-use crate::common::{current_user::CurrentUser, error::ErrorPage};
-
-/// How many purchases are shown.
-const BOUGHT_MAX: usize = 6;
+use crate::{
+    common::{
+        current_user::CurrentUser,
+        error::{ErrorPage, not_found},
+        time::LocalZone,
+    },
+    money::{receipt, tab},
+};
 
 /// Staff see other people's vends too, so their own are searched for among this many.
 const SEARCHED_MAX: u32 = 200;
+/// For so long after it has come out, a product is still to be taken.
+const TAKE_MS: u64 = 2 * 60 * 1000;
 
-pub(crate) async fn section(user: &CurrentUser, member: &Member) -> Result<Markup, ErrorPage> {
-    let own_alone = u32::try_from(BOUGHT_MAX).unwrap_or(SEARCHED_MAX);
+pub(crate) fn path(vend_id: &str) -> String {
+    format!("/me/purchase/{vend_id}")
+}
+
+fn time_ms(vend: &Vend) -> u64 {
+    vend.history.last().map_or(0, |step| step.time_ms)
+}
+
+/// The section on the member's own page. Purchases that have ended are on their statements.
+pub(crate) async fn section(user: &CurrentUser, zone: &LocalZone) -> Result<Markup, ErrorPage> {
+    let limit = if user.has_admin_access() {
+        SEARCHED_MAX
+    } else {
+        SEARCHED_MAX / 10
+    };
     let request = ListRequest {
-        limit: if user.has_admin_access() {
-            SEARCHED_MAX
-        } else {
-            own_alone
-        },
+        limit,
         ..ListRequest::default()
     };
-    let vends = user
+    let mut own = user
         .call(request, |api, it| api.list_vends(it))
         .await?
         .vends;
-    // What a site account has paid is on its statement, once the machine has answered.
-    let own = vends.into_iter().filter(|vend| {
-        vend.member_id == member.id
-            && (vend.charge.is_none()
-                || !vend::stage(vend).step.is_end()
-                || vend.state() == dctrl_proto::v1::VendState::Uncertain)
+    own.retain(|one| {
+        one.member_id == user.member.id
+            && (!vend::stage(one).step.is_end() || one.state() == VendState::Uncertain)
     });
-    let own: Vec<Vend> = own.take(BOUGHT_MAX).collect();
-    if own.is_empty() {
-        return Ok(html! {});
-    }
-    let ids = own.iter().map(|vend| vend.product_id.clone()).collect();
-    let products = user.site().products(ids).await?;
-    let name = |vend: &Vend| {
-        let product = products.get(&vend.product_id);
-        product.map_or_else(|| vend.product_id.clone(), |one| one.name.clone())
-    };
+    let products = user
+        .site()
+        .products(own.iter().map(|one| one.product_id.clone()).collect())
+        .await?;
     Ok(html! {
-        section {
-            h2 { "Bought" }
-            ul class="rows" {
-                @for vend in &own {
-                    li {
-                        span class="what" { (name(vend)) " for " (cash::price(vend)) }
-                        (vend::stage(vend).mark())
+        @if !own.is_empty() {
+            section {
+                h2 { (t!("purchases-open-purchases")) }
+                ul class="rows entries" {
+                    @for one in &own {
+                        li {
+                            span class="what" {
+                                a href=(path(&one.id)) { (products.get(&one.product_id).map_or(&one.product_id, |it| &it.name)) }
+                                small { (zone.time(time_ms(one))) }
+                            }
+                            (vend::stage(one).mark())
+                        }
                     }
                 }
             }
-            // No script updates the page during a password session.
-            @if user.session.is_some() { a class="act third" href="/me" { "Look again" } }
         }
     })
+}
+
+/// Where the money for a product that has come out came from, and what is left there.
+async fn paid(user: &CurrentUser, vend: &Vend) -> Result<String, Refusal> {
+    if let Some(charge) = &vend.charge {
+        let left = user
+            .account(&charge.site_id, &user.member.id)
+            .await?
+            .balance;
+        let [price, left] =
+            [charge.amount.cast_signed(), left].map(|units| money::amount(&charge.currency, units));
+        return Ok(t!(
+            "purchases-from-your-balance-you",
+            price = price,
+            left = left
+        ));
+    }
+    if vend.takes_bitcoin() || vend.is_paid_in_cash() {
+        return Ok(vend::stage(vend).sentence);
+    }
+    let left = tab::balance(&tab::tab_of(user).await?);
+    Ok(t!(
+        "purchases-from-your-tab-you",
+        left = left,
+        price = money::sats(vend.price_sats)
+    ))
+}
+
+/// `GET /me/purchase/{vend}`
+pub(super) async fn page(user: CurrentUser, Path(id): Path<String>) -> Result<Response, ErrorPage> {
+    let found = user
+        .call(GetVendRequest { id }, |api, it| api.get_vend(it))
+        .await?
+        .vend;
+    let one = found
+        .filter(|one| one.member_id == user.member.id)
+        .ok_or_else(|| not_found(t!("purchases-you-have-made-no")))?;
+    let products = user
+        .site()
+        .products([one.product_id.clone()].into())
+        .await?;
+    let name = products
+        .get(&one.product_id)
+        .map_or(&one.product_id, |it| &it.name);
+    let machine = user
+        .machines(&one.machine_id)
+        .await
+        .unwrap_or_default()
+        .pop()
+        .unwrap_or_default();
+    let price = one.charge.as_ref().map_or_else(
+        || cash::price(&one),
+        |it| money::amount(&it.currency, it.amount.cast_signed()),
+    );
+    let (stage, is_fresh) = (vend::stage(&one), now_ms() < time_ms(&one) + TAKE_MS);
+    let facts = [
+        (t!("common-product"), name.clone()),
+        (t!("common-price"), price),
+        (t!("machines-machine"), names::machine(&machine)),
+    ];
+    let site_id = machine.machine.unwrap_or_default().site;
+    let (title, stage) = match stage.step {
+        Step::Take if is_fresh => (
+            t!("purchases-take-your", name = name),
+            Stage {
+                word: t!("dues-paid"),
+                sentence: paid(&user, &one).await?,
+                ..stage
+            },
+        ),
+        Step::Take => (
+            name.clone(),
+            Stage {
+                word: t!("dues-paid"),
+                sentence: String::new(),
+                ..stage
+            },
+        ),
+        _ => (name.clone(), stage),
+    };
+    let main = html! {
+        div class="result" data-waiting=[(!stage.step.is_end()).then_some(500)] {
+            (stage.mark())
+            h1 { (title) }
+            p { (stage.sentence) }
+            div class="acts" {
+                @if stage.step.is_end() { a class="act" href="/me" { (t!("basket-page-done")) } }
+                @else { a class="act third" href=(path(&one.id)) { (t!("admin-fobs-look-again")) } }
+            }
+        }
+        @if stage.step == Step::Take { (receipt::section(&user, &site_id, time_ms(&one), &one.id, &facts).await?) }
+    };
+    Ok(user.page(&title, &main))
 }

@@ -57,7 +57,7 @@ pub(super) async fn page(admin: Admin, Path(id): Path<MachineId>) -> Result<Resp
                 @let slot = one.slot.clone().unwrap_or_default();
                 li { a href=(link(&slot.slot)) { (slot.slot) " " (one.product_name) } span { (t!("common-up-of-all", up = slot.stock + slot.held, all = slot.capacity)) } }
             }
-            @for one in &condition.readings { li class=[one.alarm.then_some("fault")] { (one.words) } }
+            @for one in &condition.readings { li class=[one.alarm.then_some("fault")] { (dctrl_ui::text::recorded(&one.words)) } }
             @for one in &condition.cash { li { (cash::inside(one)) } }
         }
     };

@@ -16,20 +16,21 @@ use crate::{
     common::{error::ErrorPage, response::redirect, service::product_ids},
 };
 
-/// `GET /`
-pub(crate) async fn home(State(app): State<Arc<AppState>>) -> Result<Response, ErrorPage> {
+/// `GET /shop`
+pub(crate) async fn machines(State(app): State<Arc<AppState>>) -> Result<Response, ErrorPage> {
     let site = &app.site;
     let mut machines = site.machines("").await?;
     machines.retain(|view| view.door.is_none());
     let main = html! {
-        h1 { "Machines" }
-        @if machines.is_empty() { p { "There are none yet." } }
+        h1 { (t!("menu-machines")) }
+        @if machines.is_empty() { p { (t!("contracts-there-are-none-yet")) } }
         ul class="goods" {
             @for view in &machines { li { (machine_card(view)) } }
         }
-        p class="quiet" { "For programs: " a href="/api" { "the API" } }
+        p class="quiet" { (t!("shop-for-programs")) " " a href="/api" { (t!("shop-api")) } }
+        (crate::common::language::links("/shop"))
     };
-    Ok(site.page("Machines", &main))
+    Ok(site.page(&t!("menu-machines"), &main))
 }
 
 fn machine_card(view: &MachineView) -> Markup {
@@ -41,9 +42,9 @@ fn machine_card(view: &MachineView) -> Markup {
             span class="what" {
                 span class="name" { (machine.id) }
                 span class="note" {
-                    @if !machine.site.is_empty() { "At " (machine.site) ". " }
-                    @if sells { (full) " of " (view.slots.len()) " slots have something" }
-                    @else { "Not selling now" }
+                    @if !machine.site.is_empty() { (t!("shop-at", site = machine.site)) " " }
+                    @if sells { (t!("shop-of-slots-have-something", full = full, total = view.slots.len())) }
+                    @else { (t!("shop-not-selling-now")) }
                 }
             }
         }
@@ -66,10 +67,10 @@ pub(crate) fn goods(
         };
         let is_served = served.is_none_or(|served| served.slots.contains(&slot.slot));
         let missing = match (slot.stock, is_served, view.not_sellable.is_empty()) {
-            (0, _, _) => "Sold out",
-            (_, false, _) => "Out of order",
-            (_, _, false) => "Not now",
-            _ => "",
+            (0, _, _) => t!("machine-sold-out"),
+            (_, false, _) => t!("shop-out-of-order"),
+            (_, _, false) => t!("shop-not-now"),
+            _ => String::new(),
         };
         let good = Good::new(&slot.slot, &slot.offers(product), &status.rates, |_| false);
         let needs_no_rate = has_account || status.network.is_empty();
@@ -80,7 +81,7 @@ pub(crate) fn goods(
         };
         Good {
             picture: photos.get(&product.id).cloned().unwrap_or_default(),
-            ..good.but(missing)
+            ..good.but(&missing)
         }
     };
     let slots = view.slots.iter();
@@ -95,7 +96,7 @@ pub(crate) async fn machine(
     let site = &app.site;
     let found = site.machines(&id).await?.into_iter().next();
     let view = found.ok_or_else(|| {
-        let message = format!("There is no machine {id} for guests. Members buy under My page.");
+        let message = t!("shop-there-is-no-machine", id = id);
         Refusal::rule(RefusalCode::Notfound, "machine", message)
     })?;
     if view.door.is_some() {
@@ -117,10 +118,10 @@ pub(crate) async fn machine(
     .into_iter();
     let goods: Vec<Good> = goods.map(|(_, good)| good).collect();
     let main = html! {
-        h1 { "What would you like?" }
-        p class="quiet" { "From machine " (id) }
+        h1 { (t!("shop-what-would-you-like")) }
+        p class="quiet" { (t!("shop-from-machine", id = id)) }
         @if !view.not_sellable.is_empty() {
-            p role="status" { "This machine does not sell now. " (view.not_sellable) }
+            p role="status" { (t!("shop-this-machine-does-not")) " " (dctrl_ui::text::recorded(&view.not_sellable)) }
         }
         (goods::list(&goods, &format!("/m/{id}/buy"), None))
     };

@@ -1,10 +1,8 @@
-//! The wording of emails about signing in.
+//! Writes the emails about signing in, in the language of the page that has caused them.
 
+use dctrl_ui::t;
 use dctrl_vault::Secret;
 use dctrl_vault::sign_in::{AccountEmail, EmailReason};
-
-const IF_NOT_YOU: &str =
-    "If that was not you, set up a new password from your page.\nThat signs everybody out.";
 
 /// A plain-text email.
 pub(super) struct Written {
@@ -18,46 +16,44 @@ pub(super) struct Written {
 /// `federation` is the federation's name, and `url` the address of this node's pages.
 pub(super) fn write(email: &AccountEmail, federation: &str, url: &str) -> Written {
     let (subject, text) = match &email.reason {
-        EmailReason::Written { subject, text } => {
+        EmailReason::Written {
+            subject,
+            text,
+            is_urgent,
+        } => {
             return Written {
                 subject: subject.clone(),
                 text: text.clone(),
-                is_urgent: false,
+                is_urgent: *is_urgent,
             };
         }
         EmailReason::Code(code) => (
-            "Your code",
-            format!(
-                "you have asked for a code:\n\n{}\n\nIt counts once, for ten minutes. Tell it to nobody.\n{IF_NOT_YOU}",
-                code.expose()
-            ),
+            t!("account-email-code.subject"),
+            t!("account-email-code", code = code.expose()),
         ),
         EmailReason::PasswordReset(ticket) => (
-            "A new password",
-            format!(
-                "here you can choose a new password:\n\n{url}/sign-in/reset?ticket={}\n\n\
-             The link counts once, for 30 minutes.\nIf you have not asked for it, nothing needs to be done.",
-                ticket.expose()
+            t!("account-email-reset.subject"),
+            t!(
+                "account-email-reset",
+                link = format!("{url}/sign-in/reset?ticket={}", ticket.expose())
             ),
         ),
         EmailReason::PasswordChanged => (
-            "Your password was changed",
-            format!("your password was changed.\n{IF_NOT_YOU}"),
+            t!("account-email-changed.subject"),
+            t!("account-email-changed"),
         ),
         EmailReason::WrongCodes => (
-            "Too many wrong codes",
-            format!("several codes in a row were wrong, so none counts for a while.\n{IF_NOT_YOU}"),
+            t!("account-email-wrong-codes.subject"),
+            t!("account-email-wrong-codes"),
         ),
         EmailReason::SessionCopied => (
-            "You were signed out",
-            "one of your sessions was used from two places, so it was ended.\n\
-             Somebody may have copied it. Sign in again, and look at your purchases."
-                .to_owned(),
+            t!("account-email-copied.subject"),
+            t!("account-email-copied"),
         ),
     };
     Written {
         subject: format!("{federation}: {subject}"),
-        text: format!("Hello {},\n\n{text}\n", email.member_id).into(),
+        text: t!("account-email", id = email.member_id, text = text).into(),
         is_urgent: matches!(
             email.reason,
             EmailReason::Code(_) | EmailReason::PasswordReset(_)

@@ -5,7 +5,7 @@ use dctrl_auth::Identity;
 use dctrl_email_templates::{self as templates, Rendered, Values};
 use dctrl_ledger::StateRead;
 use dctrl_ledger::personal::Viewer;
-use dctrl_ledger::query;
+use dctrl_ledger::query::{self, EmailContext};
 use dctrl_proto::email_template::message_id;
 use dctrl_proto::text::Encrypted;
 use dctrl_proto::v1::{
@@ -16,7 +16,12 @@ use dctrl_ui::{
     features::names::Names,
     todo::{self, Todo},
 };
-use dctrl_ui::{features::report, format::money};
+use dctrl_ui::{
+    features::report,
+    format::{date, money},
+    t,
+    text::{Language, recorded},
+};
 
 use super::delivery::Email;
 
@@ -28,10 +33,11 @@ pub struct Links {
     pub opt_out_path: fn(&Identity, &MemberId) -> String,
 }
 
-/// All of an email that is not personal.
+/// An email that lacks only what this node adds: its links and its id.
 pub(super) struct Draft {
-    pub(super) person: Person,
     mail: MemberMail,
+    details: PersonalDetails,
+    language: Language,
     template: MailTemplate,
     values: Values,
     /// The page that it leads to, for who can sign in.
@@ -39,15 +45,40 @@ pub(super) struct Draft {
     tables: Vec<(String, String)>,
 }
 
-/// Nothing if the email is not this node's to send.
+fn context(state: &dyn StateRead, node: &str, id: u64) -> Option<EmailContext> {
+    query::email_context(state, id).filter(|it| it.mail.taken && it.mail.sender == node)
+}
+
+/// Whose details [`draft`] needs. Nothing if the email is not this node's to send.
+pub(super) fn recipient(state: &dyn StateRead, node: &str, id: u64) -> Option<Person> {
+    Some(query::person(
+        state,
+        &context(state, node, id)?.mail.member_id,
+    ))
+}
+
+/// Writes an email in its recipient's language, or in the club's if the words are the club's own.
 pub(super) fn draft(
     gateway: &Gateway,
     state: &dyn StateRead,
     node: &str,
     id: u64,
+    details: PersonalDetails,
 ) -> Option<Draft> {
-    let mut matter =
-        query::email_context(state, id).filter(|it| it.mail.taken && it.mail.sender == node)?;
+    let matter = context(state, node, id)?;
+    let own = Language::find(&details.language).filter(|_| matter.template.is_none());
+    let language = own
+        .or_else(|| Language::find(&matter.language))
+        .unwrap_or_default();
+    language.apply(|| written(gateway, state, matter, details))
+}
+
+fn written(
+    gateway: &Gateway,
+    state: &dyn StateRead,
+    mut matter: EmailContext,
+    details: PersonalDetails,
+) -> Option<Draft> {
     let (mut mail, mut tables) = (matter.mail, Vec::new());
     let texts = Decryptor::new(
         state,
@@ -62,7 +93,7 @@ pub(super) fn draft(
         is_readable.then(|| texts.all(template))?;
     }
     let quoted = |todo: Todo| (todo.path.clone(), todo.text());
-    let about = |path: &str| (path.to_owned(), mail.about.clone());
+    let about = |path: &str| (path.to_owned(), recorded(&mail.about));
     let (path, what) = match mail.kind() {
         MailKind::Payout => quoted(todo::payout(
             &query::payout(state, &mail.about).ok()?,
@@ -83,7 +114,18 @@ pub(super) fn draft(
             format!("/me/balance/{}", mail.site_id),
             low_balance(state, &mail, &matter.club, &matter.view)?,
         ),
-        MailKind::News => ("/me".to_owned(), String::new()),
+        MailKind::Application => (
+            format!("/desk/members/{}?site={}", mail.about, mail.site_id),
+            String::new(),
+        ),
+        MailKind::Approval => ("/desk/federation".to_owned(), String::new()),
+        MailKind::Notice => ("/me/dues".to_owned(), notice(&mail.about)),
+        MailKind::SignedIn => (
+            "/me/account".to_owned(),
+            date::local(mail.time_ms, &matter.club.clocks()),
+        ),
+        MailKind::Recovery => ("/me".to_owned(), recovery(state, &mail.about, &matter.club)),
+        MailKind::News | MailKind::Declined => ("/me".to_owned(), String::new()),
         _ => ("/me/dues".to_owned(), String::new()),
     };
     let mut values = matter
@@ -91,16 +133,39 @@ pub(super) fn draft(
         .map(|invoice| templates::invoice_values(&matter.club, &matter.view, &invoice))
         .unwrap_or_default();
     values.extend([("club", matter.name), ("what", what)]);
+    // From protocol version 2 on, the address itself is enough to sign in.
+    let can_sign_in = matter.view.has_key || query::meta(state).rules >= 2;
     Some(Draft {
-        person: query::person(state, &mail.member_id),
+        language: Language::current(),
         template: matter
             .template
             .unwrap_or_else(|| templates::standard(mail.kind())),
-        path: matter.view.has_key.then_some(path),
+        path: can_sign_in.then_some(path),
         mail,
+        details,
         values,
         tables,
     })
+}
+
+/// Confirms a notice, or that it was taken back if there is no last day.
+fn notice(last_on: &str) -> String {
+    match last_on {
+        "" => t!("compose-notice-was-taken-back"),
+        day => t!("compose-we-confirm-that-your", day = date::day(day)),
+    }
+}
+
+/// Says how far the replacement of a member's keys has come.
+fn recovery(state: &dyn StateRead, decision_id: &str, club: &Club) -> String {
+    match query::open_decision(state, decision_id).map(|open| open.effective_at_ms) {
+        None => t!("compose-request-is-no-longer"),
+        Some(0) => t!("compose-operators-have-not-approved"),
+        Some(at_ms) => t!(
+            "compose-operators-have-approved-it",
+            time = date::local(at_ms, &club.clocks())
+        ),
+    }
 }
 
 /// The balance as it is now, and how to top it up.
@@ -119,17 +184,15 @@ fn low_balance(
         .membership
         .as_ref()
         .filter(|one| one.site_id == mail.site_id && !club.bank_account.is_empty());
-    let by_bank = by_bank.map(|one| {
-        format!(
-            ", or by bank transfer:\n{}\nReference: {}",
+    Some(match by_bank {
+        None => t!("compose-your-balance-is-you", balance = balance),
+        Some(one) => format!(
+            "{}\n{}\n{}",
+            t!("compose-your-balance-is-you-can", balance = balance),
             club.bank_account,
-            one.top_up_reference()
-        )
-    });
-    Some(format!(
-        "Your balance is {balance}. You can top it up in cash{}",
-        by_bank.unwrap_or_else(|| ".".to_owned())
-    ))
+            t!("compose-reference", reference = one.top_up_reference())
+        ),
+    })
 }
 
 /// Attaches all that a site has, and gives the main figures in words.
@@ -140,7 +203,11 @@ fn reports(
     tables: &mut Vec<(String, String)>,
 ) -> String {
     let (month, height) = (&mail.about, mail.height);
-    let mut words = format!("The reports of {month} are attached, as of height {height}.");
+    let mut words = t!(
+        "compose-reports-of-are-attached",
+        month = month,
+        height = height
+    );
     for (kind, name, _) in report::KINDS {
         let request = GetReportRequest {
             kind: kind.into(),
@@ -155,12 +222,11 @@ fn reports(
         };
         if let (ReportKind::Income | ReportKind::Members, [row]) = (kind, &made.rows[..]) {
             let has_sats = made.numbers.iter().any(|name| name == "sales");
-            words += if kind == ReportKind::Income && !has_sats {
-                "\n\nIncome"
-            } else if kind == ReportKind::Income {
-                "\n\nIncome, in sats where no currency is named"
-            } else {
-                "\n\nMembers"
+            words += "\n\n";
+            words += &match kind {
+                ReportKind::Income if has_sats => t!("compose-income-in-sats-where"),
+                ReportKind::Income => t!("overview-income"),
+                _ => t!("menu-members"),
             };
             words.extend(
                 made.numbers
@@ -180,13 +246,8 @@ fn reports(
 }
 
 impl Draft {
-    /// Adds the recipient's name and address, which only the vault can decrypt.
-    pub(super) fn addressed(
-        mut self,
-        client: &NodeClient,
-        links: &Links,
-        details: PersonalDetails,
-    ) -> Email {
+    pub(super) fn addressed(mut self, client: &NodeClient, links: &Links) -> Email {
+        let details = self.details;
         let (id, link) = (&self.mail.member_id, |path: &str| {
             format!("{}{path}", links.url)
         });
@@ -205,7 +266,9 @@ impl Draft {
             subject,
             text,
             html,
-        } = templates::render(&self.template, &self.values, opt_out.as_deref());
+        } = self
+            .language
+            .apply(|| templates::render(&self.template, &self.values, opt_out.as_deref()));
         Email {
             message_id: message_id(&client.cluster(), self.mail.id),
             name: details.name,

@@ -15,7 +15,7 @@ use dctrl_proto::v1::{MailReport, MailState, MailTake, Refusal};
 use dctrl_vault::{Secret, VaultHandle, sign_in::MAIL_PASSWORD_PATH};
 use tokio::time::sleep;
 
-use super::compose::{self, Draft, Links};
+use super::compose::{self, Links};
 use super::{Server, delivery::Unsent};
 use crate::{STOP_GRACE, secrets};
 
@@ -70,14 +70,10 @@ impl OutboxSender {
             if !context.keep_going() || asked.elapsed() >= Duration::from_millis(LEASE_MS / 2) {
                 break;
             }
-            let gateway = self.client.service.gateway().clone();
-            let draft = self
-                .client
-                .read(move |state, node| compose::draft(&gateway, state, node, mail_id));
-            let Some(draft) = draft.await else {
+            let Some(outcome) = self.send(mail_id, password.clone()).await? else {
                 continue;
             };
-            let (state, code) = match self.send(draft, password.clone()).await? {
+            let (state, code) = match outcome {
                 Ok(()) => {
                     context.health().clear(ALERT);
                     sent += 1;
@@ -108,29 +104,43 @@ impl OutboxSender {
         })
     }
 
+    /// Nothing if the email is not this node's to send.
     async fn send(
         &self,
-        draft: Draft,
+        id: u64,
         password: Option<Secret>,
-    ) -> Result<Result<(), Unsent>, Refusal> {
-        let person = [draft.person.clone()];
+    ) -> Result<Option<Result<(), Unsent>>, Refusal> {
+        let Some(person) = self
+            .client
+            .read(move |state, node| compose::recipient(state, node, id))
+            .await
+        else {
+            return Ok(None);
+        };
         let mut opened = self
             .vault
-            .ask(move |kept, now| kept.vault.unsealed()?.details("mail", &person, now))
+            .ask(move |kept, now| kept.vault.unsealed()?.details("mail", &[person], now))
             .await?;
         let Some(details) = opened.pop().flatten() else {
             let why = "this node cannot open the address".to_owned();
-            return Ok(Err(Unsent {
+            return Ok(Some(Err(Unsent {
                 state: MailState::Waiting,
                 code: 0,
                 why,
-            }));
+            })));
+        };
+        let gateway = self.client.service.gateway().clone();
+        let draft = self
+            .client
+            .read(move |state, node| compose::draft(&gateway, state, node, id, details));
+        let Some(draft) = draft.await else {
+            return Ok(None);
         };
         let (email, server) = (
-            draft.addressed(&self.client, &self.links, details),
+            draft.addressed(&self.client, &self.links),
             self.server.clone(),
         );
-        outside(move || server.deliver(email, password.as_ref().map(Secret::expose))).await
+        outside(move || Some(server.deliver(email, password.as_ref().map(Secret::expose)))).await
     }
 
     /// Repeats the report until the ledger has accepted or refused it.

@@ -57,12 +57,12 @@ fn draft(admin: &mut Browser) -> String {
         ("percent1", "12.5"),
         ("Percent for the site", "10"),
     ];
-    snapshot!("contract_review", admin.submit("Go on", &terms));
+    snapshot!("contract_review", admin.submit("Continue", &terms));
     let text = "Alice fills the machine.\n<b>Empties</b> go back.";
     admin
         .submit("Propose it", &[])
         .assert_shows("This is no address")
-        .submit("Go on", &[("address1", ADDRESSES[1])])
+        .submit("Continue", &[("address1", ADDRESSES[1])])
         .submit("Propose it", &[("Whatever else", text)]);
     snapshot!("contracts", admin);
     admin

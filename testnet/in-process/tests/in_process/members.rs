@@ -35,9 +35,9 @@ fn a_newcomer_becomes_a_member_buys_and_pairs_a_second_browser() {
         .submit("Show a code", &[("Your member id", &bob)]);
     snapshot!("me_pairing_code", tablet);
     phone
-        .submit("Go on", &[("The code", "AAAA-AAAA")])
+        .submit("Continue", &[("The code", "AAAA-AAAA")])
         .assert_shows("No browser that wants to be yours")
-        .submit("Go on", &[("The code", &tablet.text_of("code"))]);
+        .submit("Continue", &[("The code", &tablet.text_of("code"))]);
     snapshot!("me_allow_browser", phone);
     phone.submit("Allow it", &[("What is it", "tablet"), ("How many", "100")]);
     tablet.open("/me/buy/m1").submit("Club-Mate", &[]);

@@ -263,7 +263,7 @@ fn a_new_custodian_gets_the_keys_and_only_then_can_the_old_one_leave() {
         .submit("Show a code", &[("Your member id", &id)]);
     dora.browser()
         .open("/me")
-        .submit("Go on", &[("The code", &there.text_of("long-code"))])
+        .submit("Continue", &[("The code", &there.text_of("long-code"))])
         .submit("Allow it", &[]);
     federation.assert_consistent();
     there.open("/me/messages").assert_shows("The lathe is free");

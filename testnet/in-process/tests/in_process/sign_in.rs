@@ -18,11 +18,11 @@ fn set_up_with_an_app(phone: &mut Browser) -> String {
     snapshot!("sign_in_new", phone.open("/me").follow("Set one up"));
     phone
         .submit(
-            "Go on",
+            "Continue",
             &[("Member id", "alice"), ("New password", "short")],
         )
         .assert_shows("\n! ")
-        .submit("Go on", &[("New password", PASSWORD)]);
+        .submit("Continue", &[("New password", PASSWORD)]);
     snapshot!("sign_in_allow", phone);
     phone
         .follow("That is this browser")
@@ -54,7 +54,10 @@ fn a_session_buys_once_per_form_within_its_limit_until_it_is_signed_out() {
         "sign_in",
         plain.open("/me").follow("Sign in with a password")
     );
-    plain.submit("Go on", &[("Member id", "Alice "), ("Password", PASSWORD)]);
+    plain.submit(
+        "Continue",
+        &[("Member id", "Alice "), ("Password", PASSWORD)],
+    );
     snapshot!(
         "sign_in_wrong_code",
         plain.submit("Sign in", &[("The code", "0")])
@@ -151,7 +154,7 @@ fn ten_wrong_passwords_lock_an_account_until_its_password_is_reset() {
         "sign_in_forgot",
         browser.open("/sign-in").follow("I forgot it")
     );
-    browser.submit("Mail me a link", &[("Member id", "alice")]);
+    browser.submit("Email me a link", &[("Member id", "alice")]);
     let mailbox = federation.mailbox();
     let email = mailbox.take("alice@example.org", "A new password");
     snapshot!("email_password_reset", email);

@@ -57,7 +57,7 @@ fn human(it: &Cover) -> String {
     for debt in &it.debts {
         let limit = debt.limit_sats.filter(|_| it.limited);
         table.row([
-            cover::debtor(&debt.operator_id).to_owned(),
+            cover::debtor(&debt.operator_id),
             number(debt.cash_sats),
             number(debt.lightning_sats.saturating_add(debt.held_sats)),
             number(debt.credit_sats),

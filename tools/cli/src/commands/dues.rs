@@ -180,7 +180,7 @@ fn one(reply: &MembershipReply) -> String {
             dues::period(invoice),
             dues::billed(invoice),
             or_dash(&invoice.pay_by).to_owned(),
-            state.word.to_owned(),
+            state.word,
             state.sentence,
         ]);
     }
@@ -202,7 +202,7 @@ fn list(club: &Club, all: &[MembershipView]) -> String {
         let one = view.membership.clone().unwrap_or_default();
         table.row([
             one.member_id.to_string(),
-            dues::status(&one).word.to_owned(),
+            dues::status(&one).word,
             dues::amount(club, view.open.iter().map(DuesInvoice::open_amount).sum()),
             view.open
                 .first()

@@ -196,7 +196,7 @@ fn human(all: &[SiteFile]) -> String {
             it.name.clone(),
             size(it.bytes),
             it.media_type.clone(),
-            shown_to(it.shown_to()).to_owned(),
+            shown_to(it.shown_to()),
             it.put_by.to_string(),
             text::time(it.time_ms),
         ]);

@@ -203,7 +203,14 @@ async fn as_issued(context: &mut Context, name: &str) -> Result<Fob, Failure> {
 
 fn by_number(fob_key: &std::path::Path, text: &str, is_hex: bool) -> Result<Vec<u8>, Failure> {
     let number = parse::fob(text, if is_hex { Digits::Hex } else { Digits::Printed });
-    let number = number.map_err(|why| Failure::usage("fob.number", why))?;
+    let number = number.map_err(|why| {
+        let hint = if is_hex {
+            ""
+        } else {
+            " If it is hexadecimal, say --hex."
+        };
+        Failure::usage("fob.number", why + hint)
+    })?;
     Ok(load_identity(fob_key)?.fob(number).id())
 }
 

@@ -31,7 +31,7 @@ pub enum KeyCommand {
         file: PathBuf,
     },
     /// Sign with one more key from now on, such as that of a phone
-    Add(own::AddArgs),
+    Add(Box<own::AddArgs>),
     /// End one of your own keys, such as that of a phone that is lost
     Revoke {
         /// The public key, or its key file
@@ -70,7 +70,7 @@ struct PublicKeys {
 pub async fn run(global: &Global, command: KeyCommand) -> Result<(), Failure> {
     let out = &mut Output::stdout(global.json);
     let identity = match command {
-        KeyCommand::Add(args) => return own::add(&mut Context::new(global)?, args).await,
+        KeyCommand::Add(args) => return own::add(&mut Context::new(global)?, *args).await,
         KeyCommand::Revoke { own_key, submit } => {
             let key = own_key.public.to_vec();
             let context = &mut Context::new(global)?;

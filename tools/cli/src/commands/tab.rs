@@ -168,7 +168,9 @@ mod tests {
                 balance_sats: SignedSats(-400),
                 debt_sats: Sats::ZERO,
                 available_sats: Sats(600),
-            }), ..Default::default() };
+            }),
+            ..Default::default()
+        };
         let expected = "\
 member       alice
 balance      -400 sats

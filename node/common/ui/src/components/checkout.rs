@@ -52,13 +52,13 @@ impl Checkout {
         let scanned = money::scanned(&self.uri());
         html! {
             div class="till" {
-                (qr::code(&scanned, "The payment as a QR code for a bitcoin wallet"))
+                (qr::code(&scanned, &t!("checkout-payment-as-qr-code")))
                 div {
                     p class="sum" { (money::sats(self.sats)) }
                     @if let Some(price) = &self.price { p class="quiet" { (price) } }
-                    p { "Time left: " span data-left=(self.left_s) { (self.left()) } }
+                    p { (t!("checkout-time-left")) " " span data-left=(self.left_s) { (self.left()) } }
                     (actions)
-                    p class="quiet" { "Bitcoin address" }
+                    p class="quiet" { (t!("checkout-bitcoin-address")) }
                     code class="code" id="address" { (self.address) }
                 }
             }
@@ -71,8 +71,8 @@ impl Checkout {
 pub fn invoice(bolt11: &str) -> Markup {
     html! {
         details {
-            summary { "The Lightning invoice alone" }
-            p { a class="act second" href={"lightning:" (bolt11)} { "Open Lightning wallet" } }
+            summary { (t!("checkout-lightning-invoice-alone")) }
+            p { a class="act second" href={"lightning:" (bolt11)} { (t!("checkout-open-lightning-wallet")) } }
             code class="code" id="invoice" { (bolt11) }
         }
     }

@@ -121,7 +121,7 @@ pub fn member(label: &str, name: &str, value: &str) -> Markup {
     html! {
         label {
             (label)
-            input name=(name) value=(value) list="members" placeholder="Type a name, then pick"
+            input name=(name) value=(value) list="members" placeholder=(t!("form-type-name-then-pick"))
                 autocomplete="off" autocapitalize="none" spellcheck="false" required;
         }
     }

@@ -36,8 +36,8 @@ impl Good {
     ) -> Self {
         let about = money::about(product, rates);
         let (note, missing) = match (money::is_fiat(product), about) {
-            (true, Some(sats)) => (format!("about {}", money::sats(sats)), String::new()),
-            (true, None) => (String::new(), "No exchange rate".to_owned()),
+            (true, Some(sats)) => (t!("goods-about", sats = money::sats(sats)), String::new()),
+            (true, None) => (String::new(), t!("goods-no-exchange-rate")),
             (false, _) => (String::new(), String::new()),
         };
         let picture = match has_picture(&product.id) {
@@ -74,8 +74,8 @@ impl Good {
     pub fn empty(slot: &str) -> Self {
         Self {
             slot: slot.to_owned(),
-            name: "Empty".to_owned(),
-            missing: "Nothing in it".to_owned(),
+            name: t!("status-slot-empty"),
+            missing: t!("goods-nothing-in-it"),
             ..Self::default()
         }
     }

@@ -8,19 +8,25 @@ pub const STYLE: &str = concat!(
     include_str!("../../assets/report.css"),
     include_str!("../../assets/community.css"),
     include_str!("../../assets/keypad.css"),
+    include_str!("../../assets/member.css"),
     include_str!("../../assets/admin.css")
 );
 /// What is live where scripts run. Everything works without it.
 pub const SCRIPT: &str = include_str!("../../assets/live.js");
 /// Makes a browser's own key, and signs with it.
 pub const KEY: &str = include_str!("../../assets/key.js");
-/// Loads that, and adds an outbox for when there is no network.
+/// Creates and uses passkeys.
+pub const PASSKEY: &str = include_str!("../../assets/passkey.js");
+/// Loads [`KEY`], and adds an outbox for when there is no network.
 pub const LATER: &str = include_str!("../../assets/later.js");
 /// The service worker by which lists open without one.
 pub const OFFLINE: &str = include_str!("../../assets/offline.js");
 
 /// The favicon.
 pub const ICON: &str = include_str!("../../assets/icon.svg");
+
+/// The same for a phone's home screen.
+pub const APP_ICON: &[u8] = include_bytes!("../../assets/icon.png");
 
 /// Where a page finds its style, script and icon.
 pub const STYLE_PATH: &str = "/look/style.css";
@@ -35,6 +41,28 @@ pub const OFFLINE_PATH: &str = "/me/offline.js";
 /// See [`STYLE_PATH`].
 pub const ICON_PATH: &str = "/look/icon.svg";
 
+/// See [`STYLE_PATH`].
+pub const PASSKEY_PATH: &str = "/look/passkey.js";
+/// See [`STYLE_PATH`].
+pub const APP_ICON_PATH: &str = "/look/icon.png";
+/// What a phone needs to put the pages on its home screen.
+pub const MANIFEST_PATH: &str = "/look/app.webmanifest";
+
+/// What the scripts can say, as JSON.
+fn script_texts() -> String {
+    serde_json::json!({
+        "noAnswer": t!("script-no-answer"),
+        "needsHttps": t!("script-needs-https"),
+        "noPasskey": t!("script-no-passkey"),
+        "forget": t!("script-forget"),
+        "notTaken": t!("script-not-taken"),
+        "noNetwork": t!("script-no-network"),
+        "notSent": t!("script-not-sent"),
+        "offline": t!("script-offline"),
+    })
+    .to_string()
+}
+
 /// The content security policy of all pages: nothing is loaded but the page's own files,
 /// nothing runs but the script, and no other site can frame it. The script may check whether
 /// `others`, the same pages elsewhere, are there.
@@ -42,7 +70,7 @@ pub const ICON_PATH: &str = "/look/icon.svg";
 pub fn policy(others: &[String]) -> String {
     let others: String = others.iter().map(|other| format!(" {other}")).collect();
     format!(
-        "default-src 'none'; style-src 'self'; script-src 'self'; img-src 'self'; \
+        "default-src 'none'; style-src 'self'; script-src 'self'; img-src 'self'; manifest-src 'self'; \
          connect-src 'self'{others}; form-action 'self'; base-uri 'none'; frame-ancestors 'none'"
     )
 }
@@ -68,6 +96,8 @@ pub struct Page<'a> {
     pub node: &'a str,
     /// The side bar of an admin page, which takes the place of the usual header.
     pub side_bar: Option<&'a Markup>,
+    /// The menu of a member's pages, which takes the place of the link to them.
+    pub tabs: Option<&'a Markup>,
 }
 
 impl Page<'_> {
@@ -87,6 +117,7 @@ impl Page<'_> {
                     title { (self.title) " · " (self.site) }
                     link rel="stylesheet" href=(STYLE_PATH);
                     link rel="icon" href=(ICON_PATH);
+                    @if !self.is_screen { link rel="manifest" href=(MANIFEST_PATH); link rel="apple-touch-icon" href=(APP_ICON_PATH); }
                     script src=(SCRIPT_PATH) defer {}
                     @if cluster.is_some() { link rel="modulepreload" href=(KEY_PATH); script src=(LATER_PATH) type="module" {} }
                     @if self.again_s > 0 {
@@ -99,10 +130,10 @@ impl Page<'_> {
                             (side_bar)
                         } @else {
                             a href="/" { (self.site) }
-                            @if !self.is_screen { a href="/me" { "My page" } }
+                            @if let Some(tabs) = self.tabs { (tabs) } @else if !self.is_screen { a href="/me" { (t!("menu-my-page")) } }
                         }
                     }
-                    main data-live=[live] data-others=[others] data-cluster=[cluster] data-node=[cluster.map(|_| self.node)] { (main) }
+                    main data-live=[live] data-others=[others] data-cluster=[cluster] data-node=[cluster.map(|_| self.node)] data-texts=[cluster.map(|_| script_texts())] { (main) }
                 }
             }
         }

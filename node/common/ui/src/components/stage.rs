@@ -29,7 +29,7 @@ pub struct Stage {
     /// Decides the icon and the colour.
     pub step: Step,
     /// In a word or two.
-    pub word: &'static str,
+    pub word: String,
     /// What happened, whether money moved, and what to do now.
     pub sentence: String,
 }

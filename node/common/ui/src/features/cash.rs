@@ -3,6 +3,7 @@
 use crate::{
     components::stage::{Stage, Step},
     format::money,
+    text::recorded,
 };
 use dctrl_proto::currency::decimals;
 use dctrl_proto::v1::{CashBox, Condition, FiatPrice, Vend, VendState};
@@ -21,7 +22,10 @@ pub fn amount(currency: &str, minor_units: u64) -> String {
 #[must_use]
 pub fn price(vend: &Vend) -> String {
     match &vend.cash {
-        Some(cash) if cash.paid => amount(&cash.currency, cash.price.into()) + " in cash",
+        Some(cash) if cash.paid => t!(
+            "cash-in-cash",
+            amount = amount(&cash.currency, cash.price.into())
+        ),
         _ => match (
             &vend.charge,
             vend.posted.as_ref().filter(|_| !vend.takes_bitcoin()),
@@ -67,7 +71,7 @@ pub fn needs(condition: &Condition) -> Vec<String> {
         .readings
         .iter()
         .filter(|one| one.alarm)
-        .map(|one| one.words.clone());
+        .map(|one| recorded(&one.words));
     let owed = condition.cash.iter().filter(|it| it.owed > 0);
     alarms
         .chain(owed.map(|it| {
@@ -85,24 +89,22 @@ pub(crate) fn stage(vend: &Vend, mut usual: Stage) -> Stage {
     let amount = |units| amount(&cash.currency, units);
     let change = amount(cash.change);
     let back = if cash.withheld {
-        "Ask whoever runs this machine for your cash: it is noted.".to_owned()
+        t!("cash-ask-whoever-runs-this")
     } else {
-        format!(
-            "Take your {change} from the coin return. If it is not there, ask whoever runs this machine."
-        )
+        t!("cash-take-your-from-coin", change = change)
     };
     usual.sentence = match vend.state() {
-        _ if usual.step == Step::Pay && cash.kept > 0 => format!(
-            "{} of {} are in.",
-            amount(cash.kept),
-            amount(cash.price.into())
+        _ if usual.step == Step::Pay && cash.kept > 0 => t!(
+            "cash-of-are-in",
+            paid = amount(cash.kept),
+            price = amount(cash.price.into())
         ),
         VendState::Failed | VendState::Credited if cash.paid => {
-            usual.word = "It did not come out";
+            usual.word = t!("cash-it-did-not-come");
             back
         }
         VendState::Uncertain if cash.paid => {
-            "The machine cannot say. If it did not, ask whoever runs it for your cash.".to_owned()
+            t!("cash-machine-cannot-say-if")
         }
         _ if cash.change > 0 => format!("{} {back}", usual.sentence),
         _ => usual.sentence,

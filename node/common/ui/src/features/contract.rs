@@ -7,99 +7,96 @@ use dctrl_proto::v1::{
 
 use crate::{
     components::stage::{Stage, Step},
-    format::{date::day, money, number::counted},
+    format::{date::day, money, number::decimal},
+    text::recorded,
 };
 
 /// `12.5 %`, of thousandths.
 #[must_use]
 pub fn percent(per_mille: u32) -> String {
-    match per_mille % 10 {
-        0 => format!("{}\u{a0}%", per_mille / 10),
-        tenth => format!("{}.{tenth}\u{a0}%", per_mille / 10),
-    }
+    format!("{}\u{a0}%", decimal(per_mille.into(), 1))
 }
 
 /// All that the ledger carries out, each with its name.
 #[must_use]
 pub fn terms(terms: &ContractTerms) -> Vec<(String, String)> {
-    let mut all = Vec::new();
-    let mut say = |name: &str, words: String| all.push((name.to_owned(), words));
-    say(
-        "Site",
-        Some(&terms.site_id)
-            .filter(|id| !id.is_empty())
-            .map_or("all that have no shares of their own", |id| id)
-            .to_owned(),
-    );
-    if let Some(price) = &terms.price {
-        let how = match terms.kind() {
-            ContractKind::Membership => format!("as dues by the plan {}", terms.plan_id),
-            _ => "in advance, from the tab into the site's budget".to_owned(),
-        };
-        say("Pays", terms.member_id.to_string());
-        say("Price", format!("{} a month, {how}", money::cost(price)));
-    }
-    if !terms.machine_id.is_empty() {
-        say("Machine", terms.machine_id.to_string());
-    }
-    for share in &terms.shares {
-        say(
-            &percent(share.per_mille),
-            format!("{}, paid to {}", share.member_id, share.address),
-        );
-    }
-    for (per_mille, whose) in [
-        (terms.budget_per_mille, "the site's budget"),
-        (terms.federation_per_mille, "the federation"),
-    ] {
-        if per_mille > 0 {
-            say(&percent(per_mille), whose.to_owned());
-        }
-    }
-    say(
-        "Begins",
-        if terms.starts_on.is_empty() {
-            "when it is agreed".to_owned()
-        } else {
-            day(&terms.starts_on)
-        },
-    );
-    if !terms.ends_on.is_empty() {
-        say("Last day", day(&terms.ends_on));
-    }
-    if terms.term_months > 0 {
-        say("Least term", counted(terms.term_months, "month"));
-    }
-    let period = if terms.kind() == ContractKind::Membership {
-        "period of the plan"
-    } else {
-        "month"
-    };
-    say(
-        "Notice",
-        format!(
-            "{}, to the end of a {period}",
-            counted(terms.notice_days, "day")
-        ),
-    );
-    all
+    [money_terms(terms), time_terms(terms, false)].concat()
 }
 
 /// The same of a version: nobody can give notice of one that the operators have decided.
 #[must_use]
 pub fn of_version(version: &ContractVersion) -> Vec<(String, String)> {
-    let mut all = terms(version.says());
-    all.retain(|(name, _)| !version.is_decided() || !["Begins", "Notice"].contains(&name.as_str()));
+    let terms = version.says();
+    [money_terms(terms), time_terms(terms, version.is_decided())].concat()
+}
+
+fn money_terms(terms: &ContractTerms) -> Vec<(String, String)> {
+    let site = match terms.site_id.as_str() {
+        "" => t!("contract-all-that-have-no"),
+        id => id.to_owned(),
+    };
+    let mut all = vec![(t!("common-site"), site)];
+    if let Some(price) = &terms.price {
+        let price = money::cost(price);
+        let words = match terms.kind() {
+            ContractKind::Membership => t!(
+                "contract-month-as-dues-by",
+                price = price,
+                plan = terms.plan_id
+            ),
+            _ => t!("contract-month-in-advance-from", price = price),
+        };
+        all.push((t!("contract-pays"), terms.member_id.to_string()));
+        all.push((t!("common-price"), words));
+    }
+    if !terms.machine_id.is_empty() {
+        all.push((t!("machines-machine"), terms.machine_id.to_string()));
+    }
+    for share in &terms.shares {
+        let words = t!(
+            "contract-paid-to",
+            member = share.member_id,
+            address = share.address
+        );
+        all.push((percent(share.per_mille), words));
+    }
+    for (per_mille, whose) in [
+        (terms.budget_per_mille, t!("contract-sites-budget")),
+        (terms.federation_per_mille, t!("contract-federation")),
+    ] {
+        if per_mille > 0 {
+            all.push((percent(per_mille), whose));
+        }
+    }
     all
+}
+
+fn time_terms(terms: &ContractTerms, is_decided: bool) -> Vec<(String, String)> {
+    let begins = match terms.starts_on.as_str() {
+        "" => t!("contract-when-it-is-agreed"),
+        first => day(first),
+    };
+    let notice = match terms.kind() {
+        ContractKind::Membership => t!("contract-days-to-end-of", count = terms.notice_days),
+        _ => t!("contract-days-to-end-of-month", count = terms.notice_days),
+    };
+    let months = t!("contract-months", count = terms.term_months);
+    let all = [
+        (!is_decided).then(|| (t!("contract-begins"), begins)),
+        (!terms.ends_on.is_empty()).then(|| (t!("membership-last-day"), day(&terms.ends_on))),
+        (terms.term_months > 0).then(|| (t!("contract-least-term"), months)),
+        (!is_decided).then(|| (t!("contract-notice-period"), notice)),
+    ];
+    all.into_iter().flatten().collect()
 }
 
 /// Who has signed a version and who has not, or what has become of it.
 #[must_use]
 pub fn signing(version: &ContractVersion) -> String {
     if version.is_decided() {
-        return format!(
-            "Decided by the operators, from {} on.",
-            day(&version.from_on)
+        return t!(
+            "contract-decided-by-operators-from",
+            day = day(&version.from_on)
         );
     }
     let signed: Vec<&str> = version
@@ -108,70 +105,66 @@ pub fn signing(version: &ContractVersion) -> String {
         .map(|one| one.member_id.as_str())
         .collect();
     let party = |party: &String| match party.split_once('/') {
-        _ if party == FEDERATION => "more than half of the operators".to_owned(),
-        Some(("site", id)) => format!("an operator of {id}"),
+        _ if party == FEDERATION => t!("contract-more-than-half-of"),
+        Some(("site", id)) => t!("contract-operator-of", site = id),
         Some((_, id)) => id.to_owned(),
         None => party.clone(),
     };
-    let end = match (version.dropped.as_str(), version.awaits.as_slice()) {
-        ("", []) => format!("Agreed from {} on.", day(&version.from_on)),
-        ("", awaits) => format!(
-            "It waits for {}.",
-            awaits
-                .iter()
-                .map(party)
-                .collect::<Vec<_>>()
-                .join(", and for ")
-        ),
-        (why, _) => why.to_owned(),
+    let awaited = version.awaits.iter().map(party);
+    let awaited = awaited.reduce(|first, next| t!("contract-and-for", first = first, next = next));
+    let end = match (version.dropped.as_str(), awaited) {
+        ("", None) => t!("contract-agreed-from-on", day = day(&version.from_on)),
+        ("", Some(parties)) => t!("contract-it-waits-for", parties = parties),
+        (why, _) => recorded(why),
     };
-    let signed = if signed.is_empty() {
-        String::new()
-    } else {
-        format!(" Signed by {}.", signed.join(", "))
-    };
-    format!("Proposed by {}.{signed} {end}", version.proposed_by)
+    let mut sentences = vec![t!("to-do-proposed-by", name = version.proposed_by)];
+    if !signed.is_empty() {
+        sentences.push(t!("contract-signed-by", names = signed.join(", ")));
+    }
+    sentences.push(end);
+    sentences.join(" ")
 }
 
 /// Where it stands.
 #[must_use]
 pub fn state(contract: &Contract) -> Stage {
-    let (step, word, mut sentence) = match contract.state() {
+    let (step, word, sentence) = match contract.state() {
         ContractState::Agreed => (
             Step::Take,
-            "Agreed",
-            format!("It begins on {}.", day(&contract.first_on)),
+            t!("status-contract-agreed"),
+            t!("contract-it-begins-on", day = day(&contract.first_on)),
         ),
         ContractState::Active => (
             Step::Take,
-            "In force",
-            format!("Since {}.", day(&contract.first_on)),
+            t!("status-contract-active"),
+            t!("contract-since", day = day(&contract.first_on)),
         ),
-        ContractState::Ended => (Step::Over, "Ended", String::new()),
-        ContractState::Void => (Step::Over, "Not agreed", String::new()),
+        ContractState::Ended => (Step::Over, t!("status-contract-ended"), String::new()),
+        ContractState::Void => (Step::Over, t!("status-contract-void"), String::new()),
         _ => (
             Step::Seen,
-            "To be signed",
-            "It binds nobody until all have signed.".to_owned(),
+            t!("status-contract-proposed"),
+            t!("contract-it-binds-nobody-until"),
         ),
     };
+    let mut sentences = vec![sentence];
     if !contract.notice_by.is_empty() {
-        sentence += &format!(" {} has given notice.", contract.notice_by);
+        sentences.push(t!("contract-has-given-notice", name = contract.notice_by));
     }
     if !contract.last_on.is_empty() {
-        sentence += &format!(" Last day: {}.", day(&contract.last_on));
+        sentences.push(t!("contract-last-day", day = day(&contract.last_on)));
     }
     if contract.owed_sats > Sats::ZERO {
-        sentence += &format!(
-            " {} are owed; they are taken from the tab when they are there.",
-            money::sats(contract.owed_sats)
-        );
+        sentences.push(t!(
+            "contract-are-owed-they-are",
+            amount = money::sats(contract.owed_sats)
+        ));
     }
+    sentences.push(recorded(&contract.trouble));
     let is_troubled = contract.owed_sats > Sats::ZERO || !contract.trouble.is_empty();
-    let sentence = format!("{sentence} {}", contract.trouble).trim().to_owned();
     Stage {
         step: if is_troubled { Step::Held } else { step },
         word,
-        sentence,
+        sentence: sentences.join(" ").trim().to_owned(),
     }
 }

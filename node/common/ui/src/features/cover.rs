@@ -7,10 +7,10 @@ use crate::format::money::sats;
 
 /// What people call the owner of a debt.
 #[must_use]
-pub fn debtor(operator_id: &MemberId) -> &str {
+pub fn debtor(operator_id: &MemberId) -> String {
     match operator_id.as_str() {
-        "" => "the federation's staff",
-        id => id,
+        "" => t!("cover-federations-staff"),
+        id => id.to_owned(),
     }
 }
 

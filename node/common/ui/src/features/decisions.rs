@@ -1,6 +1,6 @@
 //! Describes what an operators' decision would change.
 
-use super::wallet;
+use super::{names, wallet};
 use dctrl_proto::v1::{
     Decision, FederationPart, FederationRules, Genesis, MemberChange, MemberStatus, PayoutRules,
     Policy, decision::Kind,
@@ -14,6 +14,17 @@ pub fn present(rules: &FederationRules, genesis: &Genesis) -> (Policy, PayoutRul
     let policy = rules.policy.clone().or_else(|| genesis.policy.clone());
     let payouts = rules.payouts.clone().or_else(|| genesis.payouts.clone());
     (policy.unwrap_or_default(), payouts.unwrap_or_default())
+}
+
+/// Who wants it. `name` is that of whoever has proposed it.
+#[must_use]
+pub fn title(open: &dctrl_proto::v1::OpenDecision, name: &str) -> String {
+    match open.decision.as_ref().and_then(|it| it.kind.as_ref()) {
+        Some(Kind::Recovery(it)) if it.member_id == open.proposed_by => {
+            t!("decisions-asks-for-full-rights", name = name)
+        }
+        _ => t!("to-do-proposes-decision", name = name),
+    }
 }
 
 /// What a decision does, a line for each change.
@@ -78,11 +89,11 @@ pub fn lines(decision: &Decision, rules: &FederationRules, genesis: &Genesis) ->
                 (!home.is_empty()).then(|| t!("decisions-becomes-home-of", home = home, who = who));
             [ends].into_iter().chain(moves).collect()
         }
-        Some(Kind::Resume(it)) => vec![t!("decisions-go-on", part = part(it.part()))],
+        Some(Kind::Resume(it)) => vec![t!("decisions-go-on", part = part_name(it.part()))],
     }
 }
 
-/// What can be paused.
+/// What can be paused, as commands and payloads name it.
 #[must_use]
 pub fn part(part: FederationPart) -> &'static str {
     match part {
@@ -90,6 +101,17 @@ pub fn part(part: FederationPart) -> &'static str {
         FederationPart::Payouts => "payouts",
         FederationPart::SignIns => "sign-ins",
         FederationPart::Unspecified => "all things",
+    }
+}
+
+/// The same for use in a sentence.
+#[must_use]
+pub fn part_name(part: FederationPart) -> String {
+    match part {
+        FederationPart::Sales => t!("decisions-sales"),
+        FederationPart::Payouts => t!("decisions-payouts"),
+        FederationPart::SignIns => t!("decisions-sign-ins"),
+        FederationPart::Unspecified => t!("decisions-all-things"),
     }
 }
 
@@ -101,11 +123,11 @@ fn member(change: &MemberChange) -> String {
     if !change.roles.is_empty() {
         parts.push(t!(
             "decisions-has-exactly-these-roles",
-            roles = change.roles.join(", ")
+            roles = names::roles(&change.roles).join(", ")
         ));
     }
     if change.status() != MemberStatus::Unspecified {
-        let status = change.status().as_str_name().to_lowercase();
+        let status = crate::text::name_of("status-member", change.status().as_str_name());
         parts.push(t!("decisions-is", status = status));
     }
     if !change.key.is_empty() {

@@ -49,17 +49,17 @@ pub fn log_entry(one: &Passage) -> String {
 
 /// For whoever stands there, who may have found the fob: nothing of a person.
 #[must_use]
-pub fn at_the_reader(verdict: Verdict) -> &'static str {
+pub fn at_the_reader(verdict: Verdict) -> String {
     match verdict {
-        Verdict::Open => "Come in.",
-        Verdict::Revoked => "This fob is blocked.",
-        Verdict::SwitchedOff => "This door is switched off by its operator.",
-        Verdict::NotListed => "The network is down, and this fob is not on the door's list.",
-        Verdict::ListTooOld => "The network is down, and the door's list is too old.",
-        Verdict::NoList => "The network is down, and the door has no list.",
-        Verdict::NoTime => "The network is down, and the door does not know the time.",
-        Verdict::Forced | Verdict::HeldOpen => "Please close the door.",
-        _ => "This fob does not open this door. If you are a member, your page says why.",
+        Verdict::Open => t!("door-come-in"),
+        Verdict::Revoked => t!("quoter-this-fob-is-blocked"),
+        Verdict::SwitchedOff => t!("door-this-door-is-switched"),
+        Verdict::NotListed => t!("door-network-is-down-and"),
+        Verdict::ListTooOld => t!("door-network-is-down-and-doors"),
+        Verdict::NoList => t!("door-network-is-down-and-door"),
+        Verdict::NoTime => t!("door-network-is-down-and-door-does"),
+        Verdict::Forced | Verdict::HeldOpen => t!("door-please-close-door"),
+        _ => t!("door-this-fob-does-not"),
     }
 }
 
@@ -67,44 +67,68 @@ pub fn at_the_reader(verdict: Verdict) -> &'static str {
 #[must_use]
 pub fn policy(door: &Door) -> String {
     let who = if door.roles.is_empty() {
-        "nobody".to_owned()
+        t!("door-nobody")
     } else {
-        door.roles.join(", ")
+        super::names::roles(&door.roles).join(", ")
     };
-    let how = if door.by_phone { "fob or phone" } else { "fob" };
-    match door.offline_hours {
-        0 => format!("For: {who}. By {how}. Closed without a network."),
-        hours => format!(
-            "For: {who}. By {how}. Without a network for up to {hours} h; fobs on its list: {}.",
-            door.listed
+    let how = if door.by_phone {
+        t!("door-by-fob-or-phone")
+    } else {
+        t!("door-by-fob")
+    };
+    let offline = match door.offline_hours {
+        0 => t!("door-closed-without-network"),
+        hours => t!(
+            "door-without-network-for-up",
+            hours = hours,
+            listed = door.listed
         ),
-    }
+    };
+    [t!("door-for", who = who), how, offline].join(" ")
 }
 
 /// What it can do.
 #[must_use]
 pub fn fob(fob: &Fob) -> String {
     let (day, with_pin) = (sats(fob.day_sats), sats(fob.pin_day_sats));
-    let scope = if fob.everywhere {
-        "everywhere".to_owned()
-    } else {
-        format!("at {}", fob.site_id)
+    let (site, everywhere) = (&fob.site_id, fob.everywhere);
+    let pays = || {
+        if everywhere {
+            t!("door-it-pays-day-everywhere", day = day)
+        } else {
+            t!("door-it-pays-day-at", day = day, site = site)
+        }
     };
     match (fob.day_sats, fob.pin_day_sats) {
-        _ if fob.revoked => "Blocked.".to_owned(),
-        _ if !fob.confirmed => format!(
-            "Not confirmed: it works at {} only, for doors and a balance there.",
-            fob.site_id
-        ),
+        _ if fob.revoked => t!("door-blocked"),
+        _ if !fob.confirmed => t!("door-not-confirmed-it-works", site = site),
         (Sats::ZERO, Sats::ZERO) => {
-            "It opens doors, and can pay only from a balance at a site.".to_owned()
+            t!("door-it-opens-doors-and")
         }
-        (_, Sats::ZERO) => format!("It pays {day} a day {scope}."),
-        _ if fob.is_pin_blocked() => format!("It pays {day} a day {scope}. Its PIN is blocked."),
-        _ if !fob.has_pin => {
-            format!("It pays {day} a day {scope}, and {with_pin} once it has a PIN.")
-        }
-        _ => format!("It pays {day} a day {scope}, and {with_pin} with its PIN."),
+        (_, Sats::ZERO) => pays(),
+        _ if fob.is_pin_blocked() => [pays(), t!("door-its-pin-is-blocked")].join(" "),
+        _ if !fob.has_pin && everywhere => t!(
+            "door-it-pays-day-everywhere-and",
+            day = day,
+            with_pin = with_pin
+        ),
+        _ if !fob.has_pin => t!(
+            "door-it-pays-day-at-and",
+            day = day,
+            site = site,
+            with_pin = with_pin
+        ),
+        _ if everywhere => t!(
+            "door-it-pays-day-everywhere-and-with",
+            day = day,
+            with_pin = with_pin
+        ),
+        _ => t!(
+            "door-it-pays-day-at-and-with",
+            day = day,
+            site = site,
+            with_pin = with_pin
+        ),
     }
 }
 

@@ -9,6 +9,7 @@ use dctrl_proto::v1::{
 use crate::{
     components::stage::{Stage, Step},
     format::{date, money},
+    text::{self, recorded},
 };
 
 /// A club with the defaults of its fields, and without plans or data custodians.
@@ -60,7 +61,8 @@ pub fn period(invoice: &DuesInvoice) -> String {
         Some(from)
             if from == from.first(0) && from.first(1).plus(-1).to_string() == invoice.to_on =>
         {
-            from.0.strftime("%B %Y").to_string()
+            let month = text::message(&format!("month-long-{}", from.0.month()), &[]);
+            t!("month-long-with-year", month = month, year = from.0.year())
         }
         _ => t!(
             "dues-to",
@@ -101,20 +103,20 @@ pub fn terms(club: &Club, membership: &Membership) -> String {
 #[must_use]
 pub fn status(membership: &Membership) -> Stage {
     let (step, word) = match membership.standing() {
-        Standing::Active => (Step::Take, "Active"),
-        Standing::Applied => (Step::Seen, "Applied"),
-        Standing::PendingPayment => (Step::Pay, "First payment open"),
-        Standing::Grace => (Step::Pay, "Late"),
-        Standing::Overdue => (Step::Held, "Overdue"),
-        Standing::Locked => (Step::Held, "Locked"),
-        Standing::Suspended => (Step::Held, "Suspended"),
-        Standing::Banned => (Step::Over, "Banned"),
-        Standing::Left | Standing::Unspecified => (Step::Over, "Left"),
+        Standing::Active => (Step::Take, t!("status-active")),
+        Standing::Applied => (Step::Seen, t!("status-applied")),
+        Standing::PendingPayment => (Step::Pay, t!("status-pending-payment")),
+        Standing::Grace => (Step::Pay, t!("status-grace")),
+        Standing::Overdue => (Step::Held, t!("status-overdue")),
+        Standing::Locked => (Step::Held, t!("status-locked")),
+        Standing::Suspended => (Step::Held, t!("status-suspended")),
+        Standing::Banned => (Step::Over, t!("status-banned")),
+        Standing::Left | Standing::Unspecified => (Step::Over, t!("status-left")),
     };
     Stage {
         step,
         word,
-        sentence: membership.cause.clone(),
+        sentence: recorded(&membership.cause),
     }
 }
 
@@ -122,17 +124,17 @@ pub fn status(membership: &Membership) -> Stage {
 #[must_use]
 pub fn state(invoice: &DuesInvoice) -> Stage {
     let (step, word) = match invoice.state() {
-        DuesState::Upcoming | DuesState::Unspecified => (Step::Seen, "Upcoming"),
-        DuesState::Issued => (Step::Pay, "Open"),
-        DuesState::Due => (Step::Pay, "Due"),
-        DuesState::Grace => (Step::Pay, "Late"),
-        DuesState::Overdue => (Step::Held, "Overdue"),
-        DuesState::Locked => (Step::Held, "Locked"),
-        DuesState::PartPaid => (Step::Pay, "Paid in part"),
-        DuesState::Paid => (Step::Take, "Paid"),
-        DuesState::Waived => (Step::Take, "Waived"),
-        DuesState::Disputed => (Step::Seen, "Disputed"),
-        DuesState::Paused => (Step::Seen, "Paused"),
+        DuesState::Upcoming | DuesState::Unspecified => (Step::Seen, t!("status-invoice-upcoming")),
+        DuesState::Issued => (Step::Pay, t!("status-invoice-issued")),
+        DuesState::Due => (Step::Pay, t!("status-invoice-due")),
+        DuesState::Grace => (Step::Pay, t!("status-invoice-grace")),
+        DuesState::Overdue => (Step::Held, t!("status-invoice-overdue")),
+        DuesState::Locked => (Step::Held, t!("status-invoice-locked")),
+        DuesState::PartPaid => (Step::Pay, t!("status-invoice-part-paid")),
+        DuesState::Paid => (Step::Take, t!("status-invoice-paid")),
+        DuesState::Waived => (Step::Take, t!("status-invoice-waived")),
+        DuesState::Disputed => (Step::Seen, t!("status-invoice-disputed")),
+        DuesState::Paused => (Step::Seen, t!("status-invoice-paused")),
     };
     Stage {
         step,
@@ -140,7 +142,7 @@ pub fn state(invoice: &DuesInvoice) -> Stage {
         sentence: invoice
             .history
             .last()
-            .map(|last| last.cause.clone())
+            .map(|last| recorded(&last.cause))
             .unwrap_or_default(),
     }
 }
@@ -148,7 +150,10 @@ pub fn state(invoice: &DuesInvoice) -> Stage {
 /// What has become of an email that did not arrive.
 #[must_use]
 pub fn unsent(mail: &MemberMail) -> String {
-    let (kind, who) = (mail.kind().word(), &mail.member_id);
+    let (kind, who) = (
+        text::name_of("mail-kind", &mail.kind().word()),
+        &mail.member_id,
+    );
     match mail.code {
         0 => t!("dues-email-to-could-not", kind = kind, who = who),
         code => t!(

@@ -13,7 +13,7 @@ pub fn whereabouts(asset: &Asset, names: &Names) -> String {
         asset.until_on.as_str(),
         asset.to_site_id.as_str(),
     ) {
-        _ if asset.retired => "Retired".to_owned(),
+        _ if asset.retired => t!("status-equipment-retired"),
         ("", _, "") => t!("inventory-at", site = asset.site_id),
         ("", _, to) => t!("inventory-on-its-way-from", to = to, site = asset.site_id),
         (borrower, "", _) => t!("inventory-lent-to", borrower = borrower),

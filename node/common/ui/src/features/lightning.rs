@@ -4,7 +4,7 @@ use dctrl_proto::v1::{
     InvoiceState, LightningInvoice, LightningNode, LightningTerms, Sats, SiteId,
 };
 
-use crate::format::money::sats;
+use crate::{format::money::sats, text::recorded};
 
 fn purposes(sites: &[SiteId]) -> String {
     match sites {
@@ -54,22 +54,22 @@ pub fn node(it: &LightningNode) -> String {
 pub fn invoice(it: &LightningInvoice) -> String {
     let state = match it.state() {
         InvoiceState::Unspecified | InvoiceState::AwaitsMachine | InvoiceState::AwaitsNode => {
-            "being made"
+            t!("status-lightning-being-made")
         }
-        InvoiceState::Open => "open",
-        InvoiceState::Held => "held",
-        InvoiceState::Claiming => "being claimed",
-        InvoiceState::Claimed => "claimed",
-        InvoiceState::Returning if it.was_held() => "being returned",
-        InvoiceState::Returned => "returned",
-        InvoiceState::Returning | InvoiceState::Closed => "closed",
+        InvoiceState::Open => t!("status-lightning-open"),
+        InvoiceState::Held => t!("status-lightning-held"),
+        InvoiceState::Claiming => t!("status-lightning-being-claimed"),
+        InvoiceState::Claimed => t!("status-lightning-claimed"),
+        InvoiceState::Returning if it.was_held() => t!("status-lightning-being-returned"),
+        InvoiceState::Returned => t!("status-lightning-returned"),
+        InvoiceState::Returning | InvoiceState::Closed => t!("status-lightning-closed"),
     };
     let why = if it.loss.is_empty() {
         &it.detail
     } else {
         &it.loss
     };
-    format!("{}, {state}. {why}", sats(it.sats))
+    format!("{}, {state}. {}", sats(it.sats), recorded(why))
         .trim_end()
         .to_owned()
 }
@@ -82,7 +82,7 @@ pub fn loss(it: &LightningInvoice) -> String {
         "lightning-machine-has-dispensed-and",
         machine = machine,
         price = price,
-        loss = it.loss,
+        loss = recorded(&it.loss),
         operator = it.operator_id
     )
 }

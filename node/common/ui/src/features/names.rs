@@ -27,6 +27,15 @@ pub fn from_id(id: &str) -> String {
     first.chain(letters).collect()
 }
 
+/// The names of roles as they are written inside a sentence.
+#[must_use]
+pub fn roles(ids: &[String]) -> Vec<String> {
+    let name = |id: &String| crate::text::find(&format!("role-in-sentence-{id}"), &[]);
+    ids.iter()
+        .map(|id| name(id).unwrap_or_else(|| id.clone()))
+        .collect()
+}
+
 impl Names {
     /// A sentence from the ledger, with each known id replaced by the name.
     #[must_use]

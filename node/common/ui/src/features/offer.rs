@@ -2,7 +2,7 @@
 
 use dctrl_proto::v1::{Club, Offer};
 
-use crate::features::dues;
+use crate::features::{dues, names};
 use crate::format::money::sats;
 
 /// What accepting the offer would do.
@@ -23,11 +23,13 @@ pub fn terms(offer: &Offer) -> String {
         return t!("offer-may-owe-up-to", who = who, credit = credit, by = by);
     }
     let Some(membership) = &offer.membership else {
+        let roles = names::roles(&offer.roles).into_iter();
+        let roles = roles.reduce(|first, next| t!("offer-and", first = first, next = next));
         return t!(
             "offer-becomes-at",
             who = who,
             site = site,
-            roles = offer.roles.join(" and ")
+            roles = roles.unwrap_or_default()
         );
     };
     let terms = membership.terms.clone().unwrap_or_default();

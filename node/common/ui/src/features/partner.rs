@@ -70,7 +70,7 @@ pub fn rows(it: &Partner) -> Vec<(String, String)> {
     let mut rows = vec![
         (t!("partner-contract"), state(it)),
         (t!("partner-terms"), terms(&it.terms())),
-        (t!("common-open"), sites),
+        (t!("status-open-to-partner"), sites),
         (t!("partner-guests"), guests),
         (
             t!("partner-in-all"),

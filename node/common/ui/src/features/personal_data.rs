@@ -2,25 +2,44 @@
 //!
 //! It is made from the JSON form, so a new field appears without any change here.
 
-use dctrl_proto::v1::{BusBody, PersonalData};
+use dctrl_proto::{
+    calendar::Zone,
+    v1::{BusBody, PersonalData},
+};
 use serde_json::{Value, json};
 
-use crate::terminal::text::time;
+use crate::{
+    format::date,
+    text::{recorded, translated},
+};
 
 /// A value of this many hexadecimal digits or more is a key, a hash or a signature.
 const KEY_DIGITS: usize = 32;
 
 /// What people look for comes first. The other sections follow, and are more technical.
 const FIRST: [&str; 9] = [
-    "Contact details",
-    "Name and keys",
-    "Membership",
-    "Messages",
-    "Task lists",
-    "Tasks",
-    "Contracts",
-    "Fobs",
-    "Door entries",
+    "details",
+    "member",
+    "membership",
+    "message",
+    "list",
+    "promise",
+    "contract",
+    "fobs",
+    "door_entries",
+];
+/// Fields that hold a sentence of the ledger or of a node.
+const RECORDED: [&str; 6] = [
+    "cause",
+    "detail",
+    "dropped",
+    "not_shown",
+    "paused",
+    "trouble",
+];
+/// Fields that hold one value of a fixed set.
+const CHOICES: [&str; 7] = [
+    "kind", "outcome", "roles", "standing", "state", "status", "verdict",
 ];
 
 /// One kind of data.
@@ -37,54 +56,58 @@ pub struct Section {
 /// The sections that are not empty. Keys, hashes and signatures are left out.
 #[must_use]
 pub fn sections(data: &PersonalData) -> Vec<Section> {
-    let mut all: Vec<Section> = Vec::new();
-    let mut add = |title: &str, record: &Value| {
+    let mut all: Vec<(String, Section)> = Vec::new();
+    let mut add = |kind: &str, record: &Value| {
         let mut fields = Vec::new();
         flatten("", record, &mut fields);
-        if fields.iter().all(|(name, _)| name == "Member") {
+        if fields.iter().all(|(name, _)| name == "member") {
             return;
         }
-        match all.iter_mut().find(|one| one.title == title) {
-            Some(section) => section.items.push(fields),
-            None => all.push(Section {
-                title: title.to_owned(),
-                items: vec![fields],
-                is_main: FIRST.contains(&title),
-            }),
+        let labelled = |(name, value): (String, String)| (words("data-field", &name), value);
+        let fields = fields.into_iter().map(labelled).collect();
+        match all.iter_mut().find(|(known, _)| known.as_str() == kind) {
+            Some((_, section)) => section.items.push(fields),
+            None => {
+                let section = Section {
+                    title: title(kind),
+                    items: vec![fields],
+                    is_main: FIRST.contains(&kind),
+                };
+                all.push((kind.to_owned(), section));
+            }
         }
     };
-    add("Contact details", &json!(data.details));
-    add("Contact details", &json!({"not_shown": data.withheld}));
+    add("details", &json!(data.details));
+    add("details", &json!({"not_shown": data.withheld}));
     for body in &data.records {
-        add(&title(&body.topic), &content(body));
+        let kind = body.topic.split('.').next().unwrap_or_default();
+        add(kind, &content(body));
     }
     let history = data
         .membership_history
         .iter()
         .map(|body| json!({"time_ms": body.time_ms, "event": content(body)}));
-    for (title, records) in [
-        ("Earlier states of the membership", history.collect()),
-        ("Entries in the books", json!(data.journal)),
-        ("Fobs", json!(data.fobs)),
-        ("Door entries", json!(data.access_log)),
-        ("Email settings", json!([data.person])),
-        ("Emails", json!(data.emails)),
-        ("Versions of contracts", json!(data.contract_versions)),
-        ("Receipts for signed actions", json!(data.receipts)),
+    for (kind, records) in [
+        ("membership_history", history.collect()),
+        ("journal", json!(data.journal)),
+        ("fobs", json!(data.fobs)),
+        ("door_entries", json!(data.access_log)),
+        ("email_settings", json!([data.person])),
+        ("emails", json!(data.emails)),
+        ("contract_versions", json!(data.contract_versions)),
+        ("receipts", json!(data.receipts)),
     ] {
         records
             .as_array()
             .into_iter()
             .flatten()
-            .for_each(|record| add(title, record));
+            .for_each(|record| add(kind, record));
     }
-    all.sort_by_key(|one| {
-        FIRST
-            .iter()
-            .position(|title| *title == one.title)
-            .unwrap_or(FIRST.len())
+    all.sort_by_key(|(kind, _)| {
+        let position = FIRST.iter().position(|first| *first == kind.as_str());
+        position.unwrap_or(FIRST.len())
     });
-    all
+    all.into_iter().map(|(_, section)| section).collect()
 }
 
 /// The fields of an event, without the wrappers around them.
@@ -98,28 +121,44 @@ fn content(body: &BusBody) -> Value {
     value
 }
 
-fn title(topic: &str) -> String {
-    match topic.split('.').next().unwrap_or_default() {
-        "member" => "Name and keys".to_owned(),
-        "tab" => "Prepaid balance".to_owned(),
-        "vend" => "Purchases".to_owned(),
-        "message" => "Messages".to_owned(),
-        "promise" => "Tasks".to_owned(),
-        "list" => "Task lists".to_owned(),
-        "contract" => "Contracts".to_owned(),
-        "dues" => "Invoices".to_owned(),
-        other => capitalised(&other.replace(['_', '-'], " ")),
+fn title(kind: &str) -> String {
+    match kind {
+        "details" => t!("personal-data-contact-details"),
+        "member" => t!("personal-data-name-and-keys"),
+        "membership" => t!("membership-membership"),
+        "tab" => t!("personal-data-prepaid-balance"),
+        "vend" => t!("personal-data-purchases"),
+        "message" => t!("messages-messages"),
+        "promise" => t!("personal-data-tasks"),
+        "list" => t!("personal-data-task-lists"),
+        "contract" => t!("contracts-contracts"),
+        "dues" => t!("money-invoices"),
+        "membership_history" => t!("personal-data-earlier-states-of-membership"),
+        "journal" => t!("personal-data-entries-in-books"),
+        "fobs" => t!("menu-fobs"),
+        "door_entries" => t!("personal-data-door-entries"),
+        "email_settings" => t!("personal-data-email-settings"),
+        "emails" => t!("personal-data-emails"),
+        "contract_versions" => t!("personal-data-versions-of-contracts"),
+        "receipts" => t!("personal-data-receipts-for-signed-actions"),
+        other => words("data-section", other),
     }
 }
 
-fn capitalised(words: &str) -> String {
-    let mut letters = words.chars();
-    letters
-        .next()
-        .into_iter()
-        .flat_map(char::to_uppercase)
-        .chain(letters)
-        .collect()
+/// A name from the JSON form as words. Other languages have it under `set` and the name.
+fn words(set: &str, name: &str) -> String {
+    let id = format!("{set}-{}", name.to_lowercase().replace('_', "-"));
+    translated(&id, &super::names::from_id(name))
+}
+
+fn shown_text(name: &str, text: &str) -> String {
+    if RECORDED.contains(&name) {
+        recorded(text)
+    } else if CHOICES.contains(&name) {
+        translated(&format!("data-value-{}", text.to_lowercase()), text)
+    } else {
+        text.to_owned()
+    }
 }
 
 /// Adds the values that say something, each under the name of its own field.
@@ -133,12 +172,12 @@ fn flatten(name: &str, value: &Value, fields: &mut Vec<(String, String)>) {
                 .for_each(|(name, value)| flatten(name, value, fields));
         }
         Value::Array(all) => return all.iter().for_each(|value| flatten(name, value, fields)),
-        Value::Bool(true) => "yes".to_owned(),
+        Value::Bool(true) => t!("blocks-yes"),
         Value::String(text) if !text.is_empty() && !is_key(text) && text != "Unspecified" => {
-            text.clone()
+            shown_text(name, text)
         }
         Value::Number(number) if *value != 0 => match number.as_u64() {
-            Some(ms) if name.ends_with("_ms") => time(ms),
+            Some(ms) if name.ends_with("_ms") => date::local(ms, &Zone::default()),
             _ => number.to_string(),
         },
         _ => return,
@@ -151,7 +190,7 @@ fn flatten(name: &str, value: &Value, fields: &mut Vec<(String, String)>) {
         .trim_end_matches("_ms")
         .trim_end_matches("_ids")
         .trim_end_matches("_id");
-    fields.push((capitalised(&name.replace('_', " ")), shown));
+    fields.push((name.to_owned(), shown));
 }
 
 #[cfg(test)]
@@ -181,6 +220,6 @@ mod tests {
             .map(|(name, value)| format!("{name}: {value}"))
             .collect();
         fields.sort();
-        assert_eq!(fields, ["Machine: front", "Time: 2025-06-15T15:06:40.000Z"]);
+        assert_eq!(fields, ["Machine: front", "Time: 15 Jun 2025, 15:06"]);
     }
 }

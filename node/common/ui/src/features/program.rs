@@ -4,6 +4,8 @@ use dctrl_proto::v1::{
     Addon, AddonHealth, Program, ProgramDeploy, ProgramTerms, Release, ReleaseState, ShownTo,
 };
 
+use crate::text::recorded;
+
 /// What operators approve.
 #[must_use]
 pub fn deploy(it: &ProgramDeploy) -> Vec<String> {
@@ -69,7 +71,9 @@ pub fn state(it: &Program) -> String {
 /// Says what has failed, on-chain or off-chain. Empty if nothing has.
 #[must_use]
 pub fn trouble(it: &Program) -> String {
-    format!("{} {}", it.fault, it.trouble).trim().to_owned()
+    format!("{} {}", recorded(&it.fault), recorded(&it.trouble))
+        .trim()
+        .to_owned()
 }
 
 /// Shows the result of the last off-chain run. Empty if there is none.
@@ -143,7 +147,9 @@ pub fn health(it: &Addon) -> String {
             node = node
         ),
     };
-    format!("{state} {}", it.words).trim_end().to_owned()
+    format!("{state} {}", recorded(&it.words))
+        .trim_end()
+        .to_owned()
 }
 
 /// How far a release has come.
@@ -156,12 +162,16 @@ pub fn progress(it: &Release) -> String {
             stages = it.stages.len()
         ),
         ReleaseState::Done => t!("program-done"),
-        ReleaseState::RolledBack => t!("program-rolled-back", reason = it.reason),
+        ReleaseState::RolledBack => t!("program-rolled-back", reason = recorded(&it.reason)),
     }
 }
 
 /// Who may open something.
 #[must_use]
-pub fn shown_to(it: ShownTo) -> &'static str {
-    ["staff", "members", "everybody"][it as usize]
+pub fn shown_to(it: ShownTo) -> String {
+    match it {
+        ShownTo::Staff => t!("program-staff"),
+        ShownTo::Members => t!("inventory-members"),
+        ShownTo::Everybody => t!("inventory-everybody"),
+    }
 }

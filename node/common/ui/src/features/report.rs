@@ -8,6 +8,7 @@ use crate::table::Table;
 use crate::{
     csv::{Dialect, Field},
     format::{money, number},
+    text::name_of,
 };
 
 /// Every report: its name, and how many of its first columns add up to one bar.
@@ -118,7 +119,7 @@ pub fn plot(report: &Report, columns: usize) -> Markup {
                     @for (at, name) in report.numbers.iter().take(columns).enumerate() {
                         span class={"part-" (at)} { (heading(name)) }
                     }
-                    @if is_cut { small { (BARS_MAX) " of " (report.rows.len()) " rows" } }
+                    @if is_cut { small { (t!("report-of-rows", shown = BARS_MAX, count = report.rows.len())) } }
                 }
                 @for row in rows {
                     span { (labels(report, row).join(" ")) }
@@ -137,8 +138,9 @@ pub fn plot(report: &Report, columns: usize) -> Markup {
 
 fn heading(name: &str) -> String {
     match unit_of(name) {
-        Some((name, unit)) => format!("{} ({unit})", crate::text::name_of("report-column", name)),
-        None => crate::text::name_of("report-column", name),
+        Some((name, "sats")) => t!("report-sats", column = name_of("report-column", name)),
+        Some((name, unit)) => format!("{} ({unit})", name_of("report-column", name)),
+        None => name_of("report-column", name),
     }
 }
 
@@ -243,12 +245,12 @@ fn keep_columns(report: &mut Report, kept: Vec<(usize, String)>) {
 fn labels(report: &Report, row: &ReportRow) -> Vec<String> {
     let named = report.labels.iter().zip(&row.labels);
     named
-        .map(|(name, label)| {
-            if name == "month" {
-                crate::format::date::month(label)
-            } else {
-                label.clone()
-            }
+        .map(|(name, label)| match (name.as_str(), label.as_str()) {
+            ("month", _) => crate::format::date::month(label),
+            ("standing", _) => name_of("status", label),
+            ("kind", _) => name_of("report-row", label),
+            ("name", "(family)") => t!("report-row-family"),
+            _ => label.clone(),
         })
         .collect()
 }

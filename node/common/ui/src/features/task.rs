@@ -8,23 +8,21 @@ use dctrl_proto::v1::{
 use super::names::Names;
 use crate::{
     components::stage::{Stage, Step},
-    format::{date::day, money, number::counted},
+    format::{date::day, money},
 };
 
 /// `every 2 weeks`; `once` for nothing.
 #[must_use]
 pub fn repeat(written: &str) -> String {
-    let (count, unit) = match Repeat::parse(written) {
-        Some(Repeat::Days(days)) if days % 7 == 0 => (days / 7, "week"),
-        Some(Repeat::Days(days)) => (days, "day"),
-        Some(Repeat::Months(months)) if months % 12 == 0 => (months / 12, "year"),
-        Some(Repeat::Months(months)) => (months, "month"),
-        None => return "once".to_owned(),
-    };
-    format!(
-        "every {}",
-        counted(count.into(), unit).trim_start_matches("1 ")
-    )
+    match Repeat::parse(written) {
+        Some(Repeat::Days(days)) if days % 7 == 0 => t!("task-every-weeks", count = days / 7),
+        Some(Repeat::Days(days)) => t!("task-every-days", count = days),
+        Some(Repeat::Months(months)) if months % 12 == 0 => {
+            t!("task-every-years", count = months / 12)
+        }
+        Some(Repeat::Months(months)) => t!("task-every-months", count = months),
+        None => t!("task-once"),
+    }
 }
 
 /// Where it stands, and in its sentence who, when and for how much.
@@ -32,14 +30,17 @@ pub fn repeat(written: &str) -> String {
 pub fn state(task: &Promise, names: &Names, today: &str, time_ms: u64) -> Stage {
     let (fields, is_chore) = (task.says(), task.kind() == PromiseKind::Chore);
     let (step, word) = match task.state() {
-        _ if task.is_trashed() => (Step::Over, "Deleted"),
-        PromiseState::Done => (Step::Seen, "To confirm"),
-        PromiseState::Fulfilled => (Step::Take, "Kept"),
-        PromiseState::Failed => (Step::Over, "Not kept"),
-        PromiseState::Withdrawn => (Step::Over, "Withdrawn"),
-        _ if !fields.due_on.is_empty() && *fields.due_on < *today => (Step::Held, "Overdue"),
-        _ if task.by_id.is_empty() => (Step::Seen, "Open"),
-        _ => (Step::Seen, if is_chore { "Claimed" } else { "Promised" }),
+        _ if task.is_trashed() => (Step::Over, t!("status-task-deleted")),
+        PromiseState::Done => (Step::Seen, t!("status-task-to-confirm")),
+        PromiseState::Fulfilled => (Step::Take, t!("status-task-kept")),
+        PromiseState::Failed => (Step::Over, t!("status-task-not-kept")),
+        PromiseState::Withdrawn => (Step::Over, t!("status-task-withdrawn")),
+        _ if !fields.due_on.is_empty() && *fields.due_on < *today => {
+            (Step::Held, t!("status-task-overdue"))
+        }
+        _ if task.by_id.is_empty() => (Step::Seen, t!("status-task-open")),
+        _ if is_chore => (Step::Seen, t!("status-task-claimed")),
+        _ => (Step::Seen, t!("status-task-promised")),
     };
     let (sats, grows) = (
         task.worth_sats(time_ms),
@@ -49,13 +50,15 @@ pub fn state(task: &Promise, names: &Names, today: &str, time_ms: u64) -> Stage 
     let (by, to) = (names.of(&task.by_id), names.of(&task.to_id));
     let parts = [
         (!by.is_empty()).then(|| match (to, task.kind()) {
-            ("", PromiseKind::Settlement) => format!("{by} settles the tab"),
+            ("", PromiseKind::Settlement) => t!("task-settles-tab", by = by),
             ("", _) => by.to_owned(),
-            _ => format!("{by} to {to}"),
+            _ => t!("task-to", by = by, to = to),
         }),
-        (sats > Sats::ZERO || grows)
-            .then(|| money::sats(sats) + if grows { ", growing" } else { "" }),
-        (!fields.due_on.is_empty()).then(|| format!("due {}", day(&fields.due_on))),
+        (sats > Sats::ZERO || grows).then(|| match money::sats(sats) {
+            amount if grows => t!("task-growing", amount = amount),
+            amount => amount,
+        }),
+        (!fields.due_on.is_empty()).then(|| t!("task-due", day = day(&fields.due_on))),
         (!fields.repeat.is_empty()).then(|| repeat(&fields.repeat)),
     ];
     let tags = fields.tags.iter().map(|tag| format!("#{tag}"));
@@ -72,26 +75,32 @@ pub fn state(task: &Promise, names: &Names, today: &str, time_ms: u64) -> Stage 
 }
 
 /// What people call a field, and its value.
-fn value(field: &str, fields: &PromiseFields) -> (&'static str, String) {
+fn value(field: &str, fields: &PromiseFields) -> (String, String) {
     let text = |text: &str| {
         if text.is_empty() {
-            "empty".to_owned()
+            t!("task-field-is-empty")
         } else {
-            format!("“{text}”")
+            t!("task-text", text = text)
         }
     };
     match field {
-        "title" => ("title", text(&fields.title)),
-        "notes" => ("notes", text(&fields.notes)),
-        "due_on" => ("day due", text(&fields.due_on)),
-        "repeat" => ("repetition", repeat(&fields.repeat)),
+        "title" => (t!("task-field-title"), text(&fields.title)),
+        "notes" => (t!("task-field-notes"), text(&fields.notes)),
+        "due_on" => (t!("task-field-day-due"), text(&day(&fields.due_on))),
+        "repeat" => (t!("task-field-repetition"), repeat(&fields.repeat)),
         "remind_days" => (
-            "reminder",
-            format!("{} before", counted(fields.remind_days, "day")),
+            t!("task-field-reminder"),
+            t!("task-days-before", count = fields.remind_days),
         ),
-        "month_sats" => ("growth in a month", money::sats(fields.month_sats)),
-        "cap_sats" => ("highest reward", money::sats(fields.cap_sats)),
-        _ => ("amount", money::sats(fields.sats)),
+        "month_sats" => (
+            t!("task-field-growth-in-a-month"),
+            money::sats(fields.month_sats),
+        ),
+        "cap_sats" => (
+            t!("task-field-highest-reward"),
+            money::sats(fields.cap_sats),
+        ),
+        _ => (t!("task-field-amount"), money::sats(fields.sats)),
     }
 }
 
@@ -103,9 +112,12 @@ pub fn conflict(task: &Promise, conflict: &PromiseConflict, names: &Names) -> St
         &conflict.field,
         &conflict.wanted.clone().unwrap_or_default(),
     );
-    format!(
-        "Two changes of the {name} have met. It is {there} now; {} wanted {wanted}.",
-        names.of(&conflict.member_id)
+    t!(
+        "task-two-changes-of-have",
+        name = name,
+        there = there,
+        wanted = wanted,
+        member = names.of(&conflict.member_id)
     )
 }
 
@@ -116,13 +128,15 @@ pub fn score(score: &PromiseScore) -> String {
         u64::from(score.fulfilled),
         u64::from(score.fulfilled) + u64::from(score.failed),
     );
-    let earned = if score.earned_sats > Sats::ZERO {
-        format!(", earned {}", money::sats(score.earned_sats))
-    } else {
-        String::new()
-    };
-    format!(
-        "kept {kept} of {all} ({}\u{a0}%){earned}",
-        kept * 100 / all.max(1)
-    )
+    let percent = format!("{}\u{a0}%", kept * 100 / all.max(1));
+    match score.earned_sats {
+        Sats::ZERO => t!("task-kept-of", kept = kept, all = all, percent = percent),
+        earned => t!(
+            "task-kept-of-earned",
+            kept = kept,
+            all = all,
+            percent = percent,
+            earned = money::sats(earned)
+        ),
+    }
 }

@@ -6,17 +6,18 @@ use crate::{
     components::stage::{Stage, Step},
     features::cash,
     format::money::{self, sats},
+    text::recorded,
 };
 
 /// Says where the unspent money is.
 fn credit(vend: &Vend) -> String {
     let amount = sats(vend.credited_sats.max(vend.received_sats));
     if !vend.member_id.is_empty() {
-        format!("Your {amount} are back on your tab.")
+        t!("vend-your-are-back-on", amount = amount)
     } else if vend.claim_key.is_empty() {
-        format!("Your {amount} are kept for you: ask whoever runs this machine.")
+        t!("vend-your-are-kept-for", amount = amount)
     } else {
-        format!("Your {amount} are kept for you: the claim code is worth them.")
+        t!("vend-your-are-kept-for-you", amount = amount)
     }
 }
 
@@ -26,34 +27,33 @@ fn by_lightning(vend: &Vend) -> Option<Stage> {
         Accepted, Authorised, Credited, Dispatched, Dispensed, Failed, Reserved, Uncertain,
     };
     let invoice = vend.lightning.as_ref()?;
-    let back = format!(
-        "Your {} were never taken, and go back to your wallet.",
-        sats(invoice.sats)
-    );
+    let back = t!("vend-your-were-never-taken", amount = sats(invoice.sats));
     let is_paid = vend.lightning_sats + vend.returned_sats > Sats::ZERO;
     let (step, word, sentence) = match vend.state() {
         Reserved if vend.bolt11().is_some() => (
             Step::Pay,
-            "Pay",
-            "Scan the code. With Lightning you pay only if it comes out.".to_owned(),
+            t!("cover-pay"),
+            t!("vend-scan-code-with-lightning"),
         ),
         Reserved if invoice.was_held() => (
             Step::Pay,
-            "Lightning did not work",
-            format!("{back} Pay on the chain, or cancel."),
+            t!("vend-lightning-did-not-work"),
+            [back, t!("vend-pay-on-chain-or")].join(" "),
         ),
         Authorised | Dispatched | Accepted if is_paid => (
             Step::Coming,
-            "It is coming",
-            "Your payment is held, and taken only if it comes out.".to_owned(),
+            t!("vend-it-is-coming"),
+            t!("vend-your-payment-is-held"),
         ),
-        Failed | Credited if is_paid => (Step::Held, "It did not come out", back),
+        Failed | Credited if is_paid => (Step::Held, t!("cash-it-did-not-come"), back),
         Uncertain if is_paid => (
             Step::Held,
-            "Did it come out?",
-            format!("The machine cannot say. {back}"),
+            t!("vend-did-it-come-out"),
+            [t!("vend-machine-cannot-say"), back].join(" "),
         ),
-        Dispensed if vend.returned_sats > Sats::ZERO => (Step::Take, "Take it", back),
+        Dispensed if vend.returned_sats > Sats::ZERO => {
+            (Step::Take, t!("basket-page-take-it"), back)
+        }
         _ => return None,
     };
     Some(Stage {
@@ -72,18 +72,22 @@ fn in_currency(vend: &Vend) -> Option<Stage> {
     let (step, word, sentence) = match (vend.state(), charged) {
         (VendState::Dispensed, Some(amount)) => (
             Step::Take,
-            "Take it",
+            t!("basket-page-take-it"),
             t!("vend-was-paid-from-your", amount = amount),
         ),
         (VendState::Failed | VendState::Credited, Some(amount)) => (
             Step::Held,
-            "It did not come out",
+            t!("cash-it-did-not-come"),
             t!("vend-you-are-not-charged", amount = amount),
         ),
-        (VendState::Reserved, None) if !vend.takes_bitcoin() => (Step::Pay, "Pay", String::new()),
-        (VendState::Expired, None) if !vend.takes_bitcoin() => {
-            (Step::Over, "It is over", t!("vend-nothing-was-paid"))
+        (VendState::Reserved, None) if !vend.takes_bitcoin() => {
+            (Step::Pay, t!("cover-pay"), String::new())
         }
+        (VendState::Expired, None) if !vend.takes_bitcoin() => (
+            Step::Over,
+            t!("vend-it-is-over"),
+            t!("vend-nothing-was-paid"),
+        ),
         _ => return None,
     };
     Some(Stage {
@@ -105,78 +109,77 @@ pub fn stage(vend: &Vend) -> Stage {
 }
 
 fn by_state(vend: &Vend) -> Stage {
-    let stage = |step, word, sentence: String| Stage {
+    let missing = vend.price_sats.saturating_sub(vend.received_sats);
+    let held = |word, why: String| (Step::Held, word, format!("{why} {}", credit(vend)));
+    let (step, word, sentence) = match vend.state() {
+        VendState::Unspecified | VendState::Quoted | VendState::Reserved => (
+            Step::Pay,
+            t!("cover-pay"),
+            t!("vend-scan-code-with-bitcoin"),
+        ),
+        VendState::Underpaid => (
+            Step::Pay,
+            t!("vend-pay-rest"),
+            t!(
+                "vend-came-are-missing",
+                received = sats(vend.received_sats),
+                missing = sats(missing)
+            ),
+        ),
+        VendState::PaymentSeen => (Step::Seen, t!("vend-payment-seen"), payment_seen(vend)),
+        VendState::Authorised => (
+            Step::Coming,
+            t!("dues-paid"),
+            t!("vend-machine-takes-order-as"),
+        ),
+        VendState::Dispatched | VendState::Accepted => (
+            Step::Coming,
+            t!("vend-it-is-coming"),
+            t!("vend-paid-machine-is-at"),
+        ),
+        VendState::Dispensed => (
+            Step::Take,
+            t!("basket-page-take-it"),
+            t!("vend-paid-and-dispensed-enjoy"),
+        ),
+        VendState::Uncertain => (
+            Step::Held,
+            t!("vend-did-it-come-out"),
+            t!("vend-machine-cannot-say-operator"),
+        ),
+        VendState::Credited if missing > Sats::ZERO => {
+            held(t!("vend-paid-too-little"), t!("vend-rest-did-not-come"))
+        }
+        VendState::Failed | VendState::Credited => held(
+            t!("cash-it-did-not-come"),
+            t!("vend-you-are-not-charged-for"),
+        ),
+        VendState::PaidLate => held(t!("vend-paid-too-late"), t!("vend-payment-came-after-time")),
+        VendState::Expired => (
+            Step::Over,
+            t!("vend-it-is-over"),
+            t!("vend-no-payment-has-counted"),
+        ),
+    };
+    Stage {
         step,
         word,
         sentence,
-    };
-    let missing = vend.price_sats.saturating_sub(vend.received_sats);
-    match vend.state() {
-        VendState::Unspecified | VendState::Quoted | VendState::Reserved => stage(
-            Step::Pay,
-            "Pay",
-            "Scan the code with a bitcoin wallet, or open it by the link.".to_owned(),
-        ),
-        VendState::Underpaid => stage(
-            Step::Pay,
-            "Pay the rest",
-            format!(
-                "{} came, {} are missing.",
-                sats(vend.received_sats),
-                sats(missing)
-            ),
-        ),
-        VendState::PaymentSeen => {
-            let seen = vend.history.iter().rfind(|one| one.state == vend.state);
-            let seen = seen.map_or("Your payment is on its way.", |one| one.detail.as_str());
-            let sentence = format!("{seen} That counts in a moment, or with the next block.");
-            stage(Step::Seen, "Payment seen", sentence)
-        }
-        VendState::Authorised => stage(
-            Step::Coming,
-            "Paid",
-            "The machine takes the order as soon as it is free.".to_owned(),
-        ),
-        VendState::Dispatched | VendState::Accepted => stage(
-            Step::Coming,
-            "It is coming",
-            "Paid. The machine is at work.".to_owned(),
-        ),
-        VendState::Dispensed => stage(
-            Step::Take,
-            "Take it",
-            "Paid and dispensed. Enjoy!".to_owned(),
-        ),
-        VendState::Uncertain => stage(
-            Step::Held,
-            "Did it come out?",
-            "The machine cannot say. An operator looks at it; until then your money is held and \
-             not spent."
-                .to_owned(),
-        ),
-        VendState::Credited if missing > Sats::ZERO => {
-            let sentence = format!("The rest did not come in time. {}", credit(vend));
-            stage(Step::Held, "Paid too little", sentence)
-        }
-        VendState::Failed | VendState::Credited => {
-            let sentence = format!("You are not charged for it. {}", credit(vend));
-            stage(Step::Held, "It did not come out", sentence)
-        }
-        VendState::PaidLate => {
-            let sentence = format!("The payment came after the time was over. {}", credit(vend));
-            stage(Step::Held, "Paid too late", sentence)
-        }
-        VendState::Expired => stage(
-            Step::Over,
-            "It is over",
-            "No payment has counted. Choose again, and do not pay the old code.".to_owned(),
-        ),
     }
+}
+
+fn payment_seen(vend: &Vend) -> String {
+    let step = vend.history.iter().rfind(|one| one.state == vend.state);
+    let seen = match step {
+        Some(step) => recorded(&step.detail),
+        None => t!("vend-your-payment-is-on"),
+    };
+    [seen, t!("vend-that-counts-in-moment")].join(" ")
 }
 
 /// Says what the claim code of a purchase is good for, unless it will never be worth anything.
 #[must_use]
-pub fn claim_code_note(vend: &Vend) -> Option<&'static str> {
+pub fn claim_code_note(vend: &Vend) -> Option<String> {
     if vend.claim_key.is_empty() || !vend.redeemed_by.is_empty() || !vend.takes_bitcoin() {
         return None;
     }
@@ -186,21 +189,14 @@ pub fn claim_code_note(vend: &Vend) -> Option<&'static str> {
         .iter()
         .any(|step| step.state() == VendState::PaymentSeen);
     if vend.lightning_sats + vend.returned_sats > Sats::ZERO || vend.is_paid_in_cash() {
-        return (is_seen || vend.credited_sats > Sats::ZERO)
-            .then_some("This code is worth what you have paid on the chain as well.");
+        return (is_seen || vend.credited_sats > Sats::ZERO).then(|| t!("vend-this-code-is-worth"));
     }
     match stage(vend).step {
-        Step::Pay | Step::Seen | Step::Coming => {
-            Some("If nothing comes out, this code is worth your money.")
-        }
-        Step::Held => Some("This code is worth your money."),
-        Step::Over if vend.lightning.is_some() => Some(
-            "Lightning goes back by itself. If you have paid on the chain, this code is worth your money.",
-        ),
-        Step::Over => Some("If you have paid all the same, this code is worth your money."),
-        Step::Take if vend.credited_sats > Sats::ZERO => {
-            Some("You have paid more than the price: this code is worth the rest.")
-        }
+        Step::Pay | Step::Seen | Step::Coming => Some(t!("vend-if-nothing-comes-out")),
+        Step::Held => Some(t!("vend-this-code-is-worth-your")),
+        Step::Over if vend.lightning.is_some() => Some(t!("vend-lightning-goes-back-by")),
+        Step::Over => Some(t!("vend-if-you-have-paid")),
+        Step::Take if vend.credited_sats > Sats::ZERO => Some(t!("vend-you-have-paid-more")),
         Step::Take => None,
     }
 }

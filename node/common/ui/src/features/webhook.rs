@@ -11,7 +11,7 @@ pub fn needs_a_person(hook: &Webhook) -> bool {
 /// How it fares, in a sentence or two.
 #[must_use]
 pub fn state(hook: &Webhook) -> String {
-    let trouble = &hook.trouble;
+    let trouble = crate::text::recorded(&hook.trouble);
     match (hook.paused, hook.failures) {
         _ if hook.senders.is_empty() => {
             t!("webhook-none-of-its-senders")

@@ -99,7 +99,7 @@ pub fn price(product: &Product) -> String {
     match &product.price {
         Some(Price::PriceSats(amount)) => sats(Sats(*amount)),
         Some(Price::PriceFiat(price)) => fiat(price),
-        None => "no price".to_owned(),
+        None => t!("money-no-price"),
     }
 }
 

@@ -31,27 +31,24 @@ pub(crate) fn split(units: u64, decimals: u32) -> (u64, String) {
     }
 }
 
-/// Writes minor units as the value of a form field: `2.05`, or `2` if the fraction is zero.
+/// Writes minor units as the value of a form field: `2.05`, or `2` if the fraction is zero. It has
+/// the language's decimal mark, except with three decimals, where `1,250` could mean 1250.
 #[must_use]
 pub fn decimal(units: u64, decimals: u32) -> String {
     match split(units, decimals) {
         (whole, fraction) if fraction.bytes().all(|digit| digit == b'0') => whole.to_string(),
-        (whole, fraction) => format!("{whole}.{fraction}"),
+        (whole, fraction) if decimals == 3 => format!("{whole}.{fraction}"),
+        (whole, fraction) => format!("{whole}{}{fraction}", t!("number-decimal-mark")),
     }
-}
-
-/// `1 day`, `3 days`.
-pub(crate) fn counted(count: u32, unit: &str) -> String {
-    format!("{count} {unit}{}", if count == 1 { "" } else { "s" })
 }
 
 /// A file size, rounded up: `12 KiB`.
 #[must_use]
 pub fn size(bytes: u64) -> String {
     match bytes {
-        ..1024 => format!("{bytes} bytes"),
-        1024..1_048_576 => format!("{} KiB", bytes.div_ceil(1 << 10)),
-        _ => format!("{} MiB", bytes.div_ceil(1 << 20)),
+        ..1024 => t!("number-bytes", count = bytes),
+        1024..1_048_576 => t!("number-kib", size = bytes.div_ceil(1 << 10)),
+        _ => t!("number-mib", size = bytes.div_ceil(1 << 20)),
     }
 }
 

@@ -15,7 +15,7 @@ pub enum Digits {
 ///
 /// # Errors
 /// A message that says how to write the number. It never repeats the input.
-pub fn fob(text: &str, digits: Digits) -> Result<u128, &'static str> {
+pub fn fob(text: &str, digits: Digits) -> Result<u128, String> {
     let text = text.trim().trim_start_matches('\'').to_lowercase();
     let read = |text: &str, radix| {
         u128::from_str_radix(text, radix)
@@ -24,12 +24,10 @@ pub fn fob(text: &str, digits: Digits) -> Result<u128, &'static str> {
     };
     let bytes: Vec<&str> = text.split([':', '-', ' ']).collect();
     let number = if text.contains("e+") {
-        return Err("A spreadsheet has rounded the fob's number: keep that column as text.");
+        return Err(t!("fob-spreadsheet-has-rounded-fobs"));
     } else if let Some((facility, card)) = text.split_once(',') {
         if card.len() == 3 {
-            return Err(
-                "That may be thousands: leave the comma out, or give the card five digits, as in 4,00711.",
-            );
+            return Err(t!("fob-that-may-be-thousands"));
         }
         let part = |text: &str| text.trim().parse::<u16>().ok().map(u128::from);
         part(facility)
@@ -43,9 +41,9 @@ pub fn fob(text: &str, digits: Digits) -> Result<u128, &'static str> {
     } else {
         read(&text, 10).filter(|_| digits == Digits::Listed || text.len() >= 10)
     };
-    number.filter(|number| *number > 0).ok_or(
-        "A fob's number is like 0012345678 (ten digits), 188,24910 or 00:BC:61:4E; or say --hex.",
-    )
+    number
+        .filter(|number| *number > 0)
+        .ok_or_else(|| t!("fob-fobs-number-is-like"))
 }
 
 #[cfg(test)]

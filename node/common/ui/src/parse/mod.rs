@@ -33,32 +33,35 @@ const BITCOIN_DECIMALS: usize = 8;
 pub fn sats(text: &str) -> Result<Sats, String> {
     let text = visible(text);
     let (number, unit) = unit_of(&text);
-    let wrong = || format!("`{text}` is no amount: write `1500` for satoshi, or `0.000015 BTC`");
+    let wrong = || t!("parse-is-no-amount-write", text = text);
     let unit = if unit.is_empty() { "sat" } else { unit };
     let unit = bitcoin_unit(unit).ok_or_else(wrong)?;
     if unit == Denomination::Satoshi {
         return match Number::read(number, 0) {
             Ok(read) if read.is_whole() => read.whole.parse().map_err(|_| wrong()),
-            Ok(_) => Err(format!(
-                "`{text}` is no whole number of satoshi: for bitcoin write `{number} BTC`"
-            )),
-            Err(Unclear::TwoWays { whole, .. }) => Err(format!(
-                "`{text}` could be {whole} satoshi or a fraction: write `{whole}`, or for bitcoin \
-                 `{number} BTC`"
+            Ok(_) => Err(t!("parse-is-no-whole-number", text = text, number = number)),
+            Err(Unclear::TwoWays { whole, .. }) => Err(t!(
+                "parse-could-be-satoshi-or",
+                text = text,
+                whole = whole,
+                number = number
             )),
             Err(Unclear::NoNumber) => Err(wrong()),
         };
     }
     let read = Number::read(number, BITCOIN_DECIMALS).map_err(|unclear| match unclear {
         Unclear::NoNumber => wrong(),
-        Unclear::TwoWays { whole, fraction } => format!(
-            "`{text}` could be {whole} or {fraction}: write the one that you mean, without a comma"
+        Unclear::TwoWays { whole, fraction } => t!(
+            "parse-could-be-or-write",
+            text = text,
+            whole = whole,
+            fraction = fraction
         ),
     })?;
     let amount = Amount::from_str_in(&read.to_string(), unit);
     amount
         .map(|amount| Sats(amount.to_sat()))
-        .map_err(|error| format!("`{text}`: {error}"))
+        .map_err(|_| t!("parse-is-too-large-or", text = text))
 }
 
 /// A unit of bitcoin by any of its usual names.

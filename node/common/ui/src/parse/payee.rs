@@ -76,7 +76,7 @@ pub fn payee(text: &str) -> Result<Payee, String> {
     // Devices show addresses in groups.
     let address: String = address.split_whitespace().collect();
     if address.is_empty() || !address.bytes().all(|byte| byte.is_ascii_alphanumeric()) {
-        return Err(format!("`{text}` is no bitcoin address"));
+        return Err(t!("payee-is-no-bitcoin-address", text = text));
     }
     Ok(Payee {
         address: canonical(&address)?,
@@ -104,7 +104,7 @@ pub fn recipient(text: &str) -> Result<(String, Sats), String> {
         _ => (payee(text)?, None),
     };
     let sats = typed.or(payee.sats);
-    let sats = sats.ok_or("say how much: write ADDRESS=SATS, or a URI with an amount")?;
+    let sats = sats.ok_or_else(|| t!("payee-say-how-much-write"))?;
     Ok((payee.address, sats))
 }
 
@@ -114,14 +114,12 @@ fn canonical(address: &str) -> Result<String, String> {
     let small = address.to_ascii_lowercase();
     let is_bech32 = BECH32.iter().any(|start| small.starts_with(start));
     if is_bech32 && address != small && address != address.to_ascii_uppercase() {
-        return Err(format!(
-            "{address} has small letters and capitals, so it was changed or mistyped: copy it again"
-        ));
+        return Err(t!("payee-has-small-letters-and", address = address));
     }
     let address = if is_bech32 { &small } else { address };
-    let known: Address<NetworkUnchecked> = address.parse().map_err(|_| {
-        format!("{address} is no bitcoin address: it was cut off or mistyped, copy it again")
-    })?;
+    let known: Address<NetworkUnchecked> = address
+        .parse()
+        .map_err(|_| t!("payee-is-no-bitcoin-address-it", address = address))?;
     // Which network it must be of is the federation's to say.
     Ok(known.assume_checked().to_string())
 }
@@ -134,16 +132,12 @@ fn asked(query: &str) -> Result<Option<Sats>, String> {
         let name = name.to_ascii_lowercase();
         if name == "amount" {
             let amount = Amount::from_str_in(value, Denomination::Bitcoin);
-            let amount = amount.map_err(|error| {
-                format!("the URI's amount `{value}` is no number of bitcoin with a point: {error}")
-            })?;
+            let amount = amount.map_err(|_| t!("payee-uris-amount-is-no", value = value))?;
             if sats.replace(amount.to_sat()).is_some() {
-                return Err("the URI asks for two amounts".to_owned());
+                return Err(t!("payee-uri-asks-for-two"));
             }
         } else if name.starts_with("req-") {
-            return Err(format!(
-                "the URI demands `{name}`, which is not known here: ask for a plain address"
-            ));
+            return Err(t!("payee-uri-demands-which-is", name = name));
         }
     }
     Ok(sats.map(Sats))

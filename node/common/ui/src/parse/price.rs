@@ -21,23 +21,36 @@ pub fn price(text: &str) -> Result<Price, String> {
         return sats(text).map(|sats| Price::PriceSats(sats.0));
     }
     if unit.len() != 3 || !unit.bytes().all(|byte| byte.is_ascii_uppercase()) {
-        return Err(format!(
-            "`{shown}` is no price: write `1500` for sats, or a currency in three capitals, such \
-             as `EUR:2.50`"
-        ));
+        return Err(t!("price-is-no-price-write", shown = shown));
     }
     let places = decimals(unit);
     let wrong = || {
         let example = example(unit, places);
         match places {
-            0 => format!("`{shown}` is no price: {unit} has no decimals, write `{example}`"),
-            _ => format!("`{shown}` is no price: {unit} has {places} decimals, write `{example}`"),
+            0 => t!(
+                "price-is-no-price-has",
+                shown = shown,
+                unit = unit,
+                example = example
+            ),
+            _ => t!(
+                "price-is-no-price-has-decimals",
+                shown = shown,
+                unit = unit,
+                example = example,
+                count = places
+            ),
         }
     };
     let amount = Number::read(number, places as usize).map_err(|unclear| match unclear {
         Unclear::NoNumber => wrong(),
         Unclear::TwoWays { whole, fraction } => {
-            format!("{}; it could be {whole} or {fraction}", wrong())
+            t!(
+                "price-it-could-be-or",
+                whole = whole,
+                fraction = fraction,
+                problem = wrong()
+            )
         }
     })?;
     let written = u32::try_from(amount.fraction.len()).map_err(|_| wrong())?;

@@ -3,7 +3,9 @@ use std::{collections::BTreeSet, fs, path::Path};
 use super::*;
 
 /// Messages whose ids are put together at run time.
-const SETS: [&str; 13] = [
+const SETS: [&str; 15] = [
+    "email-kind-",
+    "role-",
     "recorded-",
     "refusal-",
     "date-day",
@@ -42,7 +44,9 @@ fn the_code_and_the_translation_file_have_the_same_messages_and_variables() {
     );
     for folder in [
         "node/common/ui/src",
+        "node/import/src",
         "node/web/src",
+        "node/workers/src",
         "tools/cli/src",
         "machine-agent/src",
     ] {
@@ -68,7 +72,7 @@ fn the_code_and_the_translation_file_have_the_same_messages_and_variables() {
             find(id, &variables).is_some(),
             "{id} is missing, or lacks a variable"
         );
-        used.insert(id);
+        used.extend(id.split('.').next());
     }
     let ids = language::FILES[0]
         .1

@@ -10,6 +10,7 @@ use super::{Person, Source, Todo};
 use crate::{
     features::{dues, names::Names, webhook},
     format::date,
+    text::recorded,
 };
 
 /// A bank statement that ends so many days ago needs a successor.
@@ -77,12 +78,12 @@ fn need(id: &MemberId, what: &str, names: &Names) -> Todo {
         .strip_prefix(&format!("Invoice {id}."))
         .and_then(|rest| rest.split_once(' '));
     match of_invoice.map(|(_, rest)| rest.strip_prefix("is paused. ")) {
-        Some(Some(why)) => Todo::new(t!("to-do-is-overdue-but-not", name = name), why),
+        Some(Some(why)) => Todo::new(t!("to-do-is-overdue-but-not", name = name), recorded(why)),
         Some(None) => Todo::new(t!("to-do-objects-to-invoice", name = name), ""),
         None if what == format!("{id} applies.") => {
             Todo::new(t!("to-do-has-applied-for-membership", name = name), "")
         }
-        None => Todo::new(names.in_sentence(what), ""),
+        None => Todo::new(names.in_sentence(&recorded(what)), ""),
     }
 }
 

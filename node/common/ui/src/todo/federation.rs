@@ -9,6 +9,7 @@ use super::{Person, Source, Todo};
 use crate::{
     features::{cover, decisions, names::Names, offer, partner, program},
     format::money,
+    text::recorded,
 };
 
 const FEDERATION: &str = "/desk/federation";
@@ -109,7 +110,7 @@ pub fn payout(payout: &Payout, names: &Names) -> Todo {
     if !payout.awaits.is_empty() {
         detail = format!(
             "{detail} {}",
-            t!("to-do-it-waits-for", what = payout.awaits)
+            t!("to-do-it-waits-for", what = recorded(&payout.awaits))
         );
     }
     Todo::new(title, detail)
@@ -132,7 +133,7 @@ fn consent(event: &Event, person: &Person<'_>, names: &Names) -> Vec<Todo> {
     match event {
         Event::Decision(changed) => Vec::from_iter(changed.decision.iter().map(|open| {
             let reason = open.decision.as_ref().map_or("", |it| &it.reason);
-            Todo::new(t!("to-do-proposes-decision", name = name), reason)
+            Todo::new(crate::features::decisions::title(open, &name), reason)
                 .at(FEDERATION, t!("to-do-review"))
                 .by(format!("dctrl decisions approve {}", open.id))
         })),
@@ -140,7 +141,10 @@ fn consent(event: &Event, person: &Person<'_>, names: &Names) -> Vec<Todo> {
             Vec::from_iter(changed.rules.iter().flat_map(|it| &it.paused).map(|pause| {
                 let part = decisions::part(pause.part());
                 Todo::new(
-                    t!("to-do-all-are-paused", part = part),
+                    t!(
+                        "to-do-all-are-paused",
+                        part = decisions::part_name(pause.part())
+                    ),
                     format!("{}: {}", pause.by, pause.reason),
                 )
                 .at(FEDERATION, t!("to-do-review"))

@@ -6,7 +6,10 @@ use dctrl_proto::{
 };
 
 use super::{Person, Source, Todo};
-use crate::features::{cash, lightning, names};
+use crate::{
+    features::{cash, lightning, names},
+    text::recorded,
+};
 
 /// A slot is nearly sold out when it holds no more than this part of its capacity.
 const LOW_STOCK_PART: u32 = 5;
@@ -74,7 +77,7 @@ pub fn uncertain(vend: &Vend) -> Todo {
         t!(
             "to-do-sale-for-waits-until",
             price = price,
-            reason = vend.reason
+            reason = recorded(&vend.reason)
         ),
     )
     .at(
@@ -108,7 +111,7 @@ fn condition(view: &MachineView, machine: &Machine) -> Vec<Todo> {
             Some(_) => t!("to-do-is-offline", name = name),
             None => t!("to-do-is-not-selling", name = name),
         };
-        all.push(Todo::new(title, &view.not_sellable));
+        all.push(Todo::new(title, recorded(&view.not_sellable)));
     }
     let unknown = view.condition.iter().flat_map(|it| &it.unknown_barcodes);
     all.extend(unknown.map(|barcode| {

@@ -31,9 +31,10 @@ enum Encoding {
 pub(super) fn split(psbt: &[u8]) -> Result<Vec<String>, PsbtError> {
     let total = psbt.len().div_ceil(PART_BYTES);
     if total == 0 || total >= PARTS_MAX {
-        return Err(wrong(format!(
-            "a PSBT of {} bytes needs {total}",
-            psbt.len()
+        return Err(wrong(t!(
+            "bbqr-psbt-of-bytes-needs",
+            total = total,
+            length = psbt.len()
         )));
     }
     let chunks = psbt.chunks(PART_BYTES).enumerate();
@@ -54,31 +55,32 @@ pub(super) fn join(lines: &[&str]) -> Result<Vec<u8>, PsbtError> {
     for line in lines {
         let (encoding, total, index, content) = part(line)?;
         if *common.get_or_insert((encoding, total)) != (encoding, total) {
-            return Err(wrong("they are of more than one"));
+            return Err(wrong(t!("bbqr-they-belong-to-more")));
         }
         parts.resize(total, None);
         let entry = parts
             .get_mut(index)
             .filter(|entry| entry.as_ref().is_none_or(|before| *before == content));
-        *entry.ok_or_else(|| wrong(format!("part {index} is not one of {total}")))? = Some(content);
+        *entry.ok_or_else(|| wrong(t!("bbqr-part-is-not-one", index = index, total = total)))? =
+            Some(content);
     }
     if let Some(missing) = parts.iter().position(Option::is_none) {
-        return Err(wrong(format!(
-            "part {} of {} is missing",
-            missing + 1,
-            parts.len()
+        return Err(wrong(t!(
+            "bbqr-part-of-is-missing",
+            number = missing + 1,
+            total = parts.len()
         )));
     }
     let bytes: Vec<u8> = parts.into_iter().flatten().flatten().collect();
     match common {
         Some((Encoding::Compressed, _)) => decompress_to_vec_with_limit(&bytes, PSBT_BYTES_MAX)
-            .map_err(|_| wrong("what was compressed cannot be read")),
+            .map_err(|_| wrong(t!("bbqr-what-was-compressed-cannot"))),
         _ => Ok(bytes),
     }
 }
 
 fn part(line: &str) -> Result<(Encoding, usize, usize, Vec<u8>), PsbtError> {
-    let no_head = || wrong("a part has another head");
+    let no_head = || wrong(t!("bbqr-part-has-unknown-header"));
     let (head, content) = line.split_at_checked(HEAD).ok_or_else(no_head)?;
     let head: Vec<char> = head.chars().collect();
     let [_, _, encoding, kind, total_1, total_2, index_1, index_2] = head[..] else {
@@ -91,7 +93,7 @@ fn part(line: &str) -> Result<(Encoding, usize, usize, Vec<u8>), PsbtError> {
         _ => return Err(no_head()),
     };
     if !line.starts_with(PREFIX) || kind != PSBT {
-        return Err(wrong(format!("they hold something else, of type {kind}")));
+        return Err(wrong(t!("bbqr-they-hold-something-else", kind = kind)));
     }
     let number = |digits: &[char]| {
         let digits: String = digits.iter().collect();
@@ -101,7 +103,7 @@ fn part(line: &str) -> Result<(Encoding, usize, usize, Vec<u8>), PsbtError> {
         Encoding::Hexadecimal => hex::decode(content).ok(),
         _ => from_base_32(content),
     };
-    let content = content.ok_or_else(|| wrong("a part has characters that do not belong there"))?;
+    let content = content.ok_or_else(|| wrong(t!("bbqr-part-has-characters-that")))?;
     Ok((
         encoding,
         number(&[total_1, total_2])?,

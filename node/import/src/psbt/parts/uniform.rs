@@ -39,11 +39,15 @@ pub(super) fn join(lines: &[&str]) -> Result<Vec<u8>, PsbtError> {
         let mut steps = line.strip_prefix(PREFIX).unwrap_or_default().split('/');
         let kind = steps.next().unwrap_or_default();
         if !KINDS.contains(&kind) {
-            return Err(wrong(format!("{kind:?} is none of {}", KINDS.join(", "))));
+            return Err(wrong(t!(
+                "uniform-is-none-of",
+                kind = format!("{kind:?}"),
+                kinds = KINDS.join(", ")
+            )));
         }
         if line.matches('/').count() == 1 {
             let (Kind::SinglePart, message) = ur::decode(&line).map_err(wrong)? else {
-                return Err(wrong("a part says of itself that it is one of several"));
+                return Err(wrong(t!("uniform-part-says-of-itself")));
             };
             return content(&message);
         }
@@ -52,9 +56,7 @@ pub(super) fn join(lines: &[&str]) -> Result<Vec<u8>, PsbtError> {
         let counts = steps.next().and_then(|counts| counts.split_once('-'));
         total = counts.map_or(0, |(_, total)| total.parse().unwrap_or(0));
         if total == 0 || total > PARTS_MAX {
-            return Err(wrong(format!(
-                "a number of parts is not within 1 and {PARTS_MAX}"
-            )));
+            return Err(wrong(t!("uniform-number-of-parts-is", most = PARTS_MAX)));
         }
         decoder.receive(&line).map_err(wrong)?;
         if decoder.complete() {
@@ -63,9 +65,10 @@ pub(super) fn join(lines: &[&str]) -> Result<Vec<u8>, PsbtError> {
     }
     let message = decoder.message().map_err(wrong)?;
     let few = || {
-        wrong(format!(
-            "{} lines are not enough for its {total} parts",
-            lines.len()
+        wrong(t!(
+            "uniform-lines-are-not-enough",
+            total = total,
+            lines = lines.len()
         ))
     };
     content(&message.ok_or_else(few)?)
@@ -85,7 +88,7 @@ fn byte_string(bytes: &[u8]) -> Vec<u8> {
 
 /// What a CBOR byte string holds.
 fn content(message: &[u8]) -> Result<Vec<u8>, PsbtError> {
-    let no_string = || wrong("they hold no byte string");
+    let no_string = || wrong(t!("uniform-they-hold-no-byte"));
     let (first, rest) = message.split_first().ok_or_else(no_string)?;
     let small = first.checked_sub(BYTE_STRING).ok_or_else(no_string)?;
     let extra = match small {

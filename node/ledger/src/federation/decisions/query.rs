@@ -34,3 +34,9 @@ pub fn wallets(state: &dyn StateRead) -> dctrl_proto::v1::WalletHistory {
     let founded = Founded::of(state);
     founded.genesis.wallets(founded.decided.wallets.as_ref())
 }
+
+/// The decision with this id, while it is open.
+#[must_use]
+pub fn open_decision(state: &dyn StateRead, id: &str) -> Option<dctrl_proto::v1::OpenDecision> {
+    super::open::find(state, id).ok()
+}

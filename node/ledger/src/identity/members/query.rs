@@ -21,3 +21,9 @@ pub fn members(state: &dyn StateRead, reader: &Reader, limit: usize, after: &str
 pub fn member(state: &dyn StateRead, id: &MemberId) -> Option<Member> {
     super::find(state, id)
 }
+
+/// What the ledger keeps about a member's ways in, if there is such a member.
+#[must_use]
+pub fn sign_in_state(state: &dyn StateRead, id: &MemberId) -> Option<dctrl_proto::v1::SignInState> {
+    super::find(state, id).map(|_| super::sign_in_state(state, id))
+}

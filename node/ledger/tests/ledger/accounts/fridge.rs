@@ -10,7 +10,7 @@ use crate::common::{Federation, MACHINE, OPERATOR, OTHER_MACHINE};
 use crate::fobs::{id, tap};
 use crate::sites::{BOB, OTTO};
 
-pub(super) fn bars(count: u32) -> BasketLine {
+pub(crate) fn bars(count: u32) -> BasketLine {
     BasketLine {
         slot: "A2".into(),
         product_id: "bar".into(),
@@ -41,7 +41,7 @@ pub(super) fn fridge(terms: Value) -> Federation {
 }
 
 impl Federation {
-    pub(super) fn beat(&mut self, allowance_ms: Option<u64>) {
+    pub(crate) fn beat(&mut self, allowance_ms: Option<u64>) {
         let heartbeat = MachineHeartbeat {
             machine_id: "m1".into(),
             incarnation: self.incarnation(),

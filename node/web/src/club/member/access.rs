@@ -15,7 +15,7 @@ use crate::{
     club::{admin_fobs, invite},
     common::{error::invalid, posted_form::PostedForm, time},
     federation::decisions::PROPOSAL_DAYS,
-    identity::pairing::PairingRequest,
+    identity::{pairing::PairingRequest, sign_in::by_staff},
     signing::Plan,
 };
 use dctrl_proto::v1::{Member, MemberStatus, MemberSuspend, Standing};
@@ -84,19 +84,26 @@ pub(super) fn keys(admin: &Admin, Profile { person, member, .. }: &Profile) -> M
         .composed::<DecisionPropose>("recover", json!({}))
         .hidden("member", &person.id);
     let recover = recover
-        .grave(t!("access-do-this-only-in", name = name, id = person.id))
+        .grave(t!(
+            "access-do-this-only-in-person",
+            name = name,
+            id = person.id
+        ))
         .with(&form::text(&t!("access-code-on-new-device"), "code"));
     let buttons = html! {
         @if !has_key && admin.can(Permission::People) {
             @if invite::can_be_invited(person) && admin.site().has_mail { (invite::form(admin, &[person]).inline(&t!("access-invite-by-email"))) }
             a class="act second" id="first-key" href=(link) { (t!("access-show-invitation-link")) }
-        } @else if has_key && admin.is("operator") {
+        } @else if has_key && admin.club().is_some() && admin.can(Permission::Invite) && person.offices().is_empty() {
+            (by_staff::button(admin, &person.id, name))
+        }
+        @if has_key && admin.is("operator") {
             (recover.dialog(&t!("access-lost-all-devices"), &t!("access-let-back-in", name = name), &t!("common-propose")))
         }
     };
     let content = html! {
         p {
-            @if has_key { (t!("access-they-sign-in-with", count = member.keys.len() + 1)) } @else { (t!("access-they-have-never-signed")) }
+            @if has_key { (t!("access-they-sign-in-with", count = member.keys.len() + usize::from(!member.key.is_empty()))) } @else { (t!("access-they-have-never-signed")) }
         }
         small { (t!("access-member-id", id = person.id)) }
         @if !buttons.0.is_empty() { div class="acts" { (buttons) } }

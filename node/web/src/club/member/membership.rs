@@ -5,7 +5,7 @@ use dctrl_proto::{
     site::Permission,
     v1::{Membership, MembershipEnd, MembershipSet, Refusal, Standing},
 };
-use dctrl_ui::format::date;
+use dctrl_ui::{format::date, text::recorded};
 use maud::{Markup, html};
 use serde_json::json;
 
@@ -60,7 +60,7 @@ pub(super) async fn card(admin: &Admin, profile: &Profile) -> Result<Markup, Ref
     let manages = admin.can(Permission::People);
     let content = html! {
         p id="standing" {
-            @if is_member { (names.in_sentence(&one.cause)) " " (one.paused) } @else { (t!("membership-they-have-role-here")) }
+            @if is_member { (names.in_sentence(&recorded(&one.cause))) " " (recorded(&one.paused)) } @else { (t!("membership-they-have-role-here")) }
         }
         (parts::facts(&facts))
         @if manages && is_member { div class="acts" { (endings(admin, profile, &one)) } }

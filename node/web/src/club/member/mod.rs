@@ -68,7 +68,9 @@ impl Profile {
         let names = admin.full_names(named.cloned().collect()).await?;
         let (tab, fobs) = (
             GetTabRequest {
-                member_id: id.clone(), ..Default::default() },
+                member_id: id.clone(),
+                ..Default::default()
+            },
             ListFobsRequest {
                 member_id: id.clone(),
                 ..ListFobsRequest::default()
@@ -176,7 +178,7 @@ fn details(
         .form::<PersonErase>(json!({"member_id": person.id}))
         .grave(t!("member-this-erases-details-name", name = name));
     let content = html! {
-        @if !view.withheld.is_empty() { p role="status" { (view.withheld) } }
+        @if !view.withheld.is_empty() { p role="status" { (text::recorded(&view.withheld)) } }
         @if view.person.iter().any(|it| it.bounced) { p class="fault" { (t!("common-email-to-this-address-has")) } }
         (parts::facts(&Vec::from_iter(facts)))
         @if admin.can(Permission::People) {

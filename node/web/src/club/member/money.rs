@@ -11,6 +11,7 @@ use dctrl_ui::{
     features::{door, dues, names},
     format::money,
     table::{Cell, Table},
+    text::recorded,
 };
 use maud::{Markup, html};
 use serde_json::json;
@@ -183,7 +184,7 @@ pub(super) async fn history(
                     "{} ({}): {}",
                     dues::period(invoice),
                     admin.money(invoice.amount),
-                    names.in_sentence(&step.cause)
+                    names.in_sentence(&recorded(&step.cause))
                 ),
             );
         }

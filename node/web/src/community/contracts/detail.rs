@@ -29,7 +29,7 @@ fn version(version: &ContractVersion) -> Markup {
         (terms(&contract::of_version(version)))
         @if !version.says().text.is_empty() { p class="prose" { (version.says().text) } }
         p class="quiet signing" { (contract::signing(version)) }
-        small { "Digest " code { (hex::encode(&version.digest)) } }
+        small { (t!("detail-digest")) " " code { (hex::encode(&version.digest)) } }
     }
 }
 
@@ -59,23 +59,22 @@ pub(crate) async fn page(
         h1 data-still { (it.title) }
         (navigation(contracts::PATH))
         div id="state" { (stage.mark()) p { (stage.sentence) } }
-        @if it.paid_sats > Sats::ZERO { p class="quiet" { "Paid so far: " (money::sats(it.paid_sats)) "." } }
+        @if it.paid_sats > Sats::ZERO { p class="quiet" { (t!("detail-paid-so-far", amount = money::sats(it.paid_sats))) } }
         @if let Some(one) = &it.proposed {
-            section id="proposed" { h2 { "Version " (one.number) ", to be signed" } (version(one)) (answers(&user, &it, one, is_party)) }
+            section id="proposed" { h2 { (t!("detail-version-to-be-signed", number = one.number)) } (version(one)) (answers(&user, &it, one, is_party)) }
         }
-        @for (one, when) in it.next.iter().map(|one| (one, ", for later")).chain(it.current.iter().map(|one| (one, ""))) {
-            section { h2 { "Version " (one.number) (when) } (version(one)) }
-        }
+        @if let Some(one) = &it.next { section { h2 { (t!("detail-version-for-later", number = one.number)) } (version(one)) } }
+        @if let Some(one) = &it.current { section { h2 { (t!("detail-version", number = one.number)) } (version(one)) } }
         section {
             @if (is_party || user.is("operator")) && (it.binds() || it.proposed.is_some()) {
-                div class="acts" { a class="act third" id="amend" href={(draft::PATH) "?of=" (id)} { "Propose other terms" } }
+                div class="acts" { a class="act third" id="amend" href={(draft::PATH) "?of=" (id)} { (t!("detail-propose-other-terms")) } }
             }
             @if is_party && it.binds() && it.notice_by.is_empty() && !it.agreed().all(ContractVersion::is_decided) {
-                (button_with_warning("Give notice", "It ends as early as its terms allow. Only a new version that all sign undoes that.", "contract.notice", &json!({"contract_id": id})))
+                (button_with_warning(&t!("membership-give-notice"), &t!("detail-it-ends-as-early"), "contract.notice", &json!({"contract_id": id})))
             }
-            @for one in earlier { details { summary { "Version " (one.number) } (version(one)) } }
-            @if oldest > 1 { a class="act third" href={(contracts::PATH) "/" (id) "?version=" (oldest - 1)} { "Earlier versions" } }
-            p class="quiet" { "A copy that proves itself without any node: " code { "dctrl contracts export " (id) " FILE" } }
+            @for one in earlier { details { summary { (t!("detail-version", number = one.number)) } (version(one)) } }
+            @if oldest > 1 { a class="act third" href={(contracts::PATH) "/" (id) "?version=" (oldest - 1)} { (t!("detail-earlier-versions")) } }
+            p class="quiet" { (t!("detail-to-save-copy-that")) " " code { "dctrl contracts export " (id) " FILE" } }
         }
     };
     Ok(user.page(&it.title, &main))
@@ -86,14 +85,14 @@ fn answers(user: &CurrentUser, it: &Contract, version: &ContractVersion, is_part
     html! {
         @if user.caller.is_awaited(it) {
             @let body = json!({"contract_id": it.id, "version": version.number, "digest": hex::encode(&version.digest)});
-            (form::signed("contract.sign", &body, &html! { div class="acts" { button class="act" id="sign" { "Sign this version" } } }))
+            (form::signed("contract.sign", &body, &html! { div class="acts" { button class="act" id="sign" { (t!("detail-sign-this-version")) } } }))
         }
         @if is_party || version.proposed_by == user.member.id {
             details id="decline" {
-                summary { "Turn it down" }
+                summary { (t!("detail-turn-it-down")) }
                 (form::signed("contract.decline", &body, &html! {
-                    (form::note("Why", "reason"))
-                    div class="acts" { button class="act second" { "Turn it down" } }
+                    (form::note(&t!("detail-why"), "reason"))
+                    div class="acts" { button class="act second" { (t!("detail-turn-it-down")) } }
                 }))
             }
         }

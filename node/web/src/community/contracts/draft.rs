@@ -71,7 +71,7 @@ pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Respo
         read(&params, before.id.is_empty(), &mut terms)
             .map_err(|refusal| ErrorPage::before_payment(refusal, contracts::PATH))?;
     }
-    let title = format!("A contract for {}", terms.kind().words());
+    let title = heading(terms.kind());
     let records = user.records(&["site", "club"]).await?;
     let names = user.members_at(user.sites(Permission::Manage)).await?;
     let main = html! {
@@ -80,12 +80,20 @@ pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Respo
         (navigation(contracts::PATH))
         @if has_terms {
             (review(&before, &terms))
-            section { details { summary { "Change the terms" } (fields(&user, &records, &before, &terms)) } }
+            section { details { summary { (t!("draft-change-terms")) } (fields(&user, &records, &before, &terms)) } }
         } @else {
             section { (fields(&user, &records, &before, &terms)) }
         }
     };
     Ok(user.page(&title, &main))
+}
+
+fn heading(kind: ContractKind) -> String {
+    match kind {
+        ContractKind::Membership | ContractKind::Unspecified => t!("draft-contract-for-membership"),
+        ContractKind::Hosting => t!("draft-contract-for-hosting"),
+        ContractKind::RevenueShare => t!("draft-contract-for-revenue-share"),
+    }
 }
 
 fn read(params: &QueryParams, is_new: bool, terms: &mut ContractTerms) -> Result<(), Refusal> {
@@ -132,9 +140,9 @@ fn review(before: &Contract, terms: &ContractTerms) -> Markup {
             h2 { (terms.title) }
             (detail::terms(&contract::terms(terms)))
             (form::signed_then("contract.propose", &body, "/me/contracts", &html! {
-                (form::lines("Whatever else is agreed", "terms.text", &terms.text, 8))
-                p class="quiet" { "This binds nobody yet. All parties sign it next, you too." }
-                div class="acts" { button class="act" id="propose" { "Propose it" } }
+                (form::lines(&t!("draft-whatever-else-is-agreed"), "terms.text", &terms.text, 8))
+                p class="quiet" { (t!("draft-this-binds-nobody-yet")) }
+                div class="acts" { button class="act" id="propose" { (t!("draft-propose-it")) } }
             }))
         }
     }
@@ -175,25 +183,25 @@ fn fields(
         form method="get" action=(PATH) {
             (form::hidden("of", &before.id))
             (form::hidden("kind", KINDS.into_iter().find(|(one, _)| *one == kind).unwrap_or(KINDS[0]).1))
-            label { "Title" input name="title" value=(terms.title) autocomplete="off" required; }
-            @if is_new { (form::choice("Site", "site", &sites)) }
+            label { (t!("draft-title")) input name="title" value=(terms.title) autocomplete="off" required; }
+            @if is_new { (form::choice(&t!("common-site"), "site", &sites)) }
             @if kind == ContractKind::RevenueShare { (shares(terms, has_wallet)) } @else {
-                @if is_new { (form::member("The member who pays", "member", member)) }
-                @if is_new && kind == ContractKind::Hosting { (form::line("The machine, if it is for one", "machine", &terms.machine_id)) }
-                @if kind == ContractKind::Membership { (form::line(&format!("The club's plan: {}", plans.join(", ")), "plan", &terms.plan_id)) }
+                @if is_new { (form::member(&t!("draft-member-who-pays"), "member", member)) }
+                @if is_new && kind == ContractKind::Hosting { (form::line(&t!("draft-machine-if-it-is"), "machine", &terms.machine_id)) }
+                @if kind == ContractKind::Membership { (form::line(&t!("draft-clubs-plan", plans = plans.join(", ")), "plan", &terms.plan_id)) }
                 div class="choices" {
-                    (form::amount("Price for a month", "price", &price))
-                    @if has_wallet { (form::line("In sats, or a currency such as EUR", "currency", if currency.is_empty() { "sats" } else { currency })) }
-                    @else { (form::line("In a currency such as EUR", "currency", currency)) }
+                    (form::amount(&t!("draft-price-for-month"), "price", &price))
+                    @if has_wallet { (form::line(&t!("draft-in-sats-or-currency"), "currency", if currency.is_empty() { "sats" } else { currency })) }
+                    @else { (form::line(&t!("draft-in-currency-such-as"), "currency", currency)) }
                 }
             }
             div class="choices" {
-                (form::day("First day, if not at once", "starts_on", &terms.starts_on))
-                (form::day("Last day, if it has one", "ends_on", &terms.ends_on))
-                (form::amount("Least term, in months", "term_months", &terms.term_months.to_string()))
-                (form::amount("Notice, in days", "notice_days", &terms.notice_days.to_string()))
+                (form::day(&t!("draft-first-day-if-not"), "starts_on", &terms.starts_on))
+                (form::day(&t!("draft-last-day-if-it"), "ends_on", &terms.ends_on))
+                (form::amount(&t!("draft-minimum-term-in-months"), "term_months", &terms.term_months.to_string()))
+                (form::amount(&t!("draft-notice-in-days"), "notice_days", &terms.notice_days.to_string()))
             }
-            div class="acts" { button class="act" id="next" { "Go on" } }
+            div class="acts" { button class="act" id="next" { (t!("draft-go-on")) } }
         }
     }
 }
@@ -215,16 +223,16 @@ fn shares(terms: &ContractTerms, has_wallet: bool) -> Markup {
     html! {
         @for (at, one) in rows.enumerate() {
             div class="choices" {
-                (form::line(&format!("Member {}", at + 1), &format!("who{at}"), &one.member_id))
-                (form::amount("Their percent", &format!("percent{at}"), &percent(one.per_mille)))
+                (form::line(&t!("draft-member", number = at + 1), &format!("who{at}"), &one.member_id))
+                (form::amount(&t!("draft-their-percent"), &format!("percent{at}"), &percent(one.per_mille)))
             }
-            @if has_wallet { (form::line("Their bitcoin address", &format!("address{at}"), &one.address)) }
+            @if has_wallet { (form::line(&t!("draft-their-bitcoin-address"), &format!("address{at}"), &one.address)) }
         }
         @if has_wallet {
-            (form::amount("Percent for the site's budget", "budget", &percent(terms.budget_per_mille)))
-            p class="quiet" { "The rest stays with the federation. The next step has room for more members." }
+            (form::amount(&t!("draft-percent-for-sites-budget"), "budget", &percent(terms.budget_per_mille)))
+            p class="quiet" { (t!("draft-rest-stays-with-federation")) }
         } @else {
-            p class="quiet" { "The rest stays with the site. The next step has room for more members." }
+            p class="quiet" { (t!("draft-rest-stays-with-site")) }
         }
     }
 }

@@ -4,7 +4,9 @@ pub(super) mod detail;
 pub(super) mod draft;
 
 use axum::response::Response;
-use dctrl_proto::v1::{Contract, ListContractsRequest, MemberId, Refusal, dctrl_server::Dctrl};
+use dctrl_proto::v1::{
+    Contract, ContractKind, ListContractsRequest, MemberId, Refusal, dctrl_server::Dctrl,
+};
 use dctrl_ui::features::contract;
 use dctrl_ui::features::names::Names;
 use maud::{Markup, html};
@@ -14,12 +16,28 @@ use crate::common::{current_user::CurrentUser, error::ErrorPage, query::QueryPar
 
 pub(crate) const PATH: &str = "/me/contracts";
 
+fn kind_name(kind: ContractKind) -> String {
+    match kind {
+        ContractKind::Membership | ContractKind::Unspecified => t!("contracts-membership"),
+        ContractKind::Hosting => t!("contracts-hosting"),
+        ContractKind::RevenueShare => t!("contracts-revenue-share"),
+    }
+}
+
+fn button_text(kind: ContractKind) -> String {
+    match kind {
+        ContractKind::Membership | ContractKind::Unspecified => t!("contracts-for-membership"),
+        ContractKind::Hosting => t!("contracts-for-hosting"),
+        ContractKind::RevenueShare => t!("contracts-for-revenue-share"),
+    }
+}
+
 fn row(one: &Contract, names: &Names) -> Markup {
     html! {
         li {
             span class="what" {
                 a href={(PATH) "/" (one.id)} { (one.title) }
-                small { (one.kind().words()) @for part in [one.site_id.as_str()].into_iter().chain(one.member_ids.iter().map(|id| names.of(id))).filter(|it| !it.is_empty()) { " · " (part) } }
+                small { (kind_name(one.kind())) @for part in [one.site_id.as_str()].into_iter().chain(one.member_ids.iter().map(|id| names.of(id))).filter(|it| !it.is_empty()) { " · " (part) } }
             }
             (contract::state(one).mark())
         }
@@ -51,7 +69,7 @@ pub(crate) async fn to_sign(user: &CurrentUser) -> Result<Markup, Refusal> {
     let names = names_in(user, &open).await?;
     Ok(html! {
         @if !open.is_empty() {
-            section id="to-sign" { h2 { "For you to sign" } ul class="rows" { @for one in &open { (row(one, &names)) } } }
+            section id="to-sign" { h2 { (t!("contracts-for-you-to-sign")) } ul class="rows" { @for one in &open { (row(one, &names)) } } }
         }
     })
 }
@@ -71,21 +89,21 @@ pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Respo
     let list = user.call(request, |api, it| api.list_contracts(it)).await?;
     let names = names_in(&user, &list.contracts).await?;
     let main = html! {
-        h1 data-still { "Contracts" }
+        h1 data-still { (t!("contracts-contracts")) }
         (navigation(PATH))
         (to_sign(&user).await?)
         section {
-            h2 { "All" }
-            @if list.contracts.is_empty() { p { "There are none yet." } }
+            h2 { (t!("common-all")) }
+            @if list.contracts.is_empty() { p { (t!("contracts-there-are-none-yet")) } }
             ul class="rows" { @for one in &list.contracts { (row(one, &names)) } }
-            @if !list.next.is_empty() { a class="act third" href={(PATH) "?after=" (list.next)} { "More" } }
+            @if !list.next.is_empty() { a class="act third" href={(PATH) "?after=" (list.next)} { (t!("menu-more")) } }
         }
         section {
-            h2 { "Propose one" }
+            h2 { (t!("contracts-propose-one")) }
             div class="acts" {
-                @for (kind, name) in draft::KINDS { a class="act second" id=(name) href={(draft::PATH) "?kind=" (name)} { "For " (kind.words()) } }
+                @for (kind, name) in draft::KINDS { a class="act second" id=(name) href={(draft::PATH) "?kind=" (name)} { (button_text(kind)) } }
             }
         }
     };
-    Ok(user.page("Contracts", &main))
+    Ok(user.page(&t!("contracts-contracts"), &main))
 }

@@ -12,7 +12,7 @@ use dctrl_proto::{
         MemberId, Promise, PromiseFields, PromiseList, Refusal, RefusalCode, dctrl_server::Dctrl,
     },
 };
-use dctrl_ui::{components::form, features::task as words, format::money};
+use dctrl_ui::{components::form, features::task as words, format::money, text};
 use maud::{Markup, html};
 use serde_json::json;
 
@@ -46,7 +46,7 @@ async fn load(user: &CurrentUser, id: &str) -> Result<Replica, Refusal> {
 
 /// Unlike an error page, this has the script that makes the browser forget its copy of the list.
 fn gone(user: &CurrentUser, refusal: &Refusal) -> Response {
-    let main = html! { h1 { (t!("list-there-is-no-such")) } p { (refusal.message) } (navigation(tasks::PATH)) };
+    let main = html! { h1 { (t!("list-there-is-no-such")) } p { (text::refusal(refusal)) } (navigation(tasks::PATH)) };
     (
         StatusCode::NOT_FOUND,
         user.page(&t!("list-there-is-no-such"), &main),
@@ -100,27 +100,27 @@ pub(crate) async fn page(
         let meant: Vec<&&Promise> = all.iter().filter(|one| is_meant(one)).skip(from).collect();
         (!meant.is_empty()).then(|| html! {
             ul class="rows" { @for one in meant.iter().take(SHOWN_MAX) { (task::row(&access, one)) } }
-            @if meant.len() > SHOWN_MAX { a class="act third" href=(link(tag, from + SHOWN_MAX)) { "More" } }
+            @if meant.len() > SHOWN_MAX { a class="act third" href=(link(tag, from + SHOWN_MAX)) { (t!("menu-more")) } }
         })
     };
     let main = html! {
         h1 data-still data-keep data-follow=(stream(&[format!("promise.{id}"), format!("list.{id}")], last.height)) { (list.name) }
         (navigation(tasks::PATH))
-        @if !list.site_id.is_empty() { p class="quiet" id="budget" { "The budget has " (money::sats(last.budget_sats)) "." } }
+        @if !list.site_id.is_empty() { p class="quiet" id="budget" { (t!("list-budget-has", amount = money::sats(last.budget_sats))) } }
         @if !tags.is_empty() {
-            nav aria-label="Tags" {
-                a href=(link("", 0)) aria-current=[tag.is_empty().then_some("page")] { "All" }
+            nav aria-label=(t!("list-tags")) {
+                a href=(link("", 0)) aria-current=[tag.is_empty().then_some("page")] { (t!("common-all")) }
                 @for one in tags.iter().take(SHOWN_MAX) { a href=(link(one, 0)) aria-current=[(one == tag).then_some("page")] { "#" (one) } }
             }
         }
-        section id="open" { (part(Promise::is_open).unwrap_or_else(|| html! { p { "Nothing is open." } })) }
+        section id="open" { (part(Promise::is_open).unwrap_or_else(|| html! { p { (t!("list-nothing-is-open")) } })) }
         section {
             (new(&access))
-            @if let Some(rows) = part(|one| !one.is_open() && !one.is_trashed()) { details id="ended" { summary { "Ended" } (rows) } }
-            @if let Some(rows) = part(Promise::is_trashed) { details id="trash" { summary { "Trash, for 30 days" } (rows) } }
+            @if let Some(rows) = part(|one| !one.is_open() && !one.is_trashed()) { details id="ended" { summary { (t!("list-ended")) } (rows) } }
+            @if let Some(rows) = part(Promise::is_trashed) { details id="trash" { summary { (t!("list-trash-for-30-days")) } (rows) } }
             @if !last.scores.is_empty() {
                 details id="scores" {
-                    summary { "Who has kept their word" }
+                    summary { (t!("list-who-has-kept-their")) }
                     dl { @for one in &last.scores { dt { (names.of(&one.member_id)) } dd { (words::score(one)) } } }
                 }
             }
@@ -132,25 +132,25 @@ pub(crate) async fn page(
 
 fn new(access: &ListAccess<'_>) -> Markup {
     let none = PromiseFields::default();
-    let one = |kind: &str, title: &str, more: Markup| {
+    let one = |kind: &str, title: &str, queued: &str, more: Markup| {
         let body = json!({"list_id": access.list.id, "kind": kind, "fields": {"tags": []}});
         html! {
             details id={"new-" (kind)} {
                 summary { (title) }
                 (form::signed("promise.make", &body, &html! {
-                    (form::later(kind, &format!("New {kind}")))
+                    (form::later(kind, queued))
                     (task::binding("fields", &none)) (more) (task::loose("fields", &none))
-                    div class="acts" { button class="act" { "Add" } }
+                    div class="acts" { button class="act" { (t!("members-add")) } }
                 }))
             }
         }
     };
     html! {
-        (one("chore", "Add a chore", html! { @if access.pays { (task::reward("fields", &none)) } }))
-        (one("pledge", "Pledge something", form::line("To whom, if to one member", "to_id", "")))
-        (one("settlement", "Promise to pay", html! {
-            (form::line("To whom; nobody, to bring my tab to zero", "to_id", ""))
-            (form::count("Sats for them", "fields.sats", 0))
+        (one("chore", &t!("list-add-chore"), &t!("list-new-chore"), html! { @if access.pays { (task::reward("fields", &none)) } }))
+        (one("pledge", &t!("list-pledge-something"), &t!("list-new-pledge"), form::line(&t!("list-to-which-member-optional"), "to_id", "")))
+        (one("settlement", &t!("list-promise-to-pay"), &t!("list-new-settlement"), html! {
+            (form::line(&t!("list-to-which-member-leave"), "to_id", ""))
+            (form::count(&t!("list-sats-for-them"), "fields.sats", 0))
         }))
     }
 }
@@ -171,23 +171,23 @@ fn sharing(access: &ListAccess<'_>, list: &PromiseList) -> Markup {
     };
     html! {
         details id="sharing" {
-            summary { "Who has this list" }
+            summary { (t!("list-who-has-this-list")) }
             ul class="rows" {
-                li { @if list.site_id.is_empty() { (access.names.with_id(&list.owner_id)) } @else { "All members of " (list.site_id) } }
+                li { @if list.site_id.is_empty() { (access.names.with_id(&list.owner_id)) } @else { (t!("list-all-members-of", site = list.site_id)) } }
                 @for id in &list.member_ids {
-                    li { span { (access.names.with_id(id)) } @if access.manages { (form::button("list.set", &with(id), "Stop sharing")) } }
+                    li { span { (access.names.with_id(id)) } @if access.manages { (form::button("list.set", &with(id), &t!("list-stop-sharing"))) } }
                 }
             }
-            p class="quiet" { "Whoever runs a data custodian of the club could read it, too." }
+            p class="quiet" { (t!("list-whoever-runs-one-of")) }
             @if access.manages {
                 (form::signed("list.set", &with(""), &html! {
-                    (form::line("Its name", "name", &list.name))
-                    label { "Share it with this member, too" input name="member_ids" autocomplete="off" autocapitalize="none"; }
-                    div class="acts" { button class="act second" { "Change" } }
+                    (form::line(&t!("equipment-its-name"), "name", &list.name))
+                    label { (t!("list-share-it-with-this")) input name="member_ids" autocomplete="off" autocapitalize="none"; }
+                    div class="acts" { button class="act second" { (t!("common-change")) } }
                 }))
-                details { summary { "Remove the list" } p { "All that has ended goes with it, for good." } (leave("Remove it", true)) }
+                details { summary { (t!("list-remove-list")) } p { (t!("list-its-finished-tasks-are")) } (leave(&t!("list-remove-it"), true)) }
             } @else if list.member_ids.iter().any(|id| id == access.own) {
-                (leave("Leave this list", false))
+                (leave(&t!("list-leave-this-list"), false))
             }
         }
     }

@@ -32,12 +32,13 @@ pub(crate) async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
     let kept = user
         .sites(Permission::Read)
         .map(|id| (id.as_str(), records.name_of(id)));
-    let whose: Vec<(&str, &str)> = [("", "Me")].into_iter().chain(kept).collect();
+    let me = t!("tasks-me");
+    let whose: Vec<(&str, &str)> = [("", me.as_str())].into_iter().chain(kept).collect();
     let main = html! {
-        h1 data-still data-keep { "Lists" }
+        h1 data-still data-keep { (t!("community-lists")) }
         (navigation(PATH))
         section {
-            @if own.lists.is_empty() { p { "You have none yet. A list holds chores, pledges and settlements." } }
+            @if own.lists.is_empty() { p { (t!("tasks-you-have-none-yet")) } }
             ul class="rows" {
                 @for list in &own.lists {
                     li {
@@ -47,17 +48,17 @@ pub(crate) async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
                 }
             }
             details id="new" {
-                summary { "Make a list" }
+                summary { (t!("tasks-make-list")) }
                 (form::signed("list.set", &json!({}), &html! {
-                    (form::text("Its name", "name"))
-                    @if whose.len() > 1 { (form::choice("For", "site_id", &whose)) }
-                    div class="acts" { button class="act" { "Make it" } }
+                    (form::text(&t!("equipment-its-name"), "name"))
+                    @if whose.len() > 1 { (form::choice(&t!("common-for"), "site_id", &whose)) }
+                    div class="acts" { button class="act" { (t!("tasks-make-it")) } }
                 }))
             }
         }
         @for one in own.budgets.iter().filter(|_| user.site().has_wallet()) { (budget(&user, &records, one)) }
     };
-    Ok(user.page("Lists", &main))
+    Ok(user.page(&t!("community-lists"), &main))
 }
 
 fn budget(user: &CurrentUser, records: &Records, budget: &Budget) -> Markup {
@@ -66,7 +67,7 @@ fn budget(user: &CurrentUser, records: &Records, budget: &Budget) -> Markup {
             details class=(if out { "out" } else { "in" }) {
                 summary { (title) }
                 (form::signed("budget.move", &json!({"site_id": budget.site_id, "out": out}), &html! {
-                    (form::number("How many sats", "sats"))
+                    (form::number(&t!("tasks-how-many-sats"), "sats"))
                     div class="acts" { button class="act second" { (word) } }
                 }))
             }
@@ -74,11 +75,11 @@ fn budget(user: &CurrentUser, records: &Records, budget: &Budget) -> Markup {
     };
     html! {
         section id={"budget-" (budget.site_id)} {
-            h2 { "Budget of " (records.name_of(&budget.site_id)) }
+            h2 { (t!("tasks-budget-of", site = records.name_of(&budget.site_id))) }
             p class="sum" { (money::sats(budget.sats)) }
-            p class="quiet" { "It pays the rewards for chores. Only the site's operators take something out." }
-            (moved("Give some from my tab", "Give", false))
-            @if user.has(Permission::Manage, &budget.site_id) { (moved("Take some onto my tab", "Take", true)) }
+            p class="quiet" { (t!("tasks-it-pays-rewards-for")) }
+            (moved(&t!("tasks-give-some-from-my"), &t!("tasks-give-to-budget"), false))
+            @if user.has(Permission::Manage, &budget.site_id) { (moved(&t!("tasks-take-some-onto-my"), &t!("tasks-take"), true)) }
         }
     }
 }

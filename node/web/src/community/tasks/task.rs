@@ -48,7 +48,7 @@ impl ListAccess<'_> {
     }
 
     /// The steps that the user can take now, with the main one first.
-    fn steps(&self, task: &Promise) -> Vec<(&'static str, &'static str)> {
+    fn steps(&self, task: &Promise) -> Vec<(&'static str, String)> {
         let (is_chore, is_done) = (
             task.kind() == PromiseKind::Chore,
             task.state() == PromiseState::Done,
@@ -60,17 +60,21 @@ impl ListAccess<'_> {
         );
         let pays = task.kind() == PromiseKind::Settlement && !task.to_id.is_empty();
         let all = [
-            ("claim", "I do it", is_free),
+            ("claim", t!("task-i-do-it"), is_free),
             (
                 "done",
-                if pays { "Pay it" } else { "It is done" },
+                if pays {
+                    t!("task-pay-it")
+                } else {
+                    t!("task-it-is-done")
+                },
                 (is_free || is_own) && !is_done,
             ),
-            ("confirm", "Confirm", confirms),
-            ("refuse", "Not yet", confirms && is_done),
+            ("confirm", t!("task-confirm"), confirms),
+            ("refuse", t!("task-not-yet"), confirms && is_done),
             (
                 "release",
-                "Release",
+                t!("task-give-up-claim"),
                 is_chore && (is_own || confirms) && !is_done,
             ),
         ];
@@ -115,7 +119,7 @@ pub(crate) fn row(access: &ListAccess<'_>, task: &Promise) -> Markup {
                     div class="conflict" {
                         p { (words::conflict(task, one, access.names)) }
                         div class="acts" {
-                            @for (word, class, as_wanted) in [("Keep it", "keep", false), ("Take the other", "take", true)] {
+                            @for (word, class, as_wanted) in [(t!("task-keep-it"), "keep", false), (t!("task-take-other"), "take", true)] {
                                 (form::signed("promise.edit", &json!(task.settle(one, as_wanted)), &html! {
                                     (form::later(&format!("{class} {at} {}", task.id), &format!("{word}: {}", fields.title)))
                                     button class={"act third " (class)} { (word) }
@@ -126,21 +130,21 @@ pub(crate) fn row(access: &ListAccess<'_>, task: &Promise) -> Markup {
                 }
                 div class="acts" {
                     @for (at, (name, word)) in access.steps(task).into_iter().enumerate() {
-                        (step(task, name, word, if at == 0 { "second" } else { "third" }))
+                        (step(task, name, &word, if at == 0 { "second" } else { "third" }))
                     }
                     @if task.is_trashed() && deletes {
-                        (step(task, "restore", "Restore", "second")) (step(task, "purge", "Delete for good", "third"))
+                        (step(task, "restore", &t!("task-restore"), "second")) (step(task, "purge", &t!("task-delete-for-good"), "third"))
                     } @else if !task.is_open() && deletes {
-                        (step(task, "trash", "Delete", "third"))
+                        (step(task, "trash", &t!("task-delete"), "third"))
                     }
                 }
                 @if task.is_open() {
                     details class="edit" {
-                        summary aria-label={"Change " (fields.title)} { "Change" }
+                        summary aria-label=(t!("task-change", title = fields.title)) { (t!("common-change")) }
                         (edit(access, task))
                         div class="acts" {
-                            @if access.has_made(task) { (step(task, "withdraw", "Withdraw", "third")) }
-                            @if deletes { (step(task, "trash", "Delete", "third")) }
+                            @if access.has_made(task) { (step(task, "withdraw", &t!("task-withdraw"), "third")) }
+                            @if deletes { (step(task, "trash", &t!("task-delete"), "third")) }
                         }
                     }
                 }
@@ -170,12 +174,12 @@ fn edit(access: &ListAccess<'_>, task: &Promise) -> Markup {
         "promise.edit",
         &body,
         &html! {
-            (form::later(&format!("edit {}", task.id), &format!("Change: {}", fields.title)))
+            (form::later(&format!("edit {}", task.id), &t!("task-change-2", title = fields.title)))
             @if binds { (binding("after", fields)) }
             @if rewards { (reward("after", fields)) }
-            @if owes { (form::count("Sats for them", "after.sats", fields.sats.0)) }
+            @if owes { (form::count(&t!("list-sats-for-them"), "after.sats", fields.sats.0)) }
             (loose("after", fields))
-            div class="acts" { button class="act save" { "Save" } }
+            div class="acts" { button class="act save" { (t!("common-save")) } }
         },
     )
 }
@@ -184,11 +188,11 @@ fn edit(access: &ListAccess<'_>, task: &Promise) -> Markup {
 pub(crate) fn binding(at: &str, fields: &PromiseFields) -> Markup {
     let others = REPEATS.into_iter().filter(|one| *one != fields.repeat);
     html! {
-        label { "What" input name={(at) ".title"} value=(fields.title) autocomplete="off" required; }
+        label { (t!("pages-what")) input name={(at) ".title"} value=(fields.title) autocomplete="off" required; }
         div class="choices" {
-            (form::day("Due on", &format!("{at}.due_on"), &fields.due_on))
+            (form::day(&t!("task-due-on"), &format!("{at}.due_on"), &fields.due_on))
             label {
-                "How often"
+                (t!("task-how-often"))
                 select name={(at) ".repeat"} {
                     @for one in [fields.repeat.as_str()].into_iter().chain(others) { option value=(one) { (words::repeat(one)) } }
                 }
@@ -199,10 +203,10 @@ pub(crate) fn binding(at: &str, fields: &PromiseFields) -> Markup {
 
 pub(crate) fn reward(at: &str, fields: &PromiseFields) -> Markup {
     html! {
-        (form::count("Reward in sats", &format!("{at}.sats"), fields.sats.0))
+        (form::count(&t!("task-reward-in-sats"), &format!("{at}.sats"), fields.sats.0))
         div class="choices" {
-            (form::count("More for each month that it waits", &format!("{at}.month_sats"), fields.month_sats.0))
-            (form::count("At most, or 0", &format!("{at}.cap_sats"), fields.cap_sats.0))
+            (form::count(&t!("task-more-for-each-month"), &format!("{at}.month_sats"), fields.month_sats.0))
+            (form::count(&t!("task-highest-reward-0-for"), &format!("{at}.cap_sats"), fields.cap_sats.0))
         }
     }
 }
@@ -210,11 +214,11 @@ pub(crate) fn reward(at: &str, fields: &PromiseFields) -> Markup {
 /// The fields that everybody may change.
 pub(crate) fn loose(at: &str, fields: &PromiseFields) -> Markup {
     html! {
-        (form::lines("Notes", &format!("{at}.notes"), &fields.notes, 2))
+        (form::lines(&t!("task-notes"), &format!("{at}.notes"), &fields.notes, 2))
         div class="choices" {
-            @for tag in &fields.tags { (form::line("Tag", &format!("{at}.tags"), tag)) }
-            (form::line("New tag", &format!("{at}.tags"), ""))
-            (form::count("Remind so many days before, or 0", &format!("{at}.remind_days"), fields.remind_days.into()))
+            @for tag in &fields.tags { (form::line(&t!("task-tag"), &format!("{at}.tags"), tag)) }
+            (form::line(&t!("task-new-tag"), &format!("{at}.tags"), ""))
+            (form::count(&t!("task-reminder-in-days-before"), &format!("{at}.remind_days"), fields.remind_days.into()))
         }
     }
 }

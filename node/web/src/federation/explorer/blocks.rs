@@ -3,6 +3,7 @@
 use dctrl_proto::v1::{
     BlockReply, GetActionRequest, GetBlockRequest, Refusal, RefusalCode, dctrl_server::Dctrl,
 };
+use dctrl_ui::text;
 use maud::html;
 use serde_json::json;
 
@@ -41,16 +42,20 @@ pub(super) async fn list(viewer: &Viewer, query: Option<String>) -> PageResult {
         }
     }
     let main = html! {
-        @if blocks.is_empty() { p { "This node has none of these blocks." } }
+        @if blocks.is_empty() { p { (t!("blocks-this-node-has-none")) } }
         ul class="rows" { @for one in blocks.iter().rev() {
-            li { a href={"/chain/block/" (one.height)} { "Block " (one.height) } span { (time::relative(one.time_ms)) } }
+            li { a href={"/chain/block/" (one.height)} { (t!("blocks-block", height = one.height)) } span { (time::relative(one.time_ms)) } }
         } }
         div class="acts" {
-            @if from > 1 { a class="act second" href={"/chain/blocks?from=" (from.saturating_sub(count))} { "Earlier" } }
-            @if from.saturating_add(count) <= last { a class="act second" href={"/chain/blocks?from=" (from + count)} { "Later" } }
+            @if from > 1 { a class="act second" href={"/chain/blocks?from=" (from.saturating_sub(count))} { (t!("blocks-earlier")) } }
+            @if from.saturating_add(count) <= last { a class="act second" href={"/chain/blocks?from=" (from + count)} { (t!("blocks-later")) } }
         }
     };
-    Ok(viewer.show("Blocks", &json!({"height": last, "blocks": blocks}), &main))
+    Ok(viewer.show(
+        &t!("blocks-blocks"),
+        &json!({"height": last, "blocks": blocks}),
+        &main,
+    ))
 }
 
 pub(super) async fn one(viewer: &Viewer, height: &str) -> PageResult {
@@ -58,25 +63,25 @@ pub(super) async fn one(viewer: &Viewer, height: &str) -> PageResult {
     let (block, last) = (block(viewer, height).await?, viewer.status().await?.height);
     let main = html! {
         dl {
-            dt { "Time" } dd { (time::relative(block.time_ms)) }
-            dt { "Round" } dd { (block.round) }
-            dt { "Signed" } dd { @if block.signers.is_empty() { "not yet" } @else { "by " (block.signers.len()) " nodes" } }
-            @for (name, digest) in [("State", &block.state_digest), ("Actions", &block.payload_root), ("Before", &block.previous)] {
+            dt { (t!("common-time")) } dd { (time::relative(block.time_ms)) }
+            dt { (t!("blocks-round")) } dd { (block.round) }
+            dt { (t!("blocks-signed")) } dd { @if block.signers.is_empty() { (t!("blocks-not-yet")) } @else { (t!("blocks-by-nodes", nodes = block.signers.len())) } }
+            @for (name, digest) in [(t!("blocks-state-digest"), &block.state_digest), (t!("blocks-digest-of-actions"), &block.payload_root), (t!("blocks-previous-block"), &block.previous)] {
                 dt { (name) } dd { code { (hex::encode(digest)) } }
             }
         }
         @if !block.action_ids.is_empty() {
-            h2 { "Its actions: " (block.action_ids.len()) }
+            h2 { (t!("blocks-its-actions", count = block.action_ids.len())) }
             ul class="rows" { @for id in block.action_ids.iter().take(ACTIONS_MAX).map(hex::encode) {
                 li { a class="action" href={"/chain/action/" (id)} { code { (id[..16]) } } }
             } }
         }
         div class="acts" {
-            @if height > 1 { a class="act second" href={"/chain/block/" (height - 1)} { "Earlier" } }
-            @if height < last { a class="act second" href={"/chain/block/" (height + 1)} { "Later" } }
+            @if height > 1 { a class="act second" href={"/chain/block/" (height - 1)} { (t!("blocks-earlier")) } }
+            @if height < last { a class="act second" href={"/chain/block/" (height + 1)} { (t!("blocks-later")) } }
         }
     };
-    Ok(viewer.show(&format!("Block {height}"), &block, &main))
+    Ok(viewer.show(&t!("blocks-block", height = height), &block, &main))
 }
 
 pub(super) async fn action(viewer: &Viewer, id: &str) -> PageResult {
@@ -85,7 +90,7 @@ pub(super) async fn action(viewer: &Viewer, id: &str) -> PageResult {
             RefusalCode::Invalid,
             "http.parameter",
             "id",
-            "An action's id has 64 hexadecimal digits.",
+            t!("blocks-actions-id-has-64"),
         )
     };
     let request = GetActionRequest {
@@ -95,14 +100,14 @@ pub(super) async fn action(viewer: &Viewer, id: &str) -> PageResult {
     let reply = viewer.call(request, |api, it| api.get_action(it)).await?;
     let main = html! {
         dl {
-            dt { "Id" } dd { code { (id) } }
+            dt { (t!("blocks-id")) } dd { code { (id) } }
             @if let Some(receipt) = &reply.receipt {
-                dt { "Name" } dd { (receipt.name) }
-                dt { "Ordered" } dd { "in " a href={"/chain/block/" (receipt.height)} { "block " (receipt.height) } ", " (time::relative(receipt.time_ms)) }
-                @if let Some(refusal) = &receipt.refusal { dt { "Refused" } dd { (refusal.message) } }
-                @else { dt { "Carried out" } dd { @if receipt.subject.is_empty() { "yes" } @else { "for " (receipt.subject) } } }
-            } @else { dt { "Ordered" } dd { "not yet" } }
+                dt { (t!("common-name")) } dd { code { (receipt.name) } }
+                dt { (t!("explorer-put-in-order")) } dd { a href={"/chain/block/" (receipt.height)} { (t!("blocks-in-block", height = receipt.height)) } ", " (time::relative(receipt.time_ms)) }
+                @if let Some(refusal) = &receipt.refusal { dt { (t!("blocks-refused")) } dd { (text::refusal(refusal)) } }
+                @else { dt { (t!("blocks-carried-out")) } dd { @if receipt.subject.is_empty() { (t!("blocks-yes")) } @else { (t!("blocks-for", subject = receipt.subject)) } } }
+            } @else { dt { (t!("explorer-put-in-order")) } dd { (t!("blocks-not-yet")) } }
         }
     };
-    Ok(viewer.show("An action", &reply, &main))
+    Ok(viewer.show(&t!("blocks-action"), &reply, &main))
 }

@@ -18,11 +18,11 @@ pub(super) fn parents(event: &DagEvent) -> impl Iterator<Item = &str> {
 }
 
 /// The CSS class and the word for an event's state.
-pub(super) fn status(event: &DagEvent) -> (&'static str, &'static str) {
+pub(super) fn status(event: &DagEvent) -> (&'static str, String) {
     match (event.twin, event.ordered) {
-        (true, _) => ("twin", "a fork"),
-        (_, true) => ("ordered", "ordered"),
-        _ => ("waits", "waits"),
+        (true, _) => ("twin", t!("graph-fork")),
+        (_, true) => ("ordered", t!("explorer-event-is-ordered")),
+        _ => ("waits", t!("graph-waits")),
     }
 }
 
@@ -42,15 +42,13 @@ pub(super) fn both(dag: &DagReply, names: &[&str]) -> Markup {
         rows.insert(&event.id, (row, event));
     }
     html! {
-        h2 { "The latest events" }
+        h2 { (t!("graph-latest-events")) }
         p {
-            "Each node signs events that name the last ones it has heard of. From that alone all "
-            "work out the same order. The newest are on top; filled ones are ordered. A famous one "
-            "was seen early by most nodes, and orders those before it."
+            (t!("graph-each-node-signs-events"))
         }
         div class="graph" {
-            div tabindex="0" role="group" aria-label="Picture" { (picture(&rows, dag.nodes, names)) }
-            div tabindex="0" role="group" aria-label="Table" { (table(dag, &rows)) }
+            div tabindex="0" role="group" aria-label=(t!("graph-picture")) { (picture(&rows, dag.nodes, names)) }
+            div tabindex="0" role="group" aria-label=(t!("graph-table")) { (table(dag, &rows)) }
         }
     }
 }
@@ -66,7 +64,7 @@ fn picture(rows: &Rows<'_>, nodes: u32, names: &[&str]) -> Markup {
         ends.map(move |(to_x, to_y)| format!("M{x} {y}L{to_x} {to_y}"))
     });
     html! {
-        svg role="img" aria-label="The events of the table, a column for each node"
+        svg role="img" aria-label=(t!("graph-events-of-table-column"))
             width=(nodes * COLUMN) height=((top + 1) * ROW + ROW / 2) {
             @for (column, name) in (0..).zip(names) { text x=(column * COLUMN + COLUMN / 2) y="18" { (name) } }
             path d=(lines.collect::<String>()) {}
@@ -82,10 +80,14 @@ fn picture(rows: &Rows<'_>, nodes: u32, names: &[&str]) -> Markup {
 }
 
 fn table(dag: &DagReply, rows: &Rows<'_>) -> Markup {
-    let level = if dag.layered { "Layer" } else { "Round" };
+    let level = if dag.layered {
+        t!("graph-layer")
+    } else {
+        t!("blocks-round")
+    };
     html! {
         table id="events" {
-            thead { tr { @for name in ["Event", level, "Names", "State"] { th scope="col" { (name) } } } }
+            thead { tr { @for name in [t!("graph-event"), level, t!("graph-parents"), t!("graph-state")] { th scope="col" { (name) } } } }
             tbody {
                 @for event in dag.events.iter().rev() {
                     tr id=(event.id) {
@@ -97,7 +99,7 @@ fn table(dag: &DagReply, rows: &Rows<'_>) -> Markup {
                                 " "
                             }
                         }
-                        td { (status(event).1) @if event.famous == Some(true) { ", famous" } }
+                        td { (status(event).1) @if event.famous == Some(true) { ", " (t!("graph-famous")) } }
                     }
                 }
             }

@@ -20,7 +20,10 @@ use axum::{
 use dctrl_proto::v1::{
     DagReply, GetDagRequest, ListRequest, Refusal, RefusalCode, dctrl_server::Dctrl,
 };
-use dctrl_ui::components::page::{self, ICON, ICON_PATH, SCRIPT, SCRIPT_PATH, STYLE, STYLE_PATH};
+use dctrl_ui::{
+    components::page::{self, ICON, ICON_PATH, SCRIPT, SCRIPT_PATH, STYLE, STYLE_PATH},
+    text,
+};
 use maud::{Markup, html};
 use serde_json::json;
 
@@ -113,7 +116,7 @@ async fn require_local_host(request: Request, next: Next) -> Response {
     {
         return (
             StatusCode::MISDIRECTED_REQUEST,
-            "Open these pages by their address, or as localhost.",
+            t!("explorer-open-these-pages-by"),
         )
             .into_response();
     }
@@ -125,7 +128,7 @@ async fn require_local_host(request: Request, next: Next) -> Response {
 }
 
 fn number(name: &str, text: &str) -> Result<u64, Refusal> {
-    let message = format!("`{name}` is a whole number, such as 12.");
+    let message = t!("explorer-is-whole-number-such", name = name);
     text.trim()
         .parse()
         .map_err(|_| Refusal::field(RefusalCode::Invalid, "http.parameter", name, message))
@@ -157,7 +160,7 @@ async fn drawn(viewer: &Viewer, dag: &DagReply) -> Result<Markup, Refusal> {
     };
     Ok(html! {
         (graph::both(dag, &(0..dag.nodes).map(name).collect::<Vec<_>>()))
-        div class="acts" { a class="act second" href={"/chain/graph?count=" (EVENTS_MAX)} { "More events" } }
+        div class="acts" { a class="act second" href={"/chain/graph?count=" (EVENTS_MAX)} { (t!("explorer-more-events")) } }
     })
 }
 
@@ -166,30 +169,30 @@ async fn overview(viewer: &Viewer, query: Option<String>) -> PageResult {
     let graph = match dag(viewer, query).await {
         Ok(dag) => drawn(viewer, &dag).await?,
         Err(refusal) if refusal.code() == RefusalCode::Unavailable => {
-            html! { p class="quiet" { (refusal.message) } }
+            html! { p class="quiet" { (text::refusal(&refusal)) } }
         }
         Err(refusal) => return Err(refusal),
     };
     let main = html! {
         section {
-            h2 { "This one: " (status.node) }
-            @if viewer.is_read_only() { @for alert in &status.alerts { p class="fault" { (alert) } } }
+            h2 { (t!("explorer-this-node", node = status.node)) }
+            @if viewer.is_read_only() { @for alert in &status.alerts { p class="fault" { (text::recorded(alert)) } } }
             dl {
-                dt { "Final" } dd { a href={"/chain/block/" (status.final_height)} id="tip" { "block " (status.final_height) } ", " (time::relative(status.time_ms)) }
-                dt { "Round" } dd { (status.round) }
-                dt { "Waiting" } dd { (status.pool) " actions, " (status.undecided_events) " events" }
-                dt { "Version" } dd { (status.version) ", by rules " (status.rules) " of " (status.rules_newest) }
-                @for backend in &status.chain_backends { dt { "Bitcoin" } dd { (backend) } }
+                dt { (t!("explorer-final")) } dd { a href={"/chain/block/" (status.final_height)} id="tip" { (t!("explorer-block", height = status.final_height)) } ", " (time::relative(status.time_ms)) }
+                dt { (t!("blocks-round")) } dd { (status.round) }
+                dt { (t!("explorer-waiting")) } dd { (t!("explorer-actions-events", actions = status.pool, events = status.undecided_events)) }
+                dt { (t!("explorer-version")) } dd { (t!("explorer-protocol-version-of", version = status.version, current = status.rules, newest = status.rules_newest)) }
+                @for backend in &status.chain_backends { dt { (t!("menu-bitcoin")) } dd { (text::recorded(backend)) } }
             }
             form action="/chain/find" {
-                label { "A block's height, or the id of an action or event" input name="q" autocomplete="off" required; }
-                div class="acts" { button class="act second" id="find" { "Find" } }
+                label { (t!("explorer-blocks-height-or-id")) input name="q" autocomplete="off" required; }
+                div class="acts" { button class="act second" id="find" { (t!("explorer-find")) } }
             }
         }
-        @if !status.peers.is_empty() { section { h2 { "The others" } (peers::list(viewer, &status)) } }
+        @if !status.peers.is_empty() { section { h2 { (t!("explorer-others")) } (peers::list(viewer, &status)) } }
         (graph)
     };
-    Ok(viewer.show("The nodes", &status, &main))
+    Ok(viewer.show(&t!("explorer-nodes"), &status, &main))
 }
 
 /// Answers 200 while this node reaches enough others to order blocks, and 503 otherwise. A
@@ -230,7 +233,7 @@ async fn find(RawQuery(query): RawQuery) -> Redirect {
 
 async fn picture(viewer: &Viewer, query: Option<String>) -> PageResult {
     let dag = dag(viewer, query).await?;
-    Ok(viewer.show("The graph", &dag, &drawn(viewer, &dag).await?))
+    Ok(viewer.show(&t!("explorer-graph"), &dag, &drawn(viewer, &dag).await?))
 }
 
 async fn event(viewer: &Viewer, id: &str) -> PageResult {
@@ -250,18 +253,18 @@ async fn event(viewer: &Viewer, id: &str) -> PageResult {
             Refusal::rule(
                 RefusalCode::Notfound,
                 "event",
-                format!("This is none of the last {EVENTS_SEARCHED} events of the epoch."),
+                t!("explorer-this-is-not-among", events = EVENTS_SEARCHED),
             )
         })?;
     let main = html! {
         dl {
-            dt { "Made" } dd { (time::relative(event.timestamp_ms)) ", by its node's clock" }
-            dt { @if dag.layered { "Layer" } @else { "Round" } } dd { (event.level) }
-            dt { "Names" } dd { @for id in graph::parents(event) { a href={"/chain/event/" (id)} { (id) } " " } }
-            dt { "State" } dd { (graph::status(event).1) @if event.famous == Some(true) { ", famous" } }
+            dt { (t!("explorer-created-by-its-nodes")) } dd { (time::relative(event.timestamp_ms)) }
+            dt { @if dag.layered { (t!("graph-layer")) } @else { (t!("blocks-round")) } } dd { (event.level) }
+            dt { (t!("graph-parents")) } dd { @for id in graph::parents(event) { a href={"/chain/event/" (id)} { (id) } " " } }
+            dt { (t!("graph-state")) } dd { (graph::status(event).1) @if event.famous == Some(true) { ", " (t!("graph-famous")) } }
         }
     };
-    Ok(viewer.show(&format!("Event {}", event.id), event, &main))
+    Ok(viewer.show(&t!("explorer-event", id = event.id), event, &main))
 }
 
 async fn rosters(viewer: &Viewer, query: Option<String>) -> PageResult {
@@ -274,10 +277,10 @@ async fn rosters(viewer: &Viewer, query: Option<String>) -> PageResult {
     let list = viewer.call(request, |api, it| api.list_rosters(it)).await?;
     let main = html! {
         dl { @for roster in &list.rosters {
-            dt { "From " a href={"/chain/block/" (roster.since_height)} { "block " (roster.since_height) } }
+            dt { a href={"/chain/block/" (roster.since_height)} { (t!("explorer-from-block", height = roster.since_height)) } }
             dd { (roster.nodes.iter().filter_map(|one| Some(one.node.as_ref()?.name.as_str())).collect::<Vec<_>>().join(", ")) }
         } }
-        @if !list.next.is_empty() { div class="acts" { a class="act second" href={"/chain/rosters?after=" (list.next)} { "Later" } } }
+        @if !list.next.is_empty() { div class="acts" { a class="act second" href={"/chain/rosters?after=" (list.next)} { (t!("blocks-later")) } } }
     };
-    Ok(viewer.show("Who the nodes were", &list, &main))
+    Ok(viewer.show(&t!("explorer-who-nodes-were"), &list, &main))
 }

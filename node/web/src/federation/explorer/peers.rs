@@ -19,16 +19,16 @@ pub(super) fn list(viewer: &Viewer, status: &Status) -> Markup {
         dl { @for peer in &status.peers {
             dt { (peer.name) }
             dd {
-                @if peer.forked { a class="fault" href="/chain/forks" { "Has signed two histories." } " " }
+                @if peer.forked { a class="fault" href="/chain/forks" { (t!("peers-has-signed-two-histories")) } " " }
                 @if !viewer.is_read_only() {
-                    @if !peer.reachable { span class="fault" { "Silent. " } }
+                    @if !peer.reachable { span class="fault" { (t!("peers-silent")) " " } }
                     @match lag(status, peer) {
-                        None => "Never heard. ",
-                        Some(0) => { "Heard " (peer.last_heard_ms_ago / 1000) " s ago, level with this node. " }
-                        Some(blocks) => { "Heard " (peer.last_heard_ms_ago / 1000) " s ago; blocks behind: " (blocks) ". " }
+                        None => { (t!("peers-never-heard")) " " }
+                        Some(0) => { (t!("peers-heard-s-ago-level", seconds = peer.last_heard_ms_ago / 1000)) " " }
+                        Some(blocks) => { (t!("peers-heard-s-ago-blocks", blocks = blocks, seconds = peer.last_heard_ms_ago / 1000)) " " }
                     }
                 }
-                @if peer.last_event_sequence >= 0 { "At its event " (peer.last_event_sequence) "." }
+                @if peer.last_event_sequence >= 0 { (t!("peers-at-its-event", number = peer.last_event_sequence)) }
             }
         } }
     }
@@ -41,10 +41,10 @@ pub(super) async fn page(viewer: &Viewer) -> PageResult {
         row["lag_blocks"] = json!(lag(&status, peer));
         row
     };
-    let main = html! { @if status.peers.is_empty() { p { "This node has none." } } (list(viewer, &status)) };
+    let main = html! { @if status.peers.is_empty() { p { (t!("peers-this-node-has-no")) } } (list(viewer, &status)) };
     let peers: Vec<_> = status.peers.iter().map(row).collect();
     Ok(viewer.show(
-        "Peers",
+        &t!("peers-peers"),
         &json!({"height": status.height, "peers": peers}),
         &main,
     ))
@@ -57,19 +57,19 @@ pub(super) async fn forks(viewer: &Viewer) -> PageResult {
         (!peer.fork_proof.is_empty()).then(|| hex::encode(hash(&[&peer.fork_proof])))
     };
     let main = html! {
-        @if forked.is_empty() { p { "This node knows of no node that has signed two histories." } }
+        @if forked.is_empty() { p { (t!("peers-this-node-knows-of")) } }
         @for peer in &forked { section {
-            h2 { (peer.name) " has signed two histories" }
+            h2 { (t!("peers-has-signed-two-histories-2", node = peer.name)) }
             @if let Some(digest) = digest(peer) {
-                p { "These bytes are both events' headers with its signatures. To remove it for good:" }
+                p { (t!("peers-proof-consists-of-both")) }
                 code class="code" { "dctrl nodes propose-remove " (peer.name) " --evidence " (digest) }
-                details { summary { "The proof" } code class="code" { (hex::encode(&peer.fork_proof)) } }
-            } @else { p { "That was in an earlier epoch. The node's log has the proof." } }
+                details { summary { (t!("peers-proof")) } code class="code" { (hex::encode(&peer.fork_proof)) } }
+            } @else { p { (t!("peers-that-was-in-earlier")) } }
         } }
     };
     let row = |peer: &&PeerStatus| json!({"node": peer.name, "digest": digest(peer), "proof": hex::encode(&peer.fork_proof)});
     Ok(viewer.show(
-        "Forks",
+        &t!("peers-forks"),
         &json!({"forks": forked.iter().map(row).collect::<Vec<_>>()}),
         &main,
     ))

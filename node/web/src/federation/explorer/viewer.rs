@@ -24,13 +24,15 @@ use crate::{
     },
 };
 
-const PAGES: [(&str, &str); 5] = [
-    ("/chain", "Overview"),
-    ("/chain/blocks", "Blocks"),
-    ("/chain/peers", "Peers"),
-    ("/chain/forks", "Forks"),
-    ("/chain/rosters", "Rosters"),
-];
+fn pages() -> [(&'static str, String); 5] {
+    [
+        ("/chain", t!("menu-overview")),
+        ("/chain/blocks", t!("blocks-blocks")),
+        ("/chain/peers", t!("peers-peers")),
+        ("/chain/forks", t!("peers-forks")),
+        ("/chain/rosters", t!("viewer-rosters")),
+    ]
+}
 
 /// The layout around a page.
 enum Frame {
@@ -143,8 +145,8 @@ impl Viewer {
         }
         let main = html! {
             @if !matches!(self.frame, Frame::Admin(_)) { h1 data-still { (title) } }
-            nav aria-label="The chain" {
-                @for (path, name) in PAGES { a href=(path) aria-current=[(path == self.path).then_some("page")] { (name) } }
+            nav aria-label=(t!("overview-explorer")) {
+                @for (path, name) in pages() { a href=(path) aria-current=[(path == self.path).then_some("page")] { (name) } }
             }
             (main)
         };

@@ -55,7 +55,7 @@ pub(super) async fn page(
             }
         }
     };
-    Ok(app.site.page_with_key(&title, None, &main))
+    Ok(app.site.page_with_key(&title, &main))
 }
 
 #[derive(Deserialize)]

@@ -1,8 +1,14 @@
-//! Signing in with a password and a one-time code. These pages need no scripts.
+//! All ways to sign in. This file has the routes, and the password with its one-time code, which
+//! needs no scripts.
 
 mod api;
+mod by_email;
+pub(crate) mod by_staff;
+pub(crate) mod full_rights;
 mod link;
+pub(crate) mod options;
 mod reset;
+pub(crate) mod sessions;
 mod set_up;
 
 use std::sync::Arc;
@@ -16,7 +22,10 @@ use axum::{
 };
 use dctrl_http::{Client, problem};
 use dctrl_proto::v1::{Refusal, RefusalCode};
-use dctrl_ui::components::form;
+use dctrl_ui::{
+    components::form,
+    text::{self, Language},
+};
 use dctrl_vault::{VaultHandle, sign_in::SignIn};
 use maud::{Markup, html};
 
@@ -30,6 +39,8 @@ use crate::{
 /// because signed-in members need the same thread.
 pub(crate) const HASHING_MAX: usize = 16;
 pub(crate) const HASHING_PER_ADDRESS_MAX: usize = 3;
+/// A longer address of the page to show afterwards would make an email's link unwieldy.
+const THEN_BYTES_MAX: usize = 300;
 /// The error code that asks for a one-time code. It is not shown as an error.
 pub(crate) const CODE_NEEDED: &str = "factor.needed";
 
@@ -42,8 +53,34 @@ pub(crate) fn routes() -> Router<Arc<AppState>> {
         .route("/sign-in/forgot", get(reset::first).post(reset::forgot))
         .route("/sign-in/reset", get(reset::linked).post(reset::reset))
         .route("/sign-in/link/{code}", get(link::page).post(link::accept))
+        .route("/sign-in/passkey", post(options::with_passkey))
+        .route("/sign-in/lost", get(options::lost))
+        .route(by_email::PATH, post(by_email::request))
+        .route(
+            "/sign-in/email/{ticket}",
+            get(by_email::open).post(by_email::accept),
+        )
+        .route(
+            "/sign-in/staff/{id}",
+            get(by_staff::open).post(by_staff::accept),
+        )
+        .route(
+            full_rights::PATH,
+            get(full_rights::page).post(full_rights::request),
+        )
         .route("/sign-out", post(session::sign_out))
         .route("/auth/{step}", post(api::step))
+}
+
+/// The page to show after signing in: `wanted` if that is one for members, so that no link leads to
+/// another site.
+fn own_page(wanted: &str) -> &str {
+    let is_own = ["/me", "/desk", "/chain", full_rights::PATH]
+        .iter()
+        .any(|start| wanted.starts_with(start));
+    let is_plain =
+        wanted.len() <= THEN_BYTES_MAX && wanted.bytes().all(|byte| byte.is_ascii_graphic());
+    if is_own && is_plain { wanted } else { "/me" }
 }
 
 impl Site {
@@ -67,6 +104,17 @@ impl Site {
         .await
     }
 
+    fn require_unsealed(&self) -> Result<(), Refusal> {
+        let trouble = self.vault()?.trouble();
+        trouble.map_or(Ok(()), |message| {
+            Err(Refusal::rule(
+                RefusalCode::Unavailable,
+                "vault.sealed",
+                message,
+            ))
+        })
+    }
+
     pub(crate) fn require_mail(&self) -> Result<(), Refusal> {
         let message = t!("sign-in-this-node-has-no");
         self.has_mail
@@ -74,13 +122,14 @@ impl Site {
             .ok_or_else(|| Refusal::rule(RefusalCode::Precond, "mail.none", message))
     }
 
-    /// Runs `work` on the vault's accounts.
+    /// Runs `work` on the vault's accounts. The emails that it causes are in the page's language.
     pub(crate) async fn sign_in<T: Send + 'static>(
         &self,
         work: impl FnOnce(&mut SignIn<'_>) -> Result<T, Refusal> + Send + 'static,
     ) -> Result<T, Refusal> {
+        let language = Language::current();
         self.vault()?
-            .ask(move |kept, now| work(&mut kept.sign_in(now)?))
+            .ask(move |kept, now| language.apply(|| work(&mut kept.sign_in(now)?)))
             .await
     }
 }
@@ -108,9 +157,11 @@ impl AppState {
 pub(crate) fn page(site: &Site, title: &str, refusal: Option<&Refusal>, main: &Markup) -> Response {
     let error = refusal.filter(|refusal| refusal.rule != CODE_NEEDED);
     let main = html! {
-        h1 { (title) }
-        @if let Some(error) = error { p class="fault" role="alert" { (error.message) } }
-        (main)
+        div class="narrow" {
+            h1 { (title) }
+            @if let Some(error) = error { p class="fault" role="alert" { (text::refusal(error)) } }
+            (main)
+        }
     };
     let mut response = site.page(title, &main);
     if let Some(refusal) = refusal {
@@ -123,11 +174,12 @@ pub(crate) fn code_field(label: &str, name: &str) -> Markup {
     html! { label { (label) input name=(name) autocomplete="one-time-code" spellcheck="false" required; } }
 }
 
-fn id_field(typed: &str) -> Markup {
+/// Released versions call the field `member_id`, and it takes one of those too.
+fn address_field(typed: &str) -> Markup {
     html! {
         label {
-            "Member id"
-            input name="member_id" value=(typed) autocomplete="username" autocapitalize="none"
+            (t!("sign-in-email-address-or-member"))
+            input name="member_id" value=(typed) inputmode="email" autocomplete="username" autocapitalize="none"
                 spellcheck="false" required;
         }
     }
@@ -136,7 +188,7 @@ fn id_field(typed: &str) -> Markup {
 fn new_password_field() -> Markup {
     html! {
         label {
-            "New password, of 10 characters or more"
+            (t!("sign-in-new-password-of-10"))
             input name="password" type="password" autocomplete="new-password" minlength="10" required;
         }
     }
@@ -145,34 +197,35 @@ fn new_password_field() -> Markup {
 fn password_page(site: &Site, typed: &str, refusal: Option<&Refusal>) -> Response {
     let main = html! {
         form method="post" action="/sign-in" {
-            (id_field(typed))
-            label { "Password" input name="password" type="password" autocomplete="current-password" required; }
-            div class="acts" { button class="act" id="sign-in" { "Go on" } }
+            (address_field(typed))
+            label { (t!("sign-in-password")) input name="password" type="password" autocomplete="current-password" required; }
+            div class="acts" { button class="act" id="sign-in" { (t!("common-continue")) } }
         }
         div class="acts" {
-            a class="act third" href="/sign-in/new" { "Set up a password" }
-            a class="act third" href="/sign-in/forgot" id="forgot" { "I forgot it" }
+
+            a class="act third" href="/sign-in/forgot" id="forgot" { (t!("sign-in-i-forgot-it")) }
+            a class="act third" href="/me" { (t!("sign-in-sign-in-another-way")) }
         }
     };
-    page(site, "Sign in", refusal, &main)
+    page(site, &t!("common-sign-in"), refusal, &main)
 }
 
 fn code_page(site: &Site, ticket: &str, by_mail: bool, refusal: Option<&Refusal>) -> Response {
     let label = if by_mail {
-        "The code that was mailed to you"
+        t!("sign-in-code-that-was-mailed")
     } else {
-        "The code of your app"
+        t!("sign-in-code-of-your-app")
     };
     let main = html! {
         form method="post" action="/sign-in/code" {
             (form::hidden("ticket", ticket))
             @if by_mail { (form::hidden("by_mail", "yes")) }
-            (code_field(label, "code"))
-            p class="quiet" { "One of your recovery codes will do, too." }
-            div class="acts" { button class="act" id="confirm" { "Sign in" } }
+            (code_field(&label, "code"))
+            p class="quiet" { (t!("sign-in-one-of-your-recovery")) }
+            div class="acts" { button class="act" id="confirm" { (t!("common-sign-in")) } }
         }
     };
-    page(site, "One more step", refusal, &main)
+    page(site, &t!("sign-in-one-more-step"), refusal, &main)
 }
 
 /// `GET /sign-in`

@@ -9,10 +9,10 @@ use axum::{
 };
 use dctrl_http::Client;
 use dctrl_proto::v1::Refusal;
-use dctrl_ui::components::form;
+use dctrl_ui::{components::form, text::Language};
 use maud::html;
 
-use super::{code_field, id_field, new_password_field, page};
+use super::{address_field, code_field, new_password_field, page};
 use crate::{
     AppState, Site,
     common::{posted_form::PostedForm, query::field},
@@ -23,16 +23,13 @@ pub(super) async fn first(State(app): State<Arc<AppState>>) -> Response {
     let main = html! {
         @if app.site.has_mail {
             form method="post" {
-                (id_field(""))
-                div class="acts" { button class="act" id="send" { "Mail me a link" } }
+                (address_field(""))
+                div class="acts" { button class="act" id="send" { (t!("by-email-email-me-link")) } }
             }
         }
-        p {
-            "With your key file, or the browser with which you joined, you can always "
-            a href="/sign-in/new" { "set up a new password" } ". If you have lost those, ask two operators."
-        }
+        p { a href="/me" { (t!("sign-in-sign-in-another-way")) } }
     };
-    page(&app.site, "A forgotten password", None, &main)
+    page(&app.site, &t!("reset-forgotten-password"), None, &main)
 }
 
 /// `POST /sign-in/forgot`. It answers at once, so that its timing reveals nothing about the
@@ -44,17 +41,16 @@ pub(super) async fn forgot(
 ) -> Response {
     let main = html! {
         p id="sent" {
-            "If this id has a password and a mail address here, a link is on its way. It counts "
-            "for 30 minutes."
+            (t!("reset-if-this-account-has"))
         }
     };
-    let response = page(&app.site, "Look into your mail", None, &main);
+    let response = page(&app.site, &t!("application-check-your-email"), None, &main);
     let id = posted.secret("member_id");
-    tokio::spawn(async move {
+    tokio::spawn(Language::current().scope(async move {
         if let Err(refusal) = app.hashing(client, move |it| it.forgot(id.expose())).await {
             tracing::debug!(%refusal, "no link was mailed");
         }
-    });
+    }));
     response
 }
 
@@ -63,11 +59,11 @@ fn choose(site: &Site, ticket: &str, refusal: Option<&Refusal>) -> Response {
         form method="post" action="/sign-in/reset" {
             (form::hidden("ticket", ticket))
             (new_password_field())
-            (code_field("The code of your app, or a recovery code", "code"))
-            div class="acts" { button class="act" id="confirm" { "Change it" } }
+            (code_field(&t!("reset-code-of-your-app"), "code"))
+            div class="acts" { button class="act" id="confirm" { (t!("reset-change-it")) } }
         }
     };
-    page(site, "A new password", refusal, &main)
+    page(site, &t!("reset-new-password"), refusal, &main)
 }
 
 /// `GET /sign-in/reset`. It does not use up the ticket, because email programs open links by
@@ -96,8 +92,13 @@ pub(super) async fn reset(
         return choose(&app.site, posted.text("ticket"), Some(&refusal));
     }
     let main = html! {
-        p id="changed" { "Whoever was signed in with the old one is signed out." }
-        div class="acts" { a class="act" href="/sign-in" { "Sign in" } }
+        p id="changed" { (t!("reset-whoever-was-signed-in")) }
+        div class="acts" { a class="act" href="/sign-in" { (t!("common-sign-in")) } }
     };
-    page(&app.site, "Your password is changed", None, &main)
+    page(
+        &app.site,
+        &t!("reset-your-password-is-changed"),
+        None,
+        &main,
+    )
 }

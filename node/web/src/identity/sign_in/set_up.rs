@@ -7,52 +7,58 @@ use axum::{Extension, extract::State, http::HeaderMap, response::Response};
 use dctrl_auth::key_code;
 use dctrl_http::Client;
 use dctrl_proto::v1::{MemberId, Refusal};
-use dctrl_ui::components::{form, qr};
+use dctrl_ui::components::qr;
 use dctrl_vault::{
     Secret,
     sign_in::{Application, Step},
 };
 use maud::{Markup, html};
 
-use super::{code_field, id_field, new_password_field, page};
+use super::{code_field, new_password_field, page};
 use crate::{
     AppState, Site,
-    common::{error::ErrorPage, posted_form::PostedForm, response::redirect},
+    common::{error::ErrorPage, posted_form::PostedForm, query::QueryParams, response::redirect},
+    forms,
     identity::session::CookieJar,
 };
 
 const TICKET: &str = "dctrl-set-up";
 const PATH: &str = "/sign-in/set-up";
 
-fn choose(site: &Site, posted: Option<&PostedForm>, refusal: Option<&Refusal>) -> Response {
-    let typed = |name| posted.map_or("", |posted| posted.text(name));
-    let mut factors = [("app", "an authenticator app"), ("mail", "a mail")];
-    factors.sort_by_key(|(value, _)| *value != typed("factor"));
+/// `typed` gives what a field is to show.
+fn choose<'t>(site: &Site, typed: impl Fn(&str) -> &'t str, refusal: Option<&Refusal>) -> Response {
+    let factors = [
+        ("app".to_owned(), t!("set-up-authenticator-app")),
+        ("mail".to_owned(), t!("set-up-email")),
+    ];
     let main = html! {
-        p {
-            "For members. With a password, any browser can sign in at this node, also without "
-            "scripts. The node then signs for you, up to a sum that you choose."
-        }
+        p { (t!("set-up-with-password-any-browser")) }
         form method="post" action="/sign-in/new" {
-            (id_field(typed("member_id")))
+            label {
+                (t!("set-up-member-id"))
+                input name="member_id" value=(typed("member_id")) autocomplete="username" autocapitalize="none" spellcheck="false" required;
+            }
             (new_password_field())
             @if site.has_mail {
                 label {
-                    "Mail address, if you like: for codes, warnings and a forgotten password"
+                    (t!("set-up-email-address-for-codes"))
                     input name="address" type="email" autocomplete="email" value=(typed("address"));
                 }
-                (form::choice("At each sign-in, a code comes from", "factor", &factors))
+                label { (t!("set-up-at-each-sign-in")) (forms::select("factor", &factors, typed("factor"), false, false)) }
             }
-            div class="acts" { button class="act" id="begin" { "Go on" } }
+            div class="acts" { button class="act" id="begin" { (t!("common-continue")) } }
         }
     };
-    page(site, "Set up a password", refusal, &main)
+    page(site, &t!("sessions-set-up-password"), refusal, &main)
 }
 
 /// `GET /sign-in/new`
-pub(super) async fn first(State(app): State<Arc<AppState>>) -> Result<Response, ErrorPage> {
+pub(super) async fn first(
+    State(app): State<Arc<AppState>>,
+    params: QueryParams,
+) -> Result<Response, ErrorPage> {
     app.site.sign_in(|_| Ok(())).await?;
-    Ok(choose(&app.site, None, None))
+    Ok(choose(&app.site, |name| params.text(name), None))
 }
 
 /// `POST /sign-in/new`
@@ -74,7 +80,7 @@ pub(super) async fn begin(
             CookieJar::of(&app.site, client).set(&mut response, TICKET, Some(&ticket));
             response
         }
-        Err(refusal) => choose(&app.site, Some(&posted), Some(&refusal)),
+        Err(refusal) => choose(&app.site, |name| posted.text(name), Some(&refusal)),
     }
 }
 
@@ -91,49 +97,45 @@ pub(super) async fn step(
 async fn next(app: &AppState, ticket: Secret, refusal: Option<&Refusal>) -> Response {
     let site = &app.site;
     let (title, main) = match site.sign_in(move |it| it.step(&ticket)).await {
-        Err(refusal) => return choose(site, None, Some(&refusal)),
+        Err(refusal) => return choose(site, |_| "", Some(&refusal)),
         Ok(Step::Admit {
             member_id,
             key,
             proof,
         }) => {
             let member_id = MemberId::from(member_id);
-            let main = admit(&member_id, &key, &proof);
+            let main = admit(&key, &proof);
             app.pairings.add_password(member_id, key, proof);
-            ("Allow the password", main)
+            (t!("set-up-allow-password"), main)
         }
         Ok(Step::App { member_id, secret }) => (
-            "Connect your app",
+            t!("set-up-connect-your-app"),
             authenticator(site.name(), &member_id.into(), &secret),
         ),
         Ok(Step::Mail) => (
-            "Look into your mail",
-            first_code("The code that was mailed to you"),
+            t!("application-check-your-email"),
+            first_code(&t!("sign-in-code-that-was-mailed")),
         ),
     };
-    page(site, title, refusal, &main)
+    page(site, &title, refusal, &main)
 }
 
-fn admit(member_id: &MemberId, key: &[u8; 32], proof: &[u8]) -> Markup {
+fn admit(key: &[u8; 32], proof: &[u8]) -> Markup {
     let code = key_code::of(key);
     html! {
-        p {
-            "It is not allowed yet. Type this code on " (member_id) "'s page, under "
-            em { "Let another browser in" } ", in the browser with which you joined."
-        }
+        p { (t!("set-up-allow-it-on-device")) }
         p class="sum" id="code" { (code) }
         div class="acts" {
-            a class="act" id="allowed" href=(PATH) { "I have done that" }
-            a class="act second" id="here" href={"/me?here=yes&code=" (code)} { "That is this browser" }
+            a class="act" id="allowed" href=(PATH) { (t!("set-up-i-have-done-that")) }
+            a class="act second" id="here" href={"/me/account?here=yes&code=" (code)} { (t!("set-up-that-is-this-browser")) }
         }
         details {
-            summary { "By command line" }
+            summary { (t!("pairing-by-command-line")) }
             code class="code" {
                 "dctrl key add --label password --valid 365 --day 20000 " (hex::encode(key)) (hex::encode(proof))
             }
             p class="quiet" {
-                "With " code { "--desk" } " it works at the desk, too. Whoever runs this node could then "
-                "approve in your name, so do that at your own node only."
+                (t!("set-up-with-it-works-on", option = "--desk"))
             }
         }
     }
@@ -148,10 +150,10 @@ fn authenticator(federation: &str, member_id: &MemberId, secret: &Secret) -> Mar
         secret.expose()
     );
     html! {
-        p { "Scan this with an authenticator app, " a href=(uri) { "open the app" } ", or type the key below." }
-        (qr::code(&uri, "The key as a QR code for an authenticator app"))
+        p { (t!("set-up-scan-this-with-authenticator")) " " a href=(uri) { (t!("set-up-open-app")) } }
+        (qr::code(&uri, &t!("set-up-key-as-qr-code")))
         code class="code" id="secret" { (secret.expose()) }
-        (first_code("The code that it shows"))
+        (first_code(&t!("pairing-code-that-it-shows")))
     }
 }
 
@@ -159,7 +161,7 @@ fn first_code(label: &str) -> Markup {
     html! {
         form method="post" action=(PATH) {
             (code_field(label, "code"))
-            div class="acts" { button class="act" id="confirm" { "Finish" } }
+            div class="acts" { button class="act" id="confirm" { (t!("set-up-finish")) } }
         }
     }
 }
@@ -184,13 +186,12 @@ pub(super) async fn confirm(
     };
     let main = html! {
         p {
-            "Write these recovery codes down: they are shown only now. Each can take the place of "
-            "a code, once."
+            (t!("set-up-write-these-recovery-codes"))
         }
         section { ul class="rows" id="recovery" { @for code in &codes { li { code { (code.expose()) } } } } }
-        div class="acts" { a class="act" href="/me" { "I have them" } }
+        div class="acts" { a class="act" href="/me" { (t!("set-up-i-have-them")) } }
     };
-    let mut response = page(&app.site, "Your password is ready", None, &main);
+    let mut response = page(&app.site, &t!("set-up-your-password-is-ready"), None, &main);
     jar.set(&mut response, TICKET, None);
     response
 }

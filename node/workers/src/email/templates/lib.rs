@@ -11,6 +11,10 @@ use dctrl_proto::v1::{
 };
 use dctrl_ui::features::dues;
 use dctrl_ui::format::{date, money};
+use dctrl_ui::{
+    t,
+    text::{self, Language},
+};
 use maud::{DOCTYPE, Markup, html};
 
 /// What a template's placeholders stand for.
@@ -27,50 +31,33 @@ pub struct Rendered {
     pub html: String,
 }
 
-/// The template that is used if a club has none of its own.
+/// The template that is used if a club has none of its own. It is the message `email-kind-KIND`.
 #[must_use]
 pub fn standard(kind: MailKind) -> MailTemplate {
-    let (subject, text) = match kind {
-        MailKind::Invoice => (
-            "your dues for {period}",
-            "Your dues for {period} are {amount}, due on {pay_by}.\n\n{how_to_pay}",
-        ),
-        MailKind::Reminder => (
-            "a reminder of your dues",
-            "{open} for {period} are still open, due on {pay_by}.\n\n{how_to_pay}",
-        ),
-        MailKind::Warning => (
-            "your dues are overdue",
-            "{open} for {period} were due on {pay_by}, and have not come. {lock}\n\n{how_to_pay}",
-        ),
-        MailKind::Locked => (
-            "your membership is locked",
-            "{open} for {period} are unpaid, so your membership is locked until you pay.\n\n{how_to_pay}",
-        ),
-        MailKind::Receipt => (
-            "thank you",
-            "Invoice {invoice} of {amount} for {period} is paid.",
-        ),
-        MailKind::Reopened => (
-            "a payment has gone back",
-            "A payment has gone back, so {open} for {period} are due on {pay_by}.\n\n{how_to_pay}",
-        ),
-        MailKind::LowBalance => ("your balance is low", "{what}"),
-        MailKind::Report => ("the month's reports", "{what}"),
-        MailKind::Payout => ("a payout awaits you", "{what}"),
-        MailKind::Alarm => ("a machine needs you", "{what}"),
-        MailKind::Uncertain => ("did it come out?", "{what}"),
-        MailKind::Contract => ("about a contract", "{what}"),
-        MailKind::Promise => ("something is due", "{what}"),
-        MailKind::Webhook => ("a webhook is paused", "{what}"),
-        MailKind::Addon => ("about an add-on", "{what}"),
-        MailKind::Loan => ("a loan has run out", "{what}"),
-        _ => ("news", ""),
-    };
+    let placeholders = Vec::from_iter(
+        kind.placeholders()
+            .into_iter()
+            .map(|name| (name, format!("{{{name}}}"))),
+    );
+    let id = format!("email-kind-{}", kind.word().replace('_', "-"));
+    let subject = text::find(&format!("{id}.subject"), &placeholders)
+        .unwrap_or_else(|| t!("email-kind-news.subject"));
+    // Most kinds say only what the sender has put together.
+    let text = text::find(&id, &placeholders).unwrap_or_else(|| {
+        if kind.placeholders().contains(&"what") {
+            "{what}"
+        } else {
+            ""
+        }
+        .to_owned()
+    });
     MailTemplate {
         kind: kind.into(),
         subject: format!("{{club}}: {subject}"),
-        text: format!("Hello {{name}},\n\n{text}\n\n{{club}}\n{{link}}"),
+        text: format!(
+            "{}\n\n{text}\n\n{{club}}\n{{link}}",
+            t!("invite-hello", name = "{name}")
+        ),
     }
 }
 
@@ -88,36 +75,35 @@ pub fn invoice_values(club: &Club, view: &MembershipView, invoice: &DuesInvoice)
     });
     let (sum, mut ways) = (dues::amount(club, units), Vec::new());
     if units != invoice.amount {
-        ways.push(format!(
-            "With earlier invoices and payments, {sum} are open."
-        ));
+        ways.push(t!("templates-with-earlier-invoices-and", sum = sum));
     }
     if membership.terms.iter().any(|terms| terms.by_biller) && invoice.billing() == Billing::None {
-        ways.push("They are collected on that day, unless you pay before.".to_owned());
+        ways.push(t!("templates-they-are-collected-on"));
     }
     if invoice.takes_bitcoin() {
         ways.push(format!(
-            "In bitcoin, {}:\n{}",
-            money::sats(sats),
+            "{}\n{}",
+            t!("templates-in-bitcoin", sats = money::sats(sats)),
             money::uri(&invoice.address, sats)
         ));
     } else if club.bank_account.is_empty() {
-        ways.push("Please pay the treasurer.".to_owned());
+        ways.push(t!("my-dues-please-pay-treasurer"));
     }
     if !club.bank_account.is_empty() {
         ways.push(format!(
-            "At the bank, {sum}:\n{}\nReference: {}",
+            "{}\n{}\n{}",
+            t!("templates-at-bank", sum = sum),
             club.bank_account,
-            membership.reference()
+            t!("compose-reference", reference = membership.reference())
         ));
     }
     if view.has_key {
-        ways.push("Your page has the quickest ways to pay.".to_owned());
+        ways.push(t!("templates-your-page-has-quickest"));
     }
     let lock = (!invoice.lock_on.is_empty()).then(|| {
-        format!(
-            "Without them, your membership is locked on {}.",
-            date::day(&invoice.lock_on)
+        t!(
+            "templates-without-them-your-membership",
+            day = date::day(&invoice.lock_on)
         )
     });
     Values::from([
@@ -175,10 +161,12 @@ pub fn render(template: &MailTemplate, values: &Values, opt_out: Option<&str>) -
     };
     let subject = filled(&template.subject).replace(char::is_control, " ");
     let mut text = filled(&template.text).replace('\r', "").trim().to_owned();
-    text.extend(opt_out.map(|link| format!("\n\nTo get only essential mail:\n{link}")));
+    text.extend(
+        opt_out.map(|link| format!("\n\n{}\n{link}", t!("templates-to-get-only-essential"))),
+    );
     let html = html! {
         (DOCTYPE)
-        html lang="en" {
+        html lang=(Language::current().code()) {
             head { meta charset="utf-8"; meta name="viewport" content="width=device-width"; title { (subject) } }
             body style="font: 17px/1.5 system-ui, sans-serif; max-width: 36em; margin: 1em; overflow-wrap: anywhere" {
                 @for paragraph in text.split("\n\n") {

@@ -52,7 +52,9 @@ pub(super) async fn found(north: &mut Federation, south: &Federation) -> Result<
 
 async fn address_of(north: &Federation) -> Result<String> {
     let request = dctrl_proto::v1::GetTabRequest {
-        member_id: "alice".into(), ..Default::default() };
+        member_id: "alice".into(),
+        ..Default::default()
+    };
     let view = north
         .client()?
         .grpc()

@@ -1,0 +1,211 @@
+//! Signs a member in with a link that is sent to their email address.
+
+use std::sync::Arc;
+
+use axum::{
+    Extension,
+    extract::{Path, State},
+    response::{IntoResponse, Response},
+};
+use dctrl_host::clock::now_ms;
+use dctrl_http::Client;
+use dctrl_proto::{
+    member_key::LINK_MS,
+    v1::{MemberId, Refusal, RefusalCode},
+};
+use dctrl_ui::{components::form, text::Language};
+use dctrl_vault::{
+    Contact,
+    sign_in::{AccountEmail, EmailReason},
+};
+use maud::{Markup, html};
+use serde::{Deserialize, Serialize};
+
+use super::{own_page, page};
+use crate::{
+    AppState, Site,
+    common::{current_user::Visitor, error::ErrorPage, language, posted_form::PostedForm},
+    identity::{everyday, session::CookieJar, ticket},
+};
+
+pub(super) const PATH: &str = "/sign-in/email";
+
+/// What a link stands for.
+#[derive(Serialize, Deserialize)]
+struct Link {
+    member_id: MemberId,
+    name: String,
+    /// The member's own choice; may be empty.
+    language: String,
+    requested_ms: u64,
+    then: String,
+}
+
+/// Asks for an address. The link leads to the page `then`.
+pub(super) fn form(site: &Site, then: &str) -> Markup {
+    html! {
+        @if site.has_mail {
+            form method="post" action=(PATH) {
+                (form::hidden(form::THEN, then))
+                label { (t!("members-email-address")) input name="address" type="email" autocomplete="email" maxlength="254" required; }
+                div class="acts" { button class="act second" { (t!("by-email-email-me-link")) } }
+            }
+        }
+    }
+}
+
+/// `POST /sign-in/email`. It answers before the address is looked up, so that neither its words nor
+/// its time tell whether that is a member's.
+pub(super) async fn request(
+    State(app): State<Arc<AppState>>,
+    Extension(client): Extension<Client>,
+    posted: PostedForm,
+) -> Result<Response, ErrorPage> {
+    let (address, then) = (
+        posted.text("address").trim().to_owned(),
+        own_page(posted.text(form::THEN)).to_owned(),
+    );
+    app.site.require_mail()?;
+    app.site.require_unsealed()?;
+    app.email_limits.take(client, &address)?;
+    let main = html! {
+        p id="sent" { (t!("by-email-if-is-members-address", address = address)) }
+        p class="quiet" { (t!("by-email-if-nothing-comes-look")) }
+    };
+    let response = page(&app.site, &t!("application-check-your-email"), None, &main);
+    tokio::spawn(Language::current().scope(async move {
+        if let Err(refusal) = send(&app.site, address, &then).await {
+            tracing::warn!(%refusal, "a sign-in link was not sent");
+        }
+    }));
+    Ok(response)
+}
+
+async fn send(site: &Site, address: String, then: &str) -> Result<(), Refusal> {
+    let contacts = site
+        .vault()?
+        .ask(move |kept, now| kept.vault.unsealed()?.with_address(&address, now))
+        .await?;
+    for Contact {
+        member_id,
+        name,
+        address,
+        language,
+    } in contacts
+    {
+        let name = if name.is_empty() {
+            member_id.to_string()
+        } else {
+            name
+        };
+        let chosen = Language::find(&language).unwrap_or_else(Language::current);
+        let link = Link {
+            member_id,
+            name,
+            language,
+            requested_ms: now_ms(),
+            then: then.to_owned(),
+        };
+        let reason = chosen.apply(|| wording(site, &link));
+        site.send_email(AccountEmail {
+            to: address,
+            member_id: link.member_id.into(),
+            reason,
+        })
+        .await?;
+    }
+    Ok(())
+}
+
+fn wording(site: &Site, link: &Link) -> EmailReason {
+    let paragraphs = [
+        t!("invite-hello", name = link.name),
+        t!("by-email-use-this-link-to"),
+        format!(
+            "{}{PATH}/{}",
+            site.url.as_deref().unwrap_or_default(),
+            ticket::seal(&site.identity, PATH, link)
+        ),
+        t!("by-email-if-you-did-not"),
+    ];
+    EmailReason::Written {
+        subject: t!("by-email-your-link-to-sign", site = site.name()),
+        text: paragraphs.join("\n\n").into(),
+        is_urgent: true,
+    }
+}
+
+/// The link, or else the page that offers a new one.
+async fn read(site: &Site, text: &str) -> Result<Link, Response> {
+    let link: Option<Link> = ticket::open(&site.identity, PATH, text);
+    let then = link
+        .as_ref()
+        .map_or("/me".to_owned(), |link| link.then.clone());
+    if let Some(link) = link.filter(|link| now_ms() < link.requested_ms + LINK_MS) {
+        let state = site.service.sign_in_state(link.member_id.clone()).await;
+        let state = state.map_err(|refusal| ErrorPage::from(refusal).into_response())?;
+        if state.is_some_and(|state| state.link_ms < link.requested_ms) {
+            return Ok(link);
+        }
+    }
+    let refusal = Refusal::rule(
+        RefusalCode::Notfound,
+        "http.path",
+        t!("by-email-this-link-has-been"),
+    );
+    Err(page(
+        site,
+        &t!("common-sign-in"),
+        Some(&refusal),
+        &form(site, &then),
+    ))
+}
+
+/// Asks before signing in, unless this browser's own key belongs to a member.
+pub(super) fn confirmation(site: &Site, visitor: &Visitor, name: &str, then: &str) -> Response {
+    let title = t!("common-sign-in");
+    let main = html! {
+        div class="narrow" {
+            h1 data-still { (title) }
+            @match visitor {
+                Visitor::Member(user) if user.has_own_key() => {
+                    p { (t!("by-email-this-browser-is-signed", name = user.name())) }
+                    div class="acts" { a class="act" href=(then) { (t!("common-continue")) } }
+                }
+                _ => form method="post" {
+                    p { (t!("by-email-sign-in-as-on", name = name)) }
+                    div class="acts" { button class="act" { (title) } }
+                },
+            }
+        }
+    };
+    site.page_with_key(&title, &main)
+}
+
+/// `GET /sign-in/email/{ticket}`. It only asks, because mail scanners open links by themselves.
+pub(super) async fn open(
+    State(app): State<Arc<AppState>>,
+    Path(ticket): Path<String>,
+    visitor: Visitor,
+) -> Result<Response, Response> {
+    let link = read(&app.site, &ticket).await?;
+    Ok(confirmation(&app.site, &visitor, &link.name, &link.then))
+}
+
+/// `POST /sign-in/email/{ticket}`
+pub(super) async fn accept(
+    State(app): State<Arc<AppState>>,
+    Extension(client): Extension<Client>,
+    Path(ticket): Path<String>,
+    _: PostedForm,
+) -> Result<Response, Response> {
+    let (site, jar) = (&app.site, CookieJar::of(&app.site, client));
+    let link = read(site, &ticket).await?;
+    let key = everyday::issue(site, link.member_id, Some(link.requested_ms)).await;
+    let key = key.map_err(|refusal| ErrorPage::from(refusal).into_response())?;
+    let mut response = everyday::sign_in(jar, &key, &link.then);
+    if let Some(chosen) = Language::find(&link.language) {
+        language::keep(jar, &mut response, chosen);
+    }
+    Ok(response)
+}
