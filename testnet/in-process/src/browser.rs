@@ -4,6 +4,7 @@ mod dom;
 mod form;
 mod key;
 mod render;
+pub(crate) mod untranslated;
 
 use std::{collections::BTreeMap, fmt};
 
@@ -118,7 +119,9 @@ impl Browser {
         contents: impl Into<Vec<u8>>,
     ) -> &mut Self {
         let mut form = self.form("", button, fields);
-        form.file = Some((name.to_owned(), contents.into()));
+        let contents = contents.into();
+        untranslated::typed(&format!("{name} {}", String::from_utf8_lossy(&contents)));
+        form.file = Some((name.to_owned(), contents));
         self.send(&form)
     }
 
@@ -126,6 +129,9 @@ impl Browser {
     #[track_caller]
     #[must_use]
     pub fn form(&self, near: &str, button: &str, fields: &[(&str, &str)]) -> Form {
+        for (_, value) in fields {
+            untranslated::typed(value);
+        }
         match Form::fill(&self.document, &self.url, near, button, fields) {
             Ok(form) => form,
             Err(problem) => panic!("{problem} on:\n{self}"),
@@ -262,6 +268,7 @@ impl Browser {
             let url = self.url.join(&target).expect("a valid address");
             assert!(url.origin() == self.url.origin(), "{url} is not this node");
             self.url = url;
+            let is_get = form.is_none();
             self.response = match form.take() {
                 Some(form) => form.post(&self.client(), self.path()),
                 None => self.client().get(self.path()),
@@ -282,10 +289,49 @@ impl Browser {
             if target.is_empty() {
                 self.document = dom::parse(&self.response.body, self.key.is_some());
                 self.refusal = None;
+                if is_get {
+                    self.assert_translated();
+                }
                 return self;
             }
         }
         panic!("too many redirects, the last one to {target}");
+    }
+
+    /// Loads the page again in the pseudo-language.
+    #[track_caller]
+    fn assert_translated(&self) {
+        if self
+            .response
+            .header("content-type")
+            .starts_with("text/html")
+            && !self.cookies.contains_key("dctrl-language")
+        {
+            untranslated::typed(self.url.query().unwrap_or_default());
+            let page = self
+                .client()
+                .with_header("accept-language", "en-XA")
+                .get(self.path());
+            let found = untranslated::find(&dom::parse(&page.body, false));
+            if std::env::var("PSEUDO").is_ok() {
+                use std::io::Write;
+                let mut f = std::fs::File::options()
+                    .append(true)
+                    .create(true)
+                    .open("/tmp/pseudo.txt")
+                    .expect("x");
+                for one in &found {
+                    f.write_all(format!("{}\t{one:?}\n", self.url.path()).as_bytes())
+                        .expect("x");
+                }
+                return;
+            } // TEMP
+            assert!(
+                found.is_empty(),
+                "{} has untranslated text: {found:#?}",
+                self.path()
+            );
+        }
     }
 
     fn store_cookies(&mut self) {

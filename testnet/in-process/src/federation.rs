@@ -280,6 +280,7 @@ impl Federation {
 
     /// Writes a file into the federation's folder.
     pub fn write(&self, name: &str, contents: impl AsRef<[u8]>) {
+        crate::browser::untranslated::typed(&String::from_utf8_lossy(contents.as_ref()));
         fs::write(self.path(name), contents).expect("the file is written");
     }
 

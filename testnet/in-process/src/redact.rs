@@ -9,6 +9,7 @@ const RULES: &[(&str, &str)] = &[
     (r"127\.0\.0\.1:\d+", "<host>"),
     (r"\(data:application/json[^)]*\)", "(<file>)"),
     (r"\bversion \d+\.\d+\.\d+", "version <version>"),
+    (r"/(apply|sign-in/email)/[\w-]{40,}", "/$1/<ticket>"),
     // Bitcoin addresses, keys and ids. The id of a vend or a list begins with a letter for its kind.
     (r"\[[0-9a-f]{8}/[^\]]*\]tpub\w+", "<public key>"),
     (r"(?i)\bbcrt1[0-9a-z]{20,}", "<address>"),
@@ -21,7 +22,7 @@ const RULES: &[(&str, &str)] = &[
     // Times and dates.
     (r"\d{4}-\d\d-\d\dT[\d:.]+Z", "<time>"),
     (
-        r"(today|tomorrow|yesterday|in \d+ days|\d+ days ago), [\d-]+ [\d:]+ UTC",
+        r"(today|tomorrow|yesterday|in \d+ days|\d+ days ago), \d+ \w+ \d+, [\d:]+ UTC",
         "<time>",
     ),
     (r"\b\d\d?:\d\d\b", "<time>"),

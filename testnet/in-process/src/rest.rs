@@ -84,6 +84,7 @@ impl Rest {
     /// response that is a refusal, or else the last one.
     #[track_caller]
     pub fn act(&self, key: &Identity, action: &str, payload: &Value) -> Response {
+        crate::browser::untranslated::typed(&payload.to_string());
         let draft = self
             .with_header("idempotency-key", &hex::encode(fresh_request_id()))
             .post(&format!("drafts/{action}"), payload);

@@ -11,7 +11,7 @@ use dctrl_auth::{Identity, token};
 use dctrl_host::clock;
 use serde_json::Value;
 
-use crate::{Browser, Federation, Rest, node::MAIN_STACK_BYTES, wait_until};
+use crate::{Browser, Federation, Rest, browser::untranslated, node::MAIN_STACK_BYTES, wait_until};
 
 /// The password that [`User::set_password`] chooses.
 pub const PASSWORD: &str = "eine Dose Mate für alle";
@@ -221,6 +221,12 @@ impl fmt::Display for Output {
 /// Runs `dctrl OPTIONS LINE`.
 pub(crate) fn run(folder: &Path, line: &str, options: &[OsString]) -> Output {
     let words = shlex::split(line).unwrap_or_else(|| panic!("unbalanced quotes in {line}"));
+    // The command's own words and its options are not shown on pages.
+    words
+        .iter()
+        .skip(2)
+        .filter(|word| !word.starts_with("--"))
+        .for_each(|word| untranslated::typed(word));
     let words = words.iter().map(|word| match word.strip_prefix("./") {
         Some(path) => folder.join(path).into(),
         None => OsString::from(word),

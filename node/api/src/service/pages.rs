@@ -31,7 +31,13 @@ impl Service {
             .await
     }
 
-    /// For a page that has checked a link to this member: their ways in, if there is such a member.
+    /// The height of the last block that has changed anybody's personal data.
+///
+/// # Errors
+/// The store cannot be read.
+pub async fn persons_changed(&self) -> Result<u64, Refusal> { self.read_state(|state| Ok(query::persons_changed(state))).await }
+
+/// For a page that has checked a link to this member: their ways in, if there is such a member.
     ///
     /// # Errors
     /// The store cannot be read.

@@ -180,7 +180,7 @@ impl SignIn<'_> {
         );
         self.record(&mut account, "password set up")?;
         self.pending.enrolments.remove(&ticket.name());
-        self.forget_begun(&account.member_id);
+        self.forget_begun(&account);
         if let Some(before) = before {
             self.order(
                 &before,

@@ -7,7 +7,7 @@ use dctrl_proto::v1::Refusal;
 use dctrl_proto::v1::RefusalCode::{Exhausted, Invalid, Unauth};
 use serde::{Deserialize, Serialize};
 
-use super::{EmailReason, SignIn, typed_id};
+use super::{Account, EmailReason, SignIn, typed_id};
 use crate::Secret;
 use crate::cipher::Salt;
 
@@ -220,15 +220,23 @@ impl SignIn<'_> {
             self.end(&mut account, session);
         }
         self.record(&mut account, "password changed")?;
-        self.forget_begun(id);
+        self.forget_begun(&account);
         self.send_email(&account, EmailReason::PasswordChanged);
         Ok(())
     }
 
     /// What was begun with a password that is gone leads nowhere.
-    pub(super) fn forget_begun(&mut self, member_id: &str) {
+    pub(super) fn forget_begun(&mut self, account: &Account) {
+        let member_id = account.member_id.as_str();
         self.pending.resets.remove(member_id);
-        self.pending.wrong_passwords.remove(member_id);
+        let contact = self
+            .vault
+            .contacts
+            .get(member_id)
+            .map_or("", |it| &it.address);
+        for name in [member_id, contact, &account.address] {
+            self.pending.wrong_passwords.remove(&typed_id(name));
+        }
         self.pending.challenges.retain(|_, (_, id)| id != member_id);
     }
 }

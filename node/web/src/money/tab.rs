@@ -90,5 +90,9 @@ fn to_somebody(title: &str, action: &str, field: &str, word: &str) -> Markup {
 }
 
 pub(crate) fn balance(reply: &TabReply) -> String {
-    money::amount("", reply.tab.as_ref().map_or(0, |view| view.balance_sats.0))
+    money::local(
+        "",
+        0,
+        reply.tab.as_ref().map_or(0, |view| view.balance_sats.0),
+    )
 }

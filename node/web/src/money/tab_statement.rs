@@ -72,7 +72,7 @@ pub(super) async fn rows(user: &CurrentUser, entries: &[JournalEntry]) -> Result
                         } @else { (described(&entry.text)) }
                         small { (zone.time(entry.time_ms)) }
                     }
-                    b { @if change > 0 { "+" } (money::amount("", change)) }
+                    b { @if change > 0 { "+" } (money::local("", 0, change)) }
                 }
             }
         }

@@ -41,9 +41,16 @@ fn a_sign_in_link_works_once_and_only_as_its_maker_signed_it() {
         .open(&link(&federation.user("alice").identity(), soon))
         .submit("Sign in", &[])
         .assert_shows("\n! ");
-    second.open("/me").assert_shows("Let this browser in");
+    second.open("/me").assert_shows("[[Use a passkey]]");
     // The key file and the first browser; nothing of the link is left.
-    assert_eq!(first.open("/me").to_string().matches("- Key ").count(), 2);
+    assert_eq!(
+        first
+            .open("/me/account")
+            .to_string()
+            .matches("- Device ")
+            .count(),
+        2
+    );
 }
 
 #[test]
@@ -96,9 +103,9 @@ fn revoking_a_key_asks_first_and_no_other_key_takes_its_name() {
         .operator()
         .cli("key add ./keys/phone.key --label phone");
     phone
-        .open("/me")
-        .assert_shows("dialog Revoke “Key ")
-        .submit_near("Revoke “Key ", "Revoke", &[]);
+        .open("/me/account")
+        .assert_shows("dialog Revoke “Device ")
+        .submit_near("Revoke “Device ", "Revoke", &[]);
     phone
         .assert_shows("Revoked the key.")
         .assert_shows("(in use here)")
@@ -114,7 +121,7 @@ fn an_operator_proposes_to_let_in_the_new_phone_of_a_member() {
     phone
         .open("/me")
         .submit("Show a code", &[("Your member id", "carla")])
-        .assert_shows("tell the code to an operator");
+        .assert_shows("Type this code");
     let mut admin = federation.operator().browser();
     admin.open("/desk/members/carla").submit(
         "Propose",

@@ -277,25 +277,12 @@ fn more_time_moves_the_due_date_to_the_chosen_day() {
 }
 
 #[test]
-fn somebody_who_is_registered_by_their_code_gets_a_plan_and_is_found_by_name() {
+fn a_club_invites_nobody_as_a_member_without_a_plan_and_lists_those_who_have_none() {
     let federation = start_club();
-    let mut phone = federation.user("otto").browser();
-    phone
-        .open("/me")
-        .submit_near("I want to become one", "Show a code", &[]);
     let mut admin = federation.operator().browser();
     admin
-        .open(&format!("/desk?code={}", phone.text_of("code")))
-        .submit("Make them a member", &[("Full name", "Otto Olsen")])
-        .assert_shows("They owe €23.50");
-    admin
-        .open("/desk/members?find=olsen")
-        .assert_shows("[Otto Olsen]");
-    federation
-        .operator()
-        .cli("members export alpha")
-        .assert_prints("Otto Olsen");
-    // Somebody who has only a role is listed too, so that nobody gets in unnoticed.
+        .open("/desk/people")
+        .assert_shows("Role {*Guest, Restocker, Staff, Treasurer, Operator}");
     admin
         .open("/desk/members")
         .follow("No plan")

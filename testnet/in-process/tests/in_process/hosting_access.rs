@@ -13,7 +13,7 @@ fn a_link_to_a_file_ends_with_the_session_that_it_was_made_for() {
     let link = browser.open("/me/files").link("rules.txt");
     assert_eq!(rest.get(&link).status, 200);
 
-    browser.open("/me").submit("Sign out", &[]);
+    browser.open("/me/account").submit("Sign out", &[]);
     wait_until("the end of the link", || match rest.get(&link).status {
         404 => Ok(()),
         status => Err(status.to_string()),

@@ -3,7 +3,7 @@
 use dctrl_in_process::{Federation, snapshot};
 
 #[test]
-fn a_newcomer_becomes_a_member_buys_and_pairs_a_second_browser() {
+fn a_member_buys_and_pairs_a_second_browser() {
     let federation = Federation::start();
     let machine = federation.start_machine();
     let operator = federation.operator();
@@ -11,32 +11,28 @@ fn a_newcomer_becomes_a_member_buys_and_pairs_a_second_browser() {
 
     let mut phone = federation.user("bob").browser();
     snapshot!("me_unknown_key", phone.open("/me"));
-    phone.submit_near("I want to become one", "Show a code", &[]);
-    let code = phone.text_of("code").to_lowercase();
-    let mut admin = operator.browser();
-    snapshot!("admin_home", admin.open("/desk"));
-    admin
-        .open("/desk/register")
-        .submit("Continue", &[("Code", &code)]);
-    snapshot!("admin_new_member", admin);
-    let bob = admin.text_of("member-id");
-    admin.submit("Make them a member", &[("Name", "Bob")]);
+    snapshot!("admin_home", operator.browser().open("/desk"));
+    let bob = "bob";
+    federation.add_member(bob, "Bob");
 
     phone.reload().follow("Buy on the tab");
     snapshot!("me_buy_without_money", phone.submit("Club-Mate", &[]));
     operator.cli(&format!("tab cash {bob} --sats 10000 --reason cash"));
     phone.submit("Club-Mate", &[]);
-    snapshot!("me_after_a_purchase", phone.wait_for("Take it"));
+    snapshot!("me_purchase", phone.wait_for("Take your Club-Mate"));
+    snapshot!("me_after_a_purchase", phone.follow("Done"));
+    snapshot!("me_tab", phone.follow("Whole statement"));
+    snapshot!("me_account", phone.follow("Account"));
     assert_eq!(machine.pulses(), 1);
 
     let mut tablet = federation.user("tablet").browser();
     tablet
         .open("/me")
-        .submit("Show a code", &[("Your member id", &bob)]);
+        .submit("Show a code", &[("Your member id", bob)]);
     snapshot!("me_pairing_code", tablet);
     phone
         .submit("Continue", &[("The code", "AAAA-AAAA")])
-        .assert_shows("No browser that wants to be yours")
+        .assert_shows("No browser of yours")
         .submit("Continue", &[("The code", &tablet.text_of("code"))]);
     snapshot!("me_allow_browser", phone);
     phone.submit("Allow it", &[("What is it", "tablet"), ("How many", "100")]);
@@ -47,7 +43,7 @@ fn a_newcomer_becomes_a_member_buys_and_pairs_a_second_browser() {
     );
 
     phone.submit_near("tablet", "Revoke", &[]);
-    tablet.open("/me").assert_shows("Let this browser in");
+    tablet.open("/me").assert_shows("[[Use a passkey]]");
     assert_eq!(machine.pulses(), 1);
 }
 
@@ -65,10 +61,12 @@ fn an_invitation_counts_once_and_roles_and_suspensions_apply_at_once() {
     snapshot!("join_without_scripts", federation.browser().open(&link));
     let mut phone = federation.user("bob").browser();
     snapshot!("join", phone.open(&link));
-    let bob = phone.word_after("Your member id is").replace('.', "");
+    let bob = phone.text_of("member-id");
     phone
         .submit("Join", &[("What shall", "Bob <b>Müller</b>")])
-        .assert_shows(&format!("# Bob <b>Müller</b>\n{bob} · member at alpha"));
+        .assert_shows("# Hello, Bob <b>Müller</b>")
+        .follow("Account")
+        .assert_shows(&format!("Member id: {bob}\nalpha: Member"));
     snapshot!("menu_of_a_member", phone.menus());
     admin.open(&link).assert_shows("has been used");
 

@@ -140,7 +140,7 @@ fn a_member_gets_a_copy_of_her_data_and_erasure_reaches_all_of_it() {
     ];
 
     let (copy, mut browser) = (dora.json("members data").to_string(), dora.browser());
-    browser.open("/me").follow("All data about me");
+    browser.open("/me/account").follow("All data about me");
     for word in words {
         assert!(copy.contains(word), "{word} is not in {copy}");
         browser.assert_shows(word);
@@ -262,7 +262,7 @@ fn a_new_custodian_gets_the_keys_and_only_then_can_the_old_one_leave() {
         .open("/me")
         .submit("Show a code", &[("Your member id", &id)]);
     dora.browser()
-        .open("/me")
+        .open("/me/account")
         .submit("Continue", &[("The code", &there.text_of("long-code"))])
         .submit("Allow it", &[]);
     federation.assert_consistent();

@@ -135,7 +135,9 @@ fn every_action_that_people_sign_has_a_form() {
             format!("v1::{payload}::ACTION,"),
         ];
         // These have buttons on public pages, for which the node builds the action.
-        ["invitation.accept", "vend.cancel"].contains(name)
+        ["invitation.accept", "recovery.request", "vend.cancel"].contains(name)
+            // On the pages, people join by an application or an invitation, and not by a bare key.
+            || *name == "member.set"
             || ways.iter().any(|way| pages.contains(way))
     };
     let missing: Vec<_> = ACTIONS

@@ -15,7 +15,10 @@ fn try_password(rest: &Rest, member_id: &str, password: &str) -> Response {
 
 /// Goes through the set-up, and returns the app's next code.
 fn set_up_with_an_app(phone: &mut Browser) -> String {
-    snapshot!("sign_in_new", phone.open("/me").follow("Set one up"));
+    snapshot!(
+        "sign_in_new",
+        phone.open("/me/account").follow("Set up a password")
+    );
     phone
         .submit(
             "Continue",
@@ -50,13 +53,10 @@ fn a_session_buys_once_per_form_within_its_limit_until_it_is_signed_out() {
     let code = set_up_with_an_app(&mut phone);
 
     let mut plain = federation.browser();
-    snapshot!(
-        "sign_in",
-        plain.open("/me").follow("Sign in with a password")
-    );
+    snapshot!("sign_in", plain.open("/me").follow("Use a password"));
     plain.submit(
         "Continue",
-        &[("Member id", "Alice "), ("Password", PASSWORD)],
+        &[("Email address", "Alice "), ("Password", PASSWORD)],
     );
     snapshot!(
         "sign_in_wrong_code",
@@ -67,7 +67,8 @@ fn a_session_buys_once_per_form_within_its_limit_until_it_is_signed_out() {
     // As a quarter of an hour later, when the session must be renewed.
     plain.cookies().remove("dctrl-token").unwrap();
     let mut form = plain.follow("Buy on the tab").form("", "Club-Mate", &[]);
-    assert_eq!(plain.send(&form).send(&form).path(), "/me");
+    let purchase = plain.send(&form).path().to_owned();
+    assert_eq!(plain.send(&form).path(), purchase);
     for origin in ["same-site", "cross-site"] {
         form.fetch_site = origin;
         assert_eq!(plain.send(&form).response().status, 403, "{origin}");
@@ -77,15 +78,21 @@ fn a_session_buys_once_per_form_within_its_limit_until_it_is_signed_out() {
         .open("/me/buy")
         .submit("Club-Mate", &[])
         .assert_shows("2000 sats a day");
-    snapshot!("me_with_a_session", plain.open("/me").wait_for("Take it"));
+    snapshot!(
+        "me_with_a_session",
+        plain
+            .open(&purchase)
+            .wait_for("Take your")
+            .follow("Account")
+    );
     let vends = operator.rest().get("vends").json()["vends"].take();
     assert_eq!((machine.pulses(), vends.as_array().unwrap().len()), (1, 1));
 
     phone
-        .open("/me")
-        .submit("Sign out", &[])
+        .open("/me/account")
+        .submit("End this session", &[])
         .assert_shows("Nobody is signed in");
-    plain.reload().assert_shows("Sign in with a password");
+    plain.reload().assert_shows("Use a password");
 }
 
 #[test]
@@ -127,8 +134,8 @@ fn an_operator_shows_the_second_factor_again_for_what_matters() {
         .assert_shows("Saved the details of Olga Örn.")
         .assert_shows("[Olga Örn]");
 
-    admin.open("/me").submit("Sign out", &[]);
-    assert_eq!(admin.path(), "/sign-in");
+    admin.open("/me/account").submit("Sign out", &[]);
+    assert_eq!(admin.path(), "/me");
     assert!(admin.cookies().is_empty());
 }
 
@@ -139,7 +146,7 @@ fn ten_wrong_passwords_lock_an_account_until_its_password_is_reset() {
     let codes = federation.user("alice").set_password("--day 2000");
     let (rest, huge) = (federation.rest(), "x".repeat(1 << 20));
     for guess in ["", &huge].into_iter().chain(["hunter2"; 8]) {
-        for member_id in ["alice", "nobody"] {
+        for member_id in ["alice", "nobody", "alice@example.org", "nobody@example.org"] {
             let refused = try_password(&rest, member_id, guess);
             assert_eq!(refused.field("rule"), "password.wrong");
         }
@@ -147,14 +154,16 @@ fn ten_wrong_passwords_lock_an_account_until_its_password_is_reset() {
     let locked = try_password(&rest, "alice", PASSWORD);
     assert_eq!(locked.status, 429);
     // The answer does not reveal who has an account.
-    assert_eq!(locked.body, try_password(&rest, "nobody", PASSWORD).body);
+    for other in ["nobody", "alice@example.org", "nobody@example.org"] {
+        assert_eq!(locked.body, try_password(&rest, other, PASSWORD).body);
+    }
 
     let mut browser = federation.browser();
     snapshot!(
         "sign_in_forgot",
         browser.open("/sign-in").follow("I forgot it")
     );
-    browser.submit("Email me a link", &[("Member id", "alice")]);
+    browser.submit("Email me a link", &[("Email address", "Alice@Example.org")]);
     let mailbox = federation.mailbox();
     let email = mailbox.take("alice@example.org", "A new password");
     snapshot!("email_password_reset", email);
@@ -163,7 +172,9 @@ fn ten_wrong_passwords_lock_an_account_until_its_password_is_reset() {
         "Change it",
         &[("New password", NEW), ("The code", &codes[0])],
     );
-    assert_eq!(try_password(&rest, "alice", NEW).status, 200);
+    for typed in ["alice", " Alice@example.org"] {
+        assert_eq!(try_password(&rest, typed, NEW).status, 200);
+    }
 }
 
 #[test]

@@ -119,6 +119,9 @@ pub struct SetArgs {
     /// The most that a member can spend in a day; 0 for no limit
     #[arg(long, value_name = "AMOUNT")]
     day_limit: Option<String>,
+    /// The same for members who have signed in without full rights [default: 50]
+    #[arg(long, value_name = "AMOUNT")]
+    everyday_limit: Option<String>,
     /// What each fob can spend at each machine while the network is down, at the site's risk
     #[arg(long, value_name = "AMOUNT")]
     offline_allowance: Option<String>,
@@ -400,6 +403,7 @@ async fn set(context: &mut Context, args: SetArgs) -> Result<(), Failure> {
         (&mut terms.credit_limit, args.credit_limit),
         (&mut terms.low_balance, args.low_balance),
         (&mut terms.day_limit, args.day_limit),
+        (&mut terms.everyday_limit, args.everyday_limit),
         (&mut terms.offline_allowance, args.offline_allowance),
     ] {
         *field = typed.map_or(Ok(*field), |typed| amount(&terms.currency, &typed))?;

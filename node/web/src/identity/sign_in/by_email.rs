@@ -1,6 +1,6 @@
 //! Signs a member in with a link that is sent to their email address.
 
-use std::sync::Arc;
+use std::{sync::Arc, time::{Duration, Instant}};
 
 use axum::{
     Extension,
@@ -21,6 +21,8 @@ use dctrl_vault::{
 use maud::{Markup, html};
 use serde::{Deserialize, Serialize};
 
+use tokio::time::sleep;
+
 use super::{own_page, page};
 use crate::{
     AppState, Site,
@@ -29,6 +31,7 @@ use crate::{
 };
 
 pub(super) const PATH: &str = "/sign-in/email";
+const VAULT_WAIT_MAX: Duration = Duration::from_secs(5);
 
 /// What a link stands for.
 #[derive(Serialize, Deserialize)]
@@ -81,7 +84,18 @@ pub(super) async fn request(
     Ok(response)
 }
 
+/// The vault follows the ledger a moment later, and an address may have been saved just now.
+async fn wait_for_vault(site: &Site) -> Result<(), Refusal> {
+    let (changed, end) = (site.service.persons_changed().await?, Instant::now() + VAULT_WAIT_MAX);
+    let height = || site.vault().map(|vault| vault.ask(|kept, _| Ok(kept.vault.unsealed()?.contacts_height())));
+    while height()?.await? < changed && Instant::now() < end {
+        sleep(VAULT_WAIT_MAX / 20).await;
+    }
+    Ok(())
+}
+
 async fn send(site: &Site, address: String, then: &str) -> Result<(), Refusal> {
+wait_for_vault(site).await?;
     let contacts = site
         .vault()?
         .ask(move |kept, now| kept.vault.unsealed()?.with_address(&address, now))
