@@ -271,7 +271,8 @@ impl Unsealed {
 
     /// Brings what is kept in memory up to date.
     fn note_seen(&mut self, custody: &Custody, opened: Vec<(&MemberId, PersonalDetails)>) {
-        (self.has_seen_all, self.contacts_height) = (true, custody.height); if !custody.is_partial {
+        (self.has_seen_all, self.contacts_height) = (true, custody.height);
+        if !custody.is_partial {
             self.contacts.clear();
         }
         for (person, _) in &custody.persons {
@@ -300,10 +301,12 @@ impl Unsealed {
     }
 
     /// The height up to which [`Self::with_address`] knows the members' details.
-#[must_use]
-pub fn contacts_height(&self) -> u64 { self.contacts_height }
+    #[must_use]
+    pub fn contacts_height(&self) -> u64 {
+        self.contacts_height
+    }
 
-/// The members who have this email address. A family can share one.
+    /// The members who have this email address. A family can share one.
     ///
     /// # Errors
     /// If that cannot be noted.

@@ -113,8 +113,8 @@ pub struct Unsealed {
     pub(crate) has_seen_all: bool,
     /// Of everybody whose details it can open.
     pub(crate) contacts: BTreeMap<MemberId, Contact>,
-/// The height of the state that those are from.
-pub(crate) contacts_height: u64,
+    /// The height of the state that those are from.
+    pub(crate) contacts_height: u64,
     /// Made from the data keys when it is first needed after a change.
     pub(crate) keyring: Option<Arc<Keyring>>,
 }
@@ -138,7 +138,8 @@ impl Unsealed {
             bytes: 0,
             contents: Contents::default(),
             has_seen_all: false,
-            contacts: BTreeMap::new(), contacts_height: 0,
+            contacts: BTreeMap::new(),
+            contacts_height: 0,
             keyring: None,
         };
         made.change(OPERATOR, "init", now, |_| ())?;
@@ -170,7 +171,8 @@ impl Unsealed {
             bytes: plain.len(),
             contents,
             has_seen_all: false,
-            contacts: BTreeMap::new(), contacts_height: 0,
+            contacts: BTreeMap::new(),
+            contacts_height: 0,
             keyring: None,
         };
         open.note(OPERATOR, "unseal", now)?;

@@ -14,6 +14,7 @@ pub(crate) mod fittings;
 mod found;
 mod fridge;
 mod guest_member;
+mod join;
 mod kiosk;
 mod lan;
 mod liar;
@@ -53,6 +54,8 @@ use browser::Studio;
 pub enum Name {
     /// Volunteers found and run a club in the browser. Twins: a banned treasurer; two people edit one record
     Admin,
+    /// Strangers apply, pay, buy, lose their phones and leave, in English and German. Twins: an expired link; an impostor
+    Join,
     /// Every admin page of the demo's club, which has a year of history
     Tour,
     /// Somebody buys at the machine's screen. Twins: the motor jams; a node lies
@@ -61,7 +64,7 @@ pub enum Name {
     Phone,
     /// Somebody pays by Lightning. Twins: a jam, and the money is back; no channel; the node dies
     Lightning,
-    /// Somebody becomes a member and buys on the tab. Twin: a browser that was signed out
+    /// Somebody is invited, buys on the tab, and lets a second browser in. Twin: a browser that was signed out
     Member,
     /// An invitation, a password and a code. Twins: a sealed vault; a forgotten password
     SignIn,
@@ -239,12 +242,14 @@ async fn with_pages(name: Name, stage: Stage<'_>) -> Result<Value> {
         return program::go(stage).await;
     }
     let mailbox = match name {
-        Name::SignIn | Name::Admin => Some(sign_in::prepare(stage.federation).await?),
+        Name::SignIn | Name::Admin => Some(sign_in::prepare(stage.federation, "127.0.0.1").await?),
+        Name::Join => Some(sign_in::prepare(stage.federation, join::HOST).await?),
         _ => None,
     };
     stage.federation.start().await?;
     match (name, mailbox) {
         (Name::Admin, Some(mailbox)) => admin::go(stage, mailbox).await,
+        (Name::Join, Some(mailbox)) => join::go(stage, mailbox).await,
         (_, Some(mailbox)) => sign_in::go(stage, mailbox).await,
         (Name::Kiosk, _) => kiosk::go(stage).await,
         (Name::Fridge, _) => fridge::go(stage).await,

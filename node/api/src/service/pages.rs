@@ -32,12 +32,15 @@ impl Service {
     }
 
     /// The height of the last block that has changed anybody's personal data.
-///
-/// # Errors
-/// The store cannot be read.
-pub async fn persons_changed(&self) -> Result<u64, Refusal> { self.read_state(|state| Ok(query::persons_changed(state))).await }
+    ///
+    /// # Errors
+    /// The store cannot be read.
+    pub async fn persons_changed(&self) -> Result<u64, Refusal> {
+        self.read_state(|state| Ok(query::persons_changed(state)))
+            .await
+    }
 
-/// For a page that has checked a link to this member: their ways in, if there is such a member.
+    /// For a page that has checked a link to this member: their ways in, if there is such a member.
     ///
     /// # Errors
     /// The store cannot be read.

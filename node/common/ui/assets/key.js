@@ -167,15 +167,15 @@ export async function post(at, body, more = {}) {
   throw answer.status < 500 ? new Refused(said) : new Error(said.detail);
 }
 
-
-
 /** What the page showed last. */
 let last = "";
 
 /** Shows the page as it is for us. */
 export async function show() {
   const answer = await ask(location.href, { headers: { accept: "text/html" } });
-  if (answer.status >= 500 && held.querySelector("[data-keep]")) throw new TypeError(texts.noAnswer);
+  if (answer.status >= 500 && held.querySelector("[data-keep]")) {
+    throw new TypeError(texts.noAnswer);
+  }
   if (answer.redirected) history.replaceState(null, "", answer.url);
   const page = new DOMParser().parseFromString(await answer.text(), "text/html");
   const fresh = page.querySelector("main");

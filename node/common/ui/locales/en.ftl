@@ -1,7 +1,8 @@
-# The English text of the admin pages and of the answers to actions, in Fluent syntax.
+# The English text of all pages, emails and machine screens, in Fluent syntax.
 #
-# Labels and help texts of fields are in the .proto files. A translation replaces them with messages
-# such as `field-SlotSet-capacity`, with the attribute `.help`.
+# Labels and help texts of fields are in the .proto files, and error messages are in the code. A
+# translation adds them as `field-SlotSet-capacity`, with the attribute `.help`, and as `refusal-CODE`.
+# Each message `recorded-…` repeats a sentence of the ledger or a node word for word, on one line.
 
 ## The language's own name, and its formats. A date can use $day, $dd, $month, $mm and $year.
 
@@ -468,7 +469,6 @@ books-expense-offline-losses = Lost on offline sales
 
 ## Words and sentences that several pages use
 
-common-add-member-by-their-code = Add a member by their code
 common-add-ons = Add-ons
 common-add-to-group = Add to a group
 common-added-name = Added { $name }.
@@ -590,7 +590,6 @@ pairing-create-your-club-first = Create your club first. Every machine belongs t
 pairing-agent-has-sent-key = The agent has sent a key that cannot be used.
 pairing-paired-it-will-be = Paired { $name }. It will be online in a moment.
 pairing-this-node-has-no = This node has no passwords, so signing in needs a browser with scripts.
-pairing-if-you-have-lost = If you have lost all your devices, tell the code to an operator of your club instead.
 pairing-pairing-code = Pairing code: { $code }
 pairing-open-desk-machines-choose = Open { $url }/desk/machines, choose “Pair a machine or door”, and enter this code.
 pairing-paired-as = Paired as { $id }.
@@ -1012,7 +1011,6 @@ invite-invitations-are-on-way =
 
 access-do-this-only-in-person = Do this only in person, or when you are sure that it is { $name }. On their new device, they choose “Use a device that is signed in”, enter their member id, { $id }, and tell you the code. After the operators have approved and a day has passed, that device replaces all their keys.
 access-they-have-no-fob = They have no fob.
-access-do-this-only-in = Do this only in person, or when you are sure that it is { $name }. They open these pages on their new device, enter their member id, { $id }, and tell you the code. After the operators have approved and a day has passed, that device replaces all their keys.
 access-code-on-new-device = Code on the new device
 access-invite-by-email = Invite by email
 access-show-invitation-link = Show an invitation link
@@ -1382,7 +1380,6 @@ join-you-are-signed-in = You are signed in as { $name }.
 join-first-site-that-you = The first site that you join looks after you: its staff sees your tab.
 join-what-shall-we-call = What shall we call you?
 join-your-member-id-is = Your member id is
-join-you-need-it-to = You need it to sign in on another device.
 join-members-and-staff-of = The members and staff of your site can read your name, and so can whoever runs this node. A nickname will do. This browser becomes your key, so use your own, and no private window.
 join-join = Join
 join-this-invitation-is-for = This invitation is for somebody else than { $name }, who is signed in here. Open it in their own browser.
@@ -1416,9 +1413,6 @@ keys-signing-in-by-email = Signing in by email
 keys-you-have-switched-this = You have switched this off.
 keys-link-by-email-or = A link by email, or your club's staff, can sign a device in for everyday use.
 keys-all-such-devices-together = All such devices together can spend this much in 24 hours: { $limits }.
-keys-key = Key { $code }
-keys-this-is-key-that = This is the key that you are using now. You will be signed out, and need another of your devices to get back in.
-keys-device-or-key-file = The device or key file that has this key can no longer sign in or sign anything. This cannot be undone.
 keys-revoke = Revoke
 keys-revoke-question = Revoke “{ $name }”?
 keys-add-key-file = Add a key file
@@ -1453,16 +1447,6 @@ personal-data-get-all-email = Get all email
 personal-data-you-get-invoices-and-warnings = You get invoices and warnings, and also news, reminders and receipts.
 personal-data-get-only-essential-email = Get only essential email
 
-## Register
-
-register-their-browser-shows = Their browser shows { $code }.
-register-member-id = Member id:
-register-make-them-member = Make them a member
-register-they-open-me-on = They open { $url }/me on their phone, choose to become a member, and tell you the code.
-register-no-browser-shows-this = No browser shows this code. A code works for 15 minutes.
-register-code = Code
-register-this-needs-protocol-version = This needs protocol version 1. Upgrade the federation first.
-
 ## Roles
 
 roles-this-is-for-guests = This is for guests and helpers, who get no invoices. Members apply on the public page, or you add them under Members.
@@ -1486,7 +1470,6 @@ roles-day = A day
 roles-month = A month
 roles-year = A year
 roles-create-invitation-link = Create an invitation link
-roles-whoever-joins-by-this = Whoever joins by this link has no plan and gets no invoices. For paying members, use Members instead.
 roles-how-many-people = How many people
 roles-works-for = Works for
 roles-open-invitations = Open invitations
@@ -2754,7 +2737,6 @@ purchases-from-your-balance-you = { $price } from your balance. You have { $left
 purchases-from-your-tab-you = { $price } from your tab. You have { $left } left.
 purchases-you-have-made-no = You have made no such purchase.
 purchases-take-your = Take your { $name }
-purchases-bought = Bought
 purchases-for = { $product } for { $price }
 
 ## Shop
@@ -3494,3 +3476,585 @@ templates-at-bank = At the bank, { $sum }:
 templates-your-page-has-quickest = Your page has the quickest ways to pay.
 templates-without-them-your-membership = Without them, your membership is locked on { $day }.
 templates-to-get-only-essential = To get only essential mail:
+
+## Plainer words for refusals that members meet
+
+refusal-action-expired = That took too long, and was not carried out. Try again. If it keeps happening, check your device's clock.
+refusal-action-key = This device or key is not known here. It may have been removed. Sign in again.
+refusal-dues-dispute = You can object to an invoice only once, and only before you are locked out. Talk to the club.
+refusal-key-action = This device or key is not allowed to do that. Sign in with a passkey, or on a device with full rights.
+refusal-key-expired = The end date of this device or key has passed. Sign in again, or choose a later date if you are adding a key.
+refusal-key-last = This is your last device or key file with full rights. Add another one first.
+refusal-key-limited = This device or key does not have enough rights for that. Sign in with a passkey, or on a device with full rights.
+refusal-key-limits = This needs a device or key with full rights.
+refusal-machine-heartbeat = This machine or door cannot be reached at the moment. Try again shortly, or tell the staff.
+refusal-machine-quarantined = This machine is out of order until an operator has checked and reset it.
+refusal-machine-uncertain = This machine has not yet reported how its last sale ended. Try again shortly, or tell the staff.
+refusal-member-recovery = Somebody has asked to replace your keys, so you cannot use your bitcoin tab for now. If that was not you, object to the request or tell an operator at once.
+refusal-password-key = This password no longer works. Sign in another way, and set up a new one.
+refusal-session-reused = This session was ended to keep your account safe. Sign in again.
+refusal-tab-balance = There is not enough in the bitcoin tab for this. Top it up first, or choose a smaller amount.
+
+## Ordinary messages that go with the recorded sentences
+
+column-received = Received after fees
+column-received-currency = Currency received
+text-one-or-another = { $first } or { $next }
+tab-statement-from-partner = from { $partner }
+wallet-purpose-lift = lift { $id }
+
+## Recorded: where a membership stands
+
+recorded-membership-not-answered = The club has not answered yet.
+recorded-membership-application-ended = The application has ended.
+recorded-membership-club-ended = The club has ended it.
+recorded-membership-operators-decided = The operators have decided so.
+recorded-membership-ended-with = It has ended with { $day }.
+recorded-membership-suspended = It was suspended by hand.
+recorded-membership-invoice-unpaid = Invoice { $id } is unpaid.
+recorded-membership-first-invoice = The first invoice is not paid yet.
+recorded-membership-invoice-overdue = Invoice { $id } is overdue.
+recorded-membership-invoice-late = Invoice { $id } is late.
+recorded-membership-none-late = No invoice is late.
+
+## Recorded: an invoice's history, and why it or the next one waits
+
+recorded-invoice-issued = It was issued.
+recorded-invoice-due = It is due on { $day }.
+recorded-invoice-day-passed = Its day has passed.
+recorded-invoice-grace-over = The days of grace are over.
+recorded-invoice-still-open = It is still open.
+recorded-invoice-lock-lifted = The lock is lifted.
+recorded-invoice-unpaid-on = It was unpaid on { $day }.
+recorded-invoice-unpaid-at-block = It was unpaid at bitcoin's block { $height }.
+recorded-invoice-biller-refused = The biller has refused it.
+recorded-invoice-biller-silent = The biller has not answered.
+recorded-invoice-payment-coming = A payment is on its way.
+recorded-invoice-payment-missed = The nodes may have missed a payment on the chain.
+recorded-invoice-statement-missing = The bank statement of { $day } is not in.
+recorded-invoice-member-objects = The member objects.
+recorded-invoice-waived = Waived by { $id }.
+recorded-invoice-time-given = Time until { $day } was given by { $id }.
+recorded-invoice-membership-ends = The membership ends before.
+recorded-invoice-sats-came = { $sats } sats have come.
+recorded-invoice-money-came = Money has come to the club.
+recorded-invoice-payment-gone = A payment is gone from the chain.
+recorded-invoice-payment-back = A payment has gone back.
+recorded-invoice-no-price = There is no fresh price of a bitcoin in { $currency }.
+recorded-invoice-too-much = An invoice is for one bitcoin at most.
+recorded-invoice-unwatched = The nodes do not see bitcoin's blocks yet, so they would miss a payment.
+recorded-invoice-no-wallet = This federation has no bitcoin wallet.
+recorded-invoice-no-address = The descriptor has no more addresses.
+
+## Recorded: what a club needs
+
+recorded-need-custodian = No data custodian has the keys to the personal data of { $count } of the members. A former one hands them over while it runs with its vault unsealed.
+recorded-need-applies = { $id } applies.
+recorded-need-mail-came-back = Mail to { $id } has come back: they get none until their details are saved again.
+recorded-need-disputed = Invoice { $id } is disputed.
+recorded-need-paused = Invoice { $id } is paused. { $why }
+recorded-need-next-invoice = The next invoice of { $id } waits. { $why }
+
+## Recorded: why a machine does not sell
+
+recorded-machine-sales-paused = Sales are paused by { $by }: { $reason }
+recorded-machine-queue = Machine { $id } has { $count } purchases waiting. Try again in a minute.
+recorded-machine-off = Machine { $id } is switched off.
+recorded-machine-contradicted = Machine { $id } contradicted itself and waits for a reset.
+recorded-machine-not-reported = Machine { $id } has not reported yet.
+recorded-machine-silent = Machine { $id } has been silent for { $ms } ms.
+recorded-machine-not-ready = Machine { $id } is not ready: { $why }.
+recorded-machine-owes-receipt = Machine { $id } owes the receipt of its last order.
+
+## Recorded: why an agent is not ready, or has not dispensed
+
+recorded-agent-self-test = the self-test has not run yet
+recorded-agent-journal-lost = the journal of this incarnation is lost; reset the machine
+recorded-agent-first-beacon = the first beacon of this incarnation has not come yet
+recorded-agent-order-missing = an order before the newest one never came
+recorded-agent-blocks-unread = blocks up to { $height } were not read ({ $mark })
+recorded-agent-other-roster = another roster has followed the one that ordered it
+recorded-agent-too-late = it came too late
+recorded-agent-other-hash = its payment hash is of another key
+recorded-agent-no-slot = there is no slot "{ $slot }"
+recorded-agent-latched = the drop sensor had latched
+recorded-agent-not-latched = the drop sensor had not latched
+recorded-agent-power-lost = power was lost around the pulse
+recorded-agent-pulse-long = a pulse of { $ms } ms is too long
+recorded-agent-ends = the agent ends
+recorded-agent-cut-short = the pulse was cut short: the agent was told to end at once
+recorded-agent-nothing-fell = the drop sensor saw nothing fall
+recorded-agent-sensor-active = the drop sensor is active at rest
+recorded-agent-sensor-silent = the drop sensor does not answer: { $error }
+recorded-agent-line-not-at-rest = the line could not be put to rest: { $error }
+recorded-agent-line-not-allowed = line { $id } is not among the allowed ones
+recorded-agent-not-executable = program { $path } is not executable
+recorded-agent-program-nothing = the program says that nothing was dispensed
+recorded-agent-program-code = the program ended with code { $code }
+recorded-agent-program-killed = the program was killed or did not end in time
+recorded-driver-not-started = the driver { $path } cannot be started: { $error }
+recorded-driver-died = the driver died
+recorded-driver-died-with = the driver died ({ $status })
+recorded-driver-hangs = the driver hangs
+recorded-driver-hangs-in = the driver hangs: it did not end a { $what } in time
+recorded-driver-version = the driver has interface version { $has }, and the agent needs { $needs }.x
+recorded-driver-protocol = the driver broke the protocol: { $error }
+recorded-driver-floods = the driver floods the agent
+recorded-driver-starting = the driver is starting
+recorded-driver-ended = the driver has ended
+recorded-driver-board = the driver has not said yet that its board works
+recorded-driver-not-free = the driver was not free for the vend
+
+## Recorded: a machine's readings
+
+recorded-reading-door-open = door is open
+recorded-reading-door-closed = door is closed
+recorded-reading-on = { $id } is on
+recorded-reading-off = { $id } is off
+recorded-reading-degrees = { $id } is { $value } °C
+recorded-reading-percent = { $id } is { $value } %
+recorded-reading-works = { $id } works
+recorded-reading-degraded = degraded, { $id }: { $why }
+recorded-reading-no-number = it holds no whole number
+recorded-reading-door-fine = neither forced nor held open
+recorded-reading-forced-open = forced open
+recorded-reading-held-open = held open
+recorded-reading-alarm-over = Its alarm is over.
+recorded-reading-program-alarm = The program { $id } raises an alarm.
+
+## Recorded: the steps of a purchase
+
+recorded-vend-quoted = A price was quoted.
+recorded-vend-unit-held = One unit is held.
+recorded-vend-on-their-way = { $sats } sats are on their way.
+recorded-vend-missing = { $sats } sats are missing.
+recorded-vend-payment-gone = The payment is gone.
+recorded-vend-found-in-block = The payment was found in a block.
+recorded-vend-paid = Paid.
+recorded-vend-paid-forgiven = Paid; { $sats } sats were missing and forgiven.
+recorded-vend-paid-more = Paid; { $sats } sats more than the price were credited.
+recorded-vend-paid-cash = Paid in cash.
+recorded-vend-no-payment = No payment came in time.
+recorded-vend-underpaid = Underpaid; { $sats } sats were credited.
+recorded-vend-given-up = Given up before a payment came.
+recorded-vend-held-on-tab = The price is held on the tab.
+recorded-vend-held-on-account = The price is held on the site account.
+recorded-vend-held-by-lightning = The price is held by Lightning.
+recorded-vend-came-late = { $sats } sats came too late and were credited.
+recorded-vend-more-came = { $sats } sats more came and were credited.
+recorded-vend-counted-sats-gone = A counted payment of { $sats } sats is gone from the chain.
+recorded-vend-counted-gone = A counted payment is gone.
+recorded-vend-surplus-gone = A payment beyond the price is gone.
+recorded-vend-claim-redeemed = { $sats } sats went onto the tab of { $id }.
+recorded-vend-too-many = Too many purchases were waiting for the machine.
+recorded-vend-not-free = The machine was not free in time.
+recorded-vend-order-issued = Order { $id } was issued.
+recorded-vend-order-taken = The machine took the order.
+recorded-vend-reported = The machine reported { $outcome_id }.
+recorded-vend-reported-why = The machine reported { $outcome_id }: { $why }.
+recorded-vend-decided-before = It had been decided before.
+recorded-vend-no-receipt = No receipt came in time.
+recorded-vend-journal-lost = The machine lost its journal while the order was out.
+recorded-vend-payer-cap = The payer's cap of the day is reached: an operator decides.
+recorded-vend-machine-cap = The machine's cap of the day is reached: an operator decides.
+recorded-vend-nobody-knows = Nobody knows what the machine did; credited by itself.
+recorded-vend-seen-at-machine = seen at the machine
+recorded-vend-still-in-machine = it is still in the machine
+
+## Recorded: Lightning invoices
+
+recorded-lightning-goes-back = The payment goes back.
+recorded-lightning-gone-back = The payment has gone back by itself.
+recorded-lightning-replaced = Another invoice has taken its place.
+recorded-lightning-machine-silent = Machine { $id } did not answer.
+recorded-lightning-node-silent = The node did not answer.
+recorded-lightning-time-over = The time is over.
+recorded-lightning-cannot-take = Lightning cannot take it now.
+recorded-lightning-would-run-out = The payment would run out before it could be taken.
+recorded-lightning-not-taken = The node did not take it in time.
+recorded-lightning-too-uncertain = Too many vends of its machine were uncertain today.
+recorded-lightning-paid-at-machine = It was paid at the machine.
+recorded-lightning-purchase-over = The purchase is over.
+recorded-lightning-came-on-chain = Money has come on the chain.
+recorded-lightning-receipt-late = The machine's receipt came too late.
+recorded-lightning-no-preimage = The machine did not reveal the preimage.
+recorded-lightning-operator-owes = The operator owes the federation as much as is allowed.
+recorded-lightning-no-channel = No channel takes that much now.
+
+## Recorded: the steps of a payout, and what it waits for
+
+recorded-payout-proposed = Proposed; the transaction is fixed.
+recorded-payout-approves = { $id } approves.
+recorded-payout-rejects = { $id } rejects: { $reason }
+recorded-payout-signed = Signed by { $names }: version { $version }.
+recorded-payout-fee = Version { $version } pays { $sats } sats of fee.
+recorded-payout-taken-back = Taken back: { $reason }
+recorded-payout-version-takes-back = Version { $version } takes everything back: { $reason }
+recorded-payout-lifts = Lifts version { $version } of { $id }.
+recorded-payout-not-approved = Not approved in time.
+recorded-payout-settled = Version { $version } is settled.
+recorded-payout-gone = The transaction is gone from blocks and mempools.
+recorded-payout-seen = { $id } is seen: version { $version }.
+recorded-payout-broadcast-outside = { $id } was broadcast outside: version { $version }.
+recorded-payout-stands-against = { $id } stands against what made the inputs: conflict { $number }.
+recorded-payout-none-of-ours = { $id } is none of ours and spends the inputs: conflict { $number }.
+recorded-payout-inputs-spent = { $id } has spent { $sats } sats of its inputs.
+recorded-payout-inputs-replaced = { $id } stands where { $sats } sats of its inputs were made.
+recorded-payout-off-list = { $id } was taken off the allow-list.
+recorded-payout-onto-list = { $id } came onto the allow-list.
+recorded-awaits-people = people: the chain contradicts the books
+recorded-awaits-approvals = { $count } more approval(s)
+recorded-awaits-confirmations = { $count } more confirmation(s)
+recorded-awaits-signatures = { $count } more signature(s) of version { $version }
+recorded-awaits-block = a block
+recorded-awaits-broadcast = the broadcast, by the first of these
+
+## Recorded: entries on a member's tab
+
+recorded-entry-top-up = top-up
+recorded-entry-cash-in = cash paid in: { $note }
+recorded-entry-cash-out = cash paid out: { $note }
+recorded-entry-transfer = transfer from { $from_id } to { $to_id }: { $note }
+recorded-entry-settlement = settlement from { $from_id } to { $to_id }
+recorded-entry-reward = reward for a chore
+recorded-entry-into-budget = into the budget
+recorded-entry-out-of-budget = out of the budget
+recorded-entry-into-account = into the site account
+recorded-entry-for-dues = for dues
+recorded-entry-not-for-dues = not needed for dues
+recorded-entry-hosting = hosting
+recorded-entry-refund = set aside for a refund
+recorded-entry-refund-withdrawn = refund withdrawn
+recorded-entry-held = held on the tab
+recorded-entry-credit = credit
+recorded-entry-surplus = surplus
+recorded-entry-underpaid = underpaid
+recorded-entry-claim = claim redeemed
+recorded-entry-gone = gone from the chain
+recorded-entry-back = back in the chain
+recorded-entry-moved = moved in the chain
+recorded-entry-shares = shares of who has none any more
+recorded-entry-lightning-settled = Lightning settled
+recorded-entry-debt-settled = debt settled
+recorded-entry-taken-along = taken along to { $id }
+recorded-entry-back-home = back home to { $id }
+recorded-entry-statements = paid for statements
+
+## Recorded: equipment; each follows a person's name
+
+recorded-asset-listed = listed it
+recorded-asset-changed = changed it
+recorded-asset-retired = retired it
+recorded-asset-lent = lent it to { $id }
+recorded-asset-lent-until = lent it to { $id } until { $day }
+recorded-asset-taken-back = took it back from { $id }
+recorded-asset-sent = sent it to { $id }
+recorded-asset-taken-in = took it in at { $id }
+recorded-asset-reserved = reserved it from { $first_day } to { $last_day }
+recorded-asset-cancelled = cancelled { $day } for { $id }
+
+## Recorded: reminders by email
+
+recorded-mail-bring-back = “{ $name }” was lent to you until { $day }. Please bring it back.
+recorded-mail-task-due = “{ $title }” on the list “{ $list }” is due on { $day }.
+
+## Recorded: contracts
+
+recorded-contract-about = Contract { $id }: { $why }
+recorded-contract-asks = { $id } asks you to sign version { $version }.
+recorded-contract-all-signed = All have signed version { $version }. It holds from { $day }.
+recorded-contract-turned-down = { $id } has turned down version { $version }.
+recorded-contract-turned-down-for = { $id } has turned down version { $version }. { $reason }
+recorded-contract-notice = { $id } has given notice. It ends with { $day }.
+recorded-contract-other-version = { $id } has proposed another version.
+recorded-contract-other-shares = The operators have decided on other shares.
+recorded-contract-club-ended = The club has ended the membership.
+recorded-contract-not-in-time = Not all have signed in time.
+recorded-contract-ended = The contract has ended.
+recorded-contract-hosting-open = Contract { $id }: { $sats } sats for hosting are open. Top up your tab.
+recorded-contract-price-too-high = The price is more than there is.
+recorded-contract-member-left = They have left the federation.
+recorded-contract-no-club = There is no club at { $id }.
+recorded-contract-other-club = The membership of another club has to end first, with all settled.
+recorded-contract-club-full = A club lists { $count } people at most.
+recorded-contract-no-plan = There is no plan { $plan }; there are: { $plans }.
+recorded-contract-no-biller = The club has no outside biller.
+recorded-contract-too-many-sites = One member has roles at { $count } sites at most.
+
+## Recorded: webhooks, and other requests that a node sends
+
+recorded-webhook-paused = The webhook { $id } of { $site_id } is paused: { $why }. Its events wait.
+recorded-webhook-answers = the receiver answers { $code }
+recorded-webhook-unreachable = the receiver cannot be reached
+recorded-webhook-slow = the receiver has not answered in 15 seconds
+recorded-webhook-certificate = the receiver's certificate or TLS is not good
+recorded-webhook-no-http = the receiver speaks no HTTP
+recorded-webhook-bad-url = the URL cannot be read
+recorded-webhook-no-tls = the URL has no TLS, and `webhooks.private` does not name its host and port
+recorded-webhook-not-public = the host has no public address, and `webhooks.private` does not name it
+recorded-webhook-forgotten = the blocks behind the cursor are forgotten
+recorded-webhook-secret = the secret cannot be unwrapped
+recorded-webhook-error-or-redirect = the server has answered with an error or a redirect
+recorded-webhook-answer-too-long = the answer is too long or cut off
+
+## Recorded: scripts
+
+recorded-script-failed = `{ $id }` failed: { $why }.
+recorded-script-answered = `beside` answered { $answer }.
+recorded-script-answered-why = `beside` answered { $answer }; { $why }.
+recorded-script-out-of-bounds = its answer is not within { $least } to { $most } % of the list price
+recorded-script-url = the URL is none of those that were decided on
+recorded-script-fuel = it ran out of fuel
+recorded-script-too-deep = its calls went too deep
+recorded-script-memory = it went beyond its memory
+recorded-script-division = a division failed
+recorded-script-host = it called the host wrongly
+recorded-script-trapped = it trapped
+recorded-script-too-few = Too few nodes have run it.
+recorded-script-results-differ = The nodes' results differ in: { $parts }.
+
+## Recorded: add-ons and their releases
+
+recorded-addon-does-not-run = The add-on { $id } of { $site_id } does not run. { $why }
+recorded-addon-rolled-back = Release { $version } of { $id } is rolled back. { $why }
+recorded-addon-at-site = At { $site_id }: { $why }
+recorded-addon-not-healthy = At { $site_id } it was not healthy within { $seconds } s.
+recorded-addon-not-healthy-why = At { $site_id } it was not healthy within { $seconds } s. { $why }
+recorded-addon-taken-back = Its publisher has taken it back.
+recorded-addon-no-site-left = No site that had it is left.
+recorded-addon-node-left = That node has left the federation: name another one.
+recorded-addon-site-not-allowed = Node { $id } does not have { $site_id } in `addons.sites`.
+recorded-addon-unknown-kind = This node does not know its kind.
+recorded-addon-no-kernel = Its kernel or initrd is not at the node so far.
+recorded-addon-starting = It is being started.
+recorded-addon-runs = It runs.
+recorded-addon-runs-unchecked = It runs, and has not yet passed its health check.
+recorded-addon-not-pinned = Its image is not pinned: name it as REPOSITORY@sha256:HEX.
+recorded-addon-image-not-allowed = This node does not allow its image: add `{ $image }` to the setting `images`.
+recorded-addon-no-network = This node lets no add-on reach the outside: turn on the setting `network`.
+recorded-addon-check-needs-port = Its health check needs a port, and a path that begins with a slash.
+recorded-addon-environment = Its environment must consist of NAME=VALUE.
+recorded-addon-needs-at-least = It needs at least { $mib } MiB of memory and 1 percent of a core.
+recorded-addon-memory-left = It asks for { $asked } MiB and { $left } are left: raise the setting `memory_mib_max`.
+recorded-addon-cpu-left = It asks for { $asked } percent of a core and { $left } are left: raise `cpu_percent_max`.
+recorded-addon-too-many = A node runs { $count } add-ons at most: remove another.
+recorded-addon-no-engine-set = No container engine is set: name Docker's socket in the setting `engine`.
+recorded-addon-engine-says = The engine says: { $error }
+recorded-addon-engine-not-yet = The engine has not answered yet: ask again.
+recorded-addon-no-engine = No engine answers: start Docker, and let the node's user open { $socket }.
+recorded-addon-no-cgroups = The engine cannot limit containers: turn on the kernel's cgroups for memory, cpu and pids.
+recorded-addon-pulling = Its image is being pulled.
+recorded-addon-not-pulled = Its image is not here and cannot be pulled: { $why }
+recorded-addon-pull-not-pinned = it is not pinned.
+recorded-addon-pull-slow = it takes too long.
+recorded-addon-pull-not-kept = the engine did not keep it.
+recorded-addon-removed = Its container or network was removed by somebody else.
+recorded-addon-ended-with = It ended with code { $code }: see its log.
+recorded-addon-out-of-memory = It ran out of memory: give it more.
+recorded-addon-check-silent = Its health check gets no answer: see its log.
+recorded-addon-check-gives = Its health check gives { $status }: see its log.
+recorded-addon-hypervisor-unreachable = Its hypervisor cannot be started or reached: { $error }.
+recorded-addon-firecracker-refuses = Firecracker refuses it: { $error }
+recorded-addon-hypervisor-ended = Its hypervisor ended with { $status }: see its log.
+recorded-addon-kernel-panic = Its kernel panicked: see its log.
+recorded-addon-time-limit = It was stopped at its time limit of { $seconds } s.
+recorded-addon-powered-off = It powered off by itself.
+recorded-addon-hypervisor-sought = A hypervisor is being looked for: ask again.
+recorded-addon-needs-kvm = Firecracker needs KVM: let the node's user open /dev/kvm, or install QEMU (qemu-system-x86).
+recorded-addon-no-hypervisor = No hypervisor was found: install QEMU (qemu-system-x86) or Firecracker, or name one in the setting `qemu` or `firecracker`.
+recorded-addon-no-setpriv = Without setpriv a micro-VM could outlive the node: install util-linux.
+
+## Recorded: alerts about machines
+
+recorded-alert-silent = { $id } is silent
+recorded-alert-not-ready = { $id } is not ready
+recorded-alert-not-ready-why = { $id } is not ready: { $why }
+recorded-alert-quarantined = { $id } is quarantined: it signed two different receipts
+recorded-alert-reports = { $id } reports { $sensor_id }
+recorded-alert-uncertain = vend { $id } on { $machine_id } is uncertain
+recorded-alert-uncertain-why = vend { $id } on { $machine_id } is uncertain: { $why }
+
+## Recorded: alerts about the node
+
+recorded-alert-rules-older = the federation works by rules { $rules }, and this program knows { $newest }: when the other nodes have it, too, approve with `dctrl nodes upgrade`
+recorded-alert-rules-newer = the federation works by rules { $rules }, and this program knows only { $newest }: it takes no part and shows an old state until a newer program is installed
+recorded-alert-crashed = This node has crashed. Report what { $path } says, then delete that file.
+recorded-alert-disk-full = the disk is nearly full: { $mib } MiB are free, and no new work is taken until there is room
+recorded-alert-disk-damaged = the disk is damaged: { $error }; stop the node and see `dctrl db check`
+recorded-alert-side-chain = chain { $id } does not run here: { $why }
+recorded-alert-side-no-port = a node has no port for it
+recorded-alert-side-no-listen = gossip.listen leaves no port for it
+recorded-alert-stuck = { $name } has taken no event since block { $height }, for { $minutes } minutes
+recorded-alert-bus = the bus cannot be followed: { $error }
+recorded-alert-no-state = the node does not tell its state: { $why }
+recorded-alert-not-followed = { $id } is not followed: { $why }.
+recorded-alert-keeps-blocks = it keeps blocks from { $height } on only
+recorded-alert-no-ticks = no node takes ticks
+recorded-alert-vault-sealed = This node's vault is sealed, so no password works here until its operator has run `dctrl-node vault unseal`.
+recorded-alert-vault-missing = This node's vault is not there, so no password works here until its operator has run `dctrl-node vault init`.
+recorded-alert-data-keys = The keys to personal data are not up to date: { $why }
+recorded-alert-database = The database takes no events and lines; they wait. `dctrl logs database` says why.
+recorded-alert-log-no-seat = this node has no seat: its log ends at { $height }
+recorded-alert-not-logged = events are not logged: { $error }
+recorded-alert-frames-missing = frames after { $height } are missing: asking anew
+recorded-alert-biller = The biller has not answered, which locks nobody: { $why }
+recorded-alert-biller-json = what it says is no JSON with a `status` of paid, refused or pending
+
+## Recorded: alerts about email
+
+recorded-alert-mail = A mail did not go out: { $why }
+recorded-alert-member-mail = A mail to a member did not go out: { $why }.
+recorded-alert-mail-no-address = its address is none
+recorded-alert-mail-too-many = too many wait
+recorded-alert-mail-closed-address = this node cannot open the address
+recorded-alert-mail-refuses = the server refuses it ({ $code })
+recorded-alert-mail-refuses-now = the server refuses it for now ({ $code })
+recorded-alert-mail-refuses-address = the server refuses the address ({ $code })
+recorded-alert-mail-refuses-user = the server refuses `mail.user` or the vault's `mail/password` ({ $code })
+
+## Recorded: alerts about exchange rates
+
+recorded-rate-none = there is no price for { $id }
+recorded-rate-not-taken = no node takes prices
+recorded-rate-excluded = { $source } is excluded from { $id }: { $why }
+recorded-rate-jumped = jumped from { $before } to { $now } hundredths
+recorded-rate-apart = { $now } stands apart from the median { $median }
+recorded-rate-old = by its own time the quote is { $ms } ms old
+recorded-rate-ahead = by its own time the quote is { $ms } ms in the future
+recorded-rate-last-answer = the last good answer is { $ms } ms old
+recorded-rate-unreachable = unreachable: { $error }
+recorded-rate-limited = rate limited, retry after { $seconds } s
+recorded-rate-says = it says "{ $words }"
+recorded-rate-too-long = the answer is longer than { $bytes } bytes
+recorded-rate-no-json = the answer is not JSON: { $error }
+recorded-rate-no-number = there is no number at { $id }
+recorded-rate-other-value = the answer has { $found } at { $id }, not { $expected }
+recorded-rate-no-time = there is no time at { $id }
+recorded-rate-bad-time = the time of the quote: { $error }
+
+## Recorded: bitcoin backends, and alerts about them
+
+recorded-backend-not-asked = { $id } ({ $backend }): not asked yet
+recorded-backend-at-block = { $id } ({ $backend }): at block { $height }
+recorded-backend-followed = { $id } ({ $backend }): at block { $height }, followed
+recorded-backend-unreachable = the backend is unreachable: { $why }
+recorded-backend-none = there is no backend
+recorded-backend-warming-up = the backend is warming up: { $error }
+recorded-backend-credentials = the backend refuses the credentials: { $error }
+recorded-backend-lags = the backend lags: it has { $blocks } blocks of { $headers }
+recorded-backend-other-chain = the backend's block 0 is { $found }, the federation's is { $expected }
+recorded-backend-does-not-have = the backend does not have { $what }
+recorded-backend-does-not-keep = the backend does not keep { $what }
+recorded-backend-malformed = the backend's answer to { $what } is malformed: { $error }
+recorded-backend-unproven = the backend does not prove { $what }: { $error }
+recorded-backend-refused = the backend refused { $what } with { $code }: { $error }
+recorded-backend-not-compared = the backends have not been compared yet
+recorded-backend-other-block = { $first } has block { $one_id } at height { $height }, { $second } has { $other_id }
+recorded-backend-payments-differ = { $count } payments are not shown alike by two backends: { $payments }
+recorded-backend-payouts-held = payouts are held: { $why }
+recorded-backend-payouts-unwatched = payouts are not watched: { $why }
+recorded-backend-no-fee-rate = no fee rate is known: { $why }
+recorded-backend-abstaining = abstaining from votes: { $why }
+recorded-backend-no-observations = no node takes observations
+recorded-backend-conflict = payout { $payout_id }: { $id } conflicts with the chain: { $error }
+recorded-backend-cannot-watch = This node cannot watch the wallet: { $why }. Correct its settings and restart it.
+
+## Recorded: alerts about Lightning, most of which follow "Lightning: "
+
+recorded-lightning-restarted = Lightning has ended, and is started again: { $why }
+recorded-lightning-away = the Lightning node does not answer: { $error }
+recorded-lightning-chain-only = the last buyer could pay on the chain only. { $why }
+recorded-lightning-closing = a channel is closed, and { $amount } wait for blocks.
+recorded-lightning-undecided = this node takes nothing until the operators decide so: `dctrl decisions propose-lightning`.
+recorded-lightning-owes = { $id } owes { $owed }, and invoices stop at { $most }: `dctrl lightning settle`.
+recorded-lightning-behind = the node is behind the chain, and makes no invoices. See `dctrl lightning status`.
+recorded-lightning-dry = the channels run dry: only { $amount } more can come in. See `dctrl lightning status`.
+recorded-lightning-no-peer = no channel's peer is connected, so there are no invoices. See `dctrl lightning status`.
+recorded-lightning-none-open = no channel is open, so there are no invoices. See `dctrl lightning status`.
+
+## Recorded: notes in the place of personal texts
+
+recorded-note-erased = [erased]
+recorded-note-encrypted = [encrypted]
+recorded-note-elsewhere = [encrypted: read it at { $any_of }]
+recorded-note-details-elsewhere = This node cannot open the personal data. Ask { $any_of }.
+
+## Recorded: a password's activity, devices and keys
+
+recorded-access-password-set-up = password set up
+recorded-access-password-changed = password changed
+recorded-access-wrong-code = wrong code
+recorded-access-signed-in = signed in with { $why }
+recorded-access-signed-out = signed out
+recorded-access-copied-session = a copied session was ended
+recorded-access-signed = signed { $id }.{ $rest }
+recorded-access-signed-several = signed { $id }.{ $rest } ({ $count } actions)
+recorded-device-program = a program
+recorded-device-program-on = a program on { $id }
+recorded-device-firefox-on = Firefox on { $id }
+recorded-device-chrome-on = Chrome on { $id }
+recorded-device-safari-on = Safari on { $id }
+recorded-label-password = password at { $id }
+recorded-label-from-home = from home
+
+## Recorded: faults in personal details
+
+recorded-details-too-long = The { $id } can have { $most } bytes at most.
+recorded-details-no-mail = "{ $typed }" is no mail address, such as bob@example.org.
+recorded-details-no-day = "{ $typed }" is no day, such as 1990-02-28.
+recorded-details-iban = The IBAN "{ $typed }" is mistyped.
+
+## Recorded: faults in a wallet's descriptor
+
+recorded-descriptor-no-checksum = The descriptor has no checksum.
+recorded-descriptor-invalid = The descriptor is not valid: { $error }.
+recorded-descriptor-kind = The descriptor is not wsh(sortedmulti(…)).
+recorded-descriptor-too-many = More than { $count } copayers.
+recorded-descriptor-several = There are descriptors of more than one wallet.
+recorded-descriptor-key-network = Key { $id } belongs to another network.
+recorded-descriptor-key-origin = Key { $id } lacks its origin [fingerprint/path].
+recorded-descriptor-key-hardened = Key { $id } has a hardened step below its public key, which nobody can derive.
+recorded-descriptor-key-end = Key { $id } does not end in /*.
+recorded-descriptor-key-kind = Key { $id } is not one extended public key.
+recorded-descriptor-key-twice = Key { $id } stands twice.
+
+## Recorded: how a PSBT deviates from what was ordered
+
+recorded-psbt-too-long = A PSBT has at most { $most } bytes, not { $bytes }.
+recorded-psbt-malformed = This is no PSBT: { $why }.
+recorded-psbt-after-its-end = { $bytes } bytes come after its end
+recorded-psbt-magic = invalid magic
+recorded-psbt-beginning = it does not begin as a PSBT does
+recorded-psbt-ends-early = it ends too early
+recorded-psbt-unreadable = it cannot be read
+recorded-psbt-version = This is a PSBT of version { $version }; hand it in as version 0.
+recorded-psbt-signature-unreadable = A signature cannot be read: { $why }.
+recorded-psbt-output = Output { $id } is not what was ordered.
+recorded-psbt-transaction = This is transaction { $found }, not { $expected }.
+recorded-psbt-final = Input { $id } is already final; hand in the signatures, not the finished transaction.
+recorded-psbt-sighash = Input { $id } is signed with another sighash type than ALL.
+recorded-psbt-head-field = The head has a field that was not ordered: { $why }.
+recorded-psbt-input-field = Input { $id } has a field that was not ordered: { $field }.
+recorded-psbt-output-field = Output { $id } has a field that was not ordered: { $field }.
+recorded-psbt-strangers-key = an extended key of a stranger
+recorded-psbt-other-key = Input { $id } is signed by { $key }, which is no key of the wallet.
+recorded-psbt-invalid-signature = The signature of { $fingerprint } on input { $id } is not valid.
+recorded-psbt-some-inputs = { $id } has signed some inputs only.
+recorded-psbt-no-signature = There is no signature in it.
+
+## Recorded: the notes of reports, and the titles of search results
+
+recorded-report-as-of = As of { $day }.
+recorded-report-books = What a site has is positive, and what it owes or has earned is negative.
+recorded-report-cash = Coins and notes in machines. They are the site's, and are not in the report of its income.
+recorded-report-members = Members at the end of each month.
+recorded-report-stock = In units; what is left was there on { $day }.
+recorded-report-income = In sats, where no currency is named. Dues count at the rate of their invoice; billed is less what was waived.
+recorded-report-accounts = In sats: what the federation has is positive, what it owes or has earned negative.
+recorded-report-balances = In sats, on { $day }.
+recorded-report-aging = Open dues in sats, by how late they were on { $day }.
+recorded-report-groups = Dues in sats, by the plans and groups that members had on { $day }.
+recorded-report-settlement = In sats, on { $day }. Who is owed less than nothing owes the federation.
+recorded-report-chores = In sats. Only chores with a reward are counted.
+recorded-search-payout = Payout of { $sats } sats
+recorded-search-sale = Sale of { $id } at { $machine_id }

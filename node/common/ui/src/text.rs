@@ -18,7 +18,7 @@ mod language;
 mod recorded;
 
 pub use language::Language;
-pub use recorded::{recorded, refusal};
+pub use recorded::{personal, recorded, refusal};
 
 /// Use [`t!`] instead. A message that is missing shows as its id.
 #[must_use]

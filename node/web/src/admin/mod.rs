@@ -93,7 +93,7 @@ impl Admin {
     async fn load(user: CurrentUser, parts: &mut Parts) -> Result<Self, Refusal> {
         if !user.has_admin_access() {
             let message = t!("admin-these-pages-are-for");
-            return Err(Refusal::rule(RefusalCode::Denied, "reader.role", message));
+            return Err(Refusal::rule(RefusalCode::Denied, "page.role", message));
         }
         let mut own = user.own_sites([].into()).await?;
         let rows = user
@@ -181,7 +181,7 @@ impl Admin {
     /// Refuses what the ledger does not check itself, such as sending an email.
     pub(crate) fn require(&self, permission: Permission) -> Result<(), Refusal> {
         let message = t!("admin-your-role-at-does", site = self.site_name());
-        let refusal = Refusal::rule(RefusalCode::Denied, "site.permission", message);
+        let refusal = Refusal::rule(RefusalCode::Denied, "page.permission", message);
         self.can(permission).then_some(()).ok_or(refusal)
     }
 

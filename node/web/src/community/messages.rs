@@ -11,6 +11,7 @@ use dctrl_proto::{
 use dctrl_ui::{
     components::form,
     features::{message, names::Names},
+    text::personal,
 };
 use maud::{Markup, html};
 use serde_json::json;
@@ -109,11 +110,11 @@ fn row(user: &CurrentUser, names: &Names, it: &SiteMessage) -> Markup {
             span class="what" { strong { (names.with_id(&it.author_id)) } (message::readers(it, names)) }
             small { (time::relative(it.time_ms)) }
             div class="below" {
-                @if it.removed_by.is_empty() { p class="prose" { (it.text) } } @else { p class="quiet" { (t!("messages-removed-by", name = names.of(&it.removed_by))) } }
+                @if it.removed_by.is_empty() { p class="prose" { (personal(&it.text)) } } @else { p class="quiet" { (t!("messages-removed-by", name = names.of(&it.removed_by))) } }
                 @if !it.earlier.is_empty() {
                     details {
                         summary { (t!("messages-edited-version", version = it.version)) }
-                        @for one in it.earlier.iter().rev() { small { (t!("messages-replaced")) ": " (time::relative(one.until_ms)) } p class="prose quiet" { (one.text) } }
+                        @for one in it.earlier.iter().rev() { small { (t!("messages-replaced")) ": " (time::relative(one.until_ms)) } p class="prose quiet" { (personal(&one.text)) } }
                     }
                 }
                 @if it.removed_by.is_empty() && (is_own || user.has(Permission::People, &it.site_id)) {

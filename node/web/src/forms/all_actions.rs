@@ -76,7 +76,7 @@ pub(crate) async fn page(
         ..Choices::default()
     };
     let title = actions::title(action);
-    let summary = format!("action-{}.summary", action.name.replace(['.', '_'], "-"));
+    let summary = format!("summary-{}", action.name.replace(['.', '_'], "-"));
     let form = Form::of(action, PATH, json!({}))
         .fields(&[""], &choices)
         .main();

@@ -52,7 +52,12 @@ pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Respo
                 summary { (section.title) " (" (section.items.len()) ")" }
                 ul class="rows" {
                     @for item in &section.items {
-                        li { dl class="below" { @for (name, value) in item { dt { (name) } dd class="prose" { (value) } } } }
+                        li { dl class="below" {
+                            @for (name, value) in item {
+                                dt { (name) }
+                                dd class="prose" { @if value.is_code { code { (value.text) } } @else { (value.text) } }
+                            }
+                        } }
                     }
                 }
             } }

@@ -5,7 +5,7 @@ use dctrl_host::clock::now_ms;
 use dctrl_proto::v1::{
     EverydaySet, KeyKind, KeyOrigin, KeyRevoke, Member, MemberKey, Refusal, SiteId,
 };
-use dctrl_ui::{components::form, format::money};
+use dctrl_ui::{components::form, format::money, text};
 use maud::{Markup, html};
 use serde_json::json;
 
@@ -80,8 +80,11 @@ fn name(key: &MemberKey) -> String {
         .try_into()
         .map(key_code::of)
         .unwrap_or_default();
+    // The pages and the ledger write these two labels. All others are the member's own.
+    let is_recorded = key.label.starts_with("password at ") || key.label == "from home";
     match (key.kind(), key.origin()) {
-        _ if !key.label.is_empty() => key.label.clone(),
+        _ if is_recorded => text::recorded(&key.label),
+        _ if !key.label.is_empty() => text::personal(&key.label),
         (KeyKind::Passkey, _) => t!("keys-passkey"),
         (_, KeyOrigin::Passkey) => t!("keys-device-signed-in-with"),
         (_, KeyOrigin::Email) => t!("keys-device-signed-in-by"),

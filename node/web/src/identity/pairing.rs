@@ -13,7 +13,7 @@ use std::{
 use axum::{Json, extract::State, http::StatusCode, response::Response};
 use dctrl_auth::key_code;
 use dctrl_proto::v1::MemberId;
-use dctrl_ui::components::form;
+use dctrl_ui::{components::form, text::Language};
 use maud::{Markup, html};
 use serde::Deserialize;
 
@@ -209,11 +209,10 @@ pub(crate) fn admit(user: &CurrentUser, request: &PairingRequest, then: &str) ->
     if request.is_password {
         key["limits"] = json!({"expires_at_ms": time::in_days(PASSWORD_DAYS)});
         if has_label {
-            key["label"] = t!(
-                "pairing-password-at",
-                node = user.site().service.gateway().identity.name
-            )
-            .into();
+            // It is stored in English, and translated where it is shown.
+            let node = &user.site().service.gateway().identity.name;
+            let label = Language::ENGLISH.apply(|| t!("pairing-password-at", node = node));
+            key["label"] = label.into();
         }
     }
     let (title, as_admin) = match request.is_password {

@@ -164,7 +164,8 @@ pub(crate) fn settings(admin: &Admin) -> Markup {
     let mut fields = vec![
         "terms.credit_limit",
         "terms.low_balance",
-        "terms.day_limit", "terms.everyday_limit",
+        "terms.day_limit",
+        "terms.everyday_limit",
         "terms.offline_",
         "terms.self_service",
     ];

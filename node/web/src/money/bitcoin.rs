@@ -50,7 +50,7 @@ pub(super) fn title(payout: &Payout) -> String {
     if payout.purpose.is_empty() {
         t!("bitcoin-payout")
     } else {
-        payout.purpose.clone()
+        dctrl_ui::features::wallet::purpose(payout)
     }
 }
 

@@ -81,7 +81,11 @@ pub(super) async fn rows(user: &CurrentUser, entries: &[JournalEntry]) -> Result
 
 /// The journal's text, which begins with a small letter in English.
 fn described(text: &str) -> String {
-    let mut text = recorded(text);
+    // "from" is too little to recognise a recorded text by, but here all are the ledger's.
+    let mut text = match text.strip_prefix("from ") {
+        Some(partner) => t!("tab-statement-from-partner", partner = partner),
+        None => recorded(text),
+    };
     if let Some(first) = text.get_mut(..1) {
         first.make_ascii_uppercase();
     }

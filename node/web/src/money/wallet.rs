@@ -270,7 +270,7 @@ pub(super) async fn sweep(admin: &Admin) -> Result<Markup, Refusal> {
         .unswept_sats;
     let form = Form::new::<PayoutPropose>(
         "/desk/bitcoin",
-        json!({"sweep": true, "purpose": t!("wallet-sweep-old-wallet")}),
+        json!({"sweep": true, "purpose": wallet::sweep_purpose()}),
     );
     let content = html! {
         p { (t!("wallet-are-still-in-earlier", sats = money::sats(left))) }

@@ -97,7 +97,7 @@ pub(crate) async fn machine(
     let found = site.machines(&id).await?.into_iter().next();
     let view = found.ok_or_else(|| {
         let message = t!("shop-there-is-no-machine", id = id);
-        Refusal::rule(RefusalCode::Notfound, "machine", message)
+        Refusal::rule(RefusalCode::Notfound, "http.path", message)
     })?;
     if view.door.is_some() {
         return Ok(redirect("/me/fobs"));

@@ -29,7 +29,7 @@ fn a_members_choice_holds_for_her_emails_and_her_next_device() {
         .submit("Save", &[("For these pages", "Deutsch")])
         .assert_shows("# Konto");
     operator.cli("members details carla --phone 123");
-    operator.cli("dues record carla --amount 23.50");
+    operator.cli("dues record carla 23.50");
     assert!(
         mailbox
             .take("carla@example.org", "Dank")

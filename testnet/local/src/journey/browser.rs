@@ -1,5 +1,6 @@
 //! A real Chromium, driven by Debian's ChromeDriver, and what it sees.
 
+mod device;
 mod labels;
 
 use std::{
@@ -20,6 +21,7 @@ use url::{ParseError, Url};
 
 use super::sight::read_code;
 use crate::{process::Process, wait::until};
+pub(super) use device::Authenticator;
 
 /// Longest wait for something to be on a page.
 const SHOWN_LIMIT: Duration = Duration::from_secs(30);

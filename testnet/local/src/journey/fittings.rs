@@ -8,8 +8,11 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, ensure};
 
+use crate::clock::programs_at;
 use crate::federation::Federation;
 use crate::journey::browser::Browser;
+use crate::programs::Programs;
+use crate::trace::now_ms;
 use crate::wait::until;
 
 /// For what takes a moment.
@@ -92,12 +95,33 @@ pub async fn prints(federation: &Federation, line: &str, words: &str) -> Result<
     .await
 }
 
+/// Restarts the nodes with their clocks ahead of ours.
+pub(super) fn set_clocks_ahead(
+    federation: &mut Federation,
+    real: &Programs,
+    ms: u64,
+) -> Result<()> {
+    federation.kill_nodes(&[0, 1, 2, 3]);
+    federation.run_from_now_on(programs_at(real, now_ms() + ms, federation.dir())?);
+    (0..4).try_for_each(|node| federation.start_node(node))
+}
+
+/// Returns the code with which one of the member's devices lets this browser in.
+pub(super) async fn ask_for_code(browser: &Browser<'_>, id: &str) -> Result<String> {
+    browser
+        .dialog(
+            "Use a device that is signed in",
+            &[("Your member id", id)],
+            "Show a code",
+        )
+        .await?;
+    browser.read("#code").await
+}
+
 /// Lets a browser in with a member's key file.
 pub(super) async fn let_in(federation: &Federation, browser: &Browser<'_>, id: &str) -> Result<()> {
-    browser.write("[name=member_id]", id).await?;
-    browser.touch("#knock").await?;
-    browser.read("#code").await?;
-    browser.touch("summary").await?;
+    ask_for_code(browser, id).await?;
+    browser.touch("#code ~ details summary").await?;
     let command = browser.read("code.code").await?;
     let shown = command.split_whitespace().next_back().context("no key")?;
     run(

@@ -98,6 +98,7 @@ async fn open_the_site(south: &Federation, admin_browser: &Browser<'_>) -> Resul
 async fn become_guest(north: &Federation, south: &Federation, phone: &Browser<'_>) -> Result<()> {
     phone.open(&format!("{}me", north.pages_url(0))).await?;
     let_in(north, phone, "alice").await?;
+    phone.press("Club").await?;
     phone.touch("#visits").await?;
     phone
         .fill("purse_sats", &PREPAID_BALANCE_SATS.to_string())

@@ -1,14 +1,13 @@
-//! Somebody becomes a member with a phone, buys on the tab, and lets a second browser in; an
-//! operator does their part on the admin pages. The twin: the second browser is signed out, and can
-//! do nothing any more.
+//! Somebody accepts an invitation with a phone, buys on the tab, and lets a second browser in. The
+//! twin: the second browser is signed out, and can do nothing any more.
 
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 
 use super::{
     Stage,
-    browser::{Browser, KIOSK, PHONE},
-    sticker,
+    browser::{Browser, PHONE},
+    fittings::{ask_for_code, let_in},
 };
 use crate::federation::{Federation, MACHINE};
 
@@ -18,23 +17,22 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
         studio,
         story,
     } = stage;
-    let url = sticker(federation).await?;
-    let home = url.split("/m/").next().context("a URL without a machine")?;
-    let me = format!("{home}/me");
+    let me = format!("{}me", federation.pages_url(0));
 
-    story.step("The operator lets the browser on the desk in, with the key file");
-    let admin_browser = studio.browser(KIOSK).await?;
-    open_admin_browser(federation, &admin_browser, &me).await?;
-
-    story.step("Somebody with a phone wants to become a member");
+    story.step("Bob is invited, and accepts on his phone");
+    let cli = federation.cli();
+    cli.line("decisions propose-site alpha --operator operator")
+        .await?;
+    let invitation = cli.line("invitations make --site alpha").await?;
     let phone = studio.browser(PHONE).await?;
-    phone.open(&me).await?;
-    phone.touch("#join").await?;
-    let code = phone.read("#code").await?;
-    phone.check_page("member-code").await?;
-    admin_browser.open(&format!("{home}/desk/register")).await?;
-    let bob = register(&admin_browser, &code).await?;
-    phone.reload_until("My tab").await?;
+    phone
+        .open(invitation["url"].as_str().context("no link")?)
+        .await?;
+    let bob = phone.read("#member-id").await?;
+    phone.enter(&[("What shall we call you?", "Bob")]).await?;
+    phone.press("Join").await?;
+    phone.shows("My tab").await?;
+
     story.step("Bob pays cash, and buys on the tab with one touch");
     let cash = ["tab", "cash", &bob, "--sats", "10000", "--reason", "cash"];
     federation.cli().json(&cash).await?;
@@ -50,9 +48,7 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     story.step("Bob lets a second browser in, which may spend little, and signs it out again");
     let second = studio.browser(PHONE).await?;
     second.open(&me).await?;
-    second.write("[name=member_id]", &bob).await?;
-    second.touch("#knock").await?;
-    let code = second.read("#code").await?;
+    let code = ask_for_code(&second, &bob).await?;
     admit(&phone, &code).await?;
     second.read("#balance").await?;
     phone.shows("Added the key.").await?;
@@ -61,8 +57,8 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     phone.press("Revoke").await?;
     phone.shows("Revoked the key.").await?;
     second.open(&me).await?;
-    second.read("#knock").await?;
-    for browser in [admin_browser, phone, second] {
+    second.shows("Use a passkey").await?;
+    for browser in [phone, second] {
         browser.close().await?;
     }
     Ok(json!({"pulses": pulses}))
@@ -76,26 +72,14 @@ pub(super) async fn open_admin_browser(
 ) -> Result<()> {
     admin_browser.open(me).await?;
     admin_browser.check_page("member-stranger").await?;
-    super::fittings::let_in(federation, admin_browser, "operator").await?;
+    let_in(federation, admin_browser, "operator").await?;
     admin_browser.check_page("member-operator").await
-}
-
-/// Makes a member of whoever shows a code, and returns their id.
-async fn register(admin_browser: &Browser<'_>, code: &str) -> Result<String> {
-    admin_browser.read("#find").await?;
-    admin_browser.check_page("member-desk").await?;
-    admin_browser
-        .write("[name=code]", &code.to_lowercase())
-        .await?;
-    admin_browser.touch("#find").await?;
-    let id = admin_browser.read("#member-id").await?;
-    admin_browser.enter(&[("Name", "Bob")]).await?;
-    admin_browser.press("Make them a member").await?;
-    Ok(id)
 }
 
 /// Lets in the browser that shows a code, with a daily limit.
 async fn admit(phone: &Browser<'_>, code: &str) -> Result<()> {
+    phone.press("Done").await?;
+    phone.press("Account").await?;
     phone.write("[name=code]", code).await?;
     phone.touch("#find").await?;
     phone.write("[name='key.label']", "tablet").await?;

@@ -24,8 +24,8 @@ use crate::{
 
 const PASSWORD: &str = "eine Dose Mate für Bob";
 
-/// Gives the first node a mail server, before it starts.
-pub(super) async fn prepare(federation: &Federation) -> Result<Mailbox> {
+/// Gives the first node a mail server and an address with this host, before it starts.
+pub(super) async fn prepare(federation: &Federation, host: &str) -> Result<Mailbox> {
     let (mailbox, file) = (
         Mailbox::open().await?,
         federation.node_dir(0).join("node.toml"),
@@ -33,7 +33,7 @@ pub(super) async fn prepare(federation: &Federation) -> Result<Mailbox> {
     let mail = format!(
         "{}\n[web]\nurl = '{}'",
         mailbox.settings(),
-        federation.pages_url(0)
+        federation.pages_url(0).replace("127.0.0.1", host)
     );
     fs::write(&file, fs::read_to_string(&file)?.replace("[web]", &mail))?;
     Ok(mailbox)
@@ -79,7 +79,7 @@ pub(super) async fn go(stage: Stage<'_>, mut mailbox: Mailbox) -> Result<Value> 
     let pulses = buy(federation, &plain).await?;
 
     story.step("Bob sees that session on the phone, and signs it out");
-    phone.open(&format!("{home}me")).await?;
+    phone.open(&format!("{home}me/account")).await?;
     phone.read("#sessions button").await?;
     phone.check_page("sign-in-sessions").await?;
     phone.touch("#sessions button").await?;
@@ -117,16 +117,18 @@ async fn join(phone: &Browser<'_>, link: &str) -> Result<String> {
     phone.write("[name=name]", "Bob <b>Müller</b>").await?;
     phone.check_page("sign-in-join").await?;
     phone.touch("#accept").await?;
+    phone.shows("Hello, Bob <b>Müller</b>").await?;
+    phone.press("Account").await?;
     phone
-        .shows(&format!("Bob <b>Müller</b>\n{id} · member at alpha"))
+        .shows(&format!("Member id: {id}\nalpha: Member"))
         .await?;
     Ok(id)
 }
 
 async fn choose_password(browser: &Browser<'_>, id: &str, address: &str) -> Result<()> {
-    browser.write("[name=member_id]", id).await?;
+    browser.fill("member_id", id).await?;
     browser.write("[name=password]", PASSWORD).await?;
-    browser.write("[name=address]", address).await
+    browser.fill("address", address).await
 }
 
 /// Bob's app, and his recovery codes.
@@ -177,7 +179,7 @@ async fn confirm(browser: &Browser<'_>, field: &str, code: &str) -> Result<()> {
 async fn buy(federation: &Federation, plain: &Browser<'_>) -> Result<usize> {
     plain.touch("#buy").await?;
     plain.touch(&format!("#tab-{MACHINE}-A1")).await?;
-    plain.read("#balance").await?;
+    plain.shows("Receipt").await?;
     plain.check_page("sign-in-plain").await?;
     let pulses = async || Ok(Some(federation.trace().pulses()?.len()).filter(|count| *count > 0));
     let pulses = until(1000 * POLL, "the can", pulses).await?;

@@ -11,7 +11,7 @@ use super::{
 use crate::{demo::club::Club, story::Story};
 
 /// Each page by its name, the links that lead there from the page before, and some of its words.
-const PAGES: [(&str, &[&str], &str); 29] = [
+const PAGES: [(&str, &[&str], &str); 28] = [
     ("overview", &[], "Income"),
     ("members", &["Members"], "Ben Okafor"),
     ("member", &["Alice Adeyemi"], "Signing in"),
@@ -42,11 +42,6 @@ const PAGES: [(&str, &[&str], &str); 29] = [
     ("federation", &["Federation"], "Propose a decision"),
     ("partners", &["Partners"], "There are no partners"),
     ("log", &["Federation", "Log"], "Only lines with"),
-    (
-        "register",
-        &["Federation", "Add a member by"],
-        "tell you the code",
-    ),
     ("settings", &["Settings"], "Paying dues"),
     ("roles", &["People and roles"], "Anna Albers"),
     ("webhooks", &["Settings", "Webhooks"], "A webhook sends"),

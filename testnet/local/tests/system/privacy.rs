@@ -238,6 +238,19 @@ async fn live_in_the_club(club: &mut Club, contract: &str) -> Result<String> {
     Ok(list)
 }
 
+/// The data custodian records a stranger's application.
+async fn apply_as_a_stranger(club: &mut Club) -> Result<()> {
+    let custodian = Identity::load(&club.stage.dir().join("node-2/node.key"))?;
+    let key = &club.run("club show alpha").await?["keepers"][0]["key"];
+    let wrap = json!({"node": "bravo", "key": key, "wrapped": "07".repeat(80)});
+    let details = json!({"sealed": "5ea1ed", "wraps": [wrap]});
+    let request =
+        json!({"member_id": "nina", "site_id": "alpha", "plan_id": "free", "details": details});
+    club.act(&custodian, "membership.request", request)
+        .await
+        .map(drop)
+}
+
 /// The operator writes to Dora's group. With that, every private field has had a marker.
 async fn write_to_the_group(club: &mut Club) -> Result<()> {
     let operator = club.key("operator")?;
@@ -324,6 +337,7 @@ async fn another_operator_finds_only_public_texts_and_nobody_finds_erased_ones()
     let contract = take_dora_in(&mut club).await?;
     let list = live_in_the_club(&mut club, &contract).await?;
     let of_the_club = club.markers.len();
+    apply_as_a_stranger(&mut club).await?;
     write_to_the_group(&mut club).await?;
     try_all_examples(&mut club).await?;
     let found = |all: &[u8], markers: &[Marker], is_meant: fn(&Marker) -> bool| -> Vec<String> {

@@ -195,8 +195,8 @@ impl Generator {
     fn fill(&mut self, message: &mut DynamicMessage, draft: &Draft<'_>, depth: usize) {
         for field in message.descriptor().fields() {
             let (is_set, kind) = (message.has_field(&field), kind(&field));
-            let is_stale =
-                kind.ends_with("_id") || ["node", "key", "expires_at_ms"].contains(&kind);
+            let is_stale = kind.ends_with("_id")
+                || ["node", "key", "expires_at_ms", "requested_ms"].contains(&kind);
             let chance = match (is_set, field.kind()) {
                 _ if field.is_map() => 0,
                 (false, Kind::Message(_)) if depth >= DEPTH_MAX => 0,
@@ -239,6 +239,9 @@ impl Generator {
         };
         if is_new {
             return self.make_up(field, draft.side);
+        }
+        if kind == "requested_ms" {
+            return Some(Value::U64(draft.federation.now_ms));
         }
         let is_amount = kind.contains("sats") || kind == "amount";
         if let Some(value) = draft

@@ -11,6 +11,7 @@ mod cast;
 mod checks;
 mod federation;
 mod generator;
+mod impostors;
 mod knowledge;
 mod setup;
 mod world;
@@ -24,6 +25,7 @@ use dctrl_proto::action::ACTIONS;
 use serde_json::json;
 
 use crate::runner::{Runner, text_of};
+pub use impostors::{LIMITS, Loss};
 use world::World;
 
 /// Runs between two times at which results are handed over.
@@ -45,6 +47,8 @@ pub struct Report {
     pub violations: Vec<Violation>,
     /// Each action that was carried out, with its signer.
     pub story: Vec<String>,
+    /// What those got who signed in as another member. Only some runs have them.
+    pub impersonation: Loss,
     blocks: u64,
     site_entries: usize,
     /// The names of the actions that the hostile side got through.
@@ -59,6 +63,8 @@ pub struct Total {
     site_entries: usize,
     /// By kind: the first seed that found it, and how many did.
     pub faults: BTreeMap<String, (u64, u64)>,
+    /// The most that impostors have spent in one day.
+    pub impersonation: Loss,
     accepted: BTreeSet<&'static str>,
 }
 
@@ -68,6 +74,8 @@ impl Total {
         self.blocks += report.blocks;
         self.site_entries += report.site_entries;
         self.accepted.extend(report.accepted);
+        let (most, loss) = (&mut self.impersonation, report.impersonation);
+        (most.sats, most.cents) = (most.sats.max(loss.sats), most.cents.max(loss.cents));
         for violation in report.violations {
             self.faults.entry(violation.kind).or_insert((seed, 0)).1 += 1;
         }
@@ -87,6 +95,7 @@ impl Total {
             "site_entries": self.site_entries,
             "violations": self.faults.values().map(|(_, runs)| runs).sum::<u64>(),
             "faults": faults.collect::<Vec<_>>(),
+            "most_spent_by_impostors": {"sats": self.impersonation.sats, "cents": self.impersonation.cents},
             "hostile_actions": self.accepted.len(),
             "never_accepted": names.filter(|name| !self.accepted.contains(name)).collect::<Vec<_>>(),
         })

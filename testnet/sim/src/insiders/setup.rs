@@ -133,6 +133,7 @@ pub(super) fn found(protocol_version: u32) -> Result<World> {
         world.open_accounts("olga", "north", "alice", 2_000)?;
         world.open_accounts("mallory", "south", "pupa", 100_000_000)?;
         world.open_fridge()?;
+        world.has_everyday_keys = true;
     }
     world.hand_out_keys();
     world.choose_probes();
@@ -203,8 +204,7 @@ impl World {
             self.register(by, id)?;
             let enrol = json!({"member_id": id, "site_id": site, "terms": {"plan_id": "full"}});
             self.must(by, "membership.set", &enrol)?;
-            let details =
-                json!({"member_id": id, "details": {"sealed": "5ea1ed", "wraps": [wrap]}});
+            let details = json!({"member_id": id, "details": {"sealed": "5ea1ed", "has_mail": true, "wraps": [wrap]}});
             self.must(by, "person.set", &details)?;
         }
         let side = Side::of(by).unwrap_or(Side::Neutral);

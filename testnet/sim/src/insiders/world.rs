@@ -43,6 +43,8 @@ pub(super) struct World {
     pub(super) events: Vec<Event>,
     /// The ordinary days are over.
     has_begun: bool,
+    /// The protocol version knows them.
+    pub(super) has_everyday_keys: bool,
 }
 
 impl World {
@@ -55,11 +57,15 @@ impl World {
             report,
             events,
             has_begun: false,
+            has_everyday_keys: false,
         }
     }
 
     pub(super) fn play(&mut self, seed: u64) {
         (self.generator.prng, self.has_begun) = (Prng::new(seed), true);
+        if self.has_everyday_keys && self.chance(200) {
+            self.impersonate().expect("a club can sell dear things");
+        }
         if self.chance(300) {
             self.ban_treasurer().expect("a club can ban a member");
         }
@@ -82,7 +88,7 @@ impl World {
         }
     }
 
-    fn chance(&mut self, per_mille: u64) -> bool {
+    pub(super) fn chance(&mut self, per_mille: u64) -> bool {
         self.generator.prng.chance(per_mille)
     }
 

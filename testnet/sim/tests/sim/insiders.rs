@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use dctrl_proto::protocol_version::NEWEST;
-use dctrl_sim::insiders::Insiders;
+use dctrl_sim::insiders::{Insiders, LIMITS};
 
 /// What one operator, or a banned treasurer, can do on protocol version 1.
 const OLD_FAULTS: [&str; 10] = [
@@ -37,4 +37,19 @@ fn the_same_seed_tells_the_same_story_twice() {
     let world = Insiders::new(NEWEST).unwrap();
     assert_eq!(world.play(3), Insiders::new(NEWEST).unwrap().play(3));
     assert_ne!(world.play(3).story, world.play(4).story);
+}
+
+#[test]
+fn those_who_sign_in_as_somebody_else_get_near_the_daily_limits_and_never_past_them() {
+    let total = Insiders::new(NEWEST).unwrap().run(0..20, 2, |_, _| {});
+    assert_eq!(Vec::from_iter(total.faults.keys()), [""; 0]);
+    let most = total.impersonation;
+    assert!(
+        (LIMITS.sats * 9 / 10..=LIMITS.sats).contains(&most.sats),
+        "{most:?}"
+    );
+    assert!(
+        (LIMITS.cents * 9 / 10..=LIMITS.cents).contains(&most.cents),
+        "{most:?}"
+    );
 }

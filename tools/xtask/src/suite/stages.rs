@@ -182,6 +182,7 @@ const JOURNEYS: &[&str] = &[
     "dues",
     "fridge",
     "guest-member",
+    "join",
     "kiosk",
     "lightning",
     "member",

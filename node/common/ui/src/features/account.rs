@@ -32,7 +32,10 @@ pub fn entry(entry: &SiteEntry, product: impl Fn(&str) -> String) -> String {
             sats = crate::format::money::sats(entry.paid_sats)
         ),
         EntryKind::Opening => t!("account-opening-balance"),
-        EntryKind::Correction => t!("account-correction", reason = entry.reason),
+        EntryKind::Correction => t!(
+            "account-correction",
+            reason = crate::text::personal(&entry.reason)
+        ),
         EntryKind::Purchase if has_deposit => t!("account-with-deposit", goods = goods),
         EntryKind::Refund => t!("account-refund", goods = goods),
         EntryKind::Dues => t!("menu-dues"),

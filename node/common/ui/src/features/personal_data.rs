@@ -2,6 +2,8 @@
 //!
 //! It is made from the JSON form, so a new field appears without any change here.
 
+use std::fmt;
+
 use dctrl_proto::{
     calendar::Zone,
     v1::{BusBody, PersonalData},
@@ -10,7 +12,7 @@ use serde_json::{Value, json};
 
 use crate::{
     format::date,
-    text::{recorded, translated},
+    text::{self, recorded, translated},
 };
 
 /// A value of this many hexadecimal digits or more is a key, a hash or a signature.
@@ -29,18 +31,73 @@ const FIRST: [&str; 9] = [
     "door_entries",
 ];
 /// Fields that hold a sentence of the ledger or of a node.
-const RECORDED: [&str; 6] = [
+const RECORDED: [&str; 11] = [
+    "about",
     "cause",
     "detail",
     "dropped",
+    "fault",
+    "loss",
     "not_shown",
     "paused",
     "trouble",
+    "what",
+    "words",
+];
+/// The same for one kind of record only. Elsewhere, people write these fields.
+const RECORDED_IN: [(&str, &str); 3] = [
+    ("journal", "text"),
+    ("release", "reason"),
+    ("vend", "reason"),
 ];
 /// Fields that hold one value of a fixed set.
-const CHOICES: [&str; 7] = [
-    "kind", "outcome", "roles", "standing", "state", "status", "verdict",
+const CHOICES: [&str; 15] = [
+    "billing",
+    "health",
+    "held_reason",
+    "kind",
+    "origin",
+    "outcome",
+    "part",
+    "roles",
+    "shown_to",
+    "stage",
+    "standing",
+    "state",
+    "status",
+    "verdict",
+    "view",
 ];
+/// Fields that hold a name which is the same in every language, such as `liability:tab:alice`.
+const CODES: [&str; 12] = [
+    "account",
+    "actions",
+    "asked_by",
+    "awaits",
+    "code",
+    "field",
+    "quoted_by",
+    "reference",
+    "rule",
+    "subject",
+    "zone",
+    "zone_rule",
+];
+
+/// The value of one field.
+#[derive(Debug)]
+pub struct Shown {
+    /// What the reader sees.
+    pub text: String,
+    /// It is a technical name, such as that of an account or an action, and is not translated.
+    pub is_code: bool,
+}
+
+impl fmt::Display for Shown {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.text)
+    }
+}
 
 /// One kind of data.
 #[derive(Debug)]
@@ -48,7 +105,7 @@ pub struct Section {
     /// Such as `Door entries`.
     pub title: String,
     /// Each record, as its fields' names and values.
-    pub items: Vec<Vec<(String, String)>>,
+    pub items: Vec<Vec<(String, Shown)>>,
     /// It is one of those that people look for, and no technical detail.
     pub is_main: bool,
 }
@@ -59,11 +116,11 @@ pub fn sections(data: &PersonalData) -> Vec<Section> {
     let mut all: Vec<(String, Section)> = Vec::new();
     let mut add = |kind: &str, record: &Value| {
         let mut fields = Vec::new();
-        flatten("", record, &mut fields);
+        flatten(kind, "", record, &mut fields);
         if fields.iter().all(|(name, _)| name == "member") {
             return;
         }
-        let labelled = |(name, value): (String, String)| (words("data-field", &name), value);
+        let labelled = |(name, value): (String, Shown)| (words("data-field", &name), value);
         let fields = fields.into_iter().map(labelled).collect();
         match all.iter_mut().find(|(known, _)| known.as_str() == kind) {
             Some((_, section)) => section.items.push(fields),
@@ -87,6 +144,10 @@ pub fn sections(data: &PersonalData) -> Vec<Section> {
         .membership_history
         .iter()
         .map(|body| json!({"time_ms": body.time_ms, "event": content(body)}));
+    let mut receipts = data.receipts.clone();
+    for refusal in receipts.iter_mut().filter_map(|one| one.refusal.as_mut()) {
+        refusal.message = text::refusal(refusal);
+    }
     for (kind, records) in [
         ("membership_history", history.collect()),
         ("journal", json!(data.journal)),
@@ -95,7 +156,7 @@ pub fn sections(data: &PersonalData) -> Vec<Section> {
         ("email_settings", json!([data.person])),
         ("emails", json!(data.emails)),
         ("contract_versions", json!(data.contract_versions)),
-        ("receipts", json!(data.receipts)),
+        ("receipts", json!(receipts)),
     ] {
         records
             .as_array()
@@ -151,8 +212,8 @@ fn words(set: &str, name: &str) -> String {
     translated(&id, &super::names::from_id(name))
 }
 
-fn shown_text(name: &str, text: &str) -> String {
-    if RECORDED.contains(&name) {
+fn shown_text(kind: &str, name: &str, text: &str) -> String {
+    if RECORDED.contains(&name) || RECORDED_IN.contains(&(kind, name)) {
         recorded(text)
     } else if CHOICES.contains(&name) {
         translated(&format!("data-value-{}", text.to_lowercase()), text)
@@ -162,19 +223,23 @@ fn shown_text(name: &str, text: &str) -> String {
 }
 
 /// Adds the values that say something, each under the name of its own field.
-fn flatten(name: &str, value: &Value, fields: &mut Vec<(String, String)>) {
+fn flatten(kind: &str, name: &str, value: &Value, fields: &mut Vec<(String, Shown)>) {
     let is_key =
         |text: &str| text.len() >= KEY_DIGITS && text.bytes().all(|byte| byte.is_ascii_hexdigit());
-    let shown = match value {
+    let text = match value {
         Value::Object(all) => {
             return all
                 .iter()
-                .for_each(|(name, value)| flatten(name, value, fields));
+                .for_each(|(name, value)| flatten(kind, name, value, fields));
         }
-        Value::Array(all) => return all.iter().for_each(|value| flatten(name, value, fields)),
+        Value::Array(all) => {
+            return all
+                .iter()
+                .for_each(|value| flatten(kind, name, value, fields));
+        }
         Value::Bool(true) => t!("blocks-yes"),
         Value::String(text) if !text.is_empty() && !is_key(text) && text != "Unspecified" => {
-            shown_text(name, text)
+            shown_text(kind, name, text)
         }
         Value::Number(number) if *value != 0 => match number.as_u64() {
             Some(ms) if name.ends_with("_ms") => date::local(ms, &Zone::default()),
@@ -186,16 +251,18 @@ fn flatten(name: &str, value: &Value, fields: &mut Vec<(String, String)>) {
     if name.ends_with("height") {
         return;
     }
+    // A receipt has the name of its action.
+    let is_code = CODES.contains(&name) || (kind, name) == ("receipts", "name");
     let name = name
         .trim_end_matches("_ms")
         .trim_end_matches("_ids")
         .trim_end_matches("_id");
-    fields.push((name.to_owned(), shown));
+    fields.push((name.to_owned(), Shown { text, is_code }));
 }
 
 #[cfg(test)]
 mod tests {
-    use dctrl_proto::v1::Passage;
+    use dctrl_proto::v1::{JournalEntry, Passage, Posting, Receipt};
 
     use super::*;
 
@@ -221,5 +288,30 @@ mod tests {
             .collect();
         fields.sort();
         assert_eq!(fields, ["Machine: front", "Time: 15 Jun 2025, 15:06"]);
+    }
+
+    #[test]
+    fn names_of_accounts_and_actions_are_marked_as_code() {
+        let all = sections(&PersonalData {
+            journal: vec![JournalEntry {
+                text: "A gift".into(),
+                postings: vec![Posting {
+                    account: "liability:tab:alice".into(),
+                    ..Posting::default()
+                }],
+                ..JournalEntry::default()
+            }],
+            receipts: vec![Receipt {
+                name: "message.post".into(),
+                ..Receipt::default()
+            }],
+            ..PersonalData::default()
+        });
+        let fields = all.iter().flat_map(|section| &section.items).flatten();
+        let codes: Vec<&str> = fields
+            .filter(|(_, value)| value.is_code)
+            .map(|(_, value)| value.text.as_str())
+            .collect();
+        assert_eq!(codes, ["liability:tab:alice", "message.post"]);
     }
 }

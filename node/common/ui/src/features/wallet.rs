@@ -7,6 +7,7 @@ use dctrl_proto::v1::{
 use dctrl_wallet::{Chain, Wallet, Wallets};
 
 use super::decisions::{changes, present};
+use crate::text::Language;
 
 /// Approvals that the largest payouts need, if there are so many copayers.
 const APPROVALS_LARGE: usize = 2;
@@ -91,6 +92,22 @@ pub fn swept_to(payout: &Payout) -> Option<String> {
     Some(first_address(
         spending(payout, &Genesis::default())?.successor()?,
     ))
+}
+
+/// The purpose that is stored with a sweep. It is English, and [`purpose`] translates it.
+#[must_use]
+pub fn sweep_purpose() -> String {
+    Language::ENGLISH.apply(|| t!("wallet-sweep-old-wallet"))
+}
+
+/// What a payout is for. It is translated unless a person has written it.
+#[must_use]
+pub fn purpose(payout: &Payout) -> String {
+    match payout.purpose.strip_prefix("lift ") {
+        Some(id) if payout.parent.is_some() => t!("wallet-purpose-lift", id = id),
+        _ if payout.purpose == sweep_purpose() => t!("wallet-sweep-old-wallet"),
+        _ => payout.purpose.clone(),
+    }
 }
 
 /// The address that people compare to make sure that they mean the same wallet.

@@ -2,6 +2,8 @@ use std::{collections::BTreeSet, fs, path::Path};
 
 use super::*;
 
+mod complete;
+
 /// Messages whose ids are put together at run time.
 const SETS: [&str; 15] = [
     "email-kind-",

@@ -7,7 +7,7 @@ use dctrl_proto::{
 
 use super::{Person, Source, Todo};
 use crate::{
-    features::{cover, decisions, names::Names, offer, partner, program},
+    features::{cover, decisions, names::Names, offer, partner, program, wallet},
     format::money,
     text::recorded,
 };
@@ -81,7 +81,7 @@ fn copayers(records: &[Event], genesis: &dctrl_proto::v1::Genesis) -> Option<Tod
         Event::Rules(changed) => changed.rules.as_ref(),
         _ => None,
     })?;
-    let todo = Todo::new(crate::features::wallet::shortage(rules, genesis, None)?, "");
+    let todo = Todo::new(wallet::shortage(rules, genesis, None)?, "");
     Some(
         todo.at("/desk/wallet", t!("to-do-review"))
             .by("dctrl decisions propose-wallet"),
@@ -99,7 +99,7 @@ pub fn payout(payout: &Payout, names: &Names) -> Todo {
         }
         _ => t!("to-do-payout-of-needs-nothing", amount = amount),
     };
-    let mut detail = match payout.purpose.as_str() {
+    let mut detail = match wallet::purpose(payout).as_str() {
         "" => t!("to-do-proposed-by", name = names.of(&payout.creator)),
         purpose => t!(
             "to-do-proposed-by-for",

@@ -5,7 +5,7 @@ use dctrl_proto::{
     site::Permission,
     v1::{Contract, ContractVersion, GetContractRequest, Sats, dctrl_server::Dctrl},
 };
-use dctrl_ui::{components::form, features::contract, format::money};
+use dctrl_ui::{components::form, features::contract, format::money, text::personal};
 use maud::{Markup, html};
 use serde_json::json;
 
@@ -25,9 +25,9 @@ pub(crate) fn terms(all: &[(String, String)]) -> Markup {
 
 fn version(version: &ContractVersion) -> Markup {
     html! {
-        p { strong { (version.says().title) } }
+        p { strong { (personal(&version.says().title)) } }
         (terms(&contract::of_version(version)))
-        @if !version.says().text.is_empty() { p class="prose" { (version.says().text) } }
+        @if !version.says().text.is_empty() { p class="prose" { (personal(&version.says().text)) } }
         p class="quiet signing" { (contract::signing(version)) }
         small { (t!("detail-digest")) " " code { (hex::encode(&version.digest)) } }
     }
@@ -56,7 +56,7 @@ pub(crate) async fn page(
         .iter()
         .filter(|one| it.live().all(|live| live.number != one.number));
     let main = html! {
-        h1 data-still { (it.title) }
+        h1 data-still { (personal(&it.title)) }
         (navigation(contracts::PATH))
         div id="state" { (stage.mark()) p { (stage.sentence) } }
         @if it.paid_sats > Sats::ZERO { p class="quiet" { (t!("detail-paid-so-far", amount = money::sats(it.paid_sats))) } }
@@ -77,7 +77,7 @@ pub(crate) async fn page(
             p class="quiet" { (t!("detail-to-save-copy-that")) " " code { "dctrl contracts export " (id) " FILE" } }
         }
     };
-    Ok(user.page(&it.title, &main))
+    Ok(user.page(&personal(&it.title), &main))
 }
 
 fn answers(user: &CurrentUser, it: &Contract, version: &ContractVersion, is_party: bool) -> Markup {

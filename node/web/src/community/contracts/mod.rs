@@ -36,7 +36,7 @@ fn row(one: &Contract, names: &Names) -> Markup {
     html! {
         li {
             span class="what" {
-                a href={(PATH) "/" (one.id)} { (one.title) }
+                a href={(PATH) "/" (one.id)} { (dctrl_ui::text::personal(&one.title)) }
                 small { (kind_name(one.kind())) @for part in [one.site_id.as_str()].into_iter().chain(one.member_ids.iter().map(|id| names.of(id))).filter(|it| !it.is_empty()) { " · " (part) } }
             }
             (contract::state(one).mark())

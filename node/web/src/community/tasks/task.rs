@@ -8,6 +8,7 @@ use dctrl_proto::{
 use dctrl_ui::{
     components::form,
     features::{names::Names, task as words},
+    text::personal,
 };
 use maud::{Markup, html};
 use serde_json::json;
@@ -111,10 +112,10 @@ pub(crate) fn row(access: &ListAccess<'_>, task: &Promise) -> Markup {
     let deletes = access.has_made(task) || (access.manages && task.reward_sats == Sats::ZERO);
     html! {
         li id={"promise-" (task.id)} {
-            span class="what" { strong { (fields.title) } small { (stage.sentence) } }
+            span class="what" { strong { (personal(&fields.title)) } small { (stage.sentence) } }
             (stage.mark())
             div class="below" {
-                @if !fields.notes.is_empty() { p class="prose" { (fields.notes) } }
+                @if !fields.notes.is_empty() { p class="prose" { (personal(&fields.notes)) } }
                 @for (at, one) in task.conflicts.iter().enumerate() {
                     div class="conflict" {
                         p { (words::conflict(task, one, access.names)) }

@@ -1,6 +1,9 @@
 //! Signs a member in with a link that is sent to their email address.
 
-use std::{sync::Arc, time::{Duration, Instant}};
+use std::{
+    sync::Arc,
+    time::{Duration, Instant},
+};
 
 use axum::{
     Extension,
@@ -86,8 +89,14 @@ pub(super) async fn request(
 
 /// The vault follows the ledger a moment later, and an address may have been saved just now.
 async fn wait_for_vault(site: &Site) -> Result<(), Refusal> {
-    let (changed, end) = (site.service.persons_changed().await?, Instant::now() + VAULT_WAIT_MAX);
-    let height = || site.vault().map(|vault| vault.ask(|kept, _| Ok(kept.vault.unsealed()?.contacts_height())));
+    let (changed, end) = (
+        site.service.persons_changed().await?,
+        Instant::now() + VAULT_WAIT_MAX,
+    );
+    let height = || {
+        site.vault()
+            .map(|vault| vault.ask(|kept, _| Ok(kept.vault.unsealed()?.contacts_height())))
+    };
     while height()?.await? < changed && Instant::now() < end {
         sleep(VAULT_WAIT_MAX / 20).await;
     }
@@ -95,7 +104,7 @@ async fn wait_for_vault(site: &Site) -> Result<(), Refusal> {
 }
 
 async fn send(site: &Site, address: String, then: &str) -> Result<(), Refusal> {
-wait_for_vault(site).await?;
+    wait_for_vault(site).await?;
     let contacts = site
         .vault()?
         .ask(move |kept, now| kept.vault.unsealed()?.with_address(&address, now))

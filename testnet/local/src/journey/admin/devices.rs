@@ -6,15 +6,14 @@ use anyhow::{Result, ensure};
 
 use super::save;
 use crate::{
-    clock::programs_at,
     federation::Federation,
     journey::{
         browser::{Browser, KIOSK, Studio},
         door::front::READER,
-        fittings::{LIMIT, Wire},
+        fittings::{LIMIT, Wire, set_clocks_ahead},
     },
     process::Process,
-    trace::{Trace, now_ms},
+    trace::Trace,
     wait::until,
 };
 
@@ -177,13 +176,7 @@ pub(super) async fn door(federation: &Federation, board: &Browser<'_>) -> Result
 
 /// Restarts the nodes with their clocks a day ahead.
 pub(super) async fn yesterday(federation: &mut Federation, board: &Browser<'_>) -> Result<()> {
-    federation.kill_nodes(&[0, 1, 2, 3]);
-    federation.run_from_now_on(programs_at(
-        federation.programs(),
-        now_ms() + 86_400_000,
-        federation.dir(),
-    )?);
-    (0..4).try_for_each(|node| federation.start_node(node))?;
+    set_clocks_ahead(federation, &federation.programs().clone(), 86_400_000)?;
     board.reload_until("Needs you").await?;
     board.press("Doors").await?;
     board.press("Yesterday").await?;

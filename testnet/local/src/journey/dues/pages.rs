@@ -56,9 +56,10 @@ pub(super) async fn pay(
         .await?;
     testbed.invoice(BOB, DuesState::Paused).await?;
     buy().await?;
-    phone.shows("Bought").await?;
+    phone.shows("Take your").await?;
     testbed.federation.chain()?.mine(6).await?;
     testbed.invoice(BOB, DuesState::Paid).await?;
+    phone.press("Home").await?;
     phone.touch("#dues").await?;
     phone.read("#standing.active ~ #invoices").await?;
     phone.check_page("dues-paid").await?;

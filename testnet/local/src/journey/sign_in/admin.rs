@@ -34,9 +34,9 @@ pub(super) async fn without_scripts(
     plain.shows("Needs you").await?;
     plain.check_page("sign-in-desk").await?;
     details(plain, mailbox).await?;
-    plain.touch("[href='/me']").await?;
+    plain.press("Account").await?;
     plain.touch("#sign-out").await?;
-    plain.read("#sign-in").await?;
+    plain.shows("Use a password").await?;
     ensure!(plain.cookies().await?.is_empty());
     Ok(())
 }
@@ -49,6 +49,7 @@ async fn details(plain: &Browser<'_>, mailbox: &mut Mailbox) -> Result<()> {
     plain.check_page("sign-in-report").await?;
     plain.press("Menu").await?;
     plain.touch("[href='/me']").await?;
+    plain.press("Account").await?;
     plain.touch("#my-details").await?;
     plain.enter(&[("Full name", "Olga Örn")]).await?;
     plain.press("Save").await?;

@@ -18,6 +18,8 @@ use Who::*;
 
 /// The id of a token that everybody has revoked who can.
 pub(super) const REVOKED: &str = "gone";
+/// The key with full rights of the member who has the everyday key.
+const OWN_KEY: &str = "keys/everydaykey.own";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Who {
@@ -26,6 +28,8 @@ pub(crate) enum Who {
     AdminKey,
     /// The operator's, with limits.
     LimitedKey,
+    /// That of a member of another club, who was signed in by its staff.
+    EverydayKey,
     Copayer,
     Staff,
     Auditor,
@@ -48,6 +52,7 @@ impl Who {
         Operator,
         AdminKey,
         LimitedKey,
+        EverydayKey,
         Copayer,
         Staff,
         Auditor,
@@ -103,11 +108,24 @@ impl Cast {
         for &who in Who::ALL {
             keys.insert(who, enter(stage, who).await?);
             if who.is_of(KNOWN) {
-                cli.line(&format!("key revoke-token {REVOKED} --key {}", who.file()))
+                let by = if who == EverydayKey {
+                    OWN_KEY.to_owned()
+                } else {
+                    who.file()
+                };
+                cli.line(&format!("key revoke-token {REVOKED} --key {by}"))
                     .await?;
             }
-            let cannot_add =
-                [AdminKey, LimitedKey, Node, Machine, Invited, Stranger].contains(&who);
+            let cannot_add = [
+                AdminKey,
+                LimitedKey,
+                EverydayKey,
+                Node,
+                Machine,
+                Invited,
+                Stranger,
+            ]
+            .contains(&who);
             let (by, old) = (
                 if cannot_add { Operator } else { who }.file(),
                 format!("keys/{}.old", who.id()),
@@ -163,6 +181,20 @@ async fn enter(stage: &Stage, who: Who) -> Result<Identity> {
         ),
         (AdminKey, _) => format!("key add {file} --desk"),
         (LimitedKey, _) => format!("key add {file} --day 100"),
+        (EverydayKey, _) => {
+            for line in [
+                "decisions propose-site beta --operator operator".to_owned(),
+                "club set beta".to_owned(),
+                "club plan beta free --price 0".to_owned(),
+                format!("key new {OWN_KEY}"),
+                format!("members set {id} --public-key {OWN_KEY} --role member"),
+                format!("members enrol beta {id} --plan free"),
+            ] {
+                cli.line(&line).await?;
+            }
+            let key = hex::encode(Identity::load(&path)?.public_key());
+            format!(r#"submit key.issue {{"member_id":"{id}","key":"{key}"}}"#)
+        }
         (Staff | Auditor, _) => format!("members set {id} --public-key {file} --role {id}"),
         (Suspended, _) => format!("members set {id} --public-key {file} --role staff"),
         _ => return Ok(Identity::load(&path)?),

@@ -11,6 +11,7 @@ const MEMBERS: &[Who] = &[
     Operator,
     AdminKey,
     LimitedKey,
+    EverydayKey,
     Copayer,
     Staff,
     Auditor,
@@ -70,6 +71,7 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("chains.close", RUN_A_SITE),
     ("chains.create", RUN_A_SITE),
     ("claim.redeem", &[MEMBERS]),
+    ("club.page", RUN_A_SITE),
     ("club.set", RUN_A_SITE),
     ("contract.decline", &[MEMBERS]),
     ("contract.notice", &[MEMBERS, &[Suspended]]),
@@ -88,6 +90,7 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("dues.pay", WAY_OUT),
     ("dues.statement", AT_A_SITE),
     ("dues.transfer", AT_A_SITE),
+    ("everyday.set", &[MEMBERS, &[Suspended]]),
     ("federation.pause", &[OPERATORS]),
     ("fee.observe", &[&[Node]]),
     ("file.put", INVITE),
@@ -103,6 +106,7 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("invitation.make", INVITE),
     ("keeper.announce", &[&[Node]]),
     ("key.add", &[MEMBERS]),
+    ("key.issue", &[MEMBERS, &[Node]]),
     ("key.revoke", &[MEMBERS, &[Suspended]]),
     ("lightning.dismiss", RESOLVE),
     ("lightning.end", &[&[Node]]),
@@ -132,6 +136,7 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("member.suspend", RUN_A_SITE),
     ("membership.apply", &[MEMBERS]),
     ("membership.end", WAY_OUT),
+    ("membership.request", &[&[Node]]),
     ("membership.set", RUN_A_SITE),
     ("message.edit", &[MEMBERS]),
     ("message.post", &[MEMBERS]),
@@ -149,6 +154,8 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("partner.open", RUN_A_SITE),
     ("partner.pay", PAY_OUT),
     ("partner.settle", &[OPERATORS]),
+    ("passkey.add", &[MEMBERS]),
+    ("passkey.sign_in", &[&[Node]]),
     ("payment.observe", &[&[Node]]),
     ("payout.allow", PAY_OUT),
     ("payout.approve", &[&[Copayer]]),
@@ -172,6 +179,7 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("promise.edit", &[MEMBERS]),
     ("promise.make", &[MEMBERS]),
     ("promise.step", &[MEMBERS]),
+    ("recovery.request", &[MEMBERS, &[Suspended]]),
     ("refund.request", KNOWN),
     ("refund.withdraw", KNOWN),
     ("release.publish", &[MEMBERS]),
@@ -209,6 +217,13 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("webhook.switch", RUN_A_SITE),
     ("webhook.take", &[&[Node]]),
 ];
+
+/// All that somebody may sign whom an email link or the staff have let in.
+pub(super) const EVERYDAY: &str = "account.convert account.deposit account.pay_dues asset.reserve \
+    claim.redeem decision.withdraw door.open dues.dispute dues.pay fob.revoke key.revoke \
+    lightning.top_up list.set mail.choose membership.end message.edit message.post person.set \
+    presence.set promise.edit promise.make promise.step recovery.request sale.take sale.undo \
+    tab.top_up vend.cancel vend.quote";
 
 /// Each query with its request, and who is answered; nobody is named if no token is looked at.
 pub(crate) const QUERIES: &[(&str, &str, Option<Those>)] = &[

@@ -17,7 +17,7 @@ use dctrl_testnet::now_ms;
 
 use super::{
     cast::{Cast, REVOKED, Who},
-    expected::{ACTIONS, KNOWN, QUERIES, Those},
+    expected::{ACTIONS, EVERYDAY, KNOWN, QUERIES, Those},
 };
 use crate::ways::{ASKING, Question, WAYS, Way, words};
 use Proof::*;
@@ -101,7 +101,7 @@ fn envelope(cast: &Cast, name: &str, who: Who, proof: Proof) -> Result<SignedAct
     Ok(signed)
 }
 
-fn of_action(those: Those, who: Who, proof: Proof) -> &'static str {
+fn of_action(name: &str, those: Those, who: Who, proof: Proof) -> &'static str {
     match proof {
         Missing => "INVALID action.envelope",
         OtherFederation => "UNAUTH action.cluster",
@@ -110,6 +110,9 @@ fn of_action(those: Those, who: Who, proof: Proof) -> &'static str {
         _ if who == Who::Stranger => "UNAUTH action.key",
         Expired => "PRECOND action.expired",
         Early => "PRECOND action.expiry",
+        _ if who == Who::EverydayKey && !EVERYDAY.split(' ').any(|one| one == name) => {
+            "DENIED key.everyday"
+        }
         Valid | Replayed if who.is_of(those) => "INVALID action.payload",
         Valid | Replayed => match who {
             Who::Suspended => "DENIED member.status",
@@ -129,7 +132,7 @@ pub(super) async fn actions(cast: &Cast) -> Result<()> {
                 }
                 let (said, expected) = (
                     cast.ways.submit(way, &signed).await?,
-                    of_action(those, who, proof),
+                    of_action(name, those, who, proof),
                 );
                 ensure!(
                     said == expected,
