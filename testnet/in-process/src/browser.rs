@@ -313,19 +313,7 @@ impl Browser {
                 .with_header("accept-language", "en-XA")
                 .get(self.path());
             let found = untranslated::find(&dom::parse(&page.body, false));
-            if std::env::var("PSEUDO").is_ok() {
-                use std::io::Write;
-                let mut f = std::fs::File::options()
-                    .append(true)
-                    .create(true)
-                    .open("/tmp/pseudo.txt")
-                    .expect("x");
-                for one in &found {
-                    f.write_all(format!("{}\t{one:?}\n", self.url.path()).as_bytes())
-                        .expect("x");
-                }
-                return;
-            } // TEMP
+
             assert!(
                 found.is_empty(),
                 "{} has untranslated text: {found:#?}",

@@ -133,6 +133,21 @@ async function token(pair) {
 }
 
 /**
+ * Learns the server's time from an answer, and returns whether we had it wrong.
+ * @param {Response} answer
+ */
+function setClock(answer) {
+  const date = Date.parse(answer.headers.get("date") ?? "");
+  const wasWrong = Math.abs(date - Date.now() - ahead) > 5000;
+  if (wasWrong) ahead = date - Date.now();
+  return wasWrong;
+}
+
+/** A device's clock may be wrong, and the first thing that it sends may be a form. */
+const clockIsSet = fetch(import.meta.url, { method: "HEAD", cache: "no-store" })
+  .then(setClock, () => false);
+
+/**
  * Asks the server and shows who we are.
  * @param {string} at
  * @param {RequestInit} [how]
@@ -140,8 +155,7 @@ async function token(pair) {
 export async function ask(at, how = {}) {
   const authorization = `Bearer ${await token(await own())}`;
   const answer = await fetch(at, { ...how, headers: { ...how.headers, authorization } });
-  const date = Date.parse(answer.headers.get("date") ?? "");
-  if (Math.abs(date - Date.now() - ahead) > 5000) ahead = date - Date.now();
+  setClock(answer);
   return answer;
 }
 
@@ -384,6 +398,7 @@ async function submit(event) {
   if (form.dataset.busy) return;
   form.dataset.busy = "yes";
   try {
+    await clockIsSet;
     let then = named(form, "_then");
     if (keyFile) await addKeyFile(form, keyFile);
     else if (newPasskey) await addPasskey(form, newPasskey);
@@ -428,6 +443,7 @@ async function start() {
     last = held.innerHTML;
     held.dispatchEvent(new Event("shown"));
   } else {
+    if (await clockIsSet) await keepPass();
     await show();
   }
   setTimeout(watch, LOOK_AGAIN);

@@ -11,7 +11,7 @@ use maud::{Markup, html};
 use serde_json::json;
 
 use super::{my_balance::SUMMARY_ROWS, tab_statement, top_up};
-use crate::common::{current_user::CurrentUser, error::ErrorPage};
+use crate::common::{current_user::CurrentUser, error::ErrorPage, query::QueryParams};
 
 pub(crate) async fn tab_of(user: &CurrentUser) -> Result<TabReply, Refusal> {
     let request = GetTabRequest {
@@ -23,7 +23,11 @@ pub(crate) async fn tab_of(user: &CurrentUser) -> Result<TabReply, Refusal> {
     user.site().with_invoice(call, is_awaited).await
 }
 
-pub(crate) async fn section(user: &CurrentUser, is_guest: bool) -> Result<Markup, ErrorPage> {
+pub(crate) async fn section(
+    user: &CurrentUser,
+    is_guest: bool,
+    params: &QueryParams,
+) -> Result<Markup, ErrorPage> {
     let reply = tab_of(user).await?;
     let entries = tab_statement::load(user, SUMMARY_ROWS, 0).await?.entries;
     let view = reply.tab.clone().unwrap_or_default();
@@ -50,12 +54,14 @@ pub(crate) async fn section(user: &CurrentUser, is_guest: bool) -> Result<Markup
             div class="acts" {
                 a class="act" href="/me/buy" id="buy" { (t!("tab-buy-on-tab")) }
                 @if !is_guest && (address.address.is_empty() || address.address_used) {
-                    (form::button("tab.top_up", &json!({}), &t!("my-balance-top-up")))
+                    (form::signed_then("tab.top_up", &json!({}), "/me?show=address", &html! {
+                        button class="act second" { (t!("my-balance-top-up")) }
+                    }))
                 }
             }
             @if !is_guest { (top_up::section(&reply, !user.has_own_key())) }
             @if !address.address.is_empty() && !address.address_used {
-                details {
+                details open[params.text("show") == "address"] {
                     summary { (t!("tab-top-up-on-chain")) }
                     @let uri = format!("bitcoin:{}", address.address);
                     (qr::code(&uri.to_uppercase(), &t!("tab-your-address-as-qr")))

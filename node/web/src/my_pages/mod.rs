@@ -71,7 +71,7 @@ async fn home(user: CurrentUser, params: QueryParams) -> Result<Response, ErrorP
         (contracts::to_sign(&user).await?)
         (my_dues::summary(&user).await?)
         (my_balance::summary(&user).await?)
-        @if user.site().has_wallet() { (tab::section(&user, guest.is_some()).await?) }
+        @if user.site().has_wallet() { (tab::section(&user, guest.is_some(), &params).await?) }
         (purchases::section(&user, &zone).await?)
         (fobs::summary(&user).await?)
         @if guest.is_none() { (keys::passkey_advice(&user)) }

@@ -232,7 +232,7 @@ fn reports(
                 made.numbers
                     .iter()
                     .zip(report::numbers(&made, &row.numbers))
-                    .map(|(name, one)| format!("\n{}: {one}", name.replace('_', " "))),
+                    .map(|(name, one)| format!("\n{}: {one}", report::heading(name))),
             );
         }
         let is_unused = made.numbers.is_empty()

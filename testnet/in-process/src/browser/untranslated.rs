@@ -10,7 +10,7 @@ use super::dom::{Child, Element};
 
 /// The names in the federation that `dctrl testnet init` makes, and words that every language has.
 const KNOWN: &str = "testnet alpha bravo charlie delta operator alice copayer club mate soldering kit \
-    example org http https dctrl eur utc";
+    cookies simulated example org http https dctrl eur utc";
 const ATTRIBUTES: [&str; 5] = ["alt", "aria-label", "data-label", "placeholder", "title"];
 
 thread_local! {
@@ -25,6 +25,13 @@ fn words(text: &str) -> impl Iterator<Item = String> {
         .map(str::to_lowercase)
 }
 
+/// Whether it is a device's code, a placeholder, a command's flag, or the name of an action or setting.
+fn is_code(token: &str) -> bool {
+    let token = token.trim_matches(['.', ',', '(', ')', ':']);
+    let is_device = token.len() == 9 && token.find('-') == Some(4) && token == token.to_uppercase();
+    is_device || token.starts_with('{') || token.starts_with("--") || token.contains('.')
+}
+
 /// Notes something that the test has put in, and that pages may show as it is.
 pub(crate) fn typed(text: &str) {
     TYPED.with_borrow_mut(|all| all.extend(words(text)));
@@ -32,12 +39,12 @@ pub(crate) fn typed(text: &str) {
 
 /// The texts of a page in the pseudo-language that have a plain word.
 pub(super) fn find(element: &Element) -> BTreeSet<String> {
-    // Commands and logs, what is said to be in another language, and the names of time zones.
+    // Commands and logs, what is said to be in another language, and the names of time zones and languages.
     let is_exempt = ["code", "pre", "textarea"].contains(&element.name.as_str())
         || (element.has("lang") && element.name != "html")
-        || element
-            .attribute("name")
-            .is_some_and(|name| name.ends_with("zone"));
+        || element.attribute("name").is_some_and(|name| {
+            name.ends_with("zone") || name.ends_with("language") || name == "chosen"
+        });
     if is_exempt {
         return BTreeSet::new();
     }
@@ -46,8 +53,13 @@ pub(super) fn find(element: &Element) -> BTreeSet<String> {
         Child::Element(_) => None,
     });
     let own = own.chain(ATTRIBUTES.iter().filter_map(|name| element.attribute(name)));
-    let is_new =
-        |text: &&str| TYPED.with_borrow(|all| words(text).any(|word| !all.contains(&word)));
+    let is_new = |text: &&str| {
+        let mut plain = text
+            .split_whitespace()
+            .filter(|token| !is_code(token))
+            .flat_map(words);
+        TYPED.with_borrow(|all| plain.any(|word| !all.contains(&word)))
+    };
     own.filter(is_new)
         .map(str::to_owned)
         .chain(element.elements().flat_map(find))

@@ -246,7 +246,7 @@ impl Browser<'_> {
             let Ok(found) = self.client.find(Locator::Css(css)).await else {
                 return Ok(None);
             };
-            Ok(found.click().await.ok())
+            Ok(self.click(&found).await.ok())
         })
         .await
     }

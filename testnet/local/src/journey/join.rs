@@ -163,7 +163,7 @@ impl<'a> Club<'a> {
         self.board
             .shows(&format!("{} has applied", person.name))
             .await?;
-        self.board.press_near(person.name, "Decide").await?;
+        self.board.press_near(person.name, "Review").await?;
         self.board
             .dialog("Accept the application", &[], "Accept")
             .await?;
@@ -185,7 +185,7 @@ impl<'a> Club<'a> {
         phone.check_page("top-up").await?;
         chain.mine(6).await?;
         phone.browser.shows("+100").await?;
-        phone.press("My dues").await?;
+        phone.press("Pay 23.50").await?;
         phone.press("Pay from my tab").await?;
         phone.press("Receipt").await?;
         phone.shows("Amount paid").await?;

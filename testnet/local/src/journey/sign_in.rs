@@ -119,9 +119,7 @@ async fn join(phone: &Browser<'_>, link: &str) -> Result<String> {
     phone.touch("#accept").await?;
     phone.shows("Hello, Bob <b>Müller</b>").await?;
     phone.press("Account").await?;
-    phone
-        .shows(&format!("Member id: {id}\nalpha: Member"))
-        .await?;
+    phone.shows(&format!("{id}\nalpha\nMember")).await?;
     Ok(id)
 }
 

@@ -136,7 +136,9 @@ pub fn plot(report: &Report, columns: usize) -> Markup {
     }
 }
 
-fn heading(name: &str) -> String {
+/// The title of a column.
+#[must_use]
+pub fn heading(name: &str) -> String {
     match unit_of(name) {
         Some((name, "sats")) => t!("report-sats", column = name_of("report-column", name)),
         Some((name, unit)) => format!("{} ({unit})", name_of("report-column", name)),

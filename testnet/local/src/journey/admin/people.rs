@@ -186,6 +186,7 @@ pub(super) async fn key_file(federation: &Federation, treasurer: &Browser<'_>) -
     let folder = federation.dir().join("downloads");
     treasurer.download_to(&folder).await?;
     treasurer.press("Anna Albers My page").await?;
+    treasurer.press("Account").await?;
     treasurer
         .dialog("Add a key file", &[], "Create and download")
         .await?;

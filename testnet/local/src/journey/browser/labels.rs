@@ -30,7 +30,7 @@ impl Browser<'_> {
             }
         });
         until(SHOWN_LIMIT, format!("{text:?} to press it"), async || {
-            Ok(Some(self.visible(&paths).await?.click().await?))
+            self.click(&self.visible(&paths).await?).await.map(Some)
         })
         .await
     }
@@ -50,7 +50,7 @@ impl Browser<'_> {
                         let option = format!(".//option[{}]", tests(value)[1]);
                         field.select_by(Locator::XPath(&option)).await?;
                     }
-                    "checkbox" => field.click().await?,
+                    "checkbox" => self.click(&field).await?,
                     _ => {
                         field.clear().await?;
                         field.send_keys(value).await?;
@@ -73,6 +73,18 @@ impl Browser<'_> {
         self.press(opener).await?;
         self.enter(fields).await?;
         self.press(button).await
+    }
+
+    /// The driver does not scroll to what is in the window, even if the bar of tabs covers it.
+    pub(super) async fn click(&self, element: &Element) -> Result<()> {
+        let clicked = element.click().await;
+        if clicked.is_err() {
+            let script = "arguments[0].scrollIntoView({block: 'center'})";
+            self.client
+                .execute(script, vec![serde_json::to_value(element)?])
+                .await?;
+        }
+        Ok(clicked?)
     }
 
     /// The first visible match, within the open dialog if there is one.

@@ -71,15 +71,30 @@ impl<'a> Club<'a> {
         let impostor = IMPOSTOR.device(self.studio, PHONE, &[]).await?;
         impostor.browser.open(&self.board.scan().await?).await?;
         impostor.press("Sign in").await?;
+        impostor.shows("Hello, Nina").await?;
         self.mailbox.next("staff have signed you in").await?;
-        let gift = [("Their member id", "alice"), ("How many sats", "1000")];
+        let refund = format!("{}me/actions/refund.request", self.home);
+        impostor.browser.open(&refund).await?;
+        impostor.enter("Amount", "20000").await?;
+        impostor
+            .enter(
+                "Bitcoin address",
+                "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080",
+            )
+            .await?;
+        impostor.press("Ask").await?;
+        impostor.shows("needs full rights").await?;
+        let page = impostor.browser.text().await?;
+        let told = page
+            .lines()
+            .find(|line| line.contains("needs full rights"))
+            .unwrap_or_default()
+            .to_owned();
+        impostor.check_page("refused").await?;
         impostor
             .browser
-            .dialog("Give some to a member", &gift, "Give")
+            .open(&format!("{}me/account", self.home))
             .await?;
-        impostor.shows("needs full rights").await?;
-        let told = impostor.browser.read(".fault").await?;
-        impostor.press("Account").await?;
         impostor.press("Get full rights").await?;
         self.request_full_rights(&impostor).await?;
 
