@@ -3492,6 +3492,7 @@ refusal-machine-quarantined = This machine is out of order until an operator has
 refusal-machine-uncertain = This machine has not yet reported how its last sale ended. Try again shortly, or tell the staff.
 refusal-member-recovery = Somebody has asked to replace your keys, so you cannot use your bitcoin tab for now. If that was not you, object to the request or tell an operator at once.
 refusal-password-key = This password no longer works. Sign in another way, and set up a new one.
+refusal-person-password = Erasing also removes the ways to sign in by email and password. So first ask for a refund of what is left on the tab, and hand over any admin role.
 refusal-session-reused = This session was ended to keep your account safe. Sign in again.
 refusal-tab-balance = There is not enough in the bitcoin tab for this. Top it up first, or choose a smaller amount.
 

@@ -1,7 +1,7 @@
 //! The part of a member's page that shows their balance, with top-ups and transfers.
 
 use dctrl_proto::v1::{
-    GetTabRequest, LightningInvoice, Refusal, Sats, TabReply, dctrl_server::Dctrl,
+    GetTabRequest, LightningInvoice, RefundRequest, Refusal, Sats, TabReply, dctrl_server::Dctrl,
 };
 use dctrl_ui::{
     components::{form, qr},
@@ -12,6 +12,7 @@ use serde_json::json;
 
 use super::{my_balance::SUMMARY_ROWS, tab_statement, top_up};
 use crate::common::{current_user::CurrentUser, error::ErrorPage, query::QueryParams};
+use crate::forms::{Choices, Form};
 
 pub(crate) async fn tab_of(user: &CurrentUser) -> Result<TabReply, Refusal> {
     let request = GetTabRequest {
@@ -77,9 +78,16 @@ pub(crate) async fn section(
             @if !is_guest && user.everyday_key.is_none() {
                 (to_somebody(&t!("tab-give-some-to-member"), "tab.transfer", "to_member_id", &t!("tab-give-sats")))
                 (to_somebody(&t!("tab-ask-staff-for-cash"), "tab.request_cash", "from_member_id", &t!("tab-ask")))
+                @if view.balance_sats.0 > 0 { (refund(view.balance_sats.0)) }
             }
         }
     })
+}
+
+/// Suggests the whole balance, which is what somebody who leaves wants.
+fn refund(sats: i64) -> Markup {
+    let form = Form::new::<RefundRequest>("/me", json!({"sats": sats}));
+    html! { div class="acts" { (form.fields(&[""], &Choices::default()).titled()) } }
 }
 
 fn to_somebody(title: &str, action: &str, field: &str, word: &str) -> Markup {

@@ -24,6 +24,7 @@ use person::{Device, JOERG, NINA, Person};
 
 /// Passkeys need a host name.
 pub(super) const HOST: &str = "localhost";
+const ADDRESS: &str = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
 const MINUTE_MS: u64 = 60_000;
 /// Past the end of a month's membership, and of the time to object to a recovery.
 const WEEKS_MS: u64 = 40 * 24 * 60 * MINUTE_MS;
@@ -84,7 +85,7 @@ pub(super) async fn go(stage: Stage<'_>, mailbox: Mailbox) -> Result<Value> {
     joerg.browser.close().await?;
     let (joerg, expired) = club.ask_for_full_rights().await?;
 
-    story.step("Both give notice. Weeks later they download their data, and have it erased");
+    story.step("Both give notice. Weeks later they take their data and money, and are erased");
     for phone in [&nina, &joerg] {
         club.give_notice(phone).await?;
     }
@@ -262,18 +263,34 @@ impl<'a> Club<'a> {
                 .then_some(()))
         })
         .await?;
+        phone.press("Home").await?;
+        phone.press("Ask for a refund in bitcoin").await?;
+        phone.enter("Bitcoin address", ADDRESS).await?;
+        phone.press("Ask for a refund in bitcoin").await?;
+        phone.shows("aside for the refund").await?;
         phone.press("Account").await?;
         phone.check_page("account").await?;
+        ensure!(self.is_named(person).await?, "there is nothing to erase");
         phone.press("My details").await?;
         phone.press("Erase personal data").await?;
         phone.press("Erase personal data").await?;
         phone.shows("Erased the personal data.").await?;
-        let left = self.federation.cli().line("facts").await?.to_string();
         ensure!(
-            !left.contains(person.first_name()),
+            !self.is_named(person).await?,
             "{} is still named",
             person.name
         );
         Ok(())
+    }
+
+    /// Whether the club's operator finds somebody's name in the records.
+    async fn is_named(&self, person: Person) -> Result<bool> {
+        let records = self
+            .federation
+            .cli()
+            .run(&["facts", "--json"])
+            .await?
+            .ok()?;
+        Ok(records.contains(person.first_name()))
     }
 }

@@ -7,8 +7,13 @@ pub(super) const GERMAN: &[(&str, &str)] = &[
     ("Amount paid", "Gezahlter Betrag"),
     ("Apply", "Beantragen"),
     ("Approved", "Zugestimmt"),
+    (
+        "Ask for a refund in bitcoin",
+        "Erstattung in Bitcoin anfordern",
+    ),
     ("Ask for full rights", "Volle Rechte anfordern"),
     ("Become a member", "Mitglied werden"),
+    ("Bitcoin address", "Bitcoin-Adresse"),
     ("Buy on the tab", "Mit Bitcoin-Guthaben kaufen"),
     ("Done", "Fertig"),
     ("Doors", "Türen"),
@@ -51,6 +56,7 @@ pub(super) const GERMAN: &[(&str, &str)] = &[
         "dein Antrag wurde angenommen",
     ),
     ("are on their way", "sind unterwegs"),
+    ("aside for the refund", "für die Erstattung zurückgelegt"),
     ("confirm your application", "bestätige deinen Antrag"),
     (
         "the end of your membership",

@@ -3,7 +3,7 @@
 use anyhow::Result;
 
 use super::{
-    Club, MINUTE_MS,
+    ADDRESS, Club, MINUTE_MS,
     person::{Device, JOERG, NINA, Person},
 };
 use crate::journey::{browser::PHONE, fittings::set_clocks_ahead};
@@ -76,12 +76,7 @@ impl<'a> Club<'a> {
         let refund = format!("{}me/actions/refund.request", self.home);
         impostor.browser.open(&refund).await?;
         impostor.enter("Amount", "20000").await?;
-        impostor
-            .enter(
-                "Bitcoin address",
-                "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080",
-            )
-            .await?;
+        impostor.enter("Bitcoin address", ADDRESS).await?;
         impostor.press("Ask").await?;
         impostor.shows("needs full rights").await?;
         let page = impostor.browser.text().await?;
