@@ -76,12 +76,11 @@ pub const EVERYDAY_KEY_MS: u64 = 90 * 24 * 60 * 60 * 1000;
 
 /// All that an everyday key may sign. A node or the staff can get such a key, so nothing here gives
 /// consent, adds a key, or spends without counting towards the daily limit.
-pub const EVERYDAY_ACTIONS: [&str; 28] = [
+pub const EVERYDAY_ACTIONS: [&str; 27] = [
     "account.convert",
     "account.deposit",
     "account.pay_dues",
     "asset.reserve",
-    "claim.redeem",
     "decision.withdraw",
     "door.open",
     "dues.dispute",

@@ -32,6 +32,14 @@ pub fn of(key: &[u8; 32]) -> String {
     format!("{first}-{rest}")
 }
 
+/// A code of 80 bits, for a key that waits for days.
+#[must_use]
+pub fn long(key: &[u8; 32]) -> String {
+    let mut hashed = [0; 32];
+    hashed.copy_from_slice(digest(&SHA256, key).as_ref());
+    format!("{}-{}", of(key), of(&hashed))
+}
+
 /// A code as people type it, without what does not matter: case, gaps, and letters that look
 /// like digits.
 #[must_use]
@@ -56,5 +64,7 @@ mod tests {
         assert_eq!(typed(&code), typed(&format!(" {} ", code.to_lowercase())));
         assert_eq!(typed("o1l-i"), "0111");
         assert_ne!(code, of(&[8; 32]));
+        let long = long(&[7; 32]);
+        assert!(long.len() == 19 && long.starts_with(&code) && !long.ends_with(&code));
     }
 }

@@ -3534,6 +3534,7 @@ recorded-invoice-payment-coming = A payment is on its way.
 recorded-invoice-payment-missed = The nodes may have missed a payment on the chain.
 recorded-invoice-statement-missing = The bank statement of { $day } is not in.
 recorded-invoice-member-objects = The member objects.
+recorded-recovery-declined = The operator has declined it.
 recorded-invoice-waived = Waived by { $id }.
 recorded-invoice-time-given = Time until { $day } was given by { $id }.
 recorded-invoice-membership-ends = The membership ends before.

@@ -6,7 +6,7 @@ use dctrl_proto::action::{Description, Role};
 
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
-    KeyLimits, MachineId, Member, MemberId, MemberStatus, Refusal, SignedAction,
+    KeyLimits, KeyOrigin, MachineId, Member, MemberId, MemberStatus, Refusal, SignedAction,
 };
 
 use crate::StateRead;
@@ -222,6 +222,12 @@ impl Caller {
                 "This needs full rights. Sign in with a passkey, or on a device that has them.",
             )
         })
+    }
+
+    /// Whether staff have let the signer's key in.
+    pub(crate) fn is_from_staff(&self) -> bool {
+        let mut keys = self.member.iter().flat_map(|one| &one.keys);
+        keys.any(|one| one.key == self.key && one.origin() == KeyOrigin::Staff)
     }
 
     /// Refuses the member of another federation what is done at home only.

@@ -189,6 +189,9 @@ pub(super) fn open(admin: &Admin, open: &OpenDecision, records: &Records, names:
             @if open.approvals.iter().any(|one| one.member_id == admin.member.id) {
                 (admin.form::<DecisionWithdraw>(body).inline(&t!("common-take-back")))
             } @else {
+                @if recovery::recovery(open).is_some_and(|it| it.member_id == open.proposed_by) {
+                    (admin.form::<DecisionWithdraw>(body.clone()).inline(&t!("membership-decline")))
+                }
                 (admin.form::<DecisionApprove>(body).note(lines.join("; ")).main().dialog(&t!("common-approve"), &t!("decisions-approve-this-decision"), &t!("common-approve")))
             }
         }

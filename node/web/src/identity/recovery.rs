@@ -24,7 +24,7 @@ pub(crate) fn new_key(open: &OpenDecision) -> &[u8] {
 pub(crate) fn code(open: &OpenDecision) -> String {
     new_key(open)
         .try_into()
-        .map(key_code::of)
+        .map(key_code::long)
         .unwrap_or_default()
 }
 

@@ -81,9 +81,13 @@ impl Action for SaleCharge {
     }
 }
 
-/// What a sale takes from the balance; nothing if the empty bottles are worth more.
+/// What a sale costs the member. Deposits that come back were hers already.
 fn cost(entry: &SiteEntry) -> u64 {
-    entry.change().min(0).unsigned_abs()
+    let taken = entry.lines.iter().filter(|line| !line.returned);
+    let goods = taken
+        .map(|line| line.price.saturating_mul(line.count.into()))
+        .fold(0, u64::saturating_add);
+    goods.max(entry.change().min(0).unsigned_abs())
 }
 
 impl Action for SaleTake {

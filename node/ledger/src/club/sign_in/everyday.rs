@@ -4,16 +4,18 @@ use dctrl_proto::action::Role;
 use dctrl_proto::member_key::{EVERYDAY_KEY_MS, LINK_MS};
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
-    Club, EverydaySet, KeyIssue, KeyLimits, KeyOrigin, MailKind, Member, MemberKey, Refusal,
+    Club, EverydaySet, KeyIssue, KeyLimits, KeyOrigin, MailKind, Member, MemberId, MemberKey,
+    Refusal, SiteId,
 };
 
 use super::{drop_oldest, is_fresh, save, signing_in};
 use crate::core::caller::{Caller, has_role};
 use crate::core::money::SATS_MAX;
-use crate::core::refuse::{denied, ensure, invalid, precond};
+use crate::core::refuse::{denied, ensure, exhausted, invalid, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, public_key};
+use crate::identity::members::limits::PerDay;
 use crate::identity::persons::{self, custodians};
 use crate::identity::sites::rights;
 use crate::identity::{club_records, foreign_members, members, responsibility};
@@ -21,6 +23,28 @@ use crate::jobs::email;
 
 /// Everyday keys of one member. The oldest makes room.
 const KEYS_MAX: usize = 4;
+
+/// Each of these sends an urgent email.
+fn by_staff(member_id: &MemberId) -> PerDay {
+    PerDay::new(member_id, "sign-in", 3)
+}
+
+/// Refuses another operator's club that the member has only applied to, or has left.
+fn require_belonging(
+    view: &View<'_>,
+    member_id: &MemberId,
+    site_id: &SiteId,
+) -> Result<(), Refusal> {
+    let state = view.state;
+    let belongs = club_records::membership(state, member_id).is_ok_and(|one| one.standing().runs())
+        || responsibility::for_member(state, member_id) == responsibility::for_site(state, site_id);
+    ensure(belongs || !responsibility::is_enforced(view), || {
+        denied(
+            "sign_in.club",
+            "This club can sign in only those who belong to it now.",
+        )
+    })
+}
 
 /// Refuses a signer who has no say about this member, and says how the key has come about.
 fn origin(
@@ -31,12 +55,20 @@ fn origin(
 ) -> Result<KeyOrigin, Refusal> {
     let (state, id) = (view.state, &issue.member_id);
     if !caller.has(Role::Node) {
-        let may =
-            |club: &Club| rights::may_assist(view, caller, &club.site_id, Permission::Invite, id);
+        let may = |club: &Club| {
+            caller.member_id() != Ok(id)
+                && rights::may_assist(view, caller, &club.site_id, Permission::Invite, id)
+        };
         ensure(club.is_some_and(may), || {
             denied(
                 "site.permission",
                 "Only the staff of their club can sign in a member, and only one without an admin role.",
+            )
+        })?;
+        ensure(by_staff(id).allows(view), || {
+            exhausted(
+                "sign_in.count",
+                "Staff have signed this member in three times today. Try again tomorrow.",
             )
         })?;
         return Ok(KeyOrigin::Staff);
@@ -87,6 +119,7 @@ impl Action for KeyIssue {
                 )
             },
         )?;
+        require_belonging(view, id, &site_id)?;
         ensure(!members::sign_in_state(state, id).disabled, || {
             denied(
                 "sign_in.disabled",
@@ -122,6 +155,7 @@ impl Action for KeyIssue {
             );
         }
         if let Some(helper) = &caller.member {
+            by_staff(&member.id).count(scope);
             email::enqueue(scope, &member.id, &site_id, MailKind::SignedIn, &helper.id);
         }
         save(scope, member, |state| {

@@ -19,6 +19,30 @@ pub(crate) fn cap(sats_max: Sats) -> Cap {
     }
 }
 
+/// How often something may happen to one member in 24 hours.
+pub(crate) struct PerDay {
+    cap: Cap,
+    key: Vec<u8>,
+}
+
+impl PerDay {
+    pub(crate) fn new(member_id: &MemberId, what: &str, times: u64) -> Self {
+        Self {
+            cap: cap(Sats(times)),
+            key: keys::counted(member_id, what),
+        }
+    }
+
+    pub(crate) fn allows(&self, view: &View<'_>) -> bool {
+        self.cap
+            .allows(view.state, &self.key, view.time_ms, Sats(1))
+    }
+
+    pub(crate) fn count(self, scope: &mut Scope<'_>) {
+        self.cap.add(scope, self.key, Sats(1));
+    }
+}
+
 /// Refuses while somebody is about to get the tab by another key.
 pub(crate) fn require_undisputed(view: &View<'_>, member: &MemberId) -> Result<(), Refusal> {
     let recovering = view.state.get(&keys::recovering(member)).is_some();

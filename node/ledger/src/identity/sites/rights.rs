@@ -254,18 +254,20 @@ pub(crate) fn may_assist(
     member_id: &MemberId,
 ) -> bool {
     let state = view.state;
-    let is_ordinary = || {
-        let at_sites = people::of(state, member_id)
-            .into_iter()
-            .flat_map(|row| row.roles);
-        let mut roles = members::find(state, member_id)
-            .into_iter()
-            .flat_map(|it| it.roles)
-            .chain(at_sites);
-        !roles.any(|role| is_admin_role(&role))
-    };
     view.protocol_version >= ASSISTING_SINCE_VERSION
         && caller.require_active().is_ok()
         && require_admin_key(state, caller, site_id, permission).is_ok()
-        && (caller.member_id().is_ok_and(|own| own == member_id) || is_ordinary())
+        && (caller.member_id().is_ok_and(|own| own == member_id) || is_ordinary(state, member_id))
+}
+
+/// Whether a member has no admin role anywhere.
+pub(crate) fn is_ordinary(state: &dyn StateRead, member_id: &MemberId) -> bool {
+    let at_sites = people::of(state, member_id)
+        .into_iter()
+        .flat_map(|row| row.roles);
+    let mut roles = members::find(state, member_id)
+        .into_iter()
+        .flat_map(|it| it.roles)
+        .chain(at_sites);
+    !roles.any(|role| is_admin_role(&role))
 }

@@ -68,6 +68,7 @@ fn requests_are_limited_and_leave_room_for_the_operators_proposals() {
             "membership.request",
             applications::application(&format!("m-{seed}"), seed),
         );
+        all.enrol(&format!("m-{seed}"), json!({"terms": {"plan_id": "month"}}));
         ask(&mut all, seed, seed + 50)
     });
     assert_eq!(answers.filter(String::is_empty).count(), 16);

@@ -93,7 +93,7 @@ async fn status(
                 Some(key) => {
                     h2 { (t!("full-rights-waiting-for-operators")) }
                     p { (t!("full-rights-tell-operator-this-code")) }
-                    p class="sum" id="code" { (key_code::of(&key)) }
+                    p class="sum" id="code" { (key_code::long(&key)) }
                 }
             }
         }

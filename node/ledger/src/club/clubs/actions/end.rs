@@ -13,7 +13,8 @@ use crate::core::refuse::{denied, ensure, invalid, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::identity::club_records;
-use crate::identity::sites::people;
+use crate::identity::members::limits::PerDay;
+use crate::identity::sites::{people, rights};
 use crate::jobs::email;
 
 /// The last day: that of the period that runs, or of the last one for which something was paid.
@@ -84,8 +85,11 @@ impl Action for MembershipEnd {
             contracts::membership::require_none(view.state, &self.member_id, &membership.site_id)?;
         }
         let is_own = caller.member_id()? == self.member_id;
-        // Taking a notice back is consent to further dues.
-        caller.require_own_key_unless(!self.withdraw)?;
+        // Taking a notice back is consent to further dues, and giving it also ends admin roles.
+        if caller.is_everyday {
+            let is_harmless = !self.withdraw && rights::is_ordinary(view.state, &self.member_id);
+            caller.require_own_key_unless(is_harmless && !caller.is_from_staff())?;
+        }
         let given = if is_own {
             &mut membership.own_notice
         } else {
@@ -136,7 +140,12 @@ impl Action for MembershipEnd {
             contracts::membership::ban(scope, &self.member_id, &file.club.site_id, file.today);
         }
         let site_id = file.club.site_id.clone();
-        if let Some(kind) = kind {
+        // Notice can be given and taken back without end.
+        let emails = PerDay::new(&self.member_id, "notice", 4);
+        if let Some(kind) = kind.filter(|_| {
+            scope.protocol_version() >= MailKind::Notice.since_version()
+                && emails.allows(&scope.view())
+        }) {
             email::enqueue(
                 scope,
                 &self.member_id,
@@ -144,6 +153,7 @@ impl Action for MembershipEnd {
                 kind,
                 &file.membership.last_on,
             );
+            emails.count(scope);
         }
         file.close(scope);
         if self.ban {

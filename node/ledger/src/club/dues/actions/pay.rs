@@ -23,6 +23,7 @@ impl Action for DuesPay {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         let id = club_records::membership(view.state, caller.member_id()?)?.member_id;
         if self.back {
+            caller.require_own_key_unless(false)?;
             let has = money::credit_sats(view.state, &id);
             ensure(self.sats <= has, || {
                 precond("dues.credit", format!("{has} sats are paid in advance."))

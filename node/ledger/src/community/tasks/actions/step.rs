@@ -73,6 +73,7 @@ impl Plan {
             )?;
             self.pays_sats = Some(Sats::ZERO);
         } else {
+            caller.require_own_key_unless(false)?;
             require_seen(sats, sats_max)?;
             members::limits::require(view, caller, sats)?;
             tabs::owns(view.state, &PrepaidBalance::tab(own), sats)?;

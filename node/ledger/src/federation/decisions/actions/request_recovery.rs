@@ -3,19 +3,20 @@
 use dctrl_proto::proposal::decision_id;
 use dctrl_proto::v1::decision::Kind;
 use dctrl_proto::v1::{
-    Decision, KeyRecovery, MailKind, MemberId, OpenDecision, RecoveryRequest, Refusal, Sats, SiteId,
+    Decision, KeyRecovery, MailKind, MemberId, OpenDecision, RecoveryRequest, Refusal, SiteId,
 };
 
 use crate::StateRead;
 use crate::core::caller::Caller;
 use crate::core::money::DAY_MS;
-use crate::core::refuse::{ensure, exhausted, exists};
+use crate::core::refuse::{ensure, exhausted, exists, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::core::spent::Cap;
 use crate::core::{public_key, tables};
 use crate::federation::decisions::effect;
 use crate::federation::decisions::open::{self, is_request, recovers};
+use crate::identity::members::limits::PerDay;
+use crate::identity::sites::people;
 use crate::identity::{club_records, members, responsibility};
 use crate::jobs::email;
 
@@ -25,14 +26,11 @@ const WAITS_MS: u64 = 14 * DAY_MS;
 const PER_OPERATOR_MAX: usize = 16;
 
 /// A member asks three times a day at most, because each time the operators get an email.
-fn cap(member_id: &MemberId) -> (Cap, Vec<u8>) {
-    (
-        members::limits::cap(Sats(3)),
-        members::keys::counted(member_id, "recovery"),
-    )
+fn requests(member_id: &MemberId) -> PerDay {
+    PerDay::new(member_id, "recovery", 3)
 }
 
-fn operator_of(state: &dyn StateRead, member_id: &MemberId) -> MemberId {
+pub(super) fn operator_of(state: &dyn StateRead, member_id: &MemberId) -> MemberId {
     responsibility::for_site(state, &club_records::site_of(state, member_id))
 }
 
@@ -57,6 +55,15 @@ impl Action for RecoveryRequest {
         };
         effect::check(view, &decision)?;
         members::require_unheld(state, &self.key)?;
+        // Anybody can apply, and so could use up the places.
+        let is_stranger = people::home(state, id).is_empty()
+            && club_records::membership(state, id).is_ok_and(|one| one.joined_on.is_empty());
+        ensure(!is_stranger, || {
+            precond(
+                "recovery.applicant",
+                "You can ask for this once the club has accepted you.",
+            )
+        })?;
         let all = open::all(state);
         ensure(all.iter().all(|one| recovers(one) != Some(id)), || {
             exists(
@@ -64,13 +71,12 @@ impl Action for RecoveryRequest {
                 "There is such a request already. Cancel it first.",
             )
         })?;
-        let (operator_id, (cap, counted)) = (operator_of(state, id), cap(id));
+        let operator_id = operator_of(state, id);
         let waiting = all
             .iter()
             .filter(|one| is_request(one) && operator_of(state, &one.proposed_by) == operator_id);
         ensure(
-            waiting.count() < PER_OPERATOR_MAX
-                && cap.allows(state, &counted, view.time_ms, Sats(1)),
+            waiting.count() < PER_OPERATOR_MAX && requests(id).allows(view),
             || {
                 exhausted(
                     "recovery.count",
@@ -87,8 +93,8 @@ impl Action for RecoveryRequest {
     }
 
     fn execute(self, open: OpenDecision, scope: &mut Scope<'_>, _: &Caller) -> String {
-        let (id, (cap, counted)) = (open.id.clone(), cap(&open.proposed_by));
-        cap.add(scope, counted, Sats(1));
+        let id = open.id.clone();
+        requests(&open.proposed_by).count(scope);
         for operator in members::operators(scope) {
             email::enqueue(scope, &operator.id, &SiteId::NONE, MailKind::Approval, &id);
         }

@@ -1,13 +1,15 @@
-//! `decision.withdraw`: take back a proposal or an approval, or object to the recovery of the
-//! own key.
+//! `decision.withdraw`: take back a proposal or an approval, object to the recovery of the own
+//! key, or decline a member's request for one.
 
+use dctrl_proto::action::Role;
 use dctrl_proto::v1::{DecisionWithdraw, OpenDecision, ProposalState, Refusal};
 
+use super::request_recovery::operator_of;
 use crate::core::caller::Caller;
 use crate::core::refuse::{denied, ensure};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::federation::decisions::open::{self, recovers};
+use crate::federation::decisions::open::{self, is_request, recovers};
 
 impl Action for DecisionWithdraw {
     type Plan = OpenDecision;
@@ -29,6 +31,17 @@ impl Action for DecisionWithdraw {
         // Any key objects. Against a stolen one, more than half of the operators decide.
         let may =
             recovers(&open) == Some(by) || (with_admin_key && (open.proposed_by == by || approved));
+        if !may && is_request(&open) {
+            let is_responsible = operator_of(view.state, &open.proposed_by) == by
+                && caller.require(&[Role::Operator]).is_ok();
+            ensure(is_responsible && with_admin_key, || {
+                denied(
+                    "recovery.decline",
+                    "Only the operator of the member's club can decline this.",
+                )
+            })?;
+            return Ok(open);
+        }
         ensure(may, || {
             let message = "This is for who would lose a key, and for who has proposed or approved \
                            it, with a key for the desk.";
@@ -43,6 +56,8 @@ impl Action for DecisionWithdraw {
             "The member objects."
         } else if open.proposed_by == by {
             "Who proposed it took it back."
+        } else if open.approvals.iter().all(|one| one.member_id != by) {
+            "The operator has declined it."
         } else {
             open.approvals.retain(|one| one.member_id != by);
             open::save(scope, open, "An approval was taken back.");

@@ -59,6 +59,11 @@ impl Action for PersonSet {
     }
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<SealedDetails, Refusal> {
+        // Staff could otherwise have the warnings about their own key sent elsewhere.
+        if caller.is_from_staff() {
+            let details = persons::person(view.state, &self.member_id).details;
+            caller.require_own_key_unless(details.is_none_or(|it| !it.has_mail))?;
+        }
         let club = club_records::site_of(view.state, &self.member_id);
         if !rights::may_assist(view, caller, &club, Permission::Resolve, &self.member_id) {
             persons::require_care(view.state, caller, &self.member_id)?;
