@@ -117,19 +117,15 @@ async fn every_answer_about_state_names_its_height() {
         .unwrap()
         .into_inner();
     assert_eq!((books.height, books.sum_sats), (1, SignedSats::ZERO));
-    let tab = GetTabRequest {
-        member_id: "olga".into(),
+    let tab_of = |id: &str| GetTabRequest {
+        member_id: id.into(),
         ..Default::default()
     };
-    let tab = client.get_tab(tab).await.unwrap().into_inner();
+    let tab = client.get_tab(tab_of("olga")).await.unwrap().into_inner();
     let view = tab.tab.unwrap_or_default();
     let amounts = (view.balance_sats.0, view.debt_sats.0);
     assert_eq!((tab.height, amounts), (1, (0, 0)));
-    let stranger = GetTabRequest {
-        member_id: "nobody".into(),
-        ..Default::default()
-    };
-    let refused = client.get_tab(stranger).await.unwrap_err();
+    let refused = client.get_tab(tab_of("nobody")).await.unwrap_err();
     assert_eq!(refused.code(), tonic::Code::NotFound);
     let page = ListRequest::default;
     let tabs = client.list_tabs(page()).await.unwrap().into_inner();

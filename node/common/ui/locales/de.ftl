@@ -55,7 +55,7 @@ action-chains-close = Nebenkette schließen
     .done = Die Nebenkette { $name } ist geschlossen.
 action-chains-create = Nebenkette anlegen
     .done = Die Nebenkette { $name } ist angelegt.
-action-claim-redeem = Gutscheincode einlösen
+action-claim-redeem = Erstattungscode einlösen
     .done = Das Geld ist jetzt deinem Guthaben gutgeschrieben.
 action-club-set = Einstellungen des Vereins speichern
     .done = Die Einstellungen von { $club_site_id } sind gespeichert.
@@ -520,7 +520,7 @@ common-price-lists = Preislisten
 common-pricing-scripts = Preisskripte
 common-product = Produkt
 common-propose = Vorschlagen
-common-redeem-claim-code = Gutscheincode einlösen
+common-redeem-claim-code = Erstattungscode einlösen
 common-remove = Entfernen
 common-remove-name-question = { $name } entfernen?
 common-role = Rolle
@@ -691,7 +691,7 @@ to-do-add-on-is-not = Das Add-on { $id } von { $site } läuft nicht
 to-do-node-had-another-result = Der Knoten { $node } kam zu einem anderen Ergebnis als die übrigen
 to-do-review = Prüfen
 to-do-webhook-has-stopped = Der Webhook { $id } wurde angehalten
-to-do-last-bank-statement-ends = Der letzte Bankauszug endet am { $day }
+to-do-last-bank-statement-ends = Der letzte Kontoauszug endet am { $day }
 to-do-nobody-is-locked-out = Bis ein neuerer vorliegt, wird niemand gesperrt.
 to-do-upload = Hochladen
 
@@ -788,22 +788,22 @@ admin-fobs-this-node-does-not = Dieser Knoten hat den Transponder-Schlüssel des
 
 ## Bank
 
-bank-file-is-download-statement = die Datei hat das Format { $kind }: Lade den Bankauszug als CAMT.053 oder CSV herunter
+bank-file-is-download-statement = die Datei hat das Format { $kind }: Lade den Kontoauszug als CAMT.053 oder CSV herunter
 bank-for-their-balance-not = Fürs Guthaben, nicht für Beiträge
-bank-what-you-skip-is = Was du überspringst, wird nicht gespeichert. Es erscheint wieder, wenn du diesen Bankauszug erneut hochlädst.
-bank-use-this-if-you = Nutze das, wenn du die Zahlungen von Hand erfasst hast oder der Rest eines Bankauszugs keine Beiträge enthält.
-bank-no-statement-has-been = Bisher ist kein Bankauszug vollständig gebucht.
+bank-what-you-skip-is = Was du überspringst, wird nicht gespeichert. Es erscheint wieder, wenn du diesen Kontoauszug erneut hochlädst.
+bank-use-this-if-you = Nutze das, wenn du die Zahlungen von Hand erfasst hast oder der Rest eines Kontoauszugs keine Beiträge enthält.
+bank-no-statement-has-been = Bisher ist kein Kontoauszug vollständig gebucht.
 bank-all-payments-up-to = Alle Zahlungen bis { $until } sind gebucht.
 bank-invoices-do-not-name = Auf den Rechnungen steht noch kein Bankkonto. Der Betreiber des Vereins kann unter „Einstellungen“ eines eintragen.
-bank-nobody-is-locked-out = Mitglieder werden nur dann wegen offener Beiträge gesperrt, wenn die Bankauszüge aktuell sind. Hast du Überweisungen ungeklärt gelassen, lade den Bankauszug erneut hoch und schließe ihn ab.
-bank-download-statement-from-your = Lade den Bankauszug im Online-Banking als CSV oder CAMT herunter. Bevor etwas gebucht wird, siehst du, wie jede Überweisung zugeordnet wird. Keine Überweisung wird doppelt gebucht, die Auszüge dürfen sich also überschneiden.
-bank-bank-statement = Bankauszug
-bank-upload-statement = Bankauszug hochladen
+bank-nobody-is-locked-out = Mitglieder werden nur dann wegen offener Beiträge gesperrt, wenn die Kontoauszüge aktuell sind. Hast du Überweisungen ungeklärt gelassen, lade den Kontoauszug erneut hoch und schließe ihn ab.
+bank-download-statement-from-your = Lade den Kontoauszug im Online-Banking als CSV oder CAMT herunter. Bevor etwas gebucht wird, siehst du, wie jede Überweisung zugeordnet wird. Keine Überweisung wird doppelt gebucht, die Auszüge dürfen sich also überschneiden.
+bank-bank-statement = Kontoauszug
+bank-upload-statement = Kontoauszug hochladen
 bank-booked-so-far = Bisher gebucht
 bank-this-row-cannot-be = Diese Zeile ist nicht lesbar: { $fault }
 bank-book-payments = Zahlungen buchen
 bank-nothing-is-booked-yet = { $file } · noch ist nichts gebucht
-bank-check-this-statement = Bankauszug prüfen
+bank-check-this-statement = Kontoauszug prüfen
 bank-decide-later = Vorerst überspringen
 bank-not-dues = Kein Beitrag
 bank-from-and-reference = Absender und Verwendungszweck
@@ -822,7 +822,7 @@ bank-outgoing-transfers-are-left =
        *[other] { $count } ausgehende Überweisungen werden ausgelassen.
     }
 bank-it-may-be-from = { $why }. Die Überweisung könnte von { $name } sein.
-bank-some-rows-are-still = Einige Zeilen sind noch ungeklärt oder nicht lesbar, der Bankauszug ist also nicht vollständig gebucht. Lade ihn erneut hoch, um ihn abzuschließen.
+bank-some-rows-are-still = Einige Zeilen sind noch ungeklärt oder nicht lesbar, der Kontoauszug ist also nicht vollständig gebucht. Lade ihn erneut hoch, um ihn abzuschließen.
 bank-booking-payments = Zahlungen werden gebucht
 bank-booked-payments =
     { $count ->
@@ -1038,6 +1038,7 @@ membership-also-pays-for = Zahlt auch für
 membership-reduction = Ermäßigung
 membership-groups = Gruppen
 membership-last-day = Letzter Tag
+membership-ends-on = Die Mitgliedschaft endet am { $day }.
 membership-payment-reference = Verwendungszweck
 membership-they-have-role-here = Die Person hat hier eine Rolle, aber keine Beitragsart, und bekommt deshalb keine Rechnungen.
 membership-membership = Mitgliedschaft
@@ -1221,7 +1222,7 @@ error-line-quote-is-opened = Zeile { $line }: Ein Anführungszeichen (") wird ge
 error-no-column-is-headed = keine Spalte hat die Überschrift { $header }; in Zeile { $line } steht { $headers }
 error-is-not-day-write = { $typed } ist kein Datum: Schreibe es wie 2027-01-31
 error-may-begin-with-day = { $typed } kann mit dem Tag oder mit dem Monat beginnen: Gib die Reihenfolge an ({ $option }) oder schreibe es wie 2027-01-31
-error-xml-is-damaged-download = das XML ist beschädigt ({ $error }): Lade den Bankauszug erneut herunter
+error-xml-is-damaged-download = das XML ist beschädigt ({ $error }): Lade den Kontoauszug erneut herunter
 error-somebody-else-has-changed = Jemand anderes hat das geändert, seit du die Seite geöffnet hast. Deshalb wurde nichts gespeichert. Lade die Seite neu, um die Änderung zu sehen, und nimm deine dann noch einmal vor.
 
 ## Posted form
@@ -1407,7 +1408,7 @@ keys-in-case-you-lose = Falls du dieses Gerät verlierst
 keys-passkey-signs-you-in = Mit einem Passkey meldest du dich auf jedem Gerät an, per Fingerabdruck, Gesicht oder PIN.
 keys-signing-in-by-email = Anmelden per E-Mail
 keys-you-have-switched-this = Du hast das ausgeschaltet.
-keys-link-by-email-or = Ein Gerät lässt sich mit einem Link per E-Mail oder vom Team deines Vereins für den Alltag anmelden.
+keys-link-by-email-or = Ein Gerät lässt sich mit einem Link per E-Mail oder vom Team deines Vereins anmelden, mit eingeschränkten Rechten.
 keys-all-such-devices-together = Alle diese Geräte zusammen können in 24 Stunden so viel ausgeben: { $limits }.
 keys-revoke = Entfernen
 keys-revoke-question = „{ $name }“ entfernen?
@@ -1437,7 +1438,7 @@ personal-data-my-details = Meine Daten
 personal-data-this-erases-your-details = Das löscht deine Angaben, deinen Namen, Nachrichten und andere Texte, Transponder und Zutritte sowie dein Passwort. Niemand kann sie wiederherstellen. Deine ID und die Beträge in der Buchhaltung bleiben.
 personal-data-personal-data = Persönliche Daten
 personal-data-no-node-keeps-personal = Noch verwahrt kein Knoten persönliche Daten.
-personal-data-all-of-it-is = Alle Angaben sind freiwillig und werden verschlüsselt gespeichert. Lesen kann sie das Team des Vereins und wer { $nodes } betreibt.
+personal-data-all-of-it-is = Alle Angaben sind freiwillig und werden verschlüsselt gespeichert. Lesen kann sie das Team des Vereins und wer den Server { $nodes } betreibt.
 personal-data-you-get-invoices-and = Du bekommst Rechnungen und Warnungen, aber keine Neuigkeiten, Erinnerungen oder Belege.
 personal-data-get-all-email = Alle E-Mails erhalten
 personal-data-you-get-invoices-and-warnings = Du bekommst Rechnungen und Warnungen, außerdem Neuigkeiten, Erinnerungen und Belege.
@@ -1520,10 +1521,10 @@ bitcoin-propose-payout = Auszahlung vorschlagen
 ## Claim
 
 claim-purchase = Kauf
-claim-claim-code = Gutscheincode
+claim-claim-code = Erstattungscode
 claim-both-are-on-page = Beides steht auf der Seite des Kaufs, bei dem nichts herauskam.
 claim-redeem = Einlösen
-claim-this-is-no-claim = Das ist kein Gutscheincode. Wurde er abgeschnitten?
+claim-this-is-no-claim = Das ist kein Erstattungscode. Wurde er abgeschnitten?
 
 ## Cover
 
@@ -1940,7 +1941,7 @@ shopping-choose-something-first-then = Wähle zuerst etwas aus und halte dann de
 ## Account
 
 account-account = Konto
-account-for-these-pages-and = Für diese Seiten und für E-Mails
+account-for-these-pages-and = Für diese Seiten und, sobald gespeichert, für E-Mails
 account-saved-your-language = Deine Sprache ist gespeichert.
 account-empty-bottles-of =
     { $count ->
@@ -1962,7 +1963,7 @@ account-share-of-sales = Umsatzanteil
 
 vend-your-are-back-on = Deine { $amount } sind wieder in deinem Bitcoin-Guthaben.
 vend-your-are-kept-for = Deine { $amount } werden für dich aufbewahrt: Frag den Betreiber dieses Automaten.
-vend-your-are-kept-for-you = Deine { $amount } werden für dich aufbewahrt: Du bekommst sie mit dem Gutscheincode.
+vend-your-are-kept-for-you = Deine { $amount } werden für dich aufbewahrt: Du bekommst sie mit dem Erstattungscode.
 vend-your-were-never-taken = Deine { $amount } wurden nie eingezogen und gehen zurück in dein Wallet.
 vend-scan-code-with-lightning = Scanne den Code. Mit Lightning zahlst du nur, wenn die Ware herauskommt.
 vend-lightning-did-not-work = Lightning hat nicht geklappt
@@ -2060,8 +2061,9 @@ my-dues-join-club = Einem Verein beitreten
 my-dues-object = Widersprechen
 my-dues-invoice-is-then-on = Die Rechnung ruht dann, bis der Verein entschieden hat. Sag ihm, warum du widersprichst.
 my-dues-put-advance-onto-my = Vorauszahlung ins Bitcoin-Guthaben buchen
-my-dues-your-membership-ends-with = Deine Mitgliedschaft endet mit dem laufenden Zeitraum oder mit dem letzten, den du bezahlt hast.
+my-dues-your-membership-ends-with = Deine Mitgliedschaft endet mit dem laufenden Zeitraum oder mit dem letzten, den du bezahlt hast. Ein Guthaben bleibt dir erhalten, und du kannst es dir auszahlen lassen.
 my-dues-take-my-notice-back = Kündigung zurücknehmen
+my-dues-withdraw-application = Antrag zurückziehen
 my-dues-to-pay = Zu zahlen
 my-dues-are-on-their-way = { $sats } sind unterwegs.
 my-dues-in-bitcoin-are-open = In Bitcoin sind { $sats } offen.
@@ -2072,9 +2074,9 @@ my-dues-pay-on-chain = On-chain bezahlen
 my-dues-dues-as-qr-code = Der Beitrag als QR-Code für ein Bitcoin-Wallet
 my-dues-open-wallet = Wallet öffnen
 my-dues-pay-at-bank = Per Überweisung bezahlen
-my-dues-your-payment-counts-once = Deine Zahlung zählt, sobald der Verein seinen Bankauszug importiert hat.
+my-dues-your-payment-counts-once = Deine Zahlung zählt, sobald der Verein seinen Kontoauszug importiert hat.
 my-dues-there-is-no-club = Es gibt keinen Verein, dem du beitreten kannst.
-my-dues-its-staff-can-then = Sein Team kann dann deine Daten lesen. Beiträge fallen an, sobald du aufgenommen bist.
+my-dues-its-staff-can-then = Das Team des Vereins kann dann deine Daten lesen. Beiträge fallen an, sobald du aufgenommen bist.
 my-dues-apply = Beantragen
 my-dues-pay-from-my-balance = { $amount } vom Guthaben bezahlen
 my-dues-please-pay-treasurer = Bitte bezahle beim Kassenwart.
@@ -2119,7 +2121,7 @@ my-balance-earlier-entries = Frühere Buchungen
 my-balance-put-money-into-cash = Leg das Geld in die Kasse und trag den Betrag hier ein.
 my-balance-i-have-paid-this = Ich habe das eingezahlt
 my-balance-give-cash-to-treasurer = Gib dem Kassenwart oder dem Team Bargeld, dann wird es dir gutgeschrieben.
-my-balance-bank-transfer-counts-when = Eine Überweisung zählt, sobald der Kassenwart den Bankauszug gebucht hat. Gib diesen Verwendungszweck an; es ist ein anderer als der für Beiträge.
+my-balance-bank-transfer-counts-when = Eine Überweisung zählt, sobald der Kassenwart den Kontoauszug gebucht hat. Gib diesen Verwendungszweck an; es ist ein anderer als der für Beiträge.
 my-balance-reference = Verwendungszweck
 my-balance-with-bitcoin-from-my = Aus meinem Bitcoin-Guthaben
 my-balance-costs-about-it-cannot = Für { $amount } zahlst du etwa { $sats }. Ein Rücktausch in Bitcoin ist nicht möglich.
@@ -2539,7 +2541,7 @@ sheet-says-neither-debit-nor = { $cell } bedeutet weder Soll noch Haben
 
 ## Xml
 
-xml-file-is-xml-but = die Datei ist XML, aber kein CAMT-Auszug: Lade den Bankauszug als CAMT.053 oder CSV herunter
+xml-file-is-xml-but = die Datei ist XML, aber kein CAMT-Auszug: Lade den Kontoauszug als CAMT.053 oder CSV herunter
 
 ## Encoding
 
@@ -2547,7 +2549,7 @@ encoding-file-is-not-text = die Datei ist keine Textdatei: Speichere sie als Tex
 encoding-file-is-opendocument-file = die Datei ist eine OpenDocument-Datei (ods): Öffne sie und speichere die Tabelle als CSV (UTF-8)
 encoding-file-is-excel-workbook = die Datei ist eine Excel-Arbeitsmappe ({ $format }): Öffne sie und speichere die Tabelle als CSV (UTF-8)
 encoding-file-is-archive-unpack = die Datei ist ein Archiv: Entpacke es und nimm die Dateien darin
-encoding-file-is-pdf-export = die Datei ist ein PDF: Exportiere die Daten als CSV, einen Bankauszug als CAMT.053
+encoding-file-is-pdf-export = die Datei ist ein PDF: Exportiere die Daten als CSV, einen Kontoauszug als CAMT.053
 
 ## Balances
 
@@ -2675,7 +2677,7 @@ tab-my-tab = Mein Bitcoin-Guthaben
 tab-of-this-is-still = { $sats } davon liegen noch bei einem Betreiber. Du kannst sie ausgeben, aber eine Erstattung in Bitcoin muss vielleicht warten.
 tab-you-owe-for-payment = Du schuldest { $sats } für eine Zahlung, die verschwunden ist. Bis das bezahlt ist, kannst du nicht mit Bitcoin-Guthaben kaufen.
 tab-buy-on-tab = Mit Bitcoin-Guthaben kaufen
-tab-top-up-on-chain = On-Chain aufladen
+tab-top-up-on-chain = On-chain aufladen
 tab-your-address-as-qr = Deine Adresse als QR-Code für ein Wallet
 tab-payment-to-this-address = Eine Zahlung an diese Adresse kommt auf dein Bitcoin-Guthaben, sobald sie genug Bestätigungen hat.
 tab-give-some-to-member = An ein Mitglied senden
@@ -2701,7 +2703,7 @@ top-up-invoice-as-qr-code = Die Rechnung als QR-Code für ein Bitcoin-Wallet
 
 buy-this-form-was-sent = Dieses Formular wurde von einer anderen Website gesendet.
 buy-nothing-was-chosen = Es wurde nichts ausgewählt.
-buy-no-claim-code-can = Gerade lässt sich kein Gutscheincode erstellen.
+buy-no-claim-code-can = Gerade lässt sich kein Erstattungscode erstellen.
 buy-this-federation-takes-real = Dieser Verbund nimmt nur echtes Geld.
 
 ## Checkout
@@ -2714,7 +2716,7 @@ checkout-open-lightning-wallet = Lightning-Wallet öffnen
 checkout-price-was-not-genuine = Der Preis war nicht echt. Bezahle nichts, was du hier gesehen hast.
 checkout-buy-something-else = Etwas anderes kaufen
 checkout-pay-with-play-money = Mit Spielgeld bezahlen
-checkout-your-claim-code = Dein Gutscheincode
+checkout-your-claim-code = Dein Erstattungscode
 checkout-keep-it-and-show = Heb ihn auf und zeig ihn nur der Person, die dir das Geld erstattet.
 checkout-members-can-put-money = Mitglieder können das Geld auf ihr Guthaben buchen.
 checkout-received = Erhalten
@@ -2794,7 +2796,7 @@ page-let-next-one-choose = Nächste Person wählen lassen
 page-i-have-code = Ich habe den Code
 page-if-you-do-not = Wenn du den Rest nicht zahlst, ist dieser Code so viel wert, wie schon angekommen ist:
 page-scan-code-with-bitcoin = Scanne den Code mit einem Bitcoin-Wallet.
-page-claim-code-as-qr = Der Gutscheincode als QR-Code
+page-claim-code-as-qr = Der Erstattungscode als QR-Code
 page-take-photo-of-it = Mach ein Foto davon.
 page-purchase = Kauf { $id }
 
@@ -2841,7 +2843,7 @@ terminal-type-slot-or-barcode = Fach oder Barcode und Enter, oder Esc für von v
 terminal-esc-cancel = Esc: abbrechen
 terminal-esc-let-next-one = Esc: nächste Person wählen lassen
 terminal-left = { $amount }, noch { $time }
-terminal-claim-code = Gutscheincode { $code }
+terminal-claim-code = Erstattungscode { $code }
 
 ## Form
 
@@ -3273,6 +3275,8 @@ application-choose-one-of-plans = Wähle eine Beitragsart.
 application-somebody-has-applied-to = Jemand hat mit dieser E-Mail-Adresse die Mitgliedschaft bei { $club } beantragt. Wenn du das warst, bestätige es mit diesem Link. Er gilt einmal, zwei Tage lang.
 application-open-it-on-phone = Öffne ihn auf dem Handy oder Computer, den du nutzen willst. Wenn du keinen Antrag gestellt hast, musst du nichts tun: Es wurde nichts gespeichert.
 application-check-your-email = Schau in dein Postfach
+application-you-have-account = Mit diesem Namen und dieser E-Mail-Adresse gibt es schon ein Konto. Melde dich an, um deine Mitgliedschaft zu sehen oder erneut einen Antrag zu stellen.
+application-use-another-address = Andere Adresse verwenden
 application-we-have-sent-link = Wir haben einen Link an { $to } geschickt. Öffne ihn, um deinen Antrag an den Vorstand zu senden.
 application-confirm-your-application = { $club }: bestätige deinen Antrag
 application-this-link-has-expired = Dieser Link ist abgelaufen oder unvollständig. Bitte stell den Antrag noch einmal.
@@ -3325,6 +3329,7 @@ query-does-not-fit-here = „{ $text }“ passt hier nicht: Schreib eine Zahl mi
 ## Recovery
 
 recovery-is-this-you = Bist du das?
+recovery-see-whether-this-device = Nachsehen, ob es dieses Gerät ist
 recovery-on-full-rights-to = Am { $time } wurden volle Rechte für dein Konto angefordert, für ein Gerät, das den Code { $code } zeigt. Es würde alle deine Geräte und Passkeys ersetzen.
 recovery-operators-have-approved-unless = Die Betreiber haben zugestimmt. Wenn du nicht widersprichst, wird das am { $time } wirksam. Bis dahin kann von deinem Konto nichts bezahlt werden.
 recovery-if-that-was-you = Wenn du das warst, musst du nichts tun. Wenn nicht, widersprich und prüfe dann unter „Konto“ deine Geräte.
@@ -3354,10 +3359,10 @@ by-staff-link-as-qr-code = Der Link als QR-Code
 
 ## Full rights
 
-full-rights-you-are-signed-in = Du bist für den Alltag angemeldet: Du kannst kaufen, aufladen, Beiträge zahlen und Türen öffnen. Für Auszahlungen, neue Passkeys und die Verwaltung brauchst du volle Rechte.
+full-rights-you-are-signed-in = Du bist mit eingeschränkten Rechten angemeldet: Du kannst kaufen, aufladen, Beiträge zahlen und Türen öffnen. Für Auszahlungen, neue Passkeys und die Verwaltung brauchst du volle Rechte.
 full-rights-with-your-passkey-at = Sofort, mit deinem Passkey
 full-rights-ask-operators = Die Betreiber fragen
-full-rights-they-check-that-it = Sie prüfen, ob du es bist. Einen Tag nach ihrer Zustimmung bekommt dieser Browser volle Rechte, und alle deine anderen Geräte und Passkeys funktionieren nicht mehr. Bei jedem Schritt bekommst du eine E-Mail.
+full-rights-they-check-that-it = Sie prüfen, ob du es bist. Einen Tag nach ihrer Zustimmung bekommt dieser Browser volle Rechte, und alle deine anderen Geräte und Passkeys funktionieren nicht mehr. Ein verlorenes Handy kann bis zur Zustimmung bezahlen und deine Anfrage abbrechen. Sag deshalb auch sofort dem Vorstand Bescheid.
 full-rights-this-needs-browser-with = Dafür brauchst du einen Browser mit JavaScript.
 full-rights-ask-for-full-rights = Volle Rechte anfordern
 full-rights-there-is-request-from = Es gibt eine Anfrage von einem anderen Gerät. Auf deiner Seite kannst du ihr widersprechen.
@@ -3376,7 +3381,7 @@ options-lost-your-phone = Handy verloren?
 options-if-you-have-passkey = Wenn du einen Passkey hast
 options-it-gives-this-device = Er gibt diesem Gerät sofort volle Rechte. Entferne danach das verlorene Handy unter „Konto“.
 options-if-club-has-your = Wenn der Verein deine E-Mail-Adresse hat
-options-link-lets-you-buy = Mit einem Link kannst du sofort kaufen, Beiträge zahlen und Türen öffnen. Danach kannst du volle Rechte anfordern; damit wird auch das verlorene Handy abgemeldet.
+options-link-lets-you-buy = Mit einem Link kannst du sofort kaufen, Beiträge zahlen und Türen öffnen. Fordere danach volle Rechte an: Einen Tag nach der Zustimmung der Betreiber wird das verlorene Handy abgemeldet.
 options-if-you-have-neither = Wenn beides nicht zutrifft
 options-ask-your-clubs-staff = Frag das Team deines Vereins. Es kann dich direkt vor Ort anmelden, mit einem Code, den du scannst.
 
@@ -4409,8 +4414,8 @@ refusal-chain-port = Der Port-Versatz muss zwischen 3 und 99 liegen und auf alle
 refusal-chain-time = Dieser Zeitpunkt liegt in der Zukunft. Prüfe die Uhr des Automaten.
 refusal-claim-empty = Von diesem Kauf ist kein Guthaben übrig.
 refusal-claim-member = Diesen Kauf hat ein Mitglied gemacht. Der Rest steht schon in seinem Bitcoin-Guthaben.
-refusal-claim-proof = Der Gutscheincode gehört nicht zu diesem Kauf.
-refusal-claim-redeemed = Dieser Gutscheincode wurde schon eingelöst.
+refusal-claim-proof = Der Erstattungscode gehört nicht zu diesem Kauf.
+refusal-claim-redeemed = Dieser Erstattungscode wurde schon eingelöst.
 refusal-club = An diesem Standort gibt es keinen Verein.
 refusal-club-applications = Dieser Verein hat heute schon zu viele Anträge bekommen. Versuch es morgen noch einmal.
 refusal-club-biller = Der Verein hat keinen Abrechnungsdienst, oder dieser Knoten rechnet für das Mitglied nicht ab.
@@ -5039,7 +5044,7 @@ refusal-vault-wrong = Damit lässt sich der Tresor nicht öffnen. Beginne noch e
 refusal-vend = Diesen Kauf gibt es nicht.
 refusal-vend-address = Das Wallet hat keine freien Adressen mehr. Sag einem Betreiber Bescheid.
 refusal-vend-basket = Nur ein Kühlschrank kann den Preis eines Warenkorbs anfragen.
-refusal-vend-claim-key = Mitglieder brauchen keinen Gutscheincode. Ein Rest geht auf ihr Bitcoin-Guthaben.
+refusal-vend-claim-key = Mitglieder brauchen keinen Erstattungscode. Ein Rest geht auf ihr Bitcoin-Guthaben.
 refusal-vend-from-account = Wähle nur eines von from_tab, from_account und basket.
 refusal-vend-from-tab = Gäste haben kein Bitcoin-Guthaben.
 refusal-vend-id = Die erzeugte ID ist schon vergeben. Versuch es noch einmal.
@@ -5082,7 +5087,7 @@ wallet-purpose-lift = Beschleunigung von { $id }
 ## Recorded: where a membership stands
 
 recorded-membership-not-answered = Der Verein hat noch nicht geantwortet.
-recorded-membership-application-ended = Der Antrag ist beendet.
+recorded-membership-application-ended = Der Antrag wurde abgelehnt oder zurückgezogen.
 recorded-membership-club-ended = Der Verein hat die Mitgliedschaft beendet.
 recorded-membership-operators-decided = Die Betreiber haben es so beschlossen.
 recorded-membership-ended-with = Die Mitgliedschaft endete am { $day }.
@@ -5091,7 +5096,7 @@ recorded-membership-invoice-unpaid = Rechnung { $id } ist nicht bezahlt.
 recorded-membership-first-invoice = Die erste Rechnung ist noch nicht bezahlt.
 recorded-membership-invoice-overdue = Rechnung { $id } ist überfällig.
 recorded-membership-invoice-late = Rechnung { $id } ist im Rückstand.
-recorded-membership-none-late = Keine Rechnung ist im Rückstand.
+recorded-membership-none-late = Keine Rechnung ist überfällig.
 
 ## Recorded: an invoice's history, and why it or the next one waits
 
@@ -5107,7 +5112,7 @@ recorded-invoice-biller-refused = Der Abrechnungsdienst hat die Rechnung abgeleh
 recorded-invoice-biller-silent = Der Abrechnungsdienst hat nicht geantwortet.
 recorded-invoice-payment-coming = Eine Zahlung ist unterwegs.
 recorded-invoice-payment-missed = Die Knoten haben vielleicht eine Zahlung auf der Blockchain übersehen.
-recorded-invoice-statement-missing = Der Bankauszug vom { $day } fehlt noch.
+recorded-invoice-statement-missing = Der Kontoauszug vom { $day } fehlt noch.
 recorded-invoice-member-objects = Das Mitglied widerspricht.
 recorded-recovery-declined = Der Betreiber hat das abgelehnt.
 recorded-invoice-waived = Erlassen von { $id }.
@@ -5315,7 +5320,7 @@ recorded-awaits-broadcast = das Senden durch einen der Knoten
 recorded-entry-top-up = Aufladung
 recorded-entry-cash-in = Bar eingezahlt: { $note }
 recorded-entry-cash-out = Bar ausgezahlt: { $note }
-recorded-entry-transfer = Übertrag von { $from_id } an { $to_id }: { $note }
+recorded-entry-transfer = Von { $from_id } an { $to_id }: { $note }
 recorded-entry-settlement = Ausgleich von { $from_id } an { $to_id }
 recorded-entry-reward = Belohnung für einen Dienst
 recorded-entry-into-budget = In das Budget
@@ -5330,7 +5335,7 @@ recorded-entry-held = Für einen Kauf reserviert
 recorded-entry-credit = Gutschrift
 recorded-entry-surplus = Zu viel bezahlt
 recorded-entry-underpaid = Zu wenig bezahlt
-recorded-entry-claim = Gutscheincode eingelöst
+recorded-entry-claim = Erstattungscode eingelöst
 recorded-entry-gone = Aus der Blockchain verschwunden
 recorded-entry-back = Wieder in der Blockchain
 recorded-entry-moved = In der Blockchain verschoben

@@ -1042,6 +1042,7 @@ membership-also-pays-for = Also pays for
 membership-reduction = Reduction
 membership-groups = Groups
 membership-last-day = Last day
+membership-ends-on = The membership ends on { $day }.
 membership-payment-reference = Payment reference
 membership-they-have-role-here = They have a role here, but no plan, so they get no invoices.
 membership-membership = Membership
@@ -1944,7 +1945,7 @@ shopping-choose-something-first-then = Choose something first, then hold your fo
 ## Account
 
 account-account = Account
-account-for-these-pages-and = For these pages and for emails
+account-for-these-pages-and = For these pages and, once saved, for emails
 account-saved-your-language = Saved your language.
 account-empty-bottles-of =
     { $count ->
@@ -2064,8 +2065,9 @@ my-dues-join-club = Join a club
 my-dues-object = Object
 my-dues-invoice-is-then-on = The invoice is then on hold until the club has decided. Tell them why you object.
 my-dues-put-advance-onto-my = Put the advance onto my tab
-my-dues-your-membership-ends-with = Your membership ends with the current period, or with the last one that you have paid for.
+my-dues-your-membership-ends-with = Your membership ends with the current period, or with the last one that you have paid for. Any balance stays yours, and you can ask to have it paid out.
 my-dues-take-my-notice-back = Take my notice back
+my-dues-withdraw-application = Withdraw my application
 my-dues-to-pay = To pay
 my-dues-are-on-their-way = { $sats } are on their way.
 my-dues-in-bitcoin-are-open = In bitcoin, { $sats } are open.
@@ -3277,6 +3279,8 @@ application-choose-one-of-plans = Choose one of the plans.
 application-somebody-has-applied-to = Somebody has applied to { $club } with this email address. If that was you, confirm it with this link. It works once, for two days.
 application-open-it-on-phone = Open it on the phone or computer that you want to use. If you did not apply, there is nothing to do: nothing has been stored.
 application-check-your-email = Check your email
+application-you-have-account = There is an account with this name and email address already. Sign in to see your membership, or to apply again.
+application-use-another-address = Use another address
 application-we-have-sent-link = We have sent a link to { $to }. Open it to send your application to the board.
 application-confirm-your-application = { $club }: confirm your application
 application-this-link-has-expired = This link has expired, or is not complete. Please apply again.
@@ -3329,6 +3333,7 @@ query-does-not-fit-here = “{ $text }” does not fit here: write a number with
 ## Recovery
 
 recovery-is-this-you = Is this you?
+recovery-see-whether-this-device = See whether it is this device
 recovery-on-full-rights-to = On { $time }, full rights to your account were requested for a device that shows the code { $code }. It would replace all your devices and passkeys.
 recovery-operators-have-approved-unless = The operators have approved. Unless you object, it takes effect on { $time }. Until then, nothing can be paid from your account.
 recovery-if-that-was-you = If that was you, there is nothing to do. If not, object, and then check your devices under Account.
@@ -3361,7 +3366,7 @@ by-staff-link-as-qr-code = The link as a QR code
 full-rights-you-are-signed-in = You are signed in for everyday use: you can buy, top up, pay dues and open doors. Taking money out, adding passkeys and the admin pages need full rights.
 full-rights-with-your-passkey-at = With your passkey, at once
 full-rights-ask-operators = Ask the operators
-full-rights-they-check-that-it = They check that it is you. A day after they approve, this browser gets full rights, and all your other devices and passkeys stop working. You get an email at each step.
+full-rights-they-check-that-it = They check that it is you. A day after they approve, this browser gets full rights, and all your other devices and passkeys stop working. A lost phone can spend until they approve, and can cancel your request, so also tell the board at once.
 full-rights-this-needs-browser-with = This needs a browser with scripts.
 full-rights-ask-for-full-rights = Ask for full rights
 full-rights-there-is-request-from = There is a request from another device. You can object to it on your page.
@@ -3380,7 +3385,7 @@ options-lost-your-phone = Lost your phone?
 options-if-you-have-passkey = If you have a passkey
 options-it-gives-this-device = It gives this device full rights at once. Then remove the lost phone under Account.
 options-if-club-has-your = If the club has your email address
-options-link-lets-you-buy = A link lets you buy, pay dues and open doors right away. You can then ask for full rights, which also signs the lost phone out.
+options-link-lets-you-buy = A link lets you buy, pay dues and open doors right away. Then ask for full rights: the lost phone is signed out a day after the operators approve.
 options-if-you-have-neither = If you have neither
 options-ask-your-clubs-staff = Ask your club's staff. They can sign you in on the spot, with a code that you scan.
 

@@ -36,7 +36,7 @@ use crate::{
         posted_form::{PostedForm, require_same_origin},
     },
     forms::{self, Choices},
-    identity::{everyday, session::CookieJar, ticket},
+    identity::{everyday, session::CookieJar, sign_in::by_email, ticket},
 };
 
 const PURPOSE: &str = "application";
@@ -184,8 +184,11 @@ pub(super) async fn send(
         t!("application-open-it-on-phone"),
     ];
     let (to, title) = (application.details.mail, t!("application-check-your-email"));
-    let main =
-        html! { h1 { (title) } p id="sent" { (t!("application-we-have-sent-link", to = to)) } };
+    let main = html! {
+        h1 { (title) }
+        p id="sent" { (t!("application-we-have-sent-link", to = to)) }
+        p { a href={(path(&application.site_id)) "/apply"} { (t!("application-use-another-address")) } }
+    };
     let reason = EmailReason::Written {
         subject: t!("application-confirm-your-application", club = club.name),
         text: paragraphs.join("\n\n").into(),
@@ -204,6 +207,14 @@ fn open(site: &Site, text: &str) -> Result<Application, Refusal> {
     let application = ticket::open(&site.identity, PURPOSE, text)
         .filter(|it: &Application| now_ms() < it.sent_ms + LINK_MS);
     application.ok_or_else(|| invalid(t!("application-this-link-has-expired")))
+}
+
+/// Whether somebody has this name and this address already. A family may share the address alone.
+async fn has_account(site: &Site, details: &PersonalDetails) -> Result<bool, Refusal> {
+    let all = by_email::contacts(site, details.mail.clone()).await?;
+    Ok(all
+        .iter()
+        .any(|one| one.name.to_lowercase() == details.name.to_lowercase()))
 }
 
 fn received(club: &ClubReply) -> Response {
@@ -237,6 +248,14 @@ pub(super) async fn ask(
         .is_some()
     {
         return Ok(received(&reply));
+    }
+    if has_account(site, &application.details).await? {
+        let main = html! {
+            h1 { (title) }
+            p { (t!("application-you-have-account")) }
+            div class="acts" { a class="act" href="/me/dues" { (t!("application-go-to-my-page")) } }
+        };
+        return Ok(show(&reply, &title, &main));
     }
     let club = reply.club.clone().unwrap_or_default();
     // A browser has one key, so one that is somebody's cannot become the applicant's.
@@ -275,10 +294,20 @@ async fn submit(site: &Site, application: Application, key: &[u8]) -> Result<Clu
         ..
     } = application;
     let club = site.public_club(site_id.clone()).await?;
+    let is_new = site
+        .service
+        .sign_in_state(member_id.clone())
+        .await?
+        .is_none();
+    if is_new && has_account(site, &details).await? {
+        return Err(invalid(t!("application-you-have-account")));
+    }
+    // A word with a dot is a title or an initial.
     let first_name = details
         .name
         .split(' ')
-        .find(|word| word.contains(char::is_alphanumeric))
+        .filter(|word| word.contains(char::is_alphanumeric))
+        .min_by_key(|word| word.ends_with('.'))
         .unwrap_or_default();
     let name = first_name.chars().take(FIRST_NAME_CHARS_MAX).collect();
     let details = Some(sealed::seal(&member_id, details, &club.keepers)?);

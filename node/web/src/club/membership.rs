@@ -39,6 +39,9 @@ pub(crate) fn status(membership: &Membership) -> Markup {
             p {
                 (stage.sentence)
                 @if membership.standing() == Standing::Locked { " " (t!("membership-lock-ends-as-soon")) }
+                @if membership.standing().runs() && !membership.last_on.is_empty() {
+                    " " strong { (t!("membership-ends-on", day = date::day(&membership.last_on))) }
+                }
             }
         }
     }

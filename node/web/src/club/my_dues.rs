@@ -2,7 +2,8 @@
 
 use axum::response::Response;
 use dctrl_proto::v1::{
-    Club, DuesInvoice, DuesState, Membership, MembershipView, Refusal, Sats, SiteAccount, TabReply,
+    Club, DuesInvoice, DuesState, Membership, MembershipView, Refusal, Sats, SiteAccount, Standing,
+    TabReply,
 };
 use dctrl_ui::{
     components::{form, qr},
@@ -67,7 +68,9 @@ pub(crate) async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
                 (form::button("dues.pay", &json!({"sats": view.credit_sats, "back": true}), &t!("my-dues-put-advance-onto-my")))
             }
             (membership::invoices(&reply, object))
-            @if !membership.standing().has_ended() && !membership.own_notice {
+            @if membership.standing() == Standing::Applied {
+                (form::button("membership.end", &json!({"member_id": user.member.id}), &t!("my-dues-withdraw-application")))
+            } @else if !membership.standing().has_ended() && !membership.own_notice {
                 (confirm::button_with_warning(
                     &t!("membership-give-notice"),
                     &t!("my-dues-your-membership-ends-with"),

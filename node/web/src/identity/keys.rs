@@ -238,7 +238,7 @@ pub(crate) async fn everyday_limit(user: &CurrentUser) -> Result<Markup, Refusal
                 p { (t!("keys-link-by-email-or")) }
                 @if !limits.is_empty() { p { (t!("keys-all-such-devices-together", limits = limits.join(" + "))) } }
             }
-            @if !user.is_limited() { div class="acts" { (form.dialog(&t!("decisions-kind-of-change"), &t!("keys-signing-in-by-email"), &t!("common-save"))) } }
+            @if !user.is_limited() { div class="acts" { (form.dialog(&t!("common-change"), &t!("keys-signing-in-by-email"), &t!("common-save"))) } }
         }
     })
 }

@@ -6,6 +6,7 @@ use dctrl_ui::components::form;
 use maud::{Markup, html};
 use serde_json::json;
 
+use super::sign_in::full_rights;
 use crate::common::{current_user::CurrentUser, time::LocalZone};
 
 pub(crate) fn recovery(open: &OpenDecision) -> Option<&KeyRecovery> {
@@ -35,7 +36,7 @@ pub(crate) async fn of(user: &CurrentUser) -> Result<Vec<OpenDecision>, Refusal>
     Ok(open)
 }
 
-pub(crate) fn objection(open: &OpenDecision, zone: &LocalZone) -> Markup {
+pub(crate) fn objection(open: &OpenDecision, zone: &LocalZone, is_everyday: bool) -> Markup {
     html! {
         section {
             h2 { (t!("recovery-is-this-you")) }
@@ -47,6 +48,7 @@ pub(crate) fn objection(open: &OpenDecision, zone: &LocalZone) -> Markup {
                     (t!("recovery-if-that-was-you"))
                 }
             }
+            @if is_everyday { p { a href=(full_rights::PATH) { (t!("recovery-see-whether-this-device")) } } }
             (form::button("decision.withdraw", &json!({"decision_id": open.id}), &t!("recovery-i-object")))
         }
     }

@@ -66,7 +66,7 @@ async fn home(user: CurrentUser, params: QueryParams) -> Result<Response, ErrorP
         @if let Some(notice) = &guest { (notice) }
         (status_notice(&user.member))
         @if user.has_admin_access() { div class="acts" { a class="act second" href="/desk" { (t!("menu-admin-pages")) } } }
-        @for open in recovery::of(&user).await? { (recovery::objection(&open, &zone)) }
+        @for open in recovery::of(&user).await? { (recovery::objection(&open, &zone, user.everyday_key.is_some())) }
         (offers::to_answer(&user).await?)
         (contracts::to_sign(&user).await?)
         (my_dues::summary(&user).await?)

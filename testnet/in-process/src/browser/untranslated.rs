@@ -27,7 +27,7 @@ fn words(text: &str) -> impl Iterator<Item = String> {
 
 /// Whether it is a device's code, a placeholder, a command's flag, or the name of an action or setting.
 fn is_code(token: &str) -> bool {
-    let token = token.trim_matches(['.', ',', '(', ')', ':']);
+    let token = token.trim_matches(|sign: char| !sign.is_alphanumeric() && !"{-".contains(sign));
     let is_device =
         token.len() % 5 == 4 && token.find('-') == Some(4) && token == token.to_uppercase();
     is_device || token.starts_with('{') || token.starts_with("--") || token.contains('.')

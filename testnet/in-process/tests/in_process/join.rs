@@ -90,6 +90,7 @@ fn a_stranger_applies_is_accepted_pays_and_has_a_receipt() {
     snapshot!("me_club", phone.follow("Club"));
 
     phone.follow("My dues").submit("Give notice", &[]);
+    phone.open("/me").assert_shows("The membership ends on");
     snapshot!(
         "email_notice",
         mailbox.take("nina@example.org", "the end of your membership")
@@ -178,4 +179,27 @@ fn applications_are_limited_and_a_private_or_closed_club_takes_none() {
     operator.cli("sites set alpha --private true");
     assert_eq!(stranger.open("/club/alpha").response().status, 404);
     stranger.open("/").assert_lacks("Full");
+}
+
+#[test]
+fn somebody_who_applies_twice_gets_one_account_and_can_withdraw() {
+    let federation = start_club();
+    let links =
+        ["Dr. Jo Ortiz", "dr. jo  ortiz"].map(|name| applied(&federation, name, "jo@example.org"));
+    let mut phone = federation.browser();
+    let second = phone.open(&links[1]).form("", "Send my application", &[]);
+    phone
+        .open(&links[0])
+        .submit("Send my application", &[])
+        .assert_shows("# Hello, Jo");
+    phone
+        .send(&second)
+        .assert_shows("an account with this name");
+    phone
+        .open(&links[1])
+        .assert_shows("an account with this name");
+    phone
+        .follow("Go to my page")
+        .submit("Withdraw my application", &[])
+        .assert_shows("The application has ended.");
 }

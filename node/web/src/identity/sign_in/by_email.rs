@@ -77,6 +77,7 @@ pub(super) async fn request(
     let main = html! {
         p id="sent" { (t!("by-email-if-is-members-address", address = address)) }
         p class="quiet" { (t!("by-email-if-nothing-comes-look")) }
+        p { a href="/me" { (t!("application-use-another-address")) } }
     };
     let response = page(&app.site, &t!("application-check-your-email"), None, &main);
     tokio::spawn(Language::current().scope(async move {
@@ -103,12 +104,16 @@ async fn wait_for_vault(site: &Site) -> Result<(), Refusal> {
     Ok(())
 }
 
-async fn send(site: &Site, address: String, then: &str) -> Result<(), Refusal> {
+/// The members who have this email address.
+pub(crate) async fn contacts(site: &Site, address: String) -> Result<Vec<Contact>, Refusal> {
     wait_for_vault(site).await?;
-    let contacts = site
-        .vault()?
+    site.vault()?
         .ask(move |kept, now| kept.vault.unsealed()?.with_address(&address, now))
-        .await?;
+        .await
+}
+
+async fn send(site: &Site, address: String, then: &str) -> Result<(), Refusal> {
+    let contacts = contacts(site, address).await?;
     for Contact {
         member_id,
         name,

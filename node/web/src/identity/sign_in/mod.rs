@@ -2,7 +2,7 @@
 //! needs no scripts.
 
 mod api;
-mod by_email;
+pub(crate) mod by_email;
 pub(crate) mod by_staff;
 pub(crate) mod full_rights;
 mod link;
