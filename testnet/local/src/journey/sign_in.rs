@@ -177,7 +177,7 @@ async fn confirm(browser: &Browser<'_>, field: &str, code: &str) -> Result<()> {
 async fn buy(federation: &Federation, plain: &Browser<'_>) -> Result<usize> {
     plain.touch("#buy").await?;
     plain.touch(&format!("#tab-{MACHINE}-A1")).await?;
-    plain.shows("Receipt").await?;
+    plain.reload_until("Receipt").await?;
     plain.check_page("sign-in-plain").await?;
     let pulses = async || Ok(Some(federation.trace().pulses()?.len()).filter(|count| *count > 0));
     let pulses = until(1000 * POLL, "the can", pulses).await?;

@@ -97,7 +97,6 @@ pub(super) async fn found(federation: &Federation, day: Day) -> Result<()> {
             "members set operator --name Olga",
             "sites grant fablab anna --role member --role treasurer",
             "sites grant fablab alice --role member",
-            "fobs add alice 0004711999 --site fablab --fob-key fob.key --label blue",
         ],
     )
     .await?;
@@ -108,7 +107,11 @@ pub(super) async fn found(federation: &Federation, day: Day) -> Result<()> {
     ] {
         enrol(federation, &[id], name, "full").await?;
     }
-    Ok(())
+    run(
+        federation,
+        &["fobs add alice 0004711999 --site fablab --fob-key fob.key --label blue"],
+    )
+    .await
 }
 
 /// Somebody joins, and the treasurer books the bank's statement. Two members have stopped paying

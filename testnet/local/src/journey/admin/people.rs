@@ -196,6 +196,7 @@ pub(super) async fn key_file(federation: &Federation, treasurer: &Browser<'_>) -
         federation.cli().line(line).await.map(Some)
     })
     .await?;
+    treasurer.press("Home").await?;
     treasurer.press("Admin pages").await
 }
 

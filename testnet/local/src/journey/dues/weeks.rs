@@ -211,7 +211,7 @@ pub(super) async fn lock(testbed: &mut Testbed<'_>) -> Result<()> {
     ensure!(testbed.invoice("finn", Paused).await?.billing() == Billing::Asked);
     let reports = testbed.email("operator", "reports").await?;
     ensure!(
-        reports.text.contains("dues billed") && reports.raw.matches("text/csv").count() == 9,
+        reports.text.contains("Dues billed") && reports.raw.matches("text/csv").count() == 9,
         "{reports:?}"
     );
     Ok(())

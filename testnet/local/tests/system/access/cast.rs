@@ -184,7 +184,7 @@ async fn enter(stage: &Stage, who: Who) -> Result<Identity> {
         (EverydayKey, _) => {
             for line in [
                 "decisions propose-site beta --operator operator".to_owned(),
-                "club set beta".to_owned(),
+                "club set beta --custodians alpha".to_owned(),
                 "club plan beta free --price 0".to_owned(),
                 format!("key new {OWN_KEY}"),
                 format!("members set {id} --public-key {OWN_KEY} --role member"),
