@@ -248,7 +248,7 @@ pub(crate) fn journeying<A: AsRef<OsStr>>(
     if is("split") {
         command.env("DCTRL_ELECTRUM", setup::electrum::install(project)?);
     }
-    if is("dues") || is("sign-in") || is("admin") {
+    if ["admin", "dues", "join", "sign-in"].into_iter().any(is) {
         command.env("DCTRL_SMTP", setup::mail::install(project)?);
     }
     Ok(command)
