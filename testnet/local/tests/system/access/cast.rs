@@ -187,7 +187,7 @@ async fn enter(stage: &Stage, who: Who) -> Result<Identity> {
                 "club set beta --custodians alpha".to_owned(),
                 "club plan beta free --price 0".to_owned(),
                 format!("key new {OWN_KEY}"),
-                format!("members set {id} --public-key {OWN_KEY} --role member"),
+                format!("members set {id} --public-key {OWN_KEY} --role member --home beta"),
                 format!("members enrol beta {id} --plan free"),
             ] {
                 cli.line(&line).await?;
