@@ -186,7 +186,8 @@ impl<'a> Club<'a> {
         phone.check_page("top-up").await?;
         chain.mine(6).await?;
         phone.browser.shows("+100").await?;
-        phone.press("Pay 23.50").await?;
+        // Its label is the sum, which includes the next invoice on the last day of a month.
+        phone.browser.touch("#dues").await?;
         phone.press("Pay from my tab").await?;
         phone.press("Receipt").await?;
         phone.shows("Amount paid").await?;

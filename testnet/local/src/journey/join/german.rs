@@ -35,7 +35,6 @@ pub(super) const GERMAN: &[(&str, &str)] = &[
     ("My tab", "Mein Bitcoin-Guthaben"),
     ("Open", "Öffnen"),
     ("Paid and dispensed", "Bezahlt und ausgegeben"),
-    ("Pay 23.50", "23,50"),
     ("Pay from my tab", "Vom Bitcoin-Guthaben bezahlen"),
     ("Receipt", "Beleg"),
     ("Send my application", "Antrag senden"),
