@@ -88,6 +88,8 @@ const MAY_CHANGE: &[(&str, &str)] = &[
     ("payout.propose", "account refund refund-open"),
     ("payout.cancel", "refund refund-open"),
     ("payout.allow", "payout"),
+    // Any operator has one vote on a member's request for full rights, which takes two.
+    ("decision.approve", "decision"),
     // Any operator pulls the brake.
     ("federation.pause", "decided"),
 ];
