@@ -389,7 +389,7 @@ function tell(form, error) {
 async function submit(event) {
   const form = /** @type {HTMLFormElement} */ (event.target);
   const member = named(form, "member_id").toLowerCase();
-  const { join: invitation, knock: pairing, keyFile, signIn, newPasskey } = form.dataset;
+  const { join: invitation, pairing, keyFile, signIn, newPasskey } = form.dataset;
   const [isSigned, withPasskey, signsOut] = ["_stamp", "_passkey", "_sign_out"]
     .map((name) => new FormData(form).has(name));
   const isOurs = isSigned || withPasskey || signsOut || invitation || signIn;

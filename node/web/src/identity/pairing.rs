@@ -156,10 +156,10 @@ pub(crate) fn ask_for_code() -> Markup {
     html! {
         details class="needs-script" {
             summary { (t!("pairing-use-device-that-is")) }
-            form data-knock {
+            form data-pairing {
                 p class="quiet" { (t!("pairing-that-device-shows-your")) }
                 (form::id(&t!("pairing-your-member-id"), "member_id"))
-                div class="acts" { button class="act second" id="knock" { (t!("pairing-show-code")) } }
+                div class="acts" { button class="act second" { (t!("pairing-show-code")) } }
             }
         }
     }

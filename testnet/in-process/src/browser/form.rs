@@ -69,7 +69,7 @@ impl Form {
             signs_in: form.attribute("data-sign-in").map(str::to_owned),
             file: None,
             is_multipart: form.has("enctype"),
-            is_pairing_request: form.has("data-knock"),
+            is_pairing_request: form.has("data-pairing"),
             fetch_site: "same-origin",
         })
     }
