@@ -255,6 +255,7 @@ fn config(nodes: u16, me: u16) -> Config {
         pace: Pace::default(),
         ordering: Ordering::default(),
         scheme: Scheme::Null,
+        pinned: Vec::new(),
     }
 }
 

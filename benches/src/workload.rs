@@ -196,6 +196,7 @@ fn curve_key(name: &str) -> Vec<u8> {
 
 fn genesis() -> Result<Genesis> {
     Ok(Genesis {
+        pinned_headers: Vec::new(),
         name: "bench".to_owned(),
         network: "regtest".to_owned(),
         chain_genesis_hash: vec![9; 32],

@@ -82,6 +82,8 @@ pub(crate) struct Ask {
 pub(crate) struct Requester<'a> {
     pub(crate) key: &'a PublicKey,
     pub(crate) roster: &'a Roster,
+    /// Peers outside the roster that may be asked, too.
+    pub(crate) helpers: &'a [PublicKey],
     pub(crate) epoch: u64,
     /// The first block that is not final here.
     pub(crate) next: u64,
@@ -138,7 +140,10 @@ impl CatchUp {
                 || reached.is_some_and(|reached| *reached >= requester.next)
         };
         let others = keys.filter(|key| key != requester.key);
-        others.filter(ahead).collect()
+        others
+            .filter(ahead)
+            .chain(requester.helpers.iter().copied())
+            .collect()
     }
 
     /// When there is something to ask; never while a whole block waits here.
@@ -336,6 +341,7 @@ mod tests {
         let requester = Requester {
             key: &roster.members[0].key,
             roster,
+            helpers: &[],
             epoch: 0,
             next: 7,
             follows: true,

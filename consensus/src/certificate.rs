@@ -13,6 +13,7 @@ use bytes::Bytes;
 use crate::codec::{DecodeError, Reader, Writer};
 use crate::crypto::{Scheme, sha256};
 use crate::id::{ClusterId, Digest, NodeIndex, Signature, Timestamp};
+use crate::recovery::{self, StandbyProof};
 use crate::roster::{ROSTER_MEMBERS_MAX, Roster};
 
 pub use chain::{ROSTERS_KEPT_MAX, RosterChain, RosterChainError, RosterStep};
@@ -85,6 +86,12 @@ impl BlockHeader {
         self.next_roster != Digest::ZERO
     }
 
+    /// Whether an operator has made this block by hand; see [`recovery`].
+    #[must_use]
+    pub fn is_recovery(&self) -> bool {
+        self.round == recovery::ROUND && self.seals() && self.next_roster != self.roster
+    }
+
     pub(crate) fn write(&self, out: &mut Writer) {
         out.u16(self.version);
         out.digest(&self.cluster.0);
@@ -135,6 +142,8 @@ pub struct Certificate {
     pub header: BlockHeader,
     /// Signatures over the header's hash, ascending by signer.
     pub signatures: Vec<(NodeIndex, Signature)>,
+    /// In place of all signatures, if a standby takes over with this block.
+    pub standby: Option<StandbyProof>,
 }
 
 /// Why a certificate cannot be verified with a roster.
@@ -163,6 +172,9 @@ pub enum CertificateError {
     /// A signature does not hold.
     #[error("the signature of {0} does not hold")]
     Signature(NodeIndex),
+    /// Whoever takes over is no standby of this roster, or has not signed.
+    #[error("no standby of the roster has signed this takeover")]
+    Standby,
 }
 
 impl Certificate {
@@ -192,6 +204,9 @@ impl Certificate {
             out.node(*signer);
             out.signature(signature);
         }
+        if let Some(standby) = &self.standby {
+            standby.write(out);
+        }
     }
 
     pub(crate) fn read(input: &mut Reader) -> Result<Self, DecodeError> {
@@ -201,7 +216,13 @@ impl Certificate {
         for _ in 0..count {
             signatures.push((input.node()?, input.signature()?));
         }
-        Ok(Self { header, signatures })
+        let has_standby = signatures.is_empty() && header.is_recovery();
+        let standby = has_standby.then(|| StandbyProof::read(input)).transpose()?;
+        Ok(Self {
+            header,
+            signatures,
+            standby,
+        })
     }
 
     /// Checks that a quorum of distinct members of this roster signed.
@@ -222,11 +243,33 @@ impl Certificate {
         roster: &Roster,
         cluster: &ClusterId,
     ) -> Result<(), CertificateError> {
+        self.verify_pinned(scheme, roster, cluster, &[])
+    }
+
+    /// The same for a reader whose operator has `pinned` the hashes of some headers, which then
+    /// need no quorum.
+    ///
+    /// # Errors
+    /// As [`Certificate::verify_by`].
+    pub fn verify_pinned(
+        &self,
+        scheme: Scheme,
+        roster: &Roster,
+        cluster: &ClusterId,
+        pinned: &[Digest],
+    ) -> Result<(), CertificateError> {
         if self.header.cluster != *cluster {
             return Err(CertificateError::Cluster);
         }
         if self.header.roster != roster.hash() {
             return Err(CertificateError::Roster);
+        }
+        if pinned.contains(&self.header.hash()) {
+            return Ok(());
+        }
+        if let Some(standby) = &self.standby {
+            let holds = standby.holds(scheme, roster, &self.header);
+            return holds.then_some(()).ok_or(CertificateError::Standby);
         }
         let (signed, needed) = (self.signatures.len(), roster.quorum());
         if signed < needed {

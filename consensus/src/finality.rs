@@ -284,6 +284,7 @@ impl Finality {
         let certificate = Certificate {
             header: header.clone(),
             signatures,
+            standby: None,
         };
         self.restore_final(index);
         Some(certificate)

@@ -2,6 +2,8 @@
 //!
 //! Each output names who performs it. Nothing here does anything by itself.
 
+use std::collections::BTreeMap;
+
 use bytes::Bytes;
 
 use crate::block::Block;
@@ -38,6 +40,8 @@ pub struct Config {
     pub ordering: Ordering,
     /// How certificates of other nodes are checked.
     pub scheme: Scheme,
+    /// Hashes of headers that need no quorum; see [`recovery`](crate::recovery).
+    pub pinned: Vec<Digest>,
 }
 
 /// The life of one graph: from one seal to the next.
@@ -204,6 +208,9 @@ pub enum Output {
         /// The hash that others signed, or that this node signed before.
         theirs: Digest,
     },
+    /// A recovery has replaced the roster that this node is in. The blocks that it has from the
+    /// certificate's index on are abandoned, and it makes and signs no more.
+    Superseded(Certificate),
     /// A peer knows an event of this node that this node does not: the disk is
     /// older than what was sent. No more events are made in this epoch, so as
     /// not to fork; to end it, see [`Core::speak_from`](crate::Core::speak_from).
@@ -328,6 +335,15 @@ pub enum RecordProblem {
     Refused(RefusalReason),
 }
 
+/// The last summary from a peer.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Contact {
+    /// When it came.
+    pub heard: Timestamp,
+    /// The last final block that the peer says it has.
+    pub final_index: u64,
+}
+
 /// What a node knows about itself, for people and metrics.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Summary {
@@ -363,6 +379,10 @@ pub struct Summary {
     pub last_heard: Vec<Option<Timestamp>>,
     /// The last block that each node has said it has signed.
     pub signed: Vec<u64>,
+    /// The time of this node's last event in this epoch. No later one can be dated earlier.
+    pub own_time: Timestamp,
+    /// The last summary from each peer, whether it votes or not.
+    pub contacts: BTreeMap<PublicKey, Contact>,
     /// What proves the forks, as far as this node has it.
     pub proofs: Vec<ForkProof>,
     /// The last block put out for execution.

@@ -38,6 +38,8 @@
 //!   epoch, final blocks with their certificates, or the state of a seal that a
 //!   quorum has signed ([`snapshot`]).
 //!
+//! - A sole voter may have standbys, one of which can take over ([`recovery`]).
+//!
 //! Deliberately absent: leaders, and membership changes within an epoch.
 
 mod block;
@@ -68,6 +70,7 @@ mod ordering;
 mod orphans;
 mod pool;
 mod record;
+pub mod recovery;
 mod repair;
 mod roster;
 pub mod snapshot;
@@ -89,8 +92,8 @@ pub use final_block::{BlockProblem, FinalBlock};
 pub use id::{ClusterId, Digest, NodeIndex, PublicKey, Signature, Timestamp};
 pub use install::{Finish, Install, InstallProgress};
 pub use interface::{
-    Config, EpochStart, Executed, Input, Outcome, Output, Recipient, Record, RecordProblem,
-    RefusalReason, RestoreError, Summary,
+    Config, Contact, EpochStart, Executed, Input, Outcome, Output, Recipient, Record,
+    RecordProblem, RefusalReason, RestoreError, Summary,
 };
 pub use limits::{ENTRUSTED_BYTES_MAX, Limits, Pace};
 pub use message::{Message, VerifiedMessage};

@@ -6,7 +6,7 @@
 
 use bytes::Bytes;
 
-use crate::certificate::signing_bytes;
+use crate::certificate::{Certificate, signing_bytes};
 use crate::crypto::Scheme;
 use crate::event::{Event, EventProblem, ForkProof};
 use crate::id::{Digest, NodeIndex, Signature};
@@ -47,6 +47,10 @@ pub enum Message {
     StateRequest(StateQuestion),
     /// What was asked about the state of a seal.
     State(StateAnswer),
+    /// Transactions of a standby's users, for a voter to submit.
+    Forwarded(Vec<Bytes>),
+    /// The certificate of the latest recovery block. It is checked where it is used.
+    Recovery(Box<Certificate>),
 }
 
 /// How far a node has come.
@@ -166,6 +170,7 @@ impl Message {
             Self::Events(events) => events.len(),
             Self::Signatures(signatures) => signatures.len(),
             Self::Evidence(_) => 2,
+            Self::Recovery(certificate) => certificate.signatures.len().max(1),
             Self::Known(_)
             | Self::Request(_)
             | Self::BlockRequest(_)
@@ -173,7 +178,8 @@ impl Message {
             | Self::Entrusted(_)
             | Self::BlocksGone(_)
             | Self::StateRequest(_)
-            | Self::State(_) => 0,
+            | Self::State(_)
+            | Self::Forwarded(_) => 0,
         }
     }
 
@@ -221,7 +227,9 @@ impl Message {
             | Self::Entrusted(_)
             | Self::BlocksGone(_)
             | Self::StateRequest(_)
-            | Self::State(_) => {}
+            | Self::State(_)
+            | Self::Forwarded(_)
+            | Self::Recovery(_) => {}
         }
         self.check_nodes(epoch)?;
         Ok(VerifiedMessage(self))
@@ -243,7 +251,9 @@ impl Message {
             | Self::Entrusted(_)
             | Self::BlocksGone(_)
             | Self::StateRequest(_)
-            | Self::State(_) => true,
+            | Self::State(_)
+            | Self::Forwarded(_)
+            | Self::Recovery(_) => true,
         };
         if fits {
             Ok(())

@@ -7,12 +7,13 @@
 
 use bytes::Bytes;
 
-use crate::certificate::BlockHeader;
+use crate::certificate::{BlockHeader, Certificate};
 use crate::codec::{DecodeError, Reader, Writer};
 use crate::event::{Event, ForkProof};
 use crate::id::{Digest, PublicKey, Signature};
 use crate::interface::RecordProblem;
 use crate::limits::Limits;
+use crate::recovery::{self, Announcement};
 use crate::roster::Roster;
 
 /// What one record says.
@@ -32,6 +33,8 @@ pub(crate) enum Entry {
     /// A block was fetched while there was a graph: its transactions, by digest,
     /// are ordered, whatever the graph says.
     Fetched(Vec<Digest>),
+    /// The latest recovery. It is repeated at the start of each epoch.
+    Recovery(Announcement),
     /// An epoch begins; nothing before is needed. The header sealed the one
     /// before.
     Epoch {
@@ -83,6 +86,11 @@ impl Entry {
                 out.count(forkers.len());
                 forkers.iter().for_each(|key| out.raw(&key.0));
             }
+            Self::Recovery(announcement) => {
+                out.u8(8);
+                announcement.certificate.write(&mut out);
+                recovery::write_keys(&mut out, &announcement.replaced);
+            }
             Self::Fetched(digests) => {
                 out.u8(7);
                 out.count(digests.len());
@@ -105,6 +113,10 @@ impl Entry {
             5 => Self::Seal(input.u64()?, Roster::read(&mut input)?),
             6 => Self::read_epoch(&mut input)?,
             7 => Self::read_fetched(&mut input)?,
+            8 => Self::Recovery(Announcement {
+                certificate: Certificate::read(&mut input)?,
+                replaced: recovery::read_keys(&mut input)?,
+            }),
             kind => return Err(DecodeError::Kind(kind).into()),
         };
         input.end()?;

@@ -15,6 +15,12 @@ pub const ROSTER_MEMBERS_MAX: usize = 128;
 /// Bytes in a member's name at most.
 pub const MEMBER_NAME_BYTES_MAX: usize = 64;
 
+/// Separates a sole voter's name from the commitment to its standbys.
+const COMMITMENT_MARK: char = '+';
+
+/// Characters of a commitment, with six bits in each.
+const COMMITMENT_CHARS: usize = 31;
+
 /// One node of the federation.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RosterMember {
@@ -30,6 +36,12 @@ pub struct RosterMember {
 }
 
 impl RosterMember {
+    /// The name without any commitment to standbys.
+    #[must_use]
+    pub fn label(&self) -> &str {
+        self.name.split(COMMITMENT_MARK).next().unwrap_or_default()
+    }
+
     /// A member that speaks from its first disk.
     pub fn new(name: impl Into<String>, key: PublicKey) -> Self {
         Self {
@@ -90,6 +102,32 @@ impl Roster {
             }
         }
         Ok(Self { number, members })
+    }
+
+    /// The same roster with a commitment to these standbys, if it has a sole voter. That gives each
+    /// of them the right to take over.
+    ///
+    /// The commitment is appended to the voter's name, so that programs which know no standbys
+    /// still decode the roster and compute the same hash.
+    #[must_use]
+    pub fn with_standbys(mut self, standbys: &[PublicKey]) -> Self {
+        if let [voter] = self.members.as_mut_slice()
+            && !standbys.is_empty()
+        {
+            voter.name += &commitment(standbys);
+        }
+        self
+    }
+
+    /// Whether it has a sole voter with standbys.
+    #[must_use]
+    pub fn has_standbys(&self) -> bool {
+        matches!(self.members.as_slice(), [voter] if voter.name.contains(COMMITMENT_MARK))
+    }
+
+    /// Whether exactly these standbys may take over.
+    pub(crate) fn commits_to(&self, standbys: &[PublicKey]) -> bool {
+        matches!(self.members.as_slice(), [voter] if voter.name.ends_with(&commitment(standbys)))
     }
 
     /// The number of members, n.
@@ -197,6 +235,15 @@ impl Roster {
         }
         Self::new(number, members).map_err(|_| DecodeError::NotCanonical("the roster"))
     }
+}
+
+fn commitment(standbys: &[PublicKey]) -> String {
+    let keys: Vec<&[u8]> = standbys.iter().map(|key| &key.0[..]).collect();
+    let digest = sha256(b"dctrl/standbys/1\0", &keys);
+    let letters = digest.0[..COMMITMENT_CHARS]
+        .iter()
+        .map(|byte| char::from(b'0' + byte % 64));
+    [COMMITMENT_MARK].into_iter().chain(letters).collect()
 }
 
 /// floor(2n / 3) + 1.

@@ -58,6 +58,9 @@ pub(crate) struct Ground<'a> {
     /// The block behind which that roster answers.
     pub(crate) after: u64,
     pub(crate) key: &'a PublicKey,
+    /// Peers outside the roster that may be asked, too.
+    pub(crate) helpers: &'a [PublicKey],
+    pub(crate) pinned: &'a [Digest],
     /// The last block that it has, or is about to have.
     pub(crate) floor: u64,
     pub(crate) now: Timestamp,
@@ -172,6 +175,7 @@ impl TakeOver {
     fn begin(&mut self, ground: Ground<'_>) -> Due {
         self.poll_at = None;
         let others = ground.roster.members.iter().map(|member| member.key);
+        let others = others.chain(ground.helpers.iter().copied());
         let others: BTreeSet<_> = others.filter(|key| key != ground.key).collect();
         self.liars.retain(|liar| others.contains(liar));
         if others.len() - self.liars.len() < needed(ground.roster) {

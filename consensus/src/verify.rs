@@ -143,7 +143,9 @@ impl Verifier {
             | Message::Entrusted(_)
             | Message::BlocksGone(_)
             | Message::StateRequest(_)
-            | Message::State(_) => {}
+            | Message::State(_)
+            | Message::Forwarded(_)
+            | Message::Recovery(_) => {}
         }
         Ok(())
     }

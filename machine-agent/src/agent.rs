@@ -10,8 +10,9 @@ mod entrance;
 mod error;
 mod input_devices;
 mod seller;
+mod start;
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -23,14 +24,13 @@ use dctrl_client::follow::{Federation, FollowError, Position, Rosters, Verified,
 use dctrl_driver::Driver;
 use dctrl_host::process::Watchdog;
 
-use crate::actuator::{Actuator, DriverActuator};
+use crate::actuator::Actuator;
 use crate::alarms::Alarms;
-use crate::check;
 use crate::clock;
 use crate::config::Config;
 use crate::journal::Journal;
 use crate::link;
-use crate::machine::{Effect, Input, Machine, MachineSettings, OrderInHand, Report, SlotLine};
+use crate::machine::{Effect, Input, Machine, OrderInHand, Report};
 use crate::screen::{self, Screen};
 use crate::stopping::Phase;
 use crate::telemetry::Telemetry;
@@ -39,6 +39,8 @@ use cashier::Cashier;
 use entrance::Entrance;
 
 pub use error::AgentError;
+
+use self::start::{at_rest, by_driver, go_back_to_recovery, machine_settings};
 
 /// Events that wait for the loop.
 const EVENTS_MAX: usize = 256;
@@ -54,7 +56,7 @@ const SELF_TEST: Duration = Duration::from_secs(2);
 /// A stop waits so long for what the sensors still have to say.
 const KEEP_TIMEOUT: Duration = Duration::from_secs(1);
 /// Beside the journal: the rosters that were ever obeyed.
-const ROSTERS_FILE: &str = "rosters";
+pub(crate) const ROSTERS_FILE: &str = "rosters";
 /// Files of evidence that are kept.
 const EVIDENCE_MAX: usize = 256;
 
@@ -79,6 +81,7 @@ pub struct Agent {
     journal: Journal,
     actuator: Actuator,
     evidence: PathBuf,
+    rosters: Rosters,
     actions: SyncSender<crate::machine::Sending>,
     events: Receiver<Event>,
     stop: Arc<AtomicBool>,
@@ -118,12 +121,13 @@ impl Agent {
         // Safe lines first: whatever was left on before is switched off now.
         let own = at_rest(config, &slots)?;
         dctrl_host::crash::point("agent.after_safe_state");
-        let (journal, durable) = Journal::open(&config.journal, config.journal_bytes_max)?;
+        let (mut journal, mut durable) = Journal::open(&config.journal, config.journal_bytes_max)?;
         dctrl_host::crash::point("agent.after_journal_open");
         // Behind the journal's lock: two drivers must not speak with one board.
         let drivers = input_devices::drivers(config, &to_events).map_err(AgentError::Driver)?;
 
         let rosters = Rosters::open(&federation, &config.journal.join(ROSTERS_FILE))?;
+        go_back_to_recovery(&rosters, &mut journal, &mut durable)?;
         let entrance = Entrance::open(config, &rosters)?;
         let seller = seller::Seller::open(config, &rosters)?;
         let fob_key = input_devices::fob_key(config)?;
@@ -161,6 +165,7 @@ impl Agent {
                 wake_follow,
                 others,
             },
+            rosters: screen_context.rosters.clone(),
             screen: screen::start(screen_context),
             alarms: Alarms::new(&config.sensor),
             cashier: Cashier::of(config, &drivers),
@@ -245,6 +250,9 @@ impl Agent {
             let Some(event) = heard(self.events.recv_timeout(tick), &self.stop)? else {
                 return Ok(());
             };
+            if let Some(height) = self.rosters.recovery() {
+                return Err(AgentError::Recovered(height));
+            }
             let follow = self.threads.follow.as_ref();
             if follow.is_some_and(std::thread::JoinHandle::is_finished)
                 && !self.stop.load(Ordering::Relaxed)
@@ -380,50 +388,6 @@ impl Agent {
             tracing::error!(%error, "evidence could not be written");
         }
     }
-}
-
-fn machine_settings(
-    config: &Config,
-    cluster: [u8; 32],
-    slots: BTreeMap<String, SlotLine>,
-) -> Result<MachineSettings, AgentError> {
-    let mut nonce_seed = [0; 32];
-    getrandom::fill(&mut nonce_seed).map_err(AgentError::Randomness)?;
-    Ok(MachineSettings {
-        cluster,
-        machine_id: config.machine.clone(),
-        slots,
-        is_fridge: config.is_fridge(),
-        spacing_ms: config.spacing_ms,
-        heartbeat_ms: config.heartbeat_s * 1000,
-        nonce_seed,
-    })
-}
-
-fn by_driver(config: &Config, drivers: &[Arc<Driver>]) -> Option<Actuator> {
-    Some(Actuator::Driver(DriverActuator {
-        driver: Arc::clone(&drivers[config.vending_driver()?]),
-        timeout: Duration::from_millis(config.actuator.driver_timeout_ms),
-    }))
-}
-
-/// Opens the actuator unless it is a driver, and reports what its lines do.
-fn at_rest(
-    config: &Config,
-    slots: &BTreeMap<String, SlotLine>,
-) -> Result<Option<Actuator>, AgentError> {
-    for description in check::descriptions(config, slots)? {
-        tracing::info!("{description}");
-    }
-    for doubt in check::doubts(config, slots)? {
-        tracing::warn!("{doubt}");
-    }
-    if config.vending_driver().is_some() {
-        return Ok(None);
-    }
-    let mut actuator = config.open_actuator(slots)?;
-    actuator.make_safe()?;
-    Ok(Some(actuator))
 }
 
 /// What has happened; nothing if the loop is to end. The threads look

@@ -19,6 +19,9 @@ use nix::sys::signal::{SigSet, Signal};
 /// Exit code of a process that was signalled twice, as a shell shows SIGINT.
 const SIGNALLED_TWICE: i32 = 130;
 
+/// Whether the agent was told to stop. It must not start again then.
+static SIGNALLED: AtomicBool = AtomicBool::new(false);
+
 /// Actuate one machine: obey certified orders, report what happened.
 #[derive(Parser)]
 #[command(version)]
@@ -86,6 +89,13 @@ fn main() -> anyhow::Result<()> {
         agent.with_phase(phase).run()
     });
     restore_terminal();
+    if let Err(reason @ dctrl_agent::agent::AgentError::Recovered(_)) = &ended {
+        if SIGNALLED.load(Ordering::Relaxed) {
+            return Ok(());
+        }
+        tracing::warn!("{reason}; starting again");
+        return Err(dctrl_host::process::restart()).context("the agent cannot start again");
+    }
     ended?;
     tracing::info!("the agent has stopped");
     Ok(())
@@ -131,6 +141,7 @@ fn stop_on_signal(stop: Arc<AtomicBool>, phase: Arc<Phase>) -> anyhow::Result<()
         if let Ok(signal) = signals.wait() {
             tracing::info!(%signal, "stopping");
         }
+        SIGNALLED.store(true, Ordering::Relaxed);
         dctrl_host::process::stopping();
         stop.store(true, Ordering::Relaxed);
         let watched = Arc::clone(&phase);

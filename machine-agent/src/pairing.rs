@@ -19,13 +19,19 @@ use dctrl_auth::{
     machine_pairing::{self, Reply, Request},
     sealed,
 };
+use dctrl_client::follow::{Federation, Rosters};
 use dctrl_proto::{genesis::cluster_id, v1::GenesisReply};
+use dctrl_proto::{
+    genesis::fingerprint,
+    v1::{Genesis, NodeList},
+};
 use dctrl_ui::{
     components::page::{Page, STYLE, STYLE_PATH},
     t,
 };
 use maud::html;
 use tokio::runtime::Runtime;
+use ureq::tls::TlsConfig;
 
 use crate::config::{Config, ScreenKind};
 
@@ -49,12 +55,15 @@ pub(crate) fn complete(config: &mut Config) {
     }
     let fob_key = Some(folder.join("fob.key")).filter(|file| file.exists());
     config.fob_key = config.fob_key.take().or(fob_key);
-    config.screen_pages = config.screen_pages.take().or(config.pair_with.clone());
+    config.screen_pages = config.screen_pages.take().or(config
+        .pair_with
+        .as_deref()
+        .map(|link| split(link).0.to_owned()));
 }
 
 /// Whether nobody on the network can answer in the node's place.
 pub(crate) fn is_protected(url: &str) -> bool {
-    url.trim().parse::<ureq::http::Uri>().is_ok_and(|url| {
+    split(url).0.parse::<ureq::http::Uri>().is_ok_and(|url| {
         let host = url.host().unwrap_or_default().trim_matches(['[', ']']);
         let is_here = host == "localhost"
             || host
@@ -64,14 +73,49 @@ pub(crate) fn is_protected(url: &str) -> bool {
     })
 }
 
+/// The address in `pair_with`, and the fingerprint of the genesis that follows it if the node has
+/// signed its own certificate.
+fn split(link: &str) -> (&str, Option<&str>) {
+    let (url, fingerprint) = link
+        .split_once('#')
+        .map_or((link, None), |(url, it)| (url, Some(it.trim())));
+    (url.trim().trim_end_matches('/'), fingerprint)
+}
+
 fn folder(config: &Config) -> PathBuf {
     config.journal.with_file_name("paired")
 }
 
 /// An HTTP client that gives up on a node that does not answer.
 pub(crate) fn client() -> ureq::Agent {
+    client_with(TlsConfig::default())
+}
+
+fn client_with(tls: TlsConfig) -> ureq::Agent {
     let settings = ureq::Agent::config_builder().timeout_global(Some(REQUEST_TIMEOUT));
-    settings.build().into()
+    settings.tls_config(tls).build().into()
+}
+
+/// Notes where the nodes are now, since those of the genesis may all be gone. Whoever is there still
+/// has to prove each block.
+fn note_nodes(
+    client: &ureq::Agent,
+    url: &str,
+    config: &Config,
+    genesis: &Genesis,
+) -> anyhow::Result<()> {
+    let list: NodeList = client
+        .get(format!("{url}/api/v1/nodes"))
+        .call()?
+        .body_mut()
+        .read_json()?;
+    fs::create_dir_all(&config.journal)?;
+    let rosters = Rosters::open(
+        &Federation::from_genesis(genesis)?,
+        &config.journal.join(crate::agent::ROSTERS_FILE),
+    )?;
+    rosters.learn(&list.roster.unwrap_or_default());
+    Ok(())
 }
 
 /// Waits until the machine is paired, and completes `config`. `show` gets each new line for the
@@ -84,7 +128,7 @@ pub fn pair(config: &mut Config, show: &mut dyn FnMut(&str)) -> anyhow::Result<(
         .pair_with
         .clone()
         .context("the settings have no `pair_with`")?;
-    let (url, folder) = (url.trim().trim_end_matches('/'), folder(config));
+    let ((url, expected), folder) = (split(&url), folder(config));
     fs::create_dir_all(&folder).with_context(|| format!("cannot create {}", folder.display()))?;
     if !config.key.exists() {
         Identity::generate()?.save(&config.key)?;
@@ -97,11 +141,20 @@ pub fn pair(config: &mut Config, show: &mut dyn FnMut(&str)) -> anyhow::Result<(
         needs_fob_key: !config.reader.is_empty() && config.fob_key.is_none(),
         slots: config.slot.iter().map(|slot| slot.name.clone()).collect(),
     };
-    let client = client();
+    // With a fingerprint, that vouches for the genesis, and the pairing code for all the rest.
+    let client = client_with(
+        TlsConfig::builder()
+            .disable_verification(expected.is_some())
+            .build(),
+    );
     let genesis = until_some(url, show, || {
         let mut response = client.get(format!("{url}/api/v1/genesis")).call()?;
         Ok(response.body_mut().read_json::<GenesisReply>()?.genesis)
     });
+    anyhow::ensure!(
+        expected.is_none_or(|it| it.eq_ignore_ascii_case(&fingerprint(&genesis))),
+        "{url} belongs to another federation than `pair_with` says: copy that line again from its admin pages"
+    );
     let code = request.code(&cluster_id(&genesis));
     show(&t!("pairing-pairing-code", code = code));
     show(&t!("pairing-open-desk-machines-choose", url = url));
@@ -116,6 +169,9 @@ pub fn pair(config: &mut Config, show: &mut dyn FnMut(&str)) -> anyhow::Result<(
     });
     drop(screen);
     write(&config.genesis, &serde_json::to_vec_pretty(&genesis)?)?;
+    if let Err(error) = note_nodes(&client, url, config, &genesis) {
+        tracing::warn!(%error, "only the nodes of the genesis are known");
+    }
     let seed = reply
         .fob_key
         .and_then(|it| sealed::unwrap(&it, &identity.curve_secret().into()));

@@ -1,16 +1,19 @@
-//! Copy all that a node needs to begin again elsewhere, while it runs, and put it in place.
+//! Copies all that a node needs to begin again elsewhere, while it runs, and puts it back.
 //!
-//! A backup is a folder: settings, genesis, keys, vault, the whole store, and how far payments
-//! were followed. `SHA256SUMS` is written last, so that a folder without it is no backup;
-//! `sha256sum --check` reads it, too.
+//! There are two forms. An *archive* is one encrypted file with everything, which the node writes by
+//! itself. A *folder* is not encrypted, and so leaves out the keys of the vault and the operator.
+//! Its `SHA256SUMS` is written last, so a folder without that is no backup.
 //!
-//! A node that begins from a backup notices that this is another disk. It asks the other
-//! nodes to accept it, and takes what has happened since from them (`disk`, `renewal`).
+//! A node that begins from a backup notices that this is another disk. It takes what has happened
+//! since from the other nodes (`disk`, `renewal`), or goes on alone (`recovery`).
 //!
-//! Deliberately absent: files that settings name in addition to these, such as certificates and
-//! pictures, and the event log, which the node makes again.
+//! Deliberately absent: the event log and the certificate of `https.listen`, which the node makes
+//! again, and Lightning channels, of which an old copy is dangerous.
 
+mod archive;
+mod cipher;
 mod restore;
+mod schedule;
 
 use std::{
     fs::{self, DirBuilder, File, OpenOptions},
@@ -29,7 +32,13 @@ use crate::{
     config::{self, Config},
     control, log_folder,
 };
+pub use archive::archive;
+pub(crate) use archive::{archives, is_on_data_disk, recovery_key};
 pub use restore::restore;
+pub(crate) use schedule::Schedule;
+
+/// The settings of `dctrl` that the set-up writes beside the node's.
+pub(crate) const CLIENT_SETTINGS: &str = "dctrl.toml";
 
 const SUMS: &str = "SHA256SUMS";
 const SETTINGS: &str = "node.toml";
@@ -38,6 +47,7 @@ const KEY: &str = "node.key";
 const GUARD: &str = "node.key.instance";
 const VAULT: &str = "vault";
 const DATA: &str = "data";
+const FILES: &str = "files";
 /// Bytes that are copied at once.
 const PIECE_BYTES: usize = 1 << 20;
 
@@ -45,12 +55,12 @@ const PIECE_BYTES: usize = 1 << 20;
 #[derive(Debug, Error)]
 pub enum BackupError {
     /// A file or folder.
-    #[error("{}: {source}", path.display())]
+    #[error("{}: {cause}", path.display())]
     File {
         /// Which one.
         path: PathBuf,
         /// What the system said.
-        source: io::Error,
+        cause: io::Error,
     },
     /// The store.
     #[error(transparent)]
@@ -79,9 +89,9 @@ fn list(paths: &[PathBuf]) -> String {
 
 fn at(path: &Path) -> impl Fn(io::Error) -> BackupError {
     let path = path.to_owned();
-    move |source| BackupError::File {
+    move |cause| BackupError::File {
         path: path.clone(),
-        source,
+        cause,
     }
 }
 
@@ -110,28 +120,18 @@ pub fn backup(settings: &Path, folder: &Path, data: bool) -> Result<Backup, Back
         sums: String::new(),
         bytes: 0,
     };
-    for (name, from) in small(settings, &config) {
-        if from.exists() {
-            writing.copy(&from, Path::new(name))?;
-        }
+    let contents = contents(
+        &config,
+        if data {
+            Extent::Folder
+        } else {
+            Extent::WithoutData
+        },
+    )?;
+    for (name, from) in &contents.files {
+        writing.copy(from, name)?;
     }
-    let mut height = None;
-    if data {
-        height = Some(
-            match control::hold(&config.data).map_err(BackupError::Node)? {
-                Some(held) => {
-                    writing.copy_all(&held.folder, Path::new(DATA))?;
-                    held.height
-                }
-                None => {
-                    let held = Store::open(&config.data, &Options::default())?.hold()?;
-                    writing.copy_all(&held.folder(), Path::new(DATA))?;
-                    held.height()
-                }
-            },
-        );
-    }
-    let sums = folder.join(SUMS);
+    let (height, sums) = (contents.height, folder.join(SUMS));
     write_new(&sums, |file| file.write_all(writing.sums.as_bytes()))?;
     File::open(folder)
         .and_then(|folder| folder.sync_all())
@@ -142,20 +142,106 @@ pub fn backup(settings: &Path, folder: &Path, data: bool) -> Result<Backup, Back
     })
 }
 
-/// The small files, by their names in the backup.
-fn small(settings: &Path, config: &Config) -> Vec<(&'static str, PathBuf)> {
-    let cursor = log_folder::CURSOR;
-    let disk = Disk::new(&config.data, &config.key);
-    let mut files = vec![
-        (SETTINGS, settings.to_owned()),
-        (GENESIS, config.genesis.clone()),
-        (KEY, config.key.clone()),
-        (GUARD, disk.guard().to_owned()),
-        (cursor, config.log.dir.join(cursor)),
+/// How much a backup holds.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Extent {
+    WithoutData,
+    Folder,
+    Complete,
+}
+
+/// The files and folders besides the store, by their names in a backup.
+fn places(config: &Config, extent: Extent) -> Vec<(&'static str, PathBuf)> {
+    let mut all = vec![
+        (SETTINGS, Some(config.file.clone())),
+        (GENESIS, Some(config.genesis.clone())),
+        (KEY, Some(config.key.clone())),
+        (
+            GUARD,
+            Some(Disk::new(&config.data, &config.key).guard().to_owned()),
+        ),
+        (
+            log_folder::CURSOR,
+            Some(config.log.dir.join(log_folder::CURSOR)),
+        ),
+        // Without its log, so that it is known for an old copy.
+        (VAULT, config.vault.file.clone()),
     ];
-    // Without its log, so that it is known for an old copy, and without what unseals it.
-    files.extend(config.vault.file.clone().map(|file| (VAULT, file)));
-    files
+    if extent == Extent::Complete {
+        all.extend([
+            ("vault.key", config.vault.key_file.clone()),
+            ("operator.key", config.operator.key.clone()),
+            ("backup.key", Some(archive::key_file(config))),
+            (
+                CLIENT_SETTINGS,
+                Some(config.file.with_file_name(CLIENT_SETTINGS))
+                    .filter(|it| it.parent() == config.key.parent()),
+            ),
+            (FILES, Some(config.files_folder())),
+            ("pictures", config.web.pictures.clone()),
+            ("api.crt", config.api.tls_certificate.clone()),
+            ("api.key", config.api.tls_key.clone()),
+            ("web.crt", config.web.tls_certificate.clone()),
+            ("web.key", config.web.tls_key.clone()),
+            ("frames.crt", config.frames.tls_certificate.clone()),
+            ("frames.key", config.frames.tls_key.clone()),
+            ("mail.crt", config.mail.authority.clone()),
+        ]);
+    }
+    all.into_iter()
+        .filter_map(|(name, place)| Some((name, place?)))
+        .collect()
+}
+
+/// What goes into a backup. The store is held still until this is dropped.
+struct Contents {
+    /// The name of each file in the backup, and where it is.
+    files: Vec<(PathBuf, PathBuf)>,
+    height: Option<u64>,
+    _held: Option<Box<dyn std::any::Any>>,
+}
+
+fn contents(config: &Config, extent: Extent) -> Result<Contents, BackupError> {
+    let mut contents = Contents {
+        files: Vec::new(),
+        height: None,
+        _held: None,
+    };
+    let mut places = places(config, extent);
+    if extent != Extent::WithoutData {
+        let (folder, height, held): (_, _, Box<dyn std::any::Any>) =
+            match control::hold(&config.data).map_err(BackupError::Node)? {
+                Some(held) => (held.folder.clone(), held.height, Box::new(held)),
+                None => {
+                    let held = Store::open(&config.data, &Options::default())?.hold()?;
+                    (held.folder(), held.height(), Box::new(held))
+                }
+            };
+        places.push((DATA, folder));
+        (contents.height, contents._held) = (Some(height), Some(held));
+    }
+    places
+        .iter()
+        .try_for_each(|(name, place)| list_files(Path::new(name), place, &mut contents.files))?;
+    Ok(contents)
+}
+
+fn list_files(
+    name: &Path,
+    place: &Path,
+    files: &mut Vec<(PathBuf, PathBuf)>,
+) -> Result<(), BackupError> {
+    if !place.is_dir() {
+        files.extend(place.exists().then(|| (name.to_owned(), place.to_owned())));
+        return Ok(());
+    }
+    let mut entries = fs::read_dir(place)
+        .and_then(Iterator::collect::<io::Result<Vec<_>>>)
+        .map_err(at(place))?;
+    entries.sort_by_key(fs::DirEntry::file_name);
+    entries
+        .iter()
+        .try_for_each(|entry| list_files(&name.join(entry.file_name()), &entry.path(), files))
 }
 
 struct Writing<'f> {
@@ -166,6 +252,7 @@ struct Writing<'f> {
 
 impl Writing<'_> {
     fn copy(&mut self, from: &Path, name: &Path) -> Result<(), BackupError> {
+        make_folder(crate::home::folder_of(&self.folder.join(name)))?;
         let mut source = File::open(from).map_err(at(from))?;
         let mut sum = Context::new(&SHA256);
         let mut bytes = 0;
@@ -179,22 +266,6 @@ impl Writing<'_> {
         let sum = hex::encode(sum.finish());
         self.sums += &format!("{sum}  {}\n", name.display());
         self.bytes += bytes;
-        Ok(())
-    }
-
-    fn copy_all(&mut self, from: &Path, name: &Path) -> Result<(), BackupError> {
-        make_folder(&self.folder.join(name))?;
-        let entries = fs::read_dir(from).and_then(Iterator::collect::<io::Result<Vec<_>>>);
-        let mut entries = entries.map_err(at(from))?;
-        entries.sort_by_key(fs::DirEntry::file_name);
-        for entry in entries {
-            let (path, name) = (entry.path(), name.join(entry.file_name()));
-            if path.is_dir() {
-                self.copy_all(&path, &name)?;
-            } else {
-                self.copy(&path, &name)?;
-            }
-        }
         Ok(())
     }
 }
@@ -287,7 +358,7 @@ mod tests {
         ));
 
         let new = home.path().join("new/node.toml");
-        restore(&folder, &new).unwrap();
+        restore(&folder, &new, || unreachable!()).unwrap();
         let config = config::load(&new).unwrap();
         assert_eq!(fs::read_to_string(&config.key).unwrap(), "secret");
         assert_ne!(Disk::new(&config.data, &config.key).recognise().unwrap(), 0);
@@ -296,7 +367,9 @@ mod tests {
         drop(store);
         // Not over what is there.
         fs::write(&config.key, "another").unwrap();
-        let again = restore(&folder, &new).unwrap_err().to_string();
+        let again = restore(&folder, &new, || unreachable!())
+            .unwrap_err()
+            .to_string();
         assert!(
             again.contains("alpha.key") && !again.contains("genesis"),
             "{again}"
@@ -312,14 +385,68 @@ mod tests {
         assert_eq!(made.height, None);
         let new = home.path().join("new/node.toml");
         fs::write(folder.join(GENESIS), "genesiS").unwrap();
-        let error = restore(&folder, &new).unwrap_err().to_string();
+        let error = restore(&folder, &new, || unreachable!())
+            .unwrap_err()
+            .to_string();
         assert!(error.contains("genesis.json has changed"), "{error}");
         fs::write(folder.join(SUMS), "00  data/../../elsewhere\n").unwrap();
-        let error = restore(&folder, &new).unwrap_err().to_string();
+        let error = restore(&folder, &new, || unreachable!())
+            .unwrap_err()
+            .to_string();
         assert!(error.contains("elsewhere is not in it"), "{error}");
         fs::remove_file(folder.join(SUMS)).unwrap();
-        let error = restore(&folder, &new).unwrap_err().to_string();
+        let error = restore(&folder, &new, || unreachable!())
+            .unwrap_err()
+            .to_string();
         assert!(error.contains("not finished"), "{error}");
         assert!(!new.exists());
+    }
+
+    #[test]
+    fn an_archive_holds_every_key_and_opens_only_with_the_recovery_key() {
+        let home = tempfile::tempdir().unwrap();
+        let settings = fill(&home.path().join("old"));
+        let more = "vault.file = 'vault'\nvault.key_file = 'vault.key'\nbackup.keep = 1\n";
+        fs::write(&settings, fs::read_to_string(&settings).unwrap() + more).unwrap();
+        fs::write(settings.with_file_name("vault.key"), "opens the vault").unwrap();
+        let config = config::load(&settings).unwrap();
+        let older = config.backup_folder().join("dctrl--2001.backup");
+        crate::home::write(&older, "").unwrap();
+        let file = archive(&config, &|| true).unwrap();
+        assert!(
+            !older.exists()
+                && !fs::read(&file)
+                    .unwrap()
+                    .windows(6)
+                    .any(|it| it == b"secret")
+        );
+        assert!(archive(&config, &|| false).is_err());
+        assert_eq!(fs::read_dir(config.backup_folder()).unwrap().count(), 1);
+
+        let new = home.path().join("new/node.toml");
+        let error = restore(&file, &new, || Ok("0000".into()))
+            .unwrap_err()
+            .to_string();
+        assert!(error.contains("recovery key"), "{error}");
+        assert_eq!(fs::read_dir(new.parent().unwrap()).unwrap().count(), 0);
+        let left = restore(&file, &new, || Ok(recovery_key(&config).unwrap())).unwrap();
+        assert_eq!(
+            fs::read_to_string(new.with_file_name("vault.key")).unwrap(),
+            "opens the vault"
+        );
+        assert!(!left.concat().contains("vault"), "{left:?}");
+    }
+
+    #[test]
+    fn a_restore_that_fails_leaves_nothing_that_starts() {
+        let home = tempfile::tempdir().unwrap();
+        let (folder, new) = (
+            home.path().join("backup"),
+            home.path().join("new/node.toml"),
+        );
+        backup(&fill(&home.path().join("old")), &folder, true).unwrap();
+        crate::home::write(&new.with_file_name("log"), "a file where a folder belongs").unwrap();
+        restore(&folder, &new, || unreachable!()).unwrap_err();
+        assert!(!new.exists() && !new.with_file_name("papers").join("alpha.key").exists());
     }
 }

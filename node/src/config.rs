@@ -2,8 +2,10 @@
 //! (`DCTRL_NODE__API__LISTEN`), read once at the start.
 
 mod chain;
+pub(crate) mod edit;
 mod hosting;
 mod lightning;
+mod operator;
 mod price;
 mod vault;
 mod web;
@@ -25,6 +27,8 @@ use hosting::KEYS as HOSTING;
 pub use hosting::{Addons, Files, Telemetry};
 use lightning::KEYS as LIGHTNING;
 pub use lightning::Lightning;
+use operator::KEYS as OPERATOR;
+pub use operator::{Backup, Https, Operator};
 use price::SOURCE as PRICE_SOURCE;
 pub use price::{Price, PriceSource, PriceSourceError};
 use vault::KEYS as VAULT;
@@ -45,6 +49,9 @@ const COUNT_MAX: i64 = 1_000_000_000_000;
 /// One node's configuration.
 #[derive(Debug, Clone, Deserialize)]
 pub struct Config {
+    /// The file that these settings come from.
+    #[serde(skip)]
+    pub file: PathBuf,
     /// The federation's genesis file.
     pub genesis: PathBuf,
     /// The node's key file.
@@ -63,6 +70,12 @@ pub struct Config {
     /// Browsers.
     #[serde(default)]
     pub web: Web,
+    /// The same with a certificate that the node looks after.
+    pub https: Https,
+    /// Who runs this node.
+    pub operator: Operator,
+    /// Scheduled backups.
+    pub backup: Backup,
     /// Programs that speak TLS frames.
     #[serde(default)]
     pub frames: Frames,
@@ -242,6 +255,18 @@ pub const SCHEMA: &[Key] = &[
     WEB[10],
     WEB[11],
     WEB[12],
+    OPERATOR[0],
+    OPERATOR[1],
+    OPERATOR[2],
+    OPERATOR[3],
+    OPERATOR[4],
+    OPERATOR[5],
+    OPERATOR[6],
+    OPERATOR[7],
+    OPERATOR[8],
+    OPERATOR[9],
+    OPERATOR[10],
+    OPERATOR[11],
     Key::optional(
         "partners.listen",
         Kind::SocketAddress,
@@ -391,5 +416,30 @@ pub const SCHEMA: &[Key] = &[
 /// # Errors
 /// Every problem at once.
 pub fn load(file: &Path) -> Result<Config, SettingsError> {
-    dctrl_host::settings::load(SCHEMA, file, ENV_PREFIX, std::env::vars())
+    let config = dctrl_host::settings::load(SCHEMA, file, ENV_PREFIX, std::env::vars())?;
+    Ok(Config {
+        file: file.to_owned(),
+        ..config
+    })
+}
+
+impl Config {
+    pub(crate) fn backup_folder(&self) -> PathBuf {
+        self.backup
+            .dir
+            .clone()
+            .unwrap_or_else(|| self.data.with_file_name("backups"))
+    }
+
+    pub(crate) fn files_folder(&self) -> PathBuf {
+        self.files
+            .dir
+            .clone()
+            .unwrap_or_else(|| self.log.dir.join("files"))
+    }
+
+    /// A server that has joined in the browser gets its bitcoin backend later, on its own page.
+    pub(crate) fn awaits_backend(&self) -> bool {
+        self.gossip.join && self.chain.backend.is_none()
+    }
 }

@@ -7,14 +7,14 @@
 //! | --- | --- |
 //! | `backup` | `folder`, where the store is held still, and its `height` |
 //! | `vault` | the lines that `dctrl-node vault` prints |
-//!
-//! Deliberately absent: anything that changes the federation. That takes a signed action.
+//! | `operate` | the text that `dctrl-node take-over`, `rewind` or `setup --join` prints |
 
 use std::{
     fs::{self, File, Permissions},
     io::{self, BufRead, BufReader, Write},
     os::{fd::AsRawFd, unix::fs::PermissionsExt, unix::net::UnixStream},
     path::{Path, PathBuf},
+    sync::Arc,
 };
 
 use dctrl_store::Store;
@@ -25,7 +25,7 @@ use tokio::{
     net::UnixListener,
 };
 
-use crate::vault::ask::Ask;
+use crate::{operations::Operations, vault::ask::Ask};
 
 /// Name of the socket in the data folder.
 const SOCKET: &str = "control";
@@ -37,6 +37,25 @@ const LINE_BYTES_MAX: u64 = 128 << 10;
 enum Question {
     Backup,
     Vault { what: Ask },
+    Operate { what: Operation },
+}
+
+/// A way out of a halt. Unless the operator is sure, the node only says what it would do.
+#[derive(Debug, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Operation {
+    /// Go on as the only voter.
+    TakeOver {
+        /// Do it.
+        is_sure: bool,
+    },
+    /// Drop what is dated in the future.
+    Rewind {
+        /// Do it.
+        is_sure: bool,
+    },
+    /// Join again with this invitation.
+    Rejoin(String),
 }
 
 #[derive(Debug, Serialize, Deserialize)]
@@ -48,7 +67,12 @@ enum Answer {
 }
 
 /// Answers until it is aborted.
-pub(crate) async fn run(data: PathBuf, store: Store, vault_handle: Option<VaultHandle>) {
+pub(crate) async fn run(
+    data: PathBuf,
+    store: Store,
+    vault_handle: Option<VaultHandle>,
+    operations: Arc<Operations>,
+) {
     let listener = match listen(&data) {
         Ok(listener) => listener,
         Err(error) => {
@@ -59,9 +83,10 @@ pub(crate) async fn run(data: PathBuf, store: Store, vault_handle: Option<VaultH
     loop {
         match listener.accept().await {
             Ok((stream, _)) => {
-                let (store, vault_handle) = (store.clone(), vault_handle.clone());
+                let (store, vault_handle, operations) =
+                    (store.clone(), vault_handle.clone(), operations.clone());
                 tokio::spawn(async move {
-                    if let Err(error) = answer(stream, store, vault_handle).await {
+                    if let Err(error) = answer(stream, store, vault_handle, operations).await {
                         tracing::warn!(%error, "the operator's question was left unanswered");
                     }
                 });
@@ -96,10 +121,15 @@ async fn answer(
     stream: tokio::net::UnixStream,
     store: Store,
     vault_handle: Option<VaultHandle>,
+    operations: Arc<Operations>,
 ) -> io::Result<()> {
     let (read, mut write) = stream.into_split();
     let mut lines = Buffered::new(read.take(LINE_BYTES_MAX)).lines();
     let question = Secret::from(lines.next_line().await?.unwrap_or_default());
+    // Somebody only wanted to know whether the node runs.
+    if question.expose().is_empty() {
+        return Ok(());
+    }
     let mut held = None;
     let answer = match (serde_json::from_str(question.expose()), vault_handle) {
         (Ok(Question::Backup), _) => match tokio::task::spawn_blocking(move || store.hold()).await?
@@ -124,6 +154,12 @@ async fn answer(
         }
         (Ok(Question::Vault { .. }), None) => {
             Answer::Refused("this node was started without the setting vault.file".to_owned())
+        }
+        (Ok(Question::Operate { what }), _) => {
+            match tokio::task::spawn_blocking(move || operations.operate(what)).await? {
+                Ok(text) => Answer::Lines(vec![text.into()]),
+                Err(error) => Answer::Refused(format!("{error:#}")),
+            }
         }
         (Err(error), _) => Answer::Refused(error.to_string()),
     };
@@ -162,7 +198,29 @@ pub(crate) fn hold(data: &Path) -> io::Result<Option<HeldElsewhere>> {
 
 /// Asks the vault of the node that runs with this data folder.
 pub(crate) fn vault(data: &Path, what: Ask) -> io::Result<Vec<Secret>> {
-    match ask(data, &Question::Vault { what })? {
+    lines(data, &Question::Vault { what })
+}
+
+/// Asks the node that runs with this data folder for a way out of a halt, and returns what it says.
+///
+/// # Errors
+/// If no node runs, or it refuses.
+pub fn operate(data: &Path, what: Operation) -> io::Result<String> {
+    Ok(lines(data, &Question::Operate { what })?
+        .iter()
+        .map(Secret::expose)
+        .collect())
+}
+
+/// Whether a node runs with this data folder.
+pub(crate) fn is_running(data: &Path) -> bool {
+    short(data)
+        .and_then(|(_folder, path)| UnixStream::connect(path))
+        .is_ok()
+}
+
+fn lines(data: &Path, question: &Question) -> io::Result<Vec<Secret>> {
+    match ask(data, question)? {
         Some((Answer::Lines(lines), _)) => Ok(lines),
         Some(_) => Err(io::ErrorKind::InvalidData.into()),
         None => Err(io::Error::other(

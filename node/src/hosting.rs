@@ -69,11 +69,7 @@ pub(crate) fn open(config: &Config) -> Result<Shelf, HostingError> {
     if let Err(error) = Journal::global().keep_in(&config.log.dir.join("lines"), retention) {
         tracing::warn!(%error, "the log is not kept for `dctrl logs`");
     }
-    let folder = config
-        .files
-        .dir
-        .clone()
-        .unwrap_or_else(|| config.log.dir.join("files"));
+    let folder = config.files_folder();
     Shelf::open(&folder).map_err(|error| HostingError::Shelf(folder, error))
 }
 

@@ -6,28 +6,40 @@
 //!
 //! Every part is a crate of its own. This one only connects them, and has no business logic.
 
+#[macro_use]
+extern crate dctrl_ui;
+
 pub mod backup;
+mod check;
 pub mod config;
 mod control;
 pub mod crash;
 pub mod db;
 pub mod exit;
 mod frames;
+pub mod home;
 mod hosting;
+mod https;
+mod join;
 pub mod lightning;
 pub mod log_folder;
+mod operations;
 mod pages;
 mod play_money;
 mod previous;
 pub mod read_only;
+mod recovery;
 mod run;
+pub mod setup;
 pub mod sign_in;
 mod signals;
 pub mod vault;
 pub mod void;
 mod workers;
 
-pub use run::{RunError, check, fill_bulk, run, run_filled, vouch};
+pub use check::check;
+pub use control::{Operation, operate};
+pub use run::{RunError, fill_bulk, run, run_filled, vouch};
 pub use workers::on_bus::{WorkerKind, run_worker};
 
 /// Ends at SIGTERM or Ctrl-C; a second one ends the process at once.

@@ -32,6 +32,16 @@ pub const ROSTERS_SUFFIX: &str = "rosters";
 /// What files of the present nodes' endpoints end with.
 const ENDPOINTS_SUFFIX: &str = "places";
 
+/// Whether a worker has made this file from blocks, and would take it amiss if those changed.
+pub(crate) fn follows_blocks(path: &Path) -> bool {
+    [EVENTS, ALERTS, ALERTS_BEFORE]
+        .iter()
+        .any(|name| path.ends_with(name))
+        || path
+            .extension()
+            .is_some_and(|it| it == ROSTERS_SUFFIX || it == ENDPOINTS_SUFFIX)
+}
+
 /// One damaged file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Damage {

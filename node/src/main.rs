@@ -12,8 +12,10 @@ use dctrl_bench_node::{fill::Fill, opaque};
 use dctrl_engine::{crash_report::CrashReport, stopping::UNSTOPPED};
 use dctrl_host::process::{log_through, write_manual};
 use dctrl_node::{
-    RunError, backup, config, db, exit, fill_bulk, lightning, run, run_filled, run_worker,
-    shutdown, vault::command::VaultCommand,
+    Operation, RunError, backup, config, db, exit, fill_bulk,
+    home::SettingsArg,
+    lightning, operate, run, run_filled, run_worker, setup, shutdown,
+    vault::command::{VaultCommand, typed},
 };
 use dctrl_telemetry::{Journal, Redacting};
 
@@ -30,25 +32,43 @@ struct Arguments {
 
 #[derive(Debug, Subcommand)]
 enum Command {
-    /// Run the node until SIGTERM or Ctrl-C.
+    /// Run the node until SIGTERM or Ctrl-C. Without settings, print a link that sets it up in the browser.
     Run {
-        /// The configuration file.
-        #[arg(long, env = "DCTRL_NODE_CONFIG")]
-        config: PathBuf,
+        #[command(flatten)]
+        config: SettingsArg,
         /// Hand in so many actions first, for `cargo xtask bench restart`.
         #[arg(long, hide = true, requires = "fill_key")]
         fill: Option<u64>,
         /// The key that signs them.
         #[arg(long, hide = true)]
         fill_key: Option<PathBuf>,
+        #[command(flatten)]
+        ports: setup::Ports,
+    },
+    /// Set up a new server without a browser: start a club, or join a federation.
+    Setup(Box<setup::SetupCommand>),
+    /// Let this running node go on as the only voter, when the others are lost for good.
+    TakeOver {
+        /// Do it. Without this, only the consequences are printed.
+        #[arg(long)]
+        yes: bool,
+        #[command(flatten)]
+        config: SettingsArg,
+    },
+    /// Drop what this running node has dated in the future, after its clock was corrected.
+    Rewind {
+        /// Do it. Without this, only the consequences are printed.
+        #[arg(long)]
+        yes: bool,
+        #[command(flatten)]
+        config: SettingsArg,
     },
     /// Write a history of so many actions into the folder of a node that is
     /// alone in its federation, for `cargo xtask bench restart`.
     #[command(hide = true)]
     Fill {
-        /// The configuration file.
-        #[arg(long, env = "DCTRL_NODE_CONFIG")]
-        config: PathBuf,
+        #[command(flatten)]
+        config: SettingsArg,
         /// How many.
         #[arg(long)]
         actions: u64,
@@ -56,56 +76,46 @@ enum Command {
         #[arg(long)]
         key: PathBuf,
     },
-    /// Check the configuration, key and genesis, and say what is wrong.
+    /// Check the settings, keys, ports and folders, and say what would keep the node from starting.
     Check {
-        /// The configuration file.
-        #[arg(long, env = "DCTRL_NODE_CONFIG")]
-        config: PathBuf,
+        #[command(flatten)]
+        config: SettingsArg,
     },
     /// Print a link that signs a browser in to the pages, once.
     SignIn(dctrl_node::sign_in::SignInCommand),
-    /// Say that this disk holds all that the node's key has signed, and that no
-    /// copy of it speaks. A node on another disk asks the others for its seat by
-    /// itself; this is for when too few others are left to answer.
+    /// Say that no other disk of this stopped node will ever run again. A node on another disk asks the
+    /// others for its seat by itself; this is for when too few others are left to answer.
     Vouch {
-        /// The configuration file.
-        #[arg(long, env = "DCTRL_NODE_CONFIG")]
-        config: PathBuf,
+        #[command(flatten)]
+        config: SettingsArg,
     },
     /// Approve voiding an action or deadline that makes every node stop with a panic.
     Void(dctrl_node::void::VoidCommand),
     /// Show a stopped node's folder, or keep a checked copy of the federation's state as an auditor.
     #[command(visible_alias = "inspect")]
     ReadOnly(dctrl_node::read_only::ReadOnly),
-    /// Copy all that this node needs to begin again elsewhere. It may run meanwhile.
+    /// Write an encrypted, complete backup now. The node may run meanwhile.
     Backup {
-        /// The new folder. It will hold the node's key.
-        folder: PathBuf,
-        /// The configuration file.
-        #[arg(long, env = "DCTRL_NODE_CONFIG")]
-        config: PathBuf,
+        /// Write a plain copy into this new folder instead. It holds the node's key, but not the vault's.
+        folder: Option<PathBuf>,
+        #[command(flatten)]
+        config: SettingsArg,
         /// Leave out what the other nodes have, too.
-        #[arg(long)]
+        #[arg(long, requires = "folder")]
         without_data: bool,
     },
     /// Put a backup where the settings say; without settings, those of the backup are taken.
     Restore {
-        /// The folder that `backup` has written.
+        /// The backup file or folder. The recovery key is asked for, or read from standard input.
+        #[arg(value_name = "BACKUP")]
         folder: PathBuf,
-        /// The configuration file, which need not be there yet.
-        #[arg(long, env = "DCTRL_NODE_CONFIG")]
-        config: PathBuf,
+        #[command(flatten)]
+        config: SettingsArg,
     },
     /// Unseal the running node's vault, and keep secrets in it.
     Vault {
-        /// The configuration file.
-        #[arg(
-            long,
-            env = "DCTRL_NODE_CONFIG",
-            global = true,
-            default_value = "/etc/dctrl/node.toml"
-        )]
-        config: PathBuf,
+        #[command(flatten)]
+        config: SettingsArg,
         #[command(subcommand)]
         command: VaultCommand,
     },
@@ -126,9 +136,8 @@ enum Command {
     Effect {
         /// Which one.
         effect: EffectName,
-        /// The node's configuration file.
-        #[arg(long, env = "DCTRL_NODE_CONFIG")]
-        config: PathBuf,
+        #[command(flatten)]
+        config: SettingsArg,
     },
     /// Look at a stopped node's data, or set damaged data aside.
     #[command(subcommand)]
@@ -192,11 +201,6 @@ enum Db {
         all: bool,
     },
 }
-
-/// What is said when a backup is in place.
-const RESTORED: &str = "Restored. Start the node when its old disk will never run again: the \
-                        other nodes accept this one in its place, and give it what has happened \
-                        since.";
 
 /// Exit code where nothing can be said of a data folder.
 const DB_UNKNOWN: u8 = 2;
@@ -270,6 +274,11 @@ fn main() {
     };
     let code = match outcome {
         Ok(()) => 0,
+        Err(error) if matches!(error.downcast_ref(), Some(RunError::Restart)) => {
+            Journal::global().flush();
+            tracing::error!(error = %dctrl_host::process::restart(), "cannot start again");
+            exit::OTHER
+        }
         Err(error) => {
             tracing::error!("{error:#}");
             error.downcast_ref().map_or(exit::OTHER, exit::code)
@@ -310,20 +319,52 @@ fn verify_log(dir: &Path) -> anyhow::Result<()> {
 }
 
 /// Writes a backup and says what is in it.
-fn back_up(config: &Path, folder: &Path, data: bool) -> anyhow::Result<()> {
-    let made = backup::backup(config, folder, data)?;
+fn back_up(config: &SettingsArg, folder: Option<PathBuf>, data: bool) -> anyhow::Result<()> {
+    let loaded = config.load()?;
+    let Some(folder) = folder else {
+        println!(
+            "{} is written and verified.",
+            backup::archive(&loaded, &|| true)?.display()
+        );
+        println!(
+            "Keep a copy of it elsewhere, and of the recovery key in backup.key beside the node's key."
+        );
+        return Ok(());
+    };
+    let made = backup::backup(&config.path(), &folder, data)?;
     let (folder, kilobytes) = (folder.display(), made.bytes.div_ceil(1000));
     match made.height {
         Some(height) => println!("{folder}: {kilobytes} kB, up to block {height}"),
         None => println!("{folder}: {kilobytes} kB"),
     }
     println!("It holds the node's key: keep it where nobody else can read it.");
+    if let Some(key) = loaded.vault.key_file {
+        println!(
+            "It does not hold {}, without which the vault stays sealed: keep that apart.",
+            key.display()
+        );
+    }
+    Ok(())
+}
+
+/// Puts a backup in place, and lists what is left to do.
+fn restore(backup: &Path, config: &SettingsArg) -> anyhow::Result<()> {
+    let left = backup::restore(backup, &config.path(), || typed("Recovery key: "))?;
+    println!("Restored. What is left to do:");
+    left.iter().for_each(|step| println!("- {step}"));
     Ok(())
 }
 
 /// Runs a node; where a benchmark asks for it, hands in actions first.
-async fn run_node(config: &Path, fill: Option<(u64, PathBuf)>) -> anyhow::Result<()> {
-    let config = config::load(config)?;
+async fn run_node(
+    config: &SettingsArg,
+    ports: setup::Ports,
+    fill: Option<(u64, PathBuf)>,
+) -> anyhow::Result<()> {
+    if config.is_missing() && !setup::serve(&config.path(), ports, shutdown()).await? {
+        return Ok(());
+    }
+    let config = config.load()?;
     CrashReport::in_folder(&config.log.dir).watch();
     let result = match fill {
         Some((actions, key)) => run_filled(config, Fill { actions, key }, shutdown()).await,
@@ -339,36 +380,40 @@ async fn perform(command: Command) -> anyhow::Result<()> {
             config,
             fill,
             fill_key,
-        } => run_node(&config, fill.zip(fill_key)).await?,
+            ports,
+        } => run_node(&config, ports, fill.zip(fill_key)).await?,
         Command::Fill {
             config,
             actions,
             key,
         } => {
-            let height = fill_bulk(config::load(&config)?, Fill { actions, key }).await?;
+            let height = fill_bulk(config.load()?, Fill { actions, key }).await?;
             println!("filled, final at height {height}");
         }
         Command::Check { config } => {
-            dctrl_node::check(&config::load(&config)?)?;
-            println!("{} is in order", config.display());
+            dctrl_node::check(&config.load()?)?;
+            println!("{} is in order", config.path().display());
         }
-        Command::Vouch { config } => {
-            let instance = dctrl_node::vouch(config::load(&config)?)?;
-            println!("this disk speaks for the node now, as instance {instance}");
-        }
+        Command::Vouch { config } => println!("{}", dctrl_node::vouch(config.load()?)?),
+        Command::Setup(command) => print!("{}", command.run()?),
+        Command::TakeOver { yes, config } => print!(
+            "{}",
+            operate(&config.load()?.data, Operation::TakeOver { is_sure: yes })?
+        ),
+        Command::Rewind { yes, config } => print!(
+            "{}",
+            operate(&config.load()?.data, Operation::Rewind { is_sure: yes })?
+        ),
         Command::Backup {
             folder,
             config,
             without_data,
-        } => back_up(&config, &folder, !without_data)?,
-        Command::Restore { folder, config } => {
-            backup::restore(&folder, &config)?;
-            println!("{RESTORED}");
-        }
+        } => back_up(&config, folder, !without_data)?,
+        Command::Restore { folder, config } => restore(&folder, &config)?,
         Command::SignIn(command) => print!("{}", command.run()?),
         Command::Void(command) => command.run()?,
         Command::ReadOnly(settings) => settings.run(shutdown()).await?,
-        Command::Vault { config, command } => command.run(&config)?,
+        Command::Vault { config, command } => command.run(&config.path())?,
         // They run without this runtime.
         Command::Db(_) | Command::Lightning { .. } | Command::LightningProcess => {}
         Command::CrashPoints => {
@@ -379,7 +424,7 @@ async fn perform(command: Command) -> anyhow::Result<()> {
         Command::Manual { share } => write_manual(Arguments::command(), &share)?,
         Command::Settings => print!("{}", dctrl_host::settings::document(config::SCHEMA)),
         Command::Effect { effect, config } => {
-            ended(run_worker(effect.into(), config::load(&config)?, shutdown()).await)?;
+            ended(run_worker(effect.into(), config.load()?, shutdown()).await)?;
         }
         Command::VerifyLog { dir } => verify_log(&dir)?,
         Command::Opaque(arguments) => opaque::run(arguments.config(), shutdown()).await?,

@@ -43,7 +43,8 @@ pub enum PagesError {
 
 /// The settings of the pages, read and found good.
 pub(crate) struct Pages {
-    endpoint: Endpoint,
+    pub(crate) endpoint: Endpoint,
+    https: Option<std::net::SocketAddr>,
     accent: Option<Accent>,
     pictures: Pictures,
     url: Option<String>,
@@ -89,6 +90,7 @@ impl Pages {
         let others = others.iter().map(|other| origin(other, "web.others"));
         Ok(Some(Self {
             endpoint: Endpoint { listen, tls },
+            https: config.https.listen,
             accent: accent.map(|text| text.parse()).transpose()?,
             pictures: pictures
                 .map(|folder| Pictures::read(&folder))
@@ -112,7 +114,9 @@ impl Pages {
         identity: Arc<Identity>,
         vault_handle: Option<VaultHandle>,
         hosting: Arc<Hosting>,
-    ) -> Result<Open, PagesError> {
+        server: Arc<dyn dctrl_web::server::Server>,
+        certificates: Option<Arc<dctrl_http::Certificates>>,
+    ) -> Result<Vec<Open>, PagesError> {
         let (stop, stopped) = watch::channel(false);
         // Strangers come here, whoever may read the API.
         let service = Arc::new(Service::new(gateway, true, stopped.clone()));
@@ -135,24 +139,32 @@ impl Pages {
             others: self.others,
             accent: self.accent,
             pictures: self.pictures,
+            server,
             stopped: stopped.clone(),
         };
-        let mut stopped = stopped;
-        let shutdown = async move {
+        let shutdown = || {
+            let mut stopped = stopped.clone();
             // A dropped sender asks for the same.
-            let _ = stopped.wait_for(|stopped| *stopped).await;
+            async move { drop(stopped.wait_for(|stopped| *stopped).await) }
         };
-        let http = dctrl_http::serve(
+        let routes = dctrl_web::router(site).merge(socket);
+        let https = self
+            .https
+            .zip(certificates)
+            .map(|(listen, it)| dctrl_http::serve_https(listen, it, routes.clone(), shutdown()));
+        let all = https.transpose()?.into_iter().chain([dctrl_http::serve(
             self.endpoint,
-            dctrl_web::router(site).merge(socket),
-            shutdown,
+            routes,
+            shutdown(),
         )
-        .await?;
-        Ok(Open {
-            name: "pages",
-            http,
-            stop,
-        })
+        .await?]);
+        Ok(all
+            .map(|http| Open {
+                name: "pages",
+                http,
+                stop: stop.clone(),
+            })
+            .collect())
     }
 }
 

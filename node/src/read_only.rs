@@ -1,8 +1,8 @@
 //! A node that only shows: the folder of a stopped node, or a copy of its own that it makes from
 //! other nodes' blocks. It signs nothing and takes no action.
 
-mod mirror;
-mod shadow;
+pub(crate) mod mirror;
+pub(crate) mod shadow;
 
 use std::{
     future::Future,
@@ -105,6 +105,7 @@ fn gateway(
         store,
         identity: Arc::new(NodeIdentity {
             name: MARK.to_owned(),
+            key: Vec::new(),
             index: u16::MAX,
             cluster: membership.cluster,
             genesis: membership.genesis,

@@ -22,7 +22,8 @@ use dctrl_engine::{
     engine::{Engine, Idle, Keeping, Network},
     machines::Machines,
     membership::Membership,
-    pipeline::{self, LedgerApplication, Meters, PipelineHandle, Publisher, Worth},
+    peers::PeerList,
+    pipeline::{LedgerApplication, Meters, PipelineHandle, Publisher, Worth},
     renewal::Renewal,
     rpc::RpcHandler,
     scrub,
@@ -46,10 +47,11 @@ use crate::{
     frames, hosting,
     pages::Pages,
     previous,
+    recovery::{self, Step},
     vault::{self, StartedVault},
     workers::{
         on_blocks,
-        on_bus::{self, BusWorkers, WorkersError},
+        on_bus::{self, BusWorkers},
     },
 };
 
@@ -124,44 +126,40 @@ pub(crate) async fn blocking<T: Send + 'static>(
         .unwrap_or_else(|error| Err(RunError::Panicked(error.to_string())))
 }
 
-/// Checks everything that can be checked without starting.
-///
-/// # Errors
-/// The first that is wrong.
-pub fn check(config: &Config) -> Result<(), RunError> {
-    let identity = Identity::load(&config.key)?;
-    let membership = Membership::load(&config.genesis, &identity, config.gossip.join)?;
-    dctrl_ledger::genesis(&membership.genesis).map_err(BootError::Genesis)?;
-    config.price.sources().map_err(WorkersError::from)?;
-    if membership.genesis.has_wallet() {
-        config.chain.list().map_err(WorkersError::from)?;
-        crate::lightning::kind(config, &membership.genesis.network).map_err(WorkersError::from)?;
-    }
-    Pages::new(config)?;
-    frames::endpoint(config)?;
-    hosting::check(config)?;
-    vault::check(config)?;
-    Ok(())
-}
-
-/// Takes the operator's word that this disk holds all that the node's key has
-/// signed and that no copy of it speaks: it is made the one that the roster in
-/// its own state names, which is returned.
+/// Takes the operator's word that no other disk of this node will speak again. A sole voter goes on
+/// from this one, past whatever the other may have given out. One of several takes its old seat, which
+/// is only safe if this disk holds all that its key has signed. Returns what to tell the operator.
 ///
 /// # Errors
 /// If files cannot be read or written, as while the node runs.
-pub fn vouch(config: Config) -> Result<u64, RunError> {
-    let disk = Disk::new(&config.data, &config.key);
+pub fn vouch(config: Config) -> Result<String, RunError> {
     let node = Node::open(config)?;
-    let roster = query::roster(&node.store.snapshot());
-    let key = node.identity.public_key();
-    let row = roster
-        .nodes
-        .iter()
-        .find(|row| row.node.as_ref().is_some_and(|node| node.key == key));
-    let instance = row.map_or(0, |row| row.instance);
-    disk.write(instance)?;
-    Ok(instance)
+    let (config, roster) = (&node.config, query::roster(&node.store.snapshot()));
+    if let Some(why) = recovery::shut_out(config) {
+        return Err(RunError::Unfit(why));
+    }
+    let own = roster.with_key(&node.identity.public_key());
+    let mut instance = own.map_or(0, |own| own.instance);
+    if roster.nodes.len() == 1
+        && own.is_some_and(|own| !own.is_standby)
+        && instance != node.instance
+    {
+        let recover = || {
+            Step::TakeOver { missing_blocks: 0 }.write(config)?;
+            recovery::after_opening(config, &node.store, &node.identity, node.instance)
+        };
+        recover().map_err(RunError::Recovery)?;
+        instance = node.instance;
+    }
+    Disk::new(&config.data, &config.key).write(instance)?;
+    let hint = if roster.nodes.len() > 1 {
+        "\nIf the other nodes are gone for good, start this one and run `dctrl-node take-over`."
+    } else {
+        ""
+    };
+    Ok(format!(
+        "this disk speaks for the node now, as instance {instance}{hint}"
+    ))
 }
 
 /// A node whose files are open.
@@ -202,6 +200,8 @@ struct Parts {
 
 impl Node {
     fn open(config: Config) -> Result<Self, RunError> {
+        crate::check::folders(&config)?;
+        recovery::before_opening(&config).map_err(RunError::Recovery)?;
         let identity = Arc::new(Identity::load(&config.key)?);
         let membership = Membership::load(&config.genesis, &identity, config.gossip.join)?;
         if config.data.join(crate::read_only::MARK).exists() {
@@ -213,6 +213,9 @@ impl Node {
         let disk_space = DiskSpaceGuard::start(&config.data, reserve).map_err(RunError::Space)?;
         let store = Store::open(&config.data, &Options::default()).map_err(BootError::from)?;
         boot::prepare_store(&store, &membership)?;
+        recovery::after_opening(&config, &store, &identity, instance)
+            .map_err(RunError::Recovery)?;
+        let membership = recovery::with_pins(membership, &store)?;
         Ok(Self {
             instance,
             chains: Chains::new(&config.data),
@@ -267,10 +270,11 @@ impl Node {
             publisher: Publisher::start(bus.clone(), self.store.clone(), final_height)?,
             progress: progress_sender,
             next_deadline: bus_workers.deadline_setter(),
-            new_roster: bus_workers.roster_setter(),
+
             machines,
             admission: admission.clone(),
-            detours: self.config.net.dial.clone(),
+            peers: self.peers(),
+            me: PublicKey(self.identity.public_key()),
             approvals: dctrl_engine::void::Approvals::in_folder(&self.config.log.dir),
         };
         (ledger.next_deadline)(query::next_deadline_ms(&self.store.snapshot()));
@@ -280,9 +284,9 @@ impl Node {
         let mut gateway = self.gateway(&admission, progress, summary, roster, &bus_workers, handle);
         let health = on_blocks::health(&mut gateway);
         Ok(Parts {
+            vault: vault::start(&self.config, &mut gateway, &self.identity, &health)?,
             shelf,
             admission,
-            vault: vault::start(&self.config, &mut gateway, &self.identity, &health)?,
             health,
             gateway,
             api: self.api_config(),
@@ -354,11 +358,17 @@ impl Node {
         })
     }
 
+    fn peers(&self) -> PeerList {
+        PeerList {
+            detours: self.config.net.dial.clone(),
+            invited_to: crate::join::known_nodes(&self.config),
+        }
+    }
+
     fn network(&self, zap: &Zap, roster: u64) -> Result<Network, RunError> {
         // Those of the epoch that this node is in: the state may be that behind
         // a change of membership which is not final here.
-        let detours = &self.config.net.dial;
-        let peers = pipeline::peers_of(&self.store.snapshot(), roster, detours);
+        let peers = self.peers().at(&self.store.snapshot(), roster);
         Ok(Network {
             zap: zap.clone(),
             me: PublicKey(self.identity.public_key()),
@@ -374,10 +384,10 @@ impl Node {
     /// federation has given it a name.
     fn name(&self) -> String {
         let key = self.identity.public_key();
-        let nodes = query::roster(&self.store.snapshot()).nodes;
-        let mut rows = nodes.into_iter().filter_map(|node| node.node);
-        rows.find(|node| node.key == key)
-            .map_or_else(|| hex::encode(&key[..4]), |node| node.name)
+        let roster = query::roster(&self.store.snapshot());
+        roster
+            .with_key(&key)
+            .map_or_else(|| hex::encode(&key[..4]), |own| own.name().to_owned())
     }
 
     fn start_bus(&self, zap: &Zap, rpc_handler: RpcHandler) -> Result<Bus, RunError> {
@@ -434,6 +444,7 @@ impl Node {
             store: self.store.clone(),
             identity: Arc::new(NodeIdentity {
                 name: self.name(),
+                key: self.identity.public_key().to_vec(),
                 index: self.membership.me.map_or(u16::MAX, |me| me.0),
                 cluster: self.membership.cluster,
                 genesis: self.membership.genesis.clone(),

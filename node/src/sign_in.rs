@@ -7,28 +7,35 @@ use dctrl_auth::{Identity, sign_in_link::SignInLink};
 use dctrl_host::{clock::now_ms, settings::read_genesis};
 use dctrl_proto::genesis::cluster_id;
 
-use crate::{config, vault::pages_url};
+use crate::{home::SettingsArg, vault::pages_url};
 
 const HOUR_MS: u64 = 60 * 60 * 1000;
+
+/// Nothing can be signed for a whole day.
+pub(crate) const HOURS_MAX: u64 = 23;
+
+pub(crate) fn link(
+    key: &Identity,
+    member_id: dctrl_proto::v1::MemberId,
+    cluster: &[u8; 32],
+    hours: u64,
+) -> SignInLink {
+    SignInLink::new(key, member_id, cluster, now_ms() + hours * HOUR_MS)
+}
 
 /// The arguments of the command.
 #[derive(Debug, clap::Args)]
 pub struct SignInCommand {
-    /// The configuration file.
-    #[arg(
-        long,
-        env = "DCTRL_NODE_CONFIG",
-        default_value = "/etc/dctrl/node.toml"
-    )]
-    config: PathBuf,
-    /// The key file of the person who signs in, such as the operator.
+    #[command(flatten)]
+    settings: SettingsArg,
+    /// The key file of the person who signs in [default: the setting operator.key]
     #[arg(long, value_name = "FILE")]
-    key: PathBuf,
+    key: Option<PathBuf>,
     /// Their member id, unless they are one of the founders.
     #[arg(long, value_name = "ID")]
     member: Option<String>,
     /// For how many hours the link works.
-    #[arg(long, default_value = "1", value_parser = clap::value_parser!(u64).range(1..=23))]
+    #[arg(long, default_value = "1", value_parser = clap::value_parser!(u64).range(1..=HOURS_MAX))]
     hours: u64,
 }
 
@@ -38,11 +45,24 @@ impl SignInCommand {
     /// # Errors
     /// A file cannot be read, the node has no pages, or the member's id is needed.
     pub fn run(self) -> anyhow::Result<String> {
-        let config = config::load(&self.config)?;
+        let file = self.settings.path();
+        if let Some(links) = crate::setup::links(&file).filter(|_| !file.exists()) {
+            return Ok(links);
+        }
+        let config = self.settings.load()?;
+        let own_id = config
+            .operator
+            .member
+            .clone()
+            .filter(|_| self.key.is_none());
+        let key = self
+            .key
+            .or(config.operator.key.clone())
+            .context("name the key file of who signs in with --key")?;
         let listen = config.web.listen.with_context(|| {
             format!(
                 "this node has no pages: set `web.listen` in {}",
-                self.config.display()
+                file.display()
             )
         })?;
         let url = match pages_url(&config) {
@@ -52,27 +72,25 @@ impl SignInCommand {
             }
             _ => anyhow::bail!(
                 "set `web.url` in {} to the address of this node's pages",
-                self.config.display()
+                file.display()
             ),
         };
         let (genesis, key) = (
             read_genesis::<dctrl_proto::v1::Genesis>(&config.genesis)?,
-            Identity::load(&self.key)?,
+            Identity::load(&key)?,
         );
         let founder = genesis
             .members
             .iter()
             .find(|one| one.key == key.public_key());
-        let member_id = self.member.map(|id| id.trim().to_lowercase().into());
+        let member_id = self
+            .member
+            .or(own_id)
+            .map(|id| id.trim().to_lowercase().into());
         let member_id = member_id.or(founder.map(|one| one.id.clone()));
         let member_id =
             member_id.context("this is not a founder's key: name its member with --member")?;
-        let link = SignInLink::new(
-            &key,
-            member_id,
-            &cluster_id(&genesis),
-            now_ms() + self.hours * HOUR_MS,
-        );
+        let link = link(&key, member_id, &cluster_id(&genesis), self.hours);
         let hours = if self.hours == 1 {
             "an hour".to_owned()
         } else {

@@ -85,6 +85,24 @@ pub(crate) fn check(config: &Config) -> Result<Option<Server>, VaultError> {
     Ok(has_mail.then(|| Server::new(&config.mail)).transpose()?)
 }
 
+/// The file that says that the vault comes from a backup.
+pub(crate) fn restored_mark(config: &Config) -> Option<std::path::PathBuf> {
+    config
+        .vault
+        .file
+        .as_ref()
+        .filter(|file| file.exists())
+        .map(|file| file.with_added_extension("restored"))
+}
+
+fn boot(config: &Config, vault: &mut Vault, key_file: &std::path::Path) -> Result<(), Refusal> {
+    let Some(mark) = restored_mark(config).filter(|mark| mark.exists()) else {
+        return vault.boot(key_file, clock::now_s());
+    };
+    vault.unseal(Vault::key_in(key_file, false)?, true, clock::now_s())?;
+    std::fs::remove_file(mark).map_err(dctrl_api::node_client::unavailable)
+}
+
 /// Starts it, and has the node's status report its troubles. A vault that stays sealed keeps no
 /// machine from selling.
 pub(crate) fn start(
@@ -103,7 +121,7 @@ pub(crate) fn start(
     }
     let mut vault = Vault::new(files);
     if let Some(key_file) = &config.vault.key_file
-        && let Err(refusal) = vault.boot(key_file, clock::now_s())
+        && let Err(refusal) = boot(config, &mut vault, key_file)
     {
         tracing::error!(%refusal, "the vault stays sealed");
     }

@@ -1,14 +1,12 @@
 //! `dctrl-node void`: the operator approves skipping a step that makes every node panic.
 
-use std::{fs, path::PathBuf};
+use std::fs;
 
 use anyhow::{Context, ensure};
 use clap::Args;
 use dctrl_engine::void::Approvals;
 use dctrl_ledger::void;
 use dctrl_proto::action;
-
-use crate::config;
 
 /// The arguments of `dctrl-node void`.
 #[derive(Debug, Args)]
@@ -19,9 +17,8 @@ pub struct VoidCommand {
     /// Take the approval back.
     #[arg(long, requires = "step")]
     undo: bool,
-    /// The configuration file.
-    #[arg(long, env = "DCTRL_NODE_CONFIG")]
-    config: PathBuf,
+    #[command(flatten)]
+    settings: crate::home::SettingsArg,
 }
 
 impl VoidCommand {
@@ -30,7 +27,7 @@ impl VoidCommand {
     /// # Errors
     /// If the step is not a step's name, or the file cannot be written.
     pub fn run(self) -> anyhow::Result<()> {
-        let log = config::load(&self.config)?.log.dir;
+        let log = self.settings.load()?.log.dir;
         let approvals = Approvals::in_folder(&log);
         let file = || approvals.path().display().to_string();
         let mut steps = approvals.read().with_context(file)?;

@@ -3,3 +3,4 @@
 mod bitcoin;
 pub(crate) mod on_blocks;
 pub(crate) mod on_bus;
+pub(crate) mod on_server;

@@ -121,6 +121,10 @@ fn field_attributes(config: &mut prost_build::Config, package: &str, message: &D
         let repeated = field.label() == Label::Repeated;
         let in_oneof = field.oneof_index.is_some() && !field.proto3_optional();
         match (field.r#type(), repeated, in_oneof) {
+            // A genesis file without any stays as earlier releases wrote it.
+            (Type::Bytes, true, _) if field.name() == "pinned_headers" => {
+                config.field_attribute(path, "#[serde(with = \"crate::json::hex_list\", skip_serializing_if = \"Vec::is_empty\")]");
+            }
             (Type::Bytes, true, _) => {
                 config.field_attribute(path, "#[serde(with = \"crate::json::hex_list\")]");
             }

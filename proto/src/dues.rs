@@ -67,13 +67,23 @@ impl Membership {
     /// What the member writes on each bank transfer: a creditor reference of ISO 11649.
     #[must_use]
     pub fn reference(&self) -> String {
-        Self::creditor_reference(self.number)
+        Self::creditor_reference(self.number_in_references())
     }
 
     /// The same for a transfer that is to top up their site account.
     #[must_use]
     pub fn top_up_reference(&self) -> String {
-        Self::creditor_reference(90_000_000 + self.number)
+        Self::creditor_reference(90_000_000 + self.number_in_references())
+    }
+
+    /// The number of which both references are made.
+    #[must_use]
+    pub fn number_in_references(&self) -> u32 {
+        if self.reference_number == 0 {
+            self.number
+        } else {
+            self.reference_number
+        }
     }
 
     fn creditor_reference(number: u32) -> String {

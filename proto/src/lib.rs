@@ -53,6 +53,7 @@ pub mod receipt;
 #[cfg(feature = "rpc")]
 pub mod reference;
 mod restock;
+pub mod roster;
 mod sats;
 pub mod side;
 pub mod site;

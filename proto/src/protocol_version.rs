@@ -9,7 +9,7 @@
 //! | --- | --- |
 //! | 0 | the first release |
 //! | 1 | prices say their decimals; machines say which slots they serve, and no other is sold; `vend.cancel`, `node.upgrade`; operators decide together on rules, roles and keys, and can pause; members have several keys, also of RSA and secp256k1; sites with roles; Lightning; invitations; clubs with dues, personal data, mail and reports; doors and fobs; alarms and cash of machines; routes, lots, counts and shipments; contracts, which the shares become; promises and budgets; assets; price lists; versions of products and slots; messages; a tree in the state's digest; executors' faults; partners and guests; further chains; `member.leave`, `member.suspend`, `tab.request_cash`, `token.revoke`; weak keys and signatures that are not canonical are refused |
-//! | 2 | limits on records, actions, deadlines, signers and blocks; indexes; limits on a contract's signatures and a machine's queue; door lists, slot prices and payments catch up over several blocks; one debt and limit for each operator, `debt.settle`, and cover for payouts; offers; locks and suspensions hold at one operator's sites; quotas by operator; contracts hold below their site; roles end with the membership |
+//! | 2 | limits on records, actions, deadlines, signers and blocks; indexes; limits on a contract's signatures and a machine's queue; door lists, slot prices and payments catch up over several blocks; one debt and limit for each operator, `debt.settle`, and cover for payouts; offers; locks and suspensions hold at one operator's sites; quotas by operator; contracts hold below their site; roles end with the membership; standbys, `node.ready`, `chain.sight` and `membership.import` |
 
 use crate::action::REQUEST_ID_BYTES;
 

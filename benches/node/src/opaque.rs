@@ -138,6 +138,7 @@ fn start(config: &OpaqueConfig) -> Result<(dctrl_engine::engine::Engine, Ingress
         pace: Pace::default(),
         ordering: config.ordering,
         scheme: Scheme::Ed25519,
+        pinned: Vec::new(),
     };
     let meters = Meters::default();
     let signer = TimedSigner {
@@ -164,6 +165,7 @@ fn start(config: &OpaqueConfig) -> Result<(dctrl_engine::engine::Engine, Ingress
 fn network(config: &OpaqueConfig, me: NodeIndex, zap: Zap) -> Network {
     let endpoint = |node: u16| format!("tcp://127.0.0.1:{}", port(config, node));
     let peer = |node: u16| Peer {
+        is_shut_out: false,
         key: keys::public(config.seed, node),
         endpoint: endpoint(node),
         curve_public: keys::curve_public(config.seed, node),

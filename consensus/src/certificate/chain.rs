@@ -71,6 +71,7 @@ impl RosterStep {
         cluster: &ClusterId,
         newest: &Roster,
         after: u64,
+        pinned: &[Digest],
     ) -> Result<(), RosterChainError> {
         names_next(&self.certificate, &self.next, newest.number)?;
         let index = self.certificate.header.index;
@@ -81,7 +82,8 @@ impl RosterStep {
                 last: u64::MAX,
             });
         }
-        self.certificate.verify_by(scheme, newest, cluster)?;
+        self.certificate
+            .verify_pinned(scheme, newest, cluster, pinned)?;
         Ok(())
     }
 }
@@ -125,6 +127,8 @@ pub struct RosterChain {
     cluster: ClusterId,
     /// At least one, numbered without gaps.
     links: VecDeque<Link>,
+    /// Not part of the encoding: they come from the genesis file at each start.
+    pinned: Vec<Digest>,
 }
 
 /// Why a certificate or a step is not believed.
@@ -183,7 +187,14 @@ impl RosterChain {
         Self {
             cluster,
             links: VecDeque::from([link]),
+            pinned: Vec::new(),
         }
+    }
+
+    /// The same chain, which also believes the headers with these hashes; see [`recovery`](crate::recovery).
+    #[must_use]
+    pub fn pinning(self, pinned: Vec<Digest>) -> Self {
+        Self { pinned, ..self }
     }
 
     /// The federation.
@@ -268,7 +279,7 @@ impl RosterChain {
                 last,
             });
         }
-        certificate.verify(&link.roster, &self.cluster)?;
+        certificate.verify_pinned(Scheme::Ed25519, &link.roster, &self.cluster, &self.pinned)?;
         Ok(&link.roster)
     }
 
@@ -347,7 +358,11 @@ impl RosterChain {
         if links.is_empty() {
             return Err(DecodeError::NotCanonical("a chain without a roster"));
         }
-        Ok(Self { cluster, links })
+        Ok(Self {
+            cluster,
+            links,
+            pinned: Vec::new(),
+        })
     }
 
     fn last(&self) -> &Link {

@@ -172,6 +172,7 @@ mod tests {
             pace: Pace::default(),
             ordering: Ordering::default(),
             scheme: Scheme::Ed25519,
+            pinned: Vec::new(),
         };
         Core::new(config, Box::new(signer(1)))
     }

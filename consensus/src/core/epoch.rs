@@ -33,6 +33,7 @@ use crate::node_set::NodeSet;
 use crate::order::Order;
 use crate::orphans::Orphans;
 use crate::record::Entry;
+use crate::recovery::Announcement;
 use crate::repair::Repair;
 use crate::roster::Roster;
 use crate::weights::Weights;
@@ -201,7 +202,7 @@ impl Core {
     }
 
     /// Begins the next epoch if the block just certified seals this one.
-    pub(super) fn turn(&mut self, header: &BlockHeader) {
+    pub(super) fn turn(&mut self, header: &BlockHeader, recovery: Option<Announcement>) {
         if self.epoch.sealed_by != Some(header.index) {
             return;
         }
@@ -214,6 +215,7 @@ impl Core {
             roster: roster.clone(),
             forkers: forkers.clone(),
         });
+        self.record_recovery(recovery);
         let put_back = self.own_unordered();
         // The creators of early events are those of the roster that was here.
         let mut early = self.epoch.early.take();

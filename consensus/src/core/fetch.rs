@@ -34,7 +34,13 @@ impl Core {
             .map_or(self.finality.final_index() + 1, |certificate| {
                 certificate.header.index + 1
             });
+        let helpers = if follows {
+            self.helpers(next)
+        } else {
+            Vec::new()
+        };
         let requester = Requester {
+            helpers: &helpers,
             key: &self.key,
             roster: self.epoch.roster(),
             epoch: self.epoch.start.epoch,
@@ -106,14 +112,9 @@ impl Core {
         if header.epoch != self.epoch.start.epoch {
             return Err(BlockProblem::OtherBlock);
         }
-        block
-            .certificate
-            .verify_by(
-                self.config.scheme,
-                self.epoch.roster(),
-                &self.config.cluster,
-            )
-            .map_err(|_| BlockProblem::Certificate)?;
+        if !self.is_proven(&block.certificate) {
+            return Err(BlockProblem::Certificate);
+        }
         if index <= self.finality.executed() {
             self.conclude(block.certificate);
             return Ok(());

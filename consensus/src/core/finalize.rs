@@ -10,6 +10,7 @@ use crate::interface::{Outcome, Output, Recipient, RefusalReason};
 use crate::merkle;
 use crate::message::{BlockSignature, Message};
 use crate::record::Entry;
+use crate::recovery::Announcement;
 
 impl Core {
     /// Appends transactions to the block that is being executed, before its outcome is reported.
@@ -64,7 +65,7 @@ impl Core {
         if let Some(certificate) = self.fetching.take() {
             // It is final where it came from. But a liar may have signed it for
             // few, and then others lack just our signature.
-            if certificate.header == header {
+            if certificate.header == header && !header.is_recovery() {
                 self.sign(header);
             }
             // What was wrong with it shows here.
@@ -156,11 +157,17 @@ impl Core {
     /// A block is final, and with it perhaps the epoch.
     pub(super) fn finalized(&mut self, certificate: Certificate) {
         let header = certificate.header.clone();
+        let next = self
+            .epoch
+            .next_roster
+            .as_ref()
+            .filter(|_| header.is_recovery());
+        let recovery = next.map(|next| Announcement::new(&certificate, self.epoch.roster(), next));
         self.out.push(Output::Final(certificate));
         // Behind the certificate, so that one batch holds both.
         self.record(&Entry::Final(header.index));
         self.progressed();
-        self.turn(&header);
+        self.turn(&header, recovery);
     }
 
     pub(super) fn check_divergence(&mut self, index: u64) {

@@ -5,7 +5,7 @@
 //! blocks), `epoch` (seals), `fetch` (blocks of peers), `serve` (summaries,
 //! requests, answers), `entrust` (transactions of those who make no events),
 //! `take_over` (the state of a seal), `view` (a window for people), `restore`
-//! (the log).
+//! (the log), `standby` (nodes without a vote, and recoveries).
 
 mod create;
 mod entrust;
@@ -16,10 +16,11 @@ mod graph;
 mod receive;
 mod restore;
 mod serve;
+mod standby;
 mod take_over;
 mod view;
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 
 use self::epoch::Epoch;
 use crate::catch_up::CatchUp;
@@ -29,12 +30,13 @@ use crate::event::Event;
 use crate::finality::Finality;
 use crate::id::{NodeIndex, PublicKey, Timestamp};
 use crate::interface::{
-    BoxedSigner, Config, EpochStart, Executed, Input, Output, Recipient, Record, RefusalReason,
-    RestoreError, Summary,
+    BoxedSigner, Config, Contact, EpochStart, Executed, Input, Output, Recipient, Record,
+    RefusalReason, RestoreError, Summary,
 };
 use crate::message::{BlockSignature, Message};
 use crate::pool::Pool;
 use crate::record::Entry;
+use crate::recovery::Announcement;
 use crate::take_over::TakeOver;
 
 /// What waits for its record to be synced before it is sent.
@@ -79,6 +81,13 @@ pub struct Core {
     question: Option<u64>,
     /// Whose turn it is to be entrusted with a transaction.
     entrust_turn: usize,
+    is_standby: bool,
+    contacts: BTreeMap<PublicKey, Contact>,
+    /// Until when a sole voter waits for its standbys after a start.
+    start_wait: Option<Timestamp>,
+    /// The latest recovery, and when it is announced next.
+    recovery: Option<Announcement>,
+    announce_at: Timestamp,
     last_record: u64,
     /// In order of record number.
     unsent: VecDeque<(u64, Unsent)>,
@@ -125,6 +134,11 @@ impl Core {
             stop: None,
             question: None,
             entrust_turn: 0,
+            is_standby: false,
+            contacts: BTreeMap::new(),
+            start_wait: None,
+            recovery: None,
+            announce_at: Timestamp(0),
             last_record: 0,
             unsent: VecDeque::new(),
             held: Vec::new(),
@@ -200,7 +214,7 @@ impl Core {
     /// # Errors
     /// Why it would not.
     pub fn admits(&self, transaction_bytes: usize) -> Result<(), RefusalReason> {
-        if self.stop.is_some() || self.epoch.me().is_none() {
+        if self.stop.is_some() || (self.epoch.me().is_none() && !self.is_standby) {
             return Err(RefusalReason::Stopped);
         }
         self.pool.admits(transaction_bytes, &self.config.limits)
@@ -233,6 +247,13 @@ impl Core {
                 .collect(),
             last_heard: epoch.last_heard.clone(),
             signed: epoch.signed.clone(),
+            contacts: self.contacts.clone(),
+            own_time: epoch
+                .me()
+                .and_then(|me| epoch.dag.tip(me))
+                .map_or(Timestamp(0), |own| {
+                    epoch.dag.vertex(own).event.header().timestamp
+                }),
             proofs: epoch.proofs.values().cloned().collect(),
             ordered: self.finality.ordered_index(),
             executed: self.finality.executed(),
@@ -284,10 +305,15 @@ impl Core {
 
     /// Does what is due, and says when to come back.
     fn settle(&mut self) -> Vec<Output> {
+        self.forward();
+        let start_due = self.start_wait_due();
         let own_due = self.create_due();
         let held_due = self.held_due();
         let serve_due = self.serve_due();
-        let due = own_due.into_iter().chain(held_due).chain(serve_due).min();
+        let due = [start_due, own_due, held_due, serve_due]
+            .into_iter()
+            .flatten()
+            .min();
         if due.is_some() && (due != self.wake_at || due <= Some(self.now)) {
             self.wake_at = due;
             self.out.extend(due.map(Output::WakeAt));
@@ -310,8 +336,9 @@ impl Core {
     }
 
     fn send(&mut self, to: Recipient, message: &Message) {
-        // Alone there is nobody else to hear what is said to all.
-        if to != Recipient::All || !self.is_alone() {
+        // A sole voter's standbys need neither its events nor its signatures.
+        let is_for_standbys = matches!(message, Message::Known(_) | Message::Recovery(_));
+        if to != Recipient::All || !self.is_alone() || is_for_standbys {
             self.out.push(Output::Send {
                 to,
                 message: message.encode(),

@@ -2,12 +2,12 @@
 
 use super::Core;
 use crate::id::{NodeIndex, PublicKey};
-use crate::interface::{Output, Recipient};
+use crate::interface::Output;
 use crate::message::{BlockSignature, Known, Message, VerifiedMessage};
 
 impl Core {
     /// Blocks and states are served to whoever the transport lets in, since a node that
-    /// joins is in no roster yet. All else is between members.
+    /// joins is in no roster yet. Peers outside the roster are standbys.
     pub(super) fn receive(&mut self, peer: PublicKey, message: VerifiedMessage) {
         if peer == self.key {
             return;
@@ -18,11 +18,12 @@ impl Core {
                 self.out.push(Output::ServeState { to: peer, question });
                 return;
             }
+            Message::Recovery(certificate) => return self.recovery_announced(*certificate),
+            Message::Known(ref known) => self.note_contact(peer, known),
             _ => {}
         }
         let Some(from) = self.epoch.roster().index_of(&peer) else {
-            self.answer_stranger(peer, &message.0);
-            return;
+            return self.receive_from_outside(peer, message.0);
         };
         self.epoch.last_heard[from.position()] = Some(self.now);
         match message.0 {
@@ -42,18 +43,8 @@ impl Core {
             Message::Entrusted(transaction) => self.entrusted(from, transaction),
             Message::BlocksGone(gone) => self.blocks_gone(&peer, gone),
             Message::State(answer) => self.state_answered(&peer, answer),
-            Message::BlockRequest(_) | Message::StateRequest(_) => {}
-        }
-    }
-
-    /// Who was removed may not know it yet, and hears from no member any more:
-    /// it is told that its epoch is over, and fetches the blocks then.
-    fn answer_stranger(&mut self, peer: PublicKey, message: &Message) {
-        if let Message::Known(known) = message
-            && known.epoch < self.epoch.start.epoch
-        {
-            let answer = self.known_here(known.asks);
-            self.send(Recipient::One(peer), &Message::Known(answer));
+            Message::Forwarded(transactions) => self.take_forwarded(transactions),
+            Message::BlockRequest(_) | Message::StateRequest(_) | Message::Recovery(_) => {}
         }
     }
 

@@ -46,7 +46,7 @@ pub(super) fn restore(
         core.last_record = number;
     }
     // Whom it was alone with in an earlier epoch says nothing about this one.
-    core.sure = core.is_alone();
+    core.sure = core.is_alone() && !core.epoch.roster().has_standbys();
     core.epoch.own_synced = core.epoch.own_len();
     let own = core.epoch.me().and_then(|me| core.epoch.dag.tip(me));
     if let Some(own) = own {
@@ -84,6 +84,7 @@ impl Core {
                 self.finality.vote(&vote).map_err(RecordProblem::Refused)?;
             }
             Entry::Fetched(digests) => self.epoch.cover(digests),
+            Entry::Recovery(announcement) => self.recovery = Some(announcement),
             Entry::Final(index) => self.finality.restore_final(index),
             Entry::Evidence(proof) => {
                 self.epoch.forkers.insert(proof.creator());

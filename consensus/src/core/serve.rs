@@ -21,7 +21,7 @@ impl Core {
 
     /// Sends what is due and returns when the next is.
     pub(super) fn serve_due(&mut self) -> Option<Timestamp> {
-        if self.is_alone() {
+        if self.has_no_audience() {
             return None;
         }
         if self.now >= self.summary_at {
@@ -66,11 +66,14 @@ impl Core {
     }
 
     fn send_summary(&mut self) {
-        if self.epoch.me().is_some() {
+        let has_seat = self.epoch.me().is_some();
+        // A member on another disk stays silent, since it might be taken for the one with the seat.
+        if has_seat || self.epoch.roster().index_of(&self.key).is_none() {
             let mut known = self.known_here(None);
-            known.asks = (!self.sure).then(|| self.question());
+            known.asks = (has_seat && !self.sure).then(|| self.question());
             self.send(Recipient::All, &Message::Known(known));
         }
+        self.announce_recovery();
         self.summary_at = self.now.after(self.summary_interval);
         let slowest = self.config.pace.idle_summary_interval;
         self.summary_interval = self.summary_interval.saturating_mul(2).min(slowest);

@@ -15,6 +15,7 @@ use crate::install::{Finish, Install, InstallProgress};
 use crate::interface::{Output, Recipient, Record, RefusalReason};
 use crate::message::{BlocksGone, Message};
 use crate::record::Entry;
+use crate::recovery::Announcement;
 use crate::snapshot::StateAnswer;
 use crate::take_over::{Ground, TakeOver};
 
@@ -22,7 +23,14 @@ impl Core {
     /// Runs `work` on the take-over and what it may know.
     fn with_take_over<T>(&mut self, work: impl FnOnce(&mut TakeOver, Ground<'_>) -> T) -> T {
         let fetched = self.fetching.as_ref().map(|one| one.header.index);
+        let helpers = if self.epoch.me().is_none() {
+            self.helpers(self.finality.final_index() + 1)
+        } else {
+            Vec::new()
+        };
         let ground = Ground {
+            helpers: &helpers,
+            pinned: &self.config.pinned,
             cluster: &self.config.cluster,
             scheme: self.config.scheme,
             roster: &self.epoch.start.roster,
@@ -108,6 +116,15 @@ impl Core {
             forkers: Vec::new(),
         };
         let bytes = entry.encode();
+        let rosters = [self.epoch.roster()]
+            .into_iter()
+            .chain(taken.steps.iter().map(|step| &step.next));
+        let recoveries = rosters
+            .zip(&taken.steps)
+            .filter(|(_, step)| step.certificate.header.is_recovery());
+        let recovery = recoveries
+            .last()
+            .map(|(before, step)| Announcement::new(&step.certificate, before, &step.next));
         self.out
             .push(Output::Install(Install::Finish(Box::new(Finish {
                 manifest: taken.manifest,
@@ -120,6 +137,7 @@ impl Core {
         self.catch_up.forget();
         self.finality.take_over(&header);
         self.begin(epoch, &header, taken.roster, &[]);
+        self.record_recovery(recovery);
         self.unsent.clear();
         self.sure = self.is_alone();
         self.pool.put_back(put_back);

@@ -5,6 +5,7 @@ use bytes::Bytes;
 use super::{
     BlockRequest, BlockSignature, Blocks, BlocksGone, Known, MESSAGE_VERSION, Message, Request,
 };
+use crate::certificate::Certificate;
 use crate::codec::{DecodeError, Reader, Writer};
 use crate::event::{Event, ForkProof};
 use crate::id::NodeIndex;
@@ -63,6 +64,8 @@ pub fn decode_shared(bytes: Bytes, limits: &Limits) -> Result<Message, DecodeErr
         }),
         10 => Message::StateRequest(snapshot::read_question(&mut input)?),
         11 => Message::State(snapshot::read_answer(&mut input)?),
+        12 => Message::Forwarded(read_transactions(&mut input, limits)?),
+        13 => Message::Recovery(Box::new(Certificate::read(&mut input)?)),
         kind => return Err(DecodeError::Kind(kind)),
     };
     input.end()?;
@@ -77,6 +80,13 @@ fn read_events(input: &mut Reader, limits: &Limits) -> Result<Vec<Event>, Decode
         events.push(Event::decode(&encoded, limits)?);
     }
     Ok(events)
+}
+
+fn read_transactions(input: &mut Reader, limits: &Limits) -> Result<Vec<Bytes>, DecodeError> {
+    let count = input.count("event_transactions_max", limits.event_transactions_max)?;
+    (0..count)
+        .map(|_| input.blob("transaction_bytes_max", limits.transaction_bytes_max))
+        .collect()
 }
 
 fn read_known(input: &mut Reader) -> Result<Known, DecodeError> {
@@ -216,7 +226,9 @@ impl Message {
             | Self::Entrusted(_)
             | Self::BlocksGone(_)
             | Self::StateRequest(_)
-            | Self::State(_) => self.write_catch_up(&mut out),
+            | Self::State(_)
+            | Self::Forwarded(_)
+            | Self::Recovery(_) => self.write_catch_up(&mut out),
         }
         Bytes::from(out.finish())
     }
@@ -251,6 +263,15 @@ impl Message {
             Self::State(answer) => {
                 out.u8(11);
                 snapshot::write_answer(out, answer);
+            }
+            Self::Forwarded(transactions) => {
+                out.u8(12);
+                out.count(transactions.len());
+                transactions.iter().for_each(|one| out.blob(one));
+            }
+            Self::Recovery(certificate) => {
+                out.u8(13);
+                certificate.write(out);
             }
             Self::Events(_)
             | Self::Known(_)

@@ -133,7 +133,12 @@ impl Plan {
         if self.proof.is_none() && newest == self.header.roster {
             for (peer, voucher) in &self.vouchers {
                 let certificate = voucher.certificate();
-                let held = certificate.verify_by(ground.scheme, &self.roster, ground.cluster);
+                let held = certificate.verify_pinned(
+                    ground.scheme,
+                    &self.roster,
+                    ground.cluster,
+                    ground.pinned,
+                );
                 if held.is_ok() {
                     self.proof = Some(certificate.clone());
                     break;
@@ -278,8 +283,14 @@ impl Plan {
             if step.certificate.header.index > self.header.index || self.steps.len() >= STEPS_MAX {
                 break;
             }
-            step.check(ground.scheme, ground.cluster, &self.roster, self.after)
-                .map_err(|_| StateProblem::Steps)?;
+            step.check(
+                ground.scheme,
+                ground.cluster,
+                &self.roster,
+                self.after,
+                ground.pinned,
+            )
+            .map_err(|_| StateProblem::Steps)?;
             // The seal may be a step itself, and then proves itself here.
             if step.certificate.header == self.header {
                 self.proof = Some(step.certificate.clone());

@@ -44,6 +44,7 @@ fn certificate(signers: &[usize]) -> Certificate {
         )
     };
     Certificate {
+        standby: None,
         signatures: signers.iter().map(sign).collect(),
         header,
     }

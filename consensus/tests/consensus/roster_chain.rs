@@ -43,6 +43,7 @@ fn sign(header: BlockHeader, nodes: &[usize], positions: &[usize]) -> Certificat
         )
     };
     Certificate {
+        standby: None,
         signatures: positions.iter().map(sign).collect(),
         header,
     }

@@ -58,6 +58,9 @@ pub enum AgentError {
     /// The operating system gave no random bytes.
     #[error("the operating system gives no random bytes: {0}")]
     Randomness(getrandom::Error),
+    /// No fault: the agent has to be started again, and then reads the new blocks.
+    #[error("the federation was recovered at block {0}, and what followed before is abandoned")]
+    Recovered(u64),
     /// A thread ended before its time.
     #[error("the thread that follows the federation has ended")]
     LinkLost,

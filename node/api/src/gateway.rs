@@ -101,8 +101,10 @@ impl fmt::Debug for Gateway {
 /// Who this node is.
 #[derive(Clone, Debug)]
 pub struct NodeIdentity {
-    /// Name in the genesis, such as `alpha`.
+    /// Its name at the start. [`Gateway::node_name`] has the present one.
     pub name: String,
+    /// Its public key.
+    pub key: Vec<u8>,
     /// Position in the roster.
     pub index: u16,
     /// Identity of the federation.
@@ -139,9 +141,36 @@ pub struct LiveStatus {
     pub chain_backends: Vec<String>,
     /// What follows the blocks inside the node.
     pub actors: Vec<ActorLag>,
+
+    /// Whether it votes in the present epoch, from this disk.
+    pub has_seat: bool,
+    /// The time of its last event.
+    pub own_time_ms: u64,
+    /// By key: what each peer has said last, whether it votes or not.
+    pub contacts: std::collections::BTreeMap<Vec<u8>, PeerStatus>,
+    /// What is wrong with the federation or this server.
+    pub incidents: Vec<dctrl_proto::v1::Incident>,
 }
 
 impl Gateway {
+    /// The node's status, with all alerts.
+    ///
+    /// # Errors
+    /// If the store cannot be read.
+    pub fn status(&self) -> Result<dctrl_proto::v1::Status, crate::ReadError> {
+        crate::status::status(&self.store.snapshot(), &self.identity, (self.live)())
+    }
+
+    /// What the roster calls this node now.
+    #[must_use]
+    pub fn node_name(&self) -> String {
+        let roster = dctrl_ledger::query::roster(&self.store.snapshot());
+        roster
+            .with_key(&self.identity.key)
+            .map_or(self.identity.name.as_str(), |own| own.name())
+            .to_owned()
+    }
+
     /// The federation's wallets as of now. They are public, like the genesis.
     #[must_use]
     pub fn wallets(&self) -> dctrl_proto::v1::WalletHistory {

@@ -31,6 +31,7 @@ pub(crate) fn nodes(snapshot: &Snapshot<'_>) -> Result<NodeList, ReadError> {
         proposals: query::proposals(snapshot),
         rules: query::meta(snapshot).rules,
         upgrades: query::upgrades(snapshot),
+        reports: query::standby_reports(snapshot),
     })
 }
 

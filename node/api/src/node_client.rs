@@ -63,8 +63,8 @@ impl NodeClient {
         self.service.gateway().identity.cluster
     }
 
-    /// Calls `read` with a snapshot and this node's name. Returns the default while the node has
-    /// no seat, and in protocol version 0, which has no jobs.
+    /// Calls `read` with a snapshot and this node's name. Returns the default while the node is
+    /// in no roster, and in protocol version 0, which has no jobs.
     pub async fn read<T: Default + Send + 'static>(
         &self,
         read: impl FnOnce(&dyn StateRead, &str) -> T + Send + 'static,
@@ -75,13 +75,11 @@ impl NodeClient {
         );
         let found = tokio::task::spawn_blocking(move || {
             let state = store.snapshot();
-            query::seat_of(&state, &key).filter(|_| query::meta(&state).rules > 0)?;
-            let own = query::roster(&state)
-                .nodes
-                .into_iter()
-                .filter_map(|one| one.node)
-                .find(|node| node.key == key)?;
-            Some(read(&state, &own.name))
+            let roster = query::roster(&state);
+            let own = roster
+                .with_key(&key)
+                .filter(|_| query::meta(&state).rules > 0)?;
+            Some(read(&state, own.name()))
         });
         found.await.ok().flatten().unwrap_or_default()
     }

@@ -144,6 +144,7 @@ impl Dctrl for Service {
             // They name vends and members, and addresses in the operator's network.
             if *reader != Reader::Officer || is_narrowed {
                 live.alerts.clear();
+                live.incidents.clear();
                 live.chain_backends.clear();
                 live.actors.clear();
             }

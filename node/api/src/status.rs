@@ -3,6 +3,7 @@
 use std::cmp::Ordering;
 
 use dctrl_ledger::query;
+use dctrl_proto::v1::PeerStatus;
 use dctrl_proto::{protocol_version::NEWEST, v1::Status as NodeStatus};
 use dctrl_store::Snapshot;
 
@@ -16,12 +17,34 @@ pub(crate) fn status(
 ) -> Result<NodeStatus, ReadError> {
     let tip = query::chain_tip(snapshot);
     let rules = query::meta(snapshot).rules;
+    let roster = query::roster(snapshot);
+    let own = roster.with_key(&identity.key);
+    let standbys = roster
+        .standbys
+        .iter()
+        .filter(|one| one.key() != identity.key)
+        .map(|one| {
+            let never = PeerStatus {
+                last_heard_ms_ago: u64::MAX,
+                ..PeerStatus::default()
+            };
+            PeerStatus {
+                name: one.name().to_owned(),
+                index: one.seat,
+                last_event_sequence: -1,
+                ..live.contacts.get(one.key()).cloned().unwrap_or(never)
+            }
+        });
     Ok(NodeStatus {
+        is_standby: own.is_some_and(|own| own.is_standby),
+        standbys: standbys.collect(),
         federation: identity.genesis.name.clone(),
         cluster: identity.cluster.to_vec(),
         network: query::wallets(snapshot).network,
-        node: identity.name.clone(),
-        node_index: identity.index.into(),
+        node: own
+            .map_or(identity.name.as_str(), |own| own.name())
+            .to_owned(),
+        node_index: own.map_or(identity.index.into(), |own| own.seat),
         version: identity.version.clone(),
         height: snapshot.height()?,
         final_height: snapshot.final_height()?,
@@ -34,10 +57,19 @@ pub(crate) fn status(
         // A tip without a hash is one that was not agreed yet.
         chain_tip: (!tip.hash.is_empty()).then_some(tip),
         rates: query::rates(snapshot),
-        alerts: protocol_version_alert(rules)
-            .into_iter()
-            .chain(live.alerts)
+        alerts: live
+            .incidents
+            .iter()
+            .map(|one| one.text.clone())
+            .chain(protocol_version_alert(rules))
+            .chain(
+                live.alerts
+                    .into_iter()
+                    .filter(|alert| live.incidents.iter().all(|one| one.text != *alert)),
+            )
             .collect(),
+        incidents: live.incidents,
+        clock_ms: dctrl_host::clock::now_ms(),
         chain_backends: live.chain_backends,
         actors: live.actors,
         rules,

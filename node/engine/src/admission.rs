@@ -10,15 +10,17 @@ mod throttle;
 
 use std::{
     panic::{AssertUnwindSafe, catch_unwind},
-    sync::{Arc, OnceLock},
+    sync::{Arc, Mutex, OnceLock, PoisonError},
     time::Instant,
 };
 
 use bytes::Bytes;
 use dctrl_host::clock;
 use dctrl_ledger::{Admitted, Allowance, admit, admit_within, query};
-use dctrl_proto::action::action_id;
-use dctrl_proto::v1::{ActionBody, Receipt, Refusal, RefusalCode, SignedAction, Submitted};
+use dctrl_proto::action::{Payload, action_id};
+use dctrl_proto::v1::{
+    ActionBody, Receipt, Refusal, RefusalCode, SaleTake, SignedAction, Submitted, VendQuote,
+};
 use dctrl_store::Store;
 use prost::Message;
 
@@ -43,6 +45,8 @@ pub struct Admission {
     throttle: Arc<Throttle>,
     /// Why nothing is taken any more.
     closed: Arc<OnceLock<Refusal>>,
+    /// Why no block can be made for now.
+    halt: Arc<Mutex<Option<Refusal>>>,
 }
 
 impl Admission {
@@ -58,6 +62,7 @@ impl Admission {
             waiting: Arc::default(),
             throttle: Arc::default(),
             closed: Arc::default(),
+            halt: Arc::default(),
         }
     }
 
@@ -112,7 +117,13 @@ impl Admission {
         );
         drop(state);
         let both = actions.iter().zip(admitted);
-        both.map(|(action, admitted)| self.hand_on(action, admitted?, source))
+        // With a wrong clock every action looks expired, which says nothing about the cause.
+        let explain = |refusal: Refusal| {
+            self.halt()
+                .filter(|_| refusal.rule == "action.expired")
+                .unwrap_or(refusal)
+        };
+        both.map(|(action, admitted)| self.hand_on(action, admitted.map_err(explain)?, source))
             .collect()
     }
 
@@ -122,6 +133,19 @@ impl Admission {
         let refusal = Refusal::rule(RefusalCode::Unavailable, rule, message);
         // Whoever closed it first knows best.
         let _ = self.closed.set(refusal);
+    }
+
+    /// Says why no block can be made for now, or that blocks can be made again. Meanwhile purchases
+    /// are refused, since one that waited would be dispensed after its buyer has left.
+    pub fn set_halt(&self, halt: Option<Refusal>) {
+        *self.halt.lock().unwrap_or_else(PoisonError::into_inner) = halt;
+    }
+
+    fn halt(&self) -> Option<Refusal> {
+        self.halt
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+            .clone()
     }
 
     /// Whether all that was taken here has ended.
@@ -148,6 +172,12 @@ impl Admission {
             // Noted first: its block may be applied before the call returns, and
             // what is noted behind that is waited for until its expiry.
             let body = ActionBody::decode(action.body.as_slice()).unwrap_or_default();
+            if [VendQuote::NAME, SaleTake::NAME].contains(&body.name.as_str())
+                && !self.holds(&admitted.id)
+                && let Some(refusal) = self.halt()
+            {
+                return Err(refusal);
+            }
             let is_new = self.waiting.add(admitted.id, body.expires_at_ms);
             let bytes = Bytes::from(action.encode_to_vec());
             let taken = match source {

@@ -6,7 +6,7 @@ use dctrl_consensus::{
     Signer, Timestamp,
 };
 use dctrl_host::clock;
-use dctrl_ledger::{genesis, query};
+use dctrl_ledger::{genesis, query, replay};
 use dctrl_pipeline::{Restored, Unusable, restore};
 use dctrl_proto::v1::{Genesis, Refusal};
 use dctrl_store::{Store, StoreError};
@@ -60,7 +60,8 @@ fn list(refusals: &[Refusal]) -> String {
         .collect()
 }
 
-/// Writes the genesis state into an empty store; checks a used one.
+/// Writes the genesis state into an empty store; checks a used one. Keeps the headers that the
+/// genesis file pins.
 ///
 /// # Errors
 /// A refused genesis, or a store of another federation.
@@ -70,7 +71,6 @@ pub fn prepare_store(store: &Store, membership: &Membership) -> Result<(), BootE
         let mut batch = store.begin();
         batch.state(&applied.changes).executed(0);
         store.commit(batch)?;
-        return Ok(());
     }
     let stored = query::meta(&store.snapshot()).cluster;
     if stored != membership.cluster {
@@ -78,6 +78,15 @@ pub fn prepare_store(store: &Store, membership: &Membership) -> Result<(), BootE
             stored: hex::encode(stored),
             expected: hex::encode(membership.cluster),
         });
+    }
+    let mut pinned = store.snapshot().pinned()?;
+    let mut more = replay::pinned(&membership.genesis);
+    more.retain(|hash| !pinned.contains(hash));
+    if !more.is_empty() {
+        pinned.extend(more);
+        let mut batch = store.begin();
+        batch.pinned(&pinned);
+        store.commit(batch)?;
     }
     Ok(())
 }
@@ -93,6 +102,7 @@ pub fn core_config(membership: &Membership, identity: &Identity, instance: u64) 
         pace: Pace::default(),
         ordering: ordering(&membership.genesis),
         scheme: Scheme::Ed25519,
+        pinned: replay::pinned(&membership.genesis),
     }
 }
 

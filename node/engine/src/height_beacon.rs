@@ -3,7 +3,9 @@
 use std::{sync::Arc, time::Duration};
 
 use dctrl_api::Progress;
+use dctrl_ledger::query;
 use dctrl_net::bus::Bus;
+use dctrl_store::Store;
 use tokio::sync::watch;
 
 /// How soon the bus says a new final height, so that a subscriber that lost the
@@ -14,11 +16,11 @@ const EVERY: Duration = Duration::from_secs(1);
 const EVERY_MAX: Duration = Duration::from_secs(4);
 
 /// Repeats it until the pipeline ends.
-pub async fn repeat(bus: Arc<Bus>, mut progress: watch::Receiver<Progress>) {
+pub async fn repeat(bus: Arc<Bus>, store: Store, mut progress: watch::Receiver<Progress>) {
     let mut pause = EVERY;
     loop {
         let announced = progress.borrow_and_update().final_height;
-        bus.tip_hint(announced);
+        bus.tip_hint(announced, query::meta(&store.snapshot()).roster_number);
         let moved = async {
             progress
                 .wait_for(|now| now.final_height != announced)

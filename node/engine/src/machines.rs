@@ -63,8 +63,10 @@ impl Machines {
         let nodes = self.genesis.iter();
         let mut keys: BTreeMap<[u8; 32], Grants> =
             nodes.map(|key| (*key, of_all.clone())).collect();
-        let nodes = query::roster(state).nodes.into_iter();
-        let nodes = nodes.filter_map(|node| <[u8; 32]>::try_from(node.node?.curve_key).ok());
+        let roster = query::roster(state);
+        let nodes = roster
+            .all()
+            .filter_map(|one| one.node.as_ref()?.curve_key.as_slice().try_into().ok());
         keys.extend(nodes.chain([self.own]).map(|key| (key, of_nodes.clone())));
         for machine in query::listening_machines(state) {
             if let Ok(key) = machine.curve_key.try_into() {

@@ -35,7 +35,7 @@ use dctrl_net::{
     gossip::Peer,
     wake::{self, WakeEnd},
 };
-use dctrl_pipeline::{Application, Diverged};
+use dctrl_pipeline::{Application, Diverged, Superseded};
 use dctrl_proto::protocol_version::NEWEST;
 use dctrl_store::{InstallError, StoreError};
 use thiserror::Error;
@@ -45,8 +45,7 @@ pub(crate) use batch_writer::BatchWriter;
 pub(crate) use command::Command;
 pub use command::{COMMANDS_MAX, PipelineHandle};
 pub(crate) use driver::Driver;
-pub(crate) use execute::reached;
-pub use execute::{LedgerApplication, applied, peers_of};
+pub use execute::{LedgerApplication, applied};
 pub use meter::{Meter, Meters};
 pub(crate) use past::Past;
 pub use publish::Publisher;
@@ -107,6 +106,9 @@ pub enum PipelineError {
     /// f+1 nodes signed another block than this one computed.
     #[error(transparent)]
     Diverged(#[from] Diverged),
+    /// Another node has taken over.
+    #[error(transparent)]
+    Superseded(#[from] Superseded),
 }
 
 /// What a node orders for.

@@ -14,7 +14,7 @@ use dctrl_api::Progress;
 use dctrl_auth::Identity;
 use dctrl_host::clock;
 use dctrl_ledger::{StateRead, query};
-use dctrl_proto::v1::{NodeRenew, RosterNode};
+use dctrl_proto::v1::{NodeRenew, NodeRoster};
 use dctrl_store::Store;
 use prost::Message;
 use tokio::{sync::watch, time::sleep};
@@ -134,7 +134,11 @@ impl Renewal {
             clock::now_ms() + EXPIRY_MS,
             &renew,
         );
-        self.pipeline.entrust(Bytes::from(action.encode_to_vec()));
+        let action = Bytes::from(action.encode_to_vec());
+        // Only a standby takes it, and forwards it like any other action.
+        if self.pipeline.submit(action.clone()).is_err() {
+            self.pipeline.entrust(action);
+        }
     }
 
     fn log_status(&self, disk_status: DiskStatus) {
@@ -157,7 +161,7 @@ impl Renewal {
 
 fn disk_status(state: &dyn StateRead, key: &[u8], instance: u64) -> DiskStatus {
     let present = query::roster(state);
-    let Some(own) = of_key(&present.nodes, key) else {
+    let Some(own) = present.with_key(key) else {
         return DiskStatus::Stranger;
     };
     if own.instance == instance {
@@ -170,11 +174,6 @@ fn disk_status(state: &dyn StateRead, key: &[u8], instance: u64) -> DiskStatus {
     }
 }
 
-fn of_key<'r>(nodes: &'r [RosterNode], key: &[u8]) -> Option<&'r RosterNode> {
-    let is = |one: &&RosterNode| one.node.as_ref().is_some_and(|node| node.key == key);
-    nodes.iter().find(is)
-}
-
 /// Whether an earlier roster names this disk for the seat.
 fn has_been_seated(state: &dyn StateRead, seat: u32, instance: u64) -> bool {
     let mut after = String::new();
@@ -182,7 +181,7 @@ fn has_been_seated(state: &dyn StateRead, seat: u32, instance: u64) -> bool {
         let Ok(page) = query::rosters(state, ROSTERS_PER_PAGE, &after) else {
             return false;
         };
-        let mut nodes = page.rows.iter().flat_map(|roster| &roster.nodes);
+        let mut nodes = page.rows.iter().flat_map(NodeRoster::all);
         if nodes.any(|node| node.seat == seat && node.instance == instance) {
             return true;
         }

@@ -157,10 +157,8 @@ impl RpcHandler {
 
     /// Of a file, for another node.
     fn piece(&self, caller: &[u8; 32], wanted: &GetPiece) -> Result<Piece, Refusal> {
-        let mut nodes = query::roster(&self.store.snapshot())
-            .nodes
-            .into_iter()
-            .filter_map(|one| one.node);
+        let roster = query::roster(&self.store.snapshot());
+        let mut nodes = roster.all().filter_map(|one| one.node.as_ref());
         if !nodes.any(|node| node.curve_key == caller) {
             return Err(Refusal::rule(
                 RefusalCode::Denied,

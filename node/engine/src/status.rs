@@ -95,7 +95,7 @@ pub fn seen(summary: &Summary, roster: &Roster, me: PublicKey) -> LiveStatus {
             .iter()
             .find(|one| usize::from(one.creator().0) == index);
         PeerStatus {
-            name: node.name.clone(),
+            name: node.label().to_owned(),
             index: u32::try_from(index).unwrap_or(u32::MAX),
             reachable: heard_ms_ago <= PEER_SILENT_MS_MAX,
             last_heard_ms_ago: heard_ms_ago,
@@ -114,6 +114,23 @@ pub fn seen(summary: &Summary, roster: &Roster, me: PublicKey) -> LiveStatus {
         pool: u32::try_from(summary.pool_transactions).unwrap_or(u32::MAX),
         undecided_events: u32::try_from(summary.undecided_events).unwrap_or(u32::MAX),
         peers: peers.collect(),
+
+        has_seat: summary.member,
+        own_time_ms: summary.own_time.as_millis(),
+        contacts: summary
+            .contacts
+            .iter()
+            .map(|(key, contact)| {
+                let last_heard_ms_ago = now_ms.saturating_sub(contact.heard.as_millis());
+                let status = PeerStatus {
+                    reachable: last_heard_ms_ago <= PEER_SILENT_MS_MAX,
+                    last_heard_ms_ago,
+                    height: contact.final_index,
+                    ..PeerStatus::default()
+                };
+                (key.0.to_vec(), status)
+            })
+            .collect(),
         ..LiveStatus::default()
     }
 }

@@ -17,7 +17,7 @@ pub(crate) struct Founded {
     pub(crate) genesis: Genesis,
     pub(crate) node: Identity,
     pub(crate) operator: Identity,
-    pub(crate) folder: TempDir,
+    _folder: TempDir,
 }
 
 pub(crate) fn founded() -> Founded {
@@ -70,7 +70,7 @@ pub(crate) fn founded() -> Founded {
         genesis,
         node,
         operator,
-        folder,
+        _folder: folder,
     }
 }
 

@@ -99,13 +99,9 @@ impl Hosting {
         self.parts
             .service
             .read_state(move |state: &dyn StateRead| {
-                let mut nodes = query::roster(state)
-                    .nodes
-                    .into_iter()
-                    .filter_map(|one| one.node);
-                Ok(nodes
-                    .find(|node| node.key == key)
-                    .map_or(otherwise, |node| node.name))
+                Ok(query::roster(state)
+                    .with_key(&key)
+                    .map_or(otherwise, |own| own.name().to_owned()))
             })
             .await
     }

@@ -32,6 +32,7 @@ pub(crate) mod public_key;
 pub(crate) mod query;
 pub mod receipts;
 pub(crate) mod records;
+pub mod recovery;
 pub(crate) mod refuse;
 pub(crate) mod registry;
 pub(crate) mod ring;

@@ -48,7 +48,7 @@ pub use core::execute::{apply, apply_with};
 pub use core::genesis::genesis;
 pub use core::signatures::{Claim, OneByOne, Signatures};
 pub use core::state::{ChangeSet, Changed, MemoryState, Overlay, StateRead};
-pub use core::{audit, receipts, void, wire};
+pub use core::{audit, receipts, recovery, void, wire};
 pub use federation::side_chains::side;
 
 /// All features, in the order in which their hooks and deadlines run. That order is part of the

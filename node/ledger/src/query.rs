@@ -38,6 +38,7 @@ pub use crate::money::payouts::cover::cover;
 pub use crate::money::payouts::query::*;
 pub use crate::money::tabs::query::*;
 pub use crate::money::tabs::statement::tab_statement;
+pub use crate::money::tabs::unclaimed::unclaimed;
 pub use crate::vending::catalogue::query::*;
 pub use crate::vending::lightning::top_up::{last_top_up, top_up_sats_max};
 pub use crate::vending::machines::query::*;

@@ -6,7 +6,7 @@ use dctrl_proto::v1::FinalBlock;
 use crate::identity::nodes;
 use crate::{Applied, BlockInput, StateRead, apply, query};
 
-pub use crate::identity::nodes::consensus::{cluster, roster};
+pub use crate::identity::nodes::consensus::{cluster, committed, pinned, roster, standby_keys};
 
 /// Why a block is not the next one.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -26,6 +26,7 @@ pub fn next(
     state: &dyn StateRead,
     previous: Digest,
     block: &FinalBlock,
+    pinned: &[Digest],
 ) -> Result<(Certificate, Applied), Wrong> {
     let (meta, present) = (query::meta(state), nodes::present(state));
     let height = meta.height + 1;
@@ -43,10 +44,14 @@ pub fn next(
     )?;
     let certificate =
         Certificate::decode(&block.certificate).map_err(|why| wrong(why.to_string()))?;
-    let signers = roster(present.number, &present.nodes)
-        .ok_or_else(|| wrong("its nodes are no roster".to_owned()))?;
+    let signers = committed(&present).ok_or_else(|| wrong("its nodes are no roster".to_owned()))?;
     certificate
-        .verify(&signers, &cluster(&meta.cluster))
+        .verify_pinned(
+            dctrl_consensus::Scheme::Ed25519,
+            &signers,
+            &cluster(&meta.cluster),
+            pinned,
+        )
         .map_err(|why| wrong(why.to_string()))?;
     let header = &certificate.header;
     require(

@@ -95,8 +95,11 @@ impl Bus {
     }
 
     /// Sends subscribers the last final height, so that they notice a loss.
-    pub fn tip_hint(&self, final_height: u64) {
-        let hint = TipHint { final_height };
+    pub fn tip_hint(&self, final_height: u64, roster_number: u64) {
+        let hint = TipHint {
+            final_height,
+            roster_number,
+        };
         self.publish(topic::TIP_HINT, hint.encode_to_vec().into());
     }
 

@@ -13,6 +13,9 @@
 //! libzmq stands between it and its user. Without a TLS link, as with a peer whose
 //! program knows none, CURVE carries them.
 //!
+//! A peer that cannot be dialled, such as one behind a home router, gets its messages on the
+//! connection that it has dialled itself: the *way back*.
+//!
 //! The owner of [`Gossip`] has the sockets and TLS links and polls them. Other
 //! threads have an [`Outlet`], and a [`Waker`] that ends the owner's sleep.
 //!
@@ -87,6 +90,8 @@ pub struct Peer {
     pub endpoint: String,
     /// Its CURVE public key, raw.
     pub curve_public: [u8; 32],
+    /// It gets only what is addressed to it alone, and nothing that it sends is delivered.
+    pub is_shut_out: bool,
 }
 
 /// Who shall get a message.
@@ -273,7 +278,7 @@ impl Shared {
         }
         for entry in self.peers.table().iter() {
             let meant = match to {
-                To::All => entry.leaves_at.is_none(),
+                To::All => entry.leaves_at.is_none() && !entry.link.peer.is_shut_out,
                 To::One(key) => key == entry.link.peer.key,
             };
             if meant {

@@ -7,7 +7,7 @@ use bytes::Bytes;
 use dctrl_consensus::{Block, Digest, PublicKey, Roster};
 use dctrl_ledger::{ChangeSet, StateRead};
 
-use crate::Diverged;
+use crate::{Diverged, Superseded};
 
 /// Executes ordered blocks, in order.
 pub trait Application {
@@ -16,7 +16,7 @@ pub trait Application {
     /// Where a peer is reached.
     type Peer;
     /// What makes the node stop.
-    type Error: From<Diverged>;
+    type Error: From<Diverged> + From<Superseded>;
 
     /// Whether this program can execute the next block.
     ///
@@ -52,6 +52,11 @@ pub trait Application {
     /// beginning; `None` if the application does not know.
     fn peers(&self, _state: &dyn StateRead) -> Option<Vec<Self::Peer>> {
         None
+    }
+
+    /// Whether this node is a standby of the present roster.
+    fn is_standby(&self, _state: &dyn StateRead) -> bool {
+        false
     }
 
     /// A member that makes no events asks this node to submit a transaction.

@@ -126,6 +126,13 @@ impl<A: Application, W: Surroundings<A>> Pipeline<A, W> {
         if let Some(peers) = peers {
             around.set_peers(peers);
         }
+        self.note_standby(around);
+    }
+
+    pub(crate) fn note_standby(&mut self, around: &W) {
+        let is_standby =
+            self.over_state(around, |application, state| application.is_standby(state));
+        self.core.set_standby(is_standby);
     }
 
     /// The state with all that was executed. The batch before may still be on

@@ -23,7 +23,7 @@ pub fn apply(block: &Block, state: &dyn StateRead, signatures: &dyn Signatures) 
 /// The ledger's nodes as consensus counts them. The ledger admits no node that
 /// makes this fail; if it did, all nodes would keep the roster they have.
 pub fn roster_of(nodes: &NodeRoster) -> Option<Roster> {
-    let roster = dctrl_ledger::replay::roster(nodes.number, &nodes.nodes);
+    let roster = dctrl_ledger::replay::committed(nodes);
     if roster.is_none() {
         tracing::error!(nodes.number, "the ledger named members that are no roster");
     }

@@ -57,5 +57,15 @@ pub struct Diverged {
     pub index: u64,
 }
 
+/// A recovery has replaced the roster that this node was in.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
+#[error("another node has taken over at block {index}")]
+pub struct Superseded {
+    /// Height of the recovery block. This node's own blocks from there on are abandoned.
+    pub index: u64,
+    /// When it was made, in milliseconds.
+    pub time_ms: u64,
+}
+
 #[cfg(test)]
 mod tests;

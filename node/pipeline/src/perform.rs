@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 
 use dctrl_consensus::{Certificate, Install, Output};
 
-use crate::{Application, Batch, Diverged, Pipeline, Question, Surroundings};
+use crate::{Application, Batch, Diverged, Pipeline, Question, Superseded, Surroundings};
 
 impl<A: Application, W: Surroundings<A>> Pipeline<A, W> {
     pub(crate) fn perform(
@@ -47,6 +47,13 @@ impl<A: Application, W: Surroundings<A>> Pipeline<A, W> {
             }
             Output::Refused { from, reason } => around.refused(from, reason),
             Output::Amnesia { seq } => around.set_back(seq),
+            Output::Superseded(Certificate { header, .. }) => {
+                return Err(Superseded {
+                    index: header.index,
+                    time_ms: header.time.as_millis(),
+                }
+                .into());
+            }
             Output::Diverged { index, .. } => return Err(Diverged { index }.into()),
         }
         Ok(())

@@ -78,6 +78,7 @@ impl<A: Application, W: Surroundings<A>> Pipeline<A, W> {
     /// What makes the node stop; nothing half done is visible.
     pub fn start(&mut self, around: &mut W) -> Result<(), A::Error> {
         around.refresh(self.core.summary().final_index);
+        self.note_standby(around);
         let restored = std::mem::take(&mut self.restored);
         self.settle(around, restored)?;
         let outputs = self.step(around, Input::Wake);

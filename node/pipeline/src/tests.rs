@@ -16,13 +16,28 @@ use prost::Message as _;
 use super::*;
 use crate::settle::BYTES_FILLING_MAX;
 
+#[derive(Debug)]
+struct Stopped;
+
+impl From<Diverged> for Stopped {
+    fn from(_: Diverged) -> Self {
+        Self
+    }
+}
+
+impl From<Superseded> for Stopped {
+    fn from(_: Superseded) -> Self {
+        Self
+    }
+}
+
 /// Emits so many bytes for each block.
 struct Emitter(usize);
 
 impl Application for Emitter {
     type Notice = ();
     type Peer = ();
-    type Error = Diverged;
+    type Error = Stopped;
 
     fn execute(&mut self, _: &Block, _: &dyn StateRead) -> Execution<()> {
         Execution {
@@ -37,7 +52,7 @@ impl Application for Emitter {
 
     fn durable(&mut self, _: u64, (): ()) {}
     fn taken_over(&mut self, _: u64, _: &dyn StateRead) {}
-    fn certified(&mut self, _: u64) -> Result<(), Diverged> {
+    fn certified(&mut self, _: u64) -> Result<(), Stopped> {
         Ok(())
     }
 }
@@ -61,7 +76,7 @@ impl Batch for Vec<u64> {
 struct Notes(Vec<Vec<u64>>);
 
 impl Disk for Notes {
-    type Error = Diverged;
+    type Error = Stopped;
     type Batch = Vec<u64>;
     type Snapshot<'a> = MemoryState;
 
@@ -71,23 +86,23 @@ impl Disk for Notes {
     fn snapshot(&self) -> MemoryState {
         MemoryState::default()
     }
-    fn keep(&mut self, _: Vec<u64>) -> Result<(), Diverged> {
+    fn keep(&mut self, _: Vec<u64>) -> Result<(), Stopped> {
         Ok(())
     }
-    fn keep_aside(&mut self, batch: Vec<u64>, _: bool) -> Result<(), Diverged> {
+    fn keep_aside(&mut self, batch: Vec<u64>, _: bool) -> Result<(), Stopped> {
         self.0.push(batch);
         Ok(())
     }
-    fn is_kept(&mut self) -> Result<bool, Diverged> {
+    fn is_kept(&mut self) -> Result<bool, Stopped> {
         Ok(true)
     }
-    fn wait(&mut self) -> Result<(), Diverged> {
+    fn wait(&mut self) -> Result<(), Stopped> {
         Ok(())
     }
-    fn take_over(&mut self, _: &Finish) -> Result<(), Diverged> {
+    fn take_over(&mut self, _: &Finish) -> Result<(), Stopped> {
         Ok(())
     }
-    fn passes(&mut self, _: &'static str) -> Result<(), Diverged> {
+    fn passes(&mut self, _: &'static str) -> Result<(), Stopped> {
         Ok(())
     }
 }
@@ -163,6 +178,7 @@ fn blocks_that_emit_much_do_not_pile_up_in_one_batch() {
         pace: Pace::default(),
         ordering: Ordering::STANDARD,
         scheme: Scheme::Ed25519,
+        pinned: Vec::new(),
     };
     let restored = Restored {
         core: Core::new(config, Box::new(signer())),
@@ -184,24 +200,24 @@ fn blocks_that_emit_much_do_not_pile_up_in_one_batch() {
 struct OneBlock(FinalBlock, Cell<usize>);
 
 impl History for OneBlock {
-    type Error = Diverged;
+    type Error = Stopped;
 
-    fn height(&self) -> Result<u64, Diverged> {
+    fn height(&self) -> Result<u64, Stopped> {
         Ok(1)
     }
-    fn first_block(&self) -> Result<u64, Diverged> {
+    fn first_block(&self) -> Result<u64, Stopped> {
         Ok(1)
     }
-    fn final_height(&self) -> Result<u64, Diverged> {
+    fn final_height(&self) -> Result<u64, Stopped> {
         Ok(1)
     }
-    fn header(&self, _: u64) -> Result<Option<Vec<u8>>, Diverged> {
+    fn header(&self, _: u64) -> Result<Option<Vec<u8>>, Stopped> {
         Ok(None)
     }
-    fn certificate(&self, _: u64) -> Result<Option<Vec<u8>>, Diverged> {
+    fn certificate(&self, _: u64) -> Result<Option<Vec<u8>>, Stopped> {
         Ok(Some(self.0.certificate.encode()))
     }
-    fn block(&self, _: u64) -> Result<Option<Vec<u8>>, Diverged> {
+    fn block(&self, _: u64) -> Result<Option<Vec<u8>>, Stopped> {
         self.1.set(self.1.get() + 1);
         let transactions = self.0.transactions.iter().map(|it| it.to_vec()).collect();
         Ok(Some(BlockPayload { transactions }.encode_to_vec()))
@@ -216,6 +232,7 @@ fn a_long_block_is_read_once_for_a_peer_that_fetches_it_in_parts() {
         next_roster: None,
     };
     let certificate = Certificate {
+        standby: None,
         header: block(1).header(&CLUSTER, &roster(), Digest::ZERO, &outcome),
         signatures: Vec::new(),
     };

@@ -1,59 +1,160 @@
-//! Put a backup in place.
+//! Puts a backup in place, and says what is left to do.
 
 use std::{
     fs::{self, File},
     io::{self, Write},
-    os::unix::fs::{MetadataExt, chown},
     path::{Component, Path, PathBuf},
 };
 
 use dctrl_engine::disk::Disk;
+use dctrl_vault::Secret;
 use ring::digest::{Context, SHA256};
 
-use super::{BackupError, DATA, SETTINGS, SUMS, at, make_folder, pieces, small, write_new};
-use crate::config;
+use super::{BackupError, DATA, Extent, SETTINGS, SUMS, archive, at, pieces, places, write_new};
+use crate::{
+    config::{self, Config},
+    home,
+    recovery::Step,
+    vault,
+};
 
-/// Puts a backup where the settings say. Where there are none yet, those of the backup are
-/// taken. Nothing is overwritten; what is there already as it was may stay.
+/// Puts a backup where the settings say. If there are none yet, those of the backup are taken.
+/// Nothing is overwritten, and after a failure nothing new is left. `key` is asked for the recovery
+/// key of an encrypted backup. Returns what is left to do.
 ///
 /// # Errors
 /// If the backup is damaged, something is in its place, or the disk fails.
-pub fn restore(folder: &Path, settings: &Path) -> Result<(), BackupError> {
-    let files = check(folder)?;
-    if !settings.exists() {
-        put(&folder.join(SETTINGS), settings)?;
+pub fn restore(
+    backup: &Path,
+    settings: &Path,
+    key: impl FnOnce() -> io::Result<Secret>,
+) -> Result<Vec<String>, BackupError> {
+    let settings = std::path::absolute(settings).map_err(at(settings))?;
+    let home = home::folder_of(&settings);
+    if !fs::metadata(backup).map_err(at(backup))?.is_file() {
+        return put_in_place(backup, &check(backup)?, &settings);
     }
-    let config = config::load(settings)?;
-    let small = small(settings, &config);
-    let target = |name: &Path| match name.strip_prefix(DATA) {
-        Ok(inside) => Some(config.data.join(inside)),
-        Err(_) => {
-            let known = small.iter().find(|(known, _)| Path::new(known) == name);
-            known.map(|(_, target)| target.clone())
+    let key = key().map_err(at(backup))?;
+    home::make_folder(home).map_err(at(home))?;
+    let unpacked = tempfile::Builder::new()
+        .prefix("restoring-")
+        .tempdir_in(home)
+        .map_err(at(home))?;
+    let mut names = Vec::new();
+    let unpack = archive::read(backup, &key, |entry| {
+        if entry.header().entry_type().is_file() && entry.unpack_in(unpacked.path())? {
+            names.push(entry.path()?.into_owned());
         }
+        Ok(())
+    });
+    unpack.map_err(at(backup))?;
+    put_in_place(unpacked.path(), &names, &settings)
+}
+
+fn put_in_place(
+    folder: &Path,
+    names: &[PathBuf],
+    settings: &Path,
+) -> Result<Vec<String>, BackupError> {
+    // A server that waits for its set-up starts as soon as there are settings, so they come last.
+    let draft = (!settings.exists()).then(|| settings.with_extension("toml.new"));
+    let mut written = Vec::new();
+    let mut work = || {
+        if let Some(draft) = &draft {
+            home::remove(draft).map_err(at(draft))?;
+            put(&folder.join(SETTINGS), draft, &mut written)?;
+        }
+        let config = Config {
+            file: settings.to_owned(),
+            ..config::load(draft.as_deref().unwrap_or(settings))?
+        };
+        for (from, to) in copies(folder, names, &config)? {
+            put(&from, &to, &mut written)?;
+        }
+        let has_data = names.iter().any(|name| name.starts_with(DATA));
+        if has_data {
+            Step::Restored.write(&config).map_err(at(&config.log.dir))?;
+        }
+        if let Some(mark) = vault::restored_mark(&config) {
+            home::write(&mark, "").map_err(at(&mark))?;
+        }
+        draft
+            .iter()
+            .try_for_each(|draft| fs::rename(draft, settings))
+            .map_err(at(settings))?;
+        Ok(left_to_do(&config, has_data))
     };
-    let copies: Vec<(PathBuf, PathBuf)> = files
+    work().inspect_err(|_| written.iter().for_each(|path| drop(fs::remove_file(path))))
+}
+
+/// The files that are not there yet, each with its place.
+fn copies(
+    folder: &Path,
+    names: &[PathBuf],
+    config: &Config,
+) -> Result<Vec<(PathBuf, PathBuf)>, BackupError> {
+    let mut places = places(config, Extent::Complete);
+    places.push((DATA, config.data.clone()));
+    let place_of = |name: &Path| {
+        places
+            .iter()
+            .filter(|(known, _)| *known != SETTINGS)
+            .find_map(|(known, place)| {
+                Some(
+                    place
+                        .components()
+                        .chain(name.strip_prefix(known).ok()?.components())
+                        .collect::<PathBuf>(),
+                )
+            })
+    };
+    let all = names
         .iter()
-        .filter(|name| name.as_path() != Path::new(SETTINGS))
-        .filter_map(|name| Some((folder.join(name), target(name)?)))
-        .collect();
-    let (found, free): (Vec<_>, Vec<_>) = copies.into_iter().partition(|(_, to)| to.exists());
+        .filter_map(|name| Some((folder.join(name), place_of(name)?)));
+    let (found, mut free): (Vec<(PathBuf, PathBuf)>, Vec<_>) = all.partition(|(_, to)| to.exists());
     let mut there = Vec::new();
     for (from, to) in found {
         if sum_of(&from).map_err(at(&from))? != sum_of(&to).map_err(at(&to))? {
             there.push(to);
         }
     }
-    if Disk::mark_of(&config.data).exists() {
-        there.push(config.data.clone());
+    there.extend(
+        Disk::mark_of(&config.data)
+            .exists()
+            .then(|| config.data.clone()),
+    );
+    // Two settings may name the same file.
+    free.sort_by(|one, other| one.1.cmp(&other.1));
+    free.dedup_by(|one, other| one.1 == other.1);
+    if there.is_empty() {
+        Ok(free)
+    } else {
+        Err(BackupError::There(there))
     }
-    if !there.is_empty() {
-        return Err(BackupError::There(there));
-    }
-    for (from, to) in free {
-        put(&from, &to)?;
-    }
-    Ok(())
+}
+
+fn left_to_do(config: &Config, has_data: bool) -> Vec<String> {
+    let vault_key = match (&config.vault.file, &config.vault.key_file) {
+        (Some(_), Some(key)) if !key.exists() => Some(format!(
+            "Copy the vault's key to {} before you start the node: this kind of backup leaves it out.",
+            key.display()
+        )),
+        (Some(_), None) => Some(
+            "Once the node runs, open its vault with `dctrl-node vault unseal --restored`."
+                .to_owned(),
+        ),
+        _ => None,
+    };
+    let url = vault::pages_url(config);
+    let all = [
+        Some("Make sure that the old server never runs again.".to_owned()),
+        vault_key,
+        (!url.is_empty()).then(|| format!("Give this computer the address of {url}, or members and machines will not find it.")),
+        Some("Start the node, unless its service is running and waits for the set-up. It fetches what other nodes have, and machines resume by themselves.".to_owned()),
+        has_data.then(|| "If it was the only node, enter again what happened since the backup. The overview and `dctrl doctor` say from when.".to_owned()),
+        config.lightning.folder.is_some().then(|| "No backup holds Lightning channels, because an old copy could lose their money: see the Lightning manual.".to_owned()),
+    ];
+    all.into_iter().flatten().collect()
 }
 
 /// The names of a backup's files, all of which are as they were written.
@@ -98,32 +199,12 @@ fn sum_of(path: &Path) -> io::Result<String> {
 }
 
 /// Copies a file to a new place, where it belongs to whom its folder belongs.
-fn put(from: &Path, to: &Path) -> Result<(), BackupError> {
-    let folder = match to.parent() {
-        Some(folder) if folder != Path::new("") => folder,
-        _ => Path::new("."),
-    };
-    let made = !folder.exists();
-    make_folder(folder)?;
-    let above = folder.parent().unwrap_or(folder);
-    if made {
-        inherit(folder, above).map_err(at(folder))?;
-    }
+fn put(from: &Path, to: &Path, written: &mut Vec<PathBuf>) -> Result<(), BackupError> {
+    home::make_folder(home::folder_of(to)).map_err(at(to))?;
     let mut source = File::open(from).map_err(at(from))?;
+    written.push(to.to_owned());
     write_new(to, |file| {
         pieces(&mut source, |piece| file.write_all(piece)).map(drop)
     })?;
-    inherit(to, folder).map_err(at(to))
-}
-
-fn inherit(path: &Path, from: &Path) -> io::Result<()> {
-    let (own, other) = (fs::metadata(path)?, fs::metadata(from)?);
-    if (own.uid(), own.gid()) == (other.uid(), other.gid()) {
-        return Ok(());
-    }
-    match chown(path, Some(other.uid()), Some(other.gid())) {
-        // Only the system's administrator can give files away.
-        Err(error) if error.kind() == io::ErrorKind::PermissionDenied => Ok(()),
-        given => given,
-    }
+    home::hand_over(to).map_err(at(to))
 }

@@ -63,17 +63,20 @@ impl Pauses {
 }
 
 /// Keeps the blocks up to the first that is wrong, and says what is wrong with that.
-fn take(store: &Store, blocks: Vec<FinalBlock>) -> anyhow::Result<Option<replay::Wrong>> {
+pub(crate) fn take(
+    store: &Store,
+    blocks: Vec<FinalBlock>,
+) -> anyhow::Result<Option<replay::Wrong>> {
     let (state, mut changes, mut batch) = (store.snapshot(), ChangeSet::new(), store.begin());
     let last = state
         .header(state.height()?)?
         .map(|bytes| BlockHeader::decode(&bytes))
         .transpose()?;
     let (mut previous, mut wrong) = (last.map_or(Digest::ZERO, |header| header.hash()), None);
-    let mut output_bytes = 0;
+    let (mut output_bytes, pinned) = (0, state.pinned()?);
     for block in blocks {
         let (certificate, applied) =
-            match replay::next(&Changed::new(&state, &changes), previous, &block) {
+            match replay::next(&Changed::new(&state, &changes), previous, &block, &pinned) {
                 Ok(both) => both,
                 Err(why) => {
                     wrong = Some(why);

@@ -11,8 +11,8 @@ use std::{
 use anyhow::{Context as _, ensure};
 use tempfile::TempDir;
 
-pub(super) struct Shadow {
-    pub(super) folder: TempDir,
+pub(crate) struct Shadow {
+    pub(crate) folder: TempDir,
     /// Keeps the node from starting, which would delete tables.
     _lock: Option<File>,
 }
@@ -38,7 +38,7 @@ fn is_reserved_space(name: &str) -> bool {
 }
 
 impl Shadow {
-    pub(super) fn of(data: &Path) -> anyhow::Result<Self> {
+    pub(crate) fn of(data: &Path) -> anyhow::Result<Self> {
         let name = data.display();
         ensure!(
             data.join("CURRENT").exists(),

@@ -64,6 +64,15 @@ pub enum RunError {
         "did not stop in time: {}; all that was acknowledged is on disk", .0.join(", ")
     )]
     Unstopped(Vec<String>),
+    /// A setting, a port or a folder.
+    #[error("{0}")]
+    Unfit(String),
+    /// A takeover, a restore or a rewind.
+    #[error("{0:#}")]
+    Recovery(anyhow::Error),
+    /// The node has stopped in good order, and wants to be started again at once.
+    #[error("the node has to start again")]
+    Restart,
     /// A measurement that cannot be prepared.
     #[error("cannot fill the node: {0}")]
     Fill(String),

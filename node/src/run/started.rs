@@ -1,6 +1,6 @@
 //! A running node, until it is asked to stop or cannot go on.
 
-use std::{future::Future, time::Duration};
+use std::{future::Future, sync::Arc, time::Duration};
 
 use dctrl_api::Api;
 use dctrl_client::worker::Running;
@@ -12,13 +12,21 @@ use dctrl_engine::{
     stopping::{self, Shutdown},
 };
 use dctrl_host::process::Watchdog;
+use dctrl_http::Certificates;
 use dctrl_ledger::query;
 use dctrl_proto::protocol_version::NEWEST;
 use dctrl_vault::VaultHandle;
 use tokio::{sync::oneshot, task::JoinHandle};
 
 use super::{Parts, RunError};
-use crate::{control, frames, hosting, pages, workers::on_blocks::Starter};
+use crate::{
+    control, frames, hosting, https,
+    operations::Operations,
+    pages,
+    recovery::{self, Step},
+    setup,
+    workers::{on_blocks::Starter, on_server::Incidents},
+};
 
 /// A node at work.
 pub(super) struct Started {
@@ -35,6 +43,8 @@ pub(super) struct Started {
     pub(super) disk_space: JoinHandle<()>,
     pub(super) scrub: JoinHandle<()>,
     pub(super) control: JoinHandle<()>,
+    pub(super) restore: JoinHandle<()>,
+    pub(super) operations: Arc<Operations>,
 }
 
 impl Parts {
@@ -43,13 +53,22 @@ impl Parts {
         &mut self,
         working: &hosting::Working,
         vault_handle: Option<VaultHandle>,
+        operations: Arc<Operations>,
+        certificates: Option<Arc<Certificates>>,
     ) -> Result<Vec<pages::Open>, RunError> {
         let mut all = Vec::new();
         if let Some(pages) = self.pages.take() {
             let (identity, hosting) = (self.renewal.identity.clone(), working.hosting.clone());
-            all.push(
+            all.extend(
                 pages
-                    .open(self.gateway.clone(), identity, vault_handle, hosting)
+                    .open(
+                        self.gateway.clone(),
+                        identity,
+                        vault_handle,
+                        hosting,
+                        operations,
+                        certificates,
+                    )
                     .await?,
             );
         }
@@ -57,6 +76,49 @@ impl Parts {
             all.push(frames::open(endpoint, self.gateway.clone())?);
         }
         Ok(all)
+    }
+
+    /// Ends if the pipeline has ended, and there is no point in showing what the node has.
+    async fn failed(&mut self, is_shut_out: bool) {
+        self.engine.ended().await;
+        let rules = query::meta(&self.gateway.store.snapshot()).rules;
+        if rules > NEWEST {
+            tracing::error!(
+                rules,
+                newest = NEWEST,
+                "too old to take part; install a newer program"
+            );
+            self.admission.close(
+                "node.too_old",
+                "this node's program is too old to take part; ask another one",
+            );
+        } else if !is_shut_out {
+            return tracing::error!("the pipeline has ended; stopping");
+        }
+        stay_alive().await;
+    }
+
+    fn certificates(&self) -> Result<Option<Arc<Certificates>>, RunError> {
+        let (folder, settings) = (https::folder(&self.config.key), &self.config.https);
+        let found = settings
+            .listen
+            .map(|_| https::certificates(&folder, settings.domain.as_deref()));
+        found
+            .transpose()
+            .map_err(|error| RunError::Unfit(format!("https: {error:#}")))
+    }
+
+    /// Attaches the incidents to the status, and closes a node that is shut out.
+    fn incidents(&mut self) -> Incidents {
+        let incidents = Incidents::attach(&mut self.gateway, self.admission.clone());
+        if let Some(why) = recovery::shut_out(&self.config) {
+            self.admission.close(
+                "node.shut_out",
+                "another server has taken over from this one; ask that one",
+            );
+            incidents.raised.raise("shut-out", why);
+        }
+        incidents
     }
 
     /// Opens the API, the last module.
@@ -67,6 +129,7 @@ impl Parts {
             // A dropped sender asks for the same.
             let _ = stopped.await;
         };
+        let (incidents, certificates) = (self.incidents(), self.certificates()?);
         let (identity, space) = (self.renewal.identity.clone(), self.disk_space.space());
         let working = hosting::start(
             &self.config,
@@ -84,7 +147,23 @@ impl Parts {
         );
         let api =
             dctrl_api::serve_with(routes, self.api.clone(), self.gateway.clone(), stopped).await?;
-        let mut listeners = self.listeners(&working, vault_handle.clone()).await?;
+        if let Err(error) = setup::first_club::create(&self.config, &self.gateway).await {
+            tracing::error!("the club could not be created: {error:#}");
+        }
+        let operations = Arc::new(Operations::new(
+            self.config.clone(),
+            self.gateway.clone(),
+            identity.clone(),
+            vault_handle.clone(),
+        ));
+        let mut listeners = self
+            .listeners(
+                &working,
+                vault_handle.clone(),
+                operations.clone(),
+                certificates.clone(),
+            )
+            .await?;
         let starter = Starter {
             config: &self.config,
             gateway: &self.gateway,
@@ -103,19 +182,36 @@ impl Parts {
             .take()
             .map(|founder| starter.side_chains(self.chains.clone(), founder));
         let progress = self.gateway.progress.clone();
+        let mut jobs = starter.server_jobs(
+            incidents,
+            self.vault.as_ref(),
+            certificates,
+            self.renewal.instance,
+        )?;
+        // A node that is shut out must not send emails or webhooks about blocks that no longer count.
+        if recovery::shut_out(&self.config).is_none() {
+            jobs.extend(starter.jobs(self.vault.as_ref(), &working.hosting)?);
+        }
         Ok(Started {
-            jobs: starter.jobs(self.vault.as_ref(), &working.hosting)?,
+            jobs,
+            restore: tokio::spawn(operations.clone().finish_restore()),
             partner_calls,
             chains: chains.transpose()?,
             hosting: working,
-            hints: tokio::spawn(height_beacon::repeat(self.bus.clone(), progress.clone())),
+            hints: tokio::spawn(height_beacon::repeat(
+                self.bus.clone(),
+                self.gateway.store.clone(),
+                progress.clone(),
+            )),
             renewal: tokio::spawn(self.renewal.clone().run(progress)),
             disk_space: tokio::spawn(self.disk_space.clone().run()),
             control: tokio::spawn(control::run(
                 self.config.data.clone(),
                 self.gateway.store.clone(),
-                vault_handle.clone(),
+                vault_handle,
+                operations.clone(),
             )),
+            operations,
             scrub: tokio::spawn(scrub::run(self.gateway.store.clone(), self.damage.clone())),
             parts: self,
             stop_api,
@@ -128,31 +224,37 @@ impl Parts {
 impl Started {
     /// Waits for `stop`, or for the pipeline to end by itself; then stops
     /// everything, intake first. If this program is too old for what the federation
-    /// does, it goes on showing what it has.
+    /// does, or the node is shut out, it goes on showing what it has.
     pub(super) async fn wait(mut self, stop: impl Future<Output = ()>) -> Result<(), RunError> {
         dctrl_host::process::ready();
-        tokio::pin!(stop);
-        tokio::select! {
-            () = &mut stop => tracing::info!("stopping"),
-            () = self.parts.engine.ended() => {
-                let rules = query::meta(&self.parts.gateway.store.snapshot()).rules;
-                if rules > NEWEST {
-                    tracing::error!(rules, newest = NEWEST, "too old to take part; install a newer program");
-                    self.parts.admission.close(
-                        "node.too_old",
-                        "this node's program is too old to take part; ask another one",
-                    );
-                    tokio::select! {
-                        () = &mut stop => {}
-                        () = stay_alive() => {}
-                    }
-                } else {
-                    tracing::error!("the pipeline has ended; stopping");
+        let (operations, config) = (self.operations.clone(), self.parts.config.clone());
+        let is_shut_out = recovery::shut_out(&config).is_some();
+        let restarts = tokio::select! {
+        () = stop => { tracing::info!("stopping"); dctrl_host::process::stopping(); false }
+        () = operations.restart.notified() => true,
+        () = self.parts.failed(is_shut_out) => false,
+        };
+        match self.stop().await {
+            Err(RunError::Engine(EngineError::Pipeline(PipelineError::Superseded(by))))
+                if !is_shut_out =>
+            {
+                tracing::error!("{by}");
+                Step::Superseded {
+                    index: by.index,
+                    time_ms: by.time_ms,
                 }
+                .write(&config)
+                .map_err(|error| RunError::Recovery(error.into()))?;
+                Err(RunError::Restart)
             }
+            Ok(())
+            | Err(
+                RunError::Unstopped(_)
+                | RunError::Engine(EngineError::Pipeline(PipelineError::Superseded(_))),
+            ) if restarts => Err(RunError::Restart),
+            Err(RunError::Engine(EngineError::Pipeline(PipelineError::Superseded(_)))) => Ok(()),
+            stopped => stopped,
         }
-        dctrl_host::process::stopping();
-        self.stop().await
     }
 
     /// The phases of [`stopping`].
@@ -190,6 +292,7 @@ impl Started {
         self.disk_space.abort();
         self.scrub.abort();
         self.control.abort();
+        self.restore.abort();
         bus_workers.stop(&mut shutdown).await;
         let stop = move || engine.stop();
         let engine = shutdown.ask("pipeline", stopping::ACTOR, stop).await;

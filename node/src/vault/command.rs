@@ -106,8 +106,11 @@ impl LockArgs {
     }
 }
 
-/// Without what an editor or `echo` puts around it.
-fn typed(prompt: &str) -> io::Result<Secret> {
+/// A secret from the terminal or standard input, without what an editor or `echo` puts around it.
+///
+/// # Errors
+/// If it cannot be read.
+pub fn typed(prompt: &str) -> io::Result<Secret> {
     if io::stdin().is_terminal() {
         return rpassword::prompt_password(prompt).map(Secret::from);
     }

@@ -60,7 +60,7 @@ pub(super) fn start_when_decided(
         }
         let started = BitcoinWorkers::new(&config, genesis, common).and_then(|it| it.start(&board));
         let all = started.unwrap_or_else(|error| {
- health.raise("settings", format!("This node cannot watch the wallet: {error}. Correct its settings and restart it."));
+ health.raise("settings", format!("This node cannot watch the wallet: {error}. Correct its settings, on the page This server or in the file."));
  Vec::new() });
         while !stop.wait(POLL) {
             for one in &all {

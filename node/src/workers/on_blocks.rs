@@ -126,11 +126,15 @@ impl Starter<'_> {
         ))
     }
 
-    fn client(&self) -> NodeClient {
+    pub(super) fn client(&self) -> NodeClient {
         NodeClient::new(self.gateway.clone(), self.identity.clone())
     }
 
-    fn start(&self, name: &'static str, worker: impl Worker) -> Result<Running, RunError> {
+    pub(super) fn start(
+        &self,
+        name: &'static str,
+        worker: impl Worker,
+    ) -> Result<Running, RunError> {
         let mut running = Running::new(name, self.health.clone());
         let started = running.start_on_blocks(self.gateway.progress.clone(), worker);
         started

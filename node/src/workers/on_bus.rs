@@ -9,13 +9,13 @@ use std::{
 
 use dctrl_auth::Identity;
 use dctrl_bitcoin::{Board, ChainError};
-use dctrl_client::follow::{Federation, FederationError, Rosters, RostersError};
+use dctrl_client::follow::{Federation, FederationError, NodeEndpoint, Rosters, RostersError};
 use dctrl_client::subscriber::{Common, Seat};
 use dctrl_client::worker::Running;
 use dctrl_engine::{membership::Membership, stopping::Shutdown};
 use dctrl_host::clock;
 use dctrl_ledger::query;
-use dctrl_proto::v1::{ActorLag, NodeRoster, Policy};
+use dctrl_proto::v1::{ActorLag, Policy};
 use dctrl_store::Store;
 use dctrl_workers::{
     deadlines::{self, DeadlineHandle},
@@ -87,8 +87,6 @@ pub(crate) struct BusWorkers {
     alerts: Alerts,
     /// Empty while the federation has no wallet.
     chain: Arc<OnceLock<Board>>,
-    rosters: Rosters,
-    seat: Seat,
 }
 
 impl BusWorkers {
@@ -102,13 +100,6 @@ impl BusWorkers {
     pub(crate) fn deadline_setter(&self) -> Box<dyn Fn(Option<u64>) + Send> {
         let handle = self.deadlines.clone();
         Box::new(move |next_ms| handle.set_next_deadline(next_ms))
-    }
-
-    /// Gives the workers the current roster. Those of a node that has just joined know only the
-    /// nodes of the genesis, which may all be gone. A removed node's workers are not updated, so
-    /// that they read its last blocks first.
-    pub(crate) fn roster_setter(&self) -> Box<dyn Fn(&NodeRoster) + Send> {
-        roster_setter(self.rosters.clone(), self.seat.clone())
     }
 
     /// Asks for a block behind a consensus time that somebody waits for.
@@ -158,14 +149,6 @@ impl BusWorkers {
     }
 }
 
-/// The nodes and this one among them, as far as they are known.
-struct Nodes {
-    federation: Federation,
-    /// In `federation.nodes`.
-    me: Option<usize>,
-    seat: Seat,
-}
-
 /// What all workers of one node share.
 struct Settings<'a> {
     config: &'a Config,
@@ -184,25 +167,15 @@ pub(crate) fn start(
     context: &zmq::Context,
     store: Store,
 ) -> Result<BusWorkers, WorkersError> {
-    let (key, curve_public) = (identity.public_key(), identity.curve_public());
-    let roster = query::roster(&store.snapshot());
     let decided = query::decided_genesis(&store.snapshot());
-    let federation = Federation::from_genesis(&membership.genesis)?.at_present(&roster)?;
-    let federation = federation.dialled(|named| config.net.dial.lead(named));
-    let mut all = federation.nodes.iter();
-    let nodes = Nodes {
-        me: all.position(|node| node.curve_public == curve_public),
-        federation,
-        seat: {
-            let store = store.clone();
-            Arc::new(move || query::seat_of(&store.snapshot(), &key))
-        },
+    let seat: Seat = {
+        let (store, key) = (store.clone(), identity.public_key());
+        Arc::new(move || query::seat_of(&store.snapshot(), &key))
     };
-    let mut settings = Settings::new(config, membership, identity, context, ROSTERS_FILE, nodes)?;
+    let mut settings = Settings::new(config, membership, identity, context, ROSTERS_FILE, seat)?;
     // What operators have decided since the genesis.
     settings.policy = decided.policy.clone().unwrap_or_default();
-    // It may know more than was reported when the workers ran last.
-    settings.common.rosters.learn(&roster);
+
     let (machine, alerts) = settings.machine()?;
     let (deadline_worker, deadlines) = deadlines::start(settings.common.clone())?;
     let (mut running, chain) = (
@@ -210,7 +183,7 @@ pub(crate) fn start(
         Arc::new(OnceLock::new()),
     );
     let common = settings.common.clone();
-    if membership.genesis.has_wallet() {
+    if membership.genesis.has_wallet() && !config.awaits_backend() {
         running.extend(BitcoinWorkers::new(config, decided, common)?.start(&chain)?);
     } else {
         running.push(start_when_decided(
@@ -225,8 +198,6 @@ pub(crate) fn start(
         deadlines,
         alerts,
         chain,
-        rosters: settings.common.rosters,
-        seat: settings.common.seat,
     })
 }
 
@@ -258,13 +229,8 @@ fn start_one(kind: WorkerKind, config: &Config) -> Result<Running, RunError> {
     // Without the ledger it is known of a node of the genesis only. Another one
     // says again what it said before its restart, which does no harm.
     let me = membership.me.map(|me| me.0);
-    let federation = Federation::from_genesis(&membership.genesis).map_err(WorkersError::from)?;
-    let nodes = Nodes {
-        me: me.map(usize::from),
-        federation: federation.dialled(|named| config.net.dial.lead(named)),
-        seat: Arc::new(move || me.map(u32::from)),
-    };
-    let settings = Settings::new(config, &membership, &identity, &context, &name, nodes)?;
+    let seat: Seat = Arc::new(move || me.map(u32::from));
+    let settings = Settings::new(config, &membership, &identity, &context, &name, seat)?;
     let bitcoin =
         || BitcoinWorkers::new(config, membership.genesis.clone(), settings.common.clone());
     Ok(match kind {
@@ -282,30 +248,37 @@ impl<'a> Settings<'a> {
         identity: &Arc<Identity>,
         context: &zmq::Context,
         name: &str,
-        nodes: Nodes,
+        seat: Seat,
     ) -> Result<Self, WorkersError> {
+        // They follow their own node, at the address where it listens: others may be unable to reach it.
+        let own = NodeEndpoint {
+            name: "this node".to_owned(),
+            bus: local(&config.bus.listen),
+            rpc: local(&config.bus.door),
+            curve_public: identity.curve_public(),
+        };
+        let federation = Federation {
+            nodes: vec![own],
+            ..Federation::from_genesis(&membership.genesis)?
+        };
         let folder = &config.log.dir;
         std::fs::create_dir_all(folder).map_err(|source| RostersError::File {
             path: folder.clone(),
             source,
         })?;
         let rosters = Rosters::open(
-            &nodes.federation,
+            &federation,
             &folder.join(format!("{name}.{}", log_folder::ROSTERS_SUFFIX)),
         )?;
         Ok(Self {
             config,
             common: Common {
                 context: context.clone(),
-                rosters,
-                // A node that has no seat follows all that have one.
-                nodes: match nodes.me {
-                    Some(me) => vec![me],
-                    None => (0..nodes.federation.nodes.len()).collect(),
-                },
-                federation: nodes.federation,
+                rosters: rosters.unmoving(),
+                nodes: vec![0],
+                federation,
                 identity: identity.clone(),
-                seat: nodes.seat,
+                seat,
                 clock: Arc::new(clock::now_ms),
             },
 
@@ -332,48 +305,16 @@ impl<'a> Settings<'a> {
     }
 }
 
-fn roster_setter(rosters: Rosters, seat: Seat) -> Box<dyn Fn(&NodeRoster) + Send> {
-    Box::new(move |roster| {
-        if seat().is_some() {
-            rosters.learn(roster);
-        }
-    })
-}
-
-#[cfg(test)]
-mod tests {
-    use dctrl_proto::v1::{Genesis, Node, RosterNode};
-
-    use super::*;
-
-    /// The number of the roster whose endpoints the workers know after a change to roster 1.
-    fn known_after_a_change(seat: Option<u32>) -> Option<u64> {
-        let node = Node {
-            name: "alpha".to_owned(),
-            key: Identity::generate().unwrap().public_key().to_vec(),
-            curve_key: vec![2; 32],
-            ..Node::default()
-        };
-        let genesis = Genesis {
-            nodes: vec![node.clone()],
-            ..Genesis::default()
-        };
-        let rosters = Rosters::of(&Federation::from_genesis(&genesis).unwrap());
-        let next = NodeRoster {
-            number: 1,
-            nodes: vec![RosterNode {
-                node: Some(node),
-                ..RosterNode::default()
-            }],
-            ..NodeRoster::default()
-        };
-        roster_setter(rosters.clone(), Arc::new(move || seat))(&next);
-        rosters.node_endpoints().map(|known| known.number)
-    }
-
-    #[test]
-    fn workers_learn_a_new_roster_early_unless_their_node_was_removed() {
-        assert_eq!(known_after_a_change(Some(0)), Some(1));
-        assert_eq!(known_after_a_change(None), None);
-    }
+/// Where this computer reaches a ZeroMQ endpoint that it listens on.
+fn local(listen: &str) -> String {
+    let everywhere = [
+        ("//0.0.0.0:", "//127.0.0.1:"),
+        ("//*:", "//127.0.0.1:"),
+        ("//[::]:", "//[::1]:"),
+    ];
+    everywhere
+        .iter()
+        .fold(listen.to_owned(), |endpoint, (all, one)| {
+            endpoint.replace(all, one)
+        })
 }

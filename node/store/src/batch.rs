@@ -110,6 +110,12 @@ impl Batch {
         self.put(columns::ROSTERS, &number_key(number), step)
     }
 
+    /// Keeps the hashes of all headers that need no quorum, for checks without a genesis file.
+    pub fn pinned(&mut self, hashes: &[dctrl_consensus::Digest]) -> &mut Self {
+        let bytes: Vec<u8> = hashes.iter().flat_map(|hash| hash.0).collect();
+        self.cursor(columns::PINNED_CURSOR, &bytes)
+    }
+
     /// Moves a follower's cursor.
     pub fn cursor(&mut self, name: &str, value: &[u8]) -> &mut Self {
         self.longest_cursor_name = self.longest_cursor_name.max(name.len());

@@ -80,3 +80,6 @@ pub(crate) fn family<'d>(db: &'d DB, name: &'static str) -> &'d ColumnFamily {
     db.cf_handle(name)
         .expect("every column family was opened with the database")
 }
+
+/// The cursor that holds the hashes of pinned headers.
+pub(crate) const PINNED_CURSOR: &str = "pinned";

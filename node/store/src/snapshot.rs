@@ -164,6 +164,21 @@ impl<'s> Snapshot<'s> {
         self.read(columns::META, &cursor_key(name))
     }
 
+    /// What [`Batch::pinned`](crate::Batch::pinned) has kept.
+    ///
+    /// # Errors
+    /// If the store cannot be read.
+    pub fn pinned(&self) -> Result<Vec<dctrl_consensus::Digest>, StoreError> {
+        let bytes = self.cursor(columns::PINNED_CURSOR)?.unwrap_or_default();
+        Ok(bytes
+            .as_chunks()
+            .0
+            .iter()
+            .copied()
+            .map(dctrl_consensus::Digest)
+            .collect())
+    }
+
     pub(crate) fn store(&self) -> &Store {
         self.store
     }

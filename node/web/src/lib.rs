@@ -9,7 +9,8 @@
 //! - `club`: memberships, dues, doors, fobs and reports.
 //! - `community`: tasks, contracts, messages, equipment and search.
 //! - `hosting`: files, add-ons, pricing scripts, webhooks and the log.
-//! - `federation`: decisions, partners, visits and the block explorer.
+//! - `federation`: decisions, servers, partners, visits and the block explorer.
+//! - `server`: the set-up wizard, and this server's own settings and backups.
 //!
 //! `my_pages` collects sections from several features for members. `admin` has the overview and what
 //! the admin pages share, `forms` derives forms from the `.proto` files, and `signing` turns a posted
@@ -33,6 +34,7 @@ mod hosting;
 mod identity;
 mod money;
 mod my_pages;
+pub mod server;
 mod signing;
 mod vending;
 
@@ -65,6 +67,7 @@ use common::{
 use identity::{pairing::PairingRequests, session, sign_in};
 use vending::open_quotes::OpenQuotes;
 
+pub use admin::fresh_id;
 pub use club::opt_out::opt_out_path;
 pub use federation::explorer::read_only;
 
@@ -99,6 +102,8 @@ pub struct Site {
     pub accent: Option<Accent>,
     /// The product pictures.
     pub pictures: Pictures,
+    /// This server's own settings, backups and key.
+    pub server: Arc<dyn server::Server>,
     /// Becomes true when the server is stopping.
     pub stopped: watch::Receiver<bool>,
 }
@@ -107,7 +112,6 @@ pub struct Site {
 struct AppState {
     site: Site,
     style: String,
-    policy: HeaderValue,
     live: Capacity,
     hashing_slots: Capacity,
     open_quotes: OpenQuotes,
@@ -130,12 +134,13 @@ struct AppState {
 /// Builds the router for all pages and the REST API.
 pub fn router(site: Site) -> Router {
     let style = site.accent.map(Accent::style).unwrap_or_default();
-    let policy = HeaderValue::from_str(&page::policy(&site.others));
+    // Falls back to a plain policy if another node's URL is not valid in a header.
+    let policy = HeaderValue::from_str(&page::policy(&site.others))
+        .unwrap_or_else(|_| HeaderValue::from_static("default-src 'self'"));
     let rest = rest::router(Arc::clone(&site.service));
     let app = Arc::new(AppState {
         style: format!("{STYLE}{style}"),
-        // Falls back to a plain policy if another node's URL is not valid in a header.
-        policy: policy.unwrap_or_else(|_| HeaderValue::from_static("default-src 'self'")),
+
         live: Capacity::new(LIVE_MAX, LIVE_PER_ADDRESS_MAX),
         hashing_slots: Capacity::new(sign_in::HASHING_MAX, sign_in::HASHING_PER_ADDRESS_MAX),
         open_quotes: OpenQuotes::default(),
@@ -164,6 +169,7 @@ pub fn router(site: Site) -> Router {
         .merge(community::member_routes())
         .merge(hosting::member_routes())
         .merge(federation::member_routes())
+        .merge(server::member_routes())
         .route_layer(from_fn_with_state(Arc::clone(&app), session::authenticate));
     Router::new()
         .route("/api", get(api_reference::page))
@@ -171,6 +177,7 @@ pub fn router(site: Site) -> Router {
         .merge(vending::public_routes())
         .merge(club::public_routes())
         .merge(hosting::public_routes())
+        .merge(federation::public_routes())
         .merge(assets::routes())
         .merge(member_routes)
         .fallback(not_found)
@@ -180,7 +187,7 @@ pub fn router(site: Site) -> Router {
         ))
         .with_state(Arc::clone(&app))
         .merge(rest)
-        .layer(map_response_with_state(app, security_headers))
+        .layer(map_response_with_state(policy, security_headers))
 }
 
 /// Answers 404, as JSON for API paths and as a page otherwise.
@@ -193,12 +200,12 @@ async fn not_found(uri: Uri) -> Response {
 }
 
 /// Forbids scripts from other sites, and sends no referrer because a URL may hold a claim code.
-async fn security_headers(State(app): State<Arc<AppState>>, mut response: Response) -> Response {
+async fn security_headers(State(policy): State<HeaderValue>, mut response: Response) -> Response {
     let headers = response.headers_mut();
     // Files and add-ons bring their own, sandboxing policy.
     headers
         .entry(header::CONTENT_SECURITY_POLICY)
-        .or_insert_with(|| app.policy.clone());
+        .or_insert(policy);
     let fixed = [
         (header::X_CONTENT_TYPE_OPTIONS, "nosniff"),
         (header::REFERRER_POLICY, "no-referrer"),

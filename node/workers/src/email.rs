@@ -4,8 +4,9 @@
 //! | --- | --- | --- | --- |
 //! | dues, alerts, reports, news | the ledger's outbox | `templates/`, `compose` | [`OutboxSender`] |
 //! | codes and warnings about signing in | the vault | `account` | [`AccountMailer`] |
+//! | incidents | the node itself | `incidents` | [`IncidentMailer`](crate::incidents::IncidentMailer) |
 //!
-//! Each of the two has its own connection to the [`Server`], so no code waits behind a newsletter.
+//! Each of them has its own connection to the [`Server`], so no code waits behind a newsletter.
 
 mod account;
 mod account_mailer;
@@ -18,4 +19,4 @@ mod server;
 pub use account_mailer::AccountMailer;
 pub use compose::Links;
 pub use outbox::OutboxSender;
-pub use server::{MailConfig, MailError, Security, Server, is_address};
+pub use server::{MailConfig, MailError, Security, SendError, Server, is_address};

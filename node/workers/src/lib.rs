@@ -12,8 +12,10 @@ pub mod deadlines;
 pub mod email;
 pub mod event_logger;
 pub mod exchange_rates;
+pub mod incidents;
 pub mod machine;
 pub mod partners;
+pub mod readiness;
 pub mod webhook;
 
 mod crash;

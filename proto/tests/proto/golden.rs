@@ -173,7 +173,10 @@ fn echo() -> Node {
 /// Every kind of change, by the name of its golden file.
 fn changes() -> [(&'static str, NodeChange); 5] {
     let (key, node, evidence) = (vec![2; 32], Some(echo()), vec![9; 32]);
-    let add = Kind::Add(NodeAdd { node: node.clone() });
+    let add = Kind::Add(NodeAdd {
+        node: node.clone(),
+        ..Default::default()
+    });
     let remove = Kind::Remove(NodeRemove {
         key: key.clone(),
         evidence: evidence.clone(),
@@ -248,6 +251,7 @@ fn what_operators_approve_keeps_its_bytes_and_its_digest() {
         seat: 3,
         incarnation: 2,
         instance: 9,
+        ..Default::default()
     };
     check("roster_node_renewed", &on_another_disk.encode_to_vec());
 }
@@ -264,6 +268,7 @@ fn a_roster_keeps_its_bytes_in_its_frame() {
             seat: 4,
             incarnation: 1,
             instance: 0,
+            ..Default::default()
         }],
         changes: vec![RosterChange {
             change: Some(add.clone()),
@@ -271,6 +276,7 @@ fn a_roster_keeps_its_bytes_in_its_frame() {
             approved_by: vec![0, 1, 2],
             ..RosterChange::default()
         }],
+        ..Default::default()
     };
     let changed = Event::Roster(RosterChanged {
         roster: Some(roster),

@@ -138,6 +138,7 @@ impl Engine {
             Output::Diverged { index, .. } => Effect::Diverged(index),
             // Neither a liar nor an experiment does anything about these.
             Output::Evidence(_)
+            | Output::Superseded(_)
             | Output::Amnesia { .. }
             | Output::Entrusted { .. }
             | Output::Refused { .. }

@@ -99,6 +99,7 @@ impl Setting {
             pace: self.pace,
             ordering: self.ordering,
             scheme: self.scheme(),
+            pinned: Vec::new(),
         }
     }
 

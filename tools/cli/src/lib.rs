@@ -38,7 +38,6 @@ pub mod quote;
 mod rosters;
 mod routine;
 mod sheets;
-pub mod standard;
 pub mod submit;
 pub mod testnet;
 mod texts;

@@ -51,6 +51,7 @@ impl Rosters {
     pub(crate) fn open(
         cluster: ClusterId,
         genesis: &Roster,
+        pinned: Vec<Digest>,
         file: Option<&Path>,
     ) -> Result<Self, Failure> {
         let known = file.map(read).transpose()?.flatten();
@@ -65,7 +66,7 @@ impl Rosters {
             _ => RosterChain::new(cluster, genesis.clone()),
         };
         Ok(Self {
-            chain: Arc::new(Mutex::new(chain)),
+            chain: Arc::new(Mutex::new(chain.pinning(pinned))),
             file: file.map(Path::to_owned),
         })
     }

@@ -79,7 +79,12 @@ impl Verifier {
             .map_err(|error| Failure::usage("genesis.nodes", error.to_string()))?;
         let cluster = ClusterId(Digest(cluster_id(genesis)));
         Ok(Self {
-            rosters: Rosters::open(cluster, &roster, file)?,
+            rosters: Rosters::open(
+                cluster,
+                &roster,
+                dctrl_ledger::replay::pinned(genesis),
+                file,
+            )?,
             cluster,
         })
     }

@@ -61,6 +61,7 @@ pub fn config(nodes: usize) -> Config {
         pace: Pace::default(),
         ordering: Ordering::default(),
         scheme: Scheme::Ed25519,
+        pinned: Vec::new(),
     }
 }
 
@@ -257,6 +258,7 @@ impl Federation {
                 }
                 Output::Send { to, message } => self.send(node, to, &message, 0),
                 Output::Execute(block) => blocks.push(block),
+                Output::Superseded(_) => panic!("nobody takes over here"),
                 Output::Final(certificate) => {
                     seen.states.certified(&certificate);
                     if self.prunes {

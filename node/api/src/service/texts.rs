@@ -37,7 +37,8 @@ pub(super) fn custodians_elsewhere(
     site_id: &SiteId,
 ) -> Vec<DataKeeper> {
     let all = query::club_custodians(state, site_id).into_iter();
-    let (own, others): (Vec<_>, _) = all.partition(|one| one.node == gateway.identity.name);
+    let name = gateway.node_name();
+    let (own, others): (Vec<_>, _) = all.partition(|one| one.node == name);
     if own.is_empty() || gateway.keyring().is_none() {
         others
     } else {
@@ -67,8 +68,8 @@ impl Service {
             progress.mark_unchanged();
             let (work, gateway) = (Arc::clone(&work), self.gateway.clone());
             let attempt = self.read_state(move |state| {
-                let mut encryptor =
-                    Encryptor::new(state, &gateway.identity.name, gateway.keyring());
+                let name = gateway.node_name();
+                let mut encryptor = Encryptor::new(state, &name, gateway.keyring());
                 Ok((work(&mut encryptor)?, encryptor.new_keys))
             });
             match attempt.await {

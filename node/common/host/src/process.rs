@@ -5,8 +5,10 @@
 
 mod log;
 mod manual;
+mod restart;
 mod service;
 
 pub use log::{log_through, log_to_stderr};
 pub use manual::write_manual;
+pub use restart::restart;
 pub use service::{Watchdog, ready, stopping};

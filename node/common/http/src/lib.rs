@@ -12,6 +12,7 @@
 //! Deliberately absent: routes.
 
 mod capacity;
+mod certificates;
 mod client;
 mod entrance;
 mod handshake;
@@ -37,6 +38,7 @@ use tokio_rustls::{TlsAcceptor, rustls};
 use tower_service::Service as _;
 
 pub use capacity::{Capacity, Ticket};
+pub use certificates::Certificates;
 pub use client::{Client, is_from_here};
 pub use entrance::{Admitted, Entrance};
 use limits::Timeouts;
@@ -54,24 +56,36 @@ pub struct Endpoint {
 }
 
 impl Endpoint {
-    fn open(
-        &self,
-        protocols: &[&[u8]],
-    ) -> Result<(Entrance, SocketAddr, Option<TlsAcceptor>), HttpError> {
-        let listen = self.listen;
-        if self.tls.is_none() && !listen.ip().is_loopback() {
-            return Err(HttpError::PlainOutside(listen));
+    /// Checks all but the address.
+    ///
+    /// # Errors
+    /// TLS is missing where it is needed, or its files cannot be used.
+    pub fn check(&self) -> Result<(), HttpError> {
+        self.acceptor(&[]).map(drop)
+    }
+
+    fn acceptor(&self, protocols: &[&[u8]]) -> Result<Option<TlsAcceptor>, HttpError> {
+        if self.tls.is_none() && !self.listen.ip().is_loopback() {
+            return Err(HttpError::PlainOutside(self.listen));
         }
-        let tls = self
-            .tls
+        self.tls
             .as_ref()
             .map(|files| tls::acceptor(files, protocols))
-            .transpose()?;
-        let bind = |source| HttpError::Bind { listen, source };
-        let entrance = Entrance::bind(listen, limits::CONNECTIONS_EACH_MAX).map_err(bind)?;
-        let address = entrance.address().map_err(bind)?;
-        Ok((entrance, address, tls))
+            .transpose()
     }
+
+    fn open(&self, protocols: &[&[u8]]) -> Result<Opened, HttpError> {
+        bind(self.listen, self.acceptor(protocols)?)
+    }
+}
+
+type Opened = (Entrance, SocketAddr, Option<TlsAcceptor>);
+
+fn bind(listen: SocketAddr, tls: Option<TlsAcceptor>) -> Result<Opened, HttpError> {
+    let bind = |source| HttpError::Bind { listen, source };
+    let entrance = Entrance::bind(listen, limits::CONNECTIONS_EACH_MAX).map_err(bind)?;
+    let address = entrance.address().map_err(bind)?;
+    Ok((entrance, address, tls))
 }
 
 /// Why a server could not be opened, or ended early.
@@ -140,13 +154,44 @@ pub async fn serve(
     serve_with(endpoint, routes, limits::TIMEOUTS, shutdown).await
 }
 
+/// The same over TLS with a certificate that may change.
+///
+/// # Errors
+/// As [`serve`].
+pub fn serve_https(
+    listen: SocketAddr,
+    certificates: Arc<Certificates>,
+    routes: Router,
+    shutdown: impl Future<Output = ()> + Send + 'static,
+) -> Result<Http, HttpError> {
+    Ok(start(
+        bind(listen, Some(certificates.acceptor()?))?,
+        routes,
+        limits::TIMEOUTS,
+        shutdown,
+    ))
+}
+
 async fn serve_with(
     endpoint: Endpoint,
     routes: Router,
     timeouts: Timeouts,
     shutdown: impl Future<Output = ()> + Send + 'static,
 ) -> Result<Http, HttpError> {
-    let (entrance, address, tls) = endpoint.open(&[b"http/1.1"])?;
+    Ok(start(
+        endpoint.open(&[b"http/1.1"])?,
+        routes,
+        timeouts,
+        shutdown,
+    ))
+}
+
+fn start(
+    (entrance, address, tls): Opened,
+    routes: Router,
+    timeouts: Timeouts,
+    shutdown: impl Future<Output = ()> + Send + 'static,
+) -> Http {
     tracing::info!(%address, tls = tls.is_some(), "pages listen");
     let shared = Arc::new(ServerState {
         routes,
@@ -156,7 +201,7 @@ async fn serve_with(
         waiting: Capacity::new(limits::REQUESTS_MAX, limits::REQUESTS_EACH_MAX),
     });
     let task = tokio::spawn(accept(entrance, shared, shutdown));
-    Ok(Http { address, task })
+    Http { address, task }
 }
 
 /// What all connections share.

@@ -201,6 +201,8 @@ action-membership-apply = Apply for membership
     .done = You have applied to { $site_id }.
 action-membership-end = End a membership
     .done = Updated the membership of { $member_id }.
+action-membership-import = Import a member from another federation
+    .done = Imported the member.
 action-membership-set = Save a membership
     .done = Saved the membership of { $member_id }.
 action-message-edit = Change a message
@@ -657,6 +659,8 @@ field-this-is-not-json = This is not JSON: { $error }.
 
 ## To do
 
+to-do-clock-of-is-minutes = The clock of { $node } is { $minutes } minutes ahead of this computer's. Correct the one that is wrong.
+to-do-clock-of-is-minutes-behind = The clock of { $node } is { $minutes } minutes behind this computer's. Correct the one that is wrong.
 to-do-somebody-scanned-unknown-barcode = Somebody scanned an unknown barcode at { $name }
 to-do-say-which-product-is = Say which product { $barcode } is.
 to-do-is-overdue-but-not = { $name } is overdue, but not locked out yet
@@ -710,6 +714,7 @@ listing-filters = Filters
 
 ## Menu
 
+menu-this-server = This server
 menu-balances = Balances
 menu-members = Members
 menu-email = Email
@@ -931,6 +936,7 @@ email-automatic-emails = Automatic emails
 
 ## Fob key
 
+fob-key-reader-is-paired-here = A reader is paired here already, so this site has a fob key of its own, with which the imported fobs would not work. Create a new club under Settings, and import into that.
 fob-key-pair-reader-at-one = Pair a reader at one of your club's data custodians, which keep its fob key.
 fob-key-this-sites-fobs-were = This site's fobs were given out with a fob key that this node does not have, so they would not work at the new reader. Pair it at the node where the first reader was paired, or have the key file put into this node's vault as { $path }.
 fob-key-fob-key-in-this = The fob key in this node's vault is no key file.
@@ -1168,6 +1174,7 @@ selected-changed-members =
 
 ## Settings
 
+settings-take-everything-along-to = Take everything along to another federation, or bring it here.
 settings-to-count-in-bitcoin = To count in bitcoin, leave the currency empty.
 settings-what-members-have-paid = What members have paid in, to spend at the fridge and at machines
 settings-create-club = Create a club
@@ -1370,6 +1377,9 @@ data-copy-all-data-about-this = All data about this member
 
 ## Join
 
+join-this-is-not-whole = This is not a whole invitation link. Copy it again, up to its last character.
+join-cannot-be-reached-from = { $url } cannot be reached from this server: { $why }
+join-does-not-accept-this = { $url } does not accept this invitation. It may have expired: ask for a new one.
 join-you-have-signed-in = You have signed in by email since this invitation was sent, so you no longer need it.
 join-and = { $first } and { $second }
 join-you-are-invited = You are invited
@@ -1478,6 +1488,8 @@ roles-there-are-none = There are none.
 
 ## Link
 
+link-nearly-there = Nearly there
+link-this-page-goes-on = This page goes on by itself.
 link-this-is-no-sign = This is no sign-in link. Was it cut off?
 link-this-sign-in-link = This sign-in link has expired. Ask for a new one.
 link-this-browser-is-signed = This browser is signed in as { $name }. To sign in as somebody else, open the link in another browser or in a private window.
@@ -2774,6 +2786,39 @@ pad-did-you-choose-this = Did you choose this? Then hold your fob there once mor
 
 ## Page
 
+page-only-person-who-runs = Only the person who runs this server can open this, in a browser that `dctrl-node sign-in` has signed in. The setting `operator.key` names their key.
+page-verified = Verified
+page-none-yet = None yet
+page-last-backup = Last backup
+page-address = Address
+page-leave-it-empty-to = Leave it empty to keep the present one.
+page-send-test-message-and = Send a test message and save
+page-this-servers-data-are = This server's data are set aside, and it starts again as a standby of the server that has taken over.
+page-invitation-link = Invitation link
+page-take-over = Take over
+page-drop-what-is-dated = Drop what is dated in the future
+page-join-again = Join again
+page-download = Download
+page-folder = Folder
+page-second-disk-or-network = A second disk or a network drive is best.
+page-backups-are-on-same = The backups are on the same disk as the data. Download one from time to time, or choose another folder.
+page-back-up-now = Back up now
+page-show-recovery-key = Show the recovery key
+page-only-this-key-opens = Only this key opens a backup. Keep it somewhere else than on this server.
+page-backups = Backups
+page-your-own-bitcoin-core = Your own Bitcoin Core
+page-electrum-server = An Electrum server
+page-esplora-server = An Esplora server
+page-simulated-network-for-trying = A simulated network, for trying things out
+page-where-this-server-looks = Where this server looks for payments
+page-its-address = Its address
+page-such-as-http-127 = Such as http://127.0.0.1:8332, ssl://electrum.example.org:50002 or https://esplora.example.org/api.
+page-currency = Currency
+page-fixed-price-of-one = Fixed price of one bitcoin
+page-leave-it-empty-to-follow = Leave it empty to follow public exchanges.
+page-test-connection-and-save = Test the connection and save
+page-server-is-restarting = The server is restarting
+page-there-is-no-backup = There is no backup yet.
 page-starting = Starting
 page-welcome = Welcome
 page-choose = Choose
@@ -4065,3 +4110,191 @@ recorded-report-settlement = In sats, on { $day }. Who is owed less than nothing
 recorded-report-chores = In sats. Only chores with a reward are counted.
 recorded-search-payout = Payout of { $sats } sats
 recorded-search-sale = Sale of { $id } at { $machine_id }
+
+## Incidents
+
+recorded-halted = The servers cannot take purchases right now, and this one will not be dispensed.
+recorded-halted-by-clock = The server's last block is dated in the future, because its clock is or was wrong.
+recorded-incident-future-block = The last block is { $minutes } minutes in the future, so nothing can be decided until { $time }.
+recorded-incident-wait-or-rewind = If this server's clock is wrong, correct it; if it was wrong before, wait or drop those blocks.
+recorded-incident-clock-behind = This server's clock is { $minutes } minutes behind the federation's.
+recorded-incident-clock-ahead = This server's clock is { $minutes } minutes ahead of the federation's.
+recorded-incident-clock-was-ahead = This server's clock was ahead, so the others leave it out until { $time } unless you rewind it.
+recorded-incident-only-voter-down = { $node } is off, and it is the only node that votes: nothing can be decided.
+recorded-incident-no-quorum = { $down } of { $all } nodes are off ({ $nodes }): nothing can be decided.
+recorded-incident-start-or-take-over = Start what is off, or if it is lost for good, let another server take over.
+recorded-incident-node-down = The node { $node } is off, or cannot be reached from here.
+recorded-incident-one-more = One more failure would stop all sales and changes.
+recorded-incident-standby-down = The standby { $node } is off, or cannot be reached from here.
+recorded-incident-few-voters = All { $count } voting nodes are needed, so one failure would stop all sales and changes.
+recorded-incident-few-voters-advice = Add nodes until there are four, or let one vote and the others stand by.
+recorded-incident-other-disk = This server runs from a backup or a copy, so it only follows and nothing can be decided.
+recorded-incident-other-disk-advice = If its old disk will never run again, let it take over.
+recorded-incident-recovered = On { $time }, { $node } went on alone with what it had at { $kept }.
+recorded-incident-recovered-advice = Whatever was entered or sold in between is lost: enter it again.
+recorded-incident-missing-blocks = At least { $count } later blocks could not be recovered.
+recorded-incident-bitcoin = This server's bitcoin backend does not work.
+recorded-incident-unclaimed = { $sats } sats were paid to addresses from before a recovery, and wait in the account { $id } until you find out whose they are.
+recorded-incident-silent-machine = The machine or door { $id } has stopped answering: check its power and network.
+recorded-incident-backup = The backup is overdue, because the last attempt has failed: { $why }
+recorded-incident-certificate = There is no fresh certificate for { $domain }: { $why }
+recorded-incident-joining = This server waits for an operator at { $url } to accept it with the code { $code }.
+recorded-incident-join-failed = This server cannot ask to join: { $why }
+recorded-incident-shut-out = Another server took over on { $time }, so this one takes no part any more.
+recorded-incident-lost-actions = What only this server has recorded is listed in { $file }.
+
+## Edit
+
+edit-is-not-name-or = "{ $typed }" is not the name or address of a server.
+edit-write-currency-as-three = Write the currency as three letters, such as EUR or USD.
+edit-certificate-needs-domain-such = A certificate needs a domain, such as club.example.org, and the setting https.listen.
+edit-enter-your-own-email = Enter your own email address, such as ada@example.org.
+edit-your-server-can-send = Your server can send email. It will write to this address when something needs you.
+edit-test-message = { $club }: test message
+edit-mail-server-does-not = The mail server { $host } does not accept this user name and password.
+edit-test-message-could-not = The test message could not be sent through { $host }: { $why }
+edit-bitcoin-backend-does-not = The bitcoin backend does not answer: { $why }
+
+## Operations
+
+operations-server-starts-again-and = The server starts again, and then goes on.
+operations-your-server-has-approved = Your server has approved it.
+operations-your-server-has-approved-it = Your server has approved it. It takes effect when enough of the others have, too.
+operations-this-server-sends-no = This server sends no more email.
+operations-test-message-is-on = A test message is on its way to { $address }.
+operations-bitcoin-backend-answers = The bitcoin backend answers.
+operations-other-servers-and-machines = The other servers and the machines were not told: { $why }
+operations-to-sign-in-at = To sign in at a new address, run `dctrl-node sign-in` on the server.
+operations-backup-is-written-and = The backup is written and verified.
+operations-this-server-takes-part = This server takes part in its federation, so it has no need to join again.
+operations-this-invitation-is-to = This invitation is to another federation.
+operations-tell-code-to-person = Tell the code { $code } to the person who has invited you.
+operations-that-server-is-not = That server is not asking any more.
+operations-your-server-is-accepted = Your server is accepted. Now the operators have to make you one of them, on their Federation page.
+
+## Plan
+
+plan-this-club-has-another = This club has another plan of the name { $plan } already. Create a new club under Settings, and import into that.
+plan-this-club-has-plans = This club has plans in another currency. Create a new club under Settings, and import into that.
+plan-somebody-here-has-same = Somebody here has the same bank reference, so these get a new one: { $names }.
+plan-open-applications-are-not = Open applications are not imported: { $names }.
+plan-suspend-these-members-again = Suspend these members again afterwards: { $names }.
+plan-bitcoin-paid-in-advance = Bitcoin paid in advance, bottle deposits and shares of sales stay in the old federation. Settle them there: { $names }.
+plan-file-has-no-fob = The file has no fob key. Give your readers the same one that they had before.
+plan-this-server-is-not = This server is not part of the federation, so it cannot take over.
+plan-where-several-servers-vote = Where several servers vote, only one of those can take over.
+plan-this-server-has-only = This server has only just started, and still listens for the others. Try again in a few seconds.
+plan-federation-works-so-there = The federation works, so there is nothing to take over.
+plan-this-server-is-still = This server is still fetching blocks from { $node }. Try again in a moment.
+plan-goes-on-as-only = { $node } goes on as the only server that votes, with everything up to { $time }. Whatever happened later is lost.
+plan-shut-out-until-invited = Shut out until invited again: { $replaced }. Do this only if waiting for them is not possible.
+plan-personal-data-that-only = Personal data that only they can read stay unreadable until one of them is restored and joins again.
+plan-make-sure-that-none = Make sure that none of these standbys has taken over already: { $unheard }.
+plan-machines-obey-no-single = Machines obey no single voter of several. Afterwards, copy { $file } over the genesis file of each machine and standby, and restart them.
+plan-nothing-of-this-server = Nothing of this server is dated in the future.
+plan-do-this-only-if = Do this only if the present time on this server is right: { $time }.
+plan-server-asks-others-to = The server asks the others to let it start anew. Nothing is lost.
+plan-this-server-no-longer = This server no longer has its first blocks, so it cannot rewind. Restore a backup from before the clock was wrong.
+plan-whatever-was-entered-or = Whatever was entered or sold while the clock was wrong is dropped, and listed in { $file }.
+
+## Setup
+
+setup-enter-clubs-name-and = Enter the club's name and your own, each with up to { $max } characters.
+setup-holds-server-already-and = { $folder } holds a server already, and nothing is overwritten.
+
+## Servers
+
+servers-with-standby-your-club = With a standby, your club can go on if this server is lost.
+servers-standby-has-copy-of = A standby has a copy of everything, and can take over. Once there are four servers, they all vote, and any one may fail.
+servers-of-servers-that-vote = Of the { $all } servers that vote, { $needed } have to work.
+servers-only-can-read-your = Only { $node } can read your members' personal data. So that they outlast it, add a second data custodian under Settings.
+servers-invite-server = Invite a server
+servers-catching-up = Catching up
+servers-standby = Standby
+servers-votes = Votes
+servers-needs-bitcoin-backend-before = needs a bitcoin backend before it can vote
+servers-make-operator = Make { $name } an operator
+servers-can-then-sign-in = { $name } can then sign in at { $node }, and has a say in all decisions of the federation.
+servers-let-vote-alone = Let { $name } vote alone
+servers-all-other-servers-become = All other servers become its standbys. Nothing is lost, and the club then depends on { $name }.
+servers-remove = Remove { $name }
+servers-gets-no-more-data = { $name } gets no more data, once enough servers have approved. Its operator keeps their role until a decision ends it.
+servers-ask-for-code-that = Ask { $name } for the code that their server shows, and accept only if it is this one:
+servers-standby-gets-copy-of = A standby gets a copy of the whole ledger. While only one server votes, a standby can also take over from it. Accept only somebody whom you trust with that.
+servers-asks-to-add-server = { $name } asks to add the server { $node }
+servers-proposed-add-standby = Proposed: add the standby { $node }
+servers-proposed-remove = Proposed: remove { $node }
+servers-proposed-votes-alone = Proposed: { $node } votes alone
+servers-proposed-moves-to = Proposed: { $node } moves to { $address }
+servers-proposed-server-gets-another = Proposed: a server gets another key
+servers-send-this-link-to = Send this link to the person who is to run another server. It works for seven days.
+servers-they-install-dctrl-and = They install DCTRL, and paste the link into its set-up page. Their server then appears on the Federation page, where you accept it.
+servers-their-server-has-to = Their server has to reach yours, but yours need not reach theirs.
+servers-invitation-to-run-server = An invitation to run a server
+servers-install-dctrl-on-your = Install DCTRL on your own server, and open the link that it prints. Choose "I have an invitation to a federation" there, and paste the whole address of this page.
+
+## Fields
+
+fields-address-of-this-server = Address of this server
+fields-its-domain-or-its = Its domain, or its address in your network. Members and machines reach it there.
+fields-this-is-public-domain = This is a public domain: get a certificate from Let's Encrypt, whose terms I accept
+fields-starttls-usually-on-port = STARTTLS, usually on port 587
+fields-tls-usually-on-port = TLS, usually on port 465
+fields-none-for-mail-server = None, for a mail server on this computer
+fields-your-email-address = Your email address
+fields-test-message-goes-there = The test message goes there, and warnings about this server.
+fields-mail-server = Mail server
+fields-as-your-provider-names = As your provider names it, such as smtp.example.org. Add a port like :2525 if it is unusual.
+fields-encryption = Encryption
+fields-user-name = User name
+fields-sender = Sender
+fields-address-that-members-get = The address that members get emails from. Leave it empty if it is the user name.
+
+## Wizard
+
+wizard-setting-it-up-takes = Setting it up takes a one-time link. If you have installed it, this command on the server prints yours:
+wizard-this-server-is-not = This server is not set up yet
+wizard-your-server-becomes-standby = Your server becomes a standby of a federation that has invited you.
+wizard-start-club-of-your = Start a club of your own instead
+wizard-your-club-starts-alone = Your club starts alone, on this server. Others can join later.
+wizard-i-have-invitation-to = I have an invitation to a federation
+wizard-name-of-your-club = Name of your club
+wizard-three-letters-such-as = Three letters, such as EUR or USD.
+wizard-time-zone = Time zone
+wizard-your-name = Your name
+wizard-email-you-can-add = Email (you can add it later)
+wizard-set-up = Set up
+wizard-to-bring-back-server = To bring back a server that was lost, run this there instead:
+wizard-set-up-this-server = Set up this server
+wizard-tell-this-code-to = Tell this code to the person who has invited you
+wizard-they-see-same-code = They see the same code on their Federation page, and accept your server there.
+wizard-write-down-your-recovery = Write down your recovery key
+wizard-this-server-makes-encrypted = This server makes an encrypted backup every day. Only this key opens one, so keep it somewhere else than on the server.
+wizard-i-have-key-continue = I have the key: continue
+wizard-if-cannot-be-reached = If { $url } cannot be reached yet, continue at the present address.
+wizard-your-server-is-ready = Your server is ready
+
+## Mailer
+
+mailer-on-command-line = On the command line:
+mailer-server-has-sent-this = The server { $node } has sent this. You get one email for each incident.
+
+## Moving
+
+moving-one-file-holds-your = One file holds your plans and members with their open invoices, balances, bank references and fobs.
+moving-it-is-not-encrypted = It is not encrypted, and includes personal data and the key to your fobs. Keep it safe, and delete it after the move.
+moving-export-club = Export the club
+moving-import-such-file-into = Import such a file into { $club }. You see what it holds first. Pair your doors and machines afterwards.
+moving-exported-club = Exported club
+moving-take-it-along = Take it along
+moving-bring-it-here = Bring it here
+moving-move-club = Move the club
+moving-exported = Exported
+moving-members-keep-their-references = Members keep their references for bank transfers, and their fobs. They sign in anew by email, and set their fobs' limits and PINs again. Paid invoices and past purchases stay in the old federation.
+moving-import-club = Import the club
+moving-check-this-import = Check this import
+moving-imported = Imported { $club }.
+
+## File
+
+file-this-is-not-whole = This is not a whole export of a club. A member list from a spreadsheet goes to Members, Import.

@@ -140,6 +140,44 @@ impl Person<'_> {
     }
 }
 
+fn incident(incident: &dctrl_proto::v1::Incident) -> Todo {
+    let (title, detail) = incident
+        .text
+        .split_once(". ")
+        .map_or((incident.text.clone(), ""), |(first, rest)| {
+            (format!("{first}."), rest)
+        });
+    let is_about_others = incident.id.starts_with("node/") || incident.id == "few-voters";
+    Todo::new(recorded(&title), recorded(detail))
+        .at(
+            if is_about_others {
+                "/desk/federation"
+            } else {
+                "/desk/server"
+            },
+            t!("to-do-review"),
+        )
+        .by(&incident.command)
+}
+
+/// Says so if the node's clock and the asker's differ by minutes.
+#[must_use]
+pub fn clock_difference(status: &Status, now_ms: u64) -> Option<String> {
+    let minutes = (status.clock_ms.abs_diff(now_ms) + 30_000) / 60_000;
+    (status.clock_ms != 0 && minutes >= 2).then(|| match status.clock_ms > now_ms {
+        true => t!(
+            "to-do-clock-of-is-minutes",
+            minutes = minutes,
+            node = status.node
+        ),
+        false => t!(
+            "to-do-clock-of-is-minutes-behind",
+            minutes = minutes,
+            node = status.node
+        ),
+    })
+}
+
 /// Lists everything that needs `caller`.
 ///
 /// # Errors
@@ -159,10 +197,16 @@ pub async fn list<S: Source>(
         sites: sites.collect(),
         now_ms,
     };
-    let mut all = club::list(source, &person).await?;
+    let mut all: Vec<Todo> = status.incidents.iter().map(incident).collect();
+    all.extend(clock_difference(&status, now_ms).map(|text| Todo::new(text, "")));
+    all.extend(club::list(source, &person).await?);
     all.extend(federation::list(source, &person, &status, &records).await?);
     let views = source.machines().await?;
-    all.extend(machines::list(source, &person, &views, &records).await?);
+    // While no block can be made, every machine looks silent although none is at fault.
+    let is_halted = status.incidents.iter().any(|one| one.is_halt);
+    if !is_halted {
+        all.extend(machines::list(source, &person, &views, &records).await?);
+    }
     // The node has alerts of its own about machines, which would say the same again.
     let looked_after = views.iter().filter_map(|view| view.machine.as_ref());
     let looked_after: Vec<_> = looked_after
@@ -178,7 +222,9 @@ pub async fn list<S: Source>(
     let alerts = status
         .alerts
         .iter()
-        .filter(|alert| !is_about_a_machine(alert));
+        .filter(|alert| !is_about_a_machine(alert))
+        .filter(|alert| !is_halted || !alert.ends_with(" is silent"))
+        .filter(|alert| status.incidents.iter().all(|one| one.text != **alert));
     all.extend(alerts.map(|alert| Todo::new(recorded(alert), "")));
     Ok(all)
 }

@@ -6,13 +6,13 @@ use std::any::Any;
 use bytes::Bytes;
 use dctrl_api::Progress;
 use dctrl_consensus::{Block, Digest, PublicKey, Transaction};
-use dctrl_host::settings::Detours;
+
 use dctrl_ledger::{Signatures, StateRead, query};
 use dctrl_net::gossip::Peer;
 use dctrl_pipeline::{Application, Execution, apply, roster_of};
 use dctrl_proto::{
     protocol_version::NEWEST,
-    v1::{NodeRoster, Receipt, SignedAction},
+    v1::{Receipt, SignedAction},
 };
 use dctrl_store::Store;
 use prost::Message;
@@ -22,6 +22,7 @@ use super::{PipelineError, Publisher};
 use crate::{
     admission::Admission,
     machines::Machines,
+    peers::PeerList,
     signatures::ActionSignatures,
     trace,
     void::{Approvals, with_planted_fault},
@@ -39,14 +40,15 @@ pub struct LedgerApplication {
     pub progress: watch::Sender<Progress>,
     /// Gives the workers the ledger's next deadline.
     pub next_deadline: Box<dyn Fn(Option<u64>) + Send>,
-    /// Gives the workers a changed roster.
-    pub new_roster: Box<dyn Fn(&NodeRoster) + Send>,
+
     /// Keeps the keys that may use the bus up to date.
     pub machines: Machines,
     /// Learns which waiting actions have been ordered.
     pub admission: Admission,
-    /// Other ways to reach some peers.
-    pub detours: Detours,
+    /// Says who the peers are.
+    pub peers: PeerList,
+    /// This node.
+    pub me: PublicKey,
     /// The steps that the operator allows to be voided.
     pub approvals: Approvals,
 }
@@ -90,7 +92,13 @@ impl Application for LedgerApplication {
     }
 
     fn peers(&self, state: &dyn StateRead) -> Option<Vec<Peer>> {
-        Some(reached(query::roster(state), &self.detours))
+        Some(self.peers.of(&query::roster(state)))
+    }
+
+    fn is_standby(&self, state: &dyn StateRead) -> bool {
+        query::roster(state)
+            .with_key(&self.me.0)
+            .is_some_and(|own| own.is_standby)
     }
 
     fn entrusted(&mut self, from: PublicKey, transaction: &[u8]) {
@@ -112,9 +120,7 @@ impl Application for LedgerApplication {
             .send_modify(|progress| progress.applied_height = height);
         self.admission.ordered(&notice.receipts, notice.time_ms);
         (self.next_deadline)(notice.next_deadline_ms);
-        if notice.new_nodes {
-            (self.new_roster)(&query::roster(&self.store.snapshot()));
-        }
+
         self.machines
             .after_block(notice.new_nodes, &notice.receipts, &self.store.snapshot());
         trace::ordered(&notice.traced, &notice.receipts);
@@ -126,7 +132,7 @@ impl Application for LedgerApplication {
             progress.final_height = height;
         });
         (self.next_deadline)(query::next_deadline_ms(state));
-        (self.new_roster)(&query::roster(state));
+
         self.machines.refresh(state);
     }
 
@@ -163,88 +169,5 @@ pub fn applied(
                 .cloned()
                 .collect(),
         },
-    }
-}
-
-/// The ledger's nodes as gossip reaches them: those of the roster with this
-/// number, or of the present one if it is not known any more.
-pub fn peers_of(state: &dyn StateRead, number: u64, detours: &Detours) -> Vec<Peer> {
-    let present = query::roster(state);
-    if present.number == number {
-        return reached(present, detours);
-    }
-    let before = number.checked_sub(1);
-    let after = before.map(|before| before.to_string()).unwrap_or_default();
-    let page = query::rosters(state, 1, &after).map(|page| page.rows);
-    let mut found = page.unwrap_or_default().into_iter();
-    let found = found.find(|roster| roster.number == number);
-    reached(found.unwrap_or(present), detours)
-}
-
-pub(crate) fn reached(roster: NodeRoster, detours: &Detours) -> Vec<Peer> {
-    let nodes = roster.nodes.into_iter();
-    let peer = |node: dctrl_proto::v1::RosterNode| {
-        let node = node.node?;
-        Some(Peer {
-            key: PublicKey(node.key.try_into().ok()?),
-            endpoint: detours.lead(&node.gossip_endpoint).to_owned(),
-            curve_public: node.curve_key.try_into().ok()?,
-        })
-    };
-    nodes.filter_map(peer).collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use std::sync::{Arc, mpsc};
-
-    use dctrl_consensus::Limits;
-    use dctrl_ledger::MemoryState;
-    use dctrl_net::bus::{Bus, BusConfig};
-
-    use super::*;
-    use crate::{
-        membership::Membership,
-        testing::{ANY_PORT, founded, zap},
-    };
-
-    #[test]
-    fn the_workers_learn_the_roster_of_a_state_that_was_taken_over() {
-        let (founded, zap) = (founded(), zap());
-        let (store, own_key) = (founded.store.clone(), founded.node.curve_public());
-        let membership = Membership::of_stranger(founded.genesis.clone()).unwrap();
-        let machines = Machines::new(
-            zap.allowed().clone(),
-            &membership,
-            own_key,
-            &store.snapshot(),
-        );
-        let config = BusConfig {
-            zap,
-            listen: ANY_PORT.to_owned(),
-            rpc_listen: ANY_PORT.to_owned(),
-            curve_secret: founded.node.curve_secret(),
-        };
-        let bus = Bus::start(config, Box::new(|_, _| unreachable!("nobody calls"))).unwrap();
-        let (pipeline, _end) = crate::pipeline::channel(&Limits::default()).unwrap();
-        let (sender, learned) = mpsc::channel();
-        let mut application = LedgerApplication {
-            signatures: ActionSignatures::default(),
-            publisher: Publisher::start(Arc::new(bus), store.clone(), 0).unwrap(),
-            progress: watch::Sender::default(),
-            next_deadline: Box::new(|_| {}),
-            new_roster: Box::new(move |roster| sender.send(roster.clone()).unwrap()),
-            machines: machines.unwrap(),
-            admission: Admission::new(store.clone(), pipeline, ActionSignatures::default()),
-            detours: Detours::default(),
-            approvals: Approvals::in_folder(founded.folder.path()),
-            store,
-        };
-
-        let (mut other, mut state) = (founded.genesis.clone(), MemoryState::default());
-        other.nodes[0].name = "echo".to_owned();
-        state.apply(&dctrl_ledger::genesis(&other).unwrap().changes);
-        application.taken_over(7, &state);
-        assert_eq!(Vec::from_iter(learned.try_iter()), [query::roster(&state)]);
     }
 }

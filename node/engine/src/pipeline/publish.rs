@@ -46,7 +46,8 @@ impl Publisher {
             for () in woken {
                 let publish = |topic: &str, frame: Vec<u8>| bus.publish(topic, frame.into());
                 height = round(&store, height, ROUND_BYTES_MAX, publish)?;
-                bus.tip_hint(height);
+                // The height beacon repeats it with the roster's number.
+                bus.tip_hint(height, 0);
             }
             Ok(())
         };

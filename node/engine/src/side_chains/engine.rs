@@ -19,7 +19,8 @@ use super::Entrance;
 use crate::{
     disk_space::Space,
     engine::{Engine, Idle, Keeping, Network},
-    pipeline::{Meters, PipelineError, Worth, reached},
+    peers::PeerList,
+    pipeline::{Meters, PipelineError, Worth},
 };
 
 /// What each chain takes over from the main one.
@@ -98,13 +99,14 @@ impl Founder {
                 .endpoint(&self.listen)
                 .context("gossip.listen leaves no port for it")?,
             curve_secret: self.identity.curve_secret(),
-            peers: reached(
-                NodeRoster {
-                    nodes,
-                    ..NodeRoster::default()
-                },
-                &self.detours,
-            ),
+            peers: PeerList {
+                detours: self.detours.clone(),
+                invited_to: None,
+            }
+            .of(&NodeRoster {
+                nodes,
+                ..NodeRoster::default()
+            }),
             encrypted: true,
             check_threads: 1,
         })

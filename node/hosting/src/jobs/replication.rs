@@ -178,11 +178,8 @@ fn verify_if_due(shelf: &Shelf, verified_at: &mut Instant, now: Instant) -> Opti
 /// Deletes what nothing names, and if space is short what is here only because somebody asked for
 /// it. Returns what this node is to keep: first what it boots, then the newest.
 fn sweep(state: &dyn StateRead, node: &str, shelf: &Shelf, is_pressed: bool) -> Vec<SiteFile> {
-    let (booted, nodes) = (query::booted_at(state, node), query::roster(state).nodes);
-    let names: Vec<String> = nodes
-        .into_iter()
-        .filter_map(|one| Some(one.node?.name))
-        .collect();
+    let (booted, nodes) = (query::booted_at(state, node), query::roster(state));
+    let names: Vec<&str> = nodes.all().map(|one| one.name()).collect();
     let (mut own, others): (Vec<_>, Vec<_>) = query::files(state).partition(|file| {
         let own = rank(&file.digest, &file.node, node);
         booted.contains(&file.digest)

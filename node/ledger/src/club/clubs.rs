@@ -5,6 +5,7 @@ mod actions {
     pub(super) mod apply;
     pub(super) mod end;
     pub(super) mod enrol;
+    pub(super) mod import;
     pub(super) mod page;
     pub(super) mod request;
     pub(super) mod set;
@@ -19,7 +20,7 @@ mod terms;
 
 use dctrl_proto::v1::{
     Club, ClubPage, ClubPageSet, ClubSet, MemberId, Membership, MembershipApply, MembershipEnd,
-    MembershipRequest, MembershipSet, Offer, OfferAccept, Refusal, SiteId,
+    MembershipImport, MembershipRequest, MembershipSet, Offer, OfferAccept, Refusal, SiteId,
 };
 
 use crate::StateRead;
@@ -45,6 +46,12 @@ const REQUESTS: &[u8] = b"club-requests/";
 /// The last number that a membership got.
 const NUMBER: &[u8] = b"membership-number";
 
+/// By club that has imported members: the highest number in a reference there.
+const REFERENCES: &[u8] = b"club-reference/";
+
+/// How many numbers a recovery skips: more than a club can list.
+const NUMBERS_SKIPPED: u32 = Club::LISTED_MAX;
+
 pub(crate) static FEATURE: Feature = Feature {
     name: "clubs",
     tables: &[&[
@@ -57,12 +64,14 @@ pub(crate) static FEATURE: Feature = Feature {
         APPLIED_FOR,
         PAGES,
         REQUESTS,
+        REFERENCES,
     ]],
     actions: &[
         action::<ClubPageSet>(),
         action::<ClubSet>(),
         action::<MembershipApply>(),
         action::<MembershipEnd>(),
+        action::<MembershipImport>(),
         action::<MembershipRequest>(),
         action::<MembershipSet>(),
         action::<OfferAccept>(),
@@ -77,6 +86,15 @@ pub(crate) static FEATURE: Feature = Feature {
         |state, id| club_records::find(state, id).is_some(),
     )],
     watched: &[club_records::MEMBERSHIPS],
+    // Members of lost blocks still have their references for bank transfers.
+    recovered: |scope, _| {
+        let last: u32 = tables::read(scope, NUMBER).unwrap_or(0);
+        scope.put(NUMBER.to_vec(), &(last + NUMBERS_SKIPPED));
+        for (key, value) in Vec::from_iter(tables::walk(scope, REFERENCES)) {
+            let last: u32 = tables::decode(&key, &value);
+            scope.put(key, &(last + NUMBERS_SKIPPED));
+        }
+    },
     ..Feature::NONE
 };
 
@@ -153,14 +171,25 @@ fn at(
         coming_sats,
         ..
     } = before.unwrap_or_default();
+    let former: Membership = tables::read(state, &former(site_id, member_id)).unwrap_or_default();
+    // The federation's next number may be that of a member whom this club has imported.
+    let reference_number = match former.reference_number {
+        0 => last_reference(state, site_id).map_or(0, |last| last + 1),
+        kept => kept,
+    };
     Ok(Membership {
         member_id: member_id.to_owned(),
         site_id: site_id.to_owned(),
         number,
+        reference_number,
         invoices,
         coming_sats,
-        ..tables::read(state, &former(site_id, member_id)).unwrap_or_default()
+        ..former
     })
+}
+
+fn last_reference(state: &dyn StateRead, site_id: &SiteId) -> Option<u32> {
+    tables::read(state, &text(REFERENCES, site_id))
 }
 
 /// Saves a membership, and emits it if it has changed.
@@ -181,6 +210,15 @@ pub(crate) fn keep(scope: &mut Scope<'_>, now: &Membership) {
             scope.put(
                 text(COUNTS, &before.site_id),
                 &(count(scope, &before.site_id) - 1),
+            );
+        }
+        if now.reference_number != 0 {
+            let last = last_reference(scope, &now.site_id)
+                .or(tables::read(scope, NUMBER))
+                .unwrap_or(0);
+            scope.put(
+                text(REFERENCES, &now.site_id),
+                &last.max(now.reference_number),
             );
         }
         scope.put(club_records::listed(&now.site_id, id), &id.to_string());

@@ -224,6 +224,19 @@ impl Caller {
         })
     }
 
+    /// Refuses a standby, unless what it asks for takes no vote. Its workers try again later.
+    pub(crate) fn require_vote_unless(
+        &self,
+        view: &View<'_>,
+        is_for_standbys: bool,
+    ) -> Result<(), Refusal> {
+        let is_standby =
+            matches!(self.principal, Principal::Node(seat) if !view.federation.has(seat));
+        ensure(!is_standby || is_for_standbys, || {
+            crate::core::refuse::unavailable("node.standby", "A standby has no vote.")
+        })
+    }
+
     /// Whether staff have let the signer's key in.
     pub(crate) fn is_from_staff(&self) -> bool {
         let mut keys = self.member.iter().flat_map(|one| &one.keys);

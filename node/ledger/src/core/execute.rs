@@ -2,8 +2,10 @@
 
 use std::rc::Rc;
 
+use super::{recovery, tables};
+
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{BlockApplied, Receipt, Refusal, RefusalCode, SignedAction};
+use dctrl_proto::v1::{BlockApplied, Receipt, Recovery, Refusal, RefusalCode, SignedAction};
 
 use crate::core::budget::{self, Account, Budget};
 use crate::core::caller::{Caller, Principal};
@@ -89,7 +91,10 @@ pub fn apply_with(
     block: &BlockInput<'_>,
     signatures: &dyn Signatures,
 ) -> Applied {
-    let (transactions, voided) = void::split(block.transactions);
+    let (transactions, voided) = match recovery::parse(block.transactions) {
+        Some(_) => (block.transactions, Default::default()),
+        None => void::split(block.transactions),
+    };
     let block = BlockInput {
         transactions,
         ..*block
@@ -120,7 +125,20 @@ pub(super) fn apply_steps(
         receipts,
         deferred,
         refused,
-    } = transactions(&mut scope, block.transactions, signatures);
+    } = match recovery::parse(block.transactions) {
+        Some(asked) => {
+            let kept_until_ms = tables::meta(state).time_ms;
+            recovery::carry_out(
+                &mut scope,
+                &Recovery {
+                    kept_until_ms,
+                    ..asked
+                },
+            );
+            Outcomes::default()
+        }
+        None => transactions(&mut scope, block.transactions, signatures),
+    };
     call_features(&mut scope, |feature| feature.conclude);
     let next_roster = scope.next_roster();
     let applied = BlockApplied {

@@ -7,7 +7,7 @@
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
     Condition, Decision, Genesis, Machine, MachineHeartbeat, MachineId, MachineReport, MemberId,
-    OpenDecision, Passage, Payment, Refusal, Sats, SignedSats, SiteId, TabView,
+    OpenDecision, Passage, Payment, Recovery, Refusal, Sats, SignedSats, SiteId, TabView,
 };
 
 use crate::StateRead;
@@ -115,6 +115,8 @@ pub(crate) struct Feature {
     pub(crate) machine_heard: fn(&mut Scope<'_>, &Machine, &MachineHeartbeat),
     /// A machine reports a sale that it made offline, or one that was undone.
     pub(crate) sale_reported: fn(&mut Scope<'_>, &Machine, &MachineReport),
+    /// Later blocks were lost, and may have used numbers that the state does not know of.
+    pub(crate) recovered: fn(&mut Scope<'_>, &Recovery),
 }
 
 /// Whether an erasure reaches a site.
@@ -217,6 +219,7 @@ impl Feature {
         access_reported: |_, _, _, _| {},
         machine_heard: |_, _, _| {},
         sale_reported: |_, _, _| {},
+        recovered: |_, _| {},
     };
 }
 

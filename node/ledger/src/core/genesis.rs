@@ -18,6 +18,7 @@ use crate::{Applied, MemoryState};
 /// # Errors
 /// Every problem of the genesis, not only the first.
 pub fn genesis(genesis: &Genesis) -> Result<Applied, Vec<Refusal>> {
+    let genesis = &genesis.as_founded();
     check::check(genesis)?;
     let nothing = MemoryState::default();
     let nodes = u32::try_from(genesis.nodes.len());

@@ -68,6 +68,7 @@ pub(crate) const TABLES: &[&[u8]] = &[
     INDEX_PROGRESS,
     SWEEPS,
     MIGRATIONS,
+    super::recovery::COUNT,
 ];
 
 pub(crate) fn text(table: &[u8], row: &str) -> Vec<u8> {

@@ -19,6 +19,32 @@ use crate::core::{feature, personal, wire};
 /// The protocol version from which treasurers and staff can do some jobs that took an operator.
 pub(crate) const ASSISTING_SINCE_VERSION: u32 = 2;
 
+/// What a node may sign without a vote: it looks after itself, serves its pages, keeps personal data
+/// and sends email.
+const STANDBY_ACTIONS: [&str; 21] = [
+    "node.leave",
+    "node.ready",
+    "node.renew",
+    "addon.report",
+    "dues.billed",
+    "keeper.announce",
+    "key.issue",
+    "mail.choose",
+    "mail.report",
+    "mail.take",
+    "membership.request",
+    "passkey.sign_in",
+    "person.share",
+    "refund.request",
+    "refund.withdraw",
+    "text.encrypt",
+    "text_key.add",
+    "text_key.share",
+    "token.revoke",
+    "vend.cancel",
+    "vend.quote",
+];
+
 /// What one action is: checks that need no state, checks against the state,
 /// and what it does. An action without a guard does not build.
 pub(crate) trait Action: Payload {
@@ -121,6 +147,7 @@ impl ActionKind {
 
     fn admit(&self, caller: &Caller, view: &View<'_>) -> Result<(), Refusal> {
         caller.require_at_home(view.state, self.description)?;
+        caller.require_vote_unless(view, STANDBY_ACTIONS.contains(&self.description.name))?;
         caller.require_own_key_unless(EVERYDAY_ACTIONS.contains(&self.description.name))?;
         if self.also_suspended {
             caller.require_role(self.description.signers)?;

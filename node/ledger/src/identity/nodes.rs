@@ -11,6 +11,8 @@
 //! from the next block on, whose first operation is to realign: votes of nodes
 //! that are gone are dropped, and what is left is counted anew.
 //!
+//! From protocol version 2 on, a new node begins as a standby, and [`standbys`] says when it gets a vote.
+//!
 //! A node is named by its seat, a number that is never given twice, so that
 //! no vote can change its owner.
 //!
@@ -22,6 +24,7 @@ mod actions {
     pub(super) mod approve;
     pub(super) mod leave;
     pub(super) mod propose;
+    pub(super) mod ready;
     pub(super) mod renew;
     pub(super) mod tick;
     pub(super) mod upgrade;
@@ -37,6 +40,7 @@ mod proposals;
 pub(crate) mod query;
 pub(crate) mod records;
 mod settle;
+mod standbys;
 mod upgrade;
 
 pub(crate) use change::{applied_to, require_enough};
@@ -52,8 +56,8 @@ pub(crate) use upgrade::AHEAD_MAX;
 use std::collections::BTreeMap;
 
 use dctrl_proto::v1::{
-    Genesis, Node, NodeApprove, NodeLeave, NodePropose, NodeRenew, NodeRoster, NodeUpgrade,
-    NodeWithdraw, Refusal, RosterNode, TimeTick,
+    Genesis, Node, NodeApprove, NodeLeave, NodePropose, NodeReady, NodeRenew, NodeRoster,
+    NodeUpgrade, NodeWithdraw, Refusal, RosterNode, TimeTick,
 };
 
 use crate::StateRead;
@@ -72,6 +76,7 @@ pub(crate) static FEATURE: Feature = Feature {
         action::<NodeApprove>(),
         action::<NodeLeave>(),
         action::<NodePropose>(),
+        action::<NodeReady>(),
         action::<NodeRenew>(),
         action::<NodeUpgrade>(),
         action::<NodeWithdraw>(),
@@ -84,6 +89,7 @@ pub(crate) static FEATURE: Feature = Feature {
     realign: |scope| scope.count_upgrades(),
     heard: heard::heard,
     conclude: settle::settle,
+    recovered: settle::recovered,
     check_invariants: audit::check_invariants,
     audit: audit::full,
     ..Feature::NONE
@@ -100,12 +106,25 @@ pub(crate) fn present(state: &dyn StateRead) -> NodeRoster {
     tables::read(state, &keys::roster(number)).expect("every roster is kept")
 }
 
-/// The names of the present nodes, by seat.
+/// The voters, and then the standbys.
+pub(crate) fn everybody(state: &dyn StateRead) -> Vec<RosterNode> {
+    present(state).all().cloned().collect()
+}
+
+/// Those of `nodes` that vote.
+pub(crate) fn voters(nodes: &[RosterNode]) -> Vec<RosterNode> {
+    nodes
+        .iter()
+        .filter(|one| !one.is_standby)
+        .cloned()
+        .collect()
+}
+
+/// The names of the voters and standbys, by seat.
 pub(crate) fn names(state: &dyn StateRead) -> BTreeMap<u32, String> {
     present(state)
-        .nodes
-        .iter()
-        .map(|one| (one.seat, row(one).name.clone()))
+        .all()
+        .map(|one| (one.seat, one.name().to_owned()))
         .collect()
 }
 
@@ -130,14 +149,14 @@ fn first(nodes: &[Node], created_at_ms: u64) -> NodeRoster {
         node: Some(node.clone()),
         seat,
         incarnation: FIRST_INCARNATION,
-        instance: 0,
+        ..RosterNode::default()
     });
     NodeRoster {
         number: 0,
         since_height: 1,
         since_ms: created_at_ms,
         nodes: nodes.collect(),
-        changes: Vec::new(),
+        ..NodeRoster::default()
     }
 }
 
@@ -172,7 +191,7 @@ pub(crate) fn position(nodes: &[RosterNode], key: &[u8]) -> Result<usize, Refusa
 
 /// Refuses a name that no present node has.
 pub(crate) fn require_named(state: &dyn StateRead, name: &str) -> Result<(), Refusal> {
-    let is_there = present(state).nodes.iter().any(|one| row(one).name == name);
+    let is_there = present(state).all().any(|one| one.name() == name);
     ensure(is_there, || {
         not_found(
             "node",

@@ -8,6 +8,7 @@
 mod actions {
     pub(super) mod chain;
     pub(super) mod observe;
+    pub(super) mod sight;
 }
 mod audit;
 mod belief;
@@ -22,7 +23,8 @@ pub(crate) use booking::account;
 pub(crate) use tip::observe_tip;
 
 use dctrl_proto::v1::{
-    ChainObserve, ChainTip, Outpoint, Payment, PaymentObserve, PaymentState, PaymentVote, Vend,
+    ChainObserve, ChainSight, ChainTip, Outpoint, Payment, PaymentObserve, PaymentState,
+    PaymentVote, Vend,
 };
 
 use crate::StateRead;
@@ -35,7 +37,11 @@ use crate::money::{payouts, tabs, vend_records};
 pub(crate) static FEATURE: Feature = Feature {
     name: "payments",
     tables: &[keys::TABLES, recount::TABLES],
-    actions: &[action::<ChainObserve>(), action::<PaymentObserve>()],
+    actions: &[
+        action::<ChainObserve>(),
+        action::<ChainSight>(),
+        action::<PaymentObserve>(),
+    ],
     records: &[records::TIP, records::PAYMENTS],
     realign,
     check_invariants: audit::check_invariants,

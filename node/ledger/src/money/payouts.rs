@@ -126,6 +126,7 @@ pub(crate) static FEATURE: Feature = Feature {
     derived: &[Derived::Total(&cover::OWED)],
     tip_moved,
     blocks_action: wallet::blocks_action,
+    recovered: |scope, _| rules::skip_change_addresses(scope),
     ..Feature::NONE
 };
 

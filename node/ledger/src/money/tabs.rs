@@ -18,6 +18,7 @@ pub(crate) mod records;
 pub(crate) mod refunds;
 pub(crate) mod statement;
 pub(crate) mod texts;
+pub(crate) mod unclaimed;
 
 pub(crate) use actions::limit;
 
@@ -57,6 +58,7 @@ pub(crate) static FEATURE: Feature = Feature {
         shown: |state, reader, id| query::require_tab(state, reader, &id.into()),
     }],
     member_tab: Some(view),
+    recovered: unclaimed::recovered,
     ..Feature::NONE
 };
 

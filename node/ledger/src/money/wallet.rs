@@ -40,6 +40,21 @@ pub(crate) fn require_watched(view: &View<'_>) -> Result<(), Refusal> {
     })
 }
 
+/// Refuses to ask a buyer for bitcoin while too few voters would notice the payment.
+pub(crate) fn require_seen(view: &View<'_>) -> Result<(), Refusal> {
+    let seeing = view
+        .federation
+        .seats()
+        .iter()
+        .filter(|seat| !payments::query::is_blind(view.state, **seat));
+    ensure(seeing.count() >= view.federation.quorum(), || {
+        unavailable(
+            "wallet.unwatched",
+            "The nodes do not see bitcoin right now, so they would miss a payment.",
+        )
+    })
+}
+
 /// Whether an address index belongs to any wallet. Purchases take indexes even while there is none.
 pub(crate) fn has_index(view: &View<'_>, index: u32) -> bool {
     let history = view.wallet_history();

@@ -5,9 +5,9 @@ use dctrl_proto::member_key::invitation_id;
 use dctrl_proto::text::{Privacy, TextField, Texts, is_clear};
 use dctrl_proto::v1::{
     AccountCorrect, ContractDecline, ContractPropose, FobAdd, InvitationAccept, KeyAdd, ListSet,
-    MailNews, MemberId, MemberSet, MembershipRequest, MembershipSet, MessageEdit, MessagePost,
-    PriceListSet, PromiseEdit, PromiseList, PromiseMake, Refusal, SignedAction, TabCash, TabLimit,
-    TabTransfer, TextReaders,
+    MailNews, MemberId, MemberSet, MembershipImport, MembershipRequest, MembershipSet, MessageEdit,
+    MessagePost, PriceListSet, PromiseEdit, PromiseList, PromiseMake, Refusal, SignedAction,
+    TabCash, TabLimit, TabTransfer, TextReaders,
 };
 
 use crate::club::contracts;
@@ -132,6 +132,9 @@ pub fn of_action(
             Some(&read::<TabTransfer>(payload)?.to_member_id),
         ),
         MembershipSet::NAME => TextUse::of_site(&read::<MembershipSet>(payload)?.site_id),
+        MembershipImport::NAME => {
+            TextUse::of_site(&read::<MembershipImport>(payload)?.membership?.site_id)
+        }
         PriceListSet::NAME => TextUse::of_site(&read::<PriceListSet>(payload)?.list?.site_id),
         MailNews::NAME => TextUse::of_site(&read::<MailNews>(payload)?.site_id),
         AccountCorrect::NAME => of_correction(state, &read(payload)?)?,

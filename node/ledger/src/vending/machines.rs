@@ -49,6 +49,7 @@ pub(crate) static FEATURE: Feature = Feature {
         Derived::Index(&machine_records::BY_CURVE_KEY),
     ],
     watched: &[machine_records::MACHINES],
+    recovered: actions::reset::recovered,
     ..Feature::NONE
 };
 

@@ -178,7 +178,7 @@ fn no_changed_byte_of_a_block_is_carried_out() {
         transactions: all.log.last().unwrap().1.clone(),
     };
     let (right, next) = (block(all.header(&roster)), |block: &FinalBlock| {
-        replay::next(&before, Digest::ZERO, block)
+        replay::next(&before, Digest::ZERO, block, &[])
     });
     assert_eq!(next(&right).unwrap().1, all.last.clone().unwrap());
     for at in (0..right.certificate.len() + right.transactions[0].len()).step_by(3) {

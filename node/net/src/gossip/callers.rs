@@ -20,6 +20,9 @@ use crate::socket::Listener;
 /// Routing id and payload.
 const PARTS: usize = 2;
 
+/// The first of the two parts of a message on the way back. No offer begins like this.
+pub(super) const WAY_BACK: &[u8] = &[2];
+
 /// Takes a message with its proven sender.
 pub(super) type Deliver<'d> = &'d mut dyn FnMut(PublicKey, Vec<u8>);
 
@@ -29,6 +32,8 @@ pub(super) struct Callers {
     links: BTreeMap<[u8; 32], Arc<Link>>,
     /// One of each peer at most.
     pub(super) tls_links: Vec<(Arc<Link>, TlsLink)>,
+    /// By CURVE key: the connection on which each peer has sent last.
+    connections: BTreeMap<[u8; 32], Vec<u8>>,
     answered: Answered,
     answered_on_tls_links: Answered,
     shared: Arc<Shared>,
@@ -40,6 +45,7 @@ impl Callers {
             listener,
             links: BTreeMap::new(),
             tls_links: Vec::new(),
+            connections: BTreeMap::new(),
             answered: Answered::default(),
             answered_on_tls_links: Answered::default(),
             shared,
@@ -52,6 +58,8 @@ impl Callers {
         self.links = table.iter().map(|entry| by_curve(&entry.link)).collect();
         let stays = |link: &Arc<Link>| self.links.values().any(|it| Arc::ptr_eq(it, link));
         self.tls_links.retain(|(link, _)| stays(link));
+        self.connections
+            .retain(|key, _| self.links.contains_key(key));
         self.answered.keep(|key| self.links.contains_key(key));
         self.answered_on_tls_links
             .keep(|key| self.links.contains_key(key));
@@ -96,6 +104,32 @@ impl Callers {
         });
     }
 
+    /// Sends what waits for a peer on the connection that it has dialled. True if the listener was used.
+    pub(super) fn send_back(&mut self, link: &Arc<Link>) -> bool {
+        let (peer, socket) = (link.peer.curve_public, &self.listener.socket);
+        let Some(connection) = self.connections.get(&peer) else {
+            // Without its TLS link the peer sends over CURVE again, and so shows its connection.
+            self.tls_links
+                .retain(|(other, _)| !Arc::ptr_eq(other, link));
+            return false;
+        };
+        for _ in 0..limits::SEND_BATCH {
+            let Some(frame) = link.outbox.pop() else {
+                break;
+            };
+            let parts: [&[u8]; 3] = [connection, WAY_BACK, &frame];
+            if let Err(error) = socket.send_multipart(parts, zmq::DONTWAIT) {
+                link.outbox.put_back(frame);
+                if error == zmq::Error::EHOSTUNREACH {
+                    self.connections.remove(&peer);
+                }
+                break;
+            }
+            count(&link.outbox.counters.sent);
+        }
+        true
+    }
+
     /// Takes a bounded number of messages that came over CURVE; true if more may wait.
     pub(super) fn read_socket(
         &mut self,
@@ -137,6 +171,13 @@ impl Callers {
         count(&link.outbox.counters.received);
         let (now, silence_max) = (Instant::now(), self.shared.unanswered_max);
         let peer = link.peer.curve_public;
+        if self
+            .connections
+            .get(&peer)
+            .is_none_or(|known| **known != **connection)
+        {
+            self.connections.insert(peer, connection.to_vec());
+        }
         if self.answered.is_due(peer, connection, now, silence_max) {
             let answer = acceptor.map(|acceptor| acceptor.offer(link).encode());
             // Who has gone, or reads nothing, goes without.
@@ -144,7 +185,7 @@ impl Callers {
             let begun = socket.send(&**connection, zmq::SNDMORE | zmq::DONTWAIT);
             let _ = begun.and_then(|()| socket.send(answer.unwrap_or_default(), zmq::DONTWAIT));
         }
-        deliver(link.peer.key, payload.to_vec());
+        link.deliver(payload.to_vec(), deliver);
     }
 }
 
@@ -164,7 +205,7 @@ fn read_tls_link(
             count(&shared.counters.empty);
         } else {
             count(&link.outbox.counters.received);
-            deliver(link.peer.key, frame);
+            link.deliver(frame, deliver);
         }
     })?;
     // Also amid a frame, which may take long on a slow link.

@@ -3,13 +3,14 @@
 use std::io;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use tokio::task::JoinHandle;
 use zmq::Socket;
 
 use super::Shared;
 use super::acceptor::Acceptor;
+use super::callers::{Deliver, WAY_BACK};
 use super::hearing::Hearing;
 use super::offer::Offer;
 use super::peers::Link;
@@ -17,6 +18,10 @@ use super::retry::Retry;
 use super::stats::count;
 use super::tls_link::TlsLink;
 use crate::limits;
+use crate::received::receive;
+
+/// A connection that is merely being set up takes less than this.
+const WAY_BACK_AFTER: Duration = Duration::from_secs(1);
 
 pub(super) struct Dialled {
     pub(super) link: Arc<Link>,
@@ -31,6 +36,8 @@ pub(super) struct Dialled {
     hearing: Hearing,
     /// The socket was used since it was asked for news, which its file then does not signal.
     pub(super) unasked: bool,
+    /// Since when the socket has taken nothing.
+    stuck_since: Option<Instant>,
     shared: Arc<Shared>,
 }
 
@@ -45,6 +52,7 @@ impl Dialled {
             opening: None,
             hearing: Hearing::new(Instant::now(), shared.unanswered_max),
             unasked: true,
+            stuck_since: None,
             shared,
         }
     }
@@ -61,6 +69,14 @@ impl Dialled {
         if self.tls_link.is_none() {
             self.flush_socket(now);
         }
+    }
+
+    /// Whether something waits for a peer that cannot be dialled.
+    pub(super) fn needs_way_back(&self, now: Instant) -> bool {
+        let is_stuck = self
+            .stuck_since
+            .is_some_and(|since| now.duration_since(since) >= WAY_BACK_AFTER);
+        is_stuck && self.tls_link.is_none() && !self.link.outbox.is_empty()
     }
 
     fn flush_tls_link(&mut self, now: Instant) -> io::Result<()> {
@@ -92,23 +108,42 @@ impl Dialled {
             if self.socket.send(&*frame, zmq::DONTWAIT).is_err() {
                 // Not connected, or the connection is full: wait.
                 self.hearing.stuck(now);
+                self.stuck_since.get_or_insert(now);
                 return outbox.put_back(frame);
             }
+            self.stuck_since = None;
             self.hearing.sent(now);
             count(&outbox.counters.sent);
         }
     }
 
-    /// Reads the peer's answers over CURVE, and takes up an offer. True if the socket has more
-    /// to say, or takes what waits.
-    pub(super) fn ask(&mut self, acceptor: Option<&Acceptor>) -> zmq::Result<bool> {
+    /// Reads the peer's answers over CURVE, and takes up an offer. True if a message came on the way
+    /// back, or if the socket has more to say or takes what waits.
+    pub(super) fn ask(
+        &mut self,
+        acceptor: Option<&Acceptor>,
+        deliver: Deliver<'_>,
+    ) -> zmq::Result<bool> {
+        let mut has_delivered = false;
         for _ in 0..limits::RECEIVE_BATCH {
-            let Ok(answer) = self.socket.recv_msg(zmq::DONTWAIT) else {
+            let Some(answer) = receive(&self.socket, 2)? else {
                 break;
             };
             if self.tls_link.is_none() {
                 self.hearing.heard(Instant::now());
-                self.offer = Offer::decode(&answer);
+            }
+            match answer.parts.as_slice() {
+                [mark, message]
+                    if **mark == *WAY_BACK
+                        && !message.is_empty()
+                        && message.len() <= self.shared.frame_bytes_max =>
+                {
+                    count(&self.link.outbox.counters.received);
+                    self.link.deliver(message.to_vec(), deliver);
+                    has_delivered = true;
+                }
+                [offer] if self.tls_link.is_none() => self.offer = Offer::decode(offer),
+                _ => {}
             }
         }
         if let Some(acceptor) = acceptor
@@ -121,7 +156,7 @@ impl Dialled {
         let events = self.socket.get_events()?;
         let waits = self.tls_link.is_none() && !self.link.outbox.is_empty();
         self.unasked = events.contains(zmq::POLLIN);
-        Ok(self.unasked || (waits && events.contains(zmq::POLLOUT)))
+        Ok(has_delivered || self.unasked || (waits && events.contains(zmq::POLLOUT)))
     }
 
     /// Reads the peer's answers on the TLS link.

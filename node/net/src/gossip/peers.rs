@@ -58,6 +58,15 @@ pub(super) struct Peers {
     table: Mutex<Table>,
 }
 
+impl Link {
+    /// Hands on a message of the peer, unless it is shut out.
+    pub(super) fn deliver(&self, message: Vec<u8>, deliver: super::callers::Deliver<'_>) {
+        if !self.peer.is_shut_out {
+            deliver(self.peer.key, message);
+        }
+    }
+}
+
 impl<T> Handover<T> {
     pub(super) fn put(&self, connection: T) {
         *self.0.lock().unwrap_or_else(PoisonError::into_inner) = Some(connection);

@@ -100,7 +100,7 @@ impl Pump {
             .chain(outgoing);
         let mut busy = self.unread || tls_links.any(TlsLink::has_more);
         for dialled in self.dialled.iter_mut().filter(|dialled| dialled.unasked) {
-            busy |= dialled.ask(self.acceptor.as_ref())?;
+            busy |= dialled.ask(self.acceptor.as_ref(), deliver)?;
         }
         let timeout = if busy { Duration::ZERO } else { timeout };
         let mut ready = self.sleep(self.timeout(timeout))?.into_iter();
@@ -191,6 +191,9 @@ impl Pump {
         self.follow_table(now);
         for dialled in &mut self.dialled {
             dialled.flush(now);
+            if dialled.needs_way_back(now) {
+                self.unread |= self.callers.send_back(&dialled.link);
+            }
         }
     }
 }

@@ -40,6 +40,7 @@ pub(crate) struct Node {
 /// A node by its key, whose CURVE key has the same name.
 pub(crate) fn peer(key: PublicKey, endpoint: &str) -> Peer {
     Peer {
+        is_shut_out: false,
         key,
         endpoint: endpoint.to_owned(),
         curve_public: public(key.0[0]),

@@ -51,7 +51,9 @@ fn records(store: &Store, report: &mut Report) {
 
 /// All changes of membership, each vouched for by the roster before it.
 fn rosters(snapshot: &Snapshot<'_>, trust: Trust<'_>, report: &mut Report) -> Option<RosterChain> {
-    let mut chain = trust(snapshot).map(|(cluster, first)| RosterChain::new(cluster, first));
+    let pinned = report.keep(columns::META, 0, snapshot.pinned())?;
+    let mut chain =
+        trust(snapshot).map(|(cluster, first)| RosterChain::new(cluster, first).pinning(pinned));
     let mut after = 0;
     loop {
         let page = report.keep(columns::ROSTERS, after + 1, snapshot.roster_steps(after))?;

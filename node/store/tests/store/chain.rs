@@ -129,6 +129,7 @@ impl Chain {
             let signed = |(at, one): (u16, &Ed25519Signer)| (NodeIndex(at), one.sign(&bytes));
             let signatures = (0..).zip(&signers[..3]).map(signed).collect();
             let certificate = Certificate {
+                standby: None,
                 header: header.clone(),
                 signatures,
             };

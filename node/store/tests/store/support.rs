@@ -84,7 +84,12 @@ pub(crate) fn certificate(height: u64, outputs: &[Vec<u8>]) -> Vec<u8> {
         next_roster: Digest::ZERO,
     };
     let signatures = Vec::new();
-    Certificate { header, signatures }.encode()
+    Certificate {
+        standby: None,
+        header,
+        signatures,
+    }
+    .encode()
 }
 
 /// A store with genesis and blocks whose outputs have these topics, all final.

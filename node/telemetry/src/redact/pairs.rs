@@ -44,7 +44,7 @@ pub(super) fn secret(text: &[u8], word: Range<usize>) -> Option<Cut> {
     let (seen, is_quoted) = value(near, start, joint, name);
     let is_sentence = joint == Joint::Colon && !is_quoted && is_prose(&near[seen.clone()]);
     let is_secret = match name {
-        Name::Token if is_sentence => false,
+        Name::Token | Name::Cookie if is_sentence => false,
         Name::Key | Name::Code if joint == Joint::Query => !seen.is_empty(),
         _ => name.hides(&near[seen]),
     };

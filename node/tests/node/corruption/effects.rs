@@ -106,6 +106,7 @@ impl Logs {
         let step = chain.blocks.iter().find_map(|made| made.step.clone());
         let mut logs = Self {
             federation: Federation {
+                pinned: Vec::new(),
                 cluster: chain.cluster.0.0,
                 roster: chain.genesis,
                 nodes: Vec::new(),

@@ -93,7 +93,7 @@ fn groups(admin: &Admin) -> [(String, Vec<Entry>); 6] {
             &[],
         ),
     ];
-    let more: [Entry; 2] = [
+    let more: [Entry; 3] = [
         (
             "/desk/federation",
             t!("menu-federation"),
@@ -111,7 +111,14 @@ fn groups(admin: &Admin) -> [(String, Vec<Entry>); 6] {
                 "/desk/addons",
                 "/desk/releases",
                 "/desk/webhooks",
+                "/desk/move",
             ],
+        ),
+        (
+            "/desk/server",
+            t!("menu-this-server"),
+            admin.is("operator") || admin.owns_server(),
+            &[],
         ),
     ];
     [

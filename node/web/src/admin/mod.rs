@@ -333,7 +333,7 @@ impl Admin {
 }
 
 /// An id for something new that is called `name`, and that no other has yet.
-pub(crate) fn fresh_id(name: &str, is_taken: impl Fn(&str) -> bool) -> String {
+pub fn fresh_id(name: &str, is_taken: impl Fn(&str) -> bool) -> String {
     /// The ledger allows 32 characters, and a number may be added.
     const LENGTH_MAX: usize = 24;
     let folded = dctrl_import::folded(name);

@@ -219,8 +219,13 @@ fn chart(admin: &Admin, months: &[Month]) -> Markup {
 
 async fn services(admin: &Admin, status: &Status) -> Result<Markup, Refusal> {
     let (up, all) = (
-        1 + status.peers.iter().filter(|peer| peer.reachable).count(),
-        1 + status.peers.len(),
+        1 + status
+            .peers
+            .iter()
+            .chain(&status.standbys)
+            .filter(|peer| peer.reachable)
+            .count(),
+        1 + status.peers.len() + status.standbys.len(),
     );
     let nodes = parts::tag(
         if up == all { Tone::Good } else { Tone::Warning },
@@ -234,6 +239,7 @@ async fn services(admin: &Admin, status: &Status) -> Result<Markup, Refusal> {
                 (parts::row(&names::machine(view), "", &parts::tag(tone, &word)))
             }
             (parts::row(&t!("common-servers"), "", &nodes))
+            @if admin.caller.is_officer() { (crate::server::backup_row(admin, status)) }
         }
     };
     Ok(parts::card(&t!("common-status"), &html! {}, &rows))

@@ -215,7 +215,7 @@ impl CurrentUser {
         let nodes = list
             .roster
             .into_iter()
-            .flat_map(|roster| roster.nodes)
+            .flat_map(|roster| [roster.nodes, roster.standbys].concat())
             .filter_map(|one| one.node);
         Ok(nodes.map(|node| (node.name.clone(), node.name)).collect())
     }

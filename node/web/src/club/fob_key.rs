@@ -69,3 +69,25 @@ pub(crate) async fn for_new_reader(admin: &Admin) -> Result<Identity, Refusal> {
     });
     identity(&secret.await?).ok_or_else(|| invalid(t!("fob-key-fob-key-in-this")))
 }
+
+/// Keeps the key that a club has brought along, unless fobs were given out here with another one.
+pub(super) async fn adopt(admin: &Admin, seed: &str) -> Result<(), Refusal> {
+    let (path, seed) = (path(admin), Secret::from(seed));
+    let brought = identity(&seed).ok_or_else(|| invalid(t!("fob-key-fob-key-in-this")))?;
+    match find(admin).await {
+        Some(own) if own.seed() == brought.seed() => Ok(()),
+        Some(_) => Err(invalid(t!("fob-key-reader-is-paired-here"))),
+        None => {
+            admin
+                .site()
+                .vault()?
+                .ask(move |kept, now| {
+                    kept.vault
+                        .unsealed()?
+                        .put(&Asker::Node, &path, seed, now)
+                        .map(drop)
+                })
+                .await
+        }
+    }
+}

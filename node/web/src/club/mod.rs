@@ -13,6 +13,7 @@ mod invite;
 mod member;
 mod members;
 mod membership;
+mod moving;
 pub(crate) mod my_dues;
 pub(crate) mod opt_out;
 mod public_page;
@@ -51,6 +52,7 @@ pub(crate) fn public_routes() -> Router<Arc<AppState>> {
 pub(crate) fn member_routes() -> Router<Arc<AppState>> {
     Router::new()
         .route("/desk/import", get(import::page).post(upload::receive))
+        .route("/desk/move", get(moving::page).post(upload::receive))
         .route("/desk/bank", get(bank::page).post(upload::receive))
         .layer(DefaultBodyLimit::max(UPLOAD_BYTES_MAX))
         .route("/me/dues", get(my_dues::page).post(signing::submit))
@@ -59,6 +61,9 @@ pub(crate) fn member_routes() -> Router<Arc<AppState>> {
         .route("/desk/members/{member}", get(member::page))
         .route("/desk/selected", get(selected::page))
         .route("/desk/import/{upload}", get(import::review))
+        .route("/desk/export", get(moving::export))
+        .route("/desk/move/{upload}", get(moving::review))
+        .route("/desk/do/move", composed(moving::run))
         .route("/desk/email", get(email::page).post(email::preview))
         .route("/desk/dues", get(dues::page))
         .route("/desk/bank/{upload}", get(bank::review))

@@ -34,7 +34,7 @@ impl Site {
     pub(crate) fn is_custodian(&self, club: &ClubReply) -> bool {
         club.keepers
             .iter()
-            .any(|one| one.node == self.service.gateway().identity.name)
+            .any(|one| one.node == self.service.gateway().node_name())
     }
 
     /// The clubs whose members use this node, without the private ones.

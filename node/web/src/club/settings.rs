@@ -94,6 +94,12 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
             manages,
         ),
         (
+            t!("moving-move-club"),
+            t!("settings-take-everything-along-to"),
+            "/desk/move",
+            manages && admin.club().is_some(),
+        ),
+        (
             t!("common-more-actions"),
             t!("settings-rare-steps-for-experts"),
             "/me/actions",
@@ -200,7 +206,7 @@ fn read(admin: &Admin, posted: &PostedForm, before: &Club) -> Result<ClubSet, Re
         };
     }
     if before.keepers.is_empty() {
-        club.keepers = vec![admin.site().service.gateway().identity.name.clone()];
+        club.keepers = vec![admin.site().service.gateway().node_name()];
     }
     Ok(ClubSet { club: Some(club) })
 }

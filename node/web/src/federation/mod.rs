@@ -4,11 +4,15 @@ pub(crate) mod decisions;
 pub(crate) mod explorer;
 mod overview;
 mod partners;
+mod servers;
 pub(crate) mod visits;
 
 use std::sync::Arc;
 
-use axum::{Router, routing::get};
+use axum::{
+    Router,
+    routing::{get, post},
+};
 
 use crate::{AppState, signing};
 
@@ -20,7 +24,17 @@ pub(crate) fn member_routes() -> Router<Arc<AppState>> {
             "/desk/do/federation-role",
             signing::composed(decisions::change_role),
         )
+        .route("/desk/federation/invite", get(servers::invite))
+        .route("/desk/federation/servers", post(servers::change))
         .route("/desk/partners", get(partners::page))
         .route(visits::PATH, get(visits::page).post(signing::submit))
         .merge(explorer::routes())
+}
+
+/// The routes that need no sign-in.
+pub(crate) fn public_routes() -> Router<Arc<AppState>> {
+    Router::new().route(
+        crate::server::JOIN_PATH,
+        get(servers::explain).post(servers::ask_to_join),
+    )
 }

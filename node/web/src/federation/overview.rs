@@ -1,8 +1,7 @@
 //! The admin page of the federation: its decisions, nodes and operators.
 
 use axum::response::Response;
-use dctrl_proto::v1::Status;
-use maud::{Markup, html};
+use maud::html;
 
 use super::decisions;
 use crate::{
@@ -49,24 +48,8 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
                 @if records.open.is_empty() { section { p class="quiet" { (t!("overview-no-decision-is-open")) } } }
                 @if is_operator { (decisions::proposals(&admin, &choices)) }
             }
-            div class="stack" { (nodes(&status)) (parts::card(&t!("overview-who-answers-for-federation"), &html! {}, &officers)) }
+            div class="stack" { (super::servers::card(&admin, &status, &people).await?) (parts::card(&t!("overview-who-answers-for-federation"), &html! {}, &officers)) }
         }
     };
     Ok(admin.show(&t!("menu-federation"), &buttons, &content))
-}
-
-fn nodes(status: &Status) -> Markup {
-    let content = html! {
-        div class="list" {
-            (parts::row(&status.node, &t!("overview-this-one"), &parts::tag(Tone::Good, &t!("common-online"))))
-            @for peer in &status.peers {
-                (parts::row(&peer.name, "", &match (peer.forked, peer.reachable) {
-                    (true, _) => parts::tag(Tone::Bad, &t!("overview-has-signed-two-histories")),
-                    (_, true) => parts::tag(Tone::Good, &t!("common-online")),
-                    (_, false) => parts::tag(Tone::Bad, &t!("common-offline")),
-                }))
-            }
-        }
-    };
-    parts::card(&t!("common-servers"), &html! {}, &content)
 }

@@ -210,7 +210,7 @@ pub(crate) fn admit(user: &CurrentUser, request: &PairingRequest, then: &str) ->
         key["limits"] = json!({"expires_at_ms": time::in_days(PASSWORD_DAYS)});
         if has_label {
             // It is stored in English, and translated where it is shown.
-            let node = &user.site().service.gateway().identity.name;
+            let node = &user.site().service.gateway().node_name();
             let label = Language::ENGLISH.apply(|| t!("pairing-password-at", node = node));
             key["label"] = label.into();
         }

@@ -1,5 +1,6 @@
 //! The actions of one form, from the moment that they can be signed until all have been submitted.
 
+use dctrl_proto::{action::Payload as _, v1::VendQuote};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use dctrl_host::clock::now_ms;
@@ -50,6 +51,19 @@ pub(crate) struct Notice {
     is_pending: bool,
 }
 
+/// Leaves a notice for the user's next page.
+pub(crate) fn say(user: &CurrentUser, text: String) {
+    user.app.notices.put(
+        user.key,
+        "",
+        0,
+        Notice {
+            text,
+            is_pending: false,
+        },
+    );
+}
+
 /// Shows the user's notice, once.
 pub(crate) fn notice(user: &CurrentUser) -> Markup {
     html! {
@@ -61,6 +75,13 @@ pub(crate) fn notice(user: &CurrentUser) -> Markup {
             }
         }
     }
+}
+
+/// A purchase that waits longer would be dispensed after its buyer has left. The time is rounded, so
+/// that a form which is sent twice in a row makes the same action.
+fn purchase_expiry_ms() -> u64 {
+    const STEP_MS: u64 = 30_000;
+    (now_ms() + STEP_MS).next_multiple_of(STEP_MS)
 }
 
 impl Batch {
@@ -86,7 +107,11 @@ impl Batch {
                 action,
                 payload: payload.clone(),
                 request_id,
-                expires_at_ms,
+                expires_at_ms: if action.name == VendQuote::NAME {
+                    expires_at_ms.min(purchase_expiry_ms())
+                } else {
+                    expires_at_ms
+                },
             };
             user.site().encrypt(user.key, &mut one).await?;
             unsigned.push(one);

@@ -37,7 +37,7 @@ use crate::{
     forms,
     identity::session::Session,
 };
-pub(crate) use batch::{Batch, Notice, notice};
+pub(crate) use batch::{Batch, Notice, notice, say};
 
 /// Where a form that names its own action is sent.
 pub(crate) const PATH: &str = "/me/sign";

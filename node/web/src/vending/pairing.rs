@@ -145,7 +145,7 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
         }
         Err(refusal) => html! {
             p { (t!("pairing-new-agent-shows-code")) }
-            code class="code" { "pair_with = \"" (admin.origin) "\"" }
+            code class="code" { "pair_with = \"" (admin.origin) @if admin.site().server.is_self_signed() { "#" (dctrl_proto::genesis::fingerprint(&admin.site().service.gateway().identity.genesis)) } "\"" }
             @if !code.is_empty() { p class="fault" role="alert" { (dctrl_ui::text::refusal(&refusal)) } }
             form method="get" {
                 (form::text(&t!("pairing-pairing-code-label"), "code"))

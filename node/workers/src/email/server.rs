@@ -67,6 +67,20 @@ pub enum MailError {
     Tls(#[from] smtp::Error),
 }
 
+/// Why an email has not gone out.
+#[derive(Debug, Error)]
+pub enum SendError {
+    /// The recipient.
+    #[error("the recipient is no email address")]
+    Address,
+    /// The credentials.
+    #[error("the mail server does not accept the user name and password")]
+    Login,
+    /// Anything else.
+    #[error(transparent)]
+    Other(smtp::Error),
+}
+
 /// A plain-text email.
 pub(super) struct Mail<'m> {
     pub(super) to: &'m str,
@@ -120,6 +134,38 @@ impl Server {
                 .parse()
                 .map_err(|_| MailError::From(config.from.clone()))?,
         })
+    }
+
+    /// Sends one email at once, and waits for the server's answer. `password` is that of its user.
+    ///
+    /// # Errors
+    /// Why it was not taken.
+    pub fn send(
+        &self,
+        to: &str,
+        subject: &str,
+        text: &str,
+        password: Option<&str>,
+    ) -> Result<(), SendError> {
+        let (transport, message) = self
+            .prepare(&Mail {
+                to,
+                subject,
+                text,
+                password,
+            })
+            .ok_or(SendError::Address)?;
+        match lettre::Transport::send(&transport, &message) {
+            Ok(_) => Ok(()),
+            Err(error)
+                if error
+                    .status()
+                    .is_some_and(|code| [530, 534, 535].contains(&u16::from(code))) =>
+            {
+                Err(SendError::Login)
+            }
+            Err(error) => Err(SendError::Other(error)),
+        }
     }
 
     pub(super) fn connection(&self, password: Option<&str>) -> SmtpTransportBuilder {

@@ -79,7 +79,9 @@ pub(crate) fn blinded(mut message: Message, me: impl Fn(u64) -> Option<NodeIndex
         | Message::Entrusted(_)
         | Message::BlocksGone(_)
         | Message::StateRequest(_)
-        | Message::State(_) => {}
+        | Message::State(_)
+        | Message::Forwarded(_)
+        | Message::Recovery(_) => {}
     }
     message
 }

@@ -67,6 +67,7 @@ impl RosterAttacker {
         let signers = if under_mine { 1 } else { newest.roster.len() };
         let signers = (0..u16::try_from(signers).unwrap_or(1)).map(NodeIndex);
         Certificate {
+            standby: None,
             header,
             signatures: signers.map(|signer| (signer, signature)).collect(),
         }

@@ -83,7 +83,9 @@ impl Mask for SyncLiar {
             | Message::Entrusted(_)
             | Message::BlocksGone(_)
             | Message::StateRequest(_)
-            | Message::State(_) => {}
+            | Message::State(_)
+            | Message::Forwarded(_)
+            | Message::Recovery(_) => {}
         }
     }
 }

@@ -85,7 +85,7 @@ impl World {
                 self.killed_at(point);
                 self.strike_node(seat, Fate::Prefix);
             }
-            Err(Ended::Diverged(index)) => {
+            Err(Ended::Diverged(index) | Ended::Superseded(index)) => {
                 self.violation(format!("honest node {seat} diverged at block {index}"));
             }
             Err(Ended::Refused(what)) => {

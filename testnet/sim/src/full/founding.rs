@@ -105,6 +105,7 @@ impl Founding {
         members.extend(buyers.iter().enumerate().map(buyer));
         let machines = 0..plan.machines;
         let genesis = Genesis {
+            pinned_headers: Vec::new(),
             name: "sim".to_owned(),
             network: "regtest".to_owned(),
             chain_genesis_hash: simulated_chain_genesis().to_vec(),

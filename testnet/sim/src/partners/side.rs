@@ -238,6 +238,7 @@ impl Side {
             )
         };
         Ok(Certificate {
+            standby: None,
             signatures: seats.iter().map(sign).collect(),
             header,
         }

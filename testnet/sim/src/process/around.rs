@@ -10,7 +10,7 @@ use dctrl_consensus::{
     RefusalReason, Timestamp,
 };
 use dctrl_ledger::{ChangeSet, MemoryState, StateRead};
-use dctrl_pipeline::{Archive, Disk, Diverged, Network, Question, Watch};
+use dctrl_pipeline::{Archive, Disk, Diverged, Network, Question, Superseded, Watch};
 
 use super::batch::{Batch, Content};
 use super::crash_points::CrashPoints;
@@ -48,6 +48,8 @@ pub(crate) enum Ended {
     /// It was killed at a crash point.
     Killed(&'static str),
     Diverged(u64),
+    /// Another node has taken over at this height.
+    Superseded(u64),
     /// The store refused a batch, and says why.
     Refused(String),
 }
@@ -55,6 +57,12 @@ pub(crate) enum Ended {
 impl From<Diverged> for Ended {
     fn from(diverged: Diverged) -> Self {
         Self::Diverged(diverged.index)
+    }
+}
+
+impl From<Superseded> for Ended {
+    fn from(superseded: Superseded) -> Self {
+        Self::Superseded(superseded.index)
     }
 }
 

@@ -110,7 +110,7 @@ impl World {
                 self.write(seat);
                 self.plan_turn(seat);
             }
-            Err(Ended::Diverged(index)) => self.diverged(seat, index),
+            Err(Ended::Diverged(index) | Ended::Superseded(index)) => self.diverged(seat, index),
             Err(Ended::Refused(what)) => {
                 self.violation(format!("the store of node {seat} refuses a batch: {what}"));
             }

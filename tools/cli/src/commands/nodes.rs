@@ -40,7 +40,7 @@ pub enum NodesCommand {
     List,
     /// Every roster there was, and who approved it
     History(PageArgs),
-    /// Propose that a node joins
+    /// Propose that a node joins as a standby, which gets a vote once four nodes can vote
     ProposeAdd {
         /// The new node's name
         name: String,
@@ -119,6 +119,15 @@ pub enum NodesCommand {
         /// Its new curve key, where the public key is given in hexadecimal
         #[arg(long, value_name = "HEX|KEYFILE")]
         curve_key: Option<KeyArg>,
+        /// How to propose.
+        #[command(flatten)]
+        propose: ProposeArgs,
+    },
+    /// Propose that one of up to three nodes votes alone, and the others stand by
+    ProposeSoleVoter {
+        /// The node's name, or its public key in hexadecimal
+        #[arg(value_name = "NODE")]
+        target: String,
         /// How to propose.
         #[command(flatten)]
         propose: ProposeArgs,
@@ -280,6 +289,9 @@ async fn propose(context: &mut Context, command: NodesCommand) -> Result<(), Fai
             let kind = change::reincarnate(&old, public_key, instance, curve_key);
             (kind, propose)
         }
+        NodesCommand::ProposeSoleVoter { target, propose } => {
+            (change::sole_voter(&find(context, &target).await?), propose)
+        }
         _ => return Ok(()),
     };
     let (submit, made_at_ms) = args.submit.pinned();
@@ -311,12 +323,12 @@ fn cluster(context: &Context) -> Result<[u8; 32], Failure> {
 
 /// The present node of this name or key.
 async fn find(context: &Context, wanted: &str) -> Result<RosterNode, Failure> {
-    let nodes = ask(context).await?.reply.roster.unwrap_or_default().nodes;
+    let roster = ask(context).await?.reply.roster.unwrap_or_default();
     let is = |one: &RosterNode| {
         let node = change::row(one);
         node.name == wanted || hex::encode(&node.key) == wanted
     };
-    nodes.into_iter().find(is).ok_or_else(|| {
+    roster.all().find(|one| is(one)).cloned().ok_or_else(|| {
         Failure::not_found("node.name", format!("no present node is called {wanted}"))
     })
 }

@@ -57,19 +57,11 @@ fn human(status: &Status) -> String {
         let price = printable(&text::rate(rate));
         text += &format!("rate {price}, agreed at height {}\n", rate.height);
     }
-    if !status.peers.is_empty() {
-        let mut table = Table::new(&["PEER", ">INDEX", "REACHABLE", ">HEARD", ">EVENT", "FORKED"]);
-        for peer in &status.peers {
-            table.row([
-                peer.name.clone(),
-                peer.index.to_string(),
-                yes(peer.reachable),
-                heard(peer.last_heard_ms_ago),
-                peer.last_event_sequence.to_string(),
-                yes(peer.forked),
-            ]);
-        }
-        text += &table.to_string();
+    if status.is_standby {
+        text += "this node is a standby, and has no vote\n";
+    }
+    if !status.peers.is_empty() || !status.standbys.is_empty() {
+        text += &peers(status).to_string();
     }
     for actor in status.actors.iter().filter(|one| one.lag_ms >= 1_000) {
         text += &format!(
@@ -83,6 +75,31 @@ fn human(status: &Status) -> String {
         text += &format!("alert: {}\n", printable(alert));
     }
     text
+}
+
+fn peers(status: &Status) -> Table {
+    let mut table = Table::new(&["PEER", ">INDEX", "REACHABLE", ">HEARD", ">EVENT", "FORKED"]);
+    for peer in &status.peers {
+        table.row([
+            peer.name.clone(),
+            peer.index.to_string(),
+            yes(peer.reachable),
+            heard(peer.last_heard_ms_ago),
+            peer.last_event_sequence.to_string(),
+            yes(peer.forked),
+        ]);
+    }
+    for peer in &status.standbys {
+        table.row([
+            format!("{} (standby)", peer.name),
+            peer.index.to_string(),
+            yes(peer.reachable),
+            heard(peer.last_heard_ms_ago),
+            "-".to_owned(),
+            "-".to_owned(),
+        ]);
+    }
+    table
 }
 
 /// A node that has never been heard from is reported with the largest number.

@@ -12,7 +12,6 @@ use dctrl_proto::{
 };
 
 use super::{ChainKind, files::Keys, plan::Plan};
-use crate::standard;
 
 /// The one machine.
 pub const MACHINE: &str = "m1";
@@ -39,6 +38,7 @@ pub fn genesis(plan: &Plan, keys: &Keys, created_at_ms: u64) -> Genesis {
 
 fn with_bitcoin(plan: &Plan, keys: &Keys, created_at_ms: u64) -> Genesis {
     Genesis {
+        pinned_headers: Vec::new(),
         name: "testnet".to_owned(),
         network: "regtest".to_owned(),
         chain_genesis_hash: chain_genesis_hash(plan.args.chain).to_vec(),
@@ -177,6 +177,6 @@ fn policy(zero_conf_sats_max: Sats, zero_conf_wait_ms: Option<u32>) -> Policy {
             zero_conf_wait_ms,
             ..MoneyPolicy::default()
         }),
-        ..standard::policy()
+        ..dctrl_proto::genesis::standard_policy()
     }
 }

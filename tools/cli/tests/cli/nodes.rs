@@ -37,6 +37,8 @@ fn listed(genesis: &Genesis, digest: [u8; 32], change: NodeChange) -> NodeList {
         .iter()
         .zip(0..)
         .map(|(node, seat)| RosterNode {
+            is_standby: false,
+            operator: None,
             node: Some(node.clone()),
             seat,
             incarnation: 1,

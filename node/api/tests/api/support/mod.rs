@@ -132,6 +132,7 @@ impl TestNode {
         let (progress, receiver) = watch::channel(Progress::default());
         let pool = Arc::new(Mutex::new(Vec::new()));
         let identity = NodeIdentity {
+            key: Vec::new(),
             name: "node-1".to_owned(),
             index: 0,
             cluster,
@@ -302,7 +303,15 @@ impl TestNode {
         let sign = |(signer, index): (&Ed25519Signer, u16)| (NodeIndex(index), signer.sign(&bytes));
         let signatures = self.signers.iter().zip(0..).take(3).map(sign).collect();
         let mut batch = self.store.begin();
-        batch.certificate(height, &Certificate { header, signatures }.encode());
+        batch.certificate(
+            height,
+            &Certificate {
+                standby: None,
+                header,
+                signatures,
+            }
+            .encode(),
+        );
         self.store.commit(batch).unwrap();
         self.progress
             .send_modify(|progress| progress.final_height = height);

@@ -1,6 +1,6 @@
 //! The federation as an outsider knows it: who signs, and where to connect.
 
-use dctrl_consensus::{PublicKey, Roster, RosterError, RosterMember};
+use dctrl_consensus::{Digest, PublicKey, Roster, RosterError, RosterMember};
 use dctrl_proto::genesis::cluster_id;
 use dctrl_proto::v1::{Genesis, Node, NodeRoster};
 
@@ -31,6 +31,8 @@ pub struct Federation {
     pub roster: Roster,
     /// Where the nodes are.
     pub nodes: Vec<NodeEndpoint>,
+    /// The headers that the genesis file pins.
+    pub pinned: Vec<Digest>,
 }
 
 /// Why a genesis names no usable federation.
@@ -72,6 +74,12 @@ impl Federation {
         Ok(Self {
             cluster: cluster_id(genesis),
             roster: Roster::new(GENESIS_ROSTER, members)?,
+            pinned: genesis
+                .pinned_headers
+                .iter()
+                .filter_map(|hash| hash.as_slice().try_into().ok())
+                .map(Digest)
+                .collect(),
             nodes,
         })
     }
@@ -83,7 +91,11 @@ impl Federation {
     /// # Errors
     /// A key of the wrong length.
     pub fn at_present(self, roster: &NodeRoster) -> Result<Self, FederationError> {
-        let nodes = endpoints(roster)?;
+        let nodes = roster
+            .all()
+            .filter_map(|one| one.node.as_ref())
+            .map(endpoint)
+            .collect::<Result<_, _>>()?;
         Ok(Self { nodes, ..self })
     }
 
@@ -102,13 +114,9 @@ impl Federation {
     }
 }
 
-/// Where the nodes of the ledger's roster listen, in its order.
+/// Where the nodes listen that a machine follows, in the roster's order.
 pub(crate) fn endpoints(roster: &NodeRoster) -> Result<Vec<NodeEndpoint>, FederationError> {
-    let nodes = roster
-        .nodes
-        .iter()
-        .filter_map(|seated| seated.node.as_ref());
-    nodes.map(endpoint).collect()
+    roster.followed().map(endpoint).collect()
 }
 
 fn endpoint(node: &Node) -> Result<NodeEndpoint, FederationError> {

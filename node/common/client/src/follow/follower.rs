@@ -138,7 +138,7 @@ impl Follower {
             .map(|endpoint| dial.open(endpoint, &topics))
             .collect::<Result<Vec<_>, _>>()?;
         let members = match &config.rosters.node_endpoints() {
-            Some(node_endpoints) => node_endpoints.nodes.len(),
+            Some(node_endpoints) => node_endpoints.voters,
             None => all.len(),
         };
         Ok(Self {
@@ -250,7 +250,7 @@ impl Follower {
         self.note_settled();
         // What is on its way from those who have gone is asked for again; what
         // is settled is not.
-        let members = node_endpoints.nodes.len();
+        let members = node_endpoints.voters;
         self.replays = Replays::new(self.links.len(), members, self.settled, Instant::now());
         self.rosters_asked = vec![0; self.links.len()];
         Ok(())
@@ -364,7 +364,13 @@ impl Follower {
         };
         if *wire == topic::wire(topic::TIP_HINT) {
             match TipHint::decode(bytes.as_slice()) {
-                Ok(hint) => self.replays.hint(node, hint.final_height),
+                Ok(hint) => {
+                    self.replays.hint(node, hint.final_height);
+                    // After a recovery no new frame may come, because this follower is ahead.
+                    if hint.roster_number > self.verifier.rosters().newest() {
+                        self.replays.want_rosters(node);
+                    }
+                }
                 Err(_) => self.counters.invalid += 1,
             }
             return;

@@ -35,6 +35,8 @@ pub struct NodeEndpoints {
     pub number: u64,
     /// Where they listen, in the roster's order.
     pub nodes: Vec<NodeEndpoint>,
+    /// How many of them vote.
+    pub voters: usize,
 }
 
 impl NodeEndpoints {
@@ -45,6 +47,7 @@ impl NodeEndpoints {
         (1..=NODES_MAX).contains(&nodes.len()).then_some(Self {
             number: roster.number,
             nodes,
+            voters: roster.nodes.len(),
         })
     }
 

@@ -90,6 +90,10 @@ struct Inner {
     file: Option<PathBuf>,
     /// Where the present nodes are, once the federation has announced it.
     node_endpoints: Option<NodeEndpoints>,
+    /// Its followers stay with the nodes that they were given.
+    is_unmoving: bool,
+    /// The height of the earliest recovery that nobody has dealt with yet.
+    recovery: Option<u64>,
 }
 
 impl Rosters {
@@ -97,7 +101,8 @@ impl Rosters {
     #[must_use]
     pub fn of(federation: &Federation) -> Self {
         let cluster = ClusterId(Digest(federation.cluster));
-        Self::with(RosterChain::new(cluster, federation.roster.clone()), None)
+        let chain = RosterChain::new(cluster, federation.roster.clone());
+        Self::with(chain.pinning(federation.pinned.clone()), None)
     }
 
     /// The chain that `file` keeps; it begins with the genesis if there is
@@ -125,25 +130,68 @@ impl Rosters {
                 chain
             }
         };
-        Ok(Self::with(chain, Some(file.to_owned())))
+        Ok(Self::with(
+            chain.pinning(federation.pinned.clone()),
+            Some(file.to_owned()),
+        ))
     }
 
     fn with(chain: RosterChain, file: Option<PathBuf>) -> Self {
         let node_endpoints = file
             .as_ref()
             .and_then(|file| NodeEndpoints::read(&endpoints_file(file)));
+        let recovery = file
+            .as_ref()
+            .and_then(|file| fs::read_to_string(recovery_file(file)).ok()?.parse().ok());
         Self(Arc::new(Mutex::new(Inner {
             chain,
             file,
             node_endpoints,
+            is_unmoving: false,
+            recovery,
         })))
+    }
+
+    /// The same for a node's own workers, which follow that node wherever the others are.
+    #[must_use]
+    pub fn unmoving(self) -> Self {
+        self.lock().is_unmoving = true;
+        self
+    }
+
+    /// The height of a recovery block that the chain has passed. Whatever was read from that height
+    /// on may have been abandoned. It is reported, even after a restart, until
+    /// [`Self::forget_recovery`].
+    #[must_use]
+    pub fn recovery(&self) -> Option<u64> {
+        self.lock().recovery
+    }
+
+    /// The recovery has been dealt with.
+    ///
+    /// # Errors
+    /// Its file cannot be removed.
+    pub fn forget_recovery(&self) -> Result<(), RostersError> {
+        let mut inner = self.lock();
+        match inner
+            .recovery
+            .take()
+            .and(inner.file.as_deref())
+            .map(recovery_file)
+        {
+            Some(path) => {
+                fs::remove_file(&path).map_err(|source| RostersError::File { path, source })
+            }
+            None => Ok(()),
+        }
     }
 
     /// Where the present nodes are; `None` before the federation has announced a
     /// change.
     #[must_use]
     pub fn node_endpoints(&self) -> Option<NodeEndpoints> {
-        self.lock().node_endpoints.clone()
+        let inner = self.lock();
+        inner.node_endpoints.clone().filter(|_| !inner.is_unmoving)
     }
 
     /// Takes note of where the nodes of a roster are that is believed; true
@@ -209,19 +257,25 @@ impl Rosters {
         let mut inner = self.lock();
         let mut chain = inner.chain.clone();
         let before = chain.newest().number;
+        let mut recovery = inner.recovery;
         let taken = steps.iter().try_for_each(|step| {
             let step = RosterStep::decode(step)?;
             if step.next.number > chain.newest().number {
                 chain.advance(&step.certificate, step.next)?;
+                let header = &step.certificate.header;
+                recovery = recovery.or(header.is_recovery().then_some(header.index));
             }
             Ok::<(), StepError>(())
         });
         let count = chain.newest().number - before;
         if count > 0 {
             if let Some(file) = &inner.file {
+                if let Some(height) = recovery.filter(|_| !inner.is_unmoving) {
+                    write(&recovery_file(file), height.to_string().as_bytes())?;
+                }
                 write(file, &chain.encode())?;
             }
-            inner.chain = chain;
+            (inner.chain, inner.recovery) = (chain, recovery);
         }
         taken?;
         Ok(usize::try_from(count).unwrap_or(usize::MAX))
@@ -236,6 +290,10 @@ impl Rosters {
 /// Next to the file of the roster chain.
 fn endpoints_file(file: &Path) -> PathBuf {
     file.with_extension("places")
+}
+
+fn recovery_file(file: &Path) -> PathBuf {
+    file.with_extension("recovery")
 }
 
 fn read(path: &Path) -> Result<Option<Vec<u8>>, RostersError> {

@@ -317,7 +317,11 @@ impl Members {
                 (NodeIndex(index), signer.sign(&bytes))
             })
             .collect();
-        Certificate { header, signatures }
+        Certificate {
+            standby: None,
+            header,
+            signatures,
+        }
     }
 
     /// The members after the last one was replaced, and the step to them at

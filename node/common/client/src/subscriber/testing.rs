@@ -20,6 +20,7 @@ pub fn common(clock: Clock) -> Common {
     let identity = Identity::generate().unwrap();
     let member = RosterMember::new("alpha".to_owned(), PublicKey(identity.public_key()));
     let federation = Federation {
+        pinned: Vec::new(),
         cluster: [7; 32],
         roster: Roster {
             number: 0,

@@ -21,6 +21,12 @@ impl Health {
         self.lock().values().cloned().collect()
     }
 
+    /// The same by their causes.
+    #[must_use]
+    pub fn causes(&self) -> BTreeMap<String, String> {
+        self.lock().clone()
+    }
+
     /// Whether there is no trouble.
     #[must_use]
     pub fn is_ok(&self) -> bool {

@@ -47,6 +47,7 @@ fn the_code_and_the_translation_file_have_the_same_messages_and_variables() {
     for folder in [
         "node/common/ui/src",
         "node/import/src",
+        "node/src",
         "node/web/src",
         "node/workers/src",
         "tools/cli/src",

@@ -11,6 +11,7 @@ use crate::StateRead;
 use crate::core::audience::{Audience, Whose};
 use crate::core::keys::text;
 use crate::core::records::{RecordEvent, Source};
+use crate::core::recovery;
 use crate::core::refuse::{ensure, not_found, precond};
 use crate::core::scope::Scope;
 use crate::core::tables;
@@ -39,6 +40,28 @@ pub(crate) fn record(invoice: DuesInvoice) -> RecordEvent {
 
 pub(super) fn id(member_id: &MemberId, count: u32) -> String {
     format!("{member_id}.{count:04}")
+}
+
+/// The count of a member's next invoice. After each recovery the counts go on at the next thousand,
+/// since lost blocks may have issued invoices.
+pub(super) fn next_count(state: &dyn StateRead, membership: &Membership) -> u32 {
+    membership.invoices.max(recovery::count(state) * 1000) + 1
+}
+
+/// The count of the invoice before the one with this count; 0 if there is none.
+fn count_before(state: &dyn StateRead, member_id: &MemberId, count: u32) -> u32 {
+    // Recoveries and imports leave gaps.
+    if count == 1
+        || state
+            .get(&text(keys::INVOICES, &id(member_id, count - 1)))
+            .is_some()
+    {
+        return count - 1;
+    }
+    let prefix = text(keys::INVOICES, &format!("{member_id}."));
+    let counts = tables::walk(state, &prefix)
+        .filter_map(|(key, _)| str::from_utf8(&key[prefix.len()..]).ok()?.parse().ok());
+    counts.filter(|earlier| *earlier < count).max().unwrap_or(0)
 }
 
 /// Whose an invoice with this id would be.
@@ -72,8 +95,10 @@ pub(crate) fn newest<'s>(
     state: &'s dyn StateRead,
     membership: &'s Membership,
 ) -> impl Iterator<Item = DuesInvoice> + 's {
-    (1..=membership.invoices)
-        .rev()
+    let before =
+        move |count: &u32| (*count > 0).then(|| count_before(state, &membership.member_id, *count));
+    std::iter::successors(before(&(membership.invoices + 1)), before)
+        .take_while(|count| *count > 0)
         .map(move |count| tables::must(find(state, &id(&membership.member_id, count))))
 }
 

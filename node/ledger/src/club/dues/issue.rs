@@ -1,9 +1,11 @@
 //! What the next period costs, and its invoice.
 
+use crate::core::refuse::precond;
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::{
     Club, DuesInvoice, DuesState, FiatPrice, MailKind, Membership, Sats, Standing,
 };
+use dctrl_proto::v1::{ImportedInvoice, MemberId, Refusal};
 
 use super::{File, day, in_currency, invoices, money};
 use crate::StateRead;
@@ -17,7 +19,7 @@ use crate::money::{books, tabs, wallet};
 /// Of one invoice: a bitcoin. So no club can make the books overflow.
 const SATS_MAX: Sats = Sats(100_000_000);
 /// With so many open invoices a membership rests: the periods of that time are not billed.
-const OPEN_MAX: usize = 16;
+pub(crate) const OPEN_MAX: usize = 16;
 
 /// The next invoice as things are, without what it gets when it is issued.
 pub(crate) fn upcoming(
@@ -68,7 +70,10 @@ pub(crate) fn upcoming(
         100 * days(begins),
     );
     Some(DuesInvoice {
-        id: invoices::id(&membership.member_id, membership.invoices + 1),
+        id: invoices::id(
+            &membership.member_id,
+            invoices::next_count(state, membership),
+        ),
         member_id: membership.member_id.clone(),
         site_id: club.site_id.clone(),
         plan_id: plan.id.clone(),
@@ -125,6 +130,55 @@ fn bill(scope: &mut Scope<'_>, invoice: &mut DuesInvoice) {
     );
 }
 
+/// An invoice from another federation as it would be here, priced at today's rate.
+pub(crate) fn imported(
+    view: &View<'_>,
+    club: &Club,
+    member_id: &MemberId,
+    from: &ImportedInvoice,
+) -> Result<DuesInvoice, Refusal> {
+    let mut invoice = DuesInvoice {
+        id: invoices::id(member_id, from.count),
+        member_id: member_id.clone(),
+        site_id: club.site_id.clone(),
+        plan_id: from.plan_id.clone(),
+        from_on: from.from_on.clone(),
+        to_on: from.to_on.clone(),
+        due_on: from.due_on.clone(),
+        pay_by: from.pay_by.clone(),
+        lock_on: from.lock_on.clone(),
+        amount: from.amount,
+        currency: club.currency.clone(),
+        decimals: club.decimals,
+        stage: from.stage,
+        was_disputed: from.is_disputed,
+        // The member has had the emails so far.
+        mailed_on: club.clocks().day(view.time_ms).to_string(),
+        ..DuesInvoice::default()
+    };
+    invoice.sats = match price_sats(view, &invoice) {
+        Err(_) if !club.currency.is_empty() => Sats::ZERO,
+        sats => sats.map_err(|why| precond("membership.import", why))?,
+    };
+    Ok(invoice)
+}
+
+/// Books such an invoice.
+pub(crate) fn take_over(scope: &mut Scope<'_>, invoice: &mut DuesInvoice) {
+    bill(scope, invoice);
+    let state = if invoice.was_disputed {
+        DuesState::Disputed
+    } else {
+        invoice.stage()
+    };
+    invoices::step(
+        scope,
+        invoice,
+        state,
+        "It has come from another federation.",
+    );
+}
+
 /// Deals with the next period if its time has come, and says whether it has.
 pub(super) fn next(scope: &mut Scope<'_>, file: &mut File) -> bool {
     file.membership.paused.clear();
@@ -154,7 +208,7 @@ pub(super) fn next(scope: &mut Scope<'_>, file: &mut File) -> bool {
         bill(scope, &mut invoice);
         invoices::write(scope, &mut invoice, MailKind::Invoice, file.today);
         invoices::step(scope, &mut invoice, DuesState::Issued, "It was issued.");
-        file.membership.invoices += 1;
+        file.membership.invoices = invoices::next_count(scope, &file.membership);
         file.open.push(invoice);
     }
     file.membership.next_on = after.to_string();

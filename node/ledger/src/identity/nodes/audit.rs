@@ -3,14 +3,14 @@
 use std::collections::BTreeSet;
 
 use dctrl_proto::proposal::proposal_digest;
-use dctrl_proto::v1::{LedgerMeta, NodeProposal, NodeRoster, RosterChange};
+use dctrl_proto::v1::{LedgerMeta, NodeProposal, NodeRoster, Refusal, RosterChange, RosterNode};
 
 use crate::StateRead;
 use crate::core::audit::{Change, Findings, Sums};
 use crate::core::caller::{Principal, keys_of_nodes};
-use crate::core::tables;
 use crate::core::votes::quorum_of;
-use crate::identity::nodes::{self, keys};
+use crate::core::{protocol_version, tables};
+use crate::identity::nodes::{self, change, keys, standbys};
 
 /// Checks a roster that a block makes.
 pub(super) fn check_invariants(change: &Change<'_>, _: &mut Sums) {
@@ -49,7 +49,8 @@ fn history_is_approved(state: &dyn StateRead, meta: &LedgerMeta, found: &mut Fin
     for pair in rosters.windows(2) {
         let (before, after) = (&pair[0], &pair[1]);
         let number = after.number;
-        let mut nodes = before.nodes.clone();
+        let mut nodes: Vec<RosterNode> = before.all().cloned().collect();
+        let version = protocol_version::at(state, after.since_height - 1);
         for made in &after.changes {
             found.expect(is_approved(before, made), || {
                 format!("A change in roster {number} had too few approvals.")
@@ -58,8 +59,7 @@ fn history_is_approved(state: &dyn StateRead, meta: &LedgerMeta, found: &mut Fin
                 continue;
             }
             let seat = u32::try_from(next_seat).unwrap_or(u32::MAX);
-            let change = made.change.clone().unwrap_or_default();
-            match nodes::applied_to(&nodes, &change, seat) {
+            match carried_out(&nodes, made, seat, version) {
                 Ok(next) => nodes = next,
                 Err(refusal) => found.expect(false, || {
                     format!("A change in roster {number} does not fit: {refusal}.")
@@ -67,9 +67,11 @@ fn history_is_approved(state: &dyn StateRead, meta: &LedgerMeta, found: &mut Fin
             }
             next_seat += usize::from(nodes.iter().any(|node| node.seat == seat));
         }
-        found.expect(nodes == after.nodes && !after.changes.is_empty(), || {
-            format!("Roster {number} does not follow from its changes.")
-        });
+        nodes.sort_by_key(|one| one.is_standby);
+        found.expect(
+            nodes.iter().eq(after.all()) && !after.changes.is_empty(),
+            || format!("Roster {number} does not follow from its changes."),
+        );
         found.expect(before.since_height < after.since_height, || {
             format!("Roster {number} began before the one before.")
         });
@@ -88,6 +90,24 @@ fn history_is_approved(state: &dyn StateRead, meta: &LedgerMeta, found: &mut Fin
     });
 }
 
+fn carried_out(
+    nodes: &[RosterNode],
+    made: &RosterChange,
+    seat: u32,
+    version: u32,
+) -> Result<Vec<RosterNode>, Refusal> {
+    match &made.recovery {
+        Some(recovery) => Ok(change::recovered(nodes, recovery).unwrap_or_default()),
+        None if !made.promoted.is_empty() => Ok(standbys::promote(nodes, &made.promoted)),
+        None => nodes::applied_to(
+            nodes,
+            &made.change.clone().unwrap_or_default(),
+            seat,
+            version,
+        ),
+    }
+}
+
 /// Stops the process if a block makes a roster that the one before did not
 /// approve.
 fn assert_approved(state: &dyn StateRead, roster: &NodeRoster) {
@@ -103,23 +123,30 @@ fn assert_approved(state: &dyn StateRead, roster: &NodeRoster) {
 
 /// A quorum of the roster before approved, or the one node that went.
 fn is_approved(before: &NodeRoster, made: &RosterChange) -> bool {
+    // A standby was approved when it joined, and a recovery proves itself by its certificate.
+    if made.recovery.is_some() || !made.promoted.is_empty() {
+        return made
+            .promoted
+            .iter()
+            .all(|seat| before.standbys.iter().any(|one| one.seat == *seat));
+    }
     let approved: BTreeSet<u32> = made.approved_by.iter().copied().collect();
     let distinct = approved.len() == made.approved_by.len();
     let enough = if made.proposal.is_empty() && made.rules == 0 {
-        approved.len() == 1
+        approved.len() == 1 && before.all().any(|one| approved.contains(&one.seat))
     } else {
-        approved.len() >= quorum_of(before.nodes.len())
+        approved.len() >= quorum_of(before.nodes.len()) && approved.is_subset(&seats(before))
     };
-    distinct && enough && approved.is_subset(&seats(before))
+    distinct && enough
 }
 
 fn keys_are_the_present_nodes(state: &dyn StateRead, found: &mut Findings) {
-    let present = nodes::present(state);
+    let present = nodes::everybody(state);
     let nodes = keys_of_nodes(state);
-    found.expect(nodes == present.nodes.len(), || {
-        format!("{nodes} keys are held by {} nodes.", present.nodes.len())
+    found.expect(nodes == present.len(), || {
+        format!("{nodes} keys are held by {} nodes.", present.len())
     });
-    for node in &present.nodes {
+    for node in &present {
         let key = &nodes::row(node).key;
         let holds = Principal::find(state, key) == Some(Principal::Node(node.seat));
         let free = state.get(&keys::node_banned(key)).is_none();

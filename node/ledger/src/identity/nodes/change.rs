@@ -1,10 +1,12 @@
 //! What a change makes of a list of nodes. No state is read here.
 
 use dctrl_proto::v1::node_change::Kind;
-use dctrl_proto::v1::{NodeChange, NodeReincarnate, Refusal, RosterNode};
+use dctrl_proto::v1::{NodeChange, NodeReincarnate, Recovery, Refusal, RosterNode};
+
+use dctrl_proto::roster::{STANDBYS_SINCE_VERSION, VOTERS_MIN};
 
 use super::check::{self, unique};
-use super::{FIRST_INCARNATION, NODES_MAX, position, row};
+use super::{FIRST_INCARNATION, NODES_MAX, position, row, voters};
 use crate::core::refuse::{ensure, invalid, precond};
 use crate::core::votes::quorum_of;
 
@@ -18,6 +20,7 @@ pub(crate) fn applied_to(
     nodes: &[RosterNode],
     change: &NodeChange,
     free_seat: u32,
+    protocol_version: u32,
 ) -> Result<Vec<RosterNode>, Refusal> {
     let mut next = nodes.to_vec();
     match change.kind.as_ref().ok_or_else(check::missing)? {
@@ -26,16 +29,21 @@ pub(crate) fn applied_to(
             seat: free_seat,
             incarnation: FIRST_INCARNATION,
             instance: 0,
+            is_standby: protocol_version >= STANDBYS_SINCE_VERSION,
+            operator: add.operator.clone(),
         }),
         Kind::Remove(remove) => {
             next.remove(position(nodes, &remove.key)?);
         }
         Kind::Replace(replace) => {
-            next[position(nodes, &replace.key)?] = RosterNode {
+            let place = &mut next[position(nodes, &replace.key)?];
+            *place = RosterNode {
                 node: replace.node.clone(),
                 seat: free_seat,
                 incarnation: FIRST_INCARNATION,
                 instance: 0,
+                is_standby: place.is_standby,
+                operator: None,
             };
         }
         Kind::Update(update) => {
@@ -47,6 +55,18 @@ pub(crate) fn applied_to(
             node.bus_endpoint.clone_from(&update.bus_endpoint);
             node.door_endpoint.clone_from(&update.door_endpoint);
         }
+        Kind::SoleVoter(sole) => {
+            ensure(nodes.len() < VOTERS_MIN, || {
+                precond(
+                    "node.sole_voter",
+                    "With four nodes or more, they are safer if they all vote.",
+                )
+            })?;
+            let voter = position(nodes, &sole.key)?;
+            next.iter_mut()
+                .enumerate()
+                .for_each(|(at, one)| one.is_standby = at != voter);
+        }
         Kind::Reincarnate(anew) => {
             start_anew(&mut next[position(nodes, &anew.key)?], anew, free_seat)?;
         }
@@ -54,7 +74,7 @@ pub(crate) fn applied_to(
     ensure(next.as_slice() != nodes, || {
         invalid("node.change", "change", "This would change nothing.")
     })?;
-    ensure(!next.is_empty(), || {
+    ensure(next.iter().any(|one| !one.is_standby), || {
         precond("node.last", "The last node has to stay.")
     })?;
     ensure(next.len() <= NODES_MAX, || {
@@ -65,6 +85,24 @@ pub(crate) fn applied_to(
     })?;
     unique(&next)?;
     Ok(next)
+}
+
+/// The nodes after a recovery: its node votes alone, and the other voters are gone. `None` if it
+/// names no node.
+pub(super) fn recovered(nodes: &[RosterNode], recovery: &Recovery) -> Option<Vec<RosterNode>> {
+    let own = &nodes[position(nodes, &recovery.key).ok()?];
+    let voter = RosterNode {
+        is_standby: false,
+        incarnation: own
+            .incarnation
+            .saturating_add(u32::from(own.instance != recovery.instance)),
+        instance: recovery.instance,
+        ..own.clone()
+    };
+    let standbys = nodes
+        .iter()
+        .filter(|one| one.is_standby && one.seat != own.seat);
+    Some([voter].into_iter().chain(standbys.cloned()).collect())
 }
 
 /// The node in this row comes back, under its key or another one.
@@ -101,10 +139,18 @@ pub(crate) fn require_enough(
     before: &[RosterNode],
     next: &[RosterNode],
     force: bool,
+    protocol_version: u32,
 ) -> Result<(), Refusal> {
+    let (next, has_standbys) = (voters(next), protocol_version >= STANDBYS_SINCE_VERSION);
     let stays = |one: &&RosterNode| before.iter().any(|old| old.seat == one.seat);
     let stay = next.iter().filter(stays).count();
     let quorum = quorum_of(next.len());
+    ensure(!has_standbys || stay >= quorum, || {
+        precond(
+            "node.quorum",
+            "A node that has never been seen working would be needed for every block. Add it as a standby first.",
+        )
+    })?;
     ensure(force || stay >= quorum, || {
         let strangers: Vec<&str> = next
             .iter()

@@ -98,7 +98,14 @@ pub(super) fn missing() -> Refusal {
 pub(crate) fn check_change(change: &NodeChange) -> Result<(), Refusal> {
     ids::text("change.reason", &change.reason)?;
     match change.kind.as_ref().ok_or_else(missing)? {
-        Kind::Add(add) => one_fault("change.add.node", add.node.as_ref()),
+        Kind::Add(add) => {
+            if let Some(operator) = &add.operator {
+                ids::id("change.add.operator.member_id", &operator.member_id)?;
+                public_key::check("change.add.operator.key", &operator.key)?;
+            }
+            one_fault("change.add.node", add.node.as_ref())
+        }
+        Kind::SoleVoter(sole) => ids::bytes32("change.sole_voter.key", &sole.key),
         Kind::Remove(remove) => evidence("change.remove.evidence", &remove.evidence),
         Kind::Replace(replace) => {
             evidence("change.replace.evidence", &replace.evidence)?;
@@ -157,7 +164,7 @@ fn new_keys(change: &NodeChange) -> (&[u8], &[u8]) {
         Some(Kind::Replace(replace)) => &replace.node,
         Some(Kind::Update(update)) => return (&[], &update.curve_key),
         Some(Kind::Reincarnate(anew)) => return (&anew.new_key, &anew.new_curve_key),
-        Some(Kind::Remove(_)) | None => &None,
+        Some(Kind::Remove(_) | Kind::SoleVoter(_)) | None => &None,
     };
     match node {
         Some(node) => (&node.key, &node.curve_key),

@@ -9,6 +9,7 @@ pub(crate) const NODES_RENEWING: &[u8] = b"node-renewing/";
 const RENEWED: &[u8] = b"node-renewed/";
 const HEARD: &[u8] = b"node-heard/";
 const BANNED: &[u8] = b"node-banned/";
+pub(crate) const STANDBY_REPORTS: &[u8] = b"standby-report/";
 
 /// Where all of its rows are.
 pub(crate) const TABLES: &[&[u8]] = &[
@@ -19,6 +20,7 @@ pub(crate) const TABLES: &[&[u8]] = &[
     RENEWED,
     HEARD,
     BANNED,
+    STANDBY_REPORTS,
 ];
 
 /// The roster with this number.
@@ -64,4 +66,9 @@ pub(crate) fn node_heard(seat: u32) -> Vec<u8> {
 /// Digest of the proof for which a node's key is banned.
 pub(crate) fn node_banned(key: &[u8]) -> Vec<u8> {
     [BANNED, key].concat()
+}
+
+/// A standby's last report.
+pub(crate) fn standby_report(seat: u32) -> Vec<u8> {
+    [STANDBY_REPORTS, &seat.to_be_bytes()].concat()
 }

@@ -3,9 +3,10 @@
 use std::collections::BTreeSet;
 
 use dctrl_proto::proposal::proposal_digest;
+use dctrl_proto::v1::node_change::Kind;
 use dctrl_proto::v1::{NodeApproval, NodeChange, NodeProposal, ProposalState, Refusal, RosterNode};
 
-use super::{applied_to, require_enough, require_heard};
+use super::{applied_to, position, require_enough, require_heard, standbys, voters};
 use crate::StateRead;
 use crate::core::caller::Principal;
 use crate::core::refuse::not_found;
@@ -131,11 +132,14 @@ pub(super) fn require_working(
     next: &[RosterNode],
     change: &NodeChange,
 ) -> Result<(), Refusal> {
-    require_enough(before, next, change.force)?;
+    require_enough(before, next, change.force, view.protocol_version)?;
+    if let Some(Kind::SoleVoter(sole)) = &change.kind {
+        standbys::require_fit(view, &before[position(before, &sole.key)?])?;
+    }
     if change.force {
         return Ok(());
     }
-    require_heard(view.state, view.time_ms, next)
+    require_heard(view.state, view.time_ms, &voters(next))
 }
 
 /// What an open proposal still waits for, for people.
@@ -152,9 +156,9 @@ pub(crate) fn waits_for(view: &View<'_>, proposal: &NodeProposal) -> String {
     if approvals < quorum {
         return format!("{} more approvals of {quorum}", quorum - approvals);
     }
-    let before = super::present(view.state).nodes;
+    let before = super::everybody(view.state);
     let change = change_of(proposal);
-    let next = applied_to(&before, change, view.next_seat);
+    let next = applied_to(&before, change, view.next_seat, view.protocol_version);
     match next.and_then(|next| require_working(view, &before, &next, change)) {
         Ok(()) => "the next block".to_owned(),
         Err(refusal) => refusal.message,

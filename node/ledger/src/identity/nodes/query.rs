@@ -1,6 +1,6 @@
 //! The nodes: who they are, who they were, and what is proposed.
 
-use dctrl_proto::v1::{NodeProposalView, NodeRoster, Refusal, RulesApproved};
+use dctrl_proto::v1::{NodeProposalView, NodeRoster, Refusal, RulesApproved, StandbyReport};
 
 use crate::StateRead;
 use crate::core::caller::Principal;
@@ -20,12 +20,12 @@ pub fn roster(state: &dyn StateRead) -> NodeRoster {
     nodes::present(state)
 }
 
-/// The seat of the present node with this key: by it the ledger names the node
+/// The seat of the voter with this key: by it the ledger names the node
 /// in votes.
 #[must_use]
 pub fn seat_of(state: &dyn StateRead, key: &[u8]) -> Option<u32> {
     match Principal::find(state, key)? {
-        Principal::Node(seat) => Some(seat),
+        Principal::Node(seat) => tables::meta(state).seats.contains(&seat).then_some(seat),
         Principal::Machine(_) | Principal::Member(_) | Principal::Invitation(_) => None,
     }
 }
@@ -90,4 +90,14 @@ pub fn proposals(state: &dyn StateRead) -> Vec<NodeProposalView> {
         proposal: Some(proposal),
     };
     nodes::all(state).into_iter().map(show).collect()
+}
+
+/// The last reports of the standbys that have caught up.
+#[must_use]
+pub fn standby_reports(state: &dyn StateRead) -> Vec<StandbyReport> {
+    let standbys = nodes::present(state).standbys;
+    standbys
+        .iter()
+        .filter_map(|one| super::standbys::report(state, one.seat))
+        .collect()
 }

@@ -4,13 +4,13 @@
 use dctrl_proto::v1::node_change::Kind;
 use dctrl_proto::v1::{
     NodeChange, NodeLeave, NodeProposal, NodeReincarnate, NodeRemove, NodeRenew, NodeRoster,
-    ProposalState, Refusal, RosterChange, RosterNode,
+    ProposalState, Recovery, Refusal, RosterChange, RosterNode,
 };
 use prost::Message;
 
 use super::check::{held_against, require_free};
 use super::proposals::{all, approvers, change_of, close, require_working, withdraw_approvals};
-use super::{applied_to, present, row, time_in, upgrade};
+use super::{applied_to, change, everybody, present, row, standbys, time_in, upgrade};
 use crate::StateRead;
 use crate::core::caller::{Principal, drop_key, hold_key};
 use crate::core::scope::Scope;
@@ -36,7 +36,7 @@ pub(crate) fn renewed_ms(state: &dyn StateRead, seat: u32) -> Option<u64> {
 
 /// The present nodes less those that leave in this block.
 pub(crate) fn staying(state: &dyn StateRead) -> Vec<RosterNode> {
-    let mut nodes = present(state).nodes;
+    let mut nodes = everybody(state);
     nodes.retain(|node| state.get(&keys::node_leaving(node.seat)).is_none());
     nodes
 }
@@ -44,12 +44,25 @@ pub(crate) fn staying(state: &dyn StateRead) -> Vec<RosterNode> {
 /// A roster in the making.
 struct Draft {
     before: NodeRoster,
+    /// Voters and standbys.
     nodes: Vec<RosterNode>,
+    protocol_version: u32,
     next_seat: u32,
     changes: Vec<RosterChange>,
 }
 
 impl Draft {
+    fn new(scope: &Scope<'_>) -> Self {
+        let before = present(scope);
+        Self {
+            nodes: before.all().cloned().collect(),
+            before,
+            protocol_version: scope.protocol_version(),
+            next_seat: scope.view().next_seat,
+            changes: Vec::new(),
+        }
+    }
+
     /// Makes the change; whether it fits was asked.
     fn make(&mut self, nodes: Vec<RosterNode>, change: RosterChange) {
         if nodes.iter().any(|node| node.seat == self.next_seat) {
@@ -61,11 +74,11 @@ impl Draft {
 
     fn gone(&self) -> impl Iterator<Item = &RosterNode> {
         let stays = |old: &RosterNode| self.nodes.iter().any(|new| new.seat == old.seat);
-        self.before.nodes.iter().filter(move |old| !stays(old))
+        self.before.all().filter(move |old| !stays(old))
     }
 
     fn come(&self) -> impl Iterator<Item = &RosterNode> {
-        let was = |new: &RosterNode| self.before.nodes.iter().any(|old| old.seat == new.seat);
+        let was = |new: &RosterNode| self.before.all().any(|old| old.seat == new.seat);
         self.nodes.iter().filter(move |new| !was(new))
     }
 }
@@ -83,20 +96,24 @@ enum Fate {
 /// are closed. A higher protocol version begins with a roster, too, though the nodes stay the same:
 /// the epoch ends with the old ones.
 pub(super) fn settle(scope: &mut Scope<'_>) {
+    // A recovery has made this block's roster already.
+    if scope.next_roster().is_some() {
+        return;
+    }
     let proposals = all(scope);
     let leaving: Vec<(Vec<u8>, NodeLeave)> = pending(scope, keys::NODES_LEAVING);
     let renewing: Vec<(Vec<u8>, NodeRenew)> = pending(scope, keys::NODES_RENEWING);
     let upgrade = upgrade::approved(scope);
-    if proposals.is_empty() && leaving.is_empty() && renewing.is_empty() && upgrade.is_none() {
+    let has_reports = !scope.changed(keys::STANDBY_REPORTS).is_empty();
+    if proposals.is_empty()
+        && leaving.is_empty()
+        && renewing.is_empty()
+        && upgrade.is_none()
+        && !has_reports
+    {
         return;
     }
-    let before = present(scope);
-    let mut draft = Draft {
-        nodes: before.nodes.clone(),
-        before,
-        next_seat: scope.view().next_seat,
-        changes: Vec::new(),
-    };
+    let mut draft = Draft::new(scope);
     for (key, leave) in leaving {
         depart(&mut draft, keys::parse_node_leaving(&key), leave);
         scope.delete(key);
@@ -122,11 +139,41 @@ pub(super) fn settle(scope: &mut Scope<'_>) {
             }
         }
     }
+    // Reports are about the roster as it was.
+    if has_reports && draft.changes.is_empty() {
+        let promoted = standbys::promoted(&scope.view(), &draft.nodes);
+        if !promoted.is_empty() {
+            let nodes = standbys::promote(&draft.nodes, &promoted);
+            draft.make(
+                nodes,
+                RosterChange {
+                    promoted,
+                    ..RosterChange::default()
+                },
+            );
+        }
+    }
     if let Some(upgrade) = upgrade {
         scope.take_up(upgrade.rules);
         draft.changes.push(upgrade);
     }
     if !draft.changes.is_empty() {
+        install(scope, draft);
+    }
+}
+
+/// Makes the node that goes on alone the only voter.
+pub(super) fn recovered(scope: &mut Scope<'_>, recovery: &Recovery) {
+    let mut draft = Draft::new(scope);
+    if let Some(nodes) = change::recovered(&draft.nodes, recovery) {
+        let recovery = Some(recovery.clone());
+        draft.make(
+            nodes,
+            RosterChange {
+                recovery,
+                ..RosterChange::default()
+            },
+        );
         install(scope, draft);
     }
 }
@@ -153,7 +200,12 @@ fn change_disk(draft: &mut Draft, seat: u32, renew: &NodeRenew) {
         kind: Some(Kind::Reincarnate(anew)),
         ..NodeChange::default()
     };
-    let fits = applied_to(&draft.nodes, &change, draft.next_seat);
+    let fits = applied_to(
+        &draft.nodes,
+        &change,
+        draft.next_seat,
+        draft.protocol_version,
+    );
     let nodes = fits.expect("the guard has seen that it fits");
     draft.make(nodes, by_itself(change, seat));
 }
@@ -195,13 +247,20 @@ fn fate(scope: &Scope<'_>, draft: &Draft, proposal: &NodeProposal) -> Fate {
     if approved_by.len() < view.federation.quorum() {
         return Fate::Waits;
     }
-    let fits = require_free(scope, change)
-        .and_then(|()| applied_to(&draft.nodes, change, draft.next_seat));
+    let fits = require_free(scope, change).and_then(|()| {
+        applied_to(
+            &draft.nodes,
+            change,
+            draft.next_seat,
+            draft.protocol_version,
+        )
+    });
     let nodes = match fits {
         Ok(nodes) => nodes,
         Err(refusal) => return Fate::Void(refusal),
     };
-    if require_working(&view, &draft.before.nodes, &nodes, change).is_err() {
+    let before: Vec<RosterNode> = draft.before.all().cloned().collect();
+    if require_working(&view, &before, &nodes, change).is_err() {
         return Fate::Waits;
     }
     let change = RosterChange {
@@ -220,6 +279,7 @@ fn install(scope: &mut Scope<'_>, draft: Draft) {
         drop_key(scope, &row(gone).key);
         scope.delete(keys::node_heard(gone.seat));
         scope.delete(keys::node_renewed(gone.seat));
+        scope.delete_if_present(keys::standby_report(gone.seat));
     }
     for new in draft.come() {
         hold_key(scope, &Principal::Node(new.seat), &[], &row(new).key);
@@ -228,11 +288,22 @@ fn install(scope: &mut Scope<'_>, draft: Draft) {
     for (key, evidence) in changes.filter_map(held_against) {
         scope.put_bytes(keys::node_banned(key), evidence);
     }
+    let mut shut_out = draft.before.shut_out.clone();
+    if draft.changes.iter().any(|made| made.recovery.is_some()) && draft.gone().next().is_some() {
+        shut_out = draft.gone().map(|gone| row(gone).clone()).collect();
+        // Its old disk may come back at any time, so its key must not.
+        shut_out
+            .iter()
+            .for_each(|gone| scope.put_bytes(keys::node_banned(&gone.key), &[]));
+    }
+    let (standbys, nodes) = draft.nodes.into_iter().partition(|one| one.is_standby);
     let roster = NodeRoster {
+        standbys,
+        shut_out,
         number: draft.before.number + 1,
         since_height: scope.height() + 1,
         since_ms: scope.time_ms(),
-        nodes: draft.nodes,
+        nodes,
         changes: draft.changes,
     };
     scope.put(keys::roster(roster.number), &roster);

@@ -15,6 +15,7 @@ const AT_RISK: &[u8] = b"at-risk/";
 
 /// Where all of its rows are.
 pub(crate) const TABLES: &[&[u8]] = &[
+    BLIND,
     TIP,
     PAYMENTS,
     CONFIRMING,
@@ -64,4 +65,11 @@ pub(crate) fn seen(of: &Outpoint) -> Vec<u8> {
 /// Sold by a machine on unconfirmed payments lately.
 pub(crate) fn at_risk(machine_id: &MachineId) -> Vec<u8> {
     text(AT_RISK, machine_id)
+}
+
+const BLIND: &[u8] = b"blind-node/";
+
+/// There while the node in this seat says that it does not see bitcoin.
+pub(crate) fn blind(seat: u32) -> Vec<u8> {
+    [BLIND, &seat.to_be_bytes()].concat()
 }

@@ -82,3 +82,9 @@ pub fn pending_top_ups(state: &dyn StateRead, member_id: &MemberId) -> Sats {
         .map(|one| one.amount_sats)
         .sum()
 }
+
+/// Whether the node in this seat has said that it does not see bitcoin.
+#[must_use]
+pub fn is_blind(state: &dyn StateRead, seat: u32) -> bool {
+    state.get(&super::keys::blind(seat)).is_some()
+}

@@ -351,6 +351,14 @@ pub(super) fn give_back_day(scope: &mut Scope<'_>, payout: &Payout) {
     scope.put(keys::PAYOUT_META.to_vec(), &meta);
 }
 
+/// Passes the change addresses that lost blocks may have used.
+pub(super) fn skip_change_addresses(scope: &mut Scope<'_>) {
+    const SKIPPED: usize = 20;
+    if scope.view().genesis.has_wallet() {
+        (0..SKIPPED).for_each(|_| take_change_index(scope));
+    }
+}
+
 /// The counters of payouts, which are all zero before the first one.
 pub(crate) fn counters(state: &dyn StateRead) -> PayoutMeta {
     tables::read(state, keys::PAYOUT_META).unwrap_or_default()

@@ -24,7 +24,11 @@ pub(crate) fn signed(header: BlockHeader, roster: &Roster, seeds: &[u8]) -> Cert
     };
     let mut signatures: Vec<_> = seeds.iter().map(sign).collect();
     signatures.sort_by_key(|(seat, _)| *seat);
-    Certificate { header, signatures }
+    Certificate {
+        standby: None,
+        header,
+        signatures,
+    }
 }
 
 impl Federation {

@@ -120,5 +120,6 @@ pub(crate) fn genesis() -> Genesis {
         payouts: None,
         rules: NEWEST,
         sites: Vec::new(),
+        ..Default::default()
     }
 }

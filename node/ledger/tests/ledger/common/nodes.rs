@@ -37,6 +37,7 @@ pub(crate) fn row(seed: u8) -> Node {
 pub(crate) fn add(seed: u8) -> Kind {
     Kind::Add(NodeAdd {
         node: Some(row(seed)),
+        ..Default::default()
     })
 }
 

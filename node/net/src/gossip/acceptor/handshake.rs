@@ -76,6 +76,7 @@ mod tests {
         let peers = Peers::new(zap, PublicKey([0; 32]), [0; 32], bounds, Duration::ZERO);
         let silent = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
         let peer = |name| Peer {
+            is_shut_out: false,
             key: PublicKey([name; 32]),
             endpoint: format!("tcp://{}", silent.local_addr().unwrap()),
             curve_public: curve_public(&[name; 32]),

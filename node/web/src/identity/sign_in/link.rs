@@ -41,6 +41,20 @@ pub(super) async fn page(
     visitor: Visitor,
 ) -> Result<Response, ErrorPage> {
     let (link, title) = (read(&code)?, t!("common-sign-in"));
+    // The link of somebody whose server has only just asked to join.
+    let signer = link
+        .action(app.site.cluster())
+        .key
+        .try_into()
+        .ok()
+        .filter(|key| app.site.server.owner() == Some(*key));
+    if let Some(waiting) = signer.and_then(|_| app.site.server.waiting()) {
+        let mut response = app.site.page(&title, &html! { h1 { (t!("link-nearly-there")) } p id="waiting" { (waiting) } p class="quiet" { (t!("link-this-page-goes-on")) } });
+        response
+            .headers_mut()
+            .insert(axum::http::header::REFRESH, 2.into());
+        return Ok(response);
+    }
     let main = html! {
         h1 data-still { (title) }
         @if let Visitor::Member(user) = visitor {

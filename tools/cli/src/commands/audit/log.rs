@@ -42,6 +42,7 @@ fn wrong(message: impl ToString) -> Failure {
 struct Replay {
     state: MemoryState,
     previous: Digest,
+    pinned: Vec<Digest>,
     checked: Checked,
 }
 
@@ -62,13 +63,14 @@ impl Replay {
         Ok(Self {
             state,
             previous: Digest::ZERO,
+            pinned: replay::pinned(genesis),
             checked,
         })
     }
 
     fn take(&mut self, block: &FinalBlock) -> Result<(), Failure> {
         let (certificate, applied) =
-            replay::next(&self.state, self.previous, block).map_err(wrong)?;
+            replay::next(&self.state, self.previous, block, &self.pinned).map_err(wrong)?;
         self.state.apply(&applied.changes);
         let header = certificate.header;
         (self.previous, self.checked.height, self.checked.time_ms) =

@@ -98,11 +98,9 @@ mod tests {
     use super::*;
     use dctrl_proto::v1::{Decision, DecisionApproval, PayoutTier, Sats, decision::Kind};
 
-    use crate::standard;
-
     fn genesis() -> Genesis {
         Genesis {
-            policy: Some(standard::policy()),
+            policy: Some(dctrl_proto::genesis::standard_policy()),
             payouts: Some(dctrl_ui::features::wallet::standard_rules(Vec::new())),
             ..Genesis::default()
         }

@@ -66,6 +66,7 @@ pub(super) fn genesis(
         }),
         rules: NEWEST,
         sites,
+        ..Default::default()
     }
 }
 

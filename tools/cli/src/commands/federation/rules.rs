@@ -12,8 +12,6 @@ use dctrl_ui::parse;
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 use serde_json::{Map, Value};
 
-use crate::standard;
-
 /// Longest rules file, bytes.
 const BYTES_MAX: usize = 1024 * 1024;
 
@@ -68,7 +66,7 @@ impl Rules {
             dctrl_ui::features::wallet::standard_rules(vec![Default::default(); copayers]);
         Self {
             name: "dctrl".to_owned(),
-            policy: standard::policy(),
+            policy: dctrl_proto::genesis::standard_policy(),
             payouts: PayoutRules {
                 copayers: Vec::new(),
                 ..payouts

@@ -134,7 +134,8 @@ impl NodeSetup<'_> {
              [[slot]]\nname = \"A1\"\nline = 5\npulse_ms = 200\n"
         } else {
             "# Nothing moves; the file records what a motor's line would have seen.\n\
-             [actuator]\nkind = \"fake\"\ntrace = \"actuator.trace\"\n"
+             [actuator]\nkind = \"fake\"\ntrace = \"actuator.trace\"\n\n\
+             # One for each slot of the machine.\n[[slot]]\nname = \"A1\"\nline = 0\npulse_ms = 200\n"
         };
         format!(
             "genesis = \"../genesis.json\"\nkey = \"agent.key\"\nmachine = {}\n\

@@ -91,7 +91,16 @@ pub(super) fn row(node: &RosterNode) -> Node {
 }
 
 pub(super) fn add(node: Node) -> Kind {
-    Kind::Add(NodeAdd { node: Some(node) })
+    Kind::Add(NodeAdd {
+        node: Some(node),
+        operator: None,
+    })
+}
+
+pub(super) fn sole_voter(node: &RosterNode) -> Kind {
+    Kind::SoleVoter(dctrl_proto::v1::NodeSoleVoter {
+        key: node.key().to_vec(),
+    })
 }
 
 pub(super) fn remove(old: &RosterNode, evidence: Option<[u8; 32]>) -> Kind {

@@ -17,10 +17,14 @@ use crate::pages::more;
 pub(super) fn list(list: &NodeList) -> String {
     let roster = list.roster.clone().unwrap_or_default();
     let mut table = Table::new(&["NODE", ">SEAT", ">RUN", "KEY", "GOSSIP", "BUS", "DOOR"]);
-    for one in &roster.nodes {
+    for one in roster.all() {
         let node = row(one);
         table.row([
-            node.name,
+            if one.is_standby {
+                format!("{} (standby)", node.name)
+            } else {
+                node.name
+            },
             one.seat.to_string(),
             one.incarnation.to_string(),
             short(&node.key),
@@ -78,6 +82,20 @@ pub(super) fn history(list: &RosterList) -> String {
                 Some(before) => self::names(before, seats),
                 None => format!("{} nodes", change.approved_by.len()),
             };
+            if let Some(recovery) = &change.recovery {
+                text += &format!(
+                    "    one node goes on alone, with what it had at {}\n",
+                    time(recovery.kept_until_ms)
+                );
+                continue;
+            }
+            if !change.promoted.is_empty() {
+                text += &format!(
+                    "    votes for {}\n",
+                    self::names(roster, change.promoted.iter().copied())
+                );
+                continue;
+            }
             if change.rules > 0 {
                 let rules = change.rules;
                 text += &format!("    rules {rules} of the program, approved by {approved}\n");
@@ -177,6 +195,10 @@ fn held_against(evidence: &[u8]) -> String {
 fn sentence(change: &NodeChange) -> String {
     match &change.kind {
         None => "nothing".to_owned(),
+        Some(Kind::SoleVoter(sole)) => format!(
+            "the node with key {} votes alone, and the others stand by",
+            hex::encode(&sole.key)
+        ),
         Some(Kind::Add(add)) => format!("add {}", described(add.node.as_ref())),
         Some(Kind::Remove(remove)) => format!(
             "remove the node with key {}{}",
@@ -224,6 +246,8 @@ mod tests {
     fn node(name: &str, seat: u32) -> RosterNode {
         let key = u8::try_from(seat).unwrap();
         RosterNode {
+            is_standby: false,
+            operator: None,
             node: Some(Node {
                 name: name.into(),
                 key: vec![key; 32],
@@ -242,6 +266,7 @@ mod tests {
     fn a_list_names_who_approved_and_what_is_missing() {
         let change = NodeChange {
             kind: Some(Kind::Add(NodeAdd {
+                operator: None,
                 node: node("echo", 4).node,
             })),
             reason: "a new hall".into(),
@@ -292,6 +317,8 @@ proposal {digest}
     #[test]
     fn a_history_tells_approved_changes_from_voluntary_ones() {
         let gone = |proposal: Vec<u8>, approved_by| RosterChange {
+            promoted: Vec::new(),
+            recovery: None,
             change: Some(NodeChange {
                 kind: Some(Kind::Remove(NodeRemove {
                     key: vec![1; 32],

@@ -115,6 +115,7 @@ impl Federation {
         let bytes = signing_bytes(&header.hash());
         let signatures = self.signers.iter().zip(0..).take(signed);
         Certificate {
+            standby: None,
             header,
             signatures: signatures
                 .map(|(one, index)| (NodeIndex(index), one.sign(&bytes)))

@@ -217,7 +217,11 @@ impl Server {
             if hinted.elapsed() >= HINT_EVERY {
                 hinted = Instant::now();
                 let final_height = self.shared.height();
-                let hint = TipHint { final_height }.encode_to_vec();
+                let hint = TipHint {
+                    final_height,
+                    roster_number: 0,
+                }
+                .encode_to_vec();
                 let topic = topic::wire(topic::TIP_HINT);
                 self.bus.send_multipart([topic, hint], DONTWAIT).unwrap();
             }

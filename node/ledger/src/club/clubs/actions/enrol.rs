@@ -239,6 +239,30 @@ fn plan_membership(
     })
 }
 
+/// Makes a member without a key, unless somebody has this id.
+pub(super) fn register(scope: &mut Scope<'_>, id: &MemberId) {
+    if members::find(scope, id).is_none() {
+        let member = Member {
+            id: id.clone(),
+            roles: vec!["member".to_owned()],
+            status: MemberStatus::Active.into(),
+            ..Member::default()
+        };
+        members::save(scope, member);
+    }
+}
+
+/// The personal data of an action, if they are encrypted for the club's custodians.
+pub(super) fn details(
+    state: &dyn StateRead,
+    club: &Club,
+    set: &MembershipSet,
+) -> Result<Option<SealedDetails>, Refusal> {
+    let fitted =
+        |sealed| persons::require_sealed(sealed, &persons::custodians::of_club(state, Some(club)));
+    set.details.as_ref().map(fitted).transpose()
+}
+
 impl Enrolment {
     fn with_details(
         self,
@@ -246,24 +270,15 @@ impl Enrolment {
         club: &Club,
         set: &MembershipSet,
     ) -> Result<Self, Refusal> {
-        let fitted = |sealed| {
-            persons::require_sealed(sealed, &persons::custodians::of_club(state, Some(club)))
-        };
-        let details = set.details.as_ref().map(fitted).transpose()?;
-        Ok(Self { details, ..self })
+        Ok(Self {
+            details: details(state, club, set)?,
+            ..self
+        })
     }
 
     pub(super) fn carry_out(self, scope: &mut Scope<'_>) {
         let id = &self.membership.member_id;
-        if members::find(scope, id).is_none() {
-            let member = Member {
-                id: id.clone(),
-                roles: vec!["member".to_owned()],
-                status: MemberStatus::Active.into(),
-                ..Member::default()
-            };
-            members::save(scope, member);
-        }
+        register(scope, id);
         let offered = Offer {
             member_id: id.clone(),
             site_id: self.membership.site_id.clone(),

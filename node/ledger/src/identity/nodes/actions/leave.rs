@@ -32,11 +32,14 @@ impl Action for NodeLeave {
             let message = format!("This is the key of node {name}.");
             precond("node.name", message)
         })?;
+        let staying = nodes::voters(&staying);
         ensure(!staying.is_empty(), || {
             precond("node.last", "The last node has to stay.")
         })?;
         if !self.force {
-            nodes::require_heard(view.state, view.time_ms, &staying)?;
+            if !own.is_standby {
+                nodes::require_heard(view.state, view.time_ms, &staying)?;
+            }
             holders::require_handed_over(view, name)?;
         }
         Ok(own)

@@ -44,9 +44,9 @@ impl Action for NodePropose {
             exists("node.proposal", "The same proposal is open already.")
         })?;
         nodes::require_free(view.state, &change)?;
-        let before = nodes::present(view.state).nodes;
-        let next = nodes::applied_to(&before, &change, view.next_seat)?;
-        nodes::require_enough(&before, &next, change.force)?;
+        let before = nodes::everybody(view.state);
+        let next = nodes::applied_to(&before, &change, view.next_seat, view.protocol_version)?;
+        nodes::require_enough(&before, &next, change.force, view.protocol_version)?;
         if let Some(Kind::Remove(NodeRemove { key, .. }) | Kind::Replace(NodeReplace { key, .. })) =
             &change.kind
             && !change.force

@@ -2,13 +2,15 @@
 
 use dctrl_proto::action::Payload;
 use dctrl_proto::order::NO_RECEIPT;
-use dctrl_proto::v1::{Machine, MachineReset, Refusal};
+use dctrl_proto::v1::{Machine, MachineReset, Recovery, Refusal};
 
 use crate::core::caller::{Caller, Principal, hold_key};
 use crate::core::refuse::{ensure, exists, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
+use crate::core::tables;
 use crate::core::{ids, public_key};
+use crate::identity::machine_records;
 use crate::identity::sites::rights;
 use crate::money::vend_records;
 use crate::vending::{conditions, machines, vends};
@@ -41,32 +43,61 @@ impl Action for MachineReset {
     }
 
     fn execute(self, mut machine: Machine, scope: &mut Scope<'_>, _: &Caller) -> String {
-        if let Ok(mut vend) = vend_records::find(scope, &machine.outstanding_vend)
-            && vends::is_ordered(vend.state())
-        {
-            let reason = "The machine lost its journal while the order was out.";
-            vends::uncertain(scope, &mut vend, false, reason);
-        }
         if !self.key.is_empty() {
             let who = Principal::Machine(machine.id.clone());
             hold_key(scope, &who, &machine.key, &self.key);
-            machine.key = self.key;
         }
         machine.incarnation += 1;
-        machine.last_sequence = 0;
-        machine.outstanding_vend.clear();
-        machine.last_receipt_hash = NO_RECEIPT.to_vec();
-        machine.last_report_number = 0;
-        machine.quarantined = false;
-        // It is sold from again when the new incarnation reports; then the
-        // queue goes on, too.
-        machine.ready = false;
-        machine.heartbeat_at_ms = 0;
-        // Another agent may have other slots, and says so itself.
-        machine.served = None;
-        "reset".clone_into(&mut machine.detail);
-        machines::save(scope, machine);
-        conditions::forget_readings(scope, &self.machine_id);
+        let new_key = Some(self.key).filter(|key| !key.is_empty());
+        reset(
+            scope,
+            machine,
+            new_key,
+            "The machine lost its journal while the order was out.",
+        );
         self.machine_id.into()
     }
+}
+
+/// Starts every machine anew, in an incarnation that the lost blocks cannot have reached. So no
+/// order number is used twice.
+pub(in crate::vending::machines) fn recovered(scope: &mut Scope<'_>, _: &Recovery) {
+    const SKIPPED: u32 = 100;
+    let all: Vec<Machine> = tables::rows(scope, machine_records::MACHINES).collect();
+    for machine in all {
+        let incarnation = machine.incarnation.saturating_add(SKIPPED);
+        reset(
+            scope,
+            Machine {
+                incarnation,
+                ..machine
+            },
+            None,
+            "The server was lost while the order was out.",
+        );
+    }
+}
+
+fn reset(scope: &mut Scope<'_>, mut machine: Machine, new_key: Option<Vec<u8>>, reason: &str) {
+    if let Ok(mut vend) = vend_records::find(scope, &machine.outstanding_vend)
+        && vends::is_ordered(vend.state())
+    {
+        vends::uncertain(scope, &mut vend, false, reason);
+    }
+    machine.key = new_key.unwrap_or(machine.key);
+    machine.last_sequence = 0;
+    machine.outstanding_vend.clear();
+    machine.last_receipt_hash = NO_RECEIPT.to_vec();
+    machine.last_report_number = 0;
+    machine.quarantined = false;
+    // It is sold from again when the new incarnation reports; then the
+    // queue goes on, too.
+    machine.ready = false;
+    machine.heartbeat_at_ms = 0;
+    // Another agent may have other slots, and says so itself.
+    machine.served = None;
+    "reset".clone_into(&mut machine.detail);
+    let id = machine.id.clone();
+    machines::save(scope, machine);
+    conditions::forget_readings(scope, &id);
 }

@@ -88,6 +88,7 @@ fn price(
         })?;
         baskets::require_fridge(machine)?;
         wallet::require_address(view)?;
+        wallet::require_seen(view)?;
         let (price_sats, total) = baskets::in_sats(view, machine, &quote.basket)?;
         let priced = Priced {
             product: offered.at(Some(&total)),
@@ -100,6 +101,9 @@ fn price(
         });
     }
     let in_sats = wallet::require_watched(view).and_then(|()| {
+        if !quote.from_tab {
+            wallet::require_seen(view)?;
+        }
         priced(
             view,
             caller,

@@ -143,7 +143,7 @@ async fn answers(global: &Global) -> Result<(Status, Vec<Node>), Failure> {
     let status = status.await?.reply;
     let list = nodes.query(async |mut client| client.list_nodes(ListNodesRequest {}).await);
     let roster = list.await?.reply.roster.unwrap_or_default();
-    let nodes = roster.nodes.into_iter().filter_map(|row| row.node);
+    let nodes = roster.all().filter_map(|row| row.node.clone());
     Ok((status, nodes.collect()))
 }
 
@@ -159,4 +159,13 @@ fn check_status(url: &str, status: &Status, cluster: &[u8; 32], faults: &mut Vec
         .iter()
         .filter(|alert| alert.starts_with("chain"));
     faults.extend(chain.map(|alert| Fault::new(url, printable(alert))));
+    let incidents = status
+        .incidents
+        .iter()
+        .filter(|one| one.is_halt || one.id == "clock");
+    faults.extend(incidents.map(|one| Fault::new(url, printable(&one.text))));
+    faults.extend(
+        dctrl_ui::todo::clock_difference(status, dctrl_host::clock::now_ms())
+            .map(|text| Fault::new(url, text)),
+    );
 }

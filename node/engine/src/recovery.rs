@@ -1,0 +1,150 @@
+//! Writes a recovery block into the store of a node that is not running.
+//!
+//! [`dctrl_consensus::recovery`] says why others accept such a block, and the ledger's `recovery`
+//! what it does. Everything is one synced write, so a crash leaves all of it or nothing.
+
+use bytes::Bytes;
+use dctrl_auth::Identity;
+use dctrl_consensus::{
+    BlockHeader, Digest, Ed25519Signer, Outcome, Roster, RosterStep, Timestamp, merkle, recovery,
+};
+use dctrl_ledger::{OneByOne, query, replay};
+use dctrl_pipeline::{apply, roster_of};
+use dctrl_proto::v1::{BlockPayload, Recovery};
+use dctrl_store::{Batch, Snapshot, Store, StoreError};
+use prost::Message;
+use thiserror::Error;
+
+/// Why a node cannot go on alone.
+#[derive(Debug, Error)]
+pub enum RecoveryError {
+    /// The disk.
+    #[error(transparent)]
+    Store(#[from] StoreError),
+    /// A header or a roster of the store.
+    #[error("block {0} is damaged; `dctrl db check` says more")]
+    Damaged(u64),
+    /// It has no right to.
+    #[error("only a voter, or the standby of a sole voter, can take over")]
+    NotEntitled,
+}
+
+fn header(snapshot: &Snapshot<'_>, height: u64) -> Result<BlockHeader, RecoveryError> {
+    let header = snapshot
+        .header(height)?
+        .and_then(|bytes| BlockHeader::decode(&bytes).ok());
+    header.ok_or(RecoveryError::Damaged(height))
+}
+
+/// Signs alone the blocks that were carried out and never got a certificate. Returns the hashes of
+/// those for which that is no quorum.
+fn certify_waiting(
+    snapshot: &Snapshot<'_>,
+    signer: &Ed25519Signer,
+    present: &Roster,
+    batch: &mut Batch,
+) -> Result<Vec<Digest>, RecoveryError> {
+    let before = present
+        .number
+        .checked_sub(2)
+        .map(|it| it.to_string())
+        .unwrap_or_default();
+    let page = query::rosters(snapshot, 1, &before)
+        .map(|page| page.rows)
+        .unwrap_or_default();
+    let rosters: Vec<Roster> = page
+        .iter()
+        .filter_map(roster_of)
+        .chain([present.clone()])
+        .collect();
+    let mut pinned = Vec::new();
+    for height in snapshot.final_height()? + 1..=snapshot.height()? {
+        let header = header(snapshot, height)?;
+        let roster = rosters.iter().find(|roster| roster.hash() == header.roster);
+        let roster = roster.ok_or(RecoveryError::Damaged(height))?;
+        pinned.extend((roster.quorum() > 1).then(|| header.hash()));
+        let certificate = recovery::certify(header, signer, roster, &[]);
+        if certificate.signatures.is_empty() {
+            return Err(RecoveryError::NotEntitled);
+        }
+        batch.certificate(height, &certificate.encode());
+        if roster != present && certificate.header.next_roster == present.hash() {
+            let next = present.clone();
+            batch.roster_step(next.number, &RosterStep { certificate, next }.encode());
+        }
+    }
+    Ok(pinned)
+}
+
+/// Makes this node the only voter from now on. Returns the headers that everybody has to pin, which
+/// are none unless it was one of several voters.
+///
+/// # Errors
+/// See [`RecoveryError`].
+pub fn recover(
+    store: &Store,
+    identity: &Identity,
+    asked: &Recovery,
+    now_ms: u64,
+) -> Result<Vec<Digest>, RecoveryError> {
+    let (snapshot, mut batch) = (store.snapshot(), store.begin());
+    let (height, nodes) = (snapshot.height()?, query::roster(&snapshot));
+    let own = nodes
+        .with_key(&asked.key)
+        .filter(|own| !own.is_standby || nodes.nodes.len() == 1);
+    own.ok_or(RecoveryError::NotEntitled)?;
+    let roster = roster_of(&nodes).ok_or(RecoveryError::Damaged(height))?;
+    let signer = Ed25519Signer::from_seed(&identity.seed());
+    let mut pinned = certify_waiting(&snapshot, &signer, &roster, &mut batch)?;
+
+    let last = (height > 0)
+        .then(|| header(&snapshot, height))
+        .transpose()?;
+    let transactions = dctrl_ledger::recovery::transactions(asked).to_vec();
+    let bytes = transactions.iter().cloned().map(Bytes::from).collect();
+    let block = recovery::block(last.as_ref(), bytes, Timestamp::from_millis(now_ms));
+    let applied = apply(&block, &snapshot, &OneByOne);
+    let next = applied
+        .next_roster
+        .as_ref()
+        .and_then(roster_of)
+        .ok_or(RecoveryError::NotEntitled)?;
+    let outcome = Outcome {
+        state_digest: Digest(applied.state_digest),
+        outputs_root: merkle::root(&applied.outputs),
+        next_roster: Some(next.clone()),
+    };
+    let cluster = replay::cluster(&query::meta(&snapshot).cluster);
+    let header = block.header(
+        &cluster,
+        &roster,
+        last.map_or(Digest::ZERO, |last| last.hash()),
+        &outcome,
+    );
+    pinned.extend((roster.quorum() > 1).then(|| header.hash()));
+    let certificate = recovery::certify(header, &signer, &roster, &replay::standby_keys(&nodes));
+
+    let last_record = store
+        .records()?
+        .last()
+        .transpose()?
+        .map_or(0, |(number, _)| number);
+    for record in recovery::records(last_record, &certificate, &roster, &next) {
+        batch.record(record.number, record.bytes);
+    }
+    batch
+        .prune(last_record)
+        .block(
+            block.index,
+            BlockPayload { transactions }.encode_to_vec(),
+            &certificate.header.encode(),
+        )
+        .state(&applied.changes)
+        .outputs(block.index, &applied.outputs)
+        .executed(block.index)
+        .certificate(block.index, &certificate.encode())
+        .pinned(&[snapshot.pinned()?, pinned.clone()].concat())
+        .roster_step(next.number, &RosterStep { certificate, next }.encode());
+    store.commit(batch)?;
+    Ok(pinned)
+}

@@ -1,0 +1,200 @@
+//! `membership.import`: a club takes in a member whom it has brought from another federation.
+//!
+//! The member is always new here, so the club can put no debt on anybody who is somebody else's.
+
+use dctrl_proto::v1::{
+    DuesInvoice, DuesState, ImportedInvoice, Membership, MembershipImport, MembershipSet, Refusal,
+    SealedDetails, SiteMember, Standing,
+};
+use dctrl_proto::{action::Payload, calendar::Day};
+
+use super::enrol;
+use crate::club::{
+    clubs::{self, terms},
+    dues::{self, issue},
+};
+use crate::core::{
+    caller::Caller,
+    ids,
+    refuse::{ensure, exists, invalid, precond},
+    registry::Action,
+    scope::{Scope, View},
+};
+use crate::identity::{
+    club_records, members, persons,
+    sites::{people, rights},
+};
+
+/// The highest imported number in a reference, and count of an invoice. Both leave room for more.
+const REFERENCE_MAX: u32 = 5_000_000;
+const COUNT_MAX: u32 = 1_000_000;
+
+/// How far from today the days of an invoice may be.
+const DAYS_MAX: i64 = 50 * 366;
+
+pub(crate) struct Plan {
+    at_site: SiteMember,
+    details: Option<SealedDetails>,
+    /// A guest has none.
+    membership: Option<Membership>,
+    open: Vec<DuesInvoice>,
+}
+
+fn check_invoice(invoice: &ImportedInvoice) -> Result<(), Refusal> {
+    ids::id("open.plan_id", &invoice.plan_id)?;
+    ids::day_or_none("open.lock_on", &invoice.lock_on)?;
+    [
+        &invoice.from_on,
+        &invoice.to_on,
+        &invoice.due_on,
+        &invoice.pay_by,
+    ]
+    .into_iter()
+    .try_for_each(|day| ids::day("open", day))?;
+    let is_sound = (1..=dues::AMOUNT_MAX).contains(&invoice.amount)
+        && (DuesState::Issued..=DuesState::Locked).contains(&invoice.stage());
+    ensure(is_sound, || {
+        invalid(
+            "membership.import",
+            "open",
+            "An open invoice has an amount and a stage.",
+        )
+    })
+}
+
+fn membership(
+    view: &View<'_>,
+    import: &MembershipImport,
+    set: &MembershipSet,
+) -> Result<Membership, Refusal> {
+    let club = club_records::require(view.state, &set.site_id)?;
+    let today = club.clocks().day(view.time_ms);
+    let days = import
+        .open
+        .iter()
+        .flat_map(|one| [&one.pay_by, &one.lock_on])
+        .chain([&import.last_on, &set.billed_from]);
+    ensure(
+        days.filter_map(|day| Day::parse(day))
+            .all(|day| today.until(day).abs() <= DAYS_MAX),
+        || precond("membership.import", "A day is too far from today."),
+    )?;
+    let mut membership = clubs::at(view.state, &set.member_id, &set.site_id)?;
+    membership.terms.clone_from(&set.terms);
+    if import.standing().has_ended() {
+        let or_today = |day: &str| Day::parse(day).unwrap_or(today).to_string();
+        (membership.joined_on, membership.next_on) = (or_today(&set.joined_on), today.to_string());
+        membership.set_standing(import.standing());
+    } else {
+        // A yearly invoice may be out for a period that ends more than a year from today.
+        let billed = Day::parse(&set.billed_from).unwrap_or(today);
+        let within_a_year = MembershipSet {
+            billed_from: billed.min(today.plus(366)).to_string(),
+            ..set.clone()
+        };
+        enrol::begin(&within_a_year, today, &mut membership)?;
+        membership.next_on = billed.to_string().max(membership.next_on);
+        terms::require(view.state, &club, &membership)?;
+    }
+    Ok(Membership {
+        reference_number: if import.reference_number == 0 {
+            membership.reference_number
+        } else {
+            import.reference_number
+        },
+        invoices: import.invoices,
+        credit_amount: import.credit_amount,
+        last_on: import.last_on.clone(),
+        own_notice: import.own_notice,
+        club_notice: !import.own_notice && !import.last_on.is_empty(),
+        is_new: import.is_new,
+        ..membership
+    })
+}
+
+impl Action for MembershipImport {
+    type Plan = Box<Plan>;
+
+    fn check(&self) -> Result<(), Refusal> {
+        let set = self.membership.clone().unwrap_or_default();
+        ids::id("membership.member_id", &set.member_id)?;
+        ids::id("membership.site_id", &set.site_id)?;
+        [&set.joined_on, &set.billed_from, &self.last_on]
+            .into_iter()
+            .try_for_each(|day| ids::day_or_none("membership", day))?;
+        set.terms.iter().try_for_each(terms::check)?;
+        self.open.iter().try_for_each(check_invoice)?;
+        let counts = Vec::from_iter([0].into_iter().chain(self.open.iter().map(|one| one.count)));
+        let is_sound = counts.is_sorted_by(|one, next| one < next && *next <= self.invoices)
+            && self.open.len() <= issue::OPEN_MAX
+            && self.invoices <= COUNT_MAX
+            && self.reference_number <= REFERENCE_MAX
+            && self.credit_amount <= dues::AMOUNT_MAX
+            && self.standing() != Standing::Applied
+            && (self.standing() != Standing::Unspecified
+                || (self.open.is_empty() && self.credit_amount == 0));
+        ensure(is_sound, || {
+            invalid(
+                "membership.import",
+                "membership",
+                "No federation can have had such a membership.",
+            )
+        })
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Box<Plan>, Refusal> {
+        let (state, set) = (view.state, self.membership.clone().unwrap_or_default());
+        rights::site(state, caller, Self::ACTION, &set.site_id)?;
+        let club = club_records::require(state, &set.site_id)?;
+        ensure(members::find(state, &set.member_id).is_none(), || {
+            exists("member.id", "Somebody has this id already.")
+        })?;
+        ensure(!club.currency.is_empty() || self.credit_amount == 0, || {
+            precond("membership.import", "Credit in bitcoin cannot be imported.")
+        })?;
+        let is_guest = self.standing() == Standing::Unspecified;
+        // Guests count towards no club's size, so one is taken only where a member would be.
+        let membership = if is_guest {
+            clubs::at(state, &set.member_id, &set.site_id).map(|_| None)?
+        } else {
+            Some(membership(view, self, &set)?)
+        };
+        let mut at_site = enrol::at_site(state, &set.site_id, &set.member_id)?;
+        if is_guest || self.standing().has_ended() {
+            at_site.roles = vec!["guest".to_owned()];
+        }
+        let open = self
+            .open
+            .iter()
+            .map(|one| issue::imported(view, &club, &set.member_id, one));
+        Ok(Box::new(Plan {
+            at_site,
+            details: enrol::details(state, &club, &set)?,
+            membership,
+            open: open.collect::<Result<_, _>>()?,
+        }))
+    }
+
+    fn execute(self, plan: Box<Plan>, scope: &mut Scope<'_>, _: &Caller) -> String {
+        let id = plan.at_site.member_id.clone();
+        enrol::register(scope, &id);
+        people::save(scope, plan.at_site);
+        if let Some(details) = plan.details {
+            persons::keep_sealed(scope, &id, details);
+        }
+        if self.only_essential {
+            let mut person = persons::person(scope, &id);
+            person.only_essential = true;
+            persons::save(scope, &person);
+        }
+        if let Some(membership) = plan.membership {
+            let mut file = dues::File::open(scope, membership);
+            file.open = plan.open;
+            file.open
+                .iter_mut()
+                .for_each(|invoice| issue::take_over(scope, invoice));
+            file.close(scope);
+        }
+        id.into()
+    }
+}

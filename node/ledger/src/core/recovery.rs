@@ -1,0 +1,42 @@
+//! The block with which one node goes on after later blocks were lost.
+//!
+//! Those blocks may have given out addresses, numbers and orders. So each feature's `recovered` hook
+//! moves its counters well past anything that they can have used. The hooks may walk whole tables,
+//! because no participant can cause such a block.
+//!
+//! Its transactions are two empty ones and a `Recovery`. Consensus never orders an empty transaction,
+//! so no block of any protocol version has had that form by accident.
+
+use dctrl_proto::v1::Recovery;
+use prost::Message;
+
+use super::feature;
+use super::scope::Scope;
+use super::tables;
+use crate::StateRead;
+
+/// How many recoveries there have been.
+pub(crate) const COUNT: &[u8] = b"recoveries";
+
+/// The transactions of a recovery block.
+#[must_use]
+pub fn transactions(recovery: &Recovery) -> [Vec<u8>; 3] {
+    [Vec::new(), Vec::new(), recovery.encode_to_vec()]
+}
+
+/// The recovery that these transactions are, if they are one.
+pub(super) fn parse(transactions: &[&[u8]]) -> Option<Recovery> {
+    match transactions {
+        [[], [], bytes] => Recovery::decode(*bytes).ok(),
+        _ => None,
+    }
+}
+
+pub(crate) fn count(state: &dyn StateRead) -> u32 {
+    tables::read(state, COUNT).unwrap_or(0)
+}
+
+pub(super) fn carry_out(scope: &mut Scope<'_>, recovery: &Recovery) {
+    scope.put(COUNT.to_vec(), &(count(scope) + 1));
+    feature::all().for_each(|feature| (feature.recovered)(scope, recovery));
+}

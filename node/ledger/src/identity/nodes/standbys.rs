@@ -1,0 +1,98 @@
+//! When standbys get votes, and what they may sign until then.
+//!
+//! Two or three voters would all be needed for every block, so votes are only given where they make
+//! four voters or more. Each new voter must have caught up, hear the others and see bitcoin.
+
+use dctrl_proto::roster::VOTERS_MIN;
+use dctrl_proto::v1::{Refusal, RosterNode, StandbyReport};
+
+use super::{keys, require_heard};
+use crate::StateRead;
+use crate::core::refuse::{ensure, precond};
+use crate::core::scope::View;
+use crate::core::tables;
+use crate::core::votes::quorum_of;
+
+/// For how long a report shows that a standby works. It sends one each minute while it waits for a vote.
+const REPORT_MS_MAX: u64 = 3 * 60 * 1000;
+
+pub(crate) fn report(state: &dyn StateRead, seat: u32) -> Option<StandbyReport> {
+    tables::read(state, &keys::standby_report(seat))
+}
+
+/// The standby's report, if it shows that the standby could do a voter's work now.
+fn fit_report(view: &View<'_>, seat: u32) -> Option<StandbyReport> {
+    report(view.state, seat).filter(|report| {
+        view.time_ms - report.time_ms <= REPORT_MS_MAX
+            && (report.sees_bitcoin || !view.genesis.has_wallet())
+    })
+}
+
+/// The seats of the standbys among `nodes` that get a vote now.
+pub(super) fn promoted(view: &View<'_>, nodes: &[RosterNode]) -> Vec<u32> {
+    let (standbys, voters): (Vec<&RosterNode>, Vec<_>) =
+        nodes.iter().partition(|one| one.is_standby);
+    let wanted = VOTERS_MIN.saturating_sub(voters.len()).max(1);
+    let hears_enough = |report: &StandbyReport| {
+        voters
+            .iter()
+            .filter(|one| report.hears.contains(&one.seat))
+            .count()
+            >= quorum_of(voters.len())
+    };
+    let fit = standbys.iter().filter_map(|one| fit_report(view, one.seat));
+    let fit: Vec<StandbyReport> = fit.filter(hears_enough).collect();
+    // Each takes its turn as the first, so that one standby that hears too few holds up nobody.
+    let groups = (0..fit.len()).map(|first| connected(&fit[first..], wanted));
+    let Some(group) = groups.into_iter().find(|group| group.len() == wanted) else {
+        return Vec::new();
+    };
+    let next: Vec<RosterNode> = nodes
+        .iter()
+        .filter(|one| !one.is_standby || group.contains(&one.seat))
+        .cloned()
+        .collect();
+    match require_heard(view.state, view.time_ms, &next) {
+        Ok(()) => group,
+        Err(_) => Vec::new(),
+    }
+}
+
+/// Up to `wanted` standbys that all hear each other.
+fn connected(reports: &[StandbyReport], wanted: usize) -> Vec<u32> {
+    let mut group: Vec<&StandbyReport> = Vec::new();
+    for report in reports {
+        let is_mutual = |other: &&StandbyReport| {
+            other.hears.contains(&report.seat) && report.hears.contains(&other.seat)
+        };
+        if group.len() < wanted && group.iter().all(is_mutual) {
+            group.push(report);
+        }
+    }
+    group.into_iter().map(|report| report.seat).collect()
+}
+
+/// Gives votes to the standbys in these seats.
+pub(super) fn promote(nodes: &[RosterNode], seats: &[u32]) -> Vec<RosterNode> {
+    let promoted = |one: &RosterNode| RosterNode {
+        is_standby: one.is_standby && !seats.contains(&one.seat),
+        ..one.clone()
+    };
+    nodes.iter().map(promoted).collect()
+}
+
+/// Refuses to hand the only vote to a standby that has not shown lately that it works.
+pub(super) fn require_fit(view: &View<'_>, node: &RosterNode) -> Result<(), Refusal> {
+    ensure(
+        !node.is_standby || fit_report(view, node.seat).is_some(),
+        || {
+            precond(
+                "node.not_ready",
+                format!(
+                    "Standby {} has not reported lately that it is ready.",
+                    node.name()
+                ),
+            )
+        },
+    )
+}

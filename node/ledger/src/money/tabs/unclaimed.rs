@@ -1,0 +1,58 @@
+//! Keeps the addresses that lost blocks may have given out from being given to anybody else.
+//!
+//! After a recovery they all belong to an account that nobody has a key to. So they are watched, and
+//! whatever is paid to them is in the books until the operators have found out whose it is.
+
+use dctrl_proto::v1::{Member, MemberId, MemberStatus, Recovery, Sats};
+
+use crate::StateRead;
+use crate::core::scope::Scope;
+use crate::core::{recovery, tables};
+use crate::identity::{club_records, members};
+use crate::money::tabs::{self, records};
+
+/// Addresses that are skipped in any case, for each day of lost time, and for all days together.
+/// One more is added for each membership, since all invoices of a month are issued on one day.
+const ALWAYS: u64 = 500;
+const PER_DAY: u64 = 500;
+const FOR_DAYS_MAX: u64 = 10_000;
+
+const DAY_MS: u64 = 24 * 60 * 60 * 1000;
+
+fn account(recovery_number: u32) -> MemberId {
+    format!("unclaimed-{recovery_number}").into()
+}
+
+pub(super) fn recovered(scope: &mut Scope<'_>, recovery: &Recovery) {
+    if !scope.view().genesis.has_wallet() {
+        return;
+    }
+    let id = account(recovery::count(scope));
+    if members::find(scope, &id).is_none() {
+        let member = Member {
+            id: id.clone(),
+            name: id.to_string(),
+            status: MemberStatus::Active.into(),
+            ..Member::default()
+        };
+        members::save(scope, member);
+    }
+    let days = (scope.time_ms() - recovery.kept_until_ms).div_ceil(DAY_MS);
+    let memberships = tables::walk(scope, club_records::MEMBERSHIPS).count() as u64;
+    for _ in 0..ALWAYS + (days * PER_DAY).min(FOR_DAYS_MAX) + memberships {
+        let top_up = tabs::address(scope, &id, false);
+        scope.emit_record(records::top_up(top_up));
+    }
+}
+
+/// The accounts of all recoveries at which money has arrived, each with its balance.
+#[must_use]
+pub fn unclaimed(state: &dyn StateRead) -> Vec<(MemberId, Sats)> {
+    let accounts = (1..=recovery::count(state)).map(account);
+    let is_keyless = |id: &MemberId| members::find(state, id).is_some_and(|it| it.key.is_empty());
+    let balances = accounts.filter(is_keyless).map(|id| {
+        let sats = tabs::view(state, &id).balance_sats.positive_part();
+        (id, sats)
+    });
+    balances.filter(|(_, sats)| *sats > Sats::ZERO).collect()
+}

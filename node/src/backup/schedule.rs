@@ -1,0 +1,89 @@
+//! The worker that makes backups without being asked.
+
+use std::time::{Duration, Instant};
+
+use dctrl_client::worker::{Context, Error, Health, Next, Worker};
+use dctrl_host::clock;
+use dctrl_ledger::query;
+use dctrl_store::Store;
+
+use crate::config::Config;
+
+/// The wait before a first backup, so that it has the first members, and after a failure.
+const WAIT: Duration = Duration::from_secs(10 * 60);
+
+pub(crate) struct Schedule {
+    config: Config,
+    store: Store,
+    incidents: Health,
+    /// When the node started, or a backup failed.
+    since: Instant,
+    /// The time of the backup before that failure.
+    failed_after_ms: Option<u64>,
+}
+
+impl Schedule {
+    pub(crate) fn new(config: Config, store: Store, incidents: Health) -> Self {
+        Self {
+            config,
+            store,
+            incidents,
+            since: Instant::now(),
+            failed_after_ms: None,
+        }
+    }
+}
+
+/// A backup from before a change of the nodes would not know whom to ask for what it lacks.
+fn is_due(last_ms: u64, roster_since_ms: u64, every_h: u64, now_ms: u64) -> bool {
+    now_ms >= last_ms + every_h * 3_600_000 || (last_ms..now_ms).contains(&roster_since_ms)
+}
+
+impl Worker for Schedule {
+    fn step(&mut self, context: &Context) -> Result<Next, Error> {
+        let last_ms = super::archives(&self.config)
+            .pop()
+            .map_or(0, |last| last.time_ms);
+        if self
+            .failed_after_ms
+            .take_if(|before_ms| *before_ms != last_ms)
+            .is_some()
+        {
+            self.incidents.clear("backup");
+        }
+        let has_waited =
+            self.since.elapsed() >= WAIT || (last_ms > 0 && self.failed_after_ms.is_none());
+        let roster_since_ms = query::roster(&self.store.snapshot()).since_ms;
+        if has_waited
+            && is_due(
+                last_ms,
+                roster_since_ms,
+                self.config.backup.every_h,
+                clock::now_ms(),
+            )
+            && let Err(why) = super::archive(&self.config, &|| context.keep_going())
+        {
+            self.incidents
+                .raise("backup", t!("recorded-incident-backup", why = why));
+            (self.since, self.failed_after_ms) = (Instant::now(), Some(last_ms));
+        }
+        Ok(Next::Pause(Duration::from_secs(10)))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_backup_is_due_after_its_interval_and_after_a_change_of_the_nodes() {
+        const HOUR: u64 = 3_600_000;
+        assert!(!is_due(10 * HOUR, 0, 24, 33 * HOUR));
+        assert!(is_due(10 * HOUR, 0, 24, 34 * HOUR));
+        assert!(is_due(10 * HOUR, 11 * HOUR, 24, 12 * HOUR));
+        assert!(
+            !is_due(10 * HOUR, 99 * HOUR, 24, 12 * HOUR),
+            "a roster from a wrong clock"
+        );
+    }
+}

@@ -1,0 +1,197 @@
+//! `dctrl-node check`: finds what would keep a node from starting, without starting it.
+
+use std::{
+    fs, io,
+    net::{IpAddr, Ipv4Addr, SocketAddr, TcpListener},
+    path::Path,
+    str::FromStr,
+};
+
+use dctrl_auth::Identity;
+use dctrl_bitcoin::{ChainAdaptor, ChainError, Hash};
+use dctrl_engine::{
+    boot::{self, BootError},
+    membership::Membership,
+};
+use dctrl_http::Endpoint;
+use dctrl_store::{Options, Store};
+use dctrl_workers::exchange_rates::FixedRate;
+use nix::unistd::{AccessFlags, access};
+
+use crate::{
+    config::Config,
+    control, frames, home, hosting,
+    pages::Pages,
+    read_only::{self, shadow::Shadow},
+    run::RunError,
+    vault,
+    workers::on_bus::WorkersError,
+};
+
+/// Checks everything that can be checked without starting.
+///
+/// # Errors
+/// The first that is wrong.
+pub fn check(config: &Config) -> Result<(), RunError> {
+    let identity = Identity::load(&config.key)?;
+    let membership = Membership::load(&config.genesis, &identity, config.gossip.join)?;
+    dctrl_ledger::genesis(&membership.genesis).map_err(BootError::Genesis)?;
+    settings(config)?;
+    folders(config)?;
+    if membership.genesis.has_wallet() && !config.awaits_backend() {
+        bitcoin(config, &membership)?;
+    }
+    // A node that runs holds its ports and its data, and shows that they are in order.
+    if !control::is_running(&config.data) {
+        free_ports(config)?;
+        data(config, &membership)?;
+    }
+    Ok(())
+}
+
+/// Checks what the settings say by themselves.
+pub(crate) fn settings(config: &Config) -> Result<(), RunError> {
+    config.price.sources().map_err(WorkersError::from)?;
+    config
+        .price
+        .fixed
+        .iter()
+        .try_for_each(|rate| FixedRate::from_str(rate).map(drop))
+        .map_err(WorkersError::from)?;
+    let api = Endpoint {
+        listen: config.api.listen,
+        tls: config
+            .api
+            .tls_certificate
+            .clone()
+            .zip(config.api.tls_key.clone()),
+    };
+    let endpoints = [
+        ("api", Some(api)),
+        ("web", Pages::new(config)?.map(|pages| pages.endpoint)),
+        ("frames", frames::endpoint(config)?),
+    ];
+    for (name, endpoint) in endpoints {
+        endpoint
+            .map_or(Ok(()), |it| it.check())
+            .map_err(|error| RunError::Unfit(format!("{name}: {error}")))?;
+    }
+    hosting::check(config)?;
+    vault::check(config)?;
+    let all = listeners(config);
+    for (at, (name, one)) in all.iter().enumerate() {
+        let overlaps = |other: &SocketAddr| {
+            other.port() == one.port()
+                && (other.ip() == one.ip()
+                    || other.ip().is_unspecified()
+                    || one.ip().is_unspecified())
+        };
+        if let Some((earlier, _)) = all[..at].iter().find(|(_, other)| overlaps(other)) {
+            return Err(RunError::Unfit(format!(
+                "{earlier} and {name} both use the port {}: give each its own",
+                one.port()
+            )));
+        }
+    }
+    Ok(())
+}
+
+/// The address in a ZeroMQ endpoint, if it is one of TCP with a number.
+pub(crate) fn socket_address(endpoint: &str) -> Option<SocketAddr> {
+    let address = endpoint.strip_prefix("tcp://")?;
+    match address.strip_prefix("*:") {
+        Some(port) => Some(SocketAddr::new(
+            IpAddr::V4(Ipv4Addr::UNSPECIFIED),
+            port.parse().ok()?,
+        )),
+        None => address.parse().ok(),
+    }
+}
+
+fn listeners(config: &Config) -> Vec<(&'static str, SocketAddr)> {
+    let all = [
+        ("gossip.listen", socket_address(&config.gossip.listen)),
+        ("bus.listen", socket_address(&config.bus.listen)),
+        ("bus.door", socket_address(&config.bus.door)),
+        ("api.listen", Some(config.api.listen)),
+        ("web.listen", config.web.listen),
+        ("https.listen", config.https.listen),
+        ("frames.listen", config.frames.listen),
+        ("partners.listen", config.partners.listen),
+        ("telemetry.listen", config.telemetry.listen),
+    ];
+    all.into_iter()
+        .filter_map(|(name, address)| Some((name, address.filter(|it| it.port() != 0)?)))
+        .collect()
+}
+
+fn free_ports(config: &Config) -> Result<(), RunError> {
+    listeners(config)
+        .into_iter()
+        .try_for_each(|(name, address)| match TcpListener::bind(address) {
+            // The service may use a low port although this user may not.
+            Err(error) if error.kind() != io::ErrorKind::PermissionDenied => Err(RunError::Unfit(
+                format!("{name}: cannot listen on {address}: {error}"),
+            )),
+            _ => Ok(()),
+        })
+}
+
+/// Checks that this user may write where the node does.
+pub(crate) fn folders(config: &Config) -> Result<(), RunError> {
+    for (name, folder) in [("data", &config.data), ("log.dir", &config.log.dir)] {
+        let mut nearest = folder.as_path();
+        while !nearest.exists() && nearest != Path::new(".") {
+            nearest = home::folder_of(nearest);
+        }
+        let inside = fs::read_dir(folder)
+            .into_iter()
+            .flatten()
+            .flatten()
+            .map(|entry| entry.path());
+        for path in [nearest.to_owned()]
+            .into_iter()
+            .chain(inside.filter(|path| !path.ends_with("lost+found")))
+        {
+            if let Err(error) = access(&path, AccessFlags::R_OK | AccessFlags::W_OK)
+                && error != nix::Error::ENOENT
+            {
+                let (path, error) = (path.display(), io::Error::from(error));
+                return Err(RunError::Unfit(format!(
+                    "{name}: this user cannot write {path}: {error}. Give it to the node's user with `chown -R`"
+                )));
+            }
+        }
+    }
+    Ok(())
+}
+
+fn bitcoin(config: &Config, membership: &Membership) -> Result<(), WorkersError> {
+    crate::lightning::kind(config, &membership.genesis.network)?;
+    let (backends, expected) = (
+        config.chain.backends()?,
+        Hash::from_slice(&membership.genesis.chain_genesis_hash).unwrap_or_default(),
+    );
+    // A backend that is down keeps no node from starting.
+    let asked =
+        std::thread::spawn(
+            move || match ChainAdaptor::new(&backends)?.check_genesis(expected) {
+                Err(error @ ChainError::WrongChain { .. }) => Err(error),
+                _ => Ok(()),
+            },
+        );
+    Ok(asked.join().unwrap_or(Ok(()))?)
+}
+
+fn data(config: &Config, membership: &Membership) -> Result<(), RunError> {
+    if config.data.join(read_only::MARK).exists() {
+        return Err(BootError::ReadOnly.into());
+    }
+    // There is no copy of a folder that is empty, or that a node has only just begun to use.
+    if let Ok(copy) = Shadow::of(&config.data) {
+        let store =
+            Store::open(copy.folder.path(), &Options::default()).map_err(BootError::from)?;
+        boot::prepare_store(&store, membership)?;
+    }
+    Ok(())
+}

@@ -1,0 +1,459 @@
+//! What a running node does for the person who runs it, whether they ask on its pages or on the
+//! command line.
+
+use std::{
+    path::PathBuf,
+    sync::Arc,
+    time::{Duration, Instant},
+};
+
+use anyhow::{Context as _, anyhow, ensure};
+use dctrl_api::{Gateway, NodeClient};
+use dctrl_auth::Identity;
+use dctrl_host::clock::now_ms;
+use dctrl_ledger::query;
+use dctrl_proto::{
+    action::Payload,
+    genesis::cluster_id,
+    v1::{
+        NodeAdd, NodeApprove, NodeChange, NodeOperator, NodePropose, NodeRemove, NodeSoleVoter,
+        NodeUpdate, node_change::Kind,
+    },
+};
+use dctrl_ui::text;
+use dctrl_vault::{Asker, Secret, VaultHandle};
+use dctrl_web::server::{
+    Address, BackupFile, BitcoinSettings, Change, Changed, EmailSettings, JoinRequest, Server,
+    ServerView,
+};
+use tokio::{runtime::Handle, sync::Notify};
+
+use crate::{
+    backup,
+    config::{
+        BackendSetting, Config,
+        edit::{self, Draft},
+    },
+    control::Operation,
+    home,
+    join::{Invitation, Pending, Requests},
+    recovery::{
+        self, Step,
+        plan::{self, Plan},
+    },
+    setup, vault,
+};
+
+/// For how long the other nodes can approve a change.
+const PROPOSAL_MS: u64 = 7 * 24 * 60 * 60 * 1000;
+
+pub(crate) struct Operations {
+    config: Config,
+    gateway: Gateway,
+    identity: Arc<Identity>,
+    vault: Option<VaultHandle>,
+    owner: Option<[u8; 32]>,
+    requests: Requests,
+    started: Instant,
+    runtime: Handle,
+    /// Asks the node to start again.
+    pub(crate) restart: Notify,
+}
+
+fn said(text: String) -> Changed {
+    Changed {
+        text,
+        restarts: false,
+    }
+}
+
+impl Operations {
+    pub(crate) fn new(
+        config: Config,
+        gateway: Gateway,
+        identity: Arc<Identity>,
+        vault: Option<VaultHandle>,
+    ) -> Self {
+        let owner = config.operator.key.as_deref().and_then(|file| {
+            Identity::load(file)
+                .inspect_err(
+                    |error| tracing::warn!(%error, "nobody can open the page of this server"),
+                )
+                .ok()
+        });
+        Self {
+            owner: owner.map(|it| it.public_key()),
+            config,
+            gateway,
+            identity,
+            vault,
+            requests: Requests::default(),
+            started: Instant::now(),
+            runtime: Handle::current(),
+            restart: Notify::new(),
+        }
+    }
+
+    fn restarting(&self, text: String) -> Changed {
+        self.restart.notify_one();
+        Changed {
+            text,
+            restarts: true,
+        }
+    }
+
+    fn take_over(&self) -> anyhow::Result<Plan> {
+        plan::take_over(&self.config, &self.gateway, self.started.elapsed())
+    }
+
+    fn carry_out(&self, plan: &Plan) -> anyhow::Result<Changed> {
+        plan.step.write(&self.config)?;
+        Ok(self.restarting(t!("operations-server-starts-again-and")))
+    }
+
+    /// Answers the command line. It blocks.
+    pub(crate) fn operate(&self, operation: Operation) -> anyhow::Result<String> {
+        let (plan, is_sure) = match operation {
+            Operation::Rejoin(link) => return Ok(self.rejoin(&link)?.text + "\n"),
+            Operation::TakeOver { is_sure } => (self.take_over()?, is_sure),
+            Operation::Rewind { is_sure } => (plan::rewind(&self.config, &self.gateway)?, is_sure),
+        };
+        let end = if is_sure {
+            self.carry_out(&plan)?.text
+        } else {
+            "Nothing has changed yet. To do this, repeat the command with --yes.".to_owned()
+        };
+        Ok(format!("{}\n\n{end}\n", plan.lines.join("\n")))
+    }
+
+    /// Lets a restored sole voter go on as soon as its standbys have nothing more for it.
+    pub(crate) async fn finish_restore(self: Arc<Self>) {
+        while Step::read(&self.config) == Some(Step::Restored) {
+            tokio::time::sleep(Duration::from_secs(1)).await;
+            if let Some(plan) = self.take_over().ok().filter(|plan| plan.is_certain)
+                && let Err(error) = self.carry_out(&plan)
+            {
+                tracing::error!("cannot go on after the restore: {error:#}");
+            }
+        }
+    }
+
+    fn act(&self, payload: &impl Payload) -> anyhow::Result<()> {
+        let client = NodeClient::new(self.gateway.clone(), self.identity.clone());
+        self.runtime
+            .block_on(client.act(payload))
+            .map_err(|refusal| anyhow!(text::refusal(&refusal)))
+    }
+
+    fn propose(&self, kind: Kind) -> anyhow::Result<Changed> {
+        self.act(&NodePropose {
+            change: Some(NodeChange {
+                kind: Some(kind),
+                expires_at_ms: now_ms() + PROPOSAL_MS,
+                ..NodeChange::default()
+            }),
+        })?;
+        Ok(said(match query::quorum(&self.gateway.store.snapshot()) {
+            1 => t!("operations-your-server-has-approved"),
+            _ => t!("operations-your-server-has-approved-it"),
+        }))
+    }
+
+    fn set_email(&self, email: EmailSettings) -> anyhow::Result<Changed> {
+        const PATH: &str = "mail/password";
+        let mut draft = Draft::of(&self.config.file)?;
+        draft.set_email(&email)?;
+        let vault = self
+            .vault
+            .as_ref()
+            .context("mail.host needs vault.file, too")?;
+        let typed = Some(email.password).filter(|it| !it.expose().is_empty());
+        let kept = || {
+            self.runtime
+                .block_on(
+                    vault
+                        .ask(|kept, now| kept.vault.unsealed()?.get(&Asker::Node, PATH, None, now)),
+                )
+                .ok()
+        };
+        let password = typed.clone().or_else(|| Some(kept()?.value));
+        edit::test_email(
+            &draft.read(&self.config.file)?,
+            &self.gateway.identity.genesis.name,
+            password.as_ref().map(Secret::expose),
+        )?;
+        if let Some(typed) = typed {
+            self.runtime.block_on(vault.ask(|kept, now| {
+                kept.vault
+                    .unsealed()?
+                    .put(&Asker::Operator, PATH, typed, now)
+            }))?;
+        }
+        draft.save(&self.config.file)?;
+        Ok(self.restarting(if email.host.is_empty() {
+            t!("operations-this-server-sends-no")
+        } else {
+            t!("operations-test-message-is-on", address = email.operator)
+        }))
+    }
+
+    fn set_bitcoin(&self, bitcoin: &BitcoinSettings) -> anyhow::Result<Changed> {
+        let mut draft = Draft::of(&self.config.file)?;
+        draft.set_bitcoin(bitcoin)?;
+        edit::test_bitcoin(&draft.read(&self.config.file)?)?;
+        // A backend of another network would keep the node from starting.
+        crate::check::check(&draft.read(&self.config.file)?)?;
+        draft.save(&self.config.file)?;
+        Ok(self.restarting(t!("operations-bitcoin-backend-answers")))
+    }
+
+    fn set_address(&self, address: &Address) -> anyhow::Result<Changed> {
+        let (config, mut draft) = (&self.config, Draft::of(&self.config.file)?);
+        let host = draft.set_address(
+            address,
+            config.web.listen.context("web.listen is not set")?,
+            config.https.listen,
+        )?;
+        draft.save(&config.file)?;
+        let (row, roster) = (
+            setup::node_row(config, String::new(), &self.identity, &host),
+            query::roster(&self.gateway.store.snapshot()),
+        );
+        let has_moved = roster
+            .with_key(&row.key)
+            .and_then(|own| own.node.as_ref())
+            .is_some_and(|own| own.gossip_endpoint != row.gossip_endpoint);
+        let update = NodeUpdate {
+            key: row.key,
+            curve_key: row.curve_key,
+            gossip_endpoint: row.gossip_endpoint,
+            bus_endpoint: row.bus_endpoint,
+            door_endpoint: row.door_endpoint,
+        };
+        let told = has_moved
+            .then(|| self.propose(Kind::Update(update)))
+            .transpose();
+        let warning = told
+            .err()
+            .map(|why| t!("operations-other-servers-and-machines", why = why))
+            .unwrap_or_default();
+        Ok(self.restarting(format!("{} {warning}", t!("operations-to-sign-in-at"))))
+    }
+
+    fn back_up(&self, folder: Option<PathBuf>) -> anyhow::Result<Changed> {
+        let Some(folder) = folder.filter(|it| *it != self.config.backup_folder()) else {
+            backup::archive(&self.config, &|| true)?;
+            return Ok(said(t!("operations-backup-is-written-and")));
+        };
+        let mut draft = Draft::of(&self.config.file)?;
+        draft.set("backup.dir", folder.to_string_lossy().as_ref());
+        backup::archive(&draft.read(&self.config.file)?, &|| true)?;
+        draft.save(&self.config.file)?;
+        Ok(self.restarting(t!("operations-backup-is-written-and")))
+    }
+
+    fn may_rejoin(&self) -> bool {
+        let is_cut_off = |id: &str| ["shut-out", "quorum", "seat", "joining"].contains(&id);
+        (self.gateway.live)()
+            .incidents
+            .iter()
+            .any(|one| is_cut_off(&one.id))
+    }
+
+    fn rejoin(&self, link: &str) -> anyhow::Result<Changed> {
+        ensure!(self.may_rejoin(), t!("operations-this-server-takes-part"));
+        let (config, invitation, next) = (
+            &self.config,
+            Invitation::parse(link)?,
+            Identity::generate()?,
+        );
+        let (host, _) = edit::host_and_port(&vault::pages_url(config))
+            .context("set web.url to the address of this server")?;
+        let name = Pending::read(config)
+            .map_or_else(|| self.gateway.node_name(), |it| it.request.node.name);
+        let member_id = config.operator.member.as_deref().unwrap_or(&name).into();
+        // A node without an operator's key names one that nobody has.
+        let operator = NodeOperator {
+            member_id,
+            key: self
+                .owner
+                .unwrap_or(Identity::generate()?.public_key())
+                .to_vec(),
+        };
+        let welcome = invitation.ask(&JoinRequest {
+            node: setup::node_row(config, name, &next, &host),
+            operator,
+        })?;
+        ensure!(
+            cluster_id(&welcome.genesis) == self.gateway.identity.cluster,
+            t!("operations-this-invitation-is-to")
+        );
+        if welcome.genesis != self.gateway.identity.genesis {
+            home::write(
+                &config.genesis,
+                serde_json::to_vec_pretty(&welcome.genesis)?,
+            )?;
+        }
+        if !config.gossip.join {
+            let mut draft = Draft::of(&config.file)?;
+            draft.set("gossip.join", true);
+            draft.save(&config.file)?;
+        }
+        setup::save_key(&next, &recovery::next_key(config))?;
+        Pending::keep(config, invitation, &welcome)?;
+        Step::Rejoin.write(config)?;
+        Ok(self.restarting(t!(
+            "operations-tell-code-to-person",
+            code = welcome.request.code()
+        )))
+    }
+
+    fn perform(&self, change: Change) -> anyhow::Result<Changed> {
+        match change {
+            Change::Email(email) => self.set_email(email),
+            Change::Bitcoin(bitcoin) => self.set_bitcoin(&bitcoin),
+            Change::Address(address) => self.set_address(&address),
+            Change::BackUp(folder) => self.back_up(folder),
+            Change::TakeOver => self.carry_out(&self.take_over()?),
+            Change::Rewind => self.carry_out(&plan::rewind(&self.config, &self.gateway)?),
+            Change::Rejoin(link) => self.rejoin(&link),
+            Change::Accept(code) => {
+                let request = self
+                    .join_requests()
+                    .into_iter()
+                    .find(|it| it.code() == code);
+                let JoinRequest { node, operator } =
+                    request.context(t!("operations-that-server-is-not"))?;
+                self.propose(Kind::Add(NodeAdd {
+                    node: Some(node),
+                    operator: Some(operator),
+                }))
+            }
+            Change::Approve(proposal) => self
+                .act(&NodeApprove { proposal })
+                .map(|()| said(t!("operations-your-server-has-approved"))),
+            Change::Remove(key) => self.propose(Kind::Remove(NodeRemove {
+                key,
+                evidence: Vec::new(),
+            })),
+            Change::SoleVoter(key) => self.propose(Kind::SoleVoter(NodeSoleVoter { key })),
+        }
+    }
+}
+
+fn email_settings(config: &Config) -> EmailSettings {
+    let mail = &config.mail;
+    EmailSettings {
+        host: mail
+            .port
+            .map_or_else(|| mail.host.clone(), |port| format!("{}:{port}", mail.host)),
+        security: format!("{:?}", mail.security).to_lowercase(),
+        user: mail.user.clone().unwrap_or_default(),
+        from: mail.from.clone(),
+        operator: config.operator.email.clone().unwrap_or_default(),
+        ..EmailSettings::default()
+    }
+}
+
+fn bitcoin_settings(config: &Config) -> BitcoinSettings {
+    let (kind, backend) = match &config.chain.backend {
+        Some(BackendSetting::Rows(rows)) if !rows.is_empty() => (rows[0].kind.as_str(), &rows[0]),
+        Some(BackendSetting::Only(kind)) => (kind.as_str(), &config.chain.only),
+        _ => ("", &config.chain.only),
+    };
+    let fixed = config
+        .price
+        .fixed
+        .first()
+        .and_then(|rate| rate.split_once(':'));
+    let asked = config
+        .price
+        .source
+        .first()
+        .map(|source| (source.currency.as_str(), ""));
+    let (currency, fixed_rate) = fixed.or(asked).unwrap_or_default();
+    BitcoinSettings {
+        kind: kind.to_owned(),
+        url: backend.url.clone().unwrap_or_default(),
+        user: backend.user.clone().unwrap_or_default(),
+        currency: currency.to_owned(),
+        fixed_rate: fixed_rate.to_owned(),
+        ..BitcoinSettings::default()
+    }
+}
+
+impl Server for Operations {
+    fn owner(&self) -> Option<[u8; 32]> {
+        self.owner
+    }
+
+    fn waiting(&self) -> Option<String> {
+        let is_member = query::caller(&self.gateway.store.snapshot(), &self.owner?)
+            .is_ok_and(|it| it.member.is_some());
+        let joining = (self.gateway.live)()
+            .incidents
+            .into_iter()
+            .find(|one| one.id == "joining")
+            .map(|one| one.text);
+        let joining = joining.or_else(|| Pending::read(&self.config).map(|it| it.sentence()));
+        (!is_member).then(|| {
+            joining.map_or_else(
+                || t!("operations-your-server-is-accepted"),
+                |it| text::recorded(&it),
+            )
+        })
+    }
+
+    fn is_self_signed(&self) -> bool {
+        self.config.https.listen.is_some()
+            && self.config.https.domain.is_none()
+            && vault::pages_url(&self.config).starts_with("https:")
+    }
+
+    fn view(&self) -> ServerView {
+        let config = &self.config;
+        ServerView {
+            email: email_settings(config),
+            bitcoin: bitcoin_settings(config),
+            address: Address {
+                host: vault::pages_url(config)
+                    .rsplit("://")
+                    .next()
+                    .unwrap_or_default()
+                    .to_owned(),
+                has_certificate: config.https.domain.is_some(),
+            },
+            backup_folder: config.backup_folder(),
+            is_same_disk: backup::is_on_data_disk(config),
+            recovery_key: backup::recovery_key(config)
+                .unwrap_or_else(|error| error.to_string().into()),
+            take_over: self.take_over().ok().map(|plan| plan.lines),
+            rewind: plan::rewind(config, &self.gateway)
+                .ok()
+                .map(|plan| plan.lines),
+            may_rejoin: self.may_rejoin(),
+        }
+    }
+
+    fn last_backup(&self) -> Option<BackupFile> {
+        backup::archives(&self.config).pop()
+    }
+
+    fn invitation(&self, origin: &str) -> String {
+        Invitation::link(&self.identity, origin)
+    }
+
+    fn join_requests(&self) -> Vec<JoinRequest> {
+        self.requests.waiting(&self.gateway.store.snapshot())
+    }
+
+    fn answer_join(&self, request: &[u8]) -> Result<Vec<u8>, String> {
+        self.requests
+            .answer(&self.gateway, &self.identity, request)
+            .map_err(|error| error.to_string())
+    }
+
+    fn change(&self, change: Change) -> Result<Changed, String> {
+        self.perform(change).map_err(|error| format!("{error:#}"))
+    }
+}

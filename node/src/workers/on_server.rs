@@ -1,0 +1,115 @@
+//! The workers that look after this server itself.
+
+use std::{sync::Arc, time::Duration};
+
+use dctrl_api::Gateway;
+use dctrl_client::worker::{Health, Running};
+use dctrl_engine::admission::Admission;
+use dctrl_http::Certificates;
+use dctrl_ui::text::Language;
+use dctrl_workers::{
+    incidents::{Board, IncidentMailer, IncidentWatch},
+    readiness::Readiness,
+};
+
+use super::on_blocks::Starter;
+use crate::{
+    backup::Schedule,
+    https::Renewer,
+    join,
+    run::RunError,
+    vault::{self, StartedVault},
+};
+
+/// The incidents of one node.
+pub(crate) struct Incidents {
+    watch: IncidentWatch,
+    /// Those that the node's other parts find, by their ids.
+    pub(crate) raised: Health,
+}
+
+impl Incidents {
+    /// The gateway's status includes them from now on. Until then, it must have got all other alerts.
+    pub(crate) fn attach(gateway: &mut Gateway, admission: Admission) -> Self {
+        let (board, raised) = (Board::default(), Health::default());
+        let watch = IncidentWatch::new(
+            gateway.clone(),
+            board.clone(),
+            raised.clone(),
+            move |halt| admission.set_halt(halt),
+        );
+        let live = Arc::clone(&gateway.live);
+        gateway.live = Arc::new(move || dctrl_api::LiveStatus {
+            incidents: board.incidents(),
+            ..live()
+        });
+        Self { watch, raised }
+    }
+}
+
+impl Starter<'_> {
+    /// `instance` is the disk from which the node speaks.
+    pub(crate) fn server_jobs(
+        &self,
+        incidents: Incidents,
+        vault: Option<&StartedVault>,
+        certificates: Option<Arc<Certificates>>,
+        instance: u64,
+    ) -> Result<Vec<Running>, RunError> {
+        let (config, Incidents { watch, raised }) = (self.config, incidents);
+        let mut all = vec![
+            self.start("incidents", watch)?,
+            self.start("readiness", Readiness::new(self.client(), instance))?,
+        ];
+        if config.backup.every_h > 0 {
+            all.push(self.start(
+                "backups",
+                Schedule::new(config.clone(), self.gateway.store.clone(), raised.clone()),
+            )?);
+        }
+        if let Some(renewer) = certificates.and_then(|it| Renewer::new(config, it, raised.clone()))
+        {
+            all.push(self.start("certificate", renewer)?);
+        }
+        if join::Pending::read(config).is_some() {
+            all.push(self.start(
+                "join",
+                join::Asker {
+                    config: config.clone(),
+                    gateway: self.gateway.clone(),
+                    incidents: raised,
+                },
+            )?);
+        }
+        if let Some(StartedVault {
+            vault,
+            mail_server: Some(server),
+        }) = vault
+        {
+            let sender = config
+                .mail
+                .from
+                .rsplit('<')
+                .next()
+                .unwrap_or_default()
+                .trim_matches([' ', '>']);
+            let mailer = IncidentMailer {
+                gateway: self.gateway.clone(),
+                vault: vault.clone(),
+                server: server.clone(),
+                to: config
+                    .operator
+                    .email
+                    .as_deref()
+                    .unwrap_or(sender)
+                    .to_owned(),
+                language: Language::find(&config.operator.language).unwrap_or_default(),
+                url: vault::pages_url(config),
+                after: Duration::from_secs(config.operator.alert_after_s),
+                file: config.log.dir.join("incidents-sent"),
+            };
+            all.push(self.start("incident-email", mailer.worker())?);
+        }
+        Ok(all)
+    }
+}

@@ -1,0 +1,125 @@
+//! The file in which a club moves. It is JSON, with the records as the API shows them.
+
+use std::collections::BTreeMap;
+
+use dctrl_host::{clock::now_ms, settings::spelling};
+use dctrl_proto::{
+    site::Permission,
+    v1::{AccountTerms, Club, Fob, MemberId, MembershipView, Refusal, SiteAccount},
+};
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    admin::Admin,
+    club::{admin_fobs, fob_key},
+    common::error::invalid,
+};
+
+const FORMAT: &str = "dctrl-club/1";
+
+#[derive(Serialize, Deserialize)]
+pub(super) struct ClubFile {
+    format: String,
+    pub(super) exported_at_ms: u64,
+    pub(super) name: String,
+    pub(super) club: Club,
+    pub(super) account_terms: Option<AccountTerms>,
+    /// Readers make a fob's id from its number with this key.
+    pub(super) fob_key: Option<String>,
+    pub(super) people: Vec<Person>,
+}
+
+#[derive(Default, Serialize, Deserialize)]
+pub(super) struct Person {
+    pub(super) id: MemberId,
+    pub(super) name: String,
+    pub(super) roles: Vec<String>,
+    pub(super) view: MembershipView,
+    pub(super) account: Option<SiteAccount>,
+    /// Blocked ones are left out.
+    pub(super) fobs: Vec<Fob>,
+}
+
+impl ClubFile {
+    /// The admin's present club.
+    pub(super) async fn of(admin: &Admin) -> Result<Self, Refusal> {
+        admin.require(Permission::Manage)?;
+        let mut people = BTreeMap::<MemberId, Person>::new();
+        for one in admin.people().await?.all {
+            if !one.view.withheld.is_empty() {
+                return Err(invalid(dctrl_ui::text::recorded(&one.view.withheld)));
+            }
+            // The club's list has only those with a membership.
+            let view = match one.view.membership {
+                Some(_) => one.view,
+                None => admin
+                    .membership(&one.id, true)
+                    .await
+                    .ok()
+                    .and_then(|reply| reply.view)
+                    .map(|view| MembershipView {
+                        membership: None,
+                        open: Vec::new(),
+                        ..view
+                    })
+                    .unwrap_or_default(),
+            };
+            people.insert(
+                one.id,
+                Person {
+                    name: one.name,
+                    roles: one.roles,
+                    view,
+                    ..Person::default()
+                },
+            );
+        }
+        let account_terms = admin
+            .terms
+            .clone()
+            .filter(|terms| terms.site_id == admin.site_id);
+        if account_terms.is_some() {
+            for account in admin
+                .accounts(&admin.site_id, &MemberId::NONE)
+                .await?
+                .accounts
+            {
+                people.entry(account.member_id.clone()).or_default().account =
+                    Some(account.clone());
+            }
+        }
+        for fob in admin_fobs::issued(admin)
+            .await?
+            .into_iter()
+            .filter(|fob| !fob.revoked)
+        {
+            people
+                .entry(fob.member_id.clone())
+                .or_default()
+                .fobs
+                .push(Fob { last: None, ..fob });
+        }
+        Ok(Self {
+            format: FORMAT.to_owned(),
+            exported_at_ms: now_ms(),
+            name: admin.site_name().to_owned(),
+            club: admin.require_club()?.clone(),
+            account_terms,
+            fob_key: fob_key::find(admin)
+                .await
+                .map(|key| hex::encode(key.seed())),
+            people: people
+                .into_iter()
+                .map(|(id, person)| Person { id, ..person })
+                .collect(),
+        })
+    }
+
+    pub(super) fn read(bytes: &[u8]) -> Result<Self, Refusal> {
+        let file = spelling::text(bytes)
+            .ok()
+            .and_then(|text| serde_json::from_str::<Self>(&text).ok());
+        file.filter(|file| file.format == FORMAT)
+            .ok_or_else(|| invalid(t!("file-this-is-not-whole")))
+    }
+}

@@ -1,0 +1,318 @@
+//! Works out the actions that bring an exported club into the admin's present one.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use dctrl_auth::sealed;
+use dctrl_proto::{
+    site::Permission,
+    v1::{
+        AccountLimit, AccountOpen, AccountTerms, AccountTermsSet, Club, ClubSet, DataKeeper,
+        DuesInvoice, DuesState, FobAdd, ImportedInvoice, MemberId, Membership, MembershipImport,
+        MembershipSet, PersonalDetails, Refusal, SiteGrant, SiteId, Standing, dctrl_server::Dctrl,
+    },
+};
+
+use super::file::{ClubFile, Person};
+use crate::{
+    admin::{Admin, fresh_id},
+    club::admin_fobs,
+    common::{error::invalid, service::all_pages},
+    signing::Plan,
+};
+
+/// The file's settings and plans, with what belongs to this federation.
+fn club(own: &Club, brought: &Club) -> Result<Club, Refusal> {
+    let differs = own
+        .plans
+        .iter()
+        .find(|plan| brought.plan(&plan.id).is_some_and(|other| other != *plan));
+    if let Some(plan) = differs {
+        return Err(invalid(t!("plan-this-club-has-another", plan = plan.name)));
+    }
+    if !own.plans.is_empty() && own.currency != brought.currency {
+        return Err(invalid(t!("plan-this-club-has-plans")));
+    }
+    let others = own
+        .plans
+        .iter()
+        .filter(|plan| brought.plan(&plan.id).is_none());
+    Ok(Club {
+        site_id: own.site_id.clone(),
+        plans: brought.plans.iter().chain(others).cloned().collect(),
+        keepers: own.keepers.clone(),
+        biller: own.biller.clone(),
+        report_to: own.report_to.clone(),
+        statement_until: own.statement_until.clone(),
+        ..brought.clone()
+    })
+}
+
+fn invoice(open: &DuesInvoice) -> ImportedInvoice {
+    ImportedInvoice {
+        count: open
+            .id
+            .rsplit('.')
+            .next()
+            .and_then(|count| count.parse().ok())
+            .unwrap_or_default(),
+        plan_id: open.plan_id.clone(),
+        from_on: open.from_on.clone(),
+        to_on: open.to_on.clone(),
+        due_on: open.due_on.clone(),
+        pay_by: open.pay_by.clone(),
+        lock_on: open.lock_on.clone(),
+        amount: open.open_amount(),
+        stage: open.stage,
+        is_disputed: open.state() == DuesState::Disputed,
+    }
+}
+
+/// What is known about the club that people are brought into.
+struct Target {
+    site_id: SiteId,
+    has_biller: bool,
+    custodians: Vec<DataKeeper>,
+    /// Everybody's id here, by their id in the file.
+    ids: BTreeMap<MemberId, MemberId>,
+    /// Those whom an earlier attempt has brought.
+    arrived: BTreeSet<MemberId>,
+    /// The numbers in the references of those who were here before.
+    references: BTreeSet<u32>,
+    has_account: BTreeSet<MemberId>,
+    fobs: BTreeSet<Vec<u8>>,
+}
+
+impl Target {
+    async fn of(admin: &Admin, file: &ClubFile) -> Result<Self, Refusal> {
+        let mut taken: BTreeSet<MemberId> = all_pages!(admin, list_members, members)
+            .into_iter()
+            .map(|member| member.id)
+            .collect();
+        let (present, mut ids, mut arrived) =
+            (admin.people().await?.all, BTreeMap::new(), BTreeSet::new());
+        let number = |view: &dctrl_proto::v1::MembershipView| {
+            view.membership
+                .as_ref()
+                .map(Membership::number_in_references)
+        };
+        let here: BTreeMap<_, _> = present
+            .iter()
+            .map(|one| ((&one.name, number(&one.view)), &one.id))
+            .collect();
+        for one in &file.people {
+            let id = match here.get(&(&one.name, number(&one.view))) {
+                Some(id) => (*id).clone(),
+                None if taken.contains(&one.id) => fresh_id(&one.id, |id| {
+                    taken.contains(&MemberId::from(id)) || file.people.iter().any(|it| it.id == id)
+                })
+                .into(),
+                None => one.id.clone(),
+            };
+            arrived.extend((!taken.insert(id.clone())).then(|| id.clone()));
+            ids.insert(one.id.clone(), id);
+        }
+        let accounts = admin
+            .accounts(&admin.site_id, &MemberId::NONE)
+            .await?
+            .accounts;
+        Ok(Self {
+            site_id: admin.site_id.clone(),
+            has_biller: !admin.require_club()?.biller.is_empty(),
+            custodians: admin.club_reply(&admin.site_id).await?.keepers,
+            references: present.iter().filter_map(|one| number(&one.view)).collect(),
+            has_account: accounts
+                .into_iter()
+                .filter(|it| it.has_opening_balance)
+                .map(|it| it.member_id)
+                .collect(),
+            fobs: admin_fobs::issued(admin)
+                .await?
+                .into_iter()
+                .map(|fob| fob.id)
+                .collect(),
+            ids,
+            arrived,
+        })
+    }
+
+    fn import(&self, person: &Person, id: &MemberId) -> Result<MembershipImport, Refusal> {
+        let (view, before) = (
+            &person.view,
+            person.view.membership.clone().unwrap_or_default(),
+        );
+        let mut terms = before.terms.clone();
+        if let Some(terms) = &mut terms {
+            terms.payer_id = self
+                .ids
+                .get(&terms.payer_id)
+                .unwrap_or(&terms.payer_id)
+                .clone();
+            terms.by_biller &= self.has_biller;
+        }
+        let mut details = view.details.clone().unwrap_or_default();
+        if details.name.is_empty() {
+            details = PersonalDetails {
+                name: person.name.clone(),
+                ..details
+            };
+        }
+        Ok(MembershipImport {
+            standing: before.standing,
+            reference_number: Some(before.number_in_references())
+                .filter(|it| !self.references.contains(it))
+                .unwrap_or(0),
+            invoices: before.invoices,
+            credit_amount: before.credit_amount,
+            own_notice: before.own_notice,
+            is_new: before.is_new,
+            only_essential: view.person.as_ref().is_some_and(|it| it.only_essential),
+            open: view.open.iter().map(invoice).collect(),
+            last_on: before.last_on,
+            membership: Some(MembershipSet {
+                member_id: id.clone(),
+                site_id: self.site_id.clone(),
+                terms,
+                joined_on: before.joined_on,
+                billed_from: before.next_on,
+                details: Some(sealed::seal(id, details, &self.custodians)?),
+                only_new: true,
+            }),
+        })
+    }
+
+    fn add(&self, plan: &mut Plan, person: &Person) -> Result<(), Refusal> {
+        let (site_id, member_id) = (|| self.site_id.clone(), || self.ids[&person.id].clone());
+        let label = |step: &mut crate::signing::Step| step.label.clone_from(&person.name);
+        if !self.arrived.contains(&member_id()) {
+            label(plan.add(&self.import(person, &member_id())?));
+            // An operator is somebody whom the federation knows by their key, so that role is given by hand.
+            let roles = Vec::from_iter(
+                person
+                    .roles
+                    .iter()
+                    .filter(|role| *role != "operator")
+                    .cloned(),
+            );
+            if roles.iter().any(|role| role != "member" && role != "guest") {
+                label(plan.add(&SiteGrant {
+                    site_id: site_id(),
+                    member_id: member_id(),
+                    roles,
+                }));
+            }
+        }
+        for account in person
+            .account
+            .iter()
+            .filter(|_| !self.has_account.contains(&member_id()))
+        {
+            if account.balance != 0 {
+                label(plan.add(&AccountOpen {
+                    site_id: site_id(),
+                    member_id: member_id(),
+                    amount: account.balance.unsigned_abs(),
+                    owes: account.balance < 0,
+                }));
+            }
+            if account.credit_limit.is_some() {
+                label(plan.add(&AccountLimit {
+                    site_id: site_id(),
+                    member_id: member_id(),
+                    credit_limit: account.credit_limit,
+                }));
+            }
+        }
+        for fob in person
+            .fobs
+            .iter()
+            .filter(|fob| !self.fobs.contains(&fob.id))
+        {
+            label(plan.add(&FobAdd {
+                site_id: site_id(),
+                member_id: member_id(),
+                fob_id: fob.id.clone(),
+                label: fob.label.clone(),
+            }));
+        }
+        Ok(())
+    }
+
+    /// What does not arrive as it was.
+    fn notes(&self, file: &ClubFile) -> Vec<String> {
+        let who = |is: &dyn Fn(&Person) -> bool| {
+            Some(
+                Vec::from_iter(
+                    file.people
+                        .iter()
+                        .filter(|one| is(one))
+                        .map(|one| one.name.as_str()),
+                )
+                .join(", "),
+            )
+            .filter(|it| !it.is_empty())
+        };
+        let has = |one: &Person, is: &dyn Fn(&Membership) -> bool| {
+            one.view.membership.as_ref().is_some_and(is)
+        };
+        let all = [
+            who(&|one| {
+                !self.arrived.contains(&self.ids[&one.id])
+                    && has(one, &|it| {
+                        self.references.contains(&it.number_in_references())
+                    })
+            })
+            .map(|names| t!("plan-somebody-here-has-same", names = names)),
+            who(&is_applicant).map(|names| t!("plan-open-applications-are-not", names = names)),
+            who(&|one| has(one, &|it| it.standing() == Standing::Suspended))
+                .map(|names| t!("plan-suspend-these-members-again", names = names)),
+            who(&|one| {
+                one.view.credit_sats > dctrl_proto::v1::Sats::ZERO
+                    || one
+                        .account
+                        .as_ref()
+                        .is_some_and(|it| it.deposits != 0 || it.shares != 0)
+            })
+            .map(|names| t!("plan-bitcoin-paid-in-advance", names = names)),
+            who(&|one| file.fob_key.is_none() && !one.fobs.is_empty())
+                .map(|_| t!("plan-file-has-no-fob")),
+        ];
+        all.into_iter().flatten().collect()
+    }
+}
+
+fn is_applicant(person: &Person) -> bool {
+    person
+        .view
+        .membership
+        .as_ref()
+        .is_some_and(|it| it.standing() == Standing::Applied)
+}
+
+/// The actions, and notes for the person who imports. After a failure, importing again adds what is missing.
+pub(super) async fn of(admin: &Admin, file: &ClubFile) -> Result<(Plan, Vec<String>), Refusal> {
+    admin.require(Permission::Manage)?;
+    let mut plan = Plan::of(&ClubSet {
+        club: Some(club(admin.require_club()?, &file.club)?),
+    });
+    if let Some(terms) = file.account_terms.clone() {
+        plan.add(&AccountTermsSet {
+            terms: Some(AccountTerms {
+                site_id: admin.site_id.clone(),
+                ..terms
+            }),
+        });
+    }
+    let target = Target::of(admin, file).await?;
+    let mut people = Vec::from_iter(file.people.iter().filter(|one| !is_applicant(one)));
+    // Whoever pays for a family comes before it.
+    people.sort_by_key(|one| {
+        one.view
+            .membership
+            .as_ref()
+            .is_some_and(|it| !it.payer_id().is_empty())
+    });
+    people
+        .into_iter()
+        .try_for_each(|person| target.add(&mut plan, person))?;
+    Ok((plan, target.notes(file)))
+}

@@ -1,0 +1,263 @@
+//! The pages about this one server: its set-up, settings and backups.
+//!
+//! None of that is in the ledger, so these forms are not signed. The node does the work behind the
+//! traits [`Server`] and [`wizard::Installer`].
+
+mod fields;
+mod page;
+pub mod wizard;
+
+use std::{ops::Deref, path::PathBuf, sync::Arc};
+
+use axum::{
+    Router,
+    extract::FromRequestParts,
+    http::{header, request::Parts},
+    response::{IntoResponse, Response},
+    routing::{get, post},
+};
+use dctrl_proto::v1::{Node, NodeOperator, Refusal, RefusalCode};
+use dctrl_ui::text::Language;
+use dctrl_vault::Secret;
+use serde::{Deserialize, Serialize};
+
+pub(crate) use page::backup_row;
+
+use crate::{
+    AppState,
+    admin::Admin,
+    common::error::{ErrorPage, invalid},
+};
+
+/// Where an invitation for a server leads.
+pub const JOIN_PATH: &str = "/join-server";
+
+/// Where people and machines reach a server.
+#[derive(Clone, Debug, Default)]
+pub struct Address {
+    /// A name or an IP address, with the port of its pages if that is not the usual one.
+    pub host: String,
+    /// Whether to get a public certificate for it.
+    pub has_certificate: bool,
+}
+
+/// How a server sends email.
+#[derive(Clone, Debug, Default)]
+pub struct EmailSettings {
+    /// The mail server, with its port if that is not the usual one. Empty for no email.
+    pub host: String,
+    /// `starttls`, `tls` or `none`.
+    pub security: String,
+    /// May be empty.
+    pub user: String,
+    /// Empty to keep the present one.
+    pub password: Secret,
+    /// The sender's address.
+    pub from: String,
+    /// Who is told about incidents.
+    pub operator: String,
+}
+
+/// Where a server learns about bitcoin.
+#[derive(Clone, Debug, Default)]
+pub struct BitcoinSettings {
+    /// As `chain.backend` names it.
+    pub kind: String,
+    /// The backend's.
+    pub url: String,
+    /// May be empty.
+    pub user: String,
+    /// Empty to keep the present one.
+    pub password: Secret,
+    /// In which prices are needed.
+    pub currency: String,
+    /// What one bitcoin costs. Empty to ask exchanges.
+    pub fixed_rate: String,
+}
+
+/// An encrypted backup that was read back.
+#[derive(Clone, Debug)]
+pub struct BackupFile {
+    /// Where it is.
+    pub path: PathBuf,
+    /// When it was written.
+    pub time_ms: u64,
+    /// Its size.
+    pub bytes: u64,
+}
+
+/// What the server's page shows.
+#[derive(Debug, Default)]
+pub struct ServerView {
+    /// Without the password.
+    pub email: EmailSettings,
+    /// Without the password.
+    pub bitcoin: BitcoinSettings,
+    /// As people reach it.
+    pub address: Address,
+    /// Where backups go.
+    pub backup_folder: PathBuf,
+    /// Whether they would be lost together with the data.
+    pub is_same_disk: bool,
+    /// Opens them.
+    pub recovery_key: Secret,
+    /// What taking over would do, if it is possible now.
+    pub take_over: Option<Vec<String>>,
+    /// The same for dropping what is dated in the future.
+    pub rewind: Option<Vec<String>>,
+    /// Whether it is cut off, and may ask to join again.
+    pub may_rejoin: bool,
+}
+
+/// A server that has an invitation, and asks to become a standby.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct JoinRequest {
+    /// Its name, keys and address.
+    pub node: Node,
+    /// Who runs it.
+    pub operator: NodeOperator,
+}
+
+impl JoinRequest {
+    /// What both operators compare, so that nobody else gets in with a copy of the invitation.
+    #[must_use]
+    pub fn code(&self) -> String {
+        let keys = [&self.node.key[..], &self.node.curve_key, &self.operator.key].concat();
+        dctrl_auth::key_code::long(&crate::common::memory::owner(&hex::encode(keys)))
+    }
+}
+
+/// What a server's operator can ask of it.
+#[derive(Debug)]
+pub enum Change {
+    /// Sends a test message, and keeps the settings if that works.
+    Email(EmailSettings),
+    /// Keeps the settings if the backend answers.
+    Bitcoin(BitcoinSettings),
+    /// Also tells the other nodes.
+    Address(Address),
+    /// Makes a backup now, and from now on in this folder if one is named.
+    BackUp(Option<PathBuf>),
+    /// Goes on as the only voter.
+    TakeOver,
+    /// Drops what is dated in the future.
+    Rewind,
+    /// Sets the data aside, and asks to join with this invitation.
+    Rejoin(String),
+    /// Proposes the server whose request has this code.
+    Accept(String),
+    /// Approves the proposal with this digest.
+    Approve(Vec<u8>),
+    /// Proposes to remove the node with this key.
+    Remove(Vec<u8>),
+    /// Proposes that the node with this key votes alone.
+    SoleVoter(Vec<u8>),
+}
+
+/// What a change has done.
+#[derive(Debug)]
+pub struct Changed {
+    /// For the operator.
+    pub text: String,
+    /// The server is away for some seconds.
+    pub restarts: bool,
+}
+
+/// What the pages need of the program that serves them.
+pub trait Server: Send + Sync {
+    /// The first key of the member who runs this server.
+    fn owner(&self) -> Option<[u8; 32]>;
+    /// What that person waits for, while they are no member yet.
+    fn waiting(&self) -> Option<String>;
+    /// Whether the pages have a certificate that nobody else vouches for.
+    fn is_self_signed(&self) -> bool;
+    /// The settings, and what can be done now.
+    fn view(&self) -> ServerView;
+    /// The newest backup.
+    fn last_backup(&self) -> Option<BackupFile>;
+    /// A new invitation for a server, below this address of the pages.
+    fn invitation(&self, origin: &str) -> String;
+    /// The servers that wait to be accepted.
+    fn join_requests(&self) -> Vec<JoinRequest>;
+    /// Takes note of an invited server's request, and answers it.
+    ///
+    /// # Errors
+    /// Why the invitation does not count.
+    fn answer_join(&self, request: &[u8]) -> Result<Vec<u8>, String>;
+    /// Blocks until it is done.
+    ///
+    /// # Errors
+    /// What has gone wrong, for the operator.
+    fn change(&self, change: Change) -> Result<Changed, String>;
+}
+
+impl Admin {
+    /// Whether the user runs this server. Being an operator of the federation is not enough, and
+    /// neither is a password, which opens far less elsewhere.
+    pub(crate) fn owns_server(&self) -> bool {
+        let is_owner = self
+            .site()
+            .server
+            .owner()
+            .is_some_and(|key| self.member.key == key);
+        is_owner && self.has_own_key() && !self.is_limited()
+    }
+}
+
+/// The person who runs this server, in their browser.
+pub(crate) struct Owner(Admin);
+
+impl Deref for Owner {
+    type Target = Admin;
+
+    fn deref(&self) -> &Admin {
+        &self.0
+    }
+}
+
+impl FromRequestParts<Arc<AppState>> for Owner {
+    type Rejection = Response;
+
+    async fn from_request_parts(parts: &mut Parts, app: &Arc<AppState>) -> Result<Self, Response> {
+        let admin = Admin::from_request_parts(parts, app).await?;
+        // A token may have been given to a program for something small.
+        if admin.owns_server() && !parts.headers.contains_key(header::AUTHORIZATION) {
+            return Ok(Self(admin));
+        }
+        Err(ErrorPage::from(Refusal::rule(
+            RefusalCode::Denied,
+            "page.role",
+            page::only_owner(),
+        ))
+        .into_response())
+    }
+}
+
+impl Owner {
+    /// Has the server do something, and leads back to the page at `back`.
+    pub(crate) async fn change(&self, change: Change, back: &str) -> Result<Response, ErrorPage> {
+        let server = Arc::clone(&self.site().server);
+        let changed = blocking(move || server.change(change)).await;
+        let changed = changed.map_err(|why| ErrorPage::before_payment(invalid(why), back))?;
+        if changed.restarts {
+            return Ok(page::restarting(self, &changed.text, back));
+        }
+        crate::signing::say(self, changed.text);
+        Ok(crate::common::response::redirect(back))
+    }
+}
+
+/// Runs work that waits for disks or other servers, in the visitor's language.
+async fn blocking<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> T {
+    let language = Language::current();
+    let done = tokio::task::spawn_blocking(move || language.apply(work)).await;
+    done.unwrap_or_else(|error| std::panic::resume_unwind(error.into_panic()))
+}
+
+/// The routes for members who are signed in.
+pub(crate) fn member_routes() -> Router<Arc<AppState>> {
+    Router::new()
+        .route(page::PATH, get(page::show))
+        .route("/desk/server/backup", get(page::download))
+        .route("/desk/server/change/{what}", post(page::change))
+}

@@ -1,0 +1,174 @@
+//! Notices what is wrong with the federation or this server, and tells its operator.
+//!
+//! Nothing here needs a block to be made, so it works without a quorum. [`IncidentWatch`] keeps the
+//! [`Board`] up to date, which the status and the overview show. [`IncidentMailer`] sends one email
+//! for each entry.
+
+mod find;
+mod mailer;
+
+use std::{
+    collections::VecDeque,
+    sync::{Arc, Mutex, PoisonError},
+    time::{Duration, Instant},
+};
+
+use dctrl_api::Gateway;
+use dctrl_client::worker::{Context, Error, Health, Next, Worker};
+use dctrl_host::clock;
+use dctrl_ledger::{StateRead, query};
+use dctrl_proto::v1::{Incident, NodeRoster, Refusal, RefusalCode, Status};
+
+use find::Facts;
+pub(crate) use find::is_about_bitcoin;
+pub use find::utc;
+pub use mailer::IncidentMailer;
+
+const POLL: Duration = Duration::from_secs(1);
+
+/// After a start, nobody is missed for this long.
+const GRACE: Duration = Duration::from_secs(12);
+
+/// A block within this time shows that there is a quorum, whomever this node hears.
+const MOVING: Duration = Duration::from_secs(10);
+
+/// The clock is wrong if it disagrees with so many fresh blocks in a row.
+const SAMPLES: usize = 3;
+
+/// For how long a recovery is reported, and among how many of the last rosters it is looked for.
+const RECOVERY_MS: u64 = 3 * 24 * 60 * 60 * 1000;
+const RECOVERY_ROSTERS: u64 = 16;
+
+/// The present incidents. Clones share them.
+#[derive(Clone, Debug, Default)]
+pub struct Board(Arc<Mutex<Vec<Incident>>>);
+
+impl Board {
+    /// The gravest first.
+    #[must_use]
+    pub fn incidents(&self) -> Vec<Incident> {
+        self.0
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+            .clone()
+    }
+}
+
+/// Looks for incidents every second.
+pub struct IncidentWatch {
+    /// Its status must not include the board.
+    gateway: Gateway,
+    board: Board,
+    raised: Health,
+    set_halt: Box<dyn Fn(Option<Refusal>) + Send>,
+    started: Instant,
+    /// The last final height, and since when it is that.
+    height: Option<(u64, Option<Instant>)>,
+    /// By how much the clock was ahead of the last fresh blocks, in milliseconds.
+    skews: VecDeque<i64>,
+    was_caught_up: bool,
+}
+
+impl IncidentWatch {
+    /// `raised` has the incidents that others have found, by their ids. `set_halt` learns why no
+    /// block can be made.
+    pub fn new(
+        gateway: Gateway,
+        board: Board,
+        raised: Health,
+        set_halt: impl Fn(Option<Refusal>) + Send + 'static,
+    ) -> Self {
+        Self {
+            gateway,
+            board,
+            raised,
+            set_halt: Box::new(set_halt),
+            started: Instant::now(),
+            height: None,
+            skews: VecDeque::new(),
+            was_caught_up: false,
+        }
+    }
+
+    /// Notes a new block, and returns whether there was one lately.
+    fn follow(&mut self, status: &Status, is_caught_up: bool) -> bool {
+        let (height, since) = self.height.get_or_insert((status.final_height, None));
+        if *height != status.final_height {
+            (*height, *since) = (status.final_height, Some(Instant::now()));
+            if is_caught_up && self.was_caught_up {
+                self.skews
+                    .push_front(status.clock_ms.cast_signed() - status.time_ms.cast_signed());
+                self.skews.truncate(SAMPLES);
+            }
+        }
+        self.was_caught_up = is_caught_up;
+        since.is_some_and(|since| since.elapsed() < MOVING)
+    }
+}
+
+fn recovered_lately(state: &dyn StateRead, present: u64) -> Option<NodeRoster> {
+    let after = present
+        .checked_sub(RECOVERY_ROSTERS)
+        .map(|it| it.to_string())
+        .unwrap_or_default();
+    let rosters = query::rosters(state, 2 * RECOVERY_ROSTERS as usize, &after)
+        .ok()?
+        .rows;
+    rosters
+        .into_iter()
+        .rfind(|one| one.recovery().is_some() && clock::now_ms() < one.since_ms + RECOVERY_MS)
+}
+
+impl Worker for IncidentWatch {
+    fn step(&mut self, _: &Context) -> Result<Next, Error> {
+        let status = self
+            .gateway
+            .status()
+            .map_err(|error| Error::Temporary(error.to_string()))?;
+        let live = (self.gateway.live)();
+        let has_waited = self.started.elapsed() >= GRACE;
+        let mut heard = live
+            .contacts
+            .values()
+            .filter(|peer| peer.reachable)
+            .peekable();
+        let is_caught_up = has_waited
+            && heard.peek().is_some()
+            && heard.all(|peer| peer.height <= status.final_height);
+        let is_moving = self.follow(&status, is_caught_up);
+        let state = self.gateway.store.snapshot();
+        let roster = query::roster(&state);
+        let skew_ms = self.skews.iter().copied().min_by_key(|skew| skew.abs());
+        let found = find::all(&Facts {
+            key: &self.gateway.identity.key,
+            recovered: recovered_lately(&state, roster.number),
+            unclaimed: query::unclaimed(&state),
+            skew_ms: skew_ms.filter(|_| self.skews.len() == SAMPLES).unwrap_or(0),
+            raised: self.raised.causes(),
+            roster,
+            status,
+            live,
+            has_waited,
+            is_moving,
+        });
+        let halt = found.iter().find(|one| one.is_halt);
+        (self.set_halt)(halt.map(|one| {
+            Refusal::rule(
+                RefusalCode::Unavailable,
+                "node.halted",
+                find::for_buyers(one),
+            )
+        }));
+        let before = std::mem::replace(
+            &mut *self.board.0.lock().unwrap_or_else(PoisonError::into_inner),
+            found.clone(),
+        );
+        for new in found
+            .iter()
+            .filter(|one| before.iter().all(|old| old.id != one.id))
+        {
+            tracing::warn!(incident = new.id, "{}", new.text);
+        }
+        Ok(Next::Pause(POLL))
+    }
+}

@@ -1,0 +1,439 @@
+//! Works out the incidents from what a node knows. Each names a cause, and hides what follows from it.
+
+use std::collections::BTreeMap;
+
+use dctrl_api::LiveStatus;
+use dctrl_proto::{
+    roster::VOTERS_MIN,
+    v1::{Incident, MemberId, NodeRoster, RosterNode, Sats, Status},
+};
+use dctrl_ui::t;
+
+/// Clocks may differ by this much. Actions are signed for about as long.
+const CLOCK_MS_MAX: u64 = 60_000;
+
+const TAKE_OVER: &str = "dctrl-node take-over";
+const REWIND: &str = "dctrl-node rewind";
+
+/// The alerts that are incidents, by a part of their text.
+const ALERTS: [(&str, &str); 3] = [
+    ("disk", "the disk is nearly full"),
+    ("bitcoin", "abstaining from votes"),
+    ("bitcoin", "cannot watch the wallet"),
+];
+
+#[derive(Default)]
+pub(super) struct Facts<'a> {
+    /// This node's.
+    pub(super) key: &'a [u8],
+    pub(super) status: Status,
+    pub(super) live: LiveStatus,
+    pub(super) roster: NodeRoster,
+    /// The node has run for long enough to have heard the others.
+    pub(super) has_waited: bool,
+    /// A block has become final lately.
+    pub(super) is_moving: bool,
+    /// By how much this clock is ahead of the others'.
+    pub(super) skew_ms: i64,
+    /// The roster that a recent recovery has made.
+    pub(super) recovered: Option<NodeRoster>,
+    pub(super) unclaimed: Vec<(MemberId, Sats)>,
+    /// What others have found, by id.
+    pub(super) raised: BTreeMap<String, String>,
+}
+
+/// A time as incidents write it.
+#[must_use]
+pub fn utc(time_ms: u64) -> String {
+    let time = std::time::UNIX_EPOCH + std::time::Duration::from_millis(time_ms);
+    format!(
+        "{:.16} UTC",
+        humantime::format_rfc3339_seconds(time)
+            .to_string()
+            .replace('T', " ")
+    )
+}
+
+/// Whether an alert says that this node sees no bitcoin.
+pub(crate) fn is_about_bitcoin(alert: &str) -> bool {
+    ALERTS
+        .iter()
+        .any(|(id, part)| *id == "bitcoin" && alert.contains(part))
+}
+
+/// What anybody may be told about an incident that halts the node.
+pub(super) fn for_buyers(halt: &Incident) -> String {
+    match halt.id.as_str() {
+        "clock" => t!("recorded-halted-by-clock"),
+        _ => t!("recorded-halted"),
+    }
+}
+
+fn incident(id: &str, sentences: &[String], command: &str) -> Incident {
+    Incident {
+        id: id.to_owned(),
+        text: sentences.join(" "),
+        is_halt: false,
+        command: command.to_owned(),
+    }
+}
+
+fn halt(id: &str, sentences: &[String], command: &str) -> Incident {
+    Incident {
+        is_halt: true,
+        ..incident(id, sentences, command)
+    }
+}
+
+impl Facts<'_> {
+    fn is_down(&self, node: &RosterNode) -> bool {
+        let is_heard = self
+            .live
+            .contacts
+            .get(node.key())
+            .is_some_and(|peer| peer.reachable)
+            || self
+                .status
+                .peers
+                .iter()
+                .any(|peer| peer.reachable && peer.name == node.name());
+        self.has_waited && node.key() != self.key && !is_heard
+    }
+
+    fn is_sole_voter(&self) -> bool {
+        matches!(&self.roster.nodes[..], [only] if only.key() == self.key)
+    }
+
+    fn clock(&self) -> Option<Incident> {
+        let now_ms = self.status.clock_ms;
+        let ahead = |time_ms: u64| {
+            (time_ms > now_ms + CLOCK_MS_MAX)
+                .then(|| ((time_ms - now_ms).div_ceil(60_000), utc(time_ms)))
+        };
+        let (last_block, own_event) = (ahead(self.status.time_ms), ahead(self.live.own_time_ms));
+        if let Some((minutes, time)) = last_block
+            .clone()
+            .or(own_event.clone())
+            .filter(|_| self.is_sole_voter())
+        {
+            let sentences = [
+                t!(
+                    "recorded-incident-future-block",
+                    minutes = minutes,
+                    time = time
+                ),
+                t!("recorded-incident-wait-or-rewind"),
+            ];
+            return Some(halt("clock", &sentences, REWIND));
+        }
+        if let Some((minutes, _)) = last_block {
+            return Some(incident(
+                "clock",
+                &[t!("recorded-incident-clock-behind", minutes = minutes)],
+                "",
+            ));
+        }
+        if let Some((_, time)) = own_event {
+            return Some(incident(
+                "clock",
+                &[t!("recorded-incident-clock-was-ahead", time = time)],
+                REWIND,
+            ));
+        }
+        let minutes = self.skew_ms.unsigned_abs().div_ceil(60_000);
+        (self.skew_ms > CLOCK_MS_MAX.cast_signed()).then(|| {
+            incident(
+                "clock",
+                &[t!("recorded-incident-clock-ahead", minutes = minutes)],
+                "",
+            )
+        })
+    }
+
+    fn nodes(&self) -> Vec<Incident> {
+        let (voters, standbys) = (&self.roster.nodes, &self.roster.standbys);
+        let down: Vec<&str> = voters
+            .iter()
+            .filter(|one| self.is_down(one))
+            .map(RosterNode::name)
+            .collect();
+        let may_fail = (voters.len() - 1) / 3;
+        if down.len() > may_fail && !self.is_moving {
+            let cause = match voters.len() {
+                1 => t!("recorded-incident-only-voter-down", node = down.join(", ")),
+                all => t!(
+                    "recorded-incident-no-quorum",
+                    down = down.len(),
+                    all = all,
+                    nodes = down.join(", ")
+                ),
+            };
+            return vec![halt(
+                "quorum",
+                &[cause, t!("recorded-incident-start-or-take-over")],
+                TAKE_OVER,
+            )];
+        }
+        let is_last_straw = down.len() >= may_fail;
+        let of_voter = |node: &&str| {
+            let sentences = [
+                t!("recorded-incident-node-down", node = node),
+                t!("recorded-incident-one-more"),
+            ];
+            incident(
+                &format!("node/{node}"),
+                &sentences[..1 + usize::from(is_last_straw)],
+                "",
+            )
+        };
+        let of_standby = |node: &RosterNode| {
+            incident(
+                &format!("node/{}", node.name()),
+                &[t!("recorded-incident-standby-down", node = node.name())],
+                "",
+            )
+        };
+        let mut all: Vec<Incident> = down.iter().map(of_voter).collect();
+        all.extend(
+            standbys
+                .iter()
+                .filter(|one| self.is_down(one))
+                .map(of_standby),
+        );
+        if (2..VOTERS_MIN).contains(&voters.len()) {
+            let sentences = [
+                t!("recorded-incident-few-voters", count = voters.len()),
+                t!("recorded-incident-few-voters-advice"),
+            ];
+            all.push(incident(
+                "few-voters",
+                &sentences,
+                "dctrl nodes propose-sole-voter NODE",
+            ));
+        }
+        all
+    }
+
+    fn seat(&self) -> Option<Incident> {
+        let sentences = [
+            t!("recorded-incident-other-disk"),
+            t!("recorded-incident-other-disk-advice"),
+        ];
+        (self.is_sole_voter() && !self.live.has_seat).then(|| halt("seat", &sentences, TAKE_OVER))
+    }
+
+    fn recovery(&self) -> Option<Incident> {
+        let roster = self.recovered.as_ref()?;
+        let (recovery, node) = (roster.recovery()?, roster.nodes.first()?.name());
+        let mut sentences = vec![
+            t!(
+                "recorded-incident-recovered",
+                node = node,
+                time = utc(roster.since_ms),
+                kept = utc(recovery.kept_until_ms)
+            ),
+            t!("recorded-incident-recovered-advice"),
+        ];
+        sentences.extend((recovery.missing_blocks > 0).then(|| {
+            t!(
+                "recorded-incident-missing-blocks",
+                count = recovery.missing_blocks
+            )
+        }));
+        Some(incident(
+            &format!("recovery/{}", roster.number),
+            &sentences,
+            "",
+        ))
+    }
+}
+
+/// All incidents, the gravest first.
+pub(super) fn all(facts: &Facts<'_>) -> Vec<Incident> {
+    if let Some(text) = facts.raised.get("shut-out") {
+        return vec![halt(
+            "shut-out",
+            std::slice::from_ref(text),
+            "dctrl-node setup --join LINK",
+        )];
+    }
+    let mut all = Vec::from_iter(facts.clock().into_iter().chain(facts.seat()));
+    if facts.roster.with_key(facts.key).is_some() {
+        all.extend(facts.nodes());
+    }
+    for (id, part) in ALERTS {
+        let alert = facts
+            .status
+            .alerts
+            .iter()
+            .find(|alert| alert.contains(part));
+        let cause = (id == "bitcoin").then(|| t!("recorded-incident-bitcoin"));
+        all.extend(alert.map(|alert| {
+            incident(
+                id,
+                &Vec::from_iter(cause.into_iter().chain([alert.clone()])),
+                "",
+            )
+        }));
+    }
+    all.extend(
+        facts
+            .raised
+            .iter()
+            .map(|(id, text)| incident(id, std::slice::from_ref(text), "")),
+    );
+    all.extend(facts.recovery());
+    all.extend(facts.unclaimed.iter().map(|(id, sats)| {
+        incident(
+            id,
+            &[t!("recorded-incident-unclaimed", sats = sats.0, id = id)],
+            &format!("dctrl tab show {id}"),
+        )
+    }));
+    all.sort_by_key(|one| !one.is_halt);
+    all
+}
+
+#[cfg(test)]
+mod tests {
+    use dctrl_proto::v1::{Node, PeerStatus};
+
+    use super::*;
+
+    const NOW_MS: u64 = 1_800_000_000_000;
+
+    /// The view of node `a`, which hears these others.
+    fn facts(voters: &str, standbys: &str, heard: &str) -> Facts<'static> {
+        let nodes = |names: &str, is_standby| {
+            let node = |name: char| Node {
+                name: name.to_string(),
+                key: vec![name as u8],
+                ..Node::default()
+            };
+            names
+                .chars()
+                .map(|name| RosterNode {
+                    node: Some(node(name)),
+                    is_standby,
+                    ..RosterNode::default()
+                })
+                .collect()
+        };
+        let reachable = PeerStatus {
+            reachable: true,
+            ..PeerStatus::default()
+        };
+        Facts {
+            key: b"a",
+            status: Status {
+                clock_ms: NOW_MS,
+                time_ms: NOW_MS,
+                ..Status::default()
+            },
+            live: LiveStatus {
+                has_seat: voters.contains('a'),
+                contacts: heard
+                    .bytes()
+                    .map(|key| (vec![key], reachable.clone()))
+                    .collect(),
+                ..LiveStatus::default()
+            },
+            roster: NodeRoster {
+                nodes: nodes(voters, false),
+                standbys: nodes(standbys, true),
+                ..NodeRoster::default()
+            },
+            has_waited: true,
+            ..Facts::default()
+        }
+    }
+
+    fn ids(facts: &Facts<'_>) -> Vec<String> {
+        all(facts)
+            .into_iter()
+            .map(|one| one.id + if one.is_halt { "!" } else { "" })
+            .collect()
+    }
+
+    #[test]
+    fn missing_nodes_make_one_incident_for_each_cause() {
+        for (voters, standbys, heard, expected) in [
+            ("a", "", "", &[][..]),
+            ("abcd", "", "bcd", &[]),
+            ("abcd", "", "bc", &["node/d"]),
+            ("abcd", "e", "b", &["quorum!"]),
+            ("a", "bc", "b", &["node/c"]),
+            ("b", "ac", "c", &["quorum!"]),
+            ("ab", "", "b", &["few-voters"]),
+        ] {
+            assert_eq!(
+                ids(&facts(voters, standbys, heard)),
+                expected,
+                "{voters} {standbys} {heard}"
+            );
+        }
+        assert!(
+            all(&facts("abcd", "", "b"))[0]
+                .text
+                .starts_with("2 of 4 nodes are off (c, d): nothing can be decided.")
+        );
+        assert!(
+            all(&facts("abcd", "", "bc"))[0]
+                .text
+                .contains("One more failure")
+        );
+        assert!(
+            !all(&facts("abcdefg", "", "bcdef"))[0]
+                .text
+                .contains("One more failure")
+        );
+    }
+
+    #[test]
+    fn nobody_is_missed_just_after_a_start_and_blocks_prove_a_quorum() {
+        assert!(
+            ids(&Facts {
+                has_waited: false,
+                ..facts("abcd", "", "")
+            })
+            .is_empty()
+        );
+        assert_eq!(
+            ids(&Facts {
+                is_moving: true,
+                ..facts("abcd", "", "b")
+            }),
+            ["node/c", "node/d"]
+        );
+    }
+
+    #[test]
+    fn a_block_in_the_future_halts_only_a_sole_voter() {
+        for (voters, expected) in [("a", "clock!"), ("abcd", "clock")] {
+            let mut facts = facts(voters, "", "bcd");
+            facts.status.time_ms += 10 * 60_000;
+            assert_eq!(ids(&facts), [expected]);
+            assert!(all(&facts)[0].text.contains("10 minutes"));
+        }
+        assert_eq!(
+            ids(&Facts {
+                skew_ms: 600_000,
+                ..facts("abcd", "", "bcd")
+            }),
+            ["clock"]
+        );
+    }
+
+    #[test]
+    fn a_full_disk_and_a_dead_backend_are_incidents() {
+        let mut facts = facts("a", "", "");
+        facts.status.alerts = [
+            "the disk is nearly full: 9 MiB",
+            "abstaining from votes: refused",
+            "m1 is silent",
+        ]
+        .map(String::from)
+        .into();
+        assert_eq!(ids(&facts), ["disk", "bitcoin"]);
+    }
+}
