@@ -197,6 +197,8 @@ action-membership-apply = Mitgliedschaft beantragen
     .done = Du hast die Mitgliedschaft bei { $site_id } beantragt.
 action-membership-end = Mitgliedschaft beenden
     .done = Die Mitgliedschaft von { $member_id } ist aktualisiert.
+action-membership-import = Mitglied aus einem anderen Verbund importieren
+    .done = Das Mitglied ist importiert.
 action-membership-set = Mitgliedschaft speichern
     .done = Die Mitgliedschaft von { $member_id } ist gespeichert.
 action-message-edit = Nachricht ändern
@@ -653,6 +655,8 @@ field-this-is-not-json = Das ist kein JSON: { $error }.
 
 ## To do
 
+to-do-clock-of-is-minutes = Die Uhr von { $node } geht gegenüber diesem Computer { $minutes } Minuten vor. Stell die Uhr, die falsch geht.
+to-do-clock-of-is-minutes-behind = Die Uhr von { $node } geht gegenüber diesem Computer { $minutes } Minuten nach. Stell die Uhr, die falsch geht.
 to-do-somebody-scanned-unknown-barcode = Jemand hat bei { $name } einen unbekannten Barcode gescannt
 to-do-say-which-product-is = Gib an, zu welchem Produkt { $barcode } gehört.
 to-do-is-overdue-but-not = { $name } ist im Rückstand, aber noch nicht gesperrt
@@ -706,6 +710,7 @@ listing-filters = Filter
 
 ## Menu
 
+menu-this-server = Dieser Server
 menu-balances = Guthaben
 menu-members = Mitglieder
 menu-email = E-Mail
@@ -927,6 +932,7 @@ email-automatic-emails = Automatische E-Mails
 
 ## Fob key
 
+fob-key-reader-is-paired-here = Hier ist schon ein Lesegerät gekoppelt. Der Standort hat deshalb einen eigenen Transponder-Schlüssel, mit dem die importierten Transponder nicht funktionieren würden. Lege unter „Einstellungen“ einen neuen Verein an und importiere dorthin.
 fob-key-pair-reader-at-one = Kopple ein Lesegerät bei einem Datenverwahrer deines Vereins. Dort liegt der Transponder-Schlüssel.
 fob-key-this-sites-fobs-were = Die Transponder dieses Standorts wurden mit einem Transponder-Schlüssel ausgegeben, den dieser Knoten nicht hat. Am neuen Lesegerät würden sie deshalb nicht funktionieren. Kopple es an dem Knoten, an dem das erste Lesegerät gekoppelt wurde, oder lass die Schlüsseldatei als { $path } in den Tresor dieses Knotens legen.
 fob-key-fob-key-in-this = Der Transponder-Schlüssel im Tresor dieses Knotens ist keine Schlüsseldatei.
@@ -1164,6 +1170,7 @@ selected-changed-members =
 
 ## Settings
 
+settings-take-everything-along-to = Alles in einen anderen Verbund mitnehmen oder von dort hierher holen
 settings-to-count-in-bitcoin = Um in Bitcoin zu rechnen, lass die Währung leer.
 settings-what-members-have-paid = Was Mitglieder eingezahlt haben, um es am Kühlschrank und an Automaten auszugeben
 settings-create-club = Verein anlegen
@@ -1366,6 +1373,9 @@ data-copy-all-data-about-this = Alle Daten über dieses Mitglied
 
 ## Join
 
+join-this-is-not-whole = Dieser Einladungslink ist unvollständig. Kopiere ihn noch einmal, bis zum letzten Zeichen.
+join-cannot-be-reached-from = { $url } ist von diesem Server aus nicht erreichbar: { $why }
+join-does-not-accept-this = { $url } nimmt diese Einladung nicht an. Vielleicht ist sie abgelaufen: Bitte um eine neue.
 join-you-have-signed-in = Du hast dich inzwischen per E-Mail angemeldet und brauchst diese Einladung nicht mehr.
 join-and = { $first } und { $second }
 join-you-are-invited = Du bist eingeladen
@@ -1474,6 +1484,8 @@ roles-there-are-none = Es gibt keine.
 
 ## Link
 
+link-nearly-there = Gleich geschafft
+link-this-page-goes-on = Es geht von selbst weiter.
 link-this-is-no-sign = Das ist kein Anmeldelink. Wurde er abgeschnitten?
 link-this-sign-in-link = Dieser Anmeldelink ist abgelaufen. Fordere einen neuen an.
 link-this-browser-is-signed = Dieser Browser ist als { $name } angemeldet. Um dich als jemand anderes anzumelden, öffne den Link in einem anderen Browser oder in einem privaten Fenster.
@@ -2770,6 +2782,39 @@ pad-did-you-choose-this = Hast du das gewählt? Dann halte deinen Transponder no
 
 ## Page
 
+page-only-person-who-runs = Das kann nur öffnen, wer diesen Server betreibt, und zwar in einem Browser, der mit `dctrl-node sign-in` angemeldet wurde. Die Einstellung `operator.key` nennt den Schlüssel dieser Person.
+page-verified = Geprüft
+page-none-yet = Noch keine
+page-last-backup = Letzte Sicherung
+page-address = Adresse
+page-leave-it-empty-to = Lass es leer, um das bisherige zu behalten.
+page-send-test-message-and = Testnachricht senden und speichern
+page-this-servers-data-are = Die Daten dieses Servers werden beiseitegelegt. Er beginnt neu, als Reserveserver des Servers, der übernommen hat.
+page-invitation-link = Einladungslink
+page-take-over = Übernehmen
+page-drop-what-is-dated = Verwerfen, was in der Zukunft liegt
+page-join-again = Wieder beitreten
+page-download = Herunterladen
+page-folder = Ordner
+page-second-disk-or-network = Am besten eine zweite Festplatte oder ein Netzlaufwerk.
+page-backups-are-on-same = Die Sicherungen liegen auf derselben Festplatte wie die Daten. Lade ab und zu eine herunter oder wähle einen anderen Ordner.
+page-back-up-now = Jetzt sichern
+page-show-recovery-key = Wiederherstellungsschlüssel anzeigen
+page-only-this-key-opens = Nur dieser Schlüssel öffnet eine Sicherung. Bewahre ihn außerhalb dieses Servers auf.
+page-backups = Sicherungen
+page-your-own-bitcoin-core = Dein eigener Bitcoin Core
+page-electrum-server = Ein Electrum-Server
+page-esplora-server = Ein Esplora-Server
+page-simulated-network-for-trying = Ein simuliertes Netz zum Ausprobieren
+page-where-this-server-looks = Wo dieser Server nach Zahlungen sucht
+page-its-address = Adresse
+page-such-as-http-127 = Zum Beispiel http://127.0.0.1:8332, ssl://electrum.example.org:50002 oder https://esplora.example.org/api.
+page-currency = Währung
+page-fixed-price-of-one = Fester Preis für einen Bitcoin
+page-leave-it-empty-to-follow = Lass das Feld leer, um den Kurs öffentlicher Börsen zu verwenden.
+page-test-connection-and-save = Verbindung testen und speichern
+page-server-is-restarting = Der Server startet neu
+page-there-is-no-backup = Es gibt noch keine Sicherung.
 page-starting = Startet
 page-welcome = Willkommen
 page-choose = Auswählen
@@ -3797,6 +3842,7 @@ summary-mail-bounce = Melden, dass eine E-Mail zurückgekommen ist. An ihre Adre
 summary-member-leave = Deine Mitgliedschaft beenden.
 summary-node-propose = Vorschlagen, einen Knoten hinzuzufügen, zu entfernen, zu ersetzen, zu ändern oder neu beginnen zu lassen.
 summary-node-withdraw = Einen eigenen Vorschlag oder deine Zustimmung zu einem fremden zurückziehen.
+summary-membership-import = Ein Mitglied aufnehmen, das der Verein aus einem anderen Verbund mitgebracht hat.
 summary-refund-request = Ein Guthaben oder einen Gutschein zur Erstattung vormerken. Es geht an die Adresse, die der Zahlende mit seiner Signatur bestätigt.
 summary-refund-withdraw = Eine Erstattung zurückziehen, die noch niemand ausgezahlt hat.
 summary-release-publish = Eine Version eines Add-ons an die Standorte verteilen, die dich als Herausgeber eingetragen haben.
@@ -4685,6 +4731,7 @@ refusal-membership-end = Ein Ausschluss endet nur dadurch, dass das Mitglied neu
 refusal-membership-ended = Die Mitgliedschaft ist schon beendet.
 refusal-membership-family = Für so viele andere kann ein Mitglied nicht zahlen.
 refusal-membership-fixed = Das Eintrittsdatum steht fest und lässt sich nicht mehr ändern.
+refusal-membership-import = Diese Mitgliedschaft lässt sich so nicht importieren: Eine Angabe, ein Datum oder eine offene Rechnung ist ungültig, oder ein Guthaben lautet auf Bitcoin.
 refusal-membership-notice = Eine Kündigung kann nur zurücknehmen, wer sie ausgesprochen hat.
 refusal-membership-payer = Die Beiträge einer Familie laufen über das Mitglied, das für sie zahlt. Das muss ein anderes Mitglied des Vereins mit eigener Beitragsart sein.
 refusal-membership-released = Ein Beschluss hat diese Mitgliedschaft beendet.
@@ -4719,25 +4766,31 @@ refusal-node-endpoint = Die Adresse eines Knotens muss die Form tcp://host:port 
 refusal-node-expired = Der Vorschlag ist abgelaufen.
 refusal-node-expiry = Ein Vorschlag wartet höchstens 30 Tage auf Zustimmungen.
 refusal-node-fault = Im Knoten ist ein Fehler aufgetreten. Versuch es noch einmal, und sag dem Betreiber Bescheid, wenn es wieder passiert.
+refusal-node-halted = Die Server können gerade nichts annehmen, und es wird keine Ware ausgegeben. Versuch es später noch einmal oder sag dem Betreiber Bescheid.
 refusal-node-incarnation = Diese Inkarnation folgt nicht auf die jetzige des Knotens.
 refusal-node-instance = Ein Knoten kann nur mit einem neuen Schlüssel oder von einer anderen Festplatte zurückkehren.
 refusal-node-key = Dieser Schlüssel gehört zu keinem jetzigen Knoten oder ist für einen neuen schon vergeben. Prüfe ihn.
 refusal-node-last = Der letzte Knoten muss bleiben.
 refusal-node-leave = Dein Knoten verlässt den Verbund bereits.
 refusal-node-name = Dieser Name ist schon vergeben oder passt nicht zum Schlüssel des Knotens.
+refusal-node-not-ready = Der Reserveserver hat noch nicht aufgeholt oder zuletzt nicht gemeldet, dass er bereit ist. Versuch es später noch einmal.
 refusal-node-pool = Gerade wartet zu viel auf Bearbeitung. Versuch es gleich noch einmal.
 refusal-node-proposal = Dieser Vorschlag ist nicht offen, oder derselbe wurde schon gemacht. Sieh in der Liste der Vorschläge nach.
 refusal-node-proposals = Es sind zu viele Vorschläge offen. Zieh einen zurück oder warte, bis entschieden ist.
 refusal-node-quorum = Danach würden womöglich zu wenige Knoten laufen, und der ganze Verbund stünde still. Sorge zuerst dafür, dass genug Knoten erreichbar sind.
 refusal-node-renew = Dein Knoten hat gerade erst die Festplatte gewechselt. Versuch es später noch einmal.
 refusal-node-rules = Diese Protokollversion gilt schon, liegt zu weit voraus oder ist falsch angegeben. Nutze dafür dctrl nodes upgrade.
+refusal-node-shut-out = Ein anderer Server hat von diesem übernommen. Wende dich an den anderen.
 refusal-node-signer-queue = Zu viele deiner Aktionen warten noch auf Bearbeitung. Versuch es gleich noch einmal.
 refusal-node-signer-rate = Du hast in kurzer Zeit viele große Änderungen gemacht. Warte einen Moment und versuch es dann noch einmal.
+refusal-node-sole-voter = Ab vier Knoten ist es sicherer, wenn alle Stimmrecht haben.
+refusal-node-standby = Ein Reserveserver hat kein Stimmrecht.
 refusal-node-stopped = Dieser Knoten liest nur mit und nimmt nichts an. Nimm einen anderen.
 refusal-node-stopping = Dieser Knoten fährt gerade herunter. Versuch es später oder nimm einen anderen.
 refusal-node-store = Dieser Knoten kann seinen Datenbestand nicht lesen. Nimm einen anderen.
 refusal-node-too-old = Das Programm dieses Knotens ist zu alt. Nimm einen anderen Knoten oder sag dem Betreiber Bescheid.
 refusal-node-unavailable = Der Knoten kann das gerade nicht. Versuch es gleich noch einmal.
+refusal-node-voter = Dein Knoten hat schon Stimmrecht.
 refusal-node-withdraw = Du hast das weder vorgeschlagen noch ihm zugestimmt.
 refusal-offer = Dieses Angebot gibt es nicht. Vielleicht ist es abgelaufen oder wurde zurückgezogen oder ersetzt.
 refusal-offer-count = Dieses Mitglied hat zu viele Angebote noch nicht beantwortet. Zieh zuerst einige zurück.
@@ -5675,3 +5728,191 @@ recorded-report-settlement = In Sats, am { $day }. Wer einen negativen Anspruch 
 recorded-report-chores = In Sats. Gezählt werden nur Dienste mit Belohnung.
 recorded-search-payout = Auszahlung von { $sats } Sats
 recorded-search-sale = Verkauf von { $id } an { $machine_id }
+
+## Incidents
+
+recorded-halted = Die Server können gerade keine Käufe annehmen. Diese Ware wird nicht ausgegeben.
+recorded-halted-by-clock = Der letzte Block des Servers liegt in der Zukunft, weil seine Uhr falsch geht oder falsch ging.
+recorded-incident-future-block = Der letzte Block liegt { $minutes } Minuten in der Zukunft, deshalb kann bis { $time } nichts entschieden werden.
+recorded-incident-wait-or-rewind = Geht die Uhr dieses Servers falsch, stell sie richtig; ging sie vorher falsch, warte oder verwirf diese Blöcke.
+recorded-incident-clock-behind = Die Uhr dieses Servers geht gegenüber dem Verbund { $minutes } Minuten nach.
+recorded-incident-clock-ahead = Die Uhr dieses Servers geht gegenüber dem Verbund { $minutes } Minuten vor.
+recorded-incident-clock-was-ahead = Die Uhr dieses Servers ging vor, deshalb übergehen ihn die anderen bis { $time }, wenn du nicht verwirfst, was in der Zukunft liegt.
+recorded-incident-only-voter-down = { $node } ist ausgefallen und ist der einzige Knoten mit Stimmrecht: Es kann nichts entschieden werden.
+recorded-incident-no-quorum = { $down } von { $all } Knoten sind ausgefallen ({ $nodes }): Es kann nichts entschieden werden.
+recorded-incident-start-or-take-over = Starte, was ausgefallen ist, oder lass einen anderen Server übernehmen, wenn es endgültig verloren ist.
+recorded-incident-node-down = Der Knoten { $node } ist ausgefallen oder von hier aus nicht erreichbar.
+recorded-incident-one-more = Ein weiterer Ausfall würde alle Verkäufe und Änderungen stoppen.
+recorded-incident-standby-down = Der Reserveserver { $node } ist ausgefallen oder von hier aus nicht erreichbar.
+recorded-incident-few-voters = Alle { $count } Knoten mit Stimmrecht werden gebraucht, ein einziger Ausfall würde also alle Verkäufe und Änderungen stoppen.
+recorded-incident-few-voters-advice = Füge Knoten hinzu, bis es vier sind, oder lass einen allein abstimmen und mach die anderen zu Reserveservern.
+recorded-incident-other-disk = Dieser Server läuft aus einer Sicherung oder Kopie, deshalb liest er nur mit, und es kann nichts entschieden werden.
+recorded-incident-other-disk-advice = Wenn seine alte Festplatte nie wieder in Betrieb geht, lass ihn übernehmen.
+recorded-incident-recovered = Am { $time } hat { $node } allein weitergemacht, mit dem Stand vom { $kept }.
+recorded-incident-recovered-advice = Was dazwischen eingegeben oder verkauft wurde, ist verloren: Gib es noch einmal ein.
+recorded-incident-missing-blocks = Mindestens { $count } spätere Blöcke ließen sich nicht wiederherstellen.
+recorded-incident-bitcoin = Das Bitcoin-Backend dieses Servers funktioniert nicht.
+recorded-incident-unclaimed = { $sats } Sats wurden an Adressen aus der Zeit vor einer Wiederherstellung gezahlt und liegen auf dem Konto { $id }, bis du weißt, wem sie gehören.
+recorded-incident-silent-machine = Der Automat oder die Tür { $id } antwortet nicht mehr: Prüfe Strom und Netzwerk.
+recorded-incident-backup = Die Sicherung ist überfällig, weil der letzte Versuch fehlgeschlagen ist: { $why }
+recorded-incident-certificate = Für { $domain } gibt es kein aktuelles Zertifikat: { $why }
+recorded-incident-joining = Dieser Server wartet darauf, dass ein Betreiber ihn bei { $url } mit dem Code { $code } aufnimmt.
+recorded-incident-join-failed = Dieser Server kann nicht um Aufnahme bitten: { $why }
+recorded-incident-shut-out = Am { $time } hat ein anderer Server übernommen, deshalb nimmt dieser nicht mehr teil.
+recorded-incident-lost-actions = Was nur dieser Server aufgezeichnet hat, steht in { $file }.
+
+## Edit
+
+edit-is-not-name-or = „{ $typed }“ ist weder der Name noch die Adresse eines Servers.
+edit-write-currency-as-three = Gib die Währung mit drei Buchstaben an, etwa EUR oder USD.
+edit-certificate-needs-domain-such = Ein Zertifikat braucht eine Domain wie verein.example.org und die Einstellung https.listen.
+edit-enter-your-own-email = Gib deine eigene E-Mail-Adresse ein, etwa ada@example.org.
+edit-your-server-can-send = Dein Server kann E-Mails senden. Er schreibt an diese Adresse, wenn du dich um etwas kümmern musst.
+edit-test-message = { $club }: Testnachricht
+edit-mail-server-does-not = Der Mailserver { $host } lehnt diesen Benutzernamen mit diesem Passwort ab.
+edit-test-message-could-not = Die Testnachricht konnte nicht über { $host } gesendet werden: { $why }
+edit-bitcoin-backend-does-not = Das Bitcoin-Backend antwortet nicht: { $why }
+
+## Operations
+
+operations-server-starts-again-and = Der Server startet neu und macht dann weiter.
+operations-your-server-has-approved = Dein Server hat zugestimmt.
+operations-your-server-has-approved-it = Dein Server hat zugestimmt. Die Änderung gilt, sobald auch genug andere zugestimmt haben.
+operations-this-server-sends-no = Dieser Server sendet keine E-Mails mehr.
+operations-test-message-is-on = Eine Testnachricht an { $address } ist unterwegs.
+operations-bitcoin-backend-answers = Das Bitcoin-Backend antwortet.
+operations-other-servers-and-machines = Die anderen Server und die Automaten wurden nicht benachrichtigt: { $why }
+operations-to-sign-in-at = Um dich unter einer neuen Adresse anzumelden, führe auf dem Server `dctrl-node sign-in` aus.
+operations-backup-is-written-and = Die Sicherung ist geschrieben und geprüft.
+operations-this-server-takes-part = Dieser Server nimmt an seinem Verbund teil und muss deshalb nicht neu beitreten.
+operations-this-invitation-is-to = Diese Einladung gilt für einen anderen Verbund.
+operations-tell-code-to-person = Nenne der Person, die dich eingeladen hat, den Code { $code }.
+operations-that-server-is-not = Dieser Server bittet nicht mehr um Aufnahme.
+operations-your-server-is-accepted = Dein Server ist aufgenommen. Jetzt müssen dich die Betreiber auf ihrer Seite „Verbund“ noch zum Betreiber machen.
+
+## Plan
+
+plan-this-club-has-another = Dieser Verein hat schon eine andere Beitragsart namens { $plan }. Lege unter „Einstellungen“ einen neuen Verein an und importiere dorthin.
+plan-this-club-has-plans = Dieser Verein hat Beitragsarten in einer anderen Währung. Lege unter „Einstellungen“ einen neuen Verein an und importiere dorthin.
+plan-somebody-here-has-same = Hier hat schon jemand denselben Verwendungszweck, deshalb bekommen diese Mitglieder einen neuen: { $names }.
+plan-open-applications-are-not = Offene Anträge werden nicht importiert: { $names }.
+plan-suspend-these-members-again = Setze diese Mitgliedschaften danach wieder aus: { $names }.
+plan-bitcoin-paid-in-advance = Vorauszahlungen in Bitcoin, Flaschenpfand und Anteile an Verkäufen bleiben im alten Verbund. Rechne sie dort ab: { $names }.
+plan-file-has-no-fob = Die Datei enthält keinen Transponder-Schlüssel. Gib deinen Lesegeräten denselben, den sie vorher hatten.
+plan-this-server-is-not = Dieser Server gehört nicht zum Verbund und kann deshalb nicht übernehmen.
+plan-where-several-servers-vote = Wenn mehrere Server Stimmrecht haben, kann nur einer von ihnen übernehmen.
+plan-this-server-has-only = Dieser Server ist gerade erst gestartet und wartet noch auf die anderen. Versuch es in ein paar Sekunden noch einmal.
+plan-federation-works-so-there = Der Verbund funktioniert, es gibt also nichts zu übernehmen.
+plan-this-server-is-still = Dieser Server holt noch Blöcke von { $node }. Versuch es gleich noch einmal.
+plan-goes-on-as-only = { $node } macht als einziger Server mit Stimmrecht weiter, mit dem Stand vom { $time }. Was danach geschah, ist verloren.
+plan-shut-out-until-invited = Ausgeschlossen bis zu einer neuen Einladung: { $replaced }. Tu das nur, wenn du nicht auf sie warten kannst.
+plan-personal-data-that-only = Persönliche Daten, die nur sie lesen können, bleiben unlesbar, bis einer von ihnen wiederhergestellt ist und neu beitritt.
+plan-make-sure-that-none = Vergewissere dich, dass keiner dieser Reserveserver schon übernommen hat: { $unheard }.
+plan-machines-obey-no-single = Automaten gehorchen keinem einzelnen von mehreren Servern mit Stimmrecht. Ersetze danach die Genesis-Datei jedes Automaten und Reserveservers durch { $file } und starte sie neu.
+plan-nothing-of-this-server = Auf diesem Server liegt nichts in der Zukunft.
+plan-do-this-only-if = Tu das nur, wenn die Uhrzeit dieses Servers jetzt stimmt: { $time }.
+plan-server-asks-others-to = Der Server bittet die anderen, ihn neu beginnen zu lassen. Dabei geht nichts verloren.
+plan-this-server-no-longer = Dieser Server hat seine ersten Blöcke nicht mehr und kann deshalb nicht auf einen früheren Stand zurückgehen. Stell eine Sicherung aus der Zeit wieder her, als die Uhr noch stimmte.
+plan-whatever-was-entered-or = Was eingegeben oder verkauft wurde, während die Uhr falsch ging, wird verworfen und in { $file } aufgelistet.
+
+## Setup
+
+setup-enter-clubs-name-and = Gib den Namen des Vereins und deinen eigenen ein, jeweils mit höchstens { $max } Zeichen.
+setup-holds-server-already-and = In { $folder } ist schon ein Server eingerichtet. Es wird nichts überschrieben.
+
+## Servers
+
+servers-with-standby-your-club = Mit einem Reserveserver kann dein Verein weitermachen, falls dieser Server verloren geht.
+servers-standby-has-copy-of = Ein Reserveserver hat eine Kopie von allem und kann übernehmen. Sobald es vier Server sind, haben alle Stimmrecht, und ein beliebiger darf ausfallen.
+servers-of-servers-that-vote = Von den { $all } Servern mit Stimmrecht müssen { $needed } funktionieren.
+servers-only-can-read-your = Nur { $node } kann die persönlichen Daten deiner Mitglieder lesen. Damit sie nicht mit diesem Server verloren gehen, füge unter „Einstellungen“ einen zweiten Datenverwahrer hinzu.
+servers-invite-server = Server einladen
+servers-catching-up = Holt auf
+servers-standby = Reserveserver
+servers-votes = Hat Stimmrecht
+servers-needs-bitcoin-backend-before = braucht für das Stimmrecht noch ein Bitcoin-Backend
+servers-make-operator = { $name } zum Betreiber machen
+servers-can-then-sign-in = { $name } kann sich dann bei { $node } anmelden und stimmt bei allen Beschlüssen des Verbunds mit ab.
+servers-let-vote-alone = { $name } allein abstimmen lassen
+servers-all-other-servers-become = Alle anderen Server werden zu Reserveservern. Es geht nichts verloren, und der Verein hängt dann von { $name } ab.
+servers-remove = { $name } entfernen
+servers-gets-no-more-data = { $name } bekommt keine Daten mehr, sobald genug Server zugestimmt haben. Sein Betreiber behält seine Rolle, bis ein Beschluss sie beendet.
+servers-ask-for-code-that = Frag { $name } nach dem Code, den der neue Server zeigt, und nimm ihn nur auf, wenn es dieser ist:
+servers-standby-gets-copy-of = Ein Reserveserver bekommt eine Kopie des gesamten Datenbestands. Solange nur ein Server Stimmrecht hat, kann ein Reserveserver auch dessen Platz übernehmen. Nimm nur jemanden auf, dem du das anvertraust.
+servers-asks-to-add-server = { $name } möchte den Server { $node } hinzufügen
+servers-proposed-add-standby = Vorschlag: den Reserveserver { $node } hinzufügen
+servers-proposed-remove = Vorschlag: { $node } entfernen
+servers-proposed-votes-alone = Vorschlag: { $node } stimmt allein ab
+servers-proposed-moves-to = Vorschlag: { $node } zieht nach { $address } um
+servers-proposed-server-gets-another = Vorschlag: Ein Server bekommt einen anderen Schlüssel
+servers-send-this-link-to = Schick diesen Link der Person, die einen weiteren Server betreiben soll. Er gilt sieben Tage.
+servers-they-install-dctrl-and = Sie installiert DCTRL und fügt den Link auf der Einrichtungsseite ein. Ihr Server erscheint dann auf der Seite „Verbund“, wo du ihn aufnimmst.
+servers-their-server-has-to = Ihr Server muss deinen erreichen können, deiner ihren aber nicht.
+servers-invitation-to-run-server = Eine Einladung, einen Server zu betreiben
+servers-install-dctrl-on-your = Installiere DCTRL auf deinem eigenen Server und öffne den Link, den es ausgibt. Wähle dort „Ich habe eine Einladung in einen Verbund“ und füge die ganze Adresse dieser Seite ein.
+
+## Fields
+
+fields-address-of-this-server = Adresse dieses Servers
+fields-its-domain-or-its = Seine Domain oder seine Adresse in deinem Netzwerk. Dort erreichen ihn Mitglieder und Automaten.
+fields-this-is-public-domain = Das ist eine öffentliche Domain: ein Zertifikat von Let's Encrypt holen, dessen Bedingungen ich akzeptiere
+fields-starttls-usually-on-port = STARTTLS, meist auf Port 587
+fields-tls-usually-on-port = TLS, meist auf Port 465
+fields-none-for-mail-server = Keine, für einen Mailserver auf diesem Computer
+fields-your-email-address = Deine E-Mail-Adresse
+fields-test-message-goes-there = Dorthin gehen die Testnachricht und Warnungen zu diesem Server.
+fields-mail-server = Mailserver
+fields-as-your-provider-names = So, wie dein Anbieter ihn nennt, etwa smtp.example.org. Einen unüblichen Port hängst du an, etwa :2525.
+fields-encryption = Verschlüsselung
+fields-user-name = Benutzername
+fields-sender = Absender
+fields-address-that-members-get = Von dieser Adresse bekommen die Mitglieder E-Mails. Lass das Feld leer, wenn es der Benutzername ist.
+
+## Wizard
+
+wizard-setting-it-up-takes = Zum Einrichten brauchst du einen Einmal-Link. Wenn du den Server installiert hast, gibt dieser Befehl ihn dort aus:
+wizard-this-server-is-not = Dieser Server ist noch nicht eingerichtet
+wizard-your-server-becomes-standby = Dein Server wird Reserveserver eines Verbunds, der dich eingeladen hat.
+wizard-start-club-of-your = Stattdessen einen eigenen Verein anlegen
+wizard-your-club-starts-alone = Dein Verein beginnt allein auf diesem Server. Andere können später dazukommen.
+wizard-i-have-invitation-to = Ich habe eine Einladung in einen Verbund
+wizard-name-of-your-club = Name deines Vereins
+wizard-three-letters-such-as = Drei Buchstaben, etwa EUR oder USD.
+wizard-time-zone = Zeitzone
+wizard-your-name = Dein Name
+wizard-email-you-can-add = E-Mail (geht auch später)
+wizard-set-up = Einrichten
+wizard-to-bring-back-server = Um einen verlorenen Server wiederherzustellen, führe dort stattdessen das aus:
+wizard-set-up-this-server = Diesen Server einrichten
+wizard-tell-this-code-to = Nenne diesen Code der Person, die dich eingeladen hat
+wizard-they-see-same-code = Sie sieht denselben Code auf ihrer Seite „Verbund“ und nimmt deinen Server dort auf.
+wizard-write-down-your-recovery = Schreib deinen Wiederherstellungsschlüssel auf
+wizard-this-server-makes-encrypted = Dieser Server legt jeden Tag eine verschlüsselte Sicherung an. Nur dieser Schlüssel öffnet sie. Bewahre ihn deshalb außerhalb des Servers auf.
+wizard-i-have-key-continue = Ich habe den Schlüssel: weiter
+wizard-if-cannot-be-reached = Falls { $url } noch nicht erreichbar ist, mach unter der jetzigen Adresse weiter.
+wizard-your-server-is-ready = Dein Server ist bereit
+
+## Mailer
+
+mailer-on-command-line = Auf der Kommandozeile:
+mailer-server-has-sent-this = Diese Nachricht kommt vom Server { $node }. Du bekommst zu jeder Störung eine E-Mail.
+
+## Moving
+
+moving-one-file-holds-your = Eine Datei enthält deine Beitragsarten und deine Mitglieder mit ihren offenen Rechnungen, Guthaben, Verwendungszwecken und Transpondern.
+moving-it-is-not-encrypted = Sie ist nicht verschlüsselt und enthält persönliche Daten und den Schlüssel zu deinen Transpondern. Bewahre sie sicher auf und lösche sie nach dem Umzug.
+moving-export-club = Verein exportieren
+moving-import-such-file-into = Importiere eine solche Datei in { $club }. Vorher siehst du, was sie enthält. Kopple danach deine Türen und Automaten.
+moving-exported-club = Exportierter Verein
+moving-take-it-along = Mitnehmen
+moving-bring-it-here = Hierher holen
+moving-move-club = Mit dem Verein umziehen
+moving-exported = Exportiert
+moving-members-keep-their-references = Die Mitglieder behalten ihren Verwendungszweck für Überweisungen und ihre Transponder. Sie melden sich neu per E-Mail an und legen Limits und PINs ihrer Transponder neu fest. Bezahlte Rechnungen und frühere Käufe bleiben im alten Verbund.
+moving-import-club = Verein importieren
+moving-check-this-import = Import prüfen
+moving-imported = { $club } ist importiert.
+
+## File
+
+file-this-is-not-whole = Das ist kein vollständiger Export eines Vereins. Eine Mitgliederliste aus einer Tabellenkalkulation gehört unter „Mitglieder“, „Importieren“.
