@@ -7,6 +7,8 @@ x-program: &program
     dockerfile: testnet/compose/Dockerfile
   # Their settings name ports of 127.0.0.1, where a browser finds the pages, too.
   network_mode: host
+  environment:
+    DCTRL_CONFIG: /var/lib/dctrl/federation/dctrl.toml
   volumes:
     - federation:/var/lib/dctrl
   restart: on-failure

@@ -1,5 +1,5 @@
-//! The package on a computer that has nothing else: it is installed, sells a can, is
-//! upgraded and removed, and never takes the operator's files along.
+//! The package on a computer that has nothing else: it is installed, offers its set-up
+//! link, sells a can, is upgraded and removed, and never takes the operator's files along.
 
 use std::path::Path;
 
@@ -9,7 +9,16 @@ use serde_json::{Value, json};
 use super::system::{RELEASE, System};
 use crate::{build::Driver, command::say, project::Project, setup};
 
-/// The steps of the manual, with the genesis and the key of a node that was just made.
+/// What the installation tells people to run where there is no systemd.
+const START: &str = "runuser -u dctrl -- dctrl-node run";
+
+/// Waits for a node without settings, and asks for its link. The node ends with the shell.
+const ASK_FOR_LINK: &str = "
+for _ in $(seq 150); do test -e /var/lib/dctrl/setup-link || sleep 0.2; done
+dctrl-node sign-in
+";
+
+/// The manual's steps by hand, with the genesis and the key of a node that was just made.
 const SET_UP: &str = "
 dctrl testnet init --dir /tmp/made >/dev/null
 install -o dctrl -m 644 /tmp/made/genesis.json /var/lib/dctrl/
@@ -35,7 +44,17 @@ pub(super) fn run(project: &Project, package: &Path, programs: &Path) -> Result<
     let file = format!("/{}", name.to_string_lossy());
     let install = ["dpkg", "--install", &file];
     say("Installing the package in a clean Debian 12");
-    system.run(&install)?;
+    let said = system.run(&install)?;
+    ensure!(
+        said.contains(START),
+        "the installation does not say how to start the node: {said}"
+    );
+    let script = format!("{START} >/dev/null &{ASK_FOR_LINK}");
+    let said = system.run(&["sh", "-ec", &script])?;
+    ensure!(
+        said.contains("https://") && said.contains("/setup/"),
+        "a fresh installation has no set-up link: {said}"
+    );
     say("Selling a can there");
     let sold = sell(&system, programs)?;
     say("Setting up a node as the manual says, upgrading, removing and purging");
