@@ -192,6 +192,15 @@ fn last_reference(state: &dyn StateRead, site_id: &SiteId) -> Option<u32> {
     tables::read(state, &text(REFERENCES, site_id))
 }
 
+/// Whether somebody on the club's list has this number in their references.
+fn has_reference(state: &dyn StateRead, site_id: &SiteId, number: u32) -> bool {
+    let highest = last_reference(state, site_id).or_else(|| tables::read(state, NUMBER));
+    (1..=highest.unwrap_or(0)).contains(&number)
+        && club_records::memberships(state, site_id)
+            .iter()
+            .any(|one| one.number_in_references() == number)
+}
+
 /// Saves a membership, and emits it if it has changed.
 pub(crate) fn keep(scope: &mut Scope<'_>, now: &Membership) {
     let id = &now.member_id;

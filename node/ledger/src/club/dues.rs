@@ -59,6 +59,7 @@ pub(crate) static FEATURE: Feature = Feature {
     tip_moved: chain::tip_moved,
     dues_payment_changed: chain::follow,
     dues_received: money::receive,
+    recovered: |scope, _| invoices::skip_high_counts(scope),
     ..Feature::NONE
 };
 

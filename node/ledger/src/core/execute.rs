@@ -2,8 +2,6 @@
 
 use std::rc::Rc;
 
-use super::{recovery, tables};
-
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{BlockApplied, Receipt, Recovery, Refusal, RefusalCode, SignedAction};
 
@@ -15,8 +13,8 @@ use crate::core::refuse::ensure;
 use crate::core::scope::Scope;
 use crate::core::void::{self, Steps};
 use crate::core::{
-    audit, deadlines, digest, index, keys, migration, protocol_version, receipts, registry, tree,
-    wire,
+    audit, deadlines, digest, index, keys, migration, protocol_version, receipts, recovery,
+    registry, tables, tree, wire,
 };
 use crate::{Applied, BlockInput, Claim, OneByOne, Signatures, StateRead};
 
@@ -114,18 +112,13 @@ pub(super) fn apply_steps(
         index::build(&mut scope);
         migration::advance(&mut scope);
     }
-    // Under a new roster the votes of nodes that have gone are dropped, and what
-    // depends on the number of nodes is counted anew.
-    if !scope.votes_are_in_line() {
-        call_features(&mut scope, |feature| feature.realign);
-        scope.bring_votes_in_line();
-    }
-    deadlines::fire_due(&mut scope);
     let Outcomes {
         receipts,
         deferred,
         refused,
     } = match recovery::parse(block.transactions) {
+        // Nothing else happens in this block. Deadlines and recounts give out addresses, invoices
+        // and orders, so they wait until the counters have been moved.
         Some(asked) => {
             let kept_until_ms = tables::meta(state).time_ms;
             recovery::carry_out(
@@ -137,7 +130,11 @@ pub(super) fn apply_steps(
             );
             Outcomes::default()
         }
-        None => transactions(&mut scope, block.transactions, signatures),
+        None => {
+            realign(&mut scope);
+            deadlines::fire_due(&mut scope);
+            transactions(&mut scope, block.transactions, signatures)
+        }
     };
     call_features(&mut scope, |feature| feature.conclude);
     let next_roster = scope.next_roster();
@@ -162,6 +159,15 @@ pub(super) fn apply_steps(
         next_roster,
         state_digest,
         next_deadline_ms,
+    }
+}
+
+/// Under a new roster the votes of nodes that have gone are dropped, and what depends on the number
+/// of nodes is counted anew.
+fn realign(scope: &mut Scope<'_>) {
+    if !scope.votes_are_in_line() {
+        call_features(scope, |feature| feature.realign);
+        scope.bring_votes_in_line();
     }
 }
 

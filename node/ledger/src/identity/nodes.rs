@@ -63,8 +63,7 @@ use dctrl_proto::v1::{
 use crate::StateRead;
 use crate::core::caller::{Caller, Principal, hold_key};
 use crate::core::feature::Feature;
-use crate::core::refuse::ensure;
-use crate::core::refuse::not_found;
+use crate::core::refuse::{ensure, not_found, precond};
 use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::tables;
@@ -186,6 +185,16 @@ pub(crate) fn position(nodes: &[RosterNode], key: &[u8]) -> Result<usize, Refusa
             hex::encode(key)
         );
         not_found("node.key", message)
+    })
+}
+
+/// Refuses a name that no voter has.
+pub(crate) fn require_voter(state: &dyn StateRead, name: &str) -> Result<(), Refusal> {
+    require_named(state, name)?;
+    let votes = present(state).nodes.iter().any(|one| one.name() == name);
+    ensure(votes, || {
+        let message = format!("Node {name} is a standby. This takes a node with a vote.");
+        precond("node.standby", message)
     })
 }
 

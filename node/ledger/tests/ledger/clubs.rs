@@ -4,6 +4,7 @@ mod any_order;
 mod assisting;
 mod dunning;
 mod email;
+pub(crate) mod import;
 mod paying;
 mod records;
 mod reports;
@@ -129,7 +130,7 @@ impl Federation {
         query::membership(&self.state, &Reader::Officer, &id.into()).unwrap()
     }
 
-    fn record(&self, id: &str) -> Membership {
+    pub(crate) fn record(&self, id: &str) -> Membership {
         self.file(id).view.unwrap().membership.unwrap()
     }
 

@@ -43,13 +43,13 @@ fn a_change_takes_effect_in_the_block_of_the_approval_that_makes_the_quorum() {
     federation.approve(CHARLIE, &digest).unwrap();
     let next = federation.next_roster().unwrap();
     assert_eq!((next.number, next.since_height), (1, federation.height + 1));
-    assert_eq!(
-        names(&next),
-        ["node-0", "node-1", "node-2", "node-3", "late-50"]
-    );
+    assert_eq!(names(&next), ["node-0", "node-1", "node-2", "node-3"]);
     assert_eq!(next.changes[0].approved_by, [0, 1, 2]);
-    assert_eq!(next.nodes[4].node, Some(row(ECHO)));
-    assert_eq!((next.nodes[4].seat, next.nodes[4].incarnation), (4, 1));
+    assert_eq!(next.standbys[0].node, Some(row(ECHO)));
+    assert_eq!(
+        (next.standbys[0].seat, next.standbys[0].incarnation),
+        (4, 1)
+    );
     assert_eq!(federation.roster(), next);
     federation.wait(1);
     assert_eq!(federation.next_roster(), None);
@@ -99,7 +99,7 @@ fn only_nodes_approve_and_only_nodes_and_operators_propose() {
 
 #[test]
 fn all_changes_of_one_block_make_one_next_roster() {
-    let mut federation = Federation::new();
+    let mut federation = Federation::without_standbys(4);
     let gone = federation.roster().nodes[0].node.clone().unwrap();
     let mut digests = Vec::new();
     for kind in [add(ECHO), remove(BRAVO), replace(CHARLIE, FOXTROT)] {
@@ -146,7 +146,7 @@ fn a_node_that_is_to_go_has_no_veto_and_its_approval_counts() {
 
 #[test]
 fn a_change_waits_until_a_quorum_of_those_who_stay_has_been_heard_of() {
-    let mut federation = Federation::new();
+    let mut federation = Federation::without_standbys(4);
     federation.decide(add(ECHO), &[ALPHA, BRAVO, CHARLIE]);
     assert_eq!(federation.next_roster(), None, "four of five must work");
     let waits = query::proposals(&federation.state)[0].waits_for.clone();
@@ -154,7 +154,7 @@ fn a_change_waits_until_a_quorum_of_those_who_stay_has_been_heard_of() {
     federation.submit(DELTA, &TimeTick {}).unwrap();
     assert_eq!(federation.next_roster().unwrap().nodes.len(), 5);
 
-    let mut silent = Federation::new();
+    let mut silent = Federation::without_standbys(4);
     let digest = silent.force(OPERATOR, add(ECHO)).unwrap();
     for seed in [ALPHA, BRAVO, CHARLIE] {
         silent.approve(seed, &digest).unwrap();
@@ -167,13 +167,13 @@ fn a_node_that_was_heard_of_long_ago_may_be_down() {
     let mut federation = Federation::new();
     federation.submit(DELTA, &TimeTick {}).unwrap();
     federation.wait(WAIT_MS + 1);
-    federation.decide(add(ECHO), &[ALPHA, BRAVO, CHARLIE]);
+    federation.decide(replace(CHARLIE, ECHO), &[ALPHA, BRAVO, CHARLIE]);
     assert_eq!(federation.next_roster(), None);
 }
 
 #[test]
-fn one_two_and_three_nodes_grow_and_shrink() {
-    let mut federation = Federation::of(1);
+fn one_two_and_three_nodes_grow_and_shrink_under_protocol_version_1() {
+    let mut federation = Federation::without_standbys(1);
     assert_eq!(rule(federation.propose(ALPHA, remove(ALPHA))), "node.last");
     assert_eq!(rule(federation.leave(ALPHA, "node-0")), "node.last");
     assert_eq!(rule(federation.propose(ALPHA, add(ECHO))), "node.quorum");
@@ -299,9 +299,9 @@ fn a_smaller_quorum_lets_an_approved_change_take_effect_in_the_next_block() {
         federation.names(),
         ["node-0", "node-1", "node-2", "late-50"]
     );
+    assert_eq!(federation.roster().standbys, []);
     federation.wait(1);
-    let names = federation.names();
-    assert_eq!(names, ["node-0", "node-1", "node-2", "late-50", "late-51"]);
+    assert_eq!(federation.standbys(), ["late-51"]);
 }
 
 #[test]
@@ -365,7 +365,7 @@ fn what_is_no_change_is_refused() {
 #[test]
 fn a_key_that_is_taken_while_the_proposal_waits_makes_it_void() {
     let mut federation = Federation::new();
-    let digest = federation.decide(add(ECHO), &[ALPHA, BRAVO, DELTA]);
+    let digest = federation.decide(replace(DELTA, ECHO), &[ALPHA, BRAVO, DELTA]);
     assert_eq!(federation.next_roster(), None);
     let mut bob = query::member(&federation.state, &"alice".into()).unwrap();
     bob.id = "bob".into();
@@ -394,8 +394,12 @@ fn a_key_that_was_removed_for_a_fork_never_comes_back() {
     for seed in [BRAVO, CHARLIE] {
         honest.approve(seed, &digest).unwrap();
     }
-    assert_eq!(honest.names()[3], format!("late-{DELTA}"));
-    assert_eq!(honest.roster().nodes[3].seat, 4, "no seat is given twice");
+    assert_eq!(honest.standbys(), [format!("late-{DELTA}")]);
+    assert_eq!(
+        honest.roster().standbys[0].seat,
+        4,
+        "no seat is given twice"
+    );
 }
 
 #[test]

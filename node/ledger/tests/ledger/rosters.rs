@@ -18,7 +18,7 @@ use dctrl_proto::v1::{
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 
-use crate::common::nodes::{ECHO, add, names, reincarnate, remove, remove_for_fork, replace};
+use crate::common::nodes::{ECHO, add, reincarnate, remove, remove_for_fork, replace, sole_voter};
 use crate::common::{Federation, Key, OPERATOR};
 
 /// Keys that are or may become nodes: those of the genesis, and five more.
@@ -46,6 +46,9 @@ enum Step {
         by: usize,
         force: bool,
     },
+    Ready {
+        by: usize,
+    },
     Observe {
         by: usize,
         price: u64,
@@ -59,12 +62,13 @@ enum Step {
 fn step() -> impl Strategy<Value = Step> {
     let seed = || 0..SEEDS.len();
     prop_oneof![
-        5 => (0..=SEEDS.len(), 0..6u8, seed(), seed(), any::<bool>()).prop_map(
+        5 => (0..=SEEDS.len(), 0..7u8, seed(), seed(), any::<bool>()).prop_map(
             |(by, kind, target, joins, force)| Step::Propose { by, kind, target, joins, force }
         ),
         20 => (seed(), 0..4usize).prop_map(|(by, proposal)| Step::Approve { by, proposal }),
         2 => (seed(), 0..4usize).prop_map(|(by, proposal)| Step::Withdraw { by, proposal }),
         1 => (seed(), any::<bool>()).prop_map(|(by, force)| Step::Leave { by, force }),
+        4 => seed().prop_map(|by| Step::Ready { by }),
         4 => (seed(), 1..9u64).prop_map(|(by, price)| Step::Observe { by, price }),
         1 => prop_oneof![Just(1000), Just(3_000_000), Just(4_000_000)]
             .prop_map(|ms| Step::Wait { ms }),
@@ -127,18 +131,19 @@ impl History {
                 }
             }
             Step::Leave { by, force } => {
-                let key = Key::new(SEEDS[by]).public();
-                let nodes = self.federation.roster().nodes;
-                let own = nodes.iter().filter_map(|one| one.node.as_ref());
-                let mut name = own
-                    .filter(|node| node.key == key)
-                    .map(|node| node.name.clone());
+                let roster = self.federation.roster();
+                let own = roster.with_key(&Key::new(SEEDS[by]).public());
                 let leave = NodeLeave {
-                    name: name.next_back().unwrap_or_else(|| "nobody".into()),
+                    name: own.map_or("nobody", |one| one.name()).into(),
                     force,
                     ..NodeLeave::default()
                 };
                 let action = self.federation.action(SEEDS[by], &leave);
+                self.waiting.push((action, Meant::Other));
+            }
+            Step::Ready { by } => {
+                let ready = self.federation.readiness();
+                let action = self.federation.action(SEEDS[by], &ready);
                 self.waiting.push((action, Meant::Other));
             }
             Step::Observe { by, price } => {
@@ -163,13 +168,12 @@ impl History {
             0 | 1 => add(joins),
             2 => remove(target),
             3 => replace(target, joins),
+            6 => sole_voter(target),
             4 if joins.is_multiple_of(2) => remove_for_fork(target),
             _ => {
                 let key = Key::new(target).public();
-                let nodes = self.federation.roster().nodes;
-                let mut nodes = nodes.iter();
-                let known = nodes.find(|one| one.node.as_ref().is_some_and(|one| one.key == key));
-                let next = known.map_or(1, |one| one.incarnation) + 1;
+                let roster = self.federation.roster();
+                let next = roster.with_key(&key).map_or(1, |one| one.incarnation) + 1;
                 match reincarnate(target, next) {
                     Kind::Reincarnate(anew) if joins.is_multiple_of(3) => {
                         Kind::Reincarnate(NodeReincarnate {
@@ -244,29 +248,38 @@ impl History {
     fn is_approved(&self, before: &NodeRoster, next: &NodeRoster) {
         assert_eq!(next.number, before.number + 1);
         assert_eq!(next.since_height, self.federation.height + 1);
-        assert_ne!(next.nodes, before.nodes, "a change changes the nodes");
+        assert!(next.all().ne(before.all()), "a change changes the nodes");
         let quorum = 2 * before.nodes.len() / 3 + 1;
         let keys: BTreeMap<u32, &Vec<u8>> = before
-            .nodes
-            .iter()
+            .all()
             .map(|one| (one.seat, &one.node.as_ref().unwrap().key))
             .collect();
         for change in &next.changes {
             let approvers: BTreeSet<&Vec<u8>> =
                 change.approved_by.iter().map(|seat| keys[seat]).collect();
+            if !change.promoted.is_empty() {
+                let was_standby = |seat: &u32| before.standbys.iter().any(|one| one.seat == *seat);
+                assert!(change.promoted.iter().all(was_standby) && next.nodes.len() >= 4);
+                continue;
+            }
             if change.proposal.is_empty() {
                 assert_eq!(approvers.len(), 1, "who leaves leaves alone");
                 continue;
             }
             assert!(approvers.len() >= quorum, "{} of {quorum}", approvers.len());
+            let votes = |seat: &u32| before.nodes.iter().any(|one| one.seat == *seat);
+            assert!(
+                change.approved_by.iter().all(votes),
+                "standbys do not count"
+            );
             let signed = &self.behind[&change.proposal];
             assert!(
                 approvers.iter().all(|key| signed.contains(*key)),
                 "nobody is counted who did not approve"
             );
         }
-        let distinct: BTreeSet<String> = names(next).into_iter().collect();
-        assert_eq!(distinct.len(), next.nodes.len());
+        let distinct: BTreeSet<&str> = next.all().map(|one| one.name()).collect();
+        assert_eq!(distinct.len(), next.all().count());
     }
 }
 

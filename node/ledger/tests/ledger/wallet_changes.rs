@@ -181,6 +181,21 @@ fn a_first_wallet_gives_out_addresses_once_the_nodes_see_the_chain() {
 }
 
 #[test]
+fn the_tab_pays_before_the_nodes_have_seen_a_block() {
+    let mut all = Federation::with(|genesis| {
+        with_payouts(genesis);
+        genesis.payouts = None;
+        let price = genesis.products[0].price.clone();
+        crate::without_bitcoin::remove_wallet(genesis);
+        genesis.products[0].price = price;
+    });
+    propose(&mut all, OPERATOR, Kind::Wallet(with_alice())).unwrap();
+    crate::tabs::cash(&mut all, "alice", 2_000).unwrap();
+    assert_eq!(rule(all.try_quote("A1")), "wallet.unwatched");
+    assert_eq!(crate::tabs::buy(&mut all).unwrap().address, "");
+}
+
+#[test]
 fn a_share_that_was_signed_without_an_address_does_not_stand_in_the_way_of_a_wallet() {
     use serde_json::json;
     let mut all = crate::sites::two_sites_with(|genesis| {

@@ -8,6 +8,7 @@ use dctrl_proto::v1::{
 
 use super::keys;
 use crate::StateRead;
+use crate::club::clubs;
 use crate::core::audience::{Audience, Whose};
 use crate::core::keys::text;
 use crate::core::records::{RecordEvent, Source};
@@ -19,6 +20,9 @@ use crate::identity::club_records;
 use crate::jobs::email;
 
 const STEPS_MAX: usize = 24;
+
+/// After a recovery, the counts in the ids of invoices go on from a multiple of this.
+const COUNT_STEP: u32 = 1000;
 
 pub(super) const INVOICE_RECORDS: Source = Source {
     number: 23,
@@ -45,7 +49,21 @@ pub(super) fn id(member_id: &MemberId, count: u32) -> String {
 /// The count of a member's next invoice. After each recovery the counts go on at the next thousand,
 /// since lost blocks may have issued invoices.
 pub(super) fn next_count(state: &dyn StateRead, membership: &Membership) -> u32 {
-    membership.invoices.max(recovery::count(state) * 1000) + 1
+    membership.invoices.max(recovery::count(state) * COUNT_STEP) + 1
+}
+
+/// Moves on the counts that are too high for [`next_count`] to skip anything. A member who was
+/// imported after a recovery elsewhere has such a count.
+pub(super) fn skip_high_counts(scope: &mut Scope<'_>) {
+    let floor = recovery::count(scope) * COUNT_STEP;
+    let all: Vec<Membership> = tables::rows(scope, club_records::MEMBERSHIPS).collect();
+    for mut membership in all {
+        let unused = membership.invoices + COUNT_STEP / 2;
+        if unused > floor {
+            membership.invoices = unused.next_multiple_of(COUNT_STEP);
+            clubs::keep(scope, &membership);
+        }
+    }
 }
 
 /// The count of the invoice before the one with this count; 0 if there is none.

@@ -1,15 +1,15 @@
 //! What the next period costs, and its invoice.
 
-use crate::core::refuse::precond;
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::{
-    Club, DuesInvoice, DuesState, FiatPrice, MailKind, Membership, Sats, Standing,
+    Club, DuesInvoice, DuesState, FiatPrice, ImportedInvoice, MailKind, MemberId, Membership,
+    Refusal, Sats, Standing,
 };
-use dctrl_proto::v1::{ImportedInvoice, MemberId, Refusal};
 
 use super::{File, day, in_currency, invoices, money};
 use crate::StateRead;
 use crate::club::{clubs, contracts};
+use crate::core::refuse::precond;
 use crate::core::scope::{Scope, View};
 use crate::core::tables;
 use crate::identity::club_records;

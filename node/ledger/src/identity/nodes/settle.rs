@@ -279,7 +279,12 @@ fn install(scope: &mut Scope<'_>, draft: Draft) {
         drop_key(scope, &row(gone).key);
         scope.delete(keys::node_heard(gone.seat));
         scope.delete(keys::node_renewed(gone.seat));
-        scope.delete_if_present(keys::standby_report(gone.seat));
+    }
+    // A report says nothing about a standby that has gone, got a vote, or changed its disk or address.
+    for standby in &draft.before.standbys {
+        if !draft.nodes.contains(standby) {
+            scope.delete_if_present(keys::standby_report(standby.seat));
+        }
     }
     for new in draft.come() {
         hold_key(scope, &Principal::Node(new.seat), &[], &row(new).key);

@@ -42,9 +42,7 @@ pub(super) fn promoted(view: &View<'_>, nodes: &[RosterNode]) -> Vec<u32> {
     };
     let fit = standbys.iter().filter_map(|one| fit_report(view, one.seat));
     let fit: Vec<StandbyReport> = fit.filter(hears_enough).collect();
-    // Each takes its turn as the first, so that one standby that hears too few holds up nobody.
-    let groups = (0..fit.len()).map(|first| connected(&fit[first..], wanted));
-    let Some(group) = groups.into_iter().find(|group| group.len() == wanted) else {
+    let Some(group) = connected(&Vec::from_iter(&fit), wanted) else {
         return Vec::new();
     };
     let next: Vec<RosterNode> = nodes
@@ -58,18 +56,20 @@ pub(super) fn promoted(view: &View<'_>, nodes: &[RosterNode]) -> Vec<u32> {
     }
 }
 
-/// Up to `wanted` standbys that all hear each other.
-fn connected(reports: &[StandbyReport], wanted: usize) -> Vec<u32> {
-    let mut group: Vec<&StandbyReport> = Vec::new();
-    for report in reports {
-        let is_mutual = |other: &&StandbyReport| {
-            other.hears.contains(&report.seat) && report.hears.contains(&other.seat)
-        };
-        if group.len() < wanted && group.iter().all(is_mutual) {
-            group.push(report);
-        }
+/// The first `wanted` standbys that all hear each other. Every group is tried, so that a standby
+/// that names only some of the others holds up nobody. More than one is only wanted next to one or
+/// two voters, and never more than three.
+fn connected(reports: &[&StandbyReport], wanted: usize) -> Option<Vec<u32>> {
+    if wanted <= 1 {
+        return reports.first().map(|report| vec![report.seat]);
     }
-    group.into_iter().map(|report| report.seat).collect()
+    reports.iter().enumerate().find_map(|(at, first)| {
+        let is_mutual = |other: &&StandbyReport| {
+            other.hears.contains(&first.seat) && first.hears.contains(&other.seat)
+        };
+        let others = Vec::from_iter(reports[at + 1..].iter().copied().filter(is_mutual));
+        Some([vec![first.seat], connected(&others, wanted - 1)?].concat())
+    })
 }
 
 /// Gives votes to the standbys in these seats.

@@ -13,8 +13,19 @@ pub(crate) const REFUNDS_OPEN: &[u8] = b"refund-open/";
 const CASH_DAYS: &[u8] = b"cash-day/";
 const PAYABLE: &[u8] = b"cash-payable/";
 
+/// By recovery: the id of the account that has its skipped addresses.
+pub(crate) const UNCLAIMED: &[u8] = b"unclaimed-account/";
+
 /// Where all of its rows are.
-pub(crate) const TABLES: &[&[u8]] = &[TABS, TOP_UPS, REFUNDS, REFUNDS_OPEN, CASH_DAYS, PAYABLE];
+pub(crate) const TABLES: &[&[u8]] = &[
+    TABS,
+    TOP_UPS,
+    REFUNDS,
+    REFUNDS_OPEN,
+    CASH_DAYS,
+    PAYABLE,
+    UNCLAIMED,
+];
 
 /// A member's tab.
 pub(crate) fn tab(member_id: &MemberId) -> Vec<u8> {

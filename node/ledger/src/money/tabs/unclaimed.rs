@@ -9,7 +9,7 @@ use crate::StateRead;
 use crate::core::scope::Scope;
 use crate::core::{recovery, tables};
 use crate::identity::{club_records, members};
-use crate::money::tabs::{self, records};
+use crate::money::tabs::{self, keys, records};
 
 /// Addresses that are skipped in any case, for each day of lost time, and for all days together.
 /// One more is added for each membership, since all invoices of a month are issued on one day.
@@ -19,24 +19,33 @@ const FOR_DAYS_MAX: u64 = 10_000;
 
 const DAY_MS: u64 = 24 * 60 * 60 * 1000;
 
-fn account(recovery_number: u32) -> MemberId {
-    format!("unclaimed-{recovery_number}").into()
+/// Opens the account of this recovery, such as `unclaimed-1`. Anybody can have registered that id in
+/// order to collect the money, so it is `unclaimed-1-2` then, and so on.
+fn open_account(scope: &mut Scope<'_>) -> MemberId {
+    let number = recovery::count(scope);
+    let (mut id, mut attempt) = (MemberId::from(format!("unclaimed-{number}")), 1_u64);
+    while members::find(scope, &id).is_some() {
+        attempt += 1;
+        id = format!("unclaimed-{number}-{attempt}").into();
+    }
+    // Without the role `member`, no invitation can give it a key.
+    let member = Member {
+        id: id.clone(),
+        name: id.to_string(),
+        status: MemberStatus::Active.into(),
+        ..Member::default()
+    };
+    members::save(scope, member);
+    let key = [keys::UNCLAIMED, &number.to_be_bytes()].concat();
+    scope.put(key, &id.to_string());
+    id
 }
 
 pub(super) fn recovered(scope: &mut Scope<'_>, recovery: &Recovery) {
     if !scope.view().genesis.has_wallet() {
         return;
     }
-    let id = account(recovery::count(scope));
-    if members::find(scope, &id).is_none() {
-        let member = Member {
-            id: id.clone(),
-            name: id.to_string(),
-            status: MemberStatus::Active.into(),
-            ..Member::default()
-        };
-        members::save(scope, member);
-    }
+    let id = open_account(scope);
     let days = (scope.time_ms() - recovery.kept_until_ms).div_ceil(DAY_MS);
     let memberships = tables::walk(scope, club_records::MEMBERSHIPS).count() as u64;
     for _ in 0..ALWAYS + (days * PER_DAY).min(FOR_DAYS_MAX) + memberships {
@@ -48,7 +57,7 @@ pub(super) fn recovered(scope: &mut Scope<'_>, recovery: &Recovery) {
 /// The accounts of all recoveries at which money has arrived, each with its balance.
 #[must_use]
 pub fn unclaimed(state: &dyn StateRead) -> Vec<(MemberId, Sats)> {
-    let accounts = (1..=recovery::count(state)).map(account);
+    let accounts = tables::rows::<String>(state, keys::UNCLAIMED).map(MemberId::from);
     let is_keyless = |id: &MemberId| members::find(state, id).is_some_and(|it| it.key.is_empty());
     let balances = accounts.filter(is_keyless).map(|id| {
         let sats = tabs::view(state, &id).balance_sats.positive_part();

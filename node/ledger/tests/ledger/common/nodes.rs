@@ -4,8 +4,8 @@ use dctrl_ledger::query;
 use dctrl_proto::proposal::proposal_digest;
 use dctrl_proto::v1::node_change::Kind;
 use dctrl_proto::v1::{
-    Node, NodeAdd, NodeApprove, NodeChange, NodeLeave, NodePropose, NodeReincarnate, NodeRemove,
-    NodeReplace, NodeRoster, NodeWithdraw, Refusal,
+    Node, NodeAdd, NodeApprove, NodeChange, NodeLeave, NodePropose, NodeReady, NodeReincarnate,
+    NodeRemove, NodeReplace, NodeRoster, NodeSoleVoter, NodeWithdraw, Refusal,
 };
 
 use super::{Federation, Key, NODES, OPERATOR};
@@ -73,7 +73,42 @@ pub(crate) fn reincarnate(seed: u8, incarnation: u32) -> Kind {
     })
 }
 
+pub(crate) fn sole_voter(seed: u8) -> Kind {
+    Kind::SoleVoter(NodeSoleVoter {
+        key: Key::new(seed).public(),
+    })
+}
+
 impl Federation {
+    /// So many nodes under protocol version 1, where a new node votes at once.
+    pub(crate) fn without_standbys(nodes: usize) -> Self {
+        Self::with(|genesis| {
+            genesis.rules = 1;
+            genesis.nodes.truncate(nodes);
+        })
+    }
+
+    /// The report of a standby that has caught up, hears everybody and sees bitcoin.
+    pub(crate) fn readiness(&self) -> NodeReady {
+        let roster = self.roster();
+        NodeReady {
+            roster_number: roster.number,
+            instance: 0,
+            hears: roster.all().map(|one| one.seat).collect(),
+            sees_bitcoin: true,
+        }
+    }
+
+    pub(crate) fn report_ready(&mut self, seed: u8) -> Result<String, Refusal> {
+        self.submit(seed, &self.readiness())
+    }
+
+    /// Names of the standbys, in their order.
+    pub(crate) fn standbys(&self) -> Vec<String> {
+        let standbys = self.roster().standbys;
+        standbys.iter().map(|one| one.name().to_owned()).collect()
+    }
+
     /// A federation of so many nodes: those of the tests, then `ECHO` and on.
     pub(crate) fn of(nodes: usize) -> Self {
         Self::with(|genesis| {
@@ -157,7 +192,7 @@ impl Federation {
         query::roster(&self.state)
     }
 
-    /// Names of the present nodes, in their order.
+    /// Names of the voters, in their order.
     pub(crate) fn names(&self) -> Vec<String> {
         names(&self.roster())
     }

@@ -32,6 +32,9 @@ const COUNT_MAX: u32 = 1_000_000;
 /// How far from today the days of an invoice may be.
 const DAYS_MAX: i64 = 50 * 366;
 
+/// How far ahead an invoice's period may end. A notice takes effect only then.
+const BILLED_DAYS_MAX: i64 = 3 * 366;
+
 pub(crate) struct Plan {
     at_site: SiteMember,
     details: Option<SealedDetails>,
@@ -52,14 +55,29 @@ fn check_invoice(invoice: &ImportedInvoice) -> Result<(), Refusal> {
     .into_iter()
     .try_for_each(|day| ids::day("open", day))?;
     let is_sound = (1..=dues::AMOUNT_MAX).contains(&invoice.amount)
+        && invoice.from_on <= invoice.to_on
         && (DuesState::Issued..=DuesState::Locked).contains(&invoice.stage());
     ensure(is_sound, || {
         invalid(
             "membership.import",
             "open",
-            "An open invoice has an amount and a stage.",
+            "An open invoice has an amount, a period and a stage.",
         )
     })
+}
+
+fn require_near(today: Day, import: &MembershipImport, set: &MembershipSet) -> Result<(), Refusal> {
+    let days = import
+        .open
+        .iter()
+        .flat_map(|one| [&one.from_on, &one.due_on, &one.pay_by, &one.lock_on])
+        .chain([&import.last_on, &set.billed_from]);
+    let is_near = |day: Day| today.until(day).abs() <= DAYS_MAX;
+    let ends_soon = |one: &ImportedInvoice| today.until(dues::day(&one.to_on)) <= BILLED_DAYS_MAX;
+    ensure(
+        days.filter_map(|day| Day::parse(day)).all(is_near) && import.open.iter().all(ends_soon),
+        || precond("membership.import", "A day is too far from today."),
+    )
 }
 
 fn membership(
@@ -69,25 +87,25 @@ fn membership(
 ) -> Result<Membership, Refusal> {
     let club = club_records::require(view.state, &set.site_id)?;
     let today = club.clocks().day(view.time_ms);
-    let days = import
-        .open
-        .iter()
-        .flat_map(|one| [&one.pay_by, &one.lock_on])
-        .chain([&import.last_on, &set.billed_from]);
-    ensure(
-        days.filter_map(|day| Day::parse(day))
-            .all(|day| today.until(day).abs() <= DAYS_MAX),
-        || precond("membership.import", "A day is too far from today."),
-    )?;
+    require_near(today, import, set)?;
+    // Otherwise one member's bank transfers would pay another's dues.
+    let is_taken = clubs::has_reference(view.state, &set.site_id, import.reference_number);
+    ensure(!is_taken, || {
+        exists(
+            "membership.import",
+            "Somebody in this club has this reference already.",
+        )
+    })?;
+    let billed = Day::parse(&set.billed_from).unwrap_or(today);
     let mut membership = clubs::at(view.state, &set.member_id, &set.site_id)?;
     membership.terms.clone_from(&set.terms);
     if import.standing().has_ended() {
-        let or_today = |day: &str| Day::parse(day).unwrap_or(today).to_string();
-        (membership.joined_on, membership.next_on) = (or_today(&set.joined_on), today.to_string());
+        membership.joined_on = Day::parse(&set.joined_on).unwrap_or(today).to_string();
+        // If they come back, no day is billed twice.
+        membership.next_on = billed.max(today).to_string();
         membership.set_standing(import.standing());
     } else {
         // A yearly invoice may be out for a period that ends more than a year from today.
-        let billed = Day::parse(&set.billed_from).unwrap_or(today);
         let within_a_year = MembershipSet {
             billed_from: billed.min(today.plus(366)).to_string(),
             ..set.clone()
@@ -194,6 +212,10 @@ impl Action for MembershipImport {
                 .iter_mut()
                 .for_each(|invoice| issue::take_over(scope, invoice));
             file.close(scope);
+            // A notice is only looked at once the membership runs, which it does from here on.
+            if !self.last_on.is_empty() {
+                dues::review(scope, &id);
+            }
         }
         id.into()
     }

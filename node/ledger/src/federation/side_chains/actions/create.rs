@@ -51,7 +51,7 @@ impl Action for ChainsCreate {
         )?;
         self.nodes
             .iter()
-            .try_for_each(|name| nodes::require_named(state, name))?;
+            .try_for_each(|name| nodes::require_voter(state, name))?;
         let mut own = nodes::present(state).nodes;
         own.retain(|one| self.nodes.is_empty() || self.nodes.contains(&nodes::row(one).name));
         let running: Vec<_> = side_chains::running(state).collect();

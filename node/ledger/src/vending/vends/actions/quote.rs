@@ -100,10 +100,13 @@ fn price(
             charge: None,
         });
     }
-    let in_sats = wallet::require_watched(view).and_then(|()| {
-        if !quote.from_tab {
-            wallet::require_seen(view)?;
-        }
+    // The tab needs no payment that anybody could miss.
+    let can_pay = if quote.from_tab {
+        address::require_wallet(view.genesis.has_wallet())
+    } else {
+        wallet::require_watched(view).and_then(|()| wallet::require_seen(view))
+    };
+    let in_sats = can_pay.and_then(|()| {
         priced(
             view,
             caller,
