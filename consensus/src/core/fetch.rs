@@ -116,7 +116,12 @@ impl Core {
             return Err(BlockProblem::Certificate);
         }
         if index <= self.finality.executed() {
-            self.conclude(block.certificate);
+            // A recovery may replace a block that was executed here. That is no fault of this node.
+            if header.is_recovery() && self.finality.header_hash(index) != Some(header.hash()) {
+                self.supersede(block.certificate);
+            } else {
+                self.conclude(block.certificate);
+            }
             return Ok(());
         }
         if index != self.finality.executed() + 1 {

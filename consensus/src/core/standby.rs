@@ -67,9 +67,11 @@ impl Core {
                     let answer = self.known_here(known.asks);
                     self.send(Recipient::One(peer), &Message::Known(answer));
                 }
-                // A standby that knew of a takeover would not have answered.
-                self.sure |=
-                    self.is_alone() && self.question.is_some() && known.answers == self.question;
+                // A standby that has followed a takeover answers too, but from a later epoch.
+                self.sure |= self.is_alone()
+                    && known.epoch <= self.epoch.start.epoch
+                    && self.question.is_some()
+                    && known.answers == self.question;
                 if self.epoch.me().is_none() {
                     self.catch_up.is_offered(known.final_index, self.now);
                 }
@@ -172,6 +174,13 @@ impl Core {
             return;
         }
         if self.is_proven(&certificate) {
+            self.supersede(certificate);
+        }
+    }
+
+    /// Stops for good, because of a recovery whose certificate holds.
+    pub(super) fn supersede(&mut self, certificate: Certificate) {
+        if self.stop != Some(Stop::Diverged) {
             self.stop = Some(Stop::Diverged);
             self.out.push(Output::Superseded(certificate));
         }

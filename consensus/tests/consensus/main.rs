@@ -10,4 +10,5 @@ mod fork_bomb;
 mod instances;
 mod rest;
 mod roster_chain;
+mod standbys;
 mod take_over;

@@ -214,7 +214,8 @@ fn a_node_that_joins_later_walks_the_rosters_to_the_seal() {
         federation.submit(0, "members 0 1 2 3 4 5 6");
         federation.run(SECOND);
         load(&mut federation, &[0, 1, 2, 3, 5], 30);
-        let liar = first_asked(0..4);
+        // Nodes 4 and 5 are asked too, though the roster that node 6 knows does not name them.
+        let liar = first_asked(0..6);
         federation.lies.extend(lie.map(|lie| (liar, lie)));
         federation.restart(6);
         federation.run(20 * SECOND);
