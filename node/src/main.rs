@@ -84,7 +84,8 @@ enum Command {
     /// Print a link that signs a browser in to the pages, once.
     SignIn(dctrl_node::sign_in::SignInCommand),
     /// Say that no other disk of this stopped node will ever run again. A node on another disk asks the
-    /// others for its seat by itself; this is for when too few others are left to answer.
+    /// others for its seat by itself; this is for when too few others are left to answer. A sole
+    /// voter then goes on alone, and skips the numbers and addresses that its old disk may have given out.
     Vouch {
         #[command(flatten)]
         config: SettingsArg,
@@ -361,7 +362,7 @@ async fn run_node(
     ports: setup::Ports,
     fill: Option<(u64, PathBuf)>,
 ) -> anyhow::Result<()> {
-    if config.is_missing() && !setup::serve(&config.path(), ports, shutdown()).await? {
+    if config.is_missing() && !setup::serve(config, ports, shutdown()).await? {
         return Ok(());
     }
     let config = config.load()?;

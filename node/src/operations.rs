@@ -404,8 +404,12 @@ impl Server for Operations {
         })
     }
 
-    fn is_self_signed(&self) -> bool {
+    fn has_https(&self) -> bool {
         self.config.https.listen.is_some()
+    }
+
+    fn is_self_signed(&self) -> bool {
+        self.has_https()
             && self.config.https.domain.is_none()
             && vault::pages_url(&self.config).starts_with("https:")
     }

@@ -1,6 +1,6 @@
 //! Sets up a new server from a few answers: keys, genesis, vault and settings.
 //!
-//! The settings are written last. Until then nothing counts, and another attempt starts afresh.
+//! The settings are written last. Nothing is written before all answers have been checked.
 
 mod command;
 pub(crate) mod first_club;
@@ -194,8 +194,34 @@ fn make_vault(config: &Config, answers: &Answers) -> anyhow::Result<()> {
     Ok(paths.iter().try_for_each(|path| home::hand_over(path))?)
 }
 
-/// Checks the answers, and writes all files around the settings `file`.
-fn install(file: &Path, ports: Ports, answers: &Answers) -> anyhow::Result<Installed> {
+fn write_files(
+    config: &Config,
+    genesis: &Genesis,
+    [node, operator]: [&Identity; 2],
+    answers: &Answers,
+) -> anyhow::Result<()> {
+    home::write(&config.genesis, serde_json::to_vec_pretty(genesis)?)?;
+    save_key(node, &config.key)?;
+    save_key(
+        operator,
+        config
+            .operator
+            .key
+            .as_deref()
+            .ok_or_else(|| anyhow!("operator.key is not set"))?,
+    )?;
+    make_vault(config, answers)?;
+    let (api, pages) = (config.api.listen, crate::vault::pages_url(config));
+    let client = format!(
+        "nodes = [\"http://{api}\"]\npages = [\"{pages}\"]\nkey = \"operator.key\"\ngenesis = \"genesis.json\"\n"
+    );
+    Ok(home::write(
+        &config.file.with_file_name(backup::CLIENT_SETTINGS),
+        client,
+    )?)
+}
+
+fn check_names(answers: &Answers) -> anyhow::Result<()> {
     let is_name = |name: &str| {
         (1..=NAME_MAX).contains(&name.chars().count()) && !name.contains(char::is_control)
     };
@@ -203,12 +229,20 @@ fn install(file: &Path, ports: Ports, answers: &Answers) -> anyhow::Result<Insta
         is_name(&answers.club) && is_name(&answers.admin),
         t!("setup-enter-clubs-name-and", max = NAME_MAX)
     );
+    Ok(())
+}
+
+/// Checks the answers, and writes all files around the settings `file`.
+fn install(file: &Path, ports: Ports, answers: &Answers) -> anyhow::Result<Installed> {
+    check_names(answers)?;
     let mut draft = ports.draft();
     let host = draft.set_address(&answers.address, ports.pages(), Some(ports.https()))?;
     draft.set_email(&answers.email)?;
     let config = draft.read(file)?;
     ensure!(
-        !file.exists() && !config.data.exists(),
+        [file, &config.data, &config.key, &config.genesis]
+            .iter()
+            .all(|it| !it.exists()),
         t!(
             "setup-holds-server-already-and",
             folder = home::folder_of(file).display()
@@ -249,23 +283,7 @@ fn install(file: &Path, ports: Ports, answers: &Answers) -> anyhow::Result<Insta
         }
     };
     club.iter().try_for_each(|club| club.keep(&config))?;
-    home::write(&config.genesis, serde_json::to_vec_pretty(&genesis)?)?;
-    save_key(&node, &config.key)?;
-    save_key(
-        &operator,
-        config
-            .operator
-            .key
-            .as_deref()
-            .ok_or_else(|| anyhow!("operator.key is not set"))?,
-    )?;
-    make_vault(&config, answers)?;
-    let client = format!(
-        "nodes = [\"http://{}\"]\npages = [\"http://{}\"]\nkey = \"operator.key\"\ngenesis = \"genesis.json\"\n",
-        config.api.listen,
-        ports.pages()
-    );
-    home::write(&file.with_file_name(backup::CLIENT_SETTINGS), client)?;
+    write_files(&config, &genesis, [&node, &operator], answers)?;
     let recovery_key = backup::recovery_key(&config)?;
     draft.set("operator.member", own.operator.member_id.as_str());
     draft.save(file)?;

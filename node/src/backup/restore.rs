@@ -150,7 +150,7 @@ fn left_to_do(config: &Config, has_data: bool) -> Vec<String> {
         Some("Make sure that the old server never runs again.".to_owned()),
         vault_key,
         (!url.is_empty()).then(|| format!("Give this computer the address of {url}, or members and machines will not find it.")),
-        Some("Start the node, unless its service is running and waits for the set-up. It fetches what other nodes have, and machines resume by themselves.".to_owned()),
+        Some("Start the node with `dctrl-node run`, unless its service is running and waits for the set-up. It fetches what other nodes have, and machines resume by themselves.".to_owned()),
         has_data.then(|| "If it was the only node, enter again what happened since the backup. The overview and `dctrl doctor` say from when.".to_owned()),
         config.lightning.folder.is_some().then(|| "No backup holds Lightning channels, because an old copy could lose their money: see the Lightning manual.".to_owned()),
     ];

@@ -12,6 +12,9 @@ use crate::config::Config;
 /// The wait before a first backup, so that it has the first members, and after a failure.
 const WAIT: Duration = Duration::from_secs(10 * 60);
 
+/// Also the wait after a start, until the node answers on its control socket.
+const POLL: Duration = Duration::from_secs(10);
+
 pub(crate) struct Schedule {
     config: Config,
     store: Store,
@@ -51,9 +54,15 @@ impl Worker for Schedule {
         {
             self.incidents.clear("backup");
         }
-        let has_waited =
-            self.since.elapsed() >= WAIT || (last_ms > 0 && self.failed_after_ms.is_none());
-        let roster_since_ms = query::roster(&self.store.snapshot()).since_ms;
+        let roster = query::roster(&self.store.snapshot());
+        let (roster_since_ms, is_new) =
+            (roster.since_ms, last_ms == 0 && roster.recovery().is_none());
+        let has_waited = self.since.elapsed()
+            >= if is_new || self.failed_after_ms.is_some() {
+                WAIT
+            } else {
+                POLL
+            };
         if has_waited
             && is_due(
                 last_ms,
@@ -67,7 +76,7 @@ impl Worker for Schedule {
                 .raise("backup", t!("recorded-incident-backup", why = why));
             (self.since, self.failed_after_ms) = (Instant::now(), Some(last_ms));
         }
-        Ok(Next::Pause(Duration::from_secs(10)))
+        Ok(Next::Pause(POLL))
     }
 }
 

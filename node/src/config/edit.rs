@@ -108,6 +108,7 @@ impl Draft {
     /// Sets a key such as `mail.host`, or removes it.
     fn put(&mut self, key: &str, item: Option<Item>) {
         let (table, name) = match key.split_once('.') {
+            Some((table, _)) if item.is_none() && !self.0.contains_key(table) => return,
             Some((table, name)) => (
                 self.0.entry(table).or_insert(Item::Table(Table::new())),
                 name,

@@ -15,7 +15,6 @@ use dctrl_host::process::Watchdog;
 use dctrl_http::Certificates;
 use dctrl_ledger::query;
 use dctrl_proto::protocol_version::NEWEST;
-use dctrl_vault::VaultHandle;
 use tokio::{sync::oneshot, task::JoinHandle};
 
 use super::{Parts, RunError};
@@ -52,11 +51,11 @@ impl Parts {
     async fn listeners(
         &mut self,
         working: &hosting::Working,
-        vault_handle: Option<VaultHandle>,
-        operations: Arc<Operations>,
+        operations: &Arc<Operations>,
         certificates: Option<Arc<Certificates>>,
     ) -> Result<Vec<pages::Open>, RunError> {
-        let mut all = Vec::new();
+        let (mut all, operations) = (Vec::new(), operations.clone());
+        let vault_handle = self.vault.as_ref().map(|started| started.vault.clone());
         if let Some(pages) = self.pages.take() {
             let (identity, hosting) = (self.renewal.identity.clone(), working.hosting.clone());
             all.extend(
@@ -98,6 +97,16 @@ impl Parts {
         stay_alive().await;
     }
 
+    fn operations(&self) -> Arc<Operations> {
+        let vault = self.vault.as_ref().map(|started| started.vault.clone());
+        Arc::new(Operations::new(
+            self.config.clone(),
+            self.gateway.clone(),
+            self.renewal.identity.clone(),
+            vault,
+        ))
+    }
+
     fn certificates(&self) -> Result<Option<Arc<Certificates>>, RunError> {
         let (folder, settings) = (https::folder(&self.config.key), &self.config.https);
         let found = settings
@@ -121,14 +130,33 @@ impl Parts {
         incidents
     }
 
+    /// Serves gRPC until the sender is used.
+    async fn api(
+        &self,
+        working: &hosting::Working,
+    ) -> Result<(oneshot::Sender<()>, Api), RunError> {
+        if let Err(error) = setup::first_club::create(&self.config, &self.gateway).await {
+            tracing::error!("the club could not be created: {error:#}");
+        }
+        let (stop, stopped) = oneshot::channel();
+        // A dropped sender asks for the same.
+        let stopped = async { drop(stopped.await) };
+        let routes = dctrl_api::with_history(
+            working.hosting.routes(),
+            self.gateway.clone(),
+            true,
+            self.chains.stores(),
+        );
+        Ok((
+            stop,
+            dctrl_api::serve_with(routes, self.api.clone(), self.gateway.clone(), stopped).await?,
+        ))
+    }
+
     /// Opens the API, the last module.
     pub(super) async fn serve(mut self) -> Result<Started, RunError> {
         let vault_handle = self.vault.as_ref().map(|started| started.vault.clone());
-        let (stop_api, stopped) = oneshot::channel();
-        let stopped = async {
-            // A dropped sender asks for the same.
-            let _ = stopped.await;
-        };
+
         let (incidents, certificates) = (self.incidents(), self.certificates()?);
         let (identity, space) = (self.renewal.identity.clone(), self.disk_space.space());
         let working = hosting::start(
@@ -139,30 +167,11 @@ impl Parts {
             space,
         )?;
         let metrics = working.metrics(&self.config).await?;
-        let routes = dctrl_api::with_history(
-            working.hosting.routes(),
-            self.gateway.clone(),
-            true,
-            self.chains.stores(),
-        );
-        let api =
-            dctrl_api::serve_with(routes, self.api.clone(), self.gateway.clone(), stopped).await?;
-        if let Err(error) = setup::first_club::create(&self.config, &self.gateway).await {
-            tracing::error!("the club could not be created: {error:#}");
-        }
-        let operations = Arc::new(Operations::new(
-            self.config.clone(),
-            self.gateway.clone(),
-            identity.clone(),
-            vault_handle.clone(),
-        ));
+        let (stop_api, api) = self.api(&working).await?;
+
+        let operations = self.operations();
         let mut listeners = self
-            .listeners(
-                &working,
-                vault_handle.clone(),
-                operations.clone(),
-                certificates.clone(),
-            )
+            .listeners(&working, &operations, certificates.clone())
             .await?;
         let starter = Starter {
             config: &self.config,
@@ -181,7 +190,14 @@ impl Parts {
             .founder
             .take()
             .map(|founder| starter.side_chains(self.chains.clone(), founder));
-        let progress = self.gateway.progress.clone();
+        let (progress, store) = (self.gateway.progress.clone(), &self.gateway.store);
+        let beacon = height_beacon::repeat(self.bus.clone(), store.clone(), progress.clone());
+        let control = control::run(
+            self.config.data.clone(),
+            store.clone(),
+            vault_handle,
+            operations.clone(),
+        );
         let mut jobs = starter.server_jobs(
             incidents,
             self.vault.as_ref(),
@@ -198,19 +214,10 @@ impl Parts {
             partner_calls,
             chains: chains.transpose()?,
             hosting: working,
-            hints: tokio::spawn(height_beacon::repeat(
-                self.bus.clone(),
-                self.gateway.store.clone(),
-                progress.clone(),
-            )),
+            hints: tokio::spawn(beacon),
             renewal: tokio::spawn(self.renewal.clone().run(progress)),
             disk_space: tokio::spawn(self.disk_space.clone().run()),
-            control: tokio::spawn(control::run(
-                self.config.data.clone(),
-                self.gateway.store.clone(),
-                vault_handle,
-                operations.clone(),
-            )),
+            control: tokio::spawn(control),
             operations,
             scrub: tokio::spawn(scrub::run(self.gateway.store.clone(), self.damage.clone())),
             parts: self,

@@ -113,10 +113,11 @@ fn instructions(ports: Ports, code: &str) -> String {
 /// # Errors
 /// A port is taken, or the folder cannot be written.
 pub async fn serve(
-    file: &Path,
+    settings: &home::SettingsArg,
     ports: Ports,
     stop: impl Future<Output = ()>,
 ) -> anyhow::Result<bool> {
+    let file = &settings.path();
     let ports = Ports {
         https_port: Some(ports.https().port()),
         ..ports
@@ -157,7 +158,7 @@ pub async fn serve(
     process::ready();
     let wait = async {
         let mut watchdog = Watchdog::default();
-        while !file.exists() {
+        while settings.is_missing() {
             watchdog.turn();
             tokio::time::sleep(POLL).await;
         }

@@ -43,7 +43,10 @@ impl Clock {
 }
 
 /// Writes scripts below `parent` that run the `real` programs as if it were `time_ms` now.
-pub(crate) fn programs_at(real: &Programs, time_ms: u64, parent: &Path) -> Result<Programs> {
+///
+/// # Errors
+/// If libfaketime is not installed.
+pub fn programs_at(real: &Programs, time_ms: u64, parent: &Path) -> Result<Programs> {
     let clock = Clock::ahead((time_ms.cast_signed() - now_ms().cast_signed()) / 1000)
         .context("this needs libfaketime")?;
     let folder = parent.join(format!("programs-{time_ms}"));

@@ -391,6 +391,13 @@ impl Federation {
         }
     }
 
+    /// Ends the bitcoin backend at once.
+    pub fn kill_chain(&mut self) {
+        if let Some(mut chain) = self.chain.take() {
+            chain.process().kill();
+        }
+    }
+
     /// Ends the agent at once.
     pub fn kill_agent(&mut self) {
         self.agent = None;

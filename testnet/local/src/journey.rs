@@ -13,6 +13,7 @@ mod dues;
 pub(crate) mod fittings;
 mod found;
 mod fridge;
+mod grow;
 mod guest_member;
 mod join;
 mod kiosk;
@@ -22,9 +23,11 @@ mod lightning;
 mod mailbox;
 mod member;
 mod outpost;
+mod own_server;
 mod phone;
 mod program;
 mod restock;
+mod setup;
 mod sight;
 mod sign_in;
 mod split;
@@ -52,6 +55,10 @@ use browser::Studio;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Name {
+    /// A club starts alone in the browser, and later moves. Twins: a stranger; a wrong SMTP password; a lost disk
+    Setup,
+    /// One server becomes four, and takes up bitcoin. Twins: a newcomer never arrives; the founder's server dies
+    Grow,
     /// Volunteers found and run a club in the browser. Twins: a banned treasurer; two people edit one record
     Admin,
     /// Strangers apply, pay, buy, lose their phones and leave, in English and German. Twins: an expired link; an impostor
@@ -128,12 +135,7 @@ struct Stage<'a> {
 /// If not even a folder for it can be made.
 pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
     let Some(name) = arguments.name.filter(|_| !arguments.list) else {
-        for name in Name::value_variants() {
-            let value = name.to_possible_value().context("each has a name")?;
-            let help = value.get_help().map(ToString::to_string);
-            println!("{:12} {}", value.get_name(), help.unwrap_or_default());
-        }
-        return Ok(ExitCode::SUCCESS);
+        return list();
     };
     let mut story = Story::new(arguments.json);
     if name == Name::Found {
@@ -141,6 +143,10 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
         return Ok(end(&story, &arguments, name, gone, json!({})));
     }
     let (studio, founders) = prepare(name, &arguments, &programs)?;
+    if let (Name::Setup | Name::Grow, Some(studio)) = (name, &studio) {
+        let gone = own_server::go(&programs, studio, &mut story, name).await;
+        return Ok(end(&story, &arguments, name, gone, studio.seen()));
+    }
     let folder = tempfile::Builder::new()
         .prefix("dctrl-journey-")
         .tempdir()?;
@@ -192,6 +198,15 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
     federation.stop().await;
     let seen = studio.map_or_else(|| json!({}), |studio| studio.seen());
     Ok(end(&story, &arguments, name, gone, seen))
+}
+
+fn list() -> Result<ExitCode> {
+    for name in Name::value_variants() {
+        let value = name.to_possible_value().context("each has a name")?;
+        let help = value.get_help().map(ToString::to_string);
+        println!("{:12} {}", value.get_name(), help.unwrap_or_default());
+    }
+    Ok(ExitCode::SUCCESS)
 }
 
 fn options(name: Name) -> Options {

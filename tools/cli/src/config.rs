@@ -12,10 +12,11 @@ use crate::failure::Failure;
 const ENV_PREFIX: &str = "DCTRL_CLI";
 
 /// Looked for in this order if neither `--config` nor its variable names a file.
-pub const FILES: [&str; 3] = [
+pub const FILES: [&str; 4] = [
     "dctrl.toml",
     "testnet-data/dctrl.toml",
     "/etc/dctrl/dctrl.toml",
+    "/var/lib/dctrl/dctrl.toml",
 ];
 
 /// The settings of the command line.

@@ -7,8 +7,8 @@ use clap::Args;
 /// Options of every command.
 #[derive(Args, Clone, Debug, Default)]
 pub struct Global {
-    /// Settings file [default: the first of ./dctrl.toml, ./testnet-data/dctrl.toml and
-    /// /etc/dctrl/dctrl.toml]
+    /// Settings file [default: the first of ./dctrl.toml, ./testnet-data/dctrl.toml,
+    /// /etc/dctrl/dctrl.toml and /var/lib/dctrl/dctrl.toml]
     #[arg(long, global = true, value_name = "FILE", env = "DCTRL_CONFIG")]
     pub config: Option<PathBuf>,
     /// Node to ask instead of the configured ones; may be repeated

@@ -239,6 +239,9 @@ pub(crate) fn journeying<A: AsRef<OsStr>>(
     if is("dues") || is("admin") || is("tour") {
         setup::needed_clock()?;
     }
+    if is("setup") {
+        setup::browser::certificate_authority()?;
+    }
     if is("lightning") {
         setup::bitcoind::install(project)?;
     }
@@ -248,7 +251,10 @@ pub(crate) fn journeying<A: AsRef<OsStr>>(
     if is("split") {
         command.env("DCTRL_ELECTRUM", setup::electrum::install(project)?);
     }
-    if ["admin", "dues", "join", "sign-in"].into_iter().any(is) {
+    if ["admin", "dues", "join", "setup", "sign-in"]
+        .into_iter()
+        .any(is)
+    {
         command.env("DCTRL_SMTP", setup::mail::install(project)?);
     }
     Ok(command)

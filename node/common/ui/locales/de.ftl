@@ -2035,6 +2035,7 @@ wallet-testnet4-for-testing = Testnet4, zum Testen
 wallet-regtest-on-your-own = Regtest, auf deinem eigenen Computer
 wallet-each-copayer-makes-multisignature = Jeder Mitzeichner erzeugt im eigenen Wallet, etwa Sparrow oder einem Hardware-Wallet, einen Multisig-Schlüssel (Native SegWit, P2WSH) und schickt dir den öffentlichen Teil. Wer kein Wallet-Programm hat, kann „dctrl wallet seed“ ausführen. Füge die Schlüssel hier ein und lass die übrigen Zeilen leer.
 wallet-before-you-propose-wallet = Bevor du das Wallet vorschlägst, muss jeder Betreiber auf seinem Knoten ein Bitcoin-Backend und eine Quelle für Wechselkurse einstellen. Adressen werden erst ausgegeben, wenn die Knoten die Bitcoin-Blöcke sehen.
+wallet-set-up-this-servers = Backend dieses Servers einrichten
 wallet-network = Netzwerk
 wallet-copayer = Mitzeichner { $number }
 wallet-public-key-of-copayer = Öffentlicher Schlüssel von Mitzeichner { $number }
@@ -5731,6 +5732,7 @@ recorded-search-sale = Verkauf von { $id } an { $machine_id }
 
 ## Incidents
 
+recorded-invoice-imported = Sie stammt aus einem anderen Verbund.
 recorded-halted = Die Server können gerade keine Käufe annehmen. Diese Ware wird nicht ausgegeben.
 recorded-halted-by-clock = Der letzte Block des Servers liegt in der Zukunft, weil seine Uhr falsch geht oder falsch ging.
 recorded-incident-future-block = Der letzte Block liegt { $minutes } Minuten in der Zukunft, deshalb kann bis { $time } nichts entschieden werden.
@@ -5899,6 +5901,12 @@ mailer-server-has-sent-this = Diese Nachricht kommt vom Server { $node }. Du bek
 
 ## Moving
 
+plan-import-settings-and-plans = Einstellungen und Beitragsarten importieren
+plan-import-members = Mitglieder importieren
+plan-import-their-families = Ihre Familien importieren
+plan-import-fobs = Transponder importieren
+moving-step-of = Schritt { $number } von { $all }
+moving-that-step-is-done = Dieser Schritt ist erledigt.
 moving-one-file-holds-your = Eine Datei enthält deine Beitragsarten und deine Mitglieder mit ihren offenen Rechnungen, Guthaben, Verwendungszwecken und Transpondern.
 moving-it-is-not-encrypted = Sie ist nicht verschlüsselt und enthält persönliche Daten und den Schlüssel zu deinen Transpondern. Bewahre sie sicher auf und lösche sie nach dem Umzug.
 moving-export-club = Verein exportieren
@@ -5909,7 +5917,6 @@ moving-bring-it-here = Hierher holen
 moving-move-club = Mit dem Verein umziehen
 moving-exported = Exportiert
 moving-members-keep-their-references = Die Mitglieder behalten ihren Verwendungszweck für Überweisungen und ihre Transponder. Sie melden sich neu per E-Mail an und legen Limits und PINs ihrer Transponder neu fest. Bezahlte Rechnungen und frühere Käufe bleiben im alten Verbund.
-moving-import-club = Verein importieren
 moving-check-this-import = Import prüfen
 moving-imported = { $club } ist importiert.
 

@@ -2017,6 +2017,7 @@ vend-nothing-was-paid = Nothing was paid.
 
 ## Wallet
 
+wallet-set-up-this-servers = Set up this server's backend
 wallet-to-change-copayers-or = To change the copayers or the number of signatures, replace the wallet in these steps.
 wallet-wallet-can-be-replaced = A wallet can be replaced later, but never removed.
 wallet-choose-bitcoin-network = Choose the bitcoin network.
@@ -4174,6 +4175,10 @@ operations-your-server-is-accepted = Your server is accepted. Now the operators 
 
 ## Plan
 
+plan-import-settings-and-plans = Import the settings and plans
+plan-import-members = Import the members
+plan-import-their-families = Import their families
+plan-import-fobs = Import the fobs
 plan-this-club-has-another = This club has another plan of the name { $plan } already. Create a new club under Settings, and import into that.
 plan-this-club-has-plans = This club has plans in another currency. Create a new club under Settings, and import into that.
 plan-somebody-here-has-same = Somebody here has the same bank reference, so these get a new one: { $names }.
@@ -4281,6 +4286,8 @@ mailer-server-has-sent-this = The server { $node } has sent this. You get one em
 
 ## Moving
 
+moving-step-of = Step { $number } of { $all }
+moving-that-step-is-done = That step is done.
 moving-one-file-holds-your = One file holds your plans and members with their open invoices, balances, bank references and fobs.
 moving-it-is-not-encrypted = It is not encrypted, and includes personal data and the key to your fobs. Keep it safe, and delete it after the move.
 moving-export-club = Export the club
@@ -4291,10 +4298,10 @@ moving-bring-it-here = Bring it here
 moving-move-club = Move the club
 moving-exported = Exported
 moving-members-keep-their-references = Members keep their references for bank transfers, and their fobs. They sign in anew by email, and set their fobs' limits and PINs again. Paid invoices and past purchases stay in the old federation.
-moving-import-club = Import the club
 moving-check-this-import = Check this import
 moving-imported = Imported { $club }.
 
 ## File
 
 file-this-is-not-whole = This is not a whole export of a club. A member list from a spreadsheet goes to Members, Import.
+recorded-invoice-imported = It has come from another federation.

@@ -73,6 +73,8 @@ fn what_is_public_stays() {
     for text in [
         &*format!("request_id={CODE} key={CODE}{CODE} claim_key={CODE}{CODE} vend {CODE}"),
         &format!(r#"{{"key":"{CODE}{CODE}","code":"INVALID","token":null,"page_token":"7"}}"#),
+        "cannot read /var/lib/bitcoind/.cookie: No such file or directory (os error 2)",
+        "/var/lib/bitcoind/.cookie: Permission denied",
         "dctrl_auth::token: 3 refused: This is no PASETO v4.public token.",
         "cannot read lnd.macaroon: No such file; password_file=/etc/dctrl/db tokens=3",
         "Basic rules of the bearer token: see http://[::1]:80/a@b, http://host:80/@bob",

@@ -62,6 +62,8 @@ pub(crate) struct Admin {
     /// The address of these pages, for links in emails.
     pub(crate) origin: String,
     cookies: CookieJar,
+    /// The request has the cookie that the user's own key has signed for this node.
+    pub(crate) has_pass: bool,
 }
 
 impl Deref for Admin {
@@ -121,6 +123,7 @@ impl Admin {
             terms: user.own_account(&site_id).await?.map(|(terms, _)| terms),
             site_id,
             path: parts.uri.path().to_owned(),
+            has_pass: crate::identity::pass::key_of(user.site(), parts) == Some(user.key),
             origin: origin(user.site(), &parts.headers),
             user,
             own,

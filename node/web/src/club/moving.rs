@@ -18,6 +18,7 @@ use crate::{
     signing::Plan,
 };
 use file::ClubFile;
+use plan::Part;
 
 /// `GET /desk/move`
 pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
@@ -46,11 +47,41 @@ pub(super) async fn export(admin: Admin) -> Result<Response, ErrorPage> {
     ))
 }
 
+/// The first part after those that are `done` in which something is missing, with the notes.
+async fn next(
+    admin: &Admin,
+    file: &ClubFile,
+    parts: &[Part],
+    done: usize,
+) -> Result<Option<(usize, Vec<String>)>, Refusal> {
+    for (at, part) in parts.iter().enumerate().skip(done) {
+        let (plan, notes) = plan::of(admin, file, *part).await?;
+        if !plan.is_empty() {
+            return Ok(Some((at, notes)));
+        }
+    }
+    Ok(None)
+}
+
 /// `GET /desk/move/{upload}`
 pub(super) async fn review(admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorPage> {
     let back = |refusal| ErrorPage::before_payment(refusal, "/desk/move");
     let file = ClubFile::read(&upload::find(&admin, &id)?.bytes).map_err(back)?;
-    let notes = plan::of(&admin, &file).await.map_err(back)?.1;
+    let (steps, done) = (
+        Part::all(&file),
+        admin.params.text("done").parse().unwrap_or(0),
+    );
+    let Some((at, notes)) = next(&admin, &file, &steps, done).await.map_err(back)? else {
+        crate::signing::say(&admin, t!("moving-imported", club = file.name));
+        return Ok(crate::common::response::redirect("/desk/members"));
+    };
+    let form = admin
+        .composed::<MembershipImport>("move", json!({}))
+        .hidden("upload", &id)
+        .hidden("part", at);
+    let form = form
+        .note(t!("moving-step-of", number = at + 1, all = steps.len()))
+        .main();
     let count =
         |of: fn(&file::Person) -> usize| file.people.iter().map(of).sum::<usize>().to_string();
     let facts = [
@@ -65,7 +96,7 @@ pub(super) async fn review(admin: Admin, Path(id): Path<String>) -> Result<Respo
         (parts::facts(&facts))
         p { (t!("moving-members-keep-their-references")) }
         @for note in &notes { p class="note" { (note) } }
-        (admin.composed::<MembershipImport>("move", json!({})).hidden("upload", &id).main().inline(&t!("moving-import-club")))
+        (form.inline(&steps[at].button()))
     } };
     Ok(admin.show_below(
         &t!("moving-check-this-import"),
@@ -77,13 +108,20 @@ pub(super) async fn review(admin: Admin, Path(id): Path<String>) -> Result<Respo
 
 /// `POST /desk/do/move`
 pub(super) async fn run(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
-    let file = ClubFile::read(&upload::find(&admin, posted.text("upload"))?.bytes)?;
-    let mut plan = plan::of(&admin, &file).await?.0;
+    let (id, at) = (
+        posted.text("upload"),
+        posted.text("part").parse().unwrap_or(0),
+    );
+    let file = ClubFile::read(&upload::find(&admin, id)?.bytes)?;
+    let part = Part::all(&file).get(at).copied().unwrap_or(Part::Club);
+    let mut plan = plan::of(&admin, &file, part).await?.0;
     if let Some(seed) = &file.fob_key {
         fob_key::adopt(&admin, seed).await?;
     }
-    plan.progress = Some(t!("import-importing-members"));
-    Ok(plan
-        .saying(t!("moving-imported", club = file.name))
-        .then("/desk/members".to_owned()))
+    plan.progress = (part != Part::Club).then(|| t!("import-importing-members"));
+    Ok(plan.saying(t!("moving-that-step-is-done")).then(format!(
+        "/desk/move/{id}?site={}&done={}",
+        admin.site_id,
+        at + 1
+    )))
 }

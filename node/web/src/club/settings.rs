@@ -62,6 +62,28 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
         ..admin.choices()
     };
     let manages = admin.can(Permission::Manage);
+    let links = links(&admin);
+    let content = html! {
+        div class="columns" {
+            div class="stack" {
+                @match admin.current_site().filter(|_| manages) {
+                    Some(site) => { (forms_of(&admin, site, &choices)) @if admin.club().is_some() { (super::public_page::card(&admin).await?) } }
+                    None => p class="quiet" { (t!("settings-only-sites-operators-can")) },
+                }
+            }
+            (parts::card(&t!("menu-more"), &html! {}, &links))
+        }
+    };
+    Ok(admin.show(
+        &t!("common-settings"),
+        &html! { @if admin.is("operator") { (new_club(&admin)) } },
+        &content,
+    ))
+}
+
+/// The list of further settings pages.
+fn links(admin: &Admin) -> Markup {
+    let manages = admin.can(Permission::Manage);
     let links = [
         (
             t!("menu-balances"),
@@ -106,27 +128,11 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
             true,
         ),
     ];
-    let links = html! {
+    html! {
         ul class="rows" { @for (name, detail, path, _) in links.iter().filter(|link| link.3) {
             li { span class="what" { a href=(path) { (name) } small { (detail) } } }
         } }
-    };
-    let content = html! {
-        div class="columns" {
-            div class="stack" {
-                @match admin.current_site().filter(|_| manages) {
-                    Some(site) => { (forms_of(&admin, site, &choices)) @if admin.club().is_some() { (super::public_page::card(&admin).await?) } }
-                    None => p class="quiet" { (t!("settings-only-sites-operators-can")) },
-                }
-            }
-            (parts::card(&t!("menu-more"), &html! {}, &links))
-        }
-    };
-    Ok(admin.show(
-        &t!("common-settings"),
-        &html! { @if admin.is("operator") { (new_club(&admin)) } },
-        &content,
-    ))
+    }
 }
 
 fn forms_of(admin: &Admin, site: &Site, choices: &Choices) -> Markup {

@@ -47,6 +47,8 @@ pub(crate) struct Session(pub(crate) Secret);
 pub(crate) struct CookieJar {
     /// True except for a browser on this computer, which may do without TLS.
     is_secure: bool,
+    /// The browser is on this computer or behind a tunnel, and no proxy has taken its TLS off.
+    is_direct: bool,
 }
 
 impl CookieJar {
@@ -57,6 +59,7 @@ impl CookieJar {
             .is_some_and(|url| url.starts_with("https:"));
         Self {
             is_secure: has_tls || client.0.is_some(),
+            is_direct: client.0.is_none() && site.server.has_https(),
         }
     }
 
@@ -104,9 +107,16 @@ impl CookieJar {
 
     /// Reads a cookie that a script has set. Scripts add the prefix whenever the page has TLS.
     pub(crate) fn get_of_script(self, headers: &HeaderMap, name: &str) -> Option<Secret> {
-        Self { is_secure: true }
-            .get(headers, name)
-            .or_else(|| self.get(headers, name))
+        let plain = Self {
+            is_secure: self.is_secure && !self.is_direct,
+            ..self
+        };
+        Self {
+            is_secure: true,
+            ..self
+        }
+        .get(headers, name)
+        .or_else(|| plain.get(headers, name))
     }
 
     /// Stores a session in the browser, or removes it if `tokens` is `None`.
@@ -221,7 +231,10 @@ mod tests {
 
     #[test]
     fn over_tls_only_a_cookie_of_this_very_host_counts() {
-        let jar = CookieJar { is_secure: true };
+        let jar = CookieJar {
+            is_secure: true,
+            is_direct: false,
+        };
         let line =
             HeaderValue::from_bytes("x=ü; dctrl-token=planted; __Host-dctrl-token=own".as_bytes());
         let headers = HeaderMap::from_iter([(header::COOKIE, line.unwrap())]);

@@ -12,7 +12,7 @@ use std::{ops::Deref, path::PathBuf, sync::Arc};
 use axum::{
     Router,
     extract::FromRequestParts,
-    http::{header, request::Parts},
+    http::request::Parts,
     response::{IntoResponse, Response},
     routing::{get, post},
 };
@@ -169,6 +169,8 @@ pub trait Server: Send + Sync {
     fn owner(&self) -> Option<[u8; 32]>;
     /// What that person waits for, while they are no member yet.
     fn waiting(&self) -> Option<String>;
+    /// Whether the node serves its pages over TLS by itself, besides their local address.
+    fn has_https(&self) -> bool;
     /// Whether the pages have a certificate that nobody else vouches for.
     fn is_self_signed(&self) -> bool;
     /// The settings, and what can be done now.
@@ -192,15 +194,15 @@ pub trait Server: Send + Sync {
 }
 
 impl Admin {
-    /// Whether the user runs this server. Being an operator of the federation is not enough, and
-    /// neither is a password, which opens far less elsewhere.
+    /// Whether the user runs this server, and has shown that with this node's own cookie. A token is
+    /// not enough, since other operators' nodes get those too. Neither is a password.
     pub(crate) fn owns_server(&self) -> bool {
         let is_owner = self
             .site()
             .server
             .owner()
             .is_some_and(|key| self.member.key == key);
-        is_owner && self.has_own_key() && !self.is_limited()
+        is_owner && self.has_pass && !self.is_limited()
     }
 }
 
@@ -220,8 +222,7 @@ impl FromRequestParts<Arc<AppState>> for Owner {
 
     async fn from_request_parts(parts: &mut Parts, app: &Arc<AppState>) -> Result<Self, Response> {
         let admin = Admin::from_request_parts(parts, app).await?;
-        // A token may have been given to a program for something small.
-        if admin.owns_server() && !parts.headers.contains_key(header::AUTHORIZATION) {
+        if admin.owns_server() {
             return Ok(Self(admin));
         }
         Err(ErrorPage::from(Refusal::rule(

@@ -84,6 +84,14 @@ fn purchase_expiry_ms() -> u64 {
     (now_ms() + STEP_MS).next_multiple_of(STEP_MS)
 }
 
+fn has_text_to_encrypt(one: &Unsigned) -> bool {
+    let mut is_found = false;
+    one.action.texts(&one.payload, &mut |field, text| {
+        is_found |= field.is_private() && !text.is_empty()
+    });
+    is_found
+}
+
 impl Batch {
     pub(super) async fn prepare(request: &Request, plan: Plan) -> Result<Self, Refusal> {
         let Request { user, stamp, .. } = request;
@@ -113,7 +121,10 @@ impl Batch {
                     expires_at_ms
                 },
             };
-            user.site().encrypt(user.key, &mut one).await?;
+            // Encrypting tries the action out, and a later step may need what an earlier one makes.
+            if unsigned.is_empty() || has_text_to_encrypt(&one) {
+                user.site().encrypt(user.key, &mut one).await?;
+            }
             unsigned.push(one);
         }
         Ok(Self {

@@ -134,6 +134,10 @@ impl Plan {
         &mut self.steps[at]
     }
 
+    pub(crate) fn is_empty(&self) -> bool {
+        self.steps.is_empty()
+    }
+
     pub(crate) fn saying(self, done: String) -> Self {
         Self {
             done: Some(done),

@@ -29,6 +29,7 @@ mod redaction;
 mod rest;
 mod restock;
 mod routes;
+mod server;
 mod shop;
 mod sign_in;
 mod tabs;

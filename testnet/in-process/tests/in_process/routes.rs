@@ -11,10 +11,12 @@ use dctrl_proto::action::{ACTIONS, Description};
 use regex_lite::Regex;
 
 /// GET routes that need no snapshot with the status 200.
-const EXCEPTIONS: [&str; 9] = [
+const EXCEPTIONS: [&str; 11] = [
     // Not pages of their own.
     "/chain/find",
     "/desk/bitcoin/{payout}/psbt",
+    "/desk/export",
+    "/desk/server/backup",
     "/start",
     "/files/{site}/{name}",
     "/m/{machine}/photos",

@@ -7,9 +7,9 @@ use regex_lite::Regex;
 
 use crate::club::found_club;
 
-/// The page on which an operator adds a wallet, and the reference of the API, which is the same
-/// for every federation.
-const MAY_MENTION: [&str; 2] = ["/desk/wallet", "/api"];
+/// The page on which an operator adds a wallet, and the API's reference and a club's export, whose
+/// fields are the same in every federation. The log is shared with the other tests of this process.
+const MAY_MENTION: [&str; 4] = ["/desk/wallet", "/api", "/desk/export", "/desk/log"];
 
 fn mentions(name: &str, text: &str) -> Vec<String> {
     let words = Regex::new(

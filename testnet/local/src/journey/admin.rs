@@ -4,7 +4,7 @@
 //! The terminal is used only for what is not DCTRL's pages: printing the first sign-in links,
 //! starting new agents, the copayers' own wallets, and trying a downloaded key file.
 
-mod devices;
+pub(super) mod devices;
 mod federation;
 mod people;
 

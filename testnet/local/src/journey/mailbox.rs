@@ -24,7 +24,7 @@ use crate::{
     wait::until,
 };
 
-const USER: &str = "node";
+pub(super) const USER: &str = "node";
 pub(super) const PASSWORD: &str = "postage";
 
 /// User and group of the server if we are root, which Exim refuses as its user.
@@ -90,8 +90,18 @@ impl Mailbox {
              user = '{USER}'\nfrom = 'Mate <mate@example.org>'\n",
             Ipv4Addr::LOCALHOST,
             self.ports.base(),
-            self.folder.path().join("authority.pem").display()
+            self.authority().display()
         )
+    }
+
+    /// The PEM file of who has signed its certificate.
+    pub(super) fn authority(&self) -> std::path::PathBuf {
+        self.folder.path().join("authority.pem")
+    }
+
+    /// Its host and port.
+    pub(super) fn address(&self) -> String {
+        format!("{}:{}", Ipv4Addr::LOCALHOST, self.ports.base())
     }
 
     /// All that was accepted so far, in order, and twice what came twice.

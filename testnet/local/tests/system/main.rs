@@ -24,6 +24,7 @@ mod malformed;
 mod membership;
 mod moved;
 mod node_lost;
+mod operating;
 mod payments;
 mod payout;
 mod privacy;

@@ -6,7 +6,6 @@
 use anyhow::Result;
 use bitcoin::hex::DisplayHex;
 use dctrl_ledger::{audit, query};
-use dctrl_proto::action::ACTIONS;
 use serde_json::json;
 
 use super::cast::{self, Side};
@@ -147,8 +146,9 @@ impl World {
         let act = if self.chance(500) {
             self.generator.prng.pick(purchases).cloned().map(signed)
         } else {
-            (0..ACTIONS.len()).find_map(|_| {
-                let action = self.generator.prng.pick(ACTIONS)?;
+            let actions = self.actions();
+            (0..actions.len()).find_map(|_| {
+                let action = *self.generator.prng.pick(&actions)?;
                 let side = *self.generator.prng.pick(&[Side::Honest, Side::Hostile])?;
                 let act = signed(self.generator.act(side, action, &self.federation)?);
                 let admitted = self.federation.admit(&self.federation.state, &act);

@@ -99,15 +99,27 @@ impl World {
         }
     }
 
+    /// The actions to choose from. Some faults of protocol version 1 are found by only a few seeds, so
+    /// its list stays as it is when actions are added: name each new one here.
+    pub(super) fn actions(&self) -> Vec<&'static Description> {
+        const ADDED: [&str; 3] = ["chain.sight", "membership.import", "node.ready"];
+        let is_old = dctrl_ledger::query::meta(&self.federation.state).rules < 2;
+        ACTIONS
+            .iter()
+            .filter(|one| !(is_old && ADDED.contains(&one.name)))
+            .collect()
+    }
+
     /// A few families of actions, such as `tab.`, so that a run gets deep into some features.
     fn favourites(&mut self) -> Vec<&'static Description> {
         let family = |action: &Description| action.name.split('.').next();
+        let actions = self.actions();
         let chosen: Vec<_> = (0..4)
-            .filter_map(|_| self.generator.prng.pick(ACTIONS))
+            .filter_map(|_| self.generator.prng.pick(&actions).copied())
             .map(family)
             .collect();
-        ACTIONS
-            .iter()
+        actions
+            .into_iter()
             .filter(|one| chosen.contains(&family(one)))
             .collect()
     }
@@ -119,6 +131,7 @@ impl World {
         favourites: &[&'static Description],
     ) -> Option<&'static Description> {
         let latest = Arc::clone(&self.generator.means(side).knowledge.latest);
+        let actions = self.actions();
         let prng = &mut self.generator.prng;
         let follows = |action: &&Description| {
             descriptor(action.payload)
@@ -128,8 +141,8 @@ impl World {
         };
         match prng.below(10) {
             0..4 => prng.pick(favourites).copied(),
-            4..6 => (0..20).find_map(|_| prng.pick(ACTIONS).filter(follows)),
-            _ => prng.pick(ACTIONS),
+            4..6 => (0..20).find_map(|_| prng.pick(&actions).copied().filter(follows)),
+            _ => prng.pick(&actions).copied(),
         }
     }
 
@@ -184,7 +197,7 @@ impl World {
 
     /// Finds something of each kind that the honest side can do, for the check that it still can.
     pub(super) fn choose_probes(&mut self) {
-        for action in ACTIONS {
+        for action in self.actions() {
             let found: Vec<Act> = (0..30)
                 .filter_map(|_| self.find(Side::Honest, action))
                 .take(2)

@@ -55,3 +55,17 @@ pub(crate) fn install(project: &Project) -> Result<PathBuf> {
     fs::write(&stamp, AXE)?;
     Ok(axe)
 }
+
+/// Makes sure that Debian's test authority for ACME is there.
+///
+/// # Errors
+/// If it is missing and cannot be installed.
+pub(crate) fn certificate_authority() -> Result<()> {
+    if !exists("pebble") {
+        packages_of(&[Need {
+            package: "pebble",
+            why: "issues a certificate to the node",
+        }])?;
+    }
+    Ok(())
+}

@@ -40,6 +40,20 @@ pub(super) struct Person {
     pub(super) fobs: Vec<Fob>,
 }
 
+/// The personal data of somebody who has only a role here, if the club may read them.
+async fn guest(admin: &Admin, id: &MemberId) -> MembershipView {
+    let view = admin
+        .membership(id, true)
+        .await
+        .ok()
+        .and_then(|reply| reply.view);
+    MembershipView {
+        membership: None,
+        open: Vec::new(),
+        ..view.unwrap_or_default()
+    }
+}
+
 impl ClubFile {
     /// The admin's present club.
     pub(super) async fn of(admin: &Admin) -> Result<Self, Refusal> {
@@ -52,17 +66,7 @@ impl ClubFile {
             // The club's list has only those with a membership.
             let view = match one.view.membership {
                 Some(_) => one.view,
-                None => admin
-                    .membership(&one.id, true)
-                    .await
-                    .ok()
-                    .and_then(|reply| reply.view)
-                    .map(|view| MembershipView {
-                        membership: None,
-                        open: Vec::new(),
-                        ..view
-                    })
-                    .unwrap_or_default(),
+                None => guest(admin, &one.id).await,
             };
             people.insert(
                 one.id,

@@ -78,6 +78,8 @@ struct Target {
     arrived: BTreeSet<MemberId>,
     /// The numbers in the references of those who were here before.
     references: BTreeSet<u32>,
+    /// Above those and all in the file.
+    free_references: u32,
     has_account: BTreeSet<MemberId>,
     fobs: BTreeSet<Vec<u8>>,
 }
@@ -95,13 +97,30 @@ impl Target {
                 .as_ref()
                 .map(Membership::number_in_references)
         };
-        let here: BTreeMap<_, _> = present
-            .iter()
-            .map(|one| ((&one.name, number(&one.view)), &one.id))
-            .collect();
+        // Somebody who has got another reference here is known by name and day of joining.
+        let mark = |name: &str, view: &dctrl_proto::v1::MembershipView| {
+            (
+                name.to_owned(),
+                view.membership.as_ref().map(|it| it.joined_on.clone()),
+            )
+        };
+        let mut here = BTreeMap::<_, Vec<&MemberId>>::new();
+        present.iter().rev().for_each(|one| {
+            here.entry(mark(&one.name, &one.view))
+                .or_default()
+                .push(&one.id)
+        });
         for one in &file.people {
-            let id = match here.get(&(&one.name, number(&one.view))) {
-                Some(id) => (*id).clone(),
+            let id = match here.get_mut(&mark(&one.name, &one.view)).and_then(Vec::pop) {
+                Some(id) => id.clone(),
+                // The list of a site does not show the full names of its guests.
+                None if one.view.membership.is_none()
+                    && present
+                        .iter()
+                        .any(|it| it.id == one.id && it.view.membership.is_none()) =>
+                {
+                    one.id.clone()
+                }
                 None if taken.contains(&one.id) => fresh_id(&one.id, |id| {
                     taken.contains(&MemberId::from(id)) || file.people.iter().any(|it| it.id == id)
                 })
@@ -120,6 +139,13 @@ impl Target {
             has_biller: !admin.require_club()?.biller.is_empty(),
             custodians: admin.club_reply(&admin.site_id).await?.keepers,
             references: present.iter().filter_map(|one| number(&one.view)).collect(),
+            free_references: present
+                .iter()
+                .map(|one| &one.view)
+                .chain(file.people.iter().map(|one| &one.view))
+                .filter_map(number)
+                .max()
+                .unwrap_or(0),
             has_account: accounts
                 .into_iter()
                 .filter(|it| it.has_opening_balance)
@@ -133,6 +159,15 @@ impl Target {
             ids,
             arrived,
         })
+    }
+
+    /// The number of an imported member's references. It stays unless somebody here has it.
+    fn reference(&self, before: u32) -> u32 {
+        if self.references.contains(&before) {
+            self.free_references + before
+        } else {
+            before
+        }
     }
 
     fn import(&self, person: &Person, id: &MemberId) -> Result<MembershipImport, Refusal> {
@@ -158,9 +193,7 @@ impl Target {
         }
         Ok(MembershipImport {
             standing: before.standing,
-            reference_number: Some(before.number_in_references())
-                .filter(|it| !self.references.contains(it))
-                .unwrap_or(0),
+            reference_number: self.reference(before.number_in_references()),
             invoices: before.invoices,
             credit_amount: before.credit_amount,
             own_notice: before.own_notice,
@@ -222,19 +255,24 @@ impl Target {
                 }));
             }
         }
+        Ok(())
+    }
+
+    fn add_fobs(&self, plan: &mut Plan, person: &Person) {
+        let member_id = &self.ids[&person.id];
         for fob in person
             .fobs
             .iter()
-            .filter(|fob| !self.fobs.contains(&fob.id))
+            .filter(|fob| !self.fobs.contains(&fob.id) && self.arrived.contains(member_id))
         {
-            label(plan.add(&FobAdd {
-                site_id: site_id(),
-                member_id: member_id(),
+            let add = FobAdd {
+                site_id: self.site_id.clone(),
+                member_id: member_id.clone(),
                 fob_id: fob.id.clone(),
                 label: fob.label.clone(),
-            }));
+            };
+            plan.add(&add).label.clone_from(&person.name);
         }
-        Ok(())
     }
 
     /// What does not arrive as it was.
@@ -288,31 +326,80 @@ fn is_applicant(person: &Person) -> bool {
         .is_some_and(|it| it.standing() == Standing::Applied)
 }
 
-/// The actions, and notes for the person who imports. After a failure, importing again adds what is missing.
-pub(super) async fn of(admin: &Admin, file: &ClubFile) -> Result<(Plan, Vec<String>), Refusal> {
-    admin.require(Permission::Manage)?;
-    let mut plan = Plan::of(&ClubSet {
-        club: Some(club(admin.require_club()?, &file.club)?),
-    });
-    if let Some(terms) = file.account_terms.clone() {
-        plan.add(&AccountTermsSet {
-            terms: Some(AccountTerms {
-                site_id: admin.site_id.clone(),
-                ..terms
-            }),
-        });
+fn is_paid_for(person: &Person) -> bool {
+    person
+        .view
+        .membership
+        .as_ref()
+        .is_some_and(|it| !it.payer_id().is_empty())
+}
+
+/// A part of an import. Each is signed only after the one before it, on which it builds.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Part {
+    Club,
+    People,
+    Families,
+    Fobs,
+}
+
+impl Part {
+    /// Those that this file has, in order.
+    pub(super) fn all(file: &ClubFile) -> Vec<Self> {
+        let any = |is: fn(&Person) -> bool| file.people.iter().any(is);
+        let all = [
+            (Self::Club, true),
+            (Self::People, true),
+            (Self::Families, any(is_paid_for)),
+            (Self::Fobs, any(|one| !one.fobs.is_empty())),
+        ];
+        all.into_iter()
+            .filter_map(|(part, is_there)| is_there.then_some(part))
+            .collect()
     }
-    let target = Target::of(admin, file).await?;
-    let mut people = Vec::from_iter(file.people.iter().filter(|one| !is_applicant(one)));
-    // Whoever pays for a family comes before it.
-    people.sort_by_key(|one| {
-        one.view
-            .membership
-            .as_ref()
-            .is_some_and(|it| !it.payer_id().is_empty())
-    });
-    people
-        .into_iter()
-        .try_for_each(|person| target.add(&mut plan, person))?;
+
+    pub(super) fn button(self) -> String {
+        match self {
+            Self::Club => t!("plan-import-settings-and-plans"),
+            Self::People => t!("plan-import-members"),
+            Self::Families => t!("plan-import-their-families"),
+            Self::Fobs => t!("plan-import-fobs"),
+        }
+    }
+}
+
+/// The actions of one part, and notes for the person who imports. After a failure, importing again adds
+/// what is missing.
+pub(super) async fn of(
+    admin: &Admin,
+    file: &ClubFile,
+    part: Part,
+) -> Result<(Plan, Vec<String>), Refusal> {
+    admin.require(Permission::Manage)?;
+    let (mut plan, target) = (Plan::default(), Target::of(admin, file).await?);
+    let mut people = file.people.iter().filter(|one| !is_applicant(one));
+    match part {
+        Part::Club => {
+            plan.add(&ClubSet {
+                club: Some(club(admin.require_club()?, &file.club)?),
+            });
+            if let Some(terms) = file.account_terms.clone() {
+                plan.add(&AccountTermsSet {
+                    terms: Some(AccountTerms {
+                        site_id: admin.site_id.clone(),
+                        ..terms
+                    }),
+                });
+            }
+        }
+        Part::Fobs => people.for_each(|person| target.add_fobs(&mut plan, person)),
+        _ => people.try_for_each(|person| {
+            if is_paid_for(person) == (part == Part::Families) {
+                target.add(&mut plan, person)
+            } else {
+                Ok(())
+            }
+        })?,
+    }
     Ok((plan, target.notes(file)))
 }

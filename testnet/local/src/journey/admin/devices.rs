@@ -22,17 +22,18 @@ const FOB: &str = "0012345678";
 const STRANGERS: usize = 10;
 
 /// Starts an agent that knows only the address of the pages, and returns it with its code.
-async fn start(federation: &Federation, dir: PathBuf, settings: &str) -> Result<(Process, String)> {
+pub(in crate::journey) async fn start(
+    programs: &crate::programs::Programs,
+    pair_with: &str,
+    dir: PathBuf,
+    settings: &str,
+) -> Result<(Process, String)> {
     let settings = format!(
-        "pair_with = '{}'\njournal = 'journal'\n{settings}[actuator]\nkind = 'fake'\ntrace = 'actuator.trace'\n",
-        federation.pages_url(0)
+        "pair_with = '{pair_with}'\njournal = 'journal'\n{settings}[actuator]\nkind = 'fake'\ntrace = 'actuator.trace'\n"
     );
     fs::create_dir_all(&dir)?;
     fs::write(dir.join("agent.toml"), settings)?;
-    let (mut command, log) = (
-        Command::new(federation.programs().agent()),
-        dir.with_extension("log"),
-    );
+    let (mut command, log) = (Command::new(programs.agent()), dir.with_extension("log"));
     let mut agent = Process::start(
         "a new agent",
         command.arg("--config").arg(dir.join("agent.toml")),
@@ -49,7 +50,7 @@ async fn start(federation: &Federation, dir: PathBuf, settings: &str) -> Result<
     Ok((agent, code))
 }
 
-async fn pair(board: &Browser<'_>, code: &str, name: &str) -> Result<()> {
+pub(in crate::journey) async fn pair(board: &Browser<'_>, code: &str, name: &str) -> Result<()> {
     board.enter(&[("Pairing code", code)]).await?;
     board.press("Continue").await?;
     board.enter(&[("Name", name)]).await?;
@@ -80,7 +81,13 @@ pub(super) async fn machine(
     let address = format!("127.0.0.1:{}", federation.base_port() + 19);
     let settings =
         format!("screen = 'page'\nscreen_listen = '{address}'\n[[slot]]\nname = 'B1'\nline = 1\n");
-    let (agent, code) = start(federation, federation.machine_dir("drinks"), &settings).await?;
+    let (agent, code) = start(
+        federation.programs(),
+        &federation.pages_url(0),
+        federation.machine_dir("drinks"),
+        &settings,
+    )
+    .await?;
     let screen = studio.browser(KIOSK).await?;
     screen
         .open_until(&format!("http://{address}/"), &code)
@@ -126,7 +133,8 @@ pub(super) async fn door(federation: &Federation, board: &Browser<'_>) -> Result
         Trace::new(dir.join("actuator.trace")),
     );
     let (agent, code) = start(
-        federation,
+        federation.programs(),
+        &federation.pages_url(0),
         dir,
         &format!("[door]\nlock_line = 5\nopen_ms = 1000\n{READER}"),
     )

@@ -158,3 +158,24 @@ fn cookie(network: Network) -> String {
 fn quoted(text: &str) -> String {
     serde_json::Value::from(text).to_string()
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_agents_settings_have_a_slot_to_fill_in_on_every_network() {
+        for network in [Network::Simulated, Network::Regtest, Network::Bitcoin] {
+            let settings = NodeSetup {
+                port: 17000,
+                network,
+                chain_url: None,
+            }
+            .agent(&"m1".into());
+            assert!(
+                settings.contains("\n[[slot]]\nname = \"A1\"\nline = "),
+                "{settings}"
+            );
+        }
+    }
+}

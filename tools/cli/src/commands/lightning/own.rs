@@ -20,14 +20,9 @@ use crate::{commands::db, failure::Failure, output::Output};
 /// Which node.
 #[derive(Args, Debug)]
 pub struct At {
-    /// The settings of the node on this computer
-    #[arg(
-        long,
-        value_name = "FILE",
-        env = "DCTRL_NODE_CONFIG",
-        default_value = "/etc/dctrl/node.toml"
-    )]
-    node_config: PathBuf,
+    /// The settings of the node on this computer [default: /etc/dctrl/node.toml, or else /var/lib/dctrl/node.toml]
+    #[arg(long, value_name = "FILE", env = "DCTRL_NODE_CONFIG")]
+    node_config: Option<PathBuf>,
 }
 
 /// What is done with it.
@@ -132,9 +127,14 @@ fn request(command: OwnCommand) -> Result<(At, Value), Failure> {
 
 pub(super) fn run(command: OwnCommand, json: bool) -> Result<(), Failure> {
     let (at, request) = request(command)?;
+    let by_hand = || Some(PathBuf::from("/etc/dctrl/node.toml")).filter(|file| file.exists());
+    let settings = at
+        .node_config
+        .or_else(by_hand)
+        .unwrap_or_else(|| "/var/lib/dctrl/node.toml".into());
     let said = Command::new(db::program())
         .args(["lightning", "--"])
-        .arg(at.node_config)
+        .arg(settings)
         .arg(request.to_string())
         .stderr(Stdio::inherit())
         .output()
