@@ -359,3 +359,15 @@ fn every_member_of_a_large_club_gets_an_invitation() {
             .take(&format!("m{number}@example.org"), "your invitation");
     }
 }
+
+#[test]
+fn a_list_may_bring_a_family_together_with_who_pays_for_it() {
+    let federation = start_club();
+    let mut admin = federation.operator().browser();
+    import(
+        &mut admin,
+        "Number,Name,Plan,Payer\n1,Rita Roth,Full,\n2,Tim Roth,,1\n",
+    )
+    .submit("Import 2 members", &[])
+    .assert_shows("Imported 2 members.");
+}

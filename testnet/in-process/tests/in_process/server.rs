@@ -85,8 +85,8 @@ fn only_the_person_who_runs_a_server_gets_its_backups_and_invitations() {
     }
 }
 
-#[test]
-fn a_club_arrives_in_another_federation_with_what_it_has_exported() {
+/// Carla pays for a child, and has a balance, a fob and an invoice that is partly paid.
+fn club_to_move() -> Federation {
     let old = start_club();
     let operator = old.operator();
     for line in [
@@ -99,6 +99,13 @@ fn a_club_arrives_in_another_federation_with_what_it_has_exported() {
     ] {
         operator.cli(line);
     }
+    old
+}
+
+#[test]
+fn a_club_arrives_in_another_federation_with_what_it_has_exported() {
+    let old = club_to_move();
+    let operator = old.operator();
     let mut admin = operator.browser();
     snapshot!(
         "admin_move",

@@ -6,41 +6,34 @@ use serde_json::{Value, json};
 
 use super::{
     browser::{Browser, LAPTOP},
-    own_server::{Door, Place, add_member, add_plan, wait_for_restart},
+    own_server::{Door, Testbed, add_member, add_plan, wait_for_restart},
 };
 use crate::{chain::Simulated, server::Server, story::Story};
 
-pub(super) async fn go(place: &Place<'_>, story: &mut Story) -> Result<Value> {
-    let chain = Simulated::start(place.programs, place.dir, place.ports.base()).await?;
+pub(super) async fn go(testbed: &Testbed<'_>, story: &mut Story) -> Result<Value> {
+    let chain = Simulated::start(testbed.programs, testbed.dir, testbed.ports.base()).await?;
     let chain_url = format!("http://{}", chain.address());
     let [mut first, mut second, absent, mut third, mut fourth] =
         [("ada", 0), ("ben", 1), ("max", 2), ("cleo", 3), ("dan", 4)]
-            .map(|(name, number)| place.server(name, number));
+            .map(|(name, number)| testbed.server(name, number));
 
     story.step("Ada's club runs alone, with a member and a door");
     first.set_up("Werkstatt", "Ada", &[]).await?;
     first.start().await?;
-    let ada = place.sign_in(&first).await?;
+    let ada = testbed.sign_in(&first).await?;
     add_plan(&ada, "Full").await?;
     add_member(&ada, "Carla Weiß").await?;
-    let door = Door::pair(place, &ada, "Front door", &first.url("")).await?;
+    let door = Door::pair(testbed, &ada, "Front door", &first.url("")).await?;
 
     story.step("She accepts a newcomer who never arrives, and nothing stops");
-    absent
-        .set_up("Nowhere", "Max", &["--join", &invitation(&ada).await?])
-        .await?;
-    accept(&ada, "Max").await?;
-    add_plan(&ada, "Student").await?;
-    ada.press("Federation").await?;
-    ada.dialog("Remove nowhere", &[], "Remove nowhere").await?;
-    ada.shows("Your server has approved it.").await?;
+    never_arrives(&absent, &ada).await?;
 
     story.step("Ben joins by an invitation in the wizard, as a standby, and becomes an operator");
-    let ben = join_in_browser(place, &mut second, &ada).await?;
+    let ben = join_in_browser(testbed, &mut second, &ada).await?;
 
     story.step("Ada's server dies. Ben's takes over, and the door obeys it");
     take_over(&mut first, &second, &ben).await?;
-    door.reports_to(&visit(place, &second, &first).await?)
+    door.reports_to(&visit(testbed, &second, &first).await?)
         .await?;
 
     story.step("Her server comes back, is shut out, and joins again");
@@ -74,7 +67,7 @@ pub(super) async fn go(place: &Place<'_>, story: &mut Story) -> Result<Value> {
     ada.check_page("grow-four").await?;
 
     story.step("They switch bitcoin on, and later replace a copayer");
-    let addresses = bitcoin(place, [&ada, &ben], &first, &chain_url).await?;
+    let addresses = bitcoin(testbed, [&ada, &ben], &first, &chain_url).await?;
 
     story.step("Another server dies, so every block now needs the one behind the router");
     third.kill();
@@ -91,6 +84,19 @@ pub(super) async fn go(place: &Place<'_>, story: &mut Story) -> Result<Value> {
     ada.close().await?;
     ben.close().await?;
     Ok(json!({"voters": 4, "first_addresses": addresses}))
+}
+
+async fn never_arrives(absent: &Server, ada: &Browser<'_>) -> Result<()> {
+    absent
+        .set_up("Nowhere", "Max", &["--join", &invitation(ada).await?])
+        .await?;
+    accept(ada, "Max").await?;
+    add_plan(ada, "Student").await?;
+    ada.press("Federation").await?;
+    ada.dialog("Remove nowhere", &[], "Remove nowhere").await?;
+    ada.shows("Your server has approved it.").await?;
+
+    Ok(())
 }
 
 async fn invitation(operator: &Browser<'_>) -> Result<String> {
@@ -118,11 +124,14 @@ async fn approve(operator: &Browser<'_>) -> Result<()> {
 }
 
 async fn join_in_browser<'p>(
-    place: &Place<'p>,
+    testbed: &Testbed<'p>,
     server: &mut Server,
     ada: &Browser<'_>,
 ) -> Result<Browser<'p>> {
-    let (link, ben) = (invitation(ada).await?, place.studio.browser(LAPTOP).await?);
+    let (link, ben) = (
+        invitation(ada).await?,
+        testbed.studio.browser(LAPTOP).await?,
+    );
     ada.check_page("grow-invitation").await?;
     server.start().await?;
     ben.open(&server.link().await?).await?;
@@ -176,13 +185,13 @@ async fn take_over(first: &mut Server, second: &Server, ben: &Browser<'_>) -> Re
 }
 
 /// Ada signs in at Ben's server with her own key, and finds her club whole.
-async fn visit<'p>(place: &Place<'p>, host: &Server, own: &Server) -> Result<Browser<'p>> {
+async fn visit<'p>(testbed: &Testbed<'p>, host: &Server, own: &Server) -> Result<Browser<'p>> {
     let key = own.home().join("operator.key");
     let printed = host
         .run(&["sign-in", "--key", key.to_str().context("a path")?], "")
         .await?
         .ok()?;
-    let browser = place.studio.browser(LAPTOP).await?;
+    let browser = testbed.studio.browser(LAPTOP).await?;
     browser
         .open(printed.split_whitespace().last().context("no link")?)
         .await?;
@@ -222,7 +231,7 @@ async fn come_back(first: &mut Server, ada: &Browser<'_>, ben: &Browser<'_>) -> 
 
 /// Returns the first address of each wallet.
 async fn bitcoin(
-    place: &Place<'_>,
+    testbed: &Testbed<'_>,
     [ada, ben]: [&Browser<'_>; 2],
     first: &Server,
     chain_url: &str,
@@ -243,7 +252,7 @@ async fn bitcoin(
     }
     let mut keys = Vec::new();
     for name in ["ada", "ben", "cleo"] {
-        let file = place.dir.join(format!("{name}-wallet.json"));
+        let file = testbed.dir.join(format!("{name}-wallet.json"));
         keys.push(
             first
                 .cli()

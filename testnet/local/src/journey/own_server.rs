@@ -18,14 +18,14 @@ use crate::{
 const FOB: &str = "0012345678";
 
 /// What such a journey works with.
-pub(super) struct Place<'a> {
+pub(super) struct Testbed<'a> {
     pub(super) programs: &'a Programs,
     pub(super) studio: &'a Studio,
     pub(super) dir: &'a Path,
     pub(super) ports: Ports,
 }
 
-impl<'a> Place<'a> {
+impl<'a> Testbed<'a> {
     /// The server with this number, from 0.
     pub(super) fn server(&self, name: &str, number: u16) -> Server {
         Server::new(
@@ -55,15 +55,15 @@ pub(super) async fn go(
     let folder = tempfile::Builder::new()
         .prefix("dctrl-journey-")
         .tempdir()?;
-    let place = Place {
+    let testbed = Testbed {
         programs,
         studio,
         dir: folder.path(),
         ports: crate::ports::free_ports()?,
     };
     let gone = match name {
-        super::Name::Grow => super::grow::go(&place, story).await,
-        _ => super::setup::go(&place, story).await,
+        super::Name::Grow => super::grow::go(&testbed, story).await,
+        _ => super::setup::go(&testbed, story).await,
     };
     if gone.is_err() {
         story.say(format!(
@@ -114,19 +114,19 @@ pub(super) struct Door {
 impl Door {
     /// Starts an agent that knows only `pair_with`, and pairs it.
     pub(super) async fn pair(
-        place: &Place<'_>,
+        testbed: &Testbed<'_>,
         board: &Browser<'_>,
         name: &str,
         pair_with: &str,
     ) -> Result<Self> {
-        let dir = place.dir.join(name);
+        let dir = testbed.dir.join(name);
         fs::create_dir(&dir)?;
         let (reader, trace) = (
             Wire::lay(&dir.join("reader"))?,
             Trace::new(dir.join("actuator.trace")),
         );
         let settings = format!("[door]\nlock_line = 5\nopen_ms = 500\n{READER}");
-        let (agent, code) = devices::start(place.programs, pair_with, dir, &settings).await?;
+        let (agent, code) = devices::start(testbed.programs, pair_with, dir, &settings).await?;
         board.press("Doors").await?;
         board.press("Pair a door").await?;
         devices::pair(board, &code, name).await?;
@@ -183,11 +183,11 @@ pub(super) struct Pebble {
 
 impl Pebble {
     /// Starts it, and makes the server ask it for certificates.
-    pub(super) fn start(place: &Place<'_>, server: &mut Server) -> Result<Self> {
+    pub(super) fn start(testbed: &Testbed<'_>, server: &mut Server) -> Result<Self> {
         let (file, settings, port) = (
-            place.dir.join("pebble.pem"),
-            place.dir.join("pebble.json"),
-            place.ports.base() + 90,
+            testbed.dir.join("pebble.pem"),
+            testbed.dir.join("pebble.json"),
+            testbed.ports.base() + 90,
         );
         let own = rcgen::generate_simple_self_signed(["127.0.0.1".to_owned()])?;
         fs::write(&file, own.cert.pem() + &own.signing_key.serialize_pem())?;
@@ -202,7 +202,7 @@ impl Pebble {
             .arg(&settings)
             .env("PEBBLE_VA_NOSLEEP", "1")
             .env("PEBBLE_WFE_NONCEREJECT", "0");
-        let process = Process::start("pebble", &command, &place.dir.join("pebble.log"))
+        let process = Process::start("pebble", &command, &testbed.dir.join("pebble.log"))
             .context("Debian's package pebble is needed")?;
         server.set(
             "DCTRL_NODE__HTTPS__ACME_DIRECTORY",

@@ -14,19 +14,19 @@ use super::{
     browser::{Browser, LAPTOP},
     fittings::LIMIT,
     mailbox::{self, Mailbox},
-    own_server::{Door, Pebble, Place, add_member, add_plan},
+    own_server::{Door, Pebble, Testbed, add_member, add_plan},
 };
 use crate::{server::Server, story::Story, wait::until};
 
-pub(super) async fn go(place: &Place<'_>, story: &mut Story) -> Result<Value> {
-    let (mut server, mut mailbox) = (place.server("club", 0), Mailbox::open().await?);
+pub(super) async fn go(testbed: &Testbed<'_>, story: &mut Story) -> Result<Value> {
+    let (mut server, mut mailbox) = (testbed.server("club", 0), Mailbox::open().await?);
     server.set("DCTRL_NODE__MAIL__AUTHORITY", mailbox.authority());
     server.set("DCTRL_NODE__OPERATOR__ALERT_AFTER_S", "1");
-    let pebble = Pebble::start(place, &mut server)?;
+    let pebble = Pebble::start(testbed, &mut server)?;
 
     story.step("The installed server prints a link, and shows a stranger nothing");
     server.start().await?;
-    let (board, link) = (place.studio.browser(LAPTOP).await?, server.link().await?);
+    let (board, link) = (testbed.studio.browser(LAPTOP).await?, server.link().await?);
     ensure!(server.log()?.contains(&link), "the link is not printed");
     for guess in ["/", "/setup/00000000000000000000000000000000"] {
         board
@@ -41,7 +41,7 @@ pub(super) async fn go(place: &Place<'_>, story: &mut Story) -> Result<Value> {
     story.step("She adds a plan and a member, and a fob opens the door");
     add_plan(&board, "Full").await?;
     add_member(&board, "Carla Weiß").await?;
-    let door = Door::pair(place, &board, "Front door", &server.url("")).await?;
+    let door = Door::pair(testbed, &board, "Front door", &server.url("")).await?;
     door.give_fob(&board, "Carla Weiß").await?;
     board.press("Members").await?;
     board.press("Carla Weiß").await?;
@@ -51,7 +51,7 @@ pub(super) async fn go(place: &Place<'_>, story: &mut Story) -> Result<Value> {
     door.opens().await?;
 
     story.step("She downloads a backup. Then the disk is lost, and one command restores it");
-    let backup = back_up(place, &board).await?;
+    let backup = back_up(testbed, &board).await?;
     add_member(&board, "Dora Lost").await?;
     let given_out = references(&server).await?;
     let left_to_do = restore(&mut server, &backup, &recovery_key).await?;
@@ -69,7 +69,7 @@ pub(super) async fn go(place: &Place<'_>, story: &mut Story) -> Result<Value> {
     door.reports_to(&board).await?;
 
     story.step("The club moves to another federation with everything");
-    move_club(place, &server, &board).await?;
+    move_club(testbed, &server, &board).await?;
 
     story.step("The first server gets a domain, and a certificate for it");
     let address = format!("localhost:{}", server.https_port());
@@ -135,12 +135,12 @@ async fn wizard(
 
 /// Presses a link, and returns the file that arrives.
 async fn download(
-    place: &Place<'_>,
+    testbed: &Testbed<'_>,
     board: &Browser<'_>,
     link: &str,
     extension: &str,
 ) -> Result<PathBuf> {
-    let folder = place.dir.join("downloads");
+    let folder = testbed.dir.join("downloads");
     fs::create_dir_all(&folder)?;
     board.download_to(&folder).await?;
     board.press(link).await?;
@@ -153,12 +153,12 @@ async fn download(
     .await
 }
 
-async fn back_up(place: &Place<'_>, board: &Browser<'_>) -> Result<PathBuf> {
+async fn back_up(testbed: &Testbed<'_>, board: &Browser<'_>) -> Result<PathBuf> {
     board.press("This server").await?;
     board.press("Back up now").await?;
     board.shows("The backup is written and verified.").await?;
     board.check_page("setup-server").await?;
-    let file = download(place, board, "Download", "backup").await?;
+    let file = download(testbed, board, "Download", "backup").await?;
     board.press("Overview").await?;
     board.shows("Verified").await?;
     Ok(file)
@@ -203,13 +203,13 @@ async fn references(server: &Server) -> Result<Vec<u64>> {
     Ok(all)
 }
 
-async fn move_club(place: &Place<'_>, old: &Server, board: &Browser<'_>) -> Result<()> {
+async fn move_club(testbed: &Testbed<'_>, old: &Server, board: &Browser<'_>) -> Result<()> {
     board.press("Settings").await?;
     board.press("Move the club").await?;
     board.check_page("setup-move").await?;
-    let file = download(place, board, "Export the club", "json").await?;
+    let file = download(testbed, board, "Export the club", "json").await?;
 
-    let mut new = place.server("other", 1);
+    let mut new = testbed.server("other", 1);
     new.set_up(
         "Werkstatt Süd",
         "Ada",
@@ -217,7 +217,7 @@ async fn move_club(place: &Place<'_>, old: &Server, board: &Browser<'_>) -> Resu
     )
     .await?;
     new.start().await?;
-    let there = place.sign_in(&new).await?;
+    let there = testbed.sign_in(&new).await?;
     // The second time, nothing is missing.
     for steps in [&["Import the members", "Import the fobs"][..], &[]] {
         there.open(&new.url("/desk/move")).await?;
@@ -257,7 +257,7 @@ async fn move_club(place: &Place<'_>, old: &Server, board: &Browser<'_>) -> Resu
         .nth(1)
         .filter(|it| it.contains('#'))
         .with_context(|| line.clone())?;
-    Door::pair(place, &there, "New door", pair_with)
+    Door::pair(testbed, &there, "New door", pair_with)
         .await?
         .opens()
         .await?;

@@ -84,52 +84,62 @@ struct Target {
     fobs: BTreeSet<Vec<u8>>,
 }
 
+/// Everybody's id here by their id in the file, and those who are here already.
+fn ids_here(
+    file: &ClubFile,
+    present: &[crate::admin::people::Person],
+    mut taken: BTreeSet<MemberId>,
+) -> (BTreeMap<MemberId, MemberId>, BTreeSet<MemberId>) {
+    let (mut ids, mut arrived) = (BTreeMap::new(), BTreeSet::new());
+    // Somebody who has got another reference here is known by name and day of joining.
+    let mark = |name: &str, view: &dctrl_proto::v1::MembershipView| {
+        (
+            name.to_owned(),
+            view.membership.as_ref().map(|it| it.joined_on.clone()),
+        )
+    };
+    let mut here = BTreeMap::<_, Vec<&MemberId>>::new();
+    present.iter().rev().for_each(|one| {
+        here.entry(mark(&one.name, &one.view))
+            .or_default()
+            .push(&one.id)
+    });
+    for one in &file.people {
+        let id = match here.get_mut(&mark(&one.name, &one.view)).and_then(Vec::pop) {
+            Some(id) => id.clone(),
+            // The list of a site does not show the full names of its guests.
+            None if one.view.membership.is_none()
+                && present
+                    .iter()
+                    .any(|it| it.id == one.id && it.view.membership.is_none()) =>
+            {
+                one.id.clone()
+            }
+            None if taken.contains(&one.id) => fresh_id(&one.id, |id| {
+                taken.contains(&MemberId::from(id)) || file.people.iter().any(|it| it.id == id)
+            })
+            .into(),
+            None => one.id.clone(),
+        };
+        arrived.extend((!taken.insert(id.clone())).then(|| id.clone()));
+        ids.insert(one.id.clone(), id);
+    }
+    (ids, arrived)
+}
+
 impl Target {
     async fn of(admin: &Admin, file: &ClubFile) -> Result<Self, Refusal> {
-        let mut taken: BTreeSet<MemberId> = all_pages!(admin, list_members, members)
+        let taken: BTreeSet<MemberId> = all_pages!(admin, list_members, members)
             .into_iter()
             .map(|member| member.id)
             .collect();
-        let (present, mut ids, mut arrived) =
-            (admin.people().await?.all, BTreeMap::new(), BTreeSet::new());
+        let present = admin.people().await?.all;
         let number = |view: &dctrl_proto::v1::MembershipView| {
             view.membership
                 .as_ref()
                 .map(Membership::number_in_references)
         };
-        // Somebody who has got another reference here is known by name and day of joining.
-        let mark = |name: &str, view: &dctrl_proto::v1::MembershipView| {
-            (
-                name.to_owned(),
-                view.membership.as_ref().map(|it| it.joined_on.clone()),
-            )
-        };
-        let mut here = BTreeMap::<_, Vec<&MemberId>>::new();
-        present.iter().rev().for_each(|one| {
-            here.entry(mark(&one.name, &one.view))
-                .or_default()
-                .push(&one.id)
-        });
-        for one in &file.people {
-            let id = match here.get_mut(&mark(&one.name, &one.view)).and_then(Vec::pop) {
-                Some(id) => id.clone(),
-                // The list of a site does not show the full names of its guests.
-                None if one.view.membership.is_none()
-                    && present
-                        .iter()
-                        .any(|it| it.id == one.id && it.view.membership.is_none()) =>
-                {
-                    one.id.clone()
-                }
-                None if taken.contains(&one.id) => fresh_id(&one.id, |id| {
-                    taken.contains(&MemberId::from(id)) || file.people.iter().any(|it| it.id == id)
-                })
-                .into(),
-                None => one.id.clone(),
-            };
-            arrived.extend((!taken.insert(id.clone())).then(|| id.clone()));
-            ids.insert(one.id.clone(), id);
-        }
+        let (ids, arrived) = ids_here(file, &present, taken);
         let accounts = admin
             .accounts(&admin.site_id, &MemberId::NONE)
             .await?
