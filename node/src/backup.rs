@@ -429,6 +429,14 @@ mod tests {
             .to_string();
         assert!(error.contains("recovery key"), "{error}");
         assert_eq!(fs::read_dir(new.parent().unwrap()).unwrap().count(), 0);
+        let (cut, key) = (
+            home.path().join("cut.backup"),
+            recovery_key(&config).unwrap(),
+        );
+        let whole = fs::read(&file).unwrap();
+        fs::write(&cut, &whole[..whole.len() - 100]).unwrap();
+        let error = restore(&cut, &new, || Ok(key)).unwrap_err().to_string();
+        assert!(error.contains("is damaged"), "{error}");
         let left = restore(&file, &new, || Ok(recovery_key(&config).unwrap())).unwrap();
         assert_eq!(
             fs::read_to_string(new.with_file_name("vault.key")).unwrap(),

@@ -38,6 +38,7 @@ pub fn check(config: &Config) -> Result<(), RunError> {
     dctrl_ledger::genesis(&membership.genesis).map_err(BootError::Genesis)?;
     settings(config)?;
     folders(config)?;
+    files(config)?;
     if membership.genesis.has_wallet() && !config.awaits_backend() {
         bitcoin(config, &membership)?;
     }
@@ -164,6 +165,37 @@ pub(crate) fn folders(config: &Config) -> Result<(), RunError> {
         }
     }
     Ok(())
+}
+
+/// Checks the files without which a node starts, but with a part of it unusable.
+fn files(config: &Config) -> Result<(), RunError> {
+    if let Some(file) = &config.operator.key {
+        Identity::load(file).map_err(|error| RunError::Unfit(format!("operator.key: {error}")))?;
+    }
+    let has_vault = config.vault.file.as_ref().is_some_and(|file| file.exists());
+    if let Some(file) = config
+        .vault
+        .key_file
+        .as_ref()
+        .filter(|file| has_vault && !file.exists())
+    {
+        return Err(RunError::Unfit(format!(
+            "vault.key_file: there is no {}, so the vault would stay sealed",
+            file.display()
+        )));
+    }
+    let folder = config.backup_folder();
+    match folder
+        .ancestors()
+        .find(|it| it.exists())
+        .filter(|it| !it.is_dir())
+    {
+        Some(file) => Err(RunError::Unfit(format!(
+            "backup.dir: {} is not a folder",
+            file.display()
+        ))),
+        None => Ok(()),
+    }
 }
 
 fn bitcoin(config: &Config, membership: &Membership) -> Result<(), WorkersError> {

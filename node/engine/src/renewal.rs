@@ -135,9 +135,15 @@ impl Renewal {
             &renew,
         );
         let action = Bytes::from(action.encode_to_vec());
-        // Only a standby takes it, and forwards it like any other action.
-        if self.pipeline.submit(action.clone()).is_err() {
+        let roster = query::roster(&self.store.snapshot());
+        if roster
+            .with_key(&self.identity.public_key())
+            .is_none_or(|own| !own.is_standby)
+        {
             self.pipeline.entrust(action);
+        } else if let Err(refusal) = self.pipeline.submit(action) {
+            // A standby forwards it like any other action.
+            tracing::debug!(%refusal, "the request to speak from this disk is repeated later");
         }
     }
 

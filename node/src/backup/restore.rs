@@ -35,6 +35,8 @@ pub fn restore(
         return put_in_place(backup, &check(backup)?, &settings);
     }
     let key = key().map_err(at(backup))?;
+    // The whole file is read first, so that damage is not taken for a fault of this disk.
+    archive::read(backup, &key, |_| Ok(())).map_err(at(backup))?;
     home::make_folder(home).map_err(at(home))?;
     let unpacked = tempfile::Builder::new()
         .prefix("restoring-")

@@ -66,6 +66,10 @@ pub(crate) fn take_over(
             .any(|id| incident(gateway, id).is_some()),
         t!("plan-federation-works-so-there")
     );
+    ensure!(
+        status.height > 0 || roster.nodes.len() > 1,
+        t!("recorded-incident-no-data")
+    );
     let contact = |node: &RosterNode| live.contacts.get(node.key());
     let is_heard = |node: &&RosterNode| contact(node).is_some_and(|peer| peer.reachable);
     let ahead = |node: &RosterNode| {
@@ -89,6 +93,7 @@ pub(crate) fn take_over(
             .then(|| t!("recorded-incident-missing-blocks", count = missing_blocks)),
         (!replaced.is_empty()).then(|| t!("plan-shut-out-until-invited", replaced = replaced)),
         (!replaced.is_empty()).then(|| t!("plan-personal-data-that-only")),
+        (!replaced.is_empty()).then(|| t!("plan-remove-custodians")),
         (!unheard.is_empty()).then(|| t!("plan-make-sure-that-none", unheard = unheard)),
         (roster.nodes.len() > 1).then(|| {
             t!(

@@ -103,6 +103,11 @@ impl SetupCommand {
         };
         let done = super::install(&file, ports, &answers)?;
         let mut text = format!("Wrote {}.\n", file.display());
+        text += &format!(
+            "The command line reaches it with `dctrl --config {}`.\n",
+            file.with_file_name(crate::backup::CLIENT_SETTINGS)
+                .display()
+        );
         if waiting_at.is_none() {
             text += &format!(
                 "Start the server with `dctrl-node run --config {}`.\n",

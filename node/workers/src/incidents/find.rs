@@ -219,7 +219,14 @@ impl Facts<'_> {
             t!("recorded-incident-other-disk"),
             t!("recorded-incident-other-disk-advice"),
         ];
-        (self.is_sole_voter() && !self.live.has_seat).then(|| halt("seat", &sentences, TAKE_OVER))
+        (self.is_sole_voter() && !self.live.has_seat).then(|| match self.status.height {
+            0 => halt(
+                "seat",
+                &[t!("recorded-incident-no-data")],
+                "dctrl-node restore BACKUP",
+            ),
+            _ => halt("seat", &sentences, TAKE_OVER),
+        })
     }
 
     fn recovery(&self) -> Option<Incident> {
@@ -422,6 +429,15 @@ mod tests {
             }),
             ["clock"]
         );
+    }
+
+    #[test]
+    fn a_sole_voter_without_its_data_is_not_told_to_take_over() {
+        let mut facts = facts("a", "", "");
+        facts.live.has_seat = false;
+        assert!(all(&facts)[0].text.contains("data folder is empty"));
+        facts.status.height = 7;
+        assert_eq!(all(&facts)[0].command, TAKE_OVER);
     }
 
     #[test]

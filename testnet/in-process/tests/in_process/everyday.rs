@@ -112,7 +112,11 @@ fn by_email_a_member_tops_up_and_buys_within_the_limit_and_takes_nothing_out() {
     phone.wait_for("50 000 sats are on their way");
     assert_eq!(phone.text_of("balance"), "0 sats");
     federation.mine(6);
-    phone.wait_for("+50 000 sats").assert_lacks("on their way");
+    // A block may arrive between two reads of one page.
+    phone
+        .wait_for("+50 000 sats")
+        .reload()
+        .assert_lacks("on their way");
     let refund = [
         ("Amount", "5000"),
         (

@@ -67,6 +67,14 @@ async fn check_names_what_run_would_refuse() -> Result<()> {
             good.replace(&port(4), &port(3)),
             "api.listen and web.listen",
         ),
+        (
+            good.replace("operator.key\"", "operatr.key\""),
+            "operator.key: ",
+        ),
+        (
+            good.replace("vault.key\"", "vaul.key\""),
+            "would stay sealed",
+        ),
         (good.replace(&port(2), &port(1)), "bus.listen and bus.door"),
         (
             good.replace(&port(3), &port(9)),

@@ -163,6 +163,10 @@ async fn take_dora_in(club: &mut Club) -> Result<String> {
             "membership.set",
             json!({"member_id": "dora", "site_id": "alpha", "terms": {"plan_id": "free", "groups": ["some"]}}),
         ),
+        (
+            "membership.import",
+            json!({"standing": "Active", "membership": {"member_id": "erik", "site_id": "alpha", "terms": {"plan_id": "free", "groups": ["some"]}}}),
+        ),
         ("tab.cash", json!({"member_id": "dora", "sats": 700})),
         (
             "account.terms",

@@ -365,7 +365,8 @@ mod tests {
         let code = code.replace("\\\"", "\"");
         let fragments: BTreeSet<&str> = code.split(['"', '{', '}']).collect();
         let mut lost = Vec::new();
-        for pattern in PATTERNS.iter() {
+        // A node writes some of them from the message itself.
+        for pattern in PATTERNS.iter().filter(|it| !fragments.contains(it.id)) {
             let fixed = pattern.parts.iter().map(|(_, text)| *text);
             let fixed = fixed.chain([pattern.start]);
             for words in fixed.flat_map(|text| text.split('"')) {

@@ -81,7 +81,8 @@ fn steady(mut said: Said) -> Result<Said> {
             )?));
         }
         if reply.get("undecided_events").is_some() {
-            (reply["peers"], reply["actors"]) = (Value::Null, Value::Null);
+            (reply["peers"], reply["actors"], reply["clock_ms"]) =
+                (Value::Null, Value::Null, Value::Null);
         }
     }
     Ok(said)
