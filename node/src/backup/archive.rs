@@ -171,7 +171,8 @@ pub fn archive(config: &Config, keep_going: &dyn Fn() -> bool) -> Result<PathBuf
     write()
         .inspect_err(|_| drop(fs::remove_file(&draft)))
         .map_err(at(&path))?;
-    for old in archives(config).iter().rev().skip(config.backup.keep) {
+    let others = archives(config).into_iter().filter(|one| one.path != path);
+    for old in others.rev().skip(config.backup.keep - 1) {
         fs::remove_file(&old.path).map_err(at(&old.path))?;
     }
     Ok(path)

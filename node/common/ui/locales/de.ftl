@@ -5617,7 +5617,7 @@ recorded-backend-no-fee-rate = Es ist kein Gebührensatz bekannt: { $why }
 recorded-backend-abstaining = Der Knoten enthält sich bei Abstimmungen: { $why }
 recorded-backend-no-observations = Kein Knoten nimmt Beobachtungen an
 recorded-backend-conflict = Auszahlung { $payout_id }: { $id } widerspricht der Blockchain: { $error }
-recorded-backend-cannot-watch = Dieser Knoten kann das Wallet nicht beobachten: { $why }. Korrigiere seine Einstellungen und starte ihn neu.
+recorded-backend-cannot-watch = Dieser Knoten kann das Wallet nicht beobachten: { $why }. Korrigiere seine Einstellungen auf der Seite „Dieser Server“ oder in der Datei.
 
 ## Recorded: alerts about Lightning, most of which follow "Lightning: "
 

@@ -4010,7 +4010,7 @@ recorded-backend-no-fee-rate = no fee rate is known: { $why }
 recorded-backend-abstaining = abstaining from votes: { $why }
 recorded-backend-no-observations = no node takes observations
 recorded-backend-conflict = payout { $payout_id }: { $id } conflicts with the chain: { $error }
-recorded-backend-cannot-watch = This node cannot watch the wallet: { $why }. Correct its settings and restart it.
+recorded-backend-cannot-watch = This node cannot watch the wallet: { $why }. Correct its settings, on the page This server or in the file.
 
 ## Recorded: alerts about Lightning, most of which follow "Lightning: "
 

@@ -161,6 +161,14 @@ impl Stage {
     pub(crate) async fn comes_back(&mut self, node: usize, missed: &Vend) -> Result<()> {
         self.start_node(node)?;
         self.nodes_ready().await?;
+        // On another disk it catches up before it votes again, and until then no other node may fail.
+        until(STEP_LIMIT, "the node to have its seat", async || {
+            let log = std::fs::read_to_string(self.node_log(node))?;
+            Ok((log.rfind("the roster names this node's disk")
+                > log.rfind("the roster names another disk"))
+            .then_some(()))
+        })
+        .await?;
         self.is_sound(Self::height_of(missed)).await
     }
 
