@@ -428,7 +428,7 @@ mod tests {
             .unwrap_err()
             .to_string();
         assert!(error.contains("recovery key"), "{error}");
-        assert_eq!(fs::read_dir(new.parent().unwrap()).unwrap().count(), 0);
+        assert!(!new.parent().unwrap().exists());
         let (cut, key) = (
             home.path().join("cut.backup"),
             recovery_key(&config).unwrap(),
