@@ -135,9 +135,10 @@ fn replacing(found: &query::ClearText, key_id: &str, text: &str) -> TextEncrypt 
     TextEncrypt { rows }
 }
 
-/// A state, and one of each action about encrypted texts that it would accept.
-pub(crate) fn text_actions() -> (Federation, [SignedAction; 3]) {
+/// A state, and one of each action that it would accept about encrypted texts, standbys and imports.
+pub(crate) fn text_actions() -> (Federation, [SignedAction; 6]) {
     let mut all = club();
+    let [ready, sight] = crate::standbys::standby_actions(&mut all);
     let id = all.makes(NODES[0], "text_key.add", key("hall", 1, &[0]));
     all.does(BOB, "message.post", post("hall", "Hello"));
     let encrypt = replacing(&find_clear(&all, "Hello"), &id, "Hello");
@@ -146,6 +147,9 @@ pub(crate) fn text_actions() -> (Federation, [SignedAction; 3]) {
         all.written(NODES[0], "text_key.add", &key("hall", 2, &[0])),
         all.written(NODES[0], "text_key.share", &json!({"shares": [share]})),
         all.action(NODES[0], &encrypt),
+        ready,
+        sight,
+        crate::clubs::import::import_action(&mut all),
     ];
     (all, actions)
 }

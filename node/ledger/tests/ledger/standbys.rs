@@ -26,14 +26,13 @@ pub(crate) fn with_standbys(voters: usize, standbys: &[u8]) -> Federation {
     all
 }
 
-/// A state, and one of each action about standbys and sight that it would accept.
-pub(crate) fn standby_actions() -> (Federation, [SignedAction; 2]) {
-    let mut all = with_standbys(4, &[ECHO]);
-    let actions = [
+/// Adds a standby, and returns one of each action about standbys and sight that is then accepted.
+pub(crate) fn standby_actions(all: &mut Federation) -> [SignedAction; 2] {
+    all.decide(add(ECHO), &NODES[..3]);
+    [
         all.action(ECHO, &all.readiness()),
         all.action(ALPHA, &ChainSight { is_blind: true }),
-    ];
-    (all, actions)
+    ]
 }
 
 fn hears(all: &mut Federation, seed: u8, seats: &[u32]) {

@@ -118,7 +118,7 @@ fn a_club_arrives_in_another_federation_with_what_it_has_exported() {
     new.add_member("carla", "Another Carla");
     new.add_site();
     let there = new.operator();
-    there.cli("club set alpha --currency EUR --keepers alpha");
+    there.cli("club set alpha --currency EUR --custodians alpha");
     there
         .rest()
         .wait_for("clubs/alpha", |club| club["keepers"][0].is_object());

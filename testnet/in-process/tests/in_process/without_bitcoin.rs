@@ -8,8 +8,8 @@ use regex_lite::Regex;
 use crate::club::found_club;
 
 /// The page on which an operator adds a wallet, and the API's reference and a club's export, whose
-/// fields are the same in every federation. The log is shared with the other tests of this process.
-const MAY_MENTION: [&str; 4] = ["/desk/wallet", "/api", "/desk/export", "/desk/log"];
+/// fields are the same in every federation.
+const MAY_MENTION: [&str; 3] = ["/desk/wallet", "/api", "/desk/export"];
 
 fn mentions(name: &str, text: &str) -> Vec<String> {
     let words = Regex::new(

@@ -22,11 +22,9 @@ pub(crate) fn imported(id: &str) -> Value {
     })
 }
 
-/// A state, and an import that it would accept.
-pub(crate) fn import_actions() -> (Federation, [SignedAction; 1]) {
-    let mut club = club();
-    let import = club.written(OPERATOR, IMPORT, &in_arrears("carol"));
-    (club, [import])
+/// An import that [`club`] would accept.
+pub(crate) fn import_action(club: &mut Federation) -> SignedAction {
+    club.written(OPERATOR, IMPORT, &in_arrears("carol"))
 }
 
 fn invoice(count: u32, stage: &str, amount: u64) -> Value {
