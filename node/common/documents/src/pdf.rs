@@ -1,0 +1,148 @@
+//! Simple A4 documents, such as invoices and reports.
+//!
+//! Blocks become strips, strips are dealt onto pages, and pages are painted. Lengths are in
+//! points, from the top left corner.
+
+mod blocks;
+mod pages;
+mod table;
+#[cfg(test)]
+mod tests;
+mod text;
+
+use krilla::color::luma;
+use krilla::geom::{PathBuilder, Point, Rect};
+use krilla::metadata::Metadata;
+use krilla::page::PageSettings;
+use krilla::paint::Fill;
+use krilla::surface::Surface;
+
+use pages::{Mark, Shape};
+use text::Fonts;
+
+const MM: f32 = 72.0 / 25.4;
+const PAGE_WIDTH: f32 = 210.0 * MM;
+const PAGE_HEIGHT: f32 = 297.0 * MM;
+const TOP: f32 = 20.0 * MM;
+const LEFT: f32 = 25.0 * MM;
+const RIGHT: f32 = 190.0 * MM;
+const WIDTH: f32 = RIGHT - LEFT;
+
+/// What is to be printed.
+#[derive(Clone, Debug, Default)]
+pub struct Document {
+    /// What a viewer calls the document. [`Block::Title`] prints a title.
+    pub title: String,
+    /// The language of the text, such as `en` or `de`.
+    pub language: String,
+    /// Small print on every page, beside the page number if there are several.
+    pub footer: String,
+    /// The content, from top to bottom.
+    pub blocks: Vec<Block>,
+}
+
+/// A part of a document that takes the whole width of the page.
+#[derive(Clone, Debug)]
+pub enum Block {
+    /// The top of a letter. It always starts a page.
+    Letterhead {
+        /// At the top, the first line in bold.
+        sender: Vec<String>,
+        /// Where a window envelope shows it (DIN 5008, form B).
+        recipient: Vec<String>,
+        /// Labels and their values, on the right.
+        facts: Vec<(String, String)>,
+    },
+    /// Large and bold.
+    Title(String),
+    /// Bold, and on the same page as what follows.
+    Heading(String),
+    /// A paragraph. It wraps, and `\n` breaks a line.
+    Text(String),
+    /// A small, grey paragraph.
+    Note(String),
+    /// A table, in smaller type if it would not fit otherwise.
+    Table {
+        /// Repeated on every page of the table.
+        headings: Vec<String>,
+        /// How many columns are text on the left. The others are numbers on the right.
+        labels: usize,
+        /// The cells of each row.
+        rows: Vec<Vec<String>>,
+        /// Bold rows below a rule.
+        totals: Vec<Vec<String>>,
+    },
+    /// A QR code of 32 mm.
+    Qr {
+        /// What a scanner reads.
+        data: String,
+        /// Beside the code, the first in bold.
+        lines: Vec<String>,
+    },
+}
+
+/// Why a document could not be rendered.
+#[derive(Clone, Debug, thiserror::Error)]
+pub enum Error {
+    /// The data of a [`Block::Qr`] is longer than any QR code holds.
+    #[error("the text is too long for a QR code")]
+    QrTooLong,
+    /// A font that is built into the program is damaged.
+    #[error("the built-in font cannot be read")]
+    Font,
+    /// The library that writes PDF refused.
+    #[error("the PDF cannot be written: {0}")]
+    Write(String),
+}
+
+impl Document {
+    /// The PDF file. The same document always gives the same bytes.
+    pub fn render(&self) -> Result<Vec<u8>, Error> {
+        let fonts = Fonts::load().ok_or(Error::Font)?;
+        let settings = PageSettings::from_wh(PAGE_WIDTH, PAGE_HEIGHT).unwrap_or_default();
+        let mut pdf = krilla::Document::new();
+        let mut metadata = Metadata::new().title(text::printable(&self.title));
+        if !self.language.is_empty() {
+            metadata = metadata.language(text::printable(&self.language));
+        }
+        pdf.set_metadata(metadata);
+        for marks in pages::lay_out(&fonts, self)? {
+            let mut page = pdf.start_page_with(settings.clone());
+            let mut surface = page.surface();
+            for mark in &marks {
+                paint(&mut surface, &fonts, mark);
+            }
+        }
+        pdf.finish()
+            .map_err(|error| Error::Write(format!("{error:?}")))
+    }
+}
+
+fn paint(surface: &mut Surface, fonts: &Fonts, mark: &Mark) {
+    let fill = |grey| Fill {
+        paint: luma::Color::new(grey).into(),
+        ..Fill::default()
+    };
+    match &mark.shape {
+        Shape::Text(text, style) => {
+            let face = fonts.face(*style);
+            let start = Point::from_xy(mark.x, mark.y);
+            let glyphs = face.glyphs(text);
+            surface.set_fill(Some(fill(style.grey)));
+            surface.draw_glyphs(start, &glyphs, face.font.clone(), text, style.size, false);
+        }
+        Shape::Boxes(boxes, grey) => {
+            // One path, or viewers show seams between the squares of a QR code.
+            let mut path = PathBuilder::new();
+            for &[x, y, width, height] in boxes {
+                if let Some(rect) = Rect::from_xywh(mark.x + x, mark.y + y, width, height) {
+                    path.push_rect(rect);
+                }
+            }
+            if let Some(path) = path.finish() {
+                surface.set_fill(Some(fill(*grey)));
+                surface.draw_path(&path);
+            }
+        }
+    }
+}
