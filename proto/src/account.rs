@@ -50,8 +50,12 @@ pub mod books {
     /// Offline sales that no member could be charged for.
     pub const OFFLINE_LOSSES: &str = "expense:offline-losses";
 
+    /// What banks have charged for transfers and returned debits.
+    pub const BANK_FEES: &str = "expense:bank-fees";
+    /// Such fees that members were charged.
+    pub const FEES: &str = "income:fees";
     /// All that belong to no member.
-    pub const OWN: [&str; 10] = [
+    pub const OWN: [&str; 12] = [
         CASH,
         BANK,
         BITCOIN,
@@ -62,6 +66,8 @@ pub mod books {
         SHARED,
         CORRECTIONS,
         OFFLINE_LOSSES,
+        BANK_FEES,
+        FEES,
     ];
 }
 

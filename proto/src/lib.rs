@@ -19,6 +19,7 @@
 
 pub mod account;
 pub mod action;
+pub mod bank;
 #[cfg(feature = "rpc")]
 pub mod bearer;
 pub mod calendar;

@@ -1,7 +1,7 @@
 //! Which personal data can be kept. Whoever seals it checks that: the ledger cannot read it.
 
+use crate::bank::{is_iban, is_mandate_id};
 use crate::calendar::Day;
-use crate::dues::remainder;
 use crate::v1::{Club, PersonalDetails, Refusal, RefusalCode};
 
 /// Of one field but the notes.
@@ -36,7 +36,7 @@ impl Club {
 impl PersonalDetails {
     /// Each field by its name.
     #[must_use]
-    pub fn fields(&self) -> [(&'static str, &str); 8] {
+    pub fn fields(&self) -> [(&'static str, &str); 11] {
         [
             ("number", &self.number),
             ("name", &self.name),
@@ -46,6 +46,9 @@ impl PersonalDetails {
             ("born_on", &self.born_on),
             ("iban", &self.iban),
             ("notes", &self.notes),
+            ("mandate_id", &self.mandate_id),
+            ("mandate_signed_on", &self.mandate_signed_on),
+            ("account_holder", &self.account_holder),
         ]
     }
 
@@ -62,9 +65,25 @@ impl PersonalDetails {
             number,
             notes,
             language,
+            mandate_id,
+            mandate_signed_on,
+            account_holder,
+            before_import: _,
         } = &mut self;
         *iban = iban.split_whitespace().collect::<String>().to_uppercase();
-        for text in [name, mail, phone, address, born_on, number, notes, language] {
+        for text in [
+            name,
+            mail,
+            phone,
+            address,
+            born_on,
+            number,
+            notes,
+            language,
+            mandate_id,
+            mandate_signed_on,
+            account_holder,
+        ] {
             let words = text.split(|sign: char| sign.is_whitespace() || sign.is_control());
             *text = words
                 .filter(|word| !word.is_empty())
@@ -89,10 +108,12 @@ impl PersonalDetails {
                 "mail" if !is_email(text) => {
                     format!("{text:?} is no mail address, such as bob@example.org.")
                 }
-                "born_on" if Day::parse(text).is_none() => {
+                "born_on" | "mandate_signed_on" if Day::parse(text).is_none() => {
                     format!("{text:?} is no day, such as 1990-02-28.")
                 }
-                "iban" if text.len() < 15 || remainder(text) != Some(1) => {
+                "mandate_signed_on" if self.iban.is_empty() => "A mandate needs an IBAN.".to_owned(),
+"mandate_id" if !is_mandate_id(text) => "A mandate reference has up to 35 letters without accents, digits and the signs + ? - : ( ) . , and /.".to_owned(),
+"iban" if !is_iban(text) => {
                     format!("The IBAN {text:?} is mistyped.")
                 }
                 _ => return None,

@@ -21,15 +21,15 @@ use dctrl_ledger::{
     query, records,
 };
 use dctrl_proto::v1::{
-    AccountList, Balances, BlockReply, BusFrame, CallerReply, ClubReply, ContractList,
+    AccountList, Balances, BankReply, BlockReply, BusFrame, CallerReply, ClubReply, ContractList,
     ContractReply, DagReply, DecryptTextsReply, DecryptTextsRequest, EncryptTextsReply,
     EncryptTextsRequest, FactsReply, FobList, FollowRequest, GenesisReply, GetActionRequest,
-    GetBalancesRequest, GetBlockRequest, GetCallerRequest, GetClubRequest, GetContractRequest,
-    GetDagRequest, GetFacts, GetGenesisRequest, GetInventoryRequest, GetMembershipRequest,
-    GetPayoutRequest, GetPersonalDataRequest, GetPickListRequest, GetPricesRequest,
-    GetProductRequest, GetPromisesRequest, GetProofRequest, GetReportRequest, GetRosterChain,
-    GetStatusRequest, GetTabRequest, GetVendRequest, InboxItem, InboxRequest, Inventory,
-    JournalList, ListAccountsRequest, ListContractsRequest, ListFobsRequest,
+    GetBalancesRequest, GetBankRequest, GetBlockRequest, GetCallerRequest, GetClubRequest,
+    GetContractRequest, GetDagRequest, GetFacts, GetGenesisRequest, GetInventoryRequest,
+    GetMembershipRequest, GetPayoutRequest, GetPersonalDataRequest, GetPickListRequest,
+    GetPricesRequest, GetProductRequest, GetPromisesRequest, GetProofRequest, GetReportRequest,
+    GetRosterChain, GetStatusRequest, GetTabRequest, GetVendRequest, InboxItem, InboxRequest,
+    Inventory, JournalList, ListAccountsRequest, ListContractsRequest, ListFobsRequest,
     ListMembershipsRequest, ListMessagesRequest, ListNodesRequest, ListPassagesRequest,
     ListPresentRequest, ListPromiseListsRequest, ListRequest, ListWebhooksRequest, MachineList,
     MemberList, MembershipList, MembershipReply, MessageList, NodeList, PassageList, PaymentList,
@@ -267,6 +267,10 @@ impl Dctrl for Service {
 
     async fn get_club(&self, request: Request<GetClubRequest>) -> Answer<ClubReply> {
         self.query("club", request, query::club).await
+    }
+
+    async fn get_bank(&self, request: Request<GetBankRequest>) -> Answer<BankReply> {
+        self.query("club", request, query::bank).await
     }
 
     async fn list_fobs(&self, request: Request<ListFobsRequest>) -> Answer<FobList> {

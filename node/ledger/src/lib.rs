@@ -53,7 +53,7 @@ pub use federation::side_chains::side;
 
 /// All features, in the order in which their hooks and deadlines run. That order is part of the
 /// protocol and has nothing to do with the layers: add a new feature at the end.
-static FEATURES: [&core::feature::Feature; 46] = [
+static FEATURES: [&core::feature::Feature; 47] = [
     &money::books::FEATURE,
     &money::exchange_rates::FEATURE,
     &money::payments::FEATURE,
@@ -98,6 +98,7 @@ static FEATURES: [&core::feature::Feature; 46] = [
     &identity::texts::FEATURE,
     &money::accounts::FEATURE,
     &club::bookkeeping::FEATURE,
+    &club::bank::FEATURE,
     &club::sales::FEATURE,
     &club::sign_in::FEATURE,
 ];

@@ -5,6 +5,7 @@ pub use crate::core::query::*;
 pub use crate::core::tree::prove;
 pub use crate::identity::visibility::reader::caller;
 
+pub use crate::club::bank::bank;
 pub use crate::club::clubs::email::*;
 pub use crate::club::clubs::query::*;
 pub use crate::club::contracts::query::*;

@@ -22,6 +22,7 @@ pub(crate) async fn club(
     let request = GetClubRequest {
         site_id: site_id.to_owned(),
         transfers: transfers.to_vec(),
+        ..Default::default()
     };
     let reply = context
         .nodes

@@ -88,6 +88,7 @@ impl Balances {
             member_id: outcome.member_id.clone(),
             amount: amount.unsigned_abs(),
             owes: amount < 0,
+            ..Default::default()
         })
     }
 }

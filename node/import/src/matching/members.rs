@@ -60,7 +60,7 @@ fn details(row: &Row, before: &PersonalDetails) -> PersonalDetails {
         iban: newer(&row.iban, &before.iban),
         number: newer(&row.number, &before.number),
         notes: newer(&row.notes, &before.notes),
-        language: before.language.clone(),
+        ..before.clone()
     };
     details.tidied()
 }
@@ -311,7 +311,7 @@ impl Importer<'_> {
                 .max(joined_on.clone()),
             terms,
             joined_on,
-            details: None,
+            ..MembershipSet::default()
         };
         if set.terms.is_some() {
             faults.extend(

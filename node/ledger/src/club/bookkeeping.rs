@@ -120,12 +120,7 @@ impl Action for AccountDeposit {
                 && rights::has(state, member_id, &self.site_id, Permission::Tab)
         });
         let terms = own.map_or_else(|| for_cashier(view, caller, &self.site_id, member_id), Ok)?;
-        if let Some(whose) = dues::recorded_transfer(state, &terms.site_id, &self.transfer_id) {
-            return Err(exists(
-                "dues.transfer",
-                format!("It is recorded already, for {whose}."),
-            ));
-        }
+        dues::require_unrecorded(state, &terms.site_id, &self.transfer_id)?;
         // A bank can take a transfer back although the money is spent.
         let is_covered =
             self.amount.cast_signed() <= accounts::account(state, &terms, member_id).balance;
@@ -195,30 +190,38 @@ impl Action for AccountOpen {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<AccountTerms, Refusal> {
         let terms = for_cashier(view, caller, &self.site_id, &self.member_id)?;
-        ensure(
-            !accounts::account(view.state, &terms, &self.member_id).has_opening_balance,
-            || {
-                exists(
-                    "account.opening",
-                    "This account has an opening balance already. Make a correction instead.",
-                )
-            },
-        )?;
+        let is_opened = accounts::account(view.state, &terms, &self.member_id).has_opening_balance;
+        ensure(is_opened || !self.undo, || {
+            precond("account.opening", "This account has no opening balance.")
+        })?;
+        ensure(!is_opened || self.undo, || {
+            exists(
+                "account.opening",
+                "This account has an opening balance already. Make a correction instead.",
+            )
+        })?;
         Ok(terms)
     }
 
     fn execute(self, terms: AccountTerms, scope: &mut Scope<'_>, caller: &Caller) -> String {
         let against = (EntryKind::Opening, books::OPENING);
-        book(
+        let amount = signed(self.amount, self.owes != self.undo);
+        let id = book(
             scope,
             caller,
-            entry(
-                &terms,
-                &self.member_id,
-                against,
-                signed(self.amount, self.owes),
-            ),
-        )
+            entry(&terms, &self.member_id, against, amount),
+        );
+        if self.undo {
+            let account = accounts::account(scope, &terms, &self.member_id);
+            accounts::save(
+                scope,
+                SiteAccount {
+                    has_opening_balance: false,
+                    ..account
+                },
+            );
+        }
+        id
     }
 }
 

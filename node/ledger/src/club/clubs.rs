@@ -12,6 +12,7 @@ mod actions {
 }
 pub(crate) mod contracted;
 pub(crate) mod email;
+pub(crate) mod invoicing;
 pub(crate) mod personal;
 pub(crate) mod query;
 mod records;
@@ -19,8 +20,9 @@ pub(crate) mod release;
 mod terms;
 
 use dctrl_proto::v1::{
-    Club, ClubPage, ClubPageSet, ClubSet, MemberId, Membership, MembershipApply, MembershipEnd,
-    MembershipImport, MembershipRequest, MembershipSet, Offer, OfferAccept, Refusal, SiteId,
+    Club, ClubPage, ClubPageSet, ClubSet, InvoicingSet, MemberId, Membership, MembershipApply,
+    MembershipEnd, MembershipImport, MembershipRequest, MembershipSet, Offer, OfferAccept, Refusal,
+    SiteId,
 };
 
 use crate::StateRead;
@@ -65,10 +67,13 @@ pub(crate) static FEATURE: Feature = Feature {
         PAGES,
         REQUESTS,
         REFERENCES,
+        invoicing::VERSIONS,
+        invoicing::NUMBERS,
     ]],
     actions: &[
         action::<ClubPageSet>(),
         action::<ClubSet>(),
+        action::<InvoicingSet>(),
         action::<MembershipApply>(),
         action::<MembershipEnd>(),
         action::<MembershipImport>(),

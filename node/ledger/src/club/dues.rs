@@ -35,7 +35,10 @@ use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::club_records;
 
-pub(crate) use actions::transfer::{record_transfer, recorded_transfer};
+pub(crate) use actions::transfer::{
+    apply_transfer, forget_transfer, record_transfer, recorded_transfer, require_transfer,
+    require_unrecorded,
+};
 
 /// Of a plan or a transfer, in a currency's smallest unit.
 pub(crate) const AMOUNT_MAX: u64 = 100_000_000_000;
@@ -81,6 +84,8 @@ pub(crate) struct File {
     pub(crate) membership: Membership,
     /// The oldest first.
     pub(crate) open: Vec<DuesInvoice>,
+    /// The day on which the bank booked the transfer that is being applied, if any is.
+    pub(crate) booked_on: String,
     zone: Zone,
     /// When time alone may change something.
     next_ms: Option<u64>,
@@ -96,6 +101,7 @@ impl File {
             club,
             membership,
             zone,
+            booked_on: String::new(),
             next_ms: None,
         }
     }
@@ -132,6 +138,9 @@ impl File {
             money::collect(scope, &mut self);
         }
         status::end_in_time(scope, &mut self);
+        if self.membership.standing().has_ended() {
+            money::waive_fees(scope, &mut self);
+        }
         dunning::advance(scope, &mut self);
         status::conclude(scope, &mut self);
         if self.membership.standing().has_ended() {

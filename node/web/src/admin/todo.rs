@@ -105,6 +105,7 @@ impl Source for CurrentUser {
         let request = GetClubRequest {
             site_id: site_id.clone(),
             transfers: Vec::new(),
+            ..Default::default()
         };
         or_empty(
             self.call(request, |api, it| api.get_club(it))

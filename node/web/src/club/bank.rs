@@ -120,6 +120,7 @@ async fn matched(
         let request = GetClubRequest {
             site_id: club.site_id.clone(),
             transfers,
+            ..Default::default()
         };
         let recorded = admin
             .call(request, |api, it| api.get_club(it))

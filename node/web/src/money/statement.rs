@@ -27,6 +27,7 @@ impl CurrentUser {
             member_id: member_id.clone(),
             after,
             limit,
+            ..Default::default()
         };
         or_empty(self.call(request, |api, it| api.list_accounts(it)).await)
     }

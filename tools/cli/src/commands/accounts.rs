@@ -315,6 +315,7 @@ pub async fn run(context: &mut Context, command: AccountsCommand) -> Result<(), 
                 member_id,
                 amount,
                 owes,
+                ..Default::default()
             };
             booking.submit(context, action).await
         }

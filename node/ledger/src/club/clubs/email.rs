@@ -1,6 +1,6 @@
 //! Collects the records that an email is written from.
 
-use dctrl_proto::v1::{Club, DuesInvoice, MailTemplate, MemberMail, MembershipView};
+use dctrl_proto::v1::{Club, DuesInvoice, Invoicing, MailTemplate, MemberMail, MembershipView};
 
 use crate::StateRead;
 use crate::club::{clubs, dues};
@@ -25,6 +25,8 @@ pub struct EmailContext {
     pub template: Option<MailTemplate>,
     /// If it is about one.
     pub invoice: Option<DuesInvoice>,
+    /// The club's details as they are now, and as they were when that invoice was issued.
+    pub invoicing: [Invoicing; 2],
 }
 
 /// Nothing for an email that is not known any more.
@@ -34,14 +36,18 @@ pub fn email_context(state: &dyn StateRead, id: u64) -> Option<EmailContext> {
     let site_id = Some(mail.site_id.clone())
         .filter(|id| !id.is_empty())
         .unwrap_or_else(|| club_records::site_of(state, &mail.member_id));
+    let invoice = dues::invoices::find(state, &mail.about).ok();
+    let issued_with = invoice.as_ref().map_or(0, |it| it.invoicing_version);
     Some(EmailContext {
+        invoicing: [0, issued_with]
+            .map(|version| clubs::invoicing::find(state, &mail.site_id, version)),
         language: clubs::page(state, &site_id).language,
         name: sites::find(state, &mail.site_id)
             .map_or_else(|| tables::genesis(state).name, |site| site.name),
         club: club_records::find(state, &mail.site_id).unwrap_or_default(),
         view: clubs::query::view(state, &mail.member_id),
         template: email::query::template(state, &mail),
-        invoice: dues::invoices::find(state, &mail.about).ok(),
+        invoice,
         mail,
     })
 }

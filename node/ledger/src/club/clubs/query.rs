@@ -72,7 +72,11 @@ pub fn club(
     reader: &Reader,
     request: &GetClubRequest,
 ) -> Result<ClubReply, Refusal> {
-    let GetClubRequest { site_id, transfers } = request;
+    let GetClubRequest {
+        site_id,
+        transfers,
+        invoicing_version,
+    } = request;
     ensure(transfers.len() <= page::PAGE_ROWS_MAX, || {
         invalid("club.transfers", "transfers", "Ask about 1000 at most.")
     })?;
@@ -84,6 +88,8 @@ pub fn club(
     )?;
     let site = sites::find(state, site_id).ok_or_else(|| club_records::unknown(site_id))?;
     let mut reply = ClubReply {
+        invoicing: Some(super::invoicing::find(state, site_id, *invoicing_version))
+            .filter(|it| it.version > 0),
         without_bitcoin: !crate::core::address::has_wallet(state),
         height: tables::meta(state).height,
         name: site.name,

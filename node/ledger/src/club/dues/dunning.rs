@@ -20,7 +20,7 @@ pub(super) fn advance(scope: &mut Scope<'_>, file: &mut File) {
     for invoice in open.iter_mut().filter(|one| one.state() != Disputed) {
         let is_coming = invoice.takes_bitcoin() && coming >= invoice.open_sats();
         coming = coming.saturating_sub(invoice.open_sats());
-        if invoice.stage() == Locked && (is_coming || !locks(file)) {
+        if invoice.stage() == Locked && (is_coming || !locks(file, invoice)) {
             step(scope, invoice, Overdue, "The lock is lifted.");
         }
         let waits = match is_coming {
@@ -40,9 +40,12 @@ pub(super) fn advance(scope: &mut Scope<'_>, file: &mut File) {
     file.open = open;
 }
 
-fn locks(file: &File) -> bool {
+fn locks(file: &File, invoice: &DuesInvoice) -> bool {
     let standing = file.membership.standing();
-    file.club.lock_days > 0 && !standing.has_ended() && standing != Standing::Applied
+    file.club.lock_days > 0
+        && !standing.has_ended()
+        && standing != Standing::Applied
+        && !invoice.is_fee()
 }
 
 /// Takes each step whose day has come, in order; or says why the next one waits.
@@ -72,14 +75,15 @@ fn press(scope: &mut Scope<'_>, file: &mut File, invoice: &mut DuesInvoice) -> R
     if invoice.stage() == Due && file.reaches(pay_by.plus(1)) {
         step(scope, invoice, Grace, "Its day has passed.");
     }
-    if !locks(file) {
+    if !locks(file, invoice) {
         invoice.lock_on.clear();
     }
-    let is_unwarned = invoice.stage() == Overdue && locks(file) && invoice.lock_on.is_empty();
+    let is_unwarned =
+        invoice.stage() == Overdue && locks(file, invoice) && invoice.lock_on.is_empty();
     if is_unwarned
         || (invoice.stage() == Grace && file.reaches(pay_by.plus(file.club.grace_days + 1)))
     {
-        if locks(file) {
+        if locks(file, invoice) {
             invoice.lock_on = today.plus(file.club.lock_days).to_string();
         }
         invoices::write(scope, invoice, MailKind::Warning, today);
@@ -90,7 +94,7 @@ fn press(scope: &mut Scope<'_>, file: &mut File, invoice: &mut DuesInvoice) -> R
             invoices::write(scope, invoice, MailKind::Reminder, today);
         }
     }
-    if invoice.stage() == Overdue && locks(file) {
+    if invoice.stage() == Overdue && locks(file, invoice) {
         lock(scope, file, invoice)?;
     }
     Ok(())

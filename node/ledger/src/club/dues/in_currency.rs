@@ -3,7 +3,7 @@
 use dctrl_proto::account::{SINCE_VERSION, books, named};
 use dctrl_proto::currency::decimals;
 use dctrl_proto::v1::{
-    AccountTerms, Club, DuesInvoice, DuesState, EntryKind, MemberId, Membership, SiteEntry,
+    AccountTerms, Club, DuesInvoice, EntryKind, MemberId, Membership, SiteEntry,
 };
 
 use super::{File, day};
@@ -27,6 +27,8 @@ fn about(invoice: &DuesInvoice, kind: EntryKind) -> SiteEntry {
         currency: invoice.currency.clone(),
         member_id: invoice.member_id.clone(),
         reference: invoice.id.clone(),
+        invoice_number: invoice.number.clone(),
+        tax_basis_points: invoice.tax_basis_points,
         kind: kind.into(),
         ..SiteEntry::default()
     }
@@ -42,7 +44,11 @@ fn post(scope: &mut Scope<'_>, entry: SiteEntry) {
 pub(super) fn billed(scope: &mut Scope<'_>, invoice: &DuesInvoice, amount: i64) {
     let postings = journal::transfer(
         &named(books::DUES_OWED, &invoice.member_id),
-        books::DUES,
+        if invoice.is_fee() {
+            books::FEES
+        } else {
+            books::DUES
+        },
         amount,
     );
     post(
@@ -64,6 +70,7 @@ pub(super) fn received(scope: &mut Scope<'_>, file: &File, reference: &str, amou
             currency: file.club.currency.clone(),
             member_id: member_id.clone(),
             reference: reference.to_owned(),
+            booked_on: file.booked_on.clone(),
             kind: EntryKind::Bank.into(),
             postings: journal::transfer(books::BANK, &named(books::DUES_CREDIT, member_id), amount),
             ..SiteEntry::default()
@@ -73,7 +80,7 @@ pub(super) fn received(scope: &mut Scope<'_>, file: &File, reference: &str, amou
 
 /// What the club has received pays an invoice, or no longer does if `amount` is negative. An invoice
 /// with sats is owed in the federation's books, so here only its payment counts as income.
-pub(super) fn applied(scope: &mut Scope<'_>, invoice: &DuesInvoice, amount: i64) {
+pub(super) fn applied(scope: &mut Scope<'_>, invoice: &DuesInvoice, amount: i64, booked_on: &str) {
     if scope.protocol_version() < SINCE_VERSION {
         return;
     }
@@ -92,10 +99,17 @@ pub(super) fn applied(scope: &mut Scope<'_>, invoice: &DuesInvoice, amount: i64)
         journal::transfer(books::OPENING, to, earlier),
     ]
     .concat();
+    // No invoice is paid before it was issued.
+    let booked_on = if booked_on.is_empty() {
+        ""
+    } else {
+        booked_on.max(&invoice.issued_on)
+    };
     post(
         scope,
         SiteEntry {
             postings,
+            booked_on: booked_on.to_owned(),
             ..about(invoice, EntryKind::Dues)
         },
     );
@@ -125,8 +139,7 @@ pub(crate) fn from_account(
 /// Takes what is due from the member's site account, if the club does that. The oldest invoice comes
 /// first, and each is taken whole or not at all. Returns whether anything was taken.
 pub(super) fn collect(scope: &mut Scope<'_>, file: &mut File) -> bool {
-    let is_due =
-        |it: &&DuesInvoice| it.state() != DuesState::Disputed && day(&it.pay_by) <= file.today;
+    let is_due = |it: &&DuesInvoice| it.is_collectable() && day(&it.pay_by) <= file.today;
     let Some(amount) = file.open.iter().find(is_due).map(DuesInvoice::open_amount) else {
         return false;
     };

@@ -82,17 +82,12 @@ fn count_before(state: &dyn StateRead, member_id: &MemberId, count: u32) -> u32 
     counts.filter(|earlier| *earlier < count).max().unwrap_or(0)
 }
 
-/// Whose an invoice with this id would be.
-pub(super) fn member_in(id: &str) -> MemberId {
-    id.split('.').next().unwrap_or_default().into()
-}
-
 pub(crate) fn find(state: &dyn StateRead, id: &str) -> Result<DuesInvoice, Refusal> {
     tables::read(state, &text(keys::INVOICES, id))
         .ok_or_else(|| not_found("dues.invoice", format!("There is no invoice {id}.")))
 }
 
-pub(super) fn require_open(state: &dyn StateRead, id: &str) -> Result<DuesInvoice, Refusal> {
+pub(crate) fn require_open(state: &dyn StateRead, id: &str) -> Result<DuesInvoice, Refusal> {
     let invoice = find(state, id)?;
     ensure(invoice.is_open(), || {
         precond("dues.settled", "Nothing of this invoice is open.")
@@ -156,7 +151,7 @@ pub(super) fn save(scope: &mut Scope<'_>, invoice: &DuesInvoice) {
 }
 
 /// Each step is an event with its cause.
-pub(super) fn step(
+pub(crate) fn step(
     scope: &mut Scope<'_>,
     invoice: &mut DuesInvoice,
     state: DuesState,
@@ -179,7 +174,7 @@ pub(super) fn step(
 }
 
 /// It is to be paid by another day, and all that comes before a lock comes again.
-pub(super) fn give_time(
+pub(crate) fn give_time(
     scope: &mut Scope<'_>,
     invoice: &mut DuesInvoice,
     pay_by: Day,

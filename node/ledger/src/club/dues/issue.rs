@@ -1,5 +1,6 @@
 //! What the next period costs, and its invoice.
 
+use dctrl_proto::bank::OPEN_MAX;
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::{
     Club, DuesInvoice, DuesState, FiatPrice, ImportedInvoice, MailKind, MemberId, Membership,
@@ -18,8 +19,6 @@ use crate::money::{books, tabs, wallet};
 
 /// Of one invoice: a bitcoin. So no club can make the books overflow.
 const SATS_MAX: Sats = Sats(100_000_000);
-/// With so many open invoices a membership rests: the periods of that time are not billed.
-pub(crate) const OPEN_MAX: usize = 16;
 
 /// The next invoice as things are, without what it gets when it is issued.
 pub(crate) fn upcoming(
@@ -152,11 +151,14 @@ pub(crate) fn imported(
         decimals: club.decimals,
         stage: from.stage,
         was_disputed: from.is_disputed,
+        number: from.number.clone(),
+        tax_basis_points: from.tax_basis_points,
         // The member has had the emails so far.
         mailed_on: club.clocks().day(view.time_ms).to_string(),
         ..DuesInvoice::default()
     };
     invoice.sats = match price_sats(view, &invoice) {
+        _ if invoice.is_fee() && !club.currency.is_empty() => Sats::ZERO,
         Err(_) if !club.currency.is_empty() => Sats::ZERO,
         sats => sats.map_err(|why| precond("membership.import", why))?,
     };
@@ -179,6 +181,39 @@ pub(crate) fn take_over(scope: &mut Scope<'_>, invoice: &mut DuesInvoice) {
     );
 }
 
+/// Numbers a new invoice, books it and sends it to the member.
+fn send(scope: &mut Scope<'_>, file: &mut File, mut invoice: DuesInvoice) {
+    // One that comes late gives as much time as any other.
+    invoice.due_on = file.today.plus(file.club.notice_days).to_string();
+    invoice.pay_by.clone_from(&invoice.due_on);
+    clubs::invoicing::stamp(scope, &mut invoice, file.today);
+    bill(scope, &mut invoice);
+    invoices::write(scope, &mut invoice, MailKind::Invoice, file.today);
+    invoices::step(scope, &mut invoice, DuesState::Issued, "It was issued.");
+    file.membership.invoices = invoices::next_count(scope, &file.membership);
+    file.open.push(invoice);
+}
+
+/// Issues an invoice for the fee of a returned debit, and returns its id. It takes no bitcoin.
+pub(crate) fn fee(scope: &mut Scope<'_>, file: &mut File, amount: u64) -> String {
+    let member_id = file.membership.member_id.clone();
+    let id = invoices::id(&member_id, invoices::next_count(scope, &file.membership));
+    let invoice = DuesInvoice {
+        id: id.clone(),
+        member_id,
+        site_id: file.club.site_id.clone(),
+        plan_id: DuesInvoice::FEE_PLAN.to_owned(),
+        from_on: file.today.to_string(),
+        to_on: file.today.to_string(),
+        amount,
+        currency: file.club.currency.clone(),
+        decimals: file.club.decimals,
+        ..DuesInvoice::default()
+    };
+    send(scope, file, invoice);
+    id
+}
+
 /// Deals with the next period if its time has come, and says whether it has.
 pub(super) fn next(scope: &mut Scope<'_>, file: &mut File) -> bool {
     file.membership.paused.clear();
@@ -193,6 +228,7 @@ pub(super) fn next(scope: &mut Scope<'_>, file: &mut File) -> bool {
     if invoice.amount == 0 {
         file.membership.is_new = false;
     } else if file.open.len() < OPEN_MAX {
+        // With more open invoices the membership rests, and the period is not billed.
         invoice.sats = match price_sats(&scope.view(), &invoice) {
             Ok(sats) => sats,
             Err(_) if !invoice.currency.is_empty() && wallet::is_optional(scope) => Sats::ZERO,
@@ -202,14 +238,7 @@ pub(super) fn next(scope: &mut Scope<'_>, file: &mut File) -> bool {
                 return false;
             }
         };
-        // One that comes late gives as much time as any other.
-        invoice.due_on = file.today.plus(notice).to_string();
-        invoice.pay_by.clone_from(&invoice.due_on);
-        bill(scope, &mut invoice);
-        invoices::write(scope, &mut invoice, MailKind::Invoice, file.today);
-        invoices::step(scope, &mut invoice, DuesState::Issued, "It was issued.");
-        file.membership.invoices = invoices::next_count(scope, &file.membership);
-        file.open.push(invoice);
+        send(scope, file, invoice);
     }
     file.membership.next_on = after.to_string();
     follow_payer(scope, &file.membership, |next_on| day(next_on) < after);

@@ -3,6 +3,7 @@
 //! Bitcoin for dues lies in an account apart from the tab: a club sets its own prices, so it takes
 //! only what a member has given for dues.
 
+use dctrl_proto::bank::{REOPENED_MAX, SINCE_VERSION};
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::{DuesInvoice, DuesState, MailKind, MemberId, Membership, Sats};
 
@@ -14,9 +15,6 @@ use crate::jobs::email;
 use crate::money::books;
 use crate::money::payouts::shares;
 use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
-
-/// Invoices that are looked through for what an undone payment has paid.
-const REOPENED_MAX: usize = 36;
 
 /// In what something was paid.
 #[derive(Clone, Copy)]
@@ -89,8 +87,13 @@ pub(super) fn collect(scope: &mut Scope<'_>, file: &mut File) {
         .iter_mut()
         .filter(|one| one.state() != DuesState::Disputed)
     {
-        file.membership.credit_amount =
-            transfer(scope, invoice, file.membership.credit_amount, file.today);
+        file.membership.credit_amount = transfer(
+            scope,
+            invoice,
+            file.membership.credit_amount,
+            file.today,
+            &file.booked_on,
+        );
         let sats = credit_sats(scope, &invoice.member_id).min(invoice.open_sats());
         if sats > Sats::ZERO {
             let (id, member_id) = (&invoice.id, &invoice.member_id);
@@ -127,6 +130,7 @@ pub(super) fn transfer(
     invoice: &mut DuesInvoice,
     has: u64,
     today: Day,
+    booked_on: &str,
 ) -> u64 {
     let amount = has.min(invoice.open_amount());
     if amount > 0 {
@@ -141,7 +145,10 @@ pub(super) fn transfer(
         );
         invoice.transferred_amount += amount;
         invoice.transferred_sats += sats;
-        in_currency::applied(scope, invoice, amount.cast_signed());
+        in_currency::applied(scope, invoice, amount.cast_signed(), booked_on);
+        if !invoice.is_open() {
+            booked_on.clone_into(&mut invoice.paid_on);
+        }
         paid(scope, invoice, "Money has come to the club.", today);
     }
     has - amount
@@ -150,6 +157,9 @@ pub(super) fn transfer(
 fn paid(scope: &mut Scope<'_>, invoice: &mut DuesInvoice, cause: &str, today: Day) {
     let state = match invoice.state() {
         _ if !invoice.is_open() => {
+            if scope.protocol_version() >= SINCE_VERSION && invoice.paid_on.is_empty() {
+                invoice.paid_on = today.to_string();
+            }
             invoices::write(scope, invoice, MailKind::Receipt, today);
             DuesState::Paid
         }
@@ -180,8 +190,15 @@ pub(crate) fn waive(scope: &mut Scope<'_>, invoice: &mut DuesInvoice, cause: &st
     invoices::step(scope, invoice, DuesState::Waived, cause);
 }
 
+/// A club sets such fees by itself, so they must not keep anybody from joining another club.
+pub(super) fn waive_fees(scope: &mut Scope<'_>, file: &mut File) {
+    for mut invoice in file.open.extract_if(.., |one| one.is_fee()) {
+        waive(scope, &mut invoice, "The membership has ended.");
+    }
+}
+
 /// The invoices that an undone payment can open again, the newest first.
-pub(super) fn recent(state: &dyn StateRead, membership: &Membership) -> Vec<DuesInvoice> {
+pub(crate) fn recent(state: &dyn StateRead, membership: &Membership) -> Vec<DuesInvoice> {
     invoices::newest(state, membership)
         .take(REOPENED_MAX)
         .take_while(|one| one.site_id == membership.site_id)
@@ -197,6 +214,7 @@ pub(super) fn reopen(scope: &mut Scope<'_>, file: &mut File, way: Way, mut wante
             continue;
         }
         wanted -= taken;
+        invoice.paid_on.clear();
         let (to, sats, cause) = match way {
             Way::Bitcoin => {
                 invoice.paid_sats -= Sats(taken);
@@ -209,7 +227,7 @@ pub(super) fn reopen(scope: &mut Scope<'_>, file: &mut File, way: Way, mut wante
             Way::Bank => {
                 let (sats, amount) = (invoice.transferred_sats, invoice.transferred_amount);
                 invoice.transferred_amount -= taken;
-                in_currency::applied(scope, &invoice, -taken.cast_signed());
+                in_currency::applied(scope, &invoice, -taken.cast_signed(), &file.booked_on);
                 invoice.transferred_sats = share(sats, amount - taken, amount);
                 (
                     books::DUES_KEPT.to_owned(),

@@ -10,10 +10,11 @@ use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{Report, Slot, SlotChanged, Standing};
 
 /// Each change of a member's status, oldest first. Somebody who was entered after the day on which
-/// they joined, as by an import, counts as active from that day. Rows from before protocol version 2
-/// lack the day.
+/// they joined, as by an import, counts as active from that day. Somebody who was imported by
+/// mistake never counts.
 fn status_changes(past: &Past<'_>) -> Vec<(u64, MemberId, Standing)> {
     let (mut changes, mut joined) = (Vec::new(), BTreeSet::new());
+    let (mut dated, mut struck) = (BTreeSet::new(), BTreeMap::new());
     for row in log::rows(past.state, past.request.height) {
         let Some(Event::Membership(one)) = row.event else {
             continue;
@@ -23,6 +24,13 @@ fn status_changes(past: &Past<'_>) -> Vec<(u64, MemberId, Standing)> {
         } else {
             Standing::Left
         };
+        let key = (one.member_id.clone(), one.site_id.clone());
+        if !one.joined_on.is_empty() {
+            dated.insert(key);
+        } else if dated.remove(&key) {
+            joined.remove(&one.member_id);
+            struck.insert(one.member_id.clone(), changes.len());
+        }
         let is_first = one.standing().runs() && joined.insert(one.member_id.clone());
         let joined_on = (is_first && now.runs()).then(|| Day::parse(&one.joined_on));
         if let Some(day) = joined_on
@@ -37,6 +45,9 @@ fn status_changes(past: &Past<'_>) -> Vec<(u64, MemberId, Standing)> {
         }
         changes.push((row.time_ms, one.member_id, now));
     }
+    let changes = changes.into_iter().enumerate();
+    let changes = changes.filter(|(at, (_, id, _))| struck.get(id).is_none_or(|until| at >= until));
+    let mut changes = Vec::from_iter(changes.map(|(_, change)| change));
     changes.sort_by_key(|(time_ms, ..)| *time_ms);
     changes
 }

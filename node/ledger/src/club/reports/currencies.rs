@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use dctrl_proto::account::books;
 use dctrl_proto::currency::decimals;
-use dctrl_proto::v1::{DuesInvoice, Report, ReportRow, SiteEntry, SitePosting};
+use dctrl_proto::v1::{DuesInvoice, Report, ReportRow, SitePosting};
 
 use super::money::{age, dues_of, in_groups};
 use super::{Past, Table};
@@ -60,15 +60,33 @@ fn movements(past: &Past<'_>, currency: &str) -> Vec<Movement> {
         .entries(currency)
         .filter(|one| one.debit(books::DUES_OWED) != 0)
     {
-        let billed = -entry.debit(books::DUES);
+        let billed = -entry.debit(books::DUES) - entry.debit(books::FEES);
         let paid = billed - entry.debit(books::DUES_OWED);
         all.push(Movement {
-            time_ms: entry.time_ms,
+            time_ms: past.time_of(entry),
             invoice: find(&entry.reference),
             billed,
             paid,
             paid_to_the_club: paid,
         });
+    }
+    // The federation's journal knows only when a transfer was booked here, and not the bank's day.
+    for entry in past
+        .entries(currency)
+        .filter(|one| past.time_of(one) < one.time_ms)
+    {
+        let paid = -entry.debit(books::DUES);
+        let moves = [(past.time_of(entry), paid), (entry.time_ms, -paid)].into_iter();
+        for (time_ms, paid) in moves.filter(|(at_ms, paid)| *paid != 0 && *at_ms < past.span_ms.end)
+        {
+            all.push(Movement {
+                time_ms,
+                invoice: find(&entry.reference),
+                billed: 0,
+                paid,
+                paid_to_the_club: paid,
+            });
+        }
     }
     all.retain(|one| one.invoice.currency == currency);
     all
@@ -135,7 +153,7 @@ pub(super) fn income(past: &Past<'_>, currency: &str) -> Report {
     }
     for entry in past.entries(currency) {
         add(
-            entry.time_ms,
+            past.time_of(entry),
             [
                 0,
                 0,
@@ -226,13 +244,10 @@ pub(super) fn settlement(past: &Past<'_>, currency: &str) -> Report {
 /// The accounts of the sites' own books.
 pub(super) fn books(past: &Past<'_>, currency: &str) -> Report {
     let mut table = Table::new();
-    for SiteEntry {
-        postings, time_ms, ..
-    } in past.entries(currency)
-    {
-        for SitePosting { account, amount } in postings {
+    for entry in past.entries(currency) {
+        for SitePosting { account, amount } in &entry.postings {
             let kind: Vec<&str> = account.split(':').take(2).collect();
-            let change = if past.span_ms.contains(time_ms) {
+            let change = if past.span_ms.contains(&past.time_of(entry)) {
                 *amount
             } else {
                 0

@@ -151,6 +151,13 @@ impl<'s> Past<'s> {
         Ok(past)
     }
 
+    /// When an entry counts: on the bank's day, if that was before it was booked here.
+    pub(super) fn time_of(&self, entry: &SiteEntry) -> u64 {
+        Day::parse(&entry.booked_on).map_or(entry.time_ms, |day| {
+            self.zone.at_ms(day, 12).min(entry.time_ms)
+        })
+    }
+
     fn has_entry(&self, entry: &SiteEntry) -> bool {
         let GetReportRequest {
             site_id,
@@ -163,7 +170,7 @@ impl<'s> Past<'s> {
             || self.has_machine(&entry.machine_id, entry.height);
         is_here
             && entry.height <= *height
-            && entry.time_ms < self.span_ms.end
+            && self.time_of(entry) < self.span_ms.end
             && (group.is_empty() || self.member(&entry.member_id).is_some())
     }
 

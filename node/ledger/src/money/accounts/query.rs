@@ -5,14 +5,14 @@ use std::collections::BTreeMap;
 use dctrl_proto::account::books;
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
-    AccountList, AccountTerms, ListAccountsRequest, MemberId, Refusal, SiteAccount, SiteId,
-    SitePosting,
+    AccountList, AccountTerms, ListAccountsRequest, MemberId, Refusal, SiteAccount, SiteEntry,
+    SiteId, SitePosting,
 };
 
 use super::{journal, keys};
 use crate::StateRead;
 use crate::core::audience::{self, Reader};
-use crate::core::page::{bad_cursor, by_id, page_rows};
+use crate::core::page::{Page, bad_cursor, by_id, page_rows};
 use crate::core::tables;
 use crate::identity::sites::{self, people, rights};
 use crate::money::accounts;
@@ -54,6 +54,7 @@ pub fn accounts(
         member_id,
         after,
         limit,
+        journal,
     } = request;
     let mut list = AccountList {
         height: tables::meta(state).height,
@@ -68,6 +69,10 @@ pub fn accounts(
             .map(|it| accounts::account(state, it, member_id))
             .collect();
         return Ok(list);
+    }
+    if *journal {
+        require_staff(state, reader, site_id)?;
+        return entries(state, request, list);
     }
     let terms = accounts::terms_at(state, site_id);
     if reader.member_id() != Some(member_id) {
@@ -126,6 +131,34 @@ fn of_site(
         account: (*name).to_owned(),
         amount: journal::balance(state, &terms.site_id, &terms.currency, name),
     }));
+}
+
+/// A page of a site's books. A club has them even if it keeps no balances.
+fn entries(
+    state: &dyn StateRead,
+    request: &ListAccountsRequest,
+    list: AccountList,
+) -> Result<AccountList, Refusal> {
+    let after: u64 = match request.after.as_str() {
+        "" => 0,
+        number => number.parse().map_err(|_| bad_cursor())?,
+    };
+    let last = tables::read(state, &keys::last(&request.site_id)).unwrap_or(0);
+    let numbers = (after..last).take(page_rows(request.limit as usize));
+    let rows =
+        Vec::from_iter(numbers.map(|before| journal::entry(state, &request.site_id, before + 1)));
+    let cursor = |entry: &SiteEntry| entry.number.to_string();
+    let next = rows
+        .last()
+        .filter(|entry| entry.number < last)
+        .map(cursor)
+        .unwrap_or_default();
+    let page = Page { rows, next }.within_bytes(cursor);
+    Ok(AccountList {
+        entries: page.rows,
+        next: page.next,
+        ..list
+    })
 }
 
 fn statement(

@@ -75,6 +75,7 @@ fn one_that_is_put_off_waits_ever_longer_is_given_up_and_forgotten() {
     let request = GetClubRequest {
         site_id: "hall".into(),
         transfers: vec![],
+        ..Default::default()
     };
     let failed = |seed| {
         query::club(&club.state, &reader_of(&club, seed), &request)

@@ -64,6 +64,7 @@ fn invoice(open: &DuesInvoice) -> ImportedInvoice {
         amount: open.open_amount(),
         stage: open.stage,
         is_disputed: open.state() == DuesState::Disputed,
+        ..Default::default()
     }
 }
 
@@ -219,6 +220,7 @@ impl Target {
                 billed_from: before.next_on,
                 details: Some(sealed::seal(id, details, &self.custodians)?),
                 only_new: true,
+                ..Default::default()
             }),
         })
     }
@@ -255,6 +257,7 @@ impl Target {
                     member_id: member_id(),
                     amount: account.balance.unsigned_abs(),
                     owes: account.balance < 0,
+                    ..Default::default()
                 }));
             }
             if account.credit_limit.is_some() {

@@ -164,6 +164,7 @@ impl Fields {
             number: self.number.unwrap_or(before.number),
             notes: self.notes.unwrap_or(before.notes),
             language: before.language,
+            ..Default::default()
         };
         sealed::seal(id, details, keepers).map_err(Failure::Refused)
     }
@@ -194,6 +195,7 @@ pub(super) async fn run(context: &mut Context, command: RecordsCommand) -> Resul
                     member_id,
                     ban,
                     withdraw,
+                    ..Default::default()
                 },
             )
             .await
@@ -252,6 +254,7 @@ async fn enrol(context: &mut Context, args: EnrolArgs) -> Result<(), Failure> {
         joined_on: args.joined.unwrap_or_default(),
         billed_from: args.billed_from.unwrap_or_default(),
         only_new,
+        ..Default::default()
     };
     submit_and_show(context, &how, &set).await
 }

@@ -13,17 +13,19 @@ use crate::core::refuse::{denied, ensure, invalid, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::identity::club_records;
-use crate::identity::members::limits::PerDay;
+use crate::identity::members::{self, limits::PerDay};
 use crate::identity::sites::{people, rights};
 use crate::jobs::email;
+
+fn is_part_paid(invoice: &DuesInvoice) -> bool {
+    invoice.paid_sats > Sats::ZERO || invoice.transferred_amount > 0
+}
 
 /// The last day: that of the period that runs, or of the last one for which something was paid.
 fn last_day(state: &dyn StateRead, file: &File) -> Day {
     let payer = club_records::membership(state, file.membership.payer_id()).ok();
     let stands = |one: &DuesInvoice| {
-        dues::day(&one.from_on) <= file.today
-            || one.paid_sats > Sats::ZERO
-            || one.transferred_amount > 0
+        !one.is_fee() && (dues::day(&one.from_on) <= file.today || is_part_paid(one))
     };
     let mut own = invoices::newest(state, payer.as_ref().unwrap_or(&file.membership))
         .take_while(|one| one.site_id == file.club.site_id);
@@ -55,24 +57,56 @@ pub(in crate::club::clubs) fn end_with(scope: &mut Scope<'_>, file: &mut File, l
     file.membership.last_on = last.to_string();
 }
 
+/// Refuses to strike somebody from the list who has become more than a row of an import.
+fn require_unused(state: &dyn StateRead, membership: &Membership) -> Result<(), Refusal> {
+    let id = &membership.member_id;
+    let is_unused = membership.last_import.is_some_and(|mark| mark.is_added)
+        && membership.family.is_empty()
+        && membership.credit_amount == 0
+        && !invoices::newest(state, membership).any(|one| is_part_paid(&one))
+        && members::find(state, id).is_some_and(|one| !members::has_signed_in(state, &one));
+    ensure(is_unused, || {
+        precond(
+            "membership.mistake",
+            "They have paid, signed in or been changed since the import. Give notice instead.",
+        )
+    })
+}
+
+/// Ends a membership as if it had never begun.
+fn strike(scope: &mut Scope<'_>, membership: Membership) {
+    let cause = "It was imported by mistake.";
+    let mut file = File::open(scope, membership);
+    for mut invoice in std::mem::take(&mut file.open) {
+        money::waive(scope, &mut invoice, cause);
+    }
+    status::enter(scope, &mut file.membership, Standing::Left, cause);
+    file.membership.joined_on.clear();
+    file.membership.last_import = None;
+    file.close(scope);
+}
+
 impl Action for MembershipEnd {
     type Plan = Membership;
 
     const IS_WAY_OUT: bool = true;
 
     fn check(&self) -> Result<(), Refusal> {
-        ensure(!(self.ban && self.withdraw), || {
-            invalid(
-                "membership.end",
-                "withdraw",
-                "A ban ends by membership.set.",
-            )
-        })?;
+        ensure(
+            u8::from(self.ban) + u8::from(self.withdraw) + u8::from(self.mistake) <= 1,
+            || {
+                invalid(
+                    "membership.end",
+                    "withdraw",
+                    "A ban ends by membership.set.",
+                )
+            },
+        )?;
         ids::id("member_id", &self.member_id)
     }
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Membership, Refusal> {
-        if self.ban || caller.member_id()? != self.member_id {
+        if self.ban || self.mistake || caller.member_id()? != self.member_id {
             caller.require(&[Role::Member])?;
             club_records::require_staff(view.state, caller, &self.member_id)?;
         }
@@ -83,6 +117,9 @@ impl Action for MembershipEnd {
         })?;
         if !self.ban {
             contracts::membership::require_none(view.state, &self.member_id, &membership.site_id)?;
+        }
+        if self.mistake {
+            return require_unused(view.state, &membership).map(|()| membership);
         }
         let is_own = caller.member_id()? == self.member_id;
         // Taking a notice back is consent to further dues, and giving it also ends admin roles.
@@ -106,6 +143,10 @@ impl Action for MembershipEnd {
     }
 
     fn execute(self, membership: Membership, scope: &mut Scope<'_>, caller: &Caller) -> String {
+        if self.mistake {
+            strike(scope, membership);
+            return self.member_id.into();
+        }
         let kind = match membership.standing() {
             _ if self.ban => None,
             Standing::Applied => {

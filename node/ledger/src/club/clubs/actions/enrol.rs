@@ -3,8 +3,8 @@
 use dctrl_proto::action::Payload;
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::{
-    Club, MailKind, Member, MemberId, MemberStatus, Membership, MembershipSet, Offer, Refusal,
-    RefusalCode, SealedDetails, SiteId, SiteMember, Standing,
+    Club, ImportMark, MailKind, Member, MemberId, MemberStatus, Membership, MembershipSet, Offer,
+    Refusal, RefusalCode, SealedDetails, SiteId, SiteMember, Standing,
 };
 
 use crate::StateRead;
@@ -230,6 +230,14 @@ fn plan_membership(
         at_site = Some(self::at_site(state, &set.site_id, id)?);
     }
     membership.terms.clone_from(&set.terms);
+    let was_added = membership
+        .last_import
+        .is_some_and(|mark| mark.is_added && mark.import_ms == set.import_ms);
+    membership.last_import = (set.import_ms > 0).then(|| ImportMark {
+        import_ms: set.import_ms,
+        is_added: was_added || members::find(state, id).is_none(),
+        person_version: 0,
+    });
     terms::require(state, club, &membership)?;
     contracts::membership::require_terms(state, &membership)?;
     Ok(Enrolment {
@@ -276,7 +284,7 @@ impl Enrolment {
         })
     }
 
-    pub(super) fn carry_out(self, scope: &mut Scope<'_>) {
+    pub(super) fn carry_out(mut self, scope: &mut Scope<'_>) {
         let id = &self.membership.member_id;
         register(scope, id);
         let offered = Offer {
@@ -292,6 +300,9 @@ impl Enrolment {
         }
         if let Some(details) = self.details {
             persons::keep_sealed(scope, id, details);
+            if let Some(mark) = &mut self.membership.last_import {
+                mark.person_version = persons::person(scope, id).version;
+            }
         }
         if club_records::membership(scope, id)
             .is_ok_and(|before| before.standing() == Standing::Applied)

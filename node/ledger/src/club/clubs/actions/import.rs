@@ -44,8 +44,11 @@ pub(crate) struct Plan {
 }
 
 fn check_invoice(invoice: &ImportedInvoice) -> Result<(), Refusal> {
-    ids::id("open.plan_id", &invoice.plan_id)?;
+    if invoice.plan_id != DuesInvoice::FEE_PLAN {
+        ids::id("open.plan_id", &invoice.plan_id)?;
+    }
     ids::day_or_none("open.lock_on", &invoice.lock_on)?;
+    ids::id_or_none("open.number", &invoice.number.to_ascii_lowercase())?;
     [
         &invoice.from_on,
         &invoice.to_on,
@@ -56,6 +59,7 @@ fn check_invoice(invoice: &ImportedInvoice) -> Result<(), Refusal> {
     .try_for_each(|day| ids::day("open", day))?;
     let is_sound = (1..=dues::AMOUNT_MAX).contains(&invoice.amount)
         && invoice.from_on <= invoice.to_on
+        && invoice.tax_basis_points <= 10_000
         && (DuesState::Issued..=DuesState::Locked).contains(&invoice.stage());
     ensure(is_sound, || {
         invalid(
@@ -144,7 +148,7 @@ impl Action for MembershipImport {
         self.open.iter().try_for_each(check_invoice)?;
         let counts = Vec::from_iter([0].into_iter().chain(self.open.iter().map(|one| one.count)));
         let is_sound = counts.is_sorted_by(|one, next| one < next && *next <= self.invoices)
-            && self.open.len() <= issue::OPEN_MAX
+            && self.open.len() <= dctrl_proto::bank::OPEN_MAX
             && self.invoices <= COUNT_MAX
             && self.reference_number <= REFERENCE_MAX
             && self.credit_amount <= dues::AMOUNT_MAX

@@ -53,7 +53,7 @@ impl Action for DuesBilled {
         if self.paid {
             invoice.set_billing(Billing::Paid);
             let amount = invoice.billed_amount;
-            membership.credit_amount += money::transfer(scope, &mut invoice, amount, today);
+            membership.credit_amount += money::transfer(scope, &mut invoice, amount, today, "");
         } else if invoice.is_open()
             && invoice.stage() == DuesState::Due
             && invoice.state() != DuesState::Disputed

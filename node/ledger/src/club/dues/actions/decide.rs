@@ -22,7 +22,7 @@ impl Action for DuesDecide {
     }
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
-        let site_id = club_records::site_of(view.state, &invoices::member_in(&self.invoice_id));
+        let site_id = club_records::site_of(view.state, &DuesInvoice::member_in(&self.invoice_id));
         rights::require(view.state, caller, Self::ACTION, &site_id)?;
         let invoice = invoices::require_open(view.state, &self.invoice_id)?;
         let club = club_records::require(view.state, &site_id)?;

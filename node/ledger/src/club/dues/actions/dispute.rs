@@ -19,7 +19,7 @@ impl Action for DuesDispute {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         ensure(
-            invoices::member_in(&self.invoice_id) == caller.member_id()?,
+            DuesInvoice::member_in(&self.invoice_id) == caller.member_id()?,
             || not_found("dues.invoice", "You have no such invoice."),
         )?;
         let invoice = invoices::require_open(view.state, &self.invoice_id)?;

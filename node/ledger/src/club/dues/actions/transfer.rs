@@ -37,6 +37,68 @@ pub(crate) fn record_transfer(
     scope.put(key(site_id, id), &member_id.to_string());
 }
 
+/// The transfer can be booked again.
+pub(crate) fn forget_transfer(scope: &mut Scope<'_>, site_id: &SiteId, id: &str) {
+    scope.delete(key(site_id, id));
+}
+
+pub(crate) fn require_unrecorded(
+    state: &dyn StateRead,
+    site_id: &SiteId,
+    id: &str,
+) -> Result<(), Refusal> {
+    match recorded_transfer(state, site_id, id) {
+        Some(whose) => Err(exists(
+            "dues.transfer",
+            format!("It is recorded already, for {whose}."),
+        )),
+        None => Ok(()),
+    }
+}
+
+/// Refuses an amount that a member cannot have paid for dues, or cannot get back.
+pub(crate) fn require_transfer(
+    state: &dyn StateRead,
+    membership: &Membership,
+    amount: u64,
+    goes_back: bool,
+) -> Result<(), Refusal> {
+    club_records::require_unreleased(membership)?;
+    let credit = membership.credit_amount;
+    if goes_back {
+        let paid: u64 = money::recent(state, membership)
+            .iter()
+            .map(|one| Way::Bank.paid(one))
+            .sum();
+        return ensure(amount <= credit + paid, || {
+            precond("dues.returned", "They have not paid so much to the club.")
+        });
+    }
+    club_records::require_billed(state, &membership.member_id)?;
+    ensure(credit <= dues::AMOUNT_MAX, || {
+        exhausted("dues.amount", "That is more than dues can be.")
+    })
+}
+
+/// Adds an amount to what a member has paid for dues, or takes it back.
+pub(crate) fn apply_transfer(
+    scope: &mut Scope<'_>,
+    file: &mut dues::File,
+    id: &str,
+    amount: u64,
+    goes_back: bool,
+) {
+    let credit = file.membership.credit_amount;
+    if goes_back {
+        file.membership.credit_amount = credit.saturating_sub(amount);
+        money::reopen(scope, file, Way::Bank, amount.saturating_sub(credit));
+    } else {
+        file.membership.credit_amount += amount;
+    }
+    let amount = amount.cast_signed();
+    dues::in_currency::received(scope, file, id, if goes_back { -amount } else { amount });
+}
+
 impl Action for DuesTransfer {
     type Plan = Membership;
 
@@ -60,52 +122,15 @@ impl Action for DuesTransfer {
         rights::require(state, caller, Self::ACTION, &site_id)?;
         let membership = club_records::membership(state, &self.member_id)?;
         club_records::require_unreleased(&membership)?;
-        if let Some(whose) = recorded_transfer(state, &site_id, &self.id) {
-            return Err(exists(
-                "dues.transfer",
-                format!("It is recorded already, for {whose}."),
-            ));
-        }
-        let credit = membership.credit_amount;
-        if self.returned {
-            let paid: u64 = money::recent(state, &membership)
-                .iter()
-                .map(|one| Way::Bank.paid(one))
-                .sum();
-            ensure(self.amount <= credit + paid, || {
-                precond("dues.returned", "They have not paid so much to the club.")
-            })?;
-        } else {
-            club_records::require_billed(state, &self.member_id)?;
-            ensure(credit <= dues::AMOUNT_MAX, || {
-                exhausted("dues.amount", "That is more than dues can be.")
-            })?;
-        }
+        require_unrecorded(state, &site_id, &self.id)?;
+        require_transfer(state, &membership, self.amount, self.returned)?;
         Ok(membership)
     }
 
     fn execute(self, membership: Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
         record_transfer(scope, &membership.site_id, &self.id, &self.member_id);
         let mut file = dues::File::open(scope, membership);
-        let credit = file.membership.credit_amount;
-        if self.returned {
-            file.membership.credit_amount = credit.saturating_sub(self.amount);
-            money::reopen(
-                scope,
-                &mut file,
-                Way::Bank,
-                self.amount.saturating_sub(credit),
-            );
-        } else {
-            file.membership.credit_amount += self.amount;
-        }
-        let amount = self.amount.cast_signed();
-        dues::in_currency::received(
-            scope,
-            &file,
-            &self.id,
-            if self.returned { -amount } else { amount },
-        );
+        apply_transfer(scope, &mut file, &self.id, self.amount, self.returned);
         file.close(scope);
         self.member_id.into()
     }

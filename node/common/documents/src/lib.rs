@@ -1,0 +1,4 @@
+//! Writes a club's paperwork.
+
+pub mod pdf;
+pub mod sepa;

@@ -1,0 +1,261 @@
+//! `bank.book` and `bank.undo`: one transfer of a statement, whole or not at all.
+
+use std::collections::BTreeSet;
+
+use dctrl_proto::account::{books, named};
+use dctrl_proto::action::Payload;
+use dctrl_proto::bank::{CHARGED_FEE_MAX, OPEN_MAX, PARTS_MAX};
+use dctrl_proto::v1::{
+    BankBook, BankBooking, BankImport, BankPart, BankUndo, Club, EntryKind, MemberId, Refusal,
+    SiteEntry, SiteId,
+};
+
+use super::{BOOKINGS, IMPORTS, debits, for_treasurer, numbered};
+use crate::club::clubs;
+use crate::club::dues::{self, File, invoices, money};
+use crate::core::caller::Caller;
+use crate::core::keys::text;
+use crate::core::refuse::{ensure, invalid, not_found, precond};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::core::{ids, tables};
+use crate::identity::club_records;
+use crate::money::accounts::{self, check_amount, journal};
+
+fn key(site_id: &SiteId, booked_on: &str, id: &str) -> Vec<u8> {
+    text(BOOKINGS, &format!("{site_id}/{booked_on}/{id}"))
+}
+
+/// Refuses a part that cannot be paid in, or taken back if `goes_back`.
+fn require_part(
+    view: &View<'_>,
+    club: &Club,
+    part: &BankPart,
+    goes_back: bool,
+) -> Result<(), Refusal> {
+    let (state, id) = (view.state, &part.member_id);
+    if part.to_balance {
+        let terms = dues::in_currency::account_terms(state, club).ok_or_else(|| {
+            precond(
+                "account.terms",
+                "The club keeps no balances in the currency of its dues.",
+            )
+        })?;
+        return accounts::require_holder(state, &terms, &club.site_id, id);
+    }
+    let membership = club_records::membership(state, id)
+        .ok()
+        .filter(|one| one.site_id == club.site_id);
+    let membership =
+        membership.ok_or_else(|| not_found("bank.member", format!("{id} is not in this club.")))?;
+    dues::require_transfer(state, &membership, part.amount, goes_back)
+}
+
+/// Refuses to charge a fee unless a direct debit of this member can have come back.
+fn require_chargeable(view: &View<'_>, booking: &BankBooking) -> Result<(), Refusal> {
+    let membership = club_records::membership(view.state, &booking.parts[0].member_id)?;
+    let was_debited = money::recent(view.state, &membership)
+        .iter()
+        .any(|one| one.was_returned || one.was_debited_by(&booking.booked_on));
+    ensure(
+        was_debited && membership.standing().runs() && membership.open.len() < OPEN_MAX,
+        || {
+            precond(
+                "bank.fee",
+                "A fee is charged only to a present member whose direct debit has come back.",
+            )
+        },
+    )
+}
+
+/// Books the parts and the fee, or the opposite if `is_undone`.
+fn post(
+    scope: &mut Scope<'_>,
+    club: &Club,
+    booking: &BankBooking,
+    by_id: &MemberId,
+    is_undone: bool,
+) {
+    let goes_back = booking.returned != is_undone;
+    let signed = |amount: u64, is_negative| amount.cast_signed() * if is_negative { -1 } else { 1 };
+    let entry = |member_id: &MemberId, postings| SiteEntry {
+        site_id: club.site_id.clone(),
+        currency: club.currency.clone(),
+        kind: EntryKind::Bank.into(),
+        member_id: member_id.clone(),
+        by_id: by_id.clone(),
+        reference: booking.id.clone(),
+        booked_on: booking.booked_on.clone(),
+        postings,
+        ..SiteEntry::default()
+    };
+    for BankPart {
+        member_id,
+        amount,
+        to_balance,
+    } in &booking.parts
+    {
+        if *to_balance {
+            let account = named(books::MEMBERS, member_id);
+            journal::post(
+                scope,
+                entry(
+                    member_id,
+                    journal::transfer(books::BANK, &account, signed(*amount, goes_back)),
+                ),
+            );
+            dues::review(scope, member_id);
+            continue;
+        }
+        let mut file = File::of(scope, member_id);
+        file.booked_on.clone_from(&booking.booked_on);
+        dues::apply_transfer(scope, &mut file, &booking.id, *amount, goes_back);
+        if goes_back && !is_undone {
+            debits::mark_returned(&mut file);
+        }
+        file.close(scope);
+    }
+    if booking.fee > 0 {
+        let postings = journal::transfer(
+            books::BANK_FEES,
+            books::BANK,
+            signed(booking.fee, is_undone),
+        );
+        journal::post(scope, entry(&MemberId::NONE, postings));
+    }
+}
+
+impl Action for BankBook {
+    type Plan = Club;
+
+    fn check(&self) -> Result<(), Refusal> {
+        let it = self.booking.clone().unwrap_or_default();
+        ids::id("site_id", &self.site_id)?;
+        ids::id("booking.id", &it.id)?;
+        ids::day("booking.booked_on", &it.booked_on)?;
+        check_amount("booking.fee", it.fee, it.charge_fee.into())?;
+        for part in &it.parts {
+            ids::id("booking.parts", &part.member_id)?;
+            check_amount("booking.parts", part.amount, 1)?;
+        }
+        let purposes = BTreeSet::from_iter(
+            it.parts
+                .iter()
+                .map(|part| (&part.member_id, part.to_balance)),
+        );
+        let is_sound = (1..=PARTS_MAX).contains(&it.parts.len())
+            && purposes.len() == it.parts.len()
+            && it.sender <= u16::MAX.into()
+            && it.fee_invoice_id.is_empty();
+        ensure(is_sound, || {
+            invalid(
+                "bank.booking",
+                "booking",
+                "A booking has 1 to 1000 parts, and names each member once.",
+            )
+        })?;
+        let is_return = it.returned && matches!(&it.parts[..], [only] if !only.to_balance);
+        ensure(
+            !it.charge_fee || (is_return && it.fee <= CHARGED_FEE_MAX),
+            || {
+                invalid(
+                    "bank.fee",
+                    "booking.charge_fee",
+                    "A member is charged only for a returned debit, and no more than 50.00.",
+                )
+            },
+        )
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Club, Refusal> {
+        let it = self.booking.clone().unwrap_or_default();
+        let club = for_treasurer(view, caller, Self::ACTION, &self.site_id)?;
+        ensure(
+            dues::day(&it.booked_on) <= club.latest_booking_day(view.time_ms),
+            || precond("dues.until", "That day has not come yet."),
+        )?;
+        dues::require_unrecorded(view.state, &self.site_id, &it.id)?;
+        for part in &it.parts {
+            require_part(view, &club, part, it.returned)?;
+        }
+        if it.charge_fee {
+            require_chargeable(view, &it)?;
+        }
+        Ok(club)
+    }
+
+    fn execute(self, club: Club, scope: &mut Scope<'_>, caller: &Caller) -> String {
+        let mut it = self.booking.unwrap_or_default();
+        let first = it.parts[0].member_id.clone();
+        dues::record_transfer(scope, &club.site_id, &it.id, &first);
+        post(scope, &club, &it, &caller.signing_member().id, false);
+        if it.charge_fee {
+            let mut file = File::of(scope, &first);
+            it.fee_invoice_id = dues::issue::fee(scope, &mut file, it.fee);
+            file.close(scope);
+        }
+        let import_key = numbered(IMPORTS, &club.site_id, it.import_ms);
+        let mut import = tables::read(scope, &import_key).unwrap_or_else(|| BankImport {
+            import_ms: it.import_ms,
+            from_on: it.booked_on.clone(),
+            until_before: club.statement_until.clone(),
+            ..BankImport::default()
+        });
+        import.from_on = import.from_on.min(it.booked_on.clone());
+        import.to_on = import.to_on.max(it.booked_on.clone());
+        import.count += 1;
+        import.total = import.total.saturating_add(it.total());
+        scope.put(import_key, &import);
+        scope.put(key(&club.site_id, &it.booked_on, &it.id), &it);
+        it.id
+    }
+}
+
+impl Action for BankUndo {
+    type Plan = Box<(Club, BankBooking)>;
+
+    fn check(&self) -> Result<(), Refusal> {
+        ids::id("site_id", &self.site_id)?;
+        ids::day("booked_on", &self.booked_on)?;
+        ids::id("transfer_id", &self.transfer_id)
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
+        let club = for_treasurer(view, caller, Self::ACTION, &self.site_id)?;
+        let it: BankBooking = tables::read(
+            view.state,
+            &key(&self.site_id, &self.booked_on, &self.transfer_id),
+        )
+        .ok_or_else(|| not_found("bank.booking", "No such transfer is booked."))?;
+        for part in &it.parts {
+            require_part(view, &club, part, !it.returned)?;
+        }
+        Ok(Box::new((club, it)))
+    }
+
+    fn execute(self, plan: Self::Plan, scope: &mut Scope<'_>, caller: &Caller) -> String {
+        let (mut club, it) = *plan;
+        if let Ok(mut invoice) = invoices::require_open(scope, &it.fee_invoice_id) {
+            money::waive(scope, &mut invoice, "It was booked by mistake.");
+            dues::review(scope, &invoice.member_id);
+        }
+        post(scope, &club, &it, &caller.signing_member().id, true);
+        dues::forget_transfer(scope, &club.site_id, &it.id);
+        scope.delete(key(&club.site_id, &it.booked_on, &it.id));
+        let import_key = numbered(IMPORTS, &club.site_id, it.import_ms);
+        let mut import: BankImport =
+            tables::read(scope, &import_key).expect("a booking has its import");
+        import.count -= 1;
+        import.total = import.total.saturating_sub(it.total());
+        if import.count == 0 {
+            scope.delete(import_key);
+        } else {
+            scope.put(import_key, &import);
+        }
+        if import.until_before < club.statement_until {
+            club.statement_until = import.until_before;
+            clubs::save(scope, club);
+        }
+        it.id
+    }
+}

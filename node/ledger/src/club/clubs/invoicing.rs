@@ -1,0 +1,109 @@
+//! What a club's invoices say about it, and their numbers.
+
+use dctrl_proto::action::Payload;
+use dctrl_proto::bank::{SINCE_VERSION, is_creditor_id};
+use dctrl_proto::calendar::Day;
+use dctrl_proto::v1::{DuesInvoice, Invoicing, InvoicingSet, Refusal, SiteId};
+
+use crate::StateRead;
+use crate::core::caller::Caller;
+use crate::core::keys::text;
+use crate::core::refuse::{ensure, invalid};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::core::{ids, recovery, tables};
+use crate::identity::club_records;
+use crate::identity::sites::rights;
+
+/// By club and version. Version 0 is a copy of the newest.
+pub(super) const VERSIONS: &[u8] = b"club-invoicing/";
+/// By club and series: the last number.
+pub(super) const NUMBERS: &[u8] = b"club-invoice-number/";
+
+const PROSE_BYTES_MAX: usize = 600;
+const TAXES_MAX: usize = 64;
+
+fn key(site_id: &SiteId, version: u32) -> Vec<u8> {
+    text(VERSIONS, &format!("{site_id}/{version}"))
+}
+
+/// One version of a club's details, or the newest for 0.
+pub(crate) fn find(state: &dyn StateRead, site_id: &SiteId, version: u32) -> Invoicing {
+    tables::read(state, &key(site_id, version)).unwrap_or_default()
+}
+
+/// Gives a new invoice the club's next number, its tax and its details.
+pub(crate) fn stamp(scope: &mut Scope<'_>, invoice: &mut DuesInvoice, today: Day) {
+    if scope.protocol_version() < SINCE_VERSION {
+        return;
+    }
+    let details = find(scope, &invoice.site_id, 0);
+    let mut series = format!("{}{}", details.number_prefix, today.0.year());
+    // Lost blocks may have used the next numbers, and skipping them would leave a gap.
+    if let recoveries @ 1.. = recovery::count(scope) {
+        series = format!("{series}-R{recoveries}");
+    }
+    let counter = text(NUMBERS, &format!("{}/{series}", invoice.site_id));
+    let count = tables::read(scope, &counter).unwrap_or(0_u64) + 1;
+    scope.put(counter, &count);
+    invoice.number = format!("{series}-{count:04}");
+    invoice.issued_on = today.to_string();
+    invoice.tax_basis_points = details.tax(&invoice.plan_id);
+    invoice.invoicing_version = details.version;
+}
+
+impl Action for InvoicingSet {
+    type Plan = ();
+
+    fn check(&self) -> Result<(), Refusal> {
+        let it = self.invoicing.clone().unwrap_or_default();
+        let require =
+            |holds, field, message| ensure(holds, || invalid("club.invoicing", field, message));
+        ids::id("site_id", &self.site_id)?;
+        ids::text("invoicing.name", &it.name)?;
+        ids::text("invoicing.tax_number", &it.tax_number)?;
+        ids::prose("invoicing.address", &it.address, PROSE_BYTES_MAX)?;
+        ids::prose("invoicing.footer", &it.footer, PROSE_BYTES_MAX)?;
+        let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'-';
+        require(
+            it.number_prefix.len() <= 12 && it.number_prefix.bytes().all(is_plain),
+            "invoicing.number_prefix",
+            "A prefix has up to 12 letters, digits and dashes.",
+        )?;
+        require(
+            it.creditor_id.is_empty() || is_creditor_id(&it.creditor_id),
+            "invoicing.creditor_id",
+            "This creditor ID is mistyped. It looks like DE98ZZZ09999999999.",
+        )?;
+        require(
+            (1..=60).contains(&it.debit_notice_days),
+            "invoicing.debit_notice_days",
+            "Give 1 to 60 days of notice.",
+        )?;
+        require(
+            it.taxes.len() <= TAXES_MAX && it.taxes.iter().all(|tax| tax.basis_points <= 10_000),
+            "invoicing.taxes",
+            "A tax rate is between 0 and 100 percent.",
+        )?;
+        it.taxes
+            .iter()
+            .try_for_each(|tax| ids::id("invoicing.taxes", &tax.plan_id))
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<(), Refusal> {
+        rights::site(view.state, caller, Self::ACTION, &self.site_id)?;
+        club_records::require(view.state, &self.site_id).map(drop)
+    }
+
+    fn execute(self, (): (), scope: &mut Scope<'_>, _: &Caller) -> String {
+        let version = find(scope, &self.site_id, 0).version + 1;
+        let details = Invoicing {
+            version,
+            ..self.invoicing.unwrap_or_default()
+        };
+        for version in [0, version] {
+            scope.put(key(&self.site_id, version), &details);
+        }
+        self.site_id.into()
+    }
+}
