@@ -139,7 +139,66 @@ pub fn fill<'v>(mut text: &str, value: impl Fn(&str) -> Option<&'v str>) -> Resu
     Ok(filled + text)
 }
 
+/// The same text with each `{{placeholder}}`, as most other programs write it, in single braces.
+#[must_use]
+pub fn single_braces(mut text: &str) -> String {
+    let mut single = String::new();
+    while let Some((before, rest)) = text.split_once("{{") {
+        let inside = rest.find(['{', '}', '\n']).map(|end| rest.split_at(end));
+        match inside.and_then(|(name, rest)| Some((name.trim(), rest.strip_prefix("}}")?))) {
+            Some((name, rest)) => {
+                single.extend([before, "{", name, "}"]);
+                text = rest;
+            }
+            None => {
+                single.extend([before, "{{"]);
+                text = rest;
+            }
+        }
+    }
+    single + text
+}
+
 impl MailTemplate {
+    /// As [`Self::check`], and also refuses the placeholders of other programs, which members would
+    /// read as they are. Protocol version 1 accepts those.
+    ///
+    /// # Errors
+    /// INVALID.
+    pub fn check_placeholders(&self) -> Result<(), Refusal> {
+        let single = Self {
+            subject: single_braces(&self.subject),
+            text: single_braces(&self.text),
+            ..*self
+        };
+        single.check()?;
+        let all = format!("{}\n{}", single.subject, single.text).to_lowercase();
+        let marks = [
+            ("%", "%"),
+            ("[[", "]]"),
+            ("<<", ">>"),
+            ("${", "}"),
+            ("*|", "|*"),
+            ("\u{ab}", "\u{bb}"),
+        ];
+        for name in self.kind().placeholders() {
+            if let Some(written) = marks
+                .map(|(open, close)| format!("{open}{name}{close}"))
+                .into_iter()
+                .find(|it| all.contains(it))
+            {
+                let message = format!("{written} is no placeholder. Write {{{name}}}.");
+                return Err(Refusal::field(
+                    RefusalCode::Invalid,
+                    "mail.template",
+                    "text",
+                    message,
+                ));
+            }
+        }
+        Ok(())
+    }
+
     /// # Errors
     /// INVALID if it is empty or too long, or names what its kind does not know.
     pub fn check(&self) -> Result<(), Refusal> {

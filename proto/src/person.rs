@@ -93,6 +93,18 @@ impl PersonalDetails {
         self
     }
 
+    /// These details as somebody has typed them over `before`. A mandate is for one account, so a new
+    /// IBAN ends it unless it comes with a new one.
+    #[must_use]
+    pub fn replacing(self, before: &Self) -> Self {
+        let mut now = self.tidied();
+        if now.iban != before.iban && now.mandate_signed_on == before.mandate_signed_on {
+            now.mandate_signed_on.clear();
+        }
+        now.before_import.clear();
+        now
+    }
+
     /// # Errors
     /// One INVALID that names all that is wrong.
     pub fn check(&self) -> Result<(), Refusal> {

@@ -12,6 +12,7 @@ mod account;
 mod account_mailer;
 mod compose;
 mod delivery;
+mod dues;
 mod outbox;
 mod queue;
 mod server;

@@ -1,12 +1,15 @@
 //! What all commands about clubs ask the nodes.
 
+use std::path::Path;
 use std::time::{Duration, Instant};
 
 use dctrl_proto::v1::{
-    Club, ClubReply, GetCallerRequest, GetClubRequest, GetMembershipRequest,
-    ListMembershipsRequest, MemberId, MembershipReply, MembershipView, RefusalCode, SiteId,
+    AccountList, BankReply, Club, ClubReply, GetBankRequest, GetCallerRequest, GetClubRequest,
+    GetMembershipRequest, GetReportRequest, ListAccountsRequest, ListMembershipsRequest, MemberId,
+    MembershipReply, MembershipView, RefusalCode, Report, SiteId,
 };
-use dctrl_ui::{parse, terminal::safe::printable};
+use dctrl_ui::{club_reader::ClubReader, parse, terminal::safe::printable};
+use serde_json::json;
 use tonic::Response;
 
 use crate::context::Context;
@@ -24,11 +27,7 @@ pub(crate) async fn club(
         transfers: transfers.to_vec(),
         ..Default::default()
     };
-    let reply = context
-        .nodes
-        .query(async |mut client| client.get_club(request.clone()).await)
-        .await?
-        .reply;
+    let reply = context.read_club(request).await?;
     Ok((reply.club.clone().unwrap_or_default(), reply))
 }
 
@@ -148,4 +147,61 @@ pub(crate) fn if_any<T>(found: Result<T, Failure>) -> Result<Option<T>, Failure>
 pub(crate) fn amount(club: &Club, text: &str) -> Result<u64, Failure> {
     parse::amount(&club.currency, club.decimals, text)
         .map_err(|why| Failure::usage("dues.amount", why))
+}
+
+/// A node reads its whole journal for a report.
+const REPORT_TIMEOUT: Duration = Duration::from_secs(120);
+
+impl ClubReader for Context {
+    type Error = Failure;
+
+    async fn read_club(&self, request: GetClubRequest) -> Result<ClubReply, Failure> {
+        let answer = self
+            .nodes
+            .query(async |mut client| client.get_club(request.clone()).await);
+        Ok(answer.await?.reply)
+    }
+
+    async fn read_bank(&self, request: GetBankRequest) -> Result<BankReply, Failure> {
+        let answer = self
+            .nodes
+            .query(async |mut client| client.get_bank(request.clone()).await);
+        Ok(answer.await?.reply)
+    }
+
+    async fn read_membership(&self, id: MemberId) -> Result<MembershipReply, Failure> {
+        membership(self, &id, false).await
+    }
+
+    async fn read_accounts(&self, request: ListAccountsRequest) -> Result<AccountList, Failure> {
+        let answer = self
+            .nodes
+            .query(async |mut client| client.list_accounts(request.clone()).await);
+        Ok(answer.await?.reply)
+    }
+
+    async fn read_report(&self, request: GetReportRequest) -> Result<Report, Failure> {
+        let answer = self.nodes.ask(REPORT_TIMEOUT, async |mut client| {
+            client.get_report(request.clone()).await
+        });
+        Ok(answer.await?.reply)
+    }
+}
+
+/// Writes a file that a command has made, and says where it is. `to` may be a folder.
+pub(crate) fn save(
+    context: &mut Context,
+    to: Option<&Path>,
+    name: &str,
+    bytes: &[u8],
+) -> Result<(), Failure> {
+    let path = match to {
+        Some(file) if !file.is_dir() => file.to_owned(),
+        folder => folder.unwrap_or(Path::new("")).join(name),
+    };
+    std::fs::write(&path, bytes)
+        .map_err(|error| Failure::usage("output.file", format!("{}: {error}", path.display())))?;
+    context.out.show(&json!({"file": path}), |_| {
+        format!("wrote {}\n", path.display())
+    })
 }

@@ -116,57 +116,63 @@ impl SheetArgs {
     pub(crate) fn print_outcomes(
         &self,
         context: &mut Context,
-        mut rows: Vec<Outcome>,
+        rows: Vec<Outcome>,
         notes: &[String],
     ) -> Result<(), Failure> {
-        rows.sort_by_key(|row| row.line);
-        let (mut counts, mut table) = (
-            BTreeMap::<_, usize>::new(),
-            Table::new(&[">LINE", "DOES", "MEMBER", "WHAT"]),
-        );
-        for row in &rows {
-            let word = format!("{:?}", row.effect).to_lowercase();
-            *counts.entry(word.clone()).or_default() += 1;
-            table.row([
-                row.line.to_string(),
-                word,
-                or_dash(&row.member_id).to_owned(),
-                row.description.clone(),
-            ]);
-        }
-        context.out.show(
-            &json!({"dry_run": self.dry_run, "counts": counts, "rows": rows, "notes": notes}),
-            |_| {
-                let counts: Vec<String> = counts
-                    .iter()
-                    .map(|(word, count)| format!("{word}: {count}"))
-                    .collect();
-                let notes: String = notes.iter().map(|note| printable(note) + "\n").collect();
-                format!(
-                    "{table}{notes}{}{}\n",
-                    if counts.is_empty() {
-                        "no rows".to_owned()
-                    } else {
-                        counts.join(", ")
-                    },
-                    if self.dry_run {
-                        "; nothing was changed"
-                    } else {
-                        ""
-                    }
-                )
-            },
-        )?;
-        if self.dry_run || rows.iter().all(|row| row.effect != Effect::Cannot) {
-            return Ok(());
-        }
-        let message = "some rows cannot be taken; the others were. Mend them and run it again";
-        Err(Failure::Refused(Refusal::rule(
-            RefusalCode::Invalid,
-            "input.rows",
-            message,
-        )))
+        print_outcomes(context, self.dry_run, rows, notes)
     }
+}
+
+/// The same for rows that come from no file.
+pub(crate) fn print_outcomes(
+    context: &mut Context,
+    dry_run: bool,
+    mut rows: Vec<Outcome>,
+    notes: &[String],
+) -> Result<(), Failure> {
+    rows.sort_by_key(|row| row.line);
+    let (mut counts, mut table) = (
+        BTreeMap::<_, usize>::new(),
+        Table::new(&[">LINE", "DOES", "MEMBER", "WHAT"]),
+    );
+    for row in &rows {
+        let word = format!("{:?}", row.effect).to_lowercase();
+        *counts.entry(word.clone()).or_default() += 1;
+        table.row([
+            row.line.to_string(),
+            word,
+            or_dash(&row.member_id).to_owned(),
+            row.description.clone(),
+        ]);
+    }
+    context.out.show(
+        &json!({"dry_run": dry_run, "counts": counts, "rows": rows, "notes": notes}),
+        |_| {
+            let counts: Vec<String> = counts
+                .iter()
+                .map(|(word, count)| format!("{word}: {count}"))
+                .collect();
+            let notes: String = notes.iter().map(|note| printable(note) + "\n").collect();
+            format!(
+                "{table}{notes}{}{}\n",
+                if counts.is_empty() {
+                    "no rows".to_owned()
+                } else {
+                    counts.join(", ")
+                },
+                if dry_run { "; nothing was changed" } else { "" }
+            )
+        },
+    )?;
+    if dry_run || rows.iter().all(|row| row.effect != Effect::Cannot) {
+        return Ok(());
+    }
+    let message = "some rows cannot be taken; the others were. Mend them and run it again";
+    Err(Failure::Refused(Refusal::rule(
+        RefusalCode::Invalid,
+        "input.rows",
+        message,
+    )))
 }
 
 /// Submits a row's action. A refusal only marks this row as failed, so that the others can go on.

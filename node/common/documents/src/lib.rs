@@ -1,4 +1,140 @@
 //! Writes a club's paperwork.
+//!
+//! - [`invoice`] makes invoices and receipts as PDF, and [`annual`] the annual report.
+//! - [`debit`] prepares SEPA direct debits, with their notices and the file for the bank.
+//! - [`books`] exports a year for an accounting program or a tax adviser.
+//!
+//! Nothing here opens a file, reads a clock or uses the network.
 
-pub mod pdf;
-pub mod sepa;
+#[macro_use]
+extern crate dctrl_ui;
+
+pub mod annual;
+pub mod books;
+pub mod debit;
+pub mod invoice;
+mod pdf;
+mod sepa;
+
+pub use pdf::Error;
+
+use dctrl_proto::v1::{Club, ClubReply, Invoicing, InvoicingSet, PlanTax};
+use dctrl_ui::text::Language;
+
+/// The club in whose name a document is written.
+#[derive(Clone, Debug, Default)]
+pub struct Issuer {
+    /// Its settings.
+    pub club: Club,
+    /// Its details. The name is never empty.
+    pub invoicing: Invoicing,
+}
+
+impl Issuer {
+    /// The site's name stands in for a legal name that was not given.
+    #[must_use]
+    pub fn new(club: Club, site_name: &str, mut invoicing: Invoicing) -> Self {
+        if invoicing.name.is_empty() {
+            site_name.clone_into(&mut invoicing.name);
+        }
+        Self { club, invoicing }
+    }
+
+    /// The club's IBAN, if it can be paid in euros.
+    fn sepa_account(&self) -> Option<String> {
+        self.club
+            .iban()
+            .filter(|_| self.club.currency == "EUR" && self.club.decimals == 2)
+    }
+
+    fn document(&self, title: String, blocks: Vec<pdf::Block>) -> pdf::Document {
+        let Invoicing {
+            name,
+            tax_number,
+            footer,
+            ..
+        } = &self.invoicing;
+        let tax = (!tax_number.is_empty()).then(|| t!("documents-tax-number", number = tax_number));
+        let first = [Some(name.clone()), tax]
+            .into_iter()
+            .flatten()
+            .collect::<Vec<_>>()
+            .join(" · ");
+        pdf::Document {
+            title,
+            language: Language::current().code().to_owned(),
+            footer: format!("{first}\n{footer}").trim().replace('\r', ""),
+            blocks,
+        }
+    }
+}
+
+impl From<ClubReply> for Issuer {
+    fn from(reply: ClubReply) -> Self {
+        Self::new(
+            reply.club.unwrap_or_default(),
+            &reply.name,
+            reply.invoicing.unwrap_or_else(usual_invoicing),
+        )
+    }
+}
+
+/// A tax rate for people, such as `7.7`.
+#[must_use]
+pub fn percent(basis_points: u32) -> String {
+    let text = dctrl_ui::format::number::decimal(basis_points.into(), 2);
+    match text.split_once(['.', ',']) {
+        Some(_) => text
+            .trim_end_matches('0')
+            .trim_end_matches(['.', ','])
+            .to_owned(),
+        None => text,
+    }
+}
+
+/// Reads a typed tax rate, such as `19`, `7,7` or `5.5 %`, in hundredths of a percent.
+///
+/// # Errors
+/// Says how to write one.
+pub fn parse_percent(typed: &str) -> Result<u32, String> {
+    let typed = typed.trim().trim_end_matches('%').trim();
+    let (whole, part) = typed.split_once(['.', ',']).unwrap_or((typed, ""));
+    let rate = format!("{whole}{part:0<2}")
+        .parse()
+        .ok()
+        .filter(|rate| part.len() <= 2 && *rate <= 10_000);
+    rate.ok_or_else(|| t!("documents-write-tax-rate-in"))
+}
+
+/// Gives a plan a tax rate, or none for 0.
+pub fn set_tax(invoicing: &mut Invoicing, plan_id: &str, basis_points: u32) {
+    invoicing.taxes.retain(|tax| tax.plan_id != plan_id);
+    invoicing.taxes.extend((basis_points > 0).then(|| PlanTax {
+        plan_id: plan_id.to_owned(),
+        basis_points,
+    }));
+}
+
+/// The action that saves a club's details as somebody has typed them.
+#[must_use]
+pub fn save_invoicing(club: &Club, mut typed: Invoicing) -> InvoicingSet {
+    typed.creditor_id = typed
+        .creditor_id
+        .split_whitespace()
+        .collect::<String>()
+        .to_uppercase();
+    typed.taxes.retain(|tax| club.plan(&tax.plan_id).is_some());
+    InvoicingSet {
+        site_id: club.site_id.clone(),
+        invoicing: Some(typed),
+    }
+}
+
+/// The details of a club that has not given any.
+#[must_use]
+pub fn usual_invoicing() -> Invoicing {
+    Invoicing {
+        debit_notice_days: 14,
+        ..Invoicing::default()
+    }
+}

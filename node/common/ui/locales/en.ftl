@@ -465,6 +465,9 @@ books-liability-held = Purchases in progress
 books-equity-opening = Opening balances
 books-income-sales = Sales
 books-income-dues = Dues
+books-income-fees = Fees charged to members
+books-expense-bank-fees = Bank fees
+books-equity-received-in-bitcoin = Received in bitcoin
 books-expense-shares = Shares of sales
 books-expense-corrections = Corrections
 books-expense-offline-losses = Lost on offline sales
@@ -714,6 +717,7 @@ listing-filters = Filters
 
 ## Menu
 
+menu-direct-debit = Direct debit
 menu-this-server = This server
 menu-balances = Balances
 menu-members = Members
@@ -797,6 +801,23 @@ admin-fobs-this-node-does-not = This node does not have the site's fob key.
 
 ## Bank
 
+bank-choose-member-for-amount = Choose the member for the amount { $amount }.
+bank-amount-without-fee-if = Amount without the fee, if there is one
+bank-charge-them-fee = Charge them the fee
+bank-split-it = Split it
+bank-their-part = Their part
+bank-further-member = Further member
+bank-direct-debit-of = Direct debit of { $day }, { $total }
+bank-rows-that-move-no = Rows that move no money: { $count }
+bank-booked-at = Booked at
+bank-transfers = Transfers
+bank-invoices-that-it-has = The invoices that it has paid are open again, and their members get an email. You can then book the statement again.
+bank-undo-these-bookings = Undo these bookings?
+bank-last-statements = Last statements
+bank-undoing-bookings = Undoing the bookings
+bank-undid-bookings-of-this = Undid the bookings of this statement.
+bank-you-can-book-its = You can book its payments, but it does not count as complete.
+bank-nothing-was-booked = Nothing was booked. { $transfer }: { $why }.
 bank-file-is-download-statement = the file is { $kind }: download the statement as CAMT.053 or CSV
 bank-for-their-balance-not = For their balance, not for dues
 bank-what-you-skip-is = What you skip is not kept. It comes up again when you upload this statement again.
@@ -805,7 +826,7 @@ bank-no-statement-has-been = No statement has been booked completely yet.
 bank-all-payments-up-to = All payments up to { $until } are booked.
 bank-invoices-do-not-name = Invoices do not name a bank account yet. The club's operator can add one under Settings.
 bank-nobody-is-locked-out = Members are locked out for unpaid dues only when the statements are up to date. If you have left transfers undecided, upload that statement again to finish it.
-bank-download-statement-from-your = Download the statement from your online banking, as CSV or CAMT. You will see how each transfer is matched before anything is booked. No transfer is booked twice, so statements may overlap.
+bank-download-statement-from-your = Download the statement from your online banking as CAMT, MT940, OFX, CSV or a spreadsheet, or export it from PayPal or Stripe. You will see how each transfer is matched before anything is booked. No transfer is booked twice, so statements may overlap.
 bank-bank-statement = Bank statement
 bank-upload-statement = Upload a statement
 bank-booked-so-far = Booked so far
@@ -862,6 +883,8 @@ doors-fobs-work-for-hours = Fobs work for { $offline_hours } hours
 
 ## Dues
 
+dues-we-have-cancelled-direct = We have cancelled the direct debit for { $period }. We will write again before we collect it.
+dues-fee-for-returned-debit = Fee for a returned debit
 dues-to = { $from } to { $to }
 dues-each-month = a month
 dues-each-year = a year
@@ -1035,6 +1058,8 @@ access-proposed-it-new-device = Proposed it. The new device is let in one day af
 
 ## Membership
 
+membership-we-collect-it-by = We collect it by direct debit on { $day }.
+membership-direct-debit-mandate-to = Direct debit mandate to sign (PDF)
 membership-receipt = Receipt
 membership-lock-ends-as-soon = The lock ends as soon as the dues are paid.
 membership-since = Since
@@ -2072,6 +2097,9 @@ wallet-payouts-need-copayers-but = Payouts need { $needed } copayers, but only {
 
 ## My dues
 
+my-dues-to-pay-by-direct = To pay by direct debit, sign this mandate (PDF) and give it to the treasurer.
+my-dues-you-need-not-do = You need not do anything: we collect this by direct debit.
+my-dues-transfer-as-qr-code = The transfer as a QR code for your banking app
 my-dues-my-membership = My membership
 my-dues-my-dues = My dues
 my-dues-join-club = Join a club
@@ -2617,11 +2645,40 @@ fobs-new-fob = a new fob
 
 ## Transfers
 
+transfers-money-that-went-out = Money that went out, and is not about dues
+transfers-it-may-be-payment = It may be the payment that is booked already for { $day }
+transfers-money-went-out-to = Money went out to a member. It may be a refund or a returned debit
+transfers-it-has-total-of = It has the total of direct debit number { $number }, but does not name it
+transfers-parts-add-up-to = The parts add up to { $sum }, which is more than the transfer
+transfers-amount-may-include-fee = The amount may include a fee. Say how much the debit itself was
+transfers-it-is-for-several = It is for several members or purposes, and does not fit their invoices. Say how much each gets
+transfers-splitting-transfer-and-charging = Splitting a transfer and charging a fee need protocol version 2
+transfers-its-day-has-not = Its day has not come yet
+transfers-amount-is-zero-or = An amount is zero or too large
+transfers-membership-of-is-not = The membership of { $name } is not this club's any more
+transfers-only-of-what-has = Only { $paid } of what { $name } has paid is booked, so this cannot have come back
+transfers-member-is-charged-only = A member is charged only a fee of up to { $most }, for a returned direct debit that was started here
+transfers-takes-off-balance = Takes { $amount } off the balance
+transfers-for = { $amount } for { $name }: { $what }
+transfers-other-are-not-booked = the other { $amount } are not booked
+transfers-member-gets-invoice-for = the member gets an invoice for the fee of { $fee }
+transfers-club-bears-fee-of = the club bears the fee of { $fee }
+transfers-line-is-not-transfer = Line { $line } is not a transfer.
+transfers-line-there-is-no = Line { $line }: there is no direct debit number { $number }.
+transfers-line-there-is-no-member = Line { $line }: there is no member "{ $id }" in this club.
+transfers-line-this-club-keeps = Line { $line }: this club keeps no balances.
+transfers-this-statement-is-of = This statement is of the account { $other }, but members pay into { $own }.
+transfers-some-rows-cannot-be = Some rows cannot be read.
+transfers-no-statement-has-covered = No statement has covered the days from { $from } to { $to }.
+transfers-file-does-not-say = The file does not say which days it covers.
+transfers-there-is-no-such = there is no such line
+transfers-this-line-has-another = this line has another assignment already
+transfers-some-transfers-still-need = Some transfers still need a decision.
 transfers-recorded-before-for = Recorded before, for { $name }
 transfers-it-is-in-record = It is in { $currency }: record it by hand
 transfers-there-is-no-single = There is no single member with this reference, account or name
 transfers-it-was-returned-perhaps = It was returned, perhaps with a fee
-transfers-undoes-payment = Undoes a payment
+transfers-undoes-payment = Undoes a payment of { $amount }
 transfers-tops-up-balance = Tops up the balance
 transfers-it-has-no-reference = It has no reference, and no invoice of that amount was open on that day
 transfers-part-of = a part of { $invoice }
@@ -3113,6 +3170,7 @@ mail-kind-low-balance = Low balance
 mail-kind-application = Application
 mail-kind-accepted = Application accepted
 mail-kind-declined = Application declined
+mail-kind-debit = Notice of a direct debit
 mail-kind-notice = Notice of termination
 mail-kind-signed-in = Sign-in by staff
 mail-kind-recovery = Key recovery
@@ -3230,6 +3288,13 @@ email-kind-declined =
     .subject = about your application
 email-kind-notice =
     .subject = the end of your membership
+email-kind-debit =
+    .subject = direct debit of your dues
+email-fee =
+    Your bank has returned our direct debit, and that has cost us a fee. Please pay { $amount } by { $pay_by }.
+
+    { $how_to_pay }
+    .subject = the fee for a returned debit
 email-kind-signed-in =
     On { $what }, the club's staff let a new device into your account.
 
@@ -3296,6 +3361,18 @@ script-offline = This is how it was. What you do here is sent when it is back.
 
 ## Actions for joining and signing in
 
+action-bank-book = Book a transfer
+    .done = Booked the transfer.
+action-bank-undo = Undo a booking
+    .done = Undid the booking.
+action-bank-columns = Remember a bank's columns
+    .done = The columns will be read like this from now on.
+action-club-invoicing = Change the invoice details
+    .done = Saved. New invoices carry these details.
+action-debit-start = Start a direct debit
+    .done = Started the direct debit. Now download its file, and upload it to your bank.
+action-debit-cancel = Cancel a direct debit
+    .done = Cancelled the direct debit. Its members get an email.
 action-club-page = Save the public page
     .done = Saved the public page.
 action-everyday-set = Limit email links
@@ -4307,3 +4384,104 @@ moving-imported = Imported { $club }.
 
 file-this-is-not-whole = This is not a whole export of a club. A member list from a spreadsheet goes to Members, Import.
 recorded-invoice-imported = It has come from another federation.
+
+## Documents
+
+documents-tax-number = Tax number: { $number }
+documents-write-tax-rate-in = Write a tax rate in percent, such as 19 or 7.7.
+documents-receipt-for-invoice = Receipt for invoice { $number }
+documents-invoice = Invoice { $number }
+documents-invoice-number = Invoice number
+documents-invoice-date = Invoice date
+documents-member-number = Member number
+documents-membership-dues = Membership dues ({ $plan }), { $period }
+documents-membership-dues-2 = Membership dues, { $period }
+documents-tax = Tax, { $rate }%
+documents-description = Description
+documents-we-received-on-thank = We received { $amount } on { $day }. Thank you.
+documents-this-invoice-was-paid = This invoice was paid on { $day }.
+documents-what-was-open-of = What was open of this invoice was waived on { $day }. There is nothing to pay.
+documents-please-pay-by = Please pay { $amount } by { $day }.
+documents-by-bank-transfer = By bank transfer
+documents-scan-code-with-your = Scan the code with your banking app.
+documents-in-bitcoin = In bitcoin
+documents-there-is-no-such = There is no such invoice among the member's last 120.
+documents-this-invoice-is-not = This invoice is not paid, so it has no receipt.
+documents-you-need-not-do = You need not do anything. We collect this by direct debit from your account ending in { $ending }, and will tell you the day in advance.
+documents-on-we-will-collect = On { $day } we will collect { $amount } for { $period } by SEPA direct debit from your account ending in { $ending }. Please see that it is covered, and do not transfer the money yourself.
+documents-mandate-reference = Mandate reference: { $id }
+documents-creditor-id = Creditor ID: { $id }
+documents-direct-debits-need-dues = Direct debits need dues in euros, the club's IBAN and its creditor ID.
+documents-this-direct-debit-was = This direct debit was cancelled.
+documents-has-no-mandate-any = { $name } has no mandate any more. Cancel this direct debit, and start a new one.
+documents-invoice-of-was-paid = The invoice of { $name } was paid or waived meanwhile. If the bank does not have this file yet, cancel this direct debit, and start a new one.
+documents-sepa-direct-debit-mandate = SEPA direct debit mandate
+documents-creditor-id-2 = Creditor ID
+documents-mandate-reference-2 = Mandate reference
+documents-i-authorise-to-collect = I authorise { $club } to collect recurring payments from my account by direct debit, and I instruct my bank to pay these debits.
+documents-i-can-ask-my = I can ask my bank for a refund within eight weeks of the day on which my account was debited. The terms that I have agreed with my bank apply.
+documents-i-will-be-told =
+    { $count ->
+        [one] I will be told about each debit at least 1 day in advance.
+       *[other] I will be told about each debit at least { $count } days in advance.
+    }
+documents-account-holder = Account holder
+documents-place-and-date = Place and date
+documents-signature = Signature
+documents-payment = Payment
+documents-paid-in-bitcoin = Paid in bitcoin
+documents-correction = Correction
+documents-sale = Sale
+documents-refund = Refund
+documents-there-is-nothing-to = There is nothing to report.
+documents-at-end-of-each = At the end of each month.
+documents-payment-by-bank-counts = A payment by bank counts on the day on which the bank booked it.
+documents-balances-held-for-members = Balances held for members
+documents-accounts = Accounts
+documents-what-club-has-is = What the club has is positive. What it owes or has earned is negative.
+documents-stock = Stock
+documents-annual-report = Annual report { $year }
+documents-as-of = { $club }, as of { $day }
+
+## Debits
+
+debits-there-is-no-such = There is no such document.
+debits-to-collect-dues-by = To collect dues by direct debit, your club needs:
+debits-dues-in-euros-and = Dues in euros, and its IBAN under Settings.
+debits-its-creditor-id-under = Its creditor ID under Invoice details.
+debits-signed-mandate-of-each = A signed mandate of each member, whose date you enter with their details.
+debits-last-debit-came-back = The last debit came back.
+debits-they-get-no-email = They get no email, so give the notice yourself.
+debits-collect-on = Collect on
+debits-each-member-gets-email = Each member gets an email with the amount and the day. Then you download a file, and upload it to your bank.
+debits-no-member-with-mandate = No member with a mandate has an invoice to collect. You enter a mandate on the member's page, with their details.
+debits-announce-direct-debit = Announce the direct debit
+debits-invoices-to-collect = Invoices to collect
+debits-cancelled = Cancelled
+debits-booked = Booked
+debits-payments-not-booked-yet =
+    { $count ->
+        [one] 1 payment not booked yet
+       *[other] { $count } payments not booked yet
+    }
+debits-do-this-only-if = Do this only if your bank has not carried it out. Its open invoices can then be collected again.
+debits-download-file = Download the file
+debits-call-off = Call off
+debits-call-off-this-direct = Call off this direct debit?
+debits-no = { $day } (no. { $number })
+debits-money-counts-when-you = The money counts when you book the bank statement that shows it.
+debits-announced = Announced
+
+## Papers
+
+papers-invoice-pdf = Invoice (PDF)
+papers-receipt-pdf = Receipt (PDF)
+papers-annual-report-pdf = Annual report (PDF)
+papers-books-for-tax-adviser = Books for a tax adviser (CSV)
+papers-books-for-tax-adviser-csv = Books for a tax adviser (CSV with semicolons)
+papers-books-for-hledger-plain = Books for hledger (plain text)
+papers-year = Year
+papers-document = Document
+papers-annual-report-and-books = Annual report and books
+papers-tax-included-in-in = Tax included in { $plan }, in percent
+papers-invoice-details = Invoice details

@@ -16,6 +16,7 @@
 #[macro_use]
 pub mod text;
 
+pub mod club_reader;
 pub mod components;
 pub mod csv;
 pub mod features;

@@ -1,349 +1,218 @@
-//! Matches bank transfers to members and their open invoices.
+//! Works out what booking a bank statement does. A dry run and a real run are the same review.
 //!
-//! A payment reference identifies the member. An account number or a name counts only if the amount
-//! also fits an open invoice, because members send donations and other payments too.
+//! A transfer is booked only on evidence. A payment reference identifies the member. An account
+//! number or a name counts only if the amount also fits an open invoice, because members send
+//! donations and other payments too. Everything else waits for a decision.
 
-use ring::digest::{SHA256, digest};
+mod assignment;
+mod coverage;
+mod dues;
+mod payers;
+mod recorded;
+mod remembered;
+mod row;
+
 use std::collections::{BTreeMap, BTreeSet};
 
+use dctrl_proto::bank::SINCE_VERSION;
 use dctrl_proto::calendar::Day;
-use dctrl_proto::v1::{AccountDeposit, Club, DuesTransfer, MemberId, MembershipView};
-use dctrl_ui::{features::dues, terminal::text::or_dash};
+use dctrl_proto::v1::{
+    BankBook, BankBooking, BankImport, BankUndo, Club, DirectDebit, DuesTransfer, GetClubRequest,
+    MembershipView, SiteId,
+};
+use dctrl_ui::club_reader::ClubReader;
 
-use super::{Effect, Outcome, name_key};
+use super::{Effect, Outcome};
 use crate::bank::{Statement, Transfer};
+pub use assignment::{Assignment, Share};
+use payers::{Candidate, Payers};
+use recorded::Recorded;
+pub use remembered::{remembered_options, to_remember};
 
-/// Follows a member's id in an assignment, if the transfer is for their site account.
-pub const FOR_BALANCE: &str = ":balance";
-/// The length of a member's payment reference.
-const REFERENCE_LENGTH: usize = 12;
+/// How many transfers one query looks up.
+const QUERY_TRANSFERS_MAX: usize = 1_000;
 
-/// A club's members and their open invoices, indexed by reference, IBAN and name.
+/// The club whose statement it is.
 #[derive(Debug)]
 pub struct Matcher<'c> {
-    club: &'c Club,
-    by_key: BTreeMap<String, BTreeSet<MemberId>>,
-    /// Whose site account each reference tops up. Empty if the club keeps no accounts.
-    top_ups: BTreeMap<String, MemberId>,
-    /// The id, due date and open amount of each payable invoice, by member.
-    open: BTreeMap<MemberId, Vec<(String, Day, u64)>>,
+    /// Its settings.
+    pub club: &'c Club,
+    /// With their personal data.
+    pub members: Vec<MembershipView>,
+    /// Whether members have balances at the club.
+    pub has_accounts: bool,
+    /// Its last direct debits.
+    pub debits: Vec<DirectDebit>,
+    /// The federation's.
+    pub protocol_version: u32,
+    /// It also identifies this import.
+    pub now_ms: u64,
 }
 
-/// A transfer, and the member that it probably belongs to.
-#[derive(Debug)]
-pub struct Match<'t> {
+/// The action that books one transfer.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Step {
+    /// From protocol version 2 on.
+    Book(BankBook),
+    /// Before that, a transfer is for one member and cannot be undone.
+    Record(DuesTransfer),
+}
+
+/// One transfer, and what becomes of it.
+#[derive(Clone, Debug)]
+pub struct Row {
     /// As the statement has it.
-    pub transfer: &'t Transfer,
-    /// The action that records the transfer. Its member id is empty if no member was found.
-    pub action: DuesTransfer,
-    /// The action to use instead, if the money is for the member's site account.
-    pub deposit: Option<AccountDeposit>,
-    by: MatchedBy,
+    pub transfer: Transfer,
+    /// For people.
+    pub outcome: Outcome,
+    /// There is one exactly if the effect is [`Effect::Pay`].
+    pub step: Option<Step>,
+    /// It went out to somebody who is no member.
+    pub is_expense: bool,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq)]
-enum MatchedBy {
-    Manual,
-    Reference,
-    Sender,
+/// What booking a statement does.
+#[derive(Debug)]
+pub struct Review {
+    /// In the order in which to book them.
+    pub rows: Vec<Row>,
+    /// The last day for which this statement can show all payments, or why it cannot.
+    pub covered: Result<Day, String>,
 }
 
-/// Finds everything that looks like a payment reference. Banks may break the text anywhere.
-fn references(transfer: &Transfer) -> BTreeSet<String> {
-    let text = transfer
-        .text
-        .to_uppercase()
-        .replace(|c: char| !c.is_ascii_alphanumeric(), "");
-    let all = text
-        .match_indices("RF")
-        .filter_map(|(at, _)| text.get(at..at + REFERENCE_LENGTH));
-    all.filter(|one| one[2..].bytes().all(|byte| byte.is_ascii_digit()))
-        .map(str::to_owned)
-        .collect()
-}
-
-/// The text from which a transfer's id is derived.
-///
-/// It is the same in every statement format, and does not depend on the member that the transfer is
-/// matched to. It includes too little of the sender's name to identify them.
-fn fingerprint(transfer: &Transfer) -> String {
-    let name = || hex::encode(&digest(&SHA256, name_key(&transfer.name).as_bytes()).as_ref()[..2]);
-    let who = references(transfer).pop_first().unwrap_or_else(name);
-    format!("{who} {} {}", transfer.booked_on, transfer.amount)
-}
-
-impl<'c> Matcher<'c> {
-    /// Indexes all members of a club, and also their references for top-ups.
-    #[must_use]
-    pub fn with_accounts(club: &'c Club, all: Vec<MembershipView>, has_accounts: bool) -> Self {
-        let memberships = all
-            .iter()
-            .filter_map(|view| view.membership.as_ref())
-            .filter(|_| has_accounts);
-        let top_ups = memberships
-            .map(|one| (one.top_up_reference(), one.member_id.clone()))
-            .collect();
-        Self {
-            top_ups,
-            ..Self::new(club, all)
-        }
-    }
-
-    /// The member whose site account a transfer tops up, if it has no other reference.
-    fn topped_up(&self, transfer: &Transfer) -> Option<&MemberId> {
-        let mut references = references(transfer);
-        self.top_ups
-            .get(&references.pop_first()?)
-            .filter(|_| references.is_empty())
-    }
-
-    /// Indexes all members of a club.
-    #[must_use]
-    pub fn new(club: &'c Club, all: Vec<MembershipView>) -> Self {
-        let (mut by_key, mut open) = (BTreeMap::<_, BTreeSet<_>>::new(), BTreeMap::new());
-        for view in all {
-            let invoices: Vec<_> = view
-                .payable()
-                .map(|it| {
-                    (
-                        it.id.clone(),
-                        Day::parse(&it.due_on).unwrap_or_default(),
-                        it.open_amount(),
-                    )
-                })
-                .collect();
-            let (one, details) = (
-                view.membership.unwrap_or_default(),
-                view.details.unwrap_or_default(),
-            );
-            let payer = if one.payer_id().is_empty() || !invoices.is_empty() {
-                &one.member_id
-            } else {
-                one.payer_id()
-            };
-            for key in [one.reference(), details.iban, name_key(&details.name)]
-                .into_iter()
-                .filter(|key| !key.is_empty())
-            {
-                by_key.entry(key).or_default().insert(payer.to_owned());
-            }
-            open.insert(one.member_id, invoices);
-        }
-        Self {
-            club,
-            by_key,
-            open,
-            top_ups: BTreeMap::new(),
-        }
-    }
-
-    fn payer(&self, transfer: &Transfer) -> (Option<&MemberId>, MatchedBy) {
-        // One transfer cannot be split between dues and a site account.
-        if references(transfer)
-            .iter()
-            .any(|one| self.top_ups.contains_key(one))
-        {
-            return (self.topped_up(transfer), MatchedBy::Reference);
-        }
-        let references = references(transfer)
-            .into_iter()
-            .filter_map(|one| self.by_key.get(&one));
-        let named: BTreeSet<&MemberId> = references.flatten().collect();
-        if !named.is_empty() {
-            return (
-                named.first().copied().filter(|_| named.len() == 1),
-                MatchedBy::Reference,
-            );
-        }
-        let only = |key: &str| self.by_key.get(key).filter(|all| all.len() == 1)?.first();
-        (
-            only(&transfer.iban).or_else(|| only(&name_key(&transfer.name))),
-            MatchedBy::Sender,
-        )
-    }
-
-    /// Finds the member for each incoming or returned transfer, oldest first.
-    ///
-    /// `assigned` overrides the search with pairs of a line number and a member id. An empty id
-    /// means that the transfer is not dues.
+impl Review {
+    /// The day up to which all dues count as booked afterwards.
     ///
     /// # Errors
-    /// An assignment names a line or a member that does not exist.
-    pub fn find<'t>(
-        &self,
-        transfers: &'t [Transfer],
-        assigned: &[(String, MemberId)],
-    ) -> Result<Vec<Match<'t>>, String> {
-        for (line, id) in assigned {
-            let for_balance = id
-                .strip_suffix(FOR_BALANCE)
-                .filter(|_| !self.top_ups.is_empty());
-            if !transfers.iter().any(|one| one.line.to_string() == *line)
-                || !(id.is_empty() || self.open.contains_key(for_balance.unwrap_or(id)))
-            {
-                return Err(format!(
-                    "--assign {line}={id}: there is no such line, or no such member"
-                ));
-            }
-        }
-        let (mut counts, mut matches) = (BTreeMap::<_, u32>::new(), Vec::new());
-        for transfer in transfers {
-            let (member, by) = match assigned
-                .iter()
-                .find(|(line, _)| *line == transfer.line.to_string())
-            {
-                Some((_, id)) => (Some(id), MatchedBy::Manual),
-                None if transfer.amount > 0 || transfer.is_return => self.payer(transfer),
-                None => continue,
-            };
-            let named = member.map_or("", MemberId::as_str);
-            let is_top_up = named.ends_with(FOR_BALANCE)
-                || (by == MatchedBy::Reference && self.topped_up(transfer).is_some());
-            let member_id = MemberId::from(named.trim_end_matches(FOR_BALANCE));
-            let fingerprint = fingerprint(transfer);
-            let count = counts
-                .entry(fingerprint.clone())
-                .and_modify(|count| *count += 1)
-                .or_default();
-            let id = hex::encode(
-                &digest(&SHA256, format!("{fingerprint} {count}").as_bytes()).as_ref()[..16],
-            );
-            let action = DuesTransfer {
-                member_id,
-                id,
-                amount: transfer.amount.unsigned_abs(),
-                returned: transfer.amount < 0,
-            };
-            let deposit = is_top_up.then(|| AccountDeposit {
-                site_id: self.club.site_id.clone(),
-                member_id: action.member_id.clone(),
-                amount: action.amount,
-                by_bank: true,
-                paid_out: action.returned,
-                transfer_id: action.id.clone(),
-            });
-            matches.push(Match {
-                transfer,
-                action,
-                deposit,
-                by,
-            });
-        }
-        matches.sort_by_key(|matched| (matched.transfer.booked_on, matched.action.returned));
-        Ok(matches)
-    }
-
-    /// Works out which invoices a transfer pays. They are then no longer open for later transfers.
-    ///
-    /// `recorded_for` is the member for whom an earlier import recorded this transfer, or empty.
-    pub fn apply(&mut self, matched: &Match<'_>, recorded_for: MemberId) -> Outcome {
-        let Match {
-            transfer,
-            action,
-            by,
-            ..
-        } = matched;
-        let mut quoted = String::new();
-        let (effect, why) = if !recorded_for.is_empty() {
-            (
-                Effect::Nothing,
-                t!("transfers-recorded-before-for", name = recorded_for),
-            )
-        } else if *by == MatchedBy::Manual && action.member_id.is_empty() {
-            (Effect::Nothing, t!("bank-not-dues"))
-        } else if !transfer.currency.is_empty() && transfer.currency != self.club.currency {
-            (
-                Effect::Unclear,
-                t!("transfers-it-is-in-record", currency = transfer.currency),
-            )
-        } else {
-            self.pay(matched).map_or_else(
-                |why| {
-                    quoted = format!(" ({:.60})", transfer.text);
-                    (Effect::Unclear, why)
-                },
-                |description| (Effect::Pay, description),
-            )
-        };
-        let (amount, way) = (
-            dues::amount(self.club, action.amount),
-            if action.returned { "to" } else { "from" },
-        );
-        let description = format!(
-            "{} {amount} {way} {}: {why}{quoted}",
-            transfer.booked_on,
-            or_dash(&transfer.name)
-        );
-        Outcome {
-            line: transfer.line,
-            effect,
-            member_id: action.member_id.clone(),
-            description,
-            reason: why,
-        }
-    }
-
-    fn pay(
-        &mut self,
-        Match {
-            transfer,
-            action,
-            deposit,
-            by,
-        }: &Match<'_>,
-    ) -> Result<String, String> {
-        let open = self
-            .open
-            .get_mut(&action.member_id)
-            .ok_or_else(|| t!("transfers-there-is-no-single"))?;
-        if transfer.is_return && *by != MatchedBy::Manual {
-            return Err(t!("transfers-it-was-returned-perhaps"));
-        } else if action.returned {
-            return Ok(t!("transfers-undoes-payment"));
-        } else if deposit.is_some() {
-            return Ok(t!("transfers-tops-up-balance"));
-        }
-        let issued = open.iter().filter(|(_, due, _)| {
-            Day(transfer.booked_on).until(*due) <= self.club.notice_days.into()
-        });
-        let mut sum = 0;
-        let fits = issued.into_iter().any(|(.., amount)| {
-            sum += amount;
-            [sum, *amount].contains(&action.amount)
-        });
-        if *by == MatchedBy::Sender && !fits {
-            return Err(t!("transfers-it-has-no-reference"));
-        }
-        let (mut left, mut paid) = (action.amount, Vec::new());
-        for (id, _, amount) in open.iter_mut() {
-            let part = left.min(*amount);
-            (left, *amount) = (left - part, *amount - part);
-            paid.extend((part > 0).then(|| {
-                if *amount > 0 {
-                    t!("transfers-part-of", invoice = id)
-                } else {
-                    id.clone()
-                }
-            }));
-        }
-        paid.extend((left > 0).then(|| {
-            t!(
-                "transfers-in-advance",
-                amount = dues::amount(self.club, left)
-            )
-        }));
-        Ok(paid.join(", "))
+    /// Why there is none, as a sentence.
+    pub fn complete_until(&self) -> Result<Day, String> {
+        let is_settled = |row: &Row| matches!(row.outcome.effect, Effect::Pay | Effect::Nothing);
+        let day = self.covered.clone()?;
+        self.rows
+            .iter()
+            .all(is_settled)
+            .then_some(day)
+            .ok_or_else(|| t!("transfers-some-transfers-still-need"))
     }
 }
 
-/// The day up to which all dues count as recorded after importing `statement`.
+impl Matcher<'_> {
+    /// Decides about each transfer of a statement. `assigned` has people's decisions, by line.
+    ///
+    /// # Errors
+    /// The outer one is the reader's. The inner one says what is wrong with an assignment.
+    pub async fn review<R: ClubReader>(
+        &self,
+        reader: &R,
+        statement: &Statement,
+        assigned: &BTreeMap<usize, Assignment>,
+    ) -> Result<Result<Review, String>, R::Error> {
+        let payers = Payers::new(self);
+        if let Err(why) = payers.check(statement, assigned) {
+            return Ok(Err(why));
+        }
+        let mut all = Vec::from_iter(
+            statement
+                .transfers
+                .iter()
+                .map(|it| payers.find(it, assigned.get(&it.line))),
+        );
+        let mut recorded = Recorded::new(&mut all, &payers);
+        self.look_up(reader, statement, &mut recorded).await?;
+        recorded.claim(&mut all);
+        let mut dues = dues::of_members(&self.members);
+        let returning = all
+            .iter()
+            .filter(|it| it.transfer.amount < 0 && it.recorded_for.is_empty());
+        let returning = BTreeSet::from_iter(returning.flat_map(Candidate::member_ids));
+        for id in returning {
+            let invoices = reader.read_membership(id.clone()).await?.invoices;
+            dues.entry(id)
+                .or_default()
+                .know(&self.club.site_id, invoices);
+        }
+        // A debit comes before its return, even on one day.
+        all.sort_by_key(|it| (it.transfer.booked_on, it.transfer.amount < 0));
+        let mut booker = row::Booker {
+            matcher: self,
+            dues,
+            recorded,
+        };
+        Ok(Ok(Review {
+            rows: all.iter().map(|candidate| booker.row(candidate)).collect(),
+            covered: coverage::last_day(self.club, statement, self.club.clocks().day(self.now_ms)),
+        }))
+    }
+
+    /// Asks what earlier imports have booked.
+    async fn look_up<R: ClubReader>(
+        &self,
+        reader: &R,
+        statement: &Statement,
+        recorded: &mut Recorded,
+    ) -> Result<(), R::Error> {
+        let site_id = || self.club.site_id.clone();
+        let ids = recorded.ids();
+        for chunk in ids.chunks(QUERY_TRANSFERS_MAX) {
+            let request = GetClubRequest {
+                site_id: site_id(),
+                transfers: chunk.to_vec(),
+                ..GetClubRequest::default()
+            };
+            let whose = reader.read_club(request).await?.recorded_for;
+            recorded.know_ids(chunk, whose);
+        }
+        let first = statement
+            .transfers
+            .iter()
+            .map(|it| it.booked_on)
+            .chain(statement.since)
+            .min();
+        let last = statement
+            .transfers
+            .iter()
+            .map(|it| it.booked_on)
+            .chain(statement.until)
+            .max();
+        if let Some((first, last)) = first
+            .zip(last)
+            .filter(|_| self.protocol_version >= SINCE_VERSION)
+        {
+            let bookings = reader
+                .bookings(site_id(), first.to_string(), last.to_string())
+                .await?;
+            recorded.know_bookings(bookings);
+        }
+        Ok(())
+    }
+}
+
+/// The bookings of an import with the actions that undo them, in the order in which to do that.
 ///
-/// It is yesterday at the latest, because the bank may still book transfers today. There is no such
-/// day if a row could not be read or matched.
-#[must_use]
-pub fn complete_until(statement: &Statement, outcomes: &[Outcome], today: Day) -> Option<Day> {
-    let is_settled = |outcome: &Outcome| matches!(outcome.effect, Effect::Pay | Effect::Nothing);
-    let is_complete = statement.faults.is_empty() && outcomes.iter().all(is_settled);
-    let last = statement.until.filter(|_| is_complete)?;
-    Some(Day(last).min(today.plus(-1)))
+/// # Errors
+/// The reader's.
+pub async fn undo<R: ClubReader>(
+    reader: &R,
+    site_id: &SiteId,
+    import: &BankImport,
+) -> Result<Vec<(BankBooking, BankUndo)>, R::Error> {
+    let mut all = reader
+        .bookings(
+            site_id.clone(),
+            import.from_on.clone(),
+            import.to_on.clone(),
+        )
+        .await?;
+    all.retain(|it| it.import_ms == import.import_ms);
+    // A payment that has come back can be undone only after its return.
+    all.sort_by_key(|it| !it.returned);
+    let undo = |it: BankBooking| {
+        let undo = BankUndo {
+            site_id: site_id.clone(),
+            booked_on: it.booked_on.clone(),
+            transfer_id: it.id.clone(),
+        };
+        (it, undo)
+    };
+    Ok(all.into_iter().map(undo).collect())
 }

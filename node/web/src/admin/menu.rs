@@ -38,12 +38,18 @@ fn groups(admin: &Admin) -> [(String, Vec<Entry>); 6] {
             &[],
         ),
     ];
-    let money: [Entry; 5] = [
+    let money: [Entry; 6] = [
         ("/desk/dues", t!("menu-dues"), has_club && reads, &[]),
         (
             "/desk/bank",
             t!("menu-bank"),
             has_bank && admin.can(Permission::Cash),
+            &[],
+        ),
+        (
+            "/desk/debits",
+            t!("menu-direct-debit"),
+            club.is_some_and(|club| club.currency == "EUR") && admin.can(Permission::Cash),
             &[],
         ),
         (

@@ -1,22 +1,23 @@
 //! Books a bank statement: upload it, decide the unclear transfers, and record the payments.
 
+mod tables;
+
 use axum::{extract::Path, response::Response};
 use dctrl_import::{
-    bank::{self, Transfer},
+    Options,
+    bank::{self, Statement},
     matching::{
-        Effect, Outcome,
-        transfers::{FOR_BALANCE, Matcher, complete_until},
+        Effect,
+        transfers::{self, Assignment, Matcher, Review, Step},
     },
 };
 use dctrl_proto::{
-    calendar::Day,
+    bank::SINCE_VERSION,
     site::Permission,
-    v1::{
-        AccountDeposit, DuesStatement, DuesTransfer, GetClubRequest, MemberId, Refusal,
-        dctrl_server::Dctrl,
-    },
+    v1::{BankImport, BankReply, BankUndo, DirectDebit, DuesStatement, DuesTransfer, Refusal},
 };
 use dctrl_ui::{
+    club_reader::ClubReader,
     format::date,
     table::{Cell, Table},
 };
@@ -27,33 +28,26 @@ use super::upload;
 use crate::{
     admin::{Admin, parts, people::People},
     common::{
-        error::{ErrorPage, invalid},
+        current_user::CurrentUser,
+        error::{ErrorPage, changed_meanwhile, invalid},
         posted_form::PostedForm,
         query::QueryParams,
     },
-    forms::{self, Form},
+    forms::Form,
     signing::Plan,
 };
 
-/// How many transfers one query looks up.
-const QUERY_TRANSFERS_MAX: usize = 1_000;
-/// Begins the name of the field that says whose a transfer is. Its line follows.
-const ASSIGN: &str = "assign-";
-/// The same for the field that says that it tops up a site account.
-const TOP_UP: &str = "top-up-";
-/// The assignment of a transfer that is not dues.
-const NOT_DUES: &str = "-";
+const FORMATS: &str =
+    ".csv,.txt,.xml,.zip,.sta,.mt940,.940,.swi,.ofx,.qfx,.xlsx,.xls,.ods,text/csv,text/xml";
 
 /// A statement, matched to the club's members.
 struct Matched {
     people: People,
-    rows: Vec<(Transfer, (DuesTransfer, Option<AccountDeposit>), Outcome)>,
-    /// Money that went out, and is no returned debit.
-    outgoing: usize,
-    /// The rows that cannot be read.
-    faults: Vec<String>,
-    /// The day up to which all dues are in after booking it.
-    complete_until: Option<Day>,
+    statement: Statement,
+    review: Review,
+    debits: Vec<DirectDebit>,
+    has_accounts: bool,
+    protocol_version: u32,
 }
 
 /// `GET /desk/bank`
@@ -76,98 +70,160 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     };
     let upload = html! {
         p { (t!("bank-download-statement-from-your")) }
-        (upload::form(&admin, &t!("bank-bank-statement"), ".csv,.xml,.txt,text/csv,text/xml"))
+        (upload::form(&admin, &t!("bank-bank-statement"), FORMATS))
     };
+    let imports = imports(
+        &admin,
+        &admin.bank_overview(admin.site_id.clone()).await?.imports,
+    );
     let content = html! {
         div class="columns" {
             (parts::card(&t!("bank-upload-statement"), &html! {}, &upload))
             (parts::card(&t!("bank-booked-so-far"), &html! {}, &html! { (state) div class="acts" { (complete.titled()) } }))
         }
+        (imports)
     };
     Ok(admin.show(&t!("menu-bank"), &html! {}, &content))
 }
 
-fn has_accounts(admin: &Admin) -> bool {
-    admin
-        .terms
-        .iter()
-        .any(|terms| terms.site_id == admin.site_id)
+fn imports(admin: &Admin, all: &[BankImport]) -> Markup {
+    let mut table = Table::new(&[
+        t!("bank-booked-at"),
+        t!("common-period"),
+        parts::right(&t!("bank-transfers")),
+        parts::right(&t!("report-total")),
+        String::new(),
+    ]);
+    for it in all {
+        let undo = admin
+            .composed::<BankUndo>("undo-statement", json!({}))
+            .hidden("import", it.import_ms);
+        let undo = undo.grave(t!("bank-invoices-that-it-has"));
+        table.row([
+            admin.time_cell(it.import_ms),
+            Cell::from(t!(
+                "dues-to",
+                from = date::day(&it.from_on),
+                to = date::day(&it.to_on)
+            )),
+            it.count.to_string().into(),
+            admin.money_cell(it.total),
+            parts::buttons_cell(&undo.dialog(
+                &t!("basket-page-undo"),
+                &t!("bank-undo-these-bookings"),
+                &t!("basket-page-undo"),
+            )),
+        ]);
+    }
+    html! { @if !all.is_empty() { (parts::card(&t!("bank-last-statements"), &html! {}, &parts::table_or(&table, ""))) } }
+}
+
+/// `POST /desk/do/undo-statement`
+pub(super) async fn undo(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
+    let (reader, names): (&CurrentUser, _) = (&admin, admin.people().await?.names);
+    let imports = admin.bank_overview(admin.site_id.clone()).await?.imports;
+    let import = imports
+        .into_iter()
+        .find(|it| it.import_ms.to_string() == posted.text("import"));
+    let mut plan = Plan::default();
+    for (it, action) in transfers::undo(
+        reader,
+        &admin.site_id,
+        &import.ok_or_else(changed_meanwhile)?,
+    )
+    .await?
+    {
+        let name = it
+            .parts
+            .first()
+            .map_or("", |part| names.of(&part.member_id));
+        plan.add(&action).label = format!("{name}, {}", admin.money(it.total()));
+    }
+    plan.progress = Some(t!("bank-undoing-bookings"));
+    Ok(plan.saying(t!("bank-undid-bookings-of-this")))
+}
+
+/// How to read a file: as chosen on the review page, or else as this bank's files were read before.
+async fn options(
+    admin: &Admin,
+    bytes: &[u8],
+    params: &QueryParams,
+) -> Result<(Options, BankReply), Refusal> {
+    admin.require(Permission::Cash)?;
+    let known = admin.bank_overview(admin.site_id.clone()).await?;
+    let chosen = upload::options(admin, params, &bank::fields());
+    let remembered =
+        transfers::remembered_options(admin.require_club()?, bytes, &chosen, &known.columns);
+    Ok((remembered.unwrap_or(chosen), known))
 }
 
 async fn matched(
     admin: &Admin,
     bytes: &[u8],
-    params: &QueryParams,
-    assigned: &[(String, MemberId)],
+    options: &Options,
+    debits: Vec<DirectDebit>,
+    decisions: &[(String, String)],
 ) -> Result<Matched, Refusal> {
-    admin.require(Permission::Cash)?;
-    let (club, people) = (admin.require_club()?, admin.people().await?);
-    let options = upload::options(admin, params, &bank::fields());
+    let (club, people, reader): (_, _, &CurrentUser) =
+        (admin.require_club()?, admin.people().await?, admin);
     let statement =
-        bank::read(bytes, club.decimals, &options).map_err(|error| upload::explain(&error))?;
-    let views = people
-        .all
-        .iter()
-        .map(|one| one.view.clone())
-        .filter(|view| view.membership.is_some());
-    let mut matcher = Matcher::with_accounts(club, views.collect(), has_accounts(admin));
-    let matches = matcher
-        .find(&statement.transfers, assigned)
+        bank::read(bytes, club.decimals, options).map_err(|error| upload::explain(&error))?;
+    let matcher = Matcher {
+        club,
+        members: people.all.iter().map(|one| one.view.clone()).collect(),
+        has_accounts: admin
+            .terms
+            .iter()
+            .any(|it| it.site_id == club.site_id && it.currency == club.currency),
+        debits,
+        protocol_version: admin.protocol_version().await?,
+        now_ms: dctrl_host::clock::now_ms(),
+    };
+    let assigned = Assignment::parse(club, decisions).map_err(invalid)?;
+    let review = matcher
+        .review(reader, &statement, &assigned)
+        .await?
         .map_err(invalid)?;
-    let mut rows = Vec::new();
-    for chunk in matches.chunks(QUERY_TRANSFERS_MAX) {
-        let transfers = chunk.iter().map(|one| one.action.id.clone()).collect();
-        let request = GetClubRequest {
-            site_id: club.site_id.clone(),
-            transfers,
-            ..Default::default()
-        };
-        let recorded = admin
-            .call(request, |api, it| api.get_club(it))
-            .await?
-            .recorded_for;
-        for (one, recorded_for) in chunk.iter().zip(recorded) {
-            rows.push((
-                one.transfer.clone(),
-                (one.action.clone(), one.deposit.clone()),
-                matcher.apply(one, recorded_for),
-            ));
-        }
-    }
-    let outcomes: Vec<Outcome> = rows.iter().map(|(.., outcome)| outcome.clone()).collect();
+    let Matcher {
+        debits,
+        has_accounts,
+        protocol_version,
+        ..
+    } = matcher;
     Ok(Matched {
-        complete_until: complete_until(&statement, &outcomes, admin.today()),
-        outgoing: statement.transfers.len() - rows.len(),
-        faults: statement.faults,
         people,
-        rows,
+        statement,
+        review,
+        debits,
+        has_accounts,
+        protocol_version,
     })
 }
 
 /// `GET /desk/bank/{upload}`
 pub(super) async fn review(admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorPage> {
     let (file, params) = (upload::find(&admin, &id)?, &admin.params);
-    let columns = bank::columns(
-        &file.bytes,
-        &upload::options(&admin, params, &bank::fields()),
-    );
-    let read = matched(&admin, &file.bytes, params, &[]).await;
+    let (options, known) = options(&admin, &file.bytes, params).await?;
+    let read = matched(&admin, &file.bytes, &options, known.debits, &[]).await;
     let content = html! {
         @match &read {
             Err(refusal) => p class="fault" role="alert" { (dctrl_ui::text::refusal(refusal)) },
             Ok(matched) => {
-                @for fault in &matched.faults { p class="fault" { (t!("bank-this-row-cannot-be", fault = upload::for_pages(fault))) } }
+                @for fault in &matched.statement.faults { p class="fault" { (t!("bank-this-row-cannot-be", fault = upload::for_pages(fault))) } }
+                @if let (Err(why), true) = (&matched.review.covered, matched.statement.faults.is_empty()) {
+                    p class="fault" id="incomplete" { (why) " " (t!("bank-you-can-book-its")) }
+                }
                 @let form = Form::new::<DuesTransfer>("/desk/bank", json!({})).to(format!("/desk/do/book?site={}", admin.site_id));
-                @let form = form.hidden("upload", &id).hidden("query", params.with(&[])).with(&tables(&admin, matched));
+                @let form = form.hidden("upload", &id).hidden("query", params.with(&[])).with(&tables::render(&admin, matched));
                 (form.main().inline(&t!("bank-book-payments")))
             }
         }
-        (upload::columns(&admin, &columns, read.is_err(), &html! {}))
+        (upload::columns(&admin, &bank::columns(&file.bytes, &options), read.is_err(), &html! {}))
     };
     let days = || {
         read.iter()
-            .flat_map(|it| &it.rows)
-            .map(|(transfer, ..)| transfer.booked_on.to_string())
+            .flat_map(|it| &it.statement.transfers)
+            .map(|transfer| transfer.booked_on.to_string())
     };
     let span = days()
         .min()
@@ -182,145 +238,70 @@ pub(super) async fn review(admin: Admin, Path(id): Path<String>) -> Result<Respo
     ))
 }
 
-fn tables(
-    admin: &Admin,
-    Matched {
-        people,
-        rows,
-        outgoing,
-        ..
-    }: &Matched,
-) -> Markup {
-    let members = people.options().into_iter();
-    let members = members.filter(|(id, _)| {
-        people
-            .all
-            .iter()
-            .any(|one| one.id == **id && one.view.membership.is_some())
-    });
-    let options = [
-        (String::new(), t!("bank-decide-later")),
-        (NOT_DUES.to_owned(), t!("bank-not-dues")),
-    ];
-    let options: Vec<_> = options.into_iter().chain(members).collect();
-    let table = |effect: Effect, [why, whose]: [String; 2]| {
-        let mut table = Table::new(&[
-            t!("bank-from-and-reference"),
-            t!("bank-date"),
-            parts::right(&t!("common-amount")),
-            why,
-            whose,
-        ]);
-        for (transfer, _, outcome) in rows.iter().filter(|(.., outcome)| outcome.effect == effect) {
-            let whose = match effect {
-                Effect::Unclear => Cell::from("").with_html(html! {
-                    label {
-                        span class="unseen" { (t!("bank-book-transfer-from-for", name = transfer.name)) }
-                        (forms::select(&format!("{ASSIGN}{}", transfer.line), &options, "", false, false))
-                    }
-                    @if has_accounts(admin) { (dctrl_ui::components::form::switch(&t!("bank-for-their-balance-not"), &format!("{TOP_UP}{}", transfer.line), false)) }
-                }),
-                _ => people.cell(&outcome.member_id),
-            };
-            table.row([
-                Cell::from("").with_html(html! { (transfer.name) small { (transfer.text) } }),
-                Cell::day(&transfer.booked_on.to_string()),
-                admin.money_cell(transfer.amount),
-                reason(people, outcome).into(),
-                whose,
-            ]);
-        }
-        table
-    };
-    let unclear = table(
-        Effect::Unclear,
-        [t!("bank-why-it-is-unclear"), t!("bank-book-for")],
-    );
-    let paying = table(Effect::Pay, [t!("bank-what-it-pays"), t!("common-member")]);
-    let before = table(Effect::Nothing, [t!("common-details"), t!("common-member")]);
-    html! {
-        div class="stack" {
-            @if unclear.count() > 0 { (parts::card(&t!("bank-need-decision", count = unclear.count()), &html! {}, &html! {
-                    small { (t!("bank-what-you-skip-is")) }
-                    (parts::table_or(&unclear, ""))
-                })) }
-            (parts::card(&t!("bank-matched", count = paying.count()), &html! {}, &parts::table_or(&paying, &t!("bank-no-new-transfer-matches"))))
-            @if before.count() > 0 {
-                section { details { summary { (t!("bank-booked-before", count = before.count())) } div class="table inner" { (before.html()) } } }
-            }
-            @if *outgoing > 0 { small { (t!("bank-outgoing-transfers-are-left", count = outgoing)) } }
-        }
-    }
-}
-
-/// What a transfer pays, or why it is unclear, with periods and names in the place of ids.
-fn reason(people: &People, outcome: &Outcome) -> String {
-    let member = people.all.iter().find(|one| one.id == outcome.member_id);
-    let invoices = member.iter().flat_map(|one| &one.view.open);
-    let reason = invoices.fold(outcome.reason.clone(), |text, one| {
-        text.replace(&one.id, &dctrl_ui::features::dues::period(one))
-    });
-    let reason = people.names.in_sentence(&reason);
-    match member.filter(|_| outcome.effect == Effect::Unclear) {
-        Some(one) => t!("bank-it-may-be-from", why = reason, name = one.name),
-        None => reason,
-    }
-}
-
 /// `POST /desk/do/book`
 pub(super) async fn book(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
     let file = upload::find(&admin, posted.text("upload"))?;
-    let assigned = posted
-        .fields()
-        .filter_map(|(name, id)| Some((name.strip_prefix(ASSIGN)?, id)));
-    let assigned = assigned.filter(|(_, id)| !id.is_empty());
-    let assigned: Vec<_> = assigned
-        .map(|(line, id)| {
-            (
-                line.to_owned(),
-                if id == NOT_DUES {
-                    MemberId::NONE
-                } else if posted.text(&format!("{TOP_UP}{line}")).is_empty() {
-                    id.into()
-                } else {
-                    format!("{id}{FOR_BALANCE}").into()
-                },
-            )
-        })
-        .collect();
-    let matched = matched(
+    let (options, known) = options(
         &admin,
         &file.bytes,
         &QueryParams::parse(posted.text("query")),
-        &assigned,
+    )
+    .await?;
+    let matched = matched(
+        &admin,
+        &file.bytes,
+        &options,
+        known.debits,
+        &tables::decisions(&posted)?,
     )
     .await?;
     let (mut plan, mut count) = (Plan::default(), 0);
-    for (transfer, (dues, deposit), _) in matched
-        .rows
-        .iter()
-        .filter(|(.., outcome)| outcome.effect == Effect::Pay)
-    {
-        let step = match deposit {
-            Some(deposit) => plan.add(deposit),
-            None => plan.add(dues),
-        };
-        step.label = format!("{}, {}", transfer.name, admin.money(transfer.amount));
+    for row in &matched.review.rows {
+        let label = format!(
+            "{}, {}",
+            row.transfer.name,
+            admin.money(row.transfer.amount)
+        );
+        match &row.step {
+            Some(Step::Book(action)) => plan.add(action).label = label,
+            Some(Step::Record(action)) => plan.add(action).label = label,
+            None if row.outcome.effect == Effect::Cannot => {
+                let why = tables::reason(&matched.people, &row.outcome);
+                return Err(invalid(t!(
+                    "bank-nothing-was-booked",
+                    why = why,
+                    transfer = label.trim_start_matches([',', ' '])
+                )));
+            }
+            None => continue,
+        }
         count += 1;
     }
-    let rest = match matched.complete_until {
-        Some(day) => {
+    let remember = transfers::to_remember(
+        admin.require_club()?,
+        &matched.statement,
+        &options,
+        &known.columns,
+    );
+    if let Some(action) = remember.filter(|_| matched.protocol_version >= SINCE_VERSION) {
+        plan.add(&action);
+    }
+    let rest = match matched.review.complete_until() {
+        Ok(day) => {
+            let until = day.to_string();
+            let said = t!("bank-all-payments-up-to", until = date::day(&until));
             plan.add(&DuesStatement {
                 site_id: admin.site_id.clone(),
-                until: day.to_string(),
+                until,
             })
             .needs_all = true;
-            t!(
-                "bank-all-payments-up-to",
-                until = date::day(&day.to_string())
-            )
+            said
         }
-        None => t!("bank-some-rows-are-still"),
+        Err(_) => matched
+            .review
+            .covered
+            .err()
+            .unwrap_or_else(|| t!("bank-some-rows-are-still")),
     };
     plan.progress = Some(t!("bank-booking-payments"));
     Ok(plan.saying(format!(

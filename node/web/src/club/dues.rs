@@ -102,7 +102,8 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
             open.iter().filter(|one| is_in(filter, one)).count(),
         )
     });
-    let buttons = html! { @if !open.is_empty() { (listing.export_button()) } };
+    let details = super::papers::details_form(&admin).await?;
+    let buttons = html! { (details) @if !open.is_empty() { (listing.export_button()) } };
     let content = html! {
         (plans(&admin, club, &people))
         @if open.is_empty() {

@@ -105,7 +105,7 @@ pub(super) async fn preview(admin: Admin, posted: PostedForm) -> Result<Response
         subject: news.subject.clone(),
         text: news.text.clone(),
     };
-    let right = match template.check() {
+    let right = match template.check_placeholders() {
         Err(refusal) => html! { p class="fault" role="alert" { (text::refusal(&refusal)) } },
         Ok(()) => {
             let mut email = templates::example(&reply, &template, now_ms());

@@ -79,7 +79,9 @@ pub(crate) fn invoices(
             li {
                 span class="what" {
                     (dues::period(one)) ": " (dues::billed(one))
-                    small { @if one.is_open() { (t!("membership-due-on", id = one.id, day = date::day(&one.pay_by))) } @else { (one.id) } }
+                    small { @if one.is_open() { (t!("membership-due-on", id = one.number_or_id(), day = date::day(&one.pay_by))) } @else { (one.number_or_id()) } }
+                    @if one.is_open() && one.debit_number > 0 { small { (t!("membership-we-collect-it-by", day = date::day(&one.debit_on))) } }
+                    small { (super::papers::links(one)) }
                     @if let Some(last) = one.history.last() {
                         small { (date::day(&zone.day(last.time_ms).to_string())) ": " (recorded(&last.cause)) }
                     }

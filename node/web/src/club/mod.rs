@@ -3,6 +3,7 @@
 mod admin_fobs;
 mod application;
 mod bank;
+mod debits;
 mod doors;
 mod dues;
 mod email;
@@ -16,6 +17,7 @@ mod membership;
 mod moving;
 pub(crate) mod my_dues;
 pub(crate) mod opt_out;
+mod papers;
 mod public_page;
 mod reports;
 mod selected;
@@ -68,6 +70,9 @@ pub(crate) fn member_routes() -> Router<Arc<AppState>> {
         .route("/desk/dues", get(dues::page))
         .route("/desk/bank/{upload}", get(bank::review))
         .route("/desk/reports", get(reports::page))
+        .route("/desk/reports/year", get(papers::of_year))
+        .route("/me/papers/{kind}/{id}", get(papers::of_member))
+        .route("/desk/debits", get(debits::page))
         .route("/desk/doors", get(doors::page))
         .route("/desk/fobs", get(admin_fobs::page))
         .route("/desk/settings", get(settings::page))
@@ -78,6 +83,9 @@ pub(crate) fn member_routes() -> Router<Arc<AppState>> {
         .route("/desk/do/selected", composed(selected::change))
         .route("/desk/do/import", composed(import::run))
         .route("/desk/do/book", composed(bank::book))
+        .route("/desk/do/undo-statement", composed(bank::undo))
+        .route("/desk/do/debit", composed(debits::start))
+        .route("/desk/do/invoicing", composed(papers::save_details))
         .route("/desk/do/plan", composed(dues::save_plan))
         .route("/desk/do/fob", composed(admin_fobs::give_by_number))
         .route("/desk/do/create-club", composed(settings::create))

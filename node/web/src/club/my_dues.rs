@@ -1,6 +1,7 @@
 //! The page on which a member sees and pays their dues, or applies to a club.
 
 use axum::response::Response;
+use dctrl_documents::Issuer;
 use dctrl_proto::v1::{
     Club, DuesInvoice, DuesState, Membership, MembershipView, Refusal, Sats, SiteAccount, Standing,
     TabReply,
@@ -62,8 +63,12 @@ pub(crate) async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
         h1 { (t!("my-dues-my-dues")) }
         @if let Some(membership) = &view.membership {
             (membership::status(membership))
-            (bill(&user, &its, &view, &tab, user.own_account(&its.site_id).await?.map(|(_, account)| account)))
+            @let issuer = user.issuer(&its.site_id).await.unwrap_or_else(|_| Issuer { club: its.clone(), ..Issuer::default() });
+            (bill(&user, &issuer, &view, &tab, user.own_account(&its.site_id).await?.map(|(_, account)| account)))
             (membership::terms(&its, membership, &reply))
+            @if its.can_debit(&issuer.invoicing) && membership.standing().runs() {
+                p { a href={"/me/papers/mandate/" (user.member.id)} download { (t!("my-dues-to-pay-by-direct")) } }
+            }
             @if view.credit_sats > Sats::ZERO {
                 (form::button("dues.pay", &json!({"sats": view.credit_sats, "back": true}), &t!("my-dues-put-advance-onto-my")))
             }
@@ -89,11 +94,12 @@ pub(crate) async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
 /// Shows the open amount and each way to pay it.
 fn bill(
     user: &CurrentUser,
-    club: &Club,
+    issuer: &Issuer,
     view: &MembershipView,
     tab: &TabReply,
     account: Option<SiteAccount>,
 ) -> Markup {
+    let club = &issuer.club;
     let newest = view
         .payable()
         .filter(|one| one.takes_bitcoin())
@@ -124,6 +130,7 @@ fn bill(
         section id="bill" {
             h2 { (t!("my-dues-to-pay")) }
             p class="sum" { (dues::amount(club, open)) }
+            @if view.payable().all(|one| one.debit_number > 0) { p id="debited" { (t!("my-dues-you-need-not-do")) } }
             @if from_balance > 0 {
                 (form::button("account.pay_dues", &json!({"member_id": user.member.id, "amount": from_balance}), &t!("my-dues-pay-from-my-balance", amount = dues::amount(club, from_balance))))
             }
@@ -148,7 +155,7 @@ fn bill(
                 }
                 (on_chain(&newest.address, sats, has.max(tab.lightning_sats_max) < sats))
             }
-            @if by_bank && !club.bank_account.is_empty() { (bank_details(club, membership, sats == Sats::ZERO)) }
+            @if by_bank && !club.bank_account.is_empty() { (bank_details(issuer, membership, open, sats == Sats::ZERO)) }
         }
     }
 }
@@ -165,11 +172,16 @@ fn on_chain(address: &str, sats: Sats, is_open: bool) -> Markup {
     }
 }
 
-fn bank_details(club: &Club, membership: &Membership, is_open: bool) -> Markup {
+fn bank_details(issuer: &Issuer, membership: &Membership, amount: u64, is_open: bool) -> Markup {
+    let (club, code) = (
+        &issuer.club,
+        dctrl_documents::invoice::bank_code(issuer, membership, amount),
+    );
     html! {
         details open[is_open] {
             summary { (t!("my-dues-pay-at-bank")) }
             dl { dt { (t!("email-to")) } dd { (club.bank_account) } dt { (t!("my-balance-reference")) } dd { (membership.reference()) } }
+            @if let Some(code) = code { (qr::code(&code, &t!("my-dues-transfer-as-qr-code"))) p class="quiet" { (t!("documents-scan-code-with-your")) } }
             p class="quiet" { (t!("my-dues-your-payment-counts-once")) }
         }
     }

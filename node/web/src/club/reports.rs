@@ -76,6 +76,7 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let main = html! {
         (filters(&admin, &kinds, name, &request))
         (content(&result, columns))
+        @if admin.club().is_some() && admin.can(Permission::Read) { (super::papers::year_card(&admin)) }
     };
     let buttons = html! {
 

@@ -42,11 +42,20 @@ pub(crate) async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
 pub(crate) fn form(reply: &MembershipReply, then: &str) -> Form {
     let view = reply.view.clone().unwrap_or_default();
     let person = view.person.unwrap_or_default();
-    // The club gives the number, so members do not change it on their own page.
+    // The club gives the number and keeps the signed mandate, so members do not enter those.
     let paths = [
-        "name", "mail", "phone", "address", "born_on", "iban", "notes", "number",
+        "name",
+        "mail",
+        "phone",
+        "address",
+        "born_on",
+        "iban",
+        "notes",
+        "number",
+        "mandate_",
+        "account_holder",
     ];
-    let paths = &paths[..paths.len() - usize::from(then == PATH)];
+    let paths = &paths[..paths.len() - if then == PATH { 3 } else { 0 }];
     let inputs = forms::inputs(
         "PersonalDetails",
         paths,
@@ -107,11 +116,8 @@ pub(crate) async fn save(user: CurrentUser, posted: PostedForm) -> Result<Plan, 
     if view.person.unwrap_or_default().version.to_string() != posted.text("seen") {
         return Err(changed_meanwhile());
     }
-    let details = forms::read(
-        "PersonalDetails",
-        &posted,
-        &view.details.unwrap_or_default(),
-    )?;
+    let before = view.details.unwrap_or_default();
+    let details = forms::read("PersonalDetails", &posted, &before)?.replacing(&before);
     let details = Some(sealed::seal(&member_id, details, &reply.keepers)?);
     Ok(Plan::of(&PersonSet { member_id, details }))
 }

@@ -102,7 +102,7 @@ pub(super) async fn of_invoice(
         &user,
         &invoice.site_id,
         paid_ms,
-        &invoice.id,
+        invoice.number_or_id(),
         &[(t!("receipt-amount-paid"), dues::billed(invoice))],
     )
     .await?;

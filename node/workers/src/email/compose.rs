@@ -24,6 +24,7 @@ use dctrl_ui::{
 };
 
 use super::delivery::Email;
+use super::dues::{debit_notice, invoice_values, paper};
 
 /// How emails link to this node's pages.
 pub struct Links {
@@ -42,7 +43,7 @@ pub(super) struct Draft {
     values: Values,
     /// The page that it leads to, for who can sign in.
     path: Option<String>,
-    tables: Vec<(String, String)>,
+    attachments: Vec<(String, Vec<u8>)>,
 }
 
 fn context(state: &dyn StateRead, node: &str, id: u64) -> Option<EmailContext> {
@@ -79,7 +80,8 @@ fn written(
     mut matter: EmailContext,
     details: PersonalDetails,
 ) -> Option<Draft> {
-    let (mut mail, mut tables) = (matter.mail, Vec::new());
+    matter.view.details = Some(details.clone());
+    let (mut mail, mut attachments) = (matter.mail.clone(), Vec::from_iter(paper(&matter)));
     let texts = Decryptor::new(
         state,
         gateway.keyring(),
@@ -108,7 +110,7 @@ fn written(
         MailKind::Loan => about("/me/things"),
         MailKind::Report => (
             "/desk/reports".to_owned(),
-            reports(state, &texts, &mail, &mut tables),
+            reports(state, &texts, &mail, &mut attachments),
         ),
         MailKind::LowBalance => (
             format!("/me/balance/{}", mail.site_id),
@@ -119,6 +121,7 @@ fn written(
             String::new(),
         ),
         MailKind::Approval => ("/desk/federation".to_owned(), String::new()),
+        MailKind::Debit => ("/me/dues".to_owned(), debit_notice(&matter)?),
         MailKind::Notice => ("/me/dues".to_owned(), notice(&mail.about)),
         MailKind::SignedIn => (
             "/me/account".to_owned(),
@@ -128,10 +131,10 @@ fn written(
         MailKind::News | MailKind::Declined => ("/me".to_owned(), String::new()),
         _ => ("/me/dues".to_owned(), String::new()),
     };
-    let mut values = matter
-        .invoice
-        .map(|invoice| templates::invoice_values(&matter.club, &matter.view, &invoice))
-        .unwrap_or_default();
+    let mut values = invoice_values(&matter);
+    if mail.kind() == MailKind::Invoice && matter.invoice.iter().any(|it| it.is_fee()) {
+        matter.template = Some(templates::fee());
+    }
     values.extend([("club", matter.name), ("what", what)]);
     // From protocol version 2 on, the address itself is enough to sign in.
     let can_sign_in = matter.view.has_key || query::meta(state).rules >= 2;
@@ -144,7 +147,7 @@ fn written(
         mail,
         details,
         values,
-        tables,
+        attachments,
     })
 }
 
@@ -200,7 +203,7 @@ fn reports(
     state: &dyn StateRead,
     texts: &Decryptor<'_>,
     mail: &MemberMail,
-    tables: &mut Vec<(String, String)>,
+    attachments: &mut Vec<(String, Vec<u8>)>,
 ) -> String {
     let (month, height) = (&mail.about, mail.height);
     let mut words = t!(
@@ -240,7 +243,10 @@ fn reports(
         if is_unused {
             continue;
         }
-        tables.push((format!("{name}-{month}.csv"), report::spreadsheet(&made)));
+        attachments.push((
+            format!("{name}-{month}.csv"),
+            report::spreadsheet(&made).into(),
+        ));
     }
     words
 }
@@ -277,7 +283,7 @@ impl Draft {
             text,
             html,
             opt_out,
-            tables: self.tables,
+            attachments: self.attachments,
         }
     }
 }

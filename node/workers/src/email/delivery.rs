@@ -8,6 +8,7 @@ use lettre::message::{Attachment, Mailbox, MultiPart};
 use lettre::{Message, Transport};
 
 use super::Server;
+use super::server::address;
 
 /// For each step. Who gives up on a server that is still scanning an email sends it twice.
 const TIMEOUT: Duration = Duration::from_secs(120);
@@ -31,8 +32,8 @@ pub(super) struct Email {
     pub(super) html: String,
     /// Where a POST ends such email (RFC 8058).
     pub(super) opt_out: Option<String>,
-    /// CSV files by name.
-    pub(super) tables: Vec<(String, String)>,
+    /// PDF and CSV files by name.
+    pub(super) attachments: Vec<(String, Vec<u8>)>,
 }
 
 /// Why an email has not gone out.
@@ -54,7 +55,7 @@ impl Server {
         let name = Some(mail.name.replace(char::is_control, " ")).filter(|name| !name.is_empty());
         let mut head = Message::builder()
             .from(self.from.clone())
-            .to(Mailbox::new(name, mail.to.parse().ok()?))
+            .to(Mailbox::new(name, address(&mail.to)?))
             .message_id(Some(mail.message_id))
             .subject(mail.subject.replace(char::is_control, " "))
             .raw_header(header("Auto-Submitted", "auto-generated"));
@@ -67,14 +68,21 @@ impl Server {
                 ));
         }
         let mut body = MultiPart::alternative_plain_html(mail.text, mail.html);
-        if !mail.tables.is_empty() {
+        if !mail.attachments.is_empty() {
             body = MultiPart::mixed().multipart(body);
         }
-        for (name, table) in mail.tables {
-            body = body.singlepart(
-                Attachment::new(name)
-                    .body(table, ContentType::parse("text/csv; charset=utf-8").ok()?),
-            );
+        for (name, bytes) in mail.attachments {
+            let kind = if name.ends_with(".pdf") {
+                "application/pdf"
+            } else {
+                "text/csv; charset=utf-8"
+            };
+            let (file, kind) = (Attachment::new(name), ContentType::parse(kind).ok()?);
+            // A PDF goes as base64, and text has its line ends converted.
+            body = body.singlepart(match String::from_utf8(bytes) {
+                Ok(text) => file.body(text, kind),
+                Err(binary) => file.body(binary.into_bytes(), kind),
+            });
         }
         head.multipart(body).ok()
     }
@@ -85,6 +93,7 @@ impl Server {
     /// If it has not.
     pub(super) fn deliver(&self, mail: Email, password: Option<&str>) -> Result<(), Unsent> {
         let unsent = |state, code, why| Unsent { state, code, why };
+        let needs_utf8 = address(&mail.to).is_some_and(|to| !to.user().is_ascii());
         let message = self
             .message(mail)
             .ok_or_else(|| unsent(MailState::Bounced, 0, "its address is none".to_owned()))?;
@@ -92,6 +101,10 @@ impl Server {
         let Err(error) = connection.build().send(&message) else {
             return Ok(());
         };
+        if needs_utf8 && error.is_client() {
+            let why = "the server takes only ASCII before the @ of an address".to_owned();
+            return Err(unsent(MailState::Failed, 0, why));
+        }
         let Some(code) = error.status().map(|code| u32::from(u16::from(code))) else {
             return Err(unsent(MailState::Waiting, 0, error.to_string()));
         };
@@ -135,7 +148,7 @@ mod tests {
             text: "text".into(),
             html: "html".into(),
             opt_out: Some("https://example.org/off".into()),
-            tables: vec![("income.csv".into(), "a,b".into())],
+            attachments: vec![("income.csv".into(), "a,b".into())],
         };
         let message = Server::new(&config).unwrap().message(email).unwrap();
         let formatted = String::from_utf8(message.formatted()).unwrap();
@@ -172,6 +185,29 @@ mod tests {
                 "a,b",
             ]
         );
+    }
+
+    #[test]
+    fn a_domain_with_an_umlaut_is_sent_in_ascii() {
+        let config = MailConfig {
+            host: "localhost".into(),
+            from: "Club <club@b\u{fc}ro.example>".into(),
+            ..MailConfig::default()
+        };
+        let mail = Email {
+            to: "pia@M\u{fc}ller.example".into(),
+            ..Email::default()
+        };
+        let message = Server::new(&config).unwrap().message(mail).unwrap();
+        assert_eq!(
+            message.envelope().to()[0].to_string(),
+            "pia@xn--mller-kva.example"
+        );
+        assert_eq!(
+            message.envelope().from().unwrap().to_string(),
+            "club@xn--bro-hoa.example"
+        );
+        assert!(message.formatted().is_ascii());
     }
 
     #[test]

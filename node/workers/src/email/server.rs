@@ -129,10 +129,7 @@ impl Server {
         Ok(Self {
             transport: transport.port(config.port.unwrap_or(port)),
             user: config.user.clone(),
-            from: config
-                .from
-                .parse()
-                .map_err(|_| MailError::From(config.from.clone()))?,
+            from: sender(&config.from).ok_or_else(|| MailError::From(config.from.clone()))?,
         })
     }
 
@@ -182,7 +179,7 @@ impl Server {
             .expose();
         let message = Message::builder()
             .from(self.from.clone())
-            .to(Mailbox::new(None, mail.to.parse().ok()?))
+            .to(Mailbox::new(None, address(&mail.to)?))
             .message_id(Some(format!(
                 "<{}@{}>",
                 hex::encode(unique),
@@ -193,6 +190,23 @@ impl Server {
             .body(mail.text.to_owned());
         Some((self.connection(mail.password).build(), message.ok()?))
     }
+}
+
+/// An address with its domain in ASCII, which every server takes.
+pub(super) fn address(text: &str) -> Option<lettre::Address> {
+    let (user, domain) = text
+        .rsplit_once('@')
+        .filter(|(_, domain)| !domain.is_ascii())
+        .unwrap_or((text, ""));
+    match domain {
+        "" => user.parse().ok(),
+        _ => lettre::Address::new(user, idna::domain_to_ascii(domain).ok()?).ok(),
+    }
+}
+
+fn sender(text: &str) -> Option<Mailbox> {
+    let Mailbox { name, email } = text.parse().ok()?;
+    Some(Mailbox::new(name, address(email.as_ref())?))
 }
 
 /// An email, and the connection by which it is sent.

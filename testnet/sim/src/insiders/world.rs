@@ -102,7 +102,17 @@ impl World {
     /// The actions to choose from. Some faults of protocol version 1 are found by only a few seeds, so
     /// its list stays as it is when actions are added: name each new one here.
     pub(super) fn actions(&self) -> Vec<&'static Description> {
-        const ADDED: [&str; 3] = ["chain.sight", "membership.import", "node.ready"];
+        const ADDED: [&str; 9] = [
+            "bank.book",
+            "bank.columns",
+            "bank.undo",
+            "chain.sight",
+            "club.invoicing",
+            "debit.cancel",
+            "debit.start",
+            "membership.import",
+            "node.ready",
+        ];
         let is_old = dctrl_ledger::query::meta(&self.federation.state).rules < 2;
         ACTIONS
             .iter()

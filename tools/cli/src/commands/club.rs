@@ -1,5 +1,7 @@
 //! `dctrl club`
 
+mod papers;
+
 use clap::{Args, Subcommand};
 use dctrl_proto::currency::decimals;
 use dctrl_proto::v1::{Club, ClubReply, ClubSet, DuesPlan, MemberId, SiteId};
@@ -26,6 +28,12 @@ pub enum ClubCommand {
     Set(Box<SetArgs>),
     /// Add a plan, or change it from the next invoices on
     Plan(PlanArgs),
+    /// Show what invoices say about the club, or change what is named here and keep the rest
+    Invoicing(Box<papers::InvoicingArgs>),
+    /// Write the annual report as a PDF file
+    Report(papers::ReportArgs),
+    /// Print a year of the club's books, for hledger or a tax adviser
+    Books(papers::BooksArgs),
 }
 
 /// A club's rules.
@@ -131,6 +139,9 @@ pub(crate) async fn run(context: &mut Context, command: ClubCommand) -> Result<(
         }
         ClubCommand::Set(args) => set(context, *args).await,
         ClubCommand::Plan(args) => plan(context, args).await,
+        ClubCommand::Invoicing(args) => papers::invoicing(context, *args).await,
+        ClubCommand::Report(args) => papers::report(context, args).await,
+        ClubCommand::Books(args) => papers::books(context, args).await,
     }
 }
 

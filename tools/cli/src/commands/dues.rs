@@ -1,6 +1,9 @@
 //! `dctrl dues`
 
+mod debits;
 mod statement;
+
+use std::path::{Path, PathBuf};
 
 use clap::Subcommand;
 use dctrl_email_templates as templates;
@@ -47,8 +50,51 @@ pub enum DuesCommand {
         #[command(flatten)]
         submit: SubmitArgs,
     },
-    /// Match a bank statement, CAMT.053 or CSV, to invoices. No transfer counts twice
+    /// Book a bank statement: CAMT, MT940, OFX, CSV, a spreadsheet or a ZIP file. No transfer counts twice
     Import(statement::ImportArgs),
+    /// List the statements that were booked last
+    Imports {
+        /// The club's site
+        site_id: SiteId,
+    },
+    /// Take back all that one statement has booked
+    UndoImport(statement::UndoArgs),
+    /// Announce a SEPA direct debit of all open invoices with a mandate, and write the bank's file
+    Collect(debits::CollectArgs),
+    /// List the last direct debits
+    Debits {
+        /// The club's site
+        site_id: SiteId,
+    },
+    /// Write the bank's file of a direct debit again
+    DebitFile {
+        /// The club's site
+        site_id: SiteId,
+        /// The direct debit's number
+        number: u32,
+        /// The file or folder to write to [default: this folder]
+        #[arg(long, short, value_name = "PATH")]
+        out: Option<PathBuf>,
+    },
+    /// Write an invoice or its receipt as a PDF file
+    Pdf {
+        /// The invoice's id, as `dctrl dues show` lists it
+        invoice_id: String,
+        /// The receipt of a paid invoice
+        #[arg(long)]
+        receipt: bool,
+        /// The file or folder to write to [default: this folder]
+        #[arg(long, short, value_name = "PATH")]
+        out: Option<PathBuf>,
+    },
+    /// Write a direct debit mandate for a member to sign, as a PDF file
+    Mandate {
+        /// The member's id [default: your own]
+        member_id: Option<MemberId>,
+        /// The file or folder to write to [default: this folder]
+        #[arg(long, short, value_name = "PATH")]
+        out: Option<PathBuf>,
+    },
     /// Record what the club has received in cash
     Record {
         /// The member's id
@@ -81,6 +127,23 @@ pub(crate) async fn run(context: &mut Context, command: DuesCommand) -> Result<(
         }
         DuesCommand::Pay { sats, back, submit } => pay(context, sats, back, &submit).await,
         DuesCommand::Import(args) => statement::run(context, args).await,
+        DuesCommand::Imports { site_id } => statement::list(context, site_id).await,
+        DuesCommand::UndoImport(args) => statement::undo(context, args).await,
+        DuesCommand::Collect(args) => debits::collect(context, args).await,
+        DuesCommand::Debits { site_id } => debits::list(context, site_id).await,
+        DuesCommand::DebitFile {
+            site_id,
+            number,
+            out,
+        } => debits::file(context, &site_id, number, out.as_deref()).await,
+        DuesCommand::Pdf {
+            invoice_id,
+            receipt,
+            out,
+        } => pdf(context, &invoice_id.to_lowercase(), receipt, out.as_deref()).await,
+        DuesCommand::Mandate { member_id, out } => {
+            debits::mandate(context, member_id, out.as_deref()).await
+        }
         DuesCommand::Record {
             member_id,
             amount,
@@ -105,6 +168,24 @@ pub(crate) async fn run(context: &mut Context, command: DuesCommand) -> Result<(
             submit_and_show(context, &submit, &action).await
         }
     }
+}
+
+async fn pdf(
+    context: &mut Context,
+    id: &str,
+    is_receipt: bool,
+    to: Option<&Path>,
+) -> Result<(), Failure> {
+    if !id.contains('.') {
+        return Err(Failure::usage(
+            "dues.invoice",
+            "name the invoice by its id, such as lab-1.0001, which `dctrl dues show MEMBER` lists",
+        ));
+    }
+    let member = clubs::membership(context, &DuesInvoice::member_in(id), true).await?;
+    let paper = dctrl_documents::invoice::download(context, &member, id, is_receipt).await?;
+    let (name, bytes) = paper.map_err(|why| Failure::not_found("dues.invoice", why))?;
+    clubs::save(context, to, &name, &bytes)
 }
 
 async fn pay(

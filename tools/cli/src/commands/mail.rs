@@ -105,7 +105,7 @@ fn read(file: &Path, kind: MailKind) -> Result<MailTemplate, Failure> {
         subject: subject.trim().to_owned(),
         text: text.trim().to_owned(),
     };
-    template.check().map_err(Failure::Refused)?;
+    template.check_placeholders().map_err(Failure::Refused)?;
     Ok(template)
 }
 

@@ -1,9 +1,9 @@
 //! `dctrl report`. What it prints names no node, so that two nodes' reports can be compared.
 
 use clap::builder::PossibleValuesParser;
+use dctrl_ui::club_reader::ClubReader;
 use dctrl_ui::table::Table;
 use dctrl_ui::{csv::Dialect, features::report, terminal::safe::printable};
-use std::time::Duration;
 
 use clap::Args;
 use dctrl_proto::v1::{GetReportRequest, Report, ReportRow, SiteId};
@@ -12,9 +12,6 @@ use serde_json::json;
 use super::export::{Format, Separator};
 use crate::context::Context;
 use crate::failure::Failure;
-
-/// A node reads its whole journal for one.
-const TIMEOUT: Duration = Duration::from_secs(120);
 
 /// Which report.
 #[derive(Args, Debug)]
@@ -70,13 +67,8 @@ pub(crate) async fn run(context: &mut Context, args: ReportArgs) -> Result<(), F
         height: args.height.unwrap_or_default(),
         group,
     };
-    let answer = context
-        .nodes
-        .ask(TIMEOUT, async |mut client| {
-            client.get_report(request.clone()).await
-        })
-        .await?;
-    context.out.show(&answer.reply, |made| match args.format {
+    let made = context.read_report(request).await?;
+    context.out.show(&made, |made| match args.format {
         None => human(made),
         Some(Format::Json) => format!("{}\n", json!(made)),
         Some(format) => report::csv(

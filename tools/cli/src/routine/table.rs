@@ -16,6 +16,7 @@ pub(super) const ROUTINES: &[Routine] = &[
     routine::<v1::DecisionWithdraw>("decisions withdraw", "decision_id")
         .about("Withdraw a proposal or your approval, or object to the recovery of your key"),
     routine::<v1::DoorOpen>("doors open", "machine_id"),
+    routine::<v1::DebitCancel>("dues cancel-debit", "site_id number"),
     routine::<v1::DuesDispute>("dues dispute", "invoice_id"),
     routine::<v1::DuesDecide>("dues waive", "invoice_id")
         .switching("waive")

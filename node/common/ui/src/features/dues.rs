@@ -8,7 +8,7 @@ use dctrl_proto::v1::{
 
 use crate::{
     components::stage::{Stage, Step},
-    format::{date, money},
+    format::money,
     text::{self, recorded},
 };
 
@@ -58,6 +58,7 @@ pub fn billed(invoice: &DuesInvoice) -> String {
 #[must_use]
 pub fn period(invoice: &DuesInvoice) -> String {
     match Day::parse(&invoice.from_on) {
+        _ if invoice.is_fee() => t!("dues-fee-for-returned-debit"),
         Some(from)
             if from == from.first(0) && from.first(1).plus(-1).to_string() == invoice.to_on =>
         {

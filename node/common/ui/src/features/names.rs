@@ -37,6 +37,18 @@ pub fn roles(ids: &[String]) -> Vec<String> {
 }
 
 impl Names {
+    /// The full names of those members whose personal data were read.
+    #[must_use]
+    pub fn of_members(all: &[dctrl_proto::v1::MembershipView]) -> Self {
+        let named = all.iter().filter_map(|view| {
+            Some((
+                view.membership.as_ref()?.member_id.clone(),
+                view.details.as_ref()?.name.clone(),
+            ))
+        });
+        Self(named.filter(|(_, name)| !name.is_empty()).collect())
+    }
+
     /// A sentence from the ledger, with each known id replaced by the name.
     #[must_use]
     pub fn in_sentence(&self, sentence: &str) -> String {

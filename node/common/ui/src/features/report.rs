@@ -71,7 +71,9 @@ pub fn spreadsheet(report: &Report) -> String {
     )
 }
 
-fn signed(units: i64, decimals: u32) -> String {
+/// A number in smallest units, for people.
+#[must_use]
+pub fn signed(units: i64, decimals: u32) -> String {
     let (sign, whole, part) = money::parts(units, decimals);
     format!("{}{}{part}", sign.replace('-', "−"), number::grouped(whole))
 }

@@ -58,11 +58,15 @@ pub(super) async fn card(admin: &Admin, profile: &Profile) -> Result<Markup, Ref
         ),
     ];
     let manages = admin.can(Permission::People);
+    let issuer = admin.issuer(&one.site_id).await.unwrap_or_default();
     let content = html! {
         p id="standing" {
             @if is_member { (names.in_sentence(&recorded(&one.cause))) " " (recorded(&one.paused)) } @else { (t!("membership-they-have-role-here")) }
         }
         (parts::facts(&facts))
+        @if issuer.club.can_debit(&issuer.invoicing) && !profile.person.view.details.iter().any(|it| it.has_mandate()) {
+            p { a href={"/me/papers/mandate/" (profile.person.id)} download { (t!("membership-direct-debit-mandate-to")) } }
+        }
         @if manages && is_member { div class="acts" { (endings(admin, profile, &one)) } }
     };
     let buttons = if manages {

@@ -59,7 +59,9 @@ pub(super) fn invoices(admin: &Admin, Profile { person, reply, .. }: &Profile) -
             html! {}
         };
         table.row([
-            Cell::from(dues::period(one)),
+            Cell::from(dues::period(one)).with_html(
+                html! { (dues::period(one)) small { (crate::club::papers::links(one)) } },
+            ),
             admin.money_cell(one.amount),
             Cell::day(&one.pay_by),
             parts::tag_cell(invoice_tag(one)),

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use dctrl_host::{clock::now_ms, settings::spelling};
 use dctrl_proto::{
     site::Permission,
-    v1::{AccountTerms, Club, Fob, MemberId, MembershipView, Refusal, SiteAccount},
+    v1::{AccountTerms, Club, Fob, Invoicing, MemberId, MembershipView, Refusal, SiteAccount},
 };
 use serde::{Deserialize, Serialize};
 
@@ -24,6 +24,8 @@ pub(super) struct ClubFile {
     pub(super) name: String,
     pub(super) club: Club,
     pub(super) account_terms: Option<AccountTerms>,
+    #[serde(default)]
+    pub(super) invoicing: Option<Invoicing>,
     /// Readers make a fob's id from its number with this key.
     pub(super) fob_key: Option<String>,
     pub(super) people: Vec<Person>,
@@ -109,6 +111,7 @@ impl ClubFile {
             name: admin.site_name().to_owned(),
             club: admin.require_club()?.clone(),
             account_terms,
+            invoicing: Some(admin.invoicing().await?),
             fob_key: fob_key::find(admin)
                 .await
                 .map(|key| hex::encode(key.seed())),

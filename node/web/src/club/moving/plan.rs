@@ -7,8 +7,9 @@ use dctrl_proto::{
     site::Permission,
     v1::{
         AccountLimit, AccountOpen, AccountTerms, AccountTermsSet, Club, ClubSet, DataKeeper,
-        DuesInvoice, DuesState, FobAdd, ImportedInvoice, MemberId, Membership, MembershipImport,
-        MembershipSet, PersonalDetails, Refusal, SiteGrant, SiteId, Standing, dctrl_server::Dctrl,
+        DuesInvoice, DuesState, FobAdd, ImportedInvoice, InvoicingSet, MemberId, Membership,
+        MembershipImport, MembershipSet, PersonalDetails, Refusal, SiteGrant, SiteId, Standing,
+        dctrl_server::Dctrl,
     },
 };
 
@@ -64,7 +65,8 @@ fn invoice(open: &DuesInvoice) -> ImportedInvoice {
         amount: open.open_amount(),
         stage: open.stage,
         is_disputed: open.state() == DuesState::Disputed,
-        ..Default::default()
+        number: open.number.clone(),
+        tax_basis_points: open.tax_basis_points,
     }
 }
 
@@ -396,6 +398,14 @@ pub(super) async fn of(
             plan.add(&ClubSet {
                 club: Some(club(admin.require_club()?, &file.club)?),
             });
+            if let Some(mut details) = file.invoicing.clone() {
+                // The old federation has used this year's first numbers, so a new series begins.
+                details.number_prefix = format!("{:.10}M-", details.number_prefix);
+                plan.add(&InvoicingSet {
+                    site_id: admin.site_id.clone(),
+                    invoicing: Some(details),
+                });
+            }
             if let Some(terms) = file.account_terms.clone() {
                 plan.add(&AccountTermsSet {
                     terms: Some(AccountTerms {

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use dctrl_proto::email_template::fill;
+use dctrl_proto::email_template::{fill, single_braces};
 use dctrl_proto::v1::{
     Billing, Club, ClubReply, DuesInvoice, MailKind, MailTemplate, MembershipView, Sats,
 };
@@ -34,16 +34,28 @@ pub struct Rendered {
 /// The template that is used if a club has none of its own. It is the message `email-kind-KIND`.
 #[must_use]
 pub fn standard(kind: MailKind) -> MailTemplate {
+    worded(
+        kind,
+        &format!("email-kind-{}", kind.word().replace('_', "-")),
+    )
+}
+
+/// The template of an invoice for the fee of a returned debit.
+#[must_use]
+pub fn fee() -> MailTemplate {
+    worded(MailKind::Invoice, "email-fee")
+}
+
+fn worded(kind: MailKind, id: &str) -> MailTemplate {
     let placeholders = Vec::from_iter(
         kind.placeholders()
             .into_iter()
             .map(|name| (name, format!("{{{name}}}"))),
     );
-    let id = format!("email-kind-{}", kind.word().replace('_', "-"));
     let subject = text::find(&format!("{id}.subject"), &placeholders)
         .unwrap_or_else(|| t!("email-kind-news.subject"));
     // Most kinds say only what the sender has put together.
-    let text = text::find(&id, &placeholders).unwrap_or_else(|| {
+    let text = text::find(id, &placeholders).unwrap_or_else(|| {
         if kind.placeholders().contains(&"what") {
             "{what}"
         } else {
@@ -107,7 +119,7 @@ pub fn invoice_values(club: &Club, view: &MembershipView, invoice: &DuesInvoice)
         )
     });
     Values::from([
-        ("invoice", invoice.id.clone()),
+        ("invoice", invoice.number_or_id().to_owned()),
         ("period", dues::period(invoice)),
         ("amount", dues::billed(invoice)),
         ("open", dues::amount(club, invoice.open_amount())),
@@ -154,7 +166,7 @@ pub fn example(reply: &ClubReply, template: &MailTemplate, now_ms: u64) -> Rende
 #[must_use]
 pub fn render(template: &MailTemplate, values: &Values, opt_out: Option<&str>) -> Rendered {
     let filled = |text| {
-        fill(text, |name| {
+        fill(&single_braces(text), |name| {
             Some(values.get(name).map_or("", String::as_str))
         })
         .unwrap_or_default()

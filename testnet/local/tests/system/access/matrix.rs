@@ -212,7 +212,10 @@ pub(super) async fn queries(cast: &Cast) -> Result<()> {
                     };
                     let is_none = expected.is_empty()
                         && (text.contains("none")
-                            || matches!(*method, "GetAction" | "GetClub" | "ListMemberships"));
+                            || matches!(
+                                *method,
+                                "GetAction" | "GetBank" | "GetClub" | "ListMemberships"
+                            ));
                     let holds = if is_none {
                         said.starts_with("NOTFOUND")
                     } else {

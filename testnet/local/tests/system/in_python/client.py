@@ -22,6 +22,7 @@ import grpc
 from dctrl.v1 import (
     account_pb2,
     addon_pb2,
+    bank_pb2,
     bus_pb2,
     chain_pb2,
     club_pb2,
@@ -269,6 +270,7 @@ def found_a_club(node: Service, cluster: bytes, key: Path) -> None:
         assert node.Submit(request).stage == bus_pb2.STAGE_FINAL
 
     assert node.GetClub(club_pb2.GetClubRequest(site_id="lab")).club == club
+    assert not node.GetBank(bank_pb2.GetBankRequest(site_id="lab")).imports
     eva = node.GetMembership(club_pb2.GetMembershipRequest(member_id="eva"))
     listed = node.ListMemberships(club_pb2.ListMembershipsRequest(site_id="lab"))
     assert list(listed.views) == [eva.view]

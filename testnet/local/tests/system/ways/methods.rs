@@ -28,6 +28,7 @@ const METHODS: &[(&str, Method)] = methods! {
     GetBlock GetBlockRequest BlockReply;
     GetCaller GetCallerRequest CallerReply;
     GetClub GetClubRequest ClubReply;
+    GetBank GetBankRequest BankReply;
     GetContract GetContractRequest ContractReply;
     GetDag GetDagRequest DagReply;
     GetFacts GetFacts FactsReply;

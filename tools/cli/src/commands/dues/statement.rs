@@ -1,21 +1,22 @@
-//! `dctrl dues import`
+//! `dctrl dues import`, `imports` and `undo-import`
 
 use clap::Args;
 use dctrl_host::clock::now_ms;
-use dctrl_import::matching::{
-    Effect,
-    transfers::{Matcher, complete_until},
-};
-use dctrl_proto::v1::{DuesStatement, SiteId};
+use dctrl_import::bank::{self, Statement};
+use dctrl_import::matching::transfers::{self, Assignment, Matcher, Step};
+use dctrl_import::matching::{Effect, Outcome};
+use dctrl_proto::bank::SINCE_VERSION;
+use dctrl_proto::v1::{BankColumnsSet, BankReply, Club, DuesStatement, MemberId, SiteId};
+use dctrl_ui::club_reader::ClubReader;
+use dctrl_ui::format::{date, money};
+use dctrl_ui::table::Table;
+use serde_json::json;
 
 use crate::context::Context;
 use crate::failure::Failure;
 use crate::sheets::SheetArgs;
 use crate::submit::{SubmitArgs, submit};
 use crate::{clubs, sheets};
-
-/// How many transfers one query looks up.
-const QUERY_TRANSFERS_MAX: usize = 1_000;
 
 /// Which statement, for which club.
 #[derive(Args, Debug)]
@@ -24,12 +25,57 @@ pub struct ImportArgs {
     site_id: SiteId,
     #[command(flatten)]
     sheet: SheetArgs,
-    /// Whose dues a transfer is; no member for none, and MEMBER:balance for their site account
+    /// Whose a transfer is. Name a line again to split it; name no member if it is not dues
+    ///
+    /// After MEMBER may follow :AMOUNT for their part, :balance if it is for their balance, and
+    /// :fee to charge them the fee of a returned debit. LINE=debit:NUMBER books the sum of a
+    /// direct debit.
     #[arg(long, value_name = "LINE=MEMBER", value_parser = sheets::pair)]
     assign: Vec<(String, String)>,
     /// All dues up to this day are in, whatever is unclear [default: the statement's last day, if nothing is]
     #[arg(long, value_name = "DAY", value_parser = sheets::day)]
     complete_until: Option<String>,
+}
+
+/// Which import to undo.
+#[derive(Args, Debug)]
+pub struct UndoArgs {
+    /// The club's site
+    site_id: SiteId,
+    /// Its id, as `dctrl dues imports` shows it [default: the newest]
+    import: Option<u64>,
+    /// Only list the bookings
+    #[arg(long)]
+    dry_run: bool,
+}
+
+/// The statement, and the action that remembers its columns.
+fn read(
+    args: &ImportArgs,
+    club: &Club,
+    known: &BankReply,
+    notes: &mut Vec<String>,
+) -> Result<(Statement, Option<BankColumnsSet>), Failure> {
+    let (statement, remember) = args.sheet.read(|bytes, chosen| {
+        let remembered = transfers::remembered_options(club, bytes, chosen, &known.columns);
+        notes.extend(
+            remembered
+                .is_some()
+                .then(|| "the columns are read as they were last time".to_owned()),
+        );
+        let options = remembered.as_ref().unwrap_or(chosen);
+        let statement = bank::read(bytes, club.decimals, options)?;
+        let remember = transfers::to_remember(club, &statement, options, &known.columns);
+        Ok((statement, remember))
+    })?;
+    notes.extend(statement.faults.iter().cloned());
+    if !statement.ignored.is_empty() {
+        notes.push(format!(
+            "columns that are not read: {}",
+            statement.ignored.join(", ")
+        ));
+    }
+    Ok((statement, remember))
 }
 
 pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), Failure> {
@@ -40,51 +86,142 @@ pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), F
             "this club counts in sats, and no bank does: use `dctrl dues record`",
         ));
     }
-    let statement = args
-        .sheet
-        .read(|bytes, options| dctrl_import::bank::read(bytes, club.decimals, options))?;
+    let today = club.clocks().day(now_ms()).to_string();
+    if args.complete_until.as_ref().is_some_and(|day| *day > today) {
+        return Err(Failure::usage(
+            "dues.until",
+            "--complete-until: that day has not come yet",
+        ));
+    }
+    let protocol_version = context.protocol_version().await?;
+    // Nodes that run an earlier protocol version may not know this call.
+    let known = match protocol_version {
+        SINCE_VERSION.. => context.bank_overview(club.site_id.clone()).await?,
+        _ => BankReply::default(),
+    };
+    let mut notes = Vec::new();
+    let (statement, remember) = read(&args, &club, &known, &mut notes)?;
     let terms = crate::commands::accounts::if_any(context, &args.site_id)
         .await?
         .terms;
-    let has_accounts = terms.iter().any(|it| it.site_id == club.site_id);
-    let mut matcher = Matcher::with_accounts(
-        &club,
-        clubs::everybody(context, &args.site_id, true).await?,
-        has_accounts,
-    );
-    let assigned = args.assign.into_iter().map(|(line, id)| (line, id.into()));
-    let matches = matcher
-        .find(&statement.transfers, &Vec::from_iter(assigned))
-        .map_err(|why| Failure::usage("dues.assign", why))?;
-    let mut outcomes = Vec::new();
-    for chunk in matches.chunks(QUERY_TRANSFERS_MAX) {
-        let ids: Vec<String> = chunk
+    let matcher = Matcher {
+        club: &club,
+        members: clubs::everybody(context, &args.site_id, true).await?,
+        has_accounts: terms
             .iter()
-            .map(|matched| matched.action.id.clone())
-            .collect();
-        let (_, reply) = clubs::club(context, &args.site_id, &ids).await?;
-        for (matched, recorded_for) in chunk.iter().zip(reply.recorded_for) {
-            let mut outcome = matcher.apply(matched, recorded_for);
-            if outcome.effect == Effect::Pay && !args.sheet.dry_run {
-                match &matched.deposit {
-                    Some(deposit) => sheets::submit_row(context, &mut outcome, deposit).await?,
-                    None => sheets::submit_row(context, &mut outcome, &matched.action).await?,
-                }
+            .any(|it| it.site_id == club.site_id && it.currency == club.currency),
+        debits: known.debits,
+        protocol_version,
+        now_ms: now_ms(),
+    };
+    let wrong = |why| Failure::usage("dues.assign", format!("--assign {why}"));
+    let assigned = Assignment::parse(&club, &args.assign).map_err(wrong)?;
+    let mut review = matcher
+        .review(context, &statement, &assigned)
+        .await?
+        .map_err(wrong)?;
+    let is_real = !args.sheet.dry_run;
+    for row in review.rows.iter_mut().filter(|_| is_real) {
+        match &row.step {
+            Some(Step::Book(action)) => {
+                sheets::submit_row(context, &mut row.outcome, action).await?
             }
-            outcomes.push(outcome);
+            Some(Step::Record(action)) => {
+                sheets::submit_row(context, &mut row.outcome, action).await?
+            }
+            None => {}
         }
     }
-    let today = club.clocks().day(now_ms());
-    let until = complete_until(&statement, &outcomes, today).map(|day| day.to_string());
-    let mut notes = statement.faults;
-    match args.complete_until.or(until) {
-        Some(until) => {
+    match args.complete_until.ok_or(()).or_else(|()| review.complete_until().map(|day| day.to_string())) {
+        Ok(until) => {
             notes.push(format!("all dues up to {until} count as in"));
-            if !args.sheet.dry_run {
+            if is_real {
                 submit(context, &SubmitArgs::usual(), &DuesStatement { site_id: args.site_id, until }).await?;
             }
         }
-        None => notes.push("locks wait until the rest is settled with --assign, or passed over with --complete-until".to_owned()),
+        Err(why) => notes.extend([why, "locks wait until the rest is settled with --assign, or passed over with --complete-until".to_owned()]),
     }
-    args.sheet.print_outcomes(context, outcomes, &notes)
+    if let Some(action) = remember.filter(|_| is_real && protocol_version >= SINCE_VERSION) {
+        submit(context, &SubmitArgs::usual(), &action).await?;
+        notes.push("the columns will be read like this from now on".to_owned());
+    }
+    let passed_over = statement
+        .passed_over
+        .into_iter()
+        .map(|(line, why)| outcome(line, Effect::Nothing, MemberId::NONE, why));
+    let outcomes = review
+        .rows
+        .into_iter()
+        .map(|row| row.outcome)
+        .chain(passed_over);
+    args.sheet
+        .print_outcomes(context, outcomes.collect(), &notes)
+}
+
+fn outcome(line: usize, effect: Effect, member_id: MemberId, description: String) -> Outcome {
+    Outcome {
+        line,
+        effect,
+        member_id,
+        description,
+        reason: String::new(),
+    }
+}
+
+pub(super) async fn list(context: &mut Context, site_id: SiteId) -> Result<(), Failure> {
+    let (club, _) = clubs::club(context, &site_id, &[]).await?;
+    let imports = context.bank_overview(site_id).await?.imports;
+    let mut table = Table::new(&["IMPORT", "BOOKED AT", "FROM", "TO", ">TRANSFERS", ">TOTAL"]);
+    for it in &imports {
+        table.row([
+            it.import_ms.to_string(),
+            date::local(it.import_ms, &club.clocks()),
+            it.from_on.clone(),
+            it.to_on.clone(),
+            it.count.to_string(),
+            money::local(&club.currency, club.decimals, it.total),
+        ]);
+    }
+    context
+        .out
+        .show(&json!({"imports": imports}), |_| table.to_string())
+}
+
+pub(super) async fn undo(context: &mut Context, args: UndoArgs) -> Result<(), Failure> {
+    context
+        .require_version(SINCE_VERSION, "undoing an import")
+        .await?;
+    let (club, _) = clubs::club(context, &args.site_id, &[]).await?;
+    let mut imports = context
+        .bank_overview(args.site_id.clone())
+        .await?
+        .imports
+        .into_iter();
+    let import = imports.find(|it| args.import.is_none_or(|id| id == it.import_ms));
+    let import = import
+        .ok_or_else(|| Failure::not_found("bank.import", "There is no such import to undo."))?;
+    let mut outcomes = Vec::new();
+    for ((it, action), line) in transfers::undo(context, &args.site_id, &import)
+        .await?
+        .into_iter()
+        .zip(1..)
+    {
+        let total = money::local(&club.currency, club.decimals, it.total());
+        let member_id = it
+            .parts
+            .first()
+            .map(|part| part.member_id.clone())
+            .unwrap_or_default();
+        let mut row = outcome(
+            line,
+            Effect::Change,
+            member_id,
+            format!("{} {total} is no longer booked", it.booked_on),
+        );
+        if !args.dry_run {
+            sheets::submit_row(context, &mut row, &action).await?;
+        }
+        outcomes.push(row);
+    }
+    sheets::print_outcomes(context, args.dry_run, outcomes, &[])
 }

@@ -143,6 +143,15 @@ struct Fields {
     /// Notes, which the member reads, too
     #[arg(long)]
     notes: Option<String>,
+    /// When they signed a SEPA mandate for their IBAN; `none` ends it
+    #[arg(long, value_name = "DAY", value_parser = sheets::day_or_none)]
+    mandate_signed: Option<String>,
+    /// The mandate's reference [default: their payment reference]
+    #[arg(long)]
+    mandate_id: Option<String>,
+    /// Whose account it is, if not theirs
+    #[arg(long)]
+    account_holder: Option<String>,
 }
 
 impl Fields {
@@ -152,6 +161,7 @@ impl Fields {
         before: PersonalDetails,
         keepers: &[DataKeeper],
     ) -> Result<SealedDetails, Failure> {
+        let earlier = before.clone();
         let details = PersonalDetails {
             name: self.name.unwrap_or(before.name),
             mail: self.mail.unwrap_or(before.mail),
@@ -163,10 +173,12 @@ impl Fields {
             iban: self.iban.unwrap_or(before.iban),
             number: self.number.unwrap_or(before.number),
             notes: self.notes.unwrap_or(before.notes),
-            language: before.language,
-            ..Default::default()
+            mandate_id: self.mandate_id.unwrap_or(before.mandate_id),
+            mandate_signed_on: self.mandate_signed.unwrap_or(before.mandate_signed_on),
+            account_holder: self.account_holder.unwrap_or(before.account_holder),
+            ..before
         };
-        sealed::seal(id, details, keepers).map_err(Failure::Refused)
+        sealed::seal(id, details.replacing(&earlier), keepers).map_err(Failure::Refused)
     }
 }
 
@@ -265,9 +277,14 @@ async fn details(context: &mut Context, args: DetailsArgs) -> Result<(), Failure
     let before = reply.view.and_then(|view| view.details).unwrap_or_default();
     if args.fields == Fields::default() && !args.replace {
         return context.out.show(&before, |it| {
-            it.fields()
-                .map(|(name, value)| format!("{name:9}{}\n", printable(or_dash(value))))
-                .concat()
+            // The long names are those of a mandate, which most members do not have.
+            let shown = it
+                .fields()
+                .into_iter()
+                .filter(|(name, value)| name.len() <= 8 || !value.is_empty());
+            shown
+                .map(|(name, value)| format!("{name:8} {}\n", printable(or_dash(value))))
+                .collect()
         });
     }
     let details = Some(args.fields.sealed(&member_id, before, &reply.keepers)?);

@@ -158,6 +158,13 @@ impl dctrl_server::Dctrl for Script {
     async fn get_pick_list(&self, _: Request<GetPickListRequest>) -> Answer<PickList> {
         unscripted()
     }
+    async fn get_bank(
+        &self,
+        _: Request<dctrl_proto::v1::GetBankRequest>,
+    ) -> Answer<dctrl_proto::v1::BankReply> {
+        unscripted()
+    }
+
     async fn get_club(&self, _: Request<GetClubRequest>) -> Answer<ClubReply> {
         unscripted()
     }

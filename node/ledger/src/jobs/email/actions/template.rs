@@ -34,7 +34,11 @@ impl Action for MailTemplateSet {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         rights::site(view.state, caller, Self::ACTION, &self.site_id)?;
         club_records::require(view.state, &self.site_id)?;
-        Ok(self.template.clone().unwrap_or_default())
+        let template = self.template.clone().unwrap_or_default();
+        if view.protocol_version >= 2 && !template.text.is_empty() {
+            template.check_placeholders()?;
+        }
+        Ok(template)
     }
 
     fn execute(self, template: Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {

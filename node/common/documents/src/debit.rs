@@ -1,0 +1,251 @@
+//! SEPA direct debits: what can be collected, the advance notice, and the file for the bank.
+
+use std::collections::BTreeMap;
+
+use dctrl_proto::bank::PARTS_MAX;
+use dctrl_proto::calendar::Day;
+use dctrl_proto::v1::{
+    DebitItem, DebitStart, DirectDebit, DuesInvoice, Membership, MembershipView, PersonalDetails,
+};
+use dctrl_ui::features::dues;
+use dctrl_ui::format::date;
+
+use crate::pdf::Block;
+use crate::{Error, Issuer, invoice, sepa};
+
+/// The reference of a member's mandate.
+fn mandate_id(membership: &Membership, details: &PersonalDetails) -> String {
+    if details.mandate_id.is_empty() {
+        membership.reference()
+    } else {
+        details.mandate_id.clone()
+    }
+}
+
+/// Whether a member should wait for a direct debit, and not pay an invoice themselves.
+#[must_use]
+pub fn is_expected(issuer: &Issuer, details: &PersonalDetails, invoice: &DuesInvoice) -> bool {
+    let is_usual =
+        issuer.club.can_debit(&issuer.invoicing) && !invoice.was_returned && !invoice.is_fee();
+    details.has_mandate() && (invoice.debit_number > 0 || is_usual)
+}
+
+/// The advance notice of an invoice's debit. Before its day is set, it says that one will come.
+#[must_use]
+pub fn notice(issuer: &Issuer, view: &MembershipView, invoice: &DuesInvoice) -> String {
+    let (membership, details) = (
+        view.membership.clone().unwrap_or_default(),
+        view.details.clone().unwrap_or_default(),
+    );
+    let ending = details
+        .iban
+        .get(details.iban.len().saturating_sub(4)..)
+        .unwrap_or_default();
+    let first = match invoice.debit_number {
+        0 => t!("documents-you-need-not-do", ending = ending),
+        _ => t!(
+            "documents-on-we-will-collect",
+            ending = ending,
+            day = date::day(&invoice.debit_on),
+            amount = dues::amount(&issuer.club, invoice.debit_amount),
+            period = dues::period(invoice)
+        ),
+    };
+    let mandate = t!(
+        "documents-mandate-reference",
+        id = mandate_id(&membership, &details)
+    );
+    let creditor = t!("documents-creditor-id", id = issuer.invoicing.creditor_id);
+    format!("{first}\n\n{mandate}\n{creditor}")
+}
+
+/// An open invoice of a member who has given a mandate.
+#[derive(Debug)]
+pub struct Collectable<'v> {
+    /// It is in no other direct debit.
+    pub invoice: &'v DuesInvoice,
+    /// The member gets no email, so the treasurer has to give the notice herself.
+    pub lacks_email: bool,
+}
+
+/// The invoices that can be collected today.
+#[must_use]
+pub fn collectable(members: &[MembershipView], today: Day) -> Vec<Collectable<'_>> {
+    let today = today.to_string();
+    let has_signed = |view: &&MembershipView| {
+        view.details
+            .iter()
+            .any(|it| it.has_mandate() && it.mandate_signed_on <= today)
+    };
+    let mut all = Vec::new();
+    for view in members.iter().filter(has_signed) {
+        let lacks_email = !view
+            .person
+            .iter()
+            .any(|it| it.gets(dctrl_proto::v1::MailKind::Debit));
+        let open = view.open.iter().filter(|it| it.is_collectable());
+        all.extend(open.map(|invoice| Collectable {
+            invoice,
+            lacks_email,
+        }));
+    }
+    all
+}
+
+/// The first weekday that leaves members their days of notice.
+#[must_use]
+pub fn earliest_day(issuer: &Issuer, today: Day) -> Day {
+    let day = today.plus(issuer.invoicing.debit_notice_days.max(1));
+    match day.0.weekday().to_monday_zero_offset() {
+        weekend @ 5.. => day.plus(7 - weekend),
+        _ => day,
+    }
+}
+
+/// The actions that start collecting these invoices: one for each thousand.
+#[must_use]
+pub fn start(issuer: &Issuer, collect_on: &str, mut invoice_ids: Vec<String>) -> Vec<DebitStart> {
+    invoice_ids.sort();
+    invoice_ids.dedup();
+    let start = |ids: &[String]| DebitStart {
+        site_id: issuer.club.site_id.clone(),
+        collect_on: collect_on.to_owned(),
+        invoice_ids: ids.to_vec(),
+    };
+    invoice_ids.chunks(PARTS_MAX).map(start).collect()
+}
+
+/// Such as `direct-debit-3-2027-02-01.xml`.
+#[must_use]
+pub fn file_name(debit: &DirectDebit) -> String {
+    format!("direct-debit-{}-{}.xml", debit.number, debit.collect_on)
+}
+
+/// The pain.008 file of a direct debit. `members` have their personal data.
+///
+/// # Errors
+/// Says why this debit must not go to the bank.
+pub fn file(
+    issuer: &Issuer,
+    debit: &DirectDebit,
+    members: &[MembershipView],
+) -> Result<String, String> {
+    let iban = issuer
+        .sepa_account()
+        .filter(|_| issuer.club.can_debit(&issuer.invoicing));
+    let iban = iban.ok_or_else(|| t!("documents-direct-debits-need-dues"))?;
+    if debit.is_cancelled {
+        return Err(t!("documents-this-direct-debit-was"));
+    }
+    let members = BTreeMap::from_iter(members.iter().filter_map(|view| {
+        let membership = view.membership.as_ref()?;
+        Some((
+            &membership.member_id,
+            (view, membership, view.details.as_ref()?),
+        ))
+    }));
+    let one = |item: &DebitItem| {
+        let id = item.member_id();
+        let found = members
+            .get(&id)
+            .filter(|(.., details)| details.has_mandate());
+        let (view, membership, details) =
+            found.ok_or_else(|| t!("documents-has-no-mandate-any", name = id))?;
+        let invoice = view.open.iter().find(|it| {
+            it.id == item.invoice_id
+                && it.debit_number == debit.number
+                && it.open_amount() >= item.amount
+        });
+        let invoice =
+            invoice.ok_or_else(|| t!("documents-invoice-of-was-paid", name = details.name))?;
+        let (reference, count) = (
+            membership.reference(),
+            item.invoice_id.rsplit('.').next().unwrap_or_default(),
+        );
+        Ok(sepa::Debit {
+            end_to_end_id: format!("{reference}-{count}-{}", debit.number),
+            cents: item.amount,
+            name: [&details.account_holder, &details.name]
+                .into_iter()
+                .find(|it| !it.is_empty())
+                .cloned()
+                .unwrap_or_default(),
+            iban: details.iban.clone(),
+            mandate_id: mandate_id(membership, details),
+            mandate_signed_on: details.mandate_signed_on.clone(),
+            text: format!(
+                "{reference} {} {}",
+                invoice.number_or_id(),
+                dues::period(invoice)
+            ),
+        })
+    };
+    let created =
+        jiff::Timestamp::from_second(debit.time_ms.cast_signed() / 1000).unwrap_or_default();
+    let collection = sepa::Collection {
+        id: debit.id.clone(),
+        created: created.to_string(),
+        collect_on: debit.collect_on.clone(),
+        creditor: sepa::Creditor {
+            name: issuer.invoicing.name.clone(),
+            iban,
+            id: issuer.invoicing.creditor_id.clone(),
+        },
+        debits: debit.items.iter().map(one).collect::<Result<_, String>>()?,
+    };
+    Ok(collection.xml())
+}
+
+/// A mandate for a member to sign, filled in with what the club knows.
+///
+/// # Errors
+/// If the PDF cannot be written.
+pub fn mandate_form(issuer: &Issuer, view: &MembershipView) -> Result<Vec<u8>, Error> {
+    let (membership, details) = (
+        view.membership.clone().unwrap_or_default(),
+        view.details.clone().unwrap_or_default(),
+    );
+    let (own, title) = (&issuer.invoicing, t!("documents-sepa-direct-debit-mandate"));
+    let holder = if details.account_holder.is_empty() {
+        &details.name
+    } else {
+        &details.account_holder
+    };
+    let line = |label: String, value: &str| match value {
+        "" => Block::Text(format!("\n{label}: {}", "_".repeat(44))),
+        value => Block::Text(format!("\n{label}: {value}")),
+    };
+    let blocks = vec![
+        Block::Letterhead {
+            sender: invoice::letterhead_lines(&own.name, &own.address),
+            recipient: invoice::letterhead_lines(&details.name, &details.address),
+            facts: vec![
+                (t!("documents-creditor-id-2"), own.creditor_id.clone()),
+                (
+                    t!("documents-mandate-reference-2"),
+                    mandate_id(&membership, &details),
+                ),
+            ],
+        },
+        Block::Title(title.clone()),
+        Block::Text(t!("documents-i-authorise-to-collect", club = own.name)),
+        Block::Text(t!("documents-i-can-ask-my")),
+        Block::Text(t!(
+            "documents-i-will-be-told",
+            count = own.debit_notice_days
+        )),
+        line(t!("documents-account-holder"), holder),
+        line(
+            t!("page-address"),
+            if details.account_holder.is_empty() {
+                &details.address
+            } else {
+                ""
+            },
+        ),
+        line("IBAN".to_owned(), &details.iban),
+        line(t!("documents-place-and-date"), ""),
+        line(t!("documents-signature"), ""),
+    ];
+    issuer.document(title, blocks).render()
+}

@@ -1,0 +1,56 @@
+//! Whether a statement shows all payments up to its last day. Locks wait for that, so a wrong yes
+//! locks out members who have paid.
+
+use dctrl_proto::calendar::Day;
+use dctrl_proto::v1::Club;
+use dctrl_ui::format::date;
+
+use crate::bank::Statement;
+use crate::words::code;
+
+/// Whether the club's bank account is this one, which is an IBAN or the numbers of bank and account.
+fn is_own(club: &Club, account: &str) -> bool {
+    let own = club
+        .iban()
+        .unwrap_or_else(|| code(&club.bank_account).replace(['-', '.'], ""));
+    let mut numbers = account
+        .split('/')
+        .map(|number| number.trim_start_matches('0'));
+    numbers.all(|number| own.contains(number))
+}
+
+/// It is yesterday at the latest, because the bank may still book transfers today.
+pub(super) fn last_day(club: &Club, statement: &Statement, today: Day) -> Result<Day, String> {
+    let accounts = &statement.accounts;
+    if !club.bank_account.is_empty()
+        && !accounts.is_empty()
+        && !accounts.iter().any(|it| is_own(club, it))
+    {
+        return Err(t!(
+            "transfers-this-statement-is-of",
+            other = accounts.join(", "),
+            own = club.bank_account
+        ));
+    }
+    if let Some(why) = &statement.incomplete {
+        return Err(why.clone());
+    }
+    if !statement.faults.is_empty() {
+        return Err(t!("transfers-some-rows-cannot-be"));
+    }
+    if let Some((booked, since)) = Day::parse(&club.statement_until).zip(statement.since)
+        && booked.plus(1) < Day(since)
+    {
+        let [from, to] =
+            [booked.plus(1), Day(since).plus(-1)].map(|day| date::day(&day.to_string()));
+        return Err(t!(
+            "transfers-no-statement-has-covered",
+            from = from,
+            to = to
+        ));
+    }
+    let last = statement
+        .until
+        .ok_or_else(|| t!("transfers-file-does-not-say"))?;
+    Ok(Day(last).min(today.plus(-1)))
+}

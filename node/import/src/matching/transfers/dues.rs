@@ -1,0 +1,154 @@
+//! Follows what each transfer does to a member's invoices, as the ledger will.
+
+use std::collections::BTreeMap;
+
+use dctrl_proto::bank::{OPEN_MAX, REOPENED_MAX};
+use dctrl_proto::calendar::Day;
+use dctrl_proto::v1::{Club, DuesInvoice, DuesState, MemberId, Membership, MembershipView, SiteId};
+use dctrl_ui::features::dues;
+
+struct Invoice {
+    as_stored: DuesInvoice,
+    open: u64,
+    /// By transfer, so that it can come back.
+    paid: u64,
+}
+
+impl From<DuesInvoice> for Invoice {
+    fn from(it: DuesInvoice) -> Self {
+        Self {
+            open: it.open_amount(),
+            paid: it.transferred_amount,
+            as_stored: it,
+        }
+    }
+}
+
+impl Invoice {
+    fn is_payable(&self) -> bool {
+        self.open > 0 && self.as_stored.state() != DuesState::Disputed
+    }
+}
+
+/// One member's dues.
+#[derive(Default)]
+pub(super) struct Dues {
+    membership: Membership,
+    /// The oldest first.
+    invoices: Vec<Invoice>,
+}
+
+pub(super) fn of_members(all: &[MembershipView]) -> BTreeMap<MemberId, Dues> {
+    let one = |view: &MembershipView| {
+        let membership = view.membership.clone()?;
+        let invoices = view.open.iter().cloned().map(Invoice::from).collect();
+        Some((
+            membership.member_id.clone(),
+            Dues {
+                membership,
+                invoices,
+            },
+        ))
+    };
+    all.iter().filter_map(one).collect()
+}
+
+impl Dues {
+    /// Takes in the settled invoices too, the newest first. Only money that goes back needs them.
+    pub(super) fn know(&mut self, site_id: &SiteId, invoices: Vec<DuesInvoice>) {
+        let own = invoices
+            .into_iter()
+            .take_while(|it| it.site_id == *site_id)
+            .enumerate();
+        let own = own.filter(|(age, it)| *age < REOPENED_MAX || it.is_open());
+        self.invoices = own.map(|(_, it)| it.into()).collect();
+        self.invoices.reverse();
+    }
+
+    pub(super) fn is_released(&self) -> bool {
+        self.membership.released
+    }
+
+    /// What is open of each invoice, in the order in which they are paid.
+    pub(super) fn open(&self) -> impl Iterator<Item = u64> {
+        self.invoices
+            .iter()
+            .filter(|it| it.is_payable())
+            .map(|it| it.open)
+    }
+
+    /// Whether an amount is that of an invoice which was out on that day, or of the oldest ones.
+    pub(super) fn fits(&self, club: &Club, day: Day, amount: u64) -> bool {
+        let was_out = |it: &&Invoice| {
+            let due = Day::parse(&it.as_stored.due_on).unwrap_or_default();
+            it.is_payable() && day.until(due) <= club.notice_days.into()
+        };
+        let mut sum = 0;
+        self.invoices.iter().filter(was_out).any(|it| {
+            sum += it.open;
+            [sum, it.open].contains(&amount)
+        })
+    }
+
+    /// Whether an amount is what was paid for an invoice, or for the newest ones.
+    pub(super) fn was_paid(&self, amount: u64) -> bool {
+        let credit = self.membership.credit_amount;
+        let mut sum = 0;
+        self.invoices
+            .iter()
+            .rev()
+            .map(|it| it.paid)
+            .chain([0])
+            .any(|paid| {
+                sum += paid;
+                [paid, sum, sum + credit, credit].contains(&amount)
+            })
+    }
+
+    /// The most that can go back.
+    pub(super) fn returnable(&self) -> u64 {
+        self.membership.credit_amount + self.invoices.iter().map(|it| it.paid).sum::<u64>()
+    }
+
+    /// Whether the member can get an invoice for the fee of a debit that came back on this day.
+    pub(super) fn can_be_charged(&self, day: &str) -> bool {
+        let was_debited =
+            |it: &Invoice| it.as_stored.was_returned || it.as_stored.was_debited_by(day);
+        self.membership.standing().runs()
+            && self.open().count() < OPEN_MAX
+            && self.invoices.iter().any(was_debited)
+    }
+
+    /// Pays the oldest invoices, and names them.
+    pub(super) fn pay(&mut self, club: &Club, mut amount: u64) -> String {
+        let mut paid = Vec::new();
+        for it in self.invoices.iter_mut().filter(|it| it.is_payable()) {
+            let part = amount.min(it.open);
+            (amount, it.open, it.paid) = (amount - part, it.open - part, it.paid + part);
+            match (part, it.open) {
+                (0, _) => break,
+                (_, 0) => paid.push(it.as_stored.id.clone()),
+                _ => paid.push(t!("transfers-part-of", invoice = it.as_stored.id)),
+            }
+        }
+        if amount > 0 {
+            self.membership.credit_amount = self.membership.credit_amount.saturating_add(amount);
+            paid.push(t!(
+                "transfers-in-advance",
+                amount = dues::amount(club, amount)
+            ));
+        }
+        paid.join(", ")
+    }
+
+    /// Takes an amount out of what was paid in advance, and then out of the newest invoices.
+    pub(super) fn take_back(&mut self, amount: u64) {
+        let credit = &mut self.membership.credit_amount;
+        let mut left = amount.saturating_sub(*credit);
+        *credit = credit.saturating_sub(amount);
+        for it in self.invoices.iter_mut().rev() {
+            let part = left.min(it.paid);
+            (left, it.open, it.paid) = (left - part, it.open + part, it.paid - part);
+        }
+    }
+}

@@ -1,0 +1,276 @@
+//! Finds the members that a transfer names.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use dctrl_proto::calendar::Day;
+use dctrl_proto::v1::{DirectDebit, MemberId, MembershipView};
+
+use super::{Assignment, Matcher, Share};
+use crate::bank::{Statement, Transfer};
+use crate::matching::name_key;
+
+/// The length of a member's payment reference.
+const REFERENCE_LENGTH: usize = 12;
+/// Banks credit a direct debit within so many days of its date.
+const CREDITED_DAYS: std::ops::RangeInclusive<i64> = -1..=10;
+
+/// What says whose a transfer is.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) enum Evidence {
+    Decision,
+    Reference,
+    Sender,
+    /// Only its amount and day fit the direct debit with this number.
+    Sum(u32),
+}
+
+/// A transfer, and whose it probably is.
+pub(super) struct Candidate<'t> {
+    pub(super) transfer: &'t Transfer,
+    pub(super) shares: Vec<Share>,
+    pub(super) evidence: Evidence,
+    pub(super) charges_fee: bool,
+    /// What it is booked under.
+    pub(super) id: String,
+    /// Empty unless an earlier import has booked it.
+    pub(super) recorded_for: MemberId,
+}
+
+impl Candidate<'_> {
+    pub(super) fn member_ids(&self) -> Vec<MemberId> {
+        self.shares
+            .iter()
+            .map(|share| share.member_id.clone())
+            .collect()
+    }
+}
+
+/// A club's members by their references, IBANs and names.
+pub(super) struct Payers<'m> {
+    matcher: &'m Matcher<'m>,
+    pub(super) views: BTreeMap<MemberId, &'m MembershipView>,
+    by_key: BTreeMap<String, BTreeSet<MemberId>>,
+    /// Whose balance each reference tops up. Empty if the club keeps no balances.
+    top_ups: BTreeMap<String, MemberId>,
+}
+
+/// A transfer's text without all that banks put in where they break it.
+fn squeezed(transfer: &Transfer) -> String {
+    transfer
+        .text
+        .to_uppercase()
+        .replace(|c: char| !c.is_ascii_alphanumeric(), "")
+}
+
+/// Finds everything that looks like a payment reference.
+pub(super) fn references(transfer: &Transfer) -> BTreeSet<String> {
+    let text = squeezed(transfer);
+    let all = text
+        .match_indices("RF")
+        .filter_map(|(at, _)| text.get(at..at + REFERENCE_LENGTH));
+    all.filter(|one| one[2..].bytes().all(|byte| byte.is_ascii_digit()))
+        .map(str::to_owned)
+        .collect()
+}
+
+fn share(member_id: &MemberId, to_balance: bool) -> Share {
+    Share {
+        member_id: member_id.clone(),
+        amount: None,
+        to_balance,
+    }
+}
+
+fn shares_of(debit: &DirectDebit) -> Vec<Share> {
+    let mut sums = BTreeMap::<MemberId, u64>::new();
+    for item in &debit.items {
+        *sums.entry(item.member_id()).or_default() += item.amount;
+    }
+    let share = |(member_id, sum)| Share {
+        member_id,
+        amount: Some(sum),
+        to_balance: false,
+    };
+    sums.into_iter().map(share).collect()
+}
+
+impl<'m> Payers<'m> {
+    pub(super) fn new(matcher: &'m Matcher<'m>) -> Self {
+        let mut payers = Self {
+            matcher,
+            views: BTreeMap::new(),
+            by_key: BTreeMap::new(),
+            top_ups: BTreeMap::new(),
+        };
+        for view in &matcher.members {
+            let Some(one) = &view.membership else {
+                continue;
+            };
+            let details = view.details.clone().unwrap_or_default();
+            payers.views.insert(one.member_id.clone(), view);
+            let payer = payers.payer_of(&one.member_id);
+            let keys = [
+                one.reference(),
+                details.iban,
+                name_key(&details.name),
+                name_key(&details.account_holder),
+            ];
+            for key in keys.into_iter().filter(|key| !key.is_empty()) {
+                payers.by_key.entry(key).or_default().insert(payer.clone());
+            }
+            if matcher.has_accounts {
+                payers
+                    .top_ups
+                    .insert(one.top_up_reference(), one.member_id.clone());
+            }
+        }
+        payers
+    }
+
+    /// Who is billed for a member's dues.
+    fn payer_of(&self, id: &MemberId) -> MemberId {
+        let view = self.views.get(id).filter(|view| view.open.is_empty());
+        let payer = view
+            .and_then(|view| view.membership.as_ref())
+            .map(|one| one.payer_id());
+        payer
+            .filter(|payer| !payer.is_empty())
+            .unwrap_or(id)
+            .clone()
+    }
+
+    fn debits(&self) -> impl Iterator<Item = &DirectDebit> {
+        self.matcher
+            .debits
+            .iter()
+            .filter(|debit| !debit.is_cancelled)
+    }
+
+    /// Refuses assignments that name what does not exist.
+    pub(super) fn check(
+        &self,
+        statement: &Statement,
+        assigned: &BTreeMap<usize, Assignment>,
+    ) -> Result<(), String> {
+        let lines = BTreeSet::from_iter(statement.transfers.iter().map(|it| it.line));
+        for (line, it) in assigned {
+            if !lines.contains(line) {
+                return Err(t!("transfers-line-is-not-transfer", line = line));
+            }
+            if let Some(number) = it
+                .debit
+                .filter(|number| self.debits().all(|one| one.number != *number))
+            {
+                return Err(t!(
+                    "transfers-line-there-is-no",
+                    line = line,
+                    number = number
+                ));
+            }
+            if let Some(share) = it
+                .shares
+                .iter()
+                .find(|share| !self.views.contains_key(&share.member_id))
+            {
+                return Err(t!(
+                    "transfers-line-there-is-no-member",
+                    line = line,
+                    id = share.member_id
+                ));
+            }
+            if !self.matcher.has_accounts && it.shares.iter().any(|share| share.to_balance) {
+                return Err(t!("transfers-line-this-club-keeps", line = line));
+            }
+        }
+        Ok(())
+    }
+
+    /// The only member who has the other party's account, or else their name.
+    pub(super) fn sender(&self, transfer: &Transfer) -> Option<&MemberId> {
+        let only = |key: &str| self.by_key.get(key).filter(|all| all.len() == 1)?.first();
+        only(&transfer.iban).or_else(|| only(&name_key(&transfer.name)))
+    }
+
+    fn search(&self, transfer: &Transfer) -> (Vec<Share>, Evidence) {
+        let mut named = BTreeSet::new();
+        for reference in references(transfer) {
+            named.extend(
+                self.by_key
+                    .get(&reference)
+                    .into_iter()
+                    .flatten()
+                    .map(|id| (id, false)),
+            );
+            named.extend(self.top_ups.get(&reference).map(|id| (id, true)));
+        }
+        let has_sum = |debit: &&DirectDebit| debit.total().cast_signed() == transfer.amount;
+        let is_named = |debit: &&DirectDebit| squeezed(transfer).contains(&debit.id.to_uppercase());
+        if let Some(debit) = self.debits().filter(has_sum).find(is_named) {
+            return (shares_of(debit), Evidence::Reference);
+        }
+        if !named.is_empty() {
+            let shares = named
+                .into_iter()
+                .map(|(id, to_balance)| share(id, to_balance));
+            return (shares.collect(), Evidence::Reference);
+        }
+        if let Some(id) = self.sender(transfer) {
+            return (vec![share(id, false)], Evidence::Sender);
+        }
+        let is_due = |debit: &&DirectDebit| {
+            Day::parse(&debit.collect_on)
+                .is_some_and(|day| CREDITED_DAYS.contains(&day.until(Day(transfer.booked_on))))
+        };
+        match self.debits().filter(has_sum).find(is_due) {
+            Some(debit) => (shares_of(debit), Evidence::Sum(debit.number)),
+            None => (Vec::new(), Evidence::Sender),
+        }
+    }
+
+    fn decided(&self, assignment: &Assignment) -> Vec<Share> {
+        if let Some(debit) = self
+            .debits()
+            .find(|debit| Some(debit.number) == assignment.debit)
+        {
+            return shares_of(debit);
+        }
+        // Two members of one family have one payer.
+        let mut amounts = BTreeMap::new();
+        for it in &assignment.shares {
+            let id = if it.to_balance {
+                it.member_id.clone()
+            } else {
+                self.payer_of(&it.member_id)
+            };
+            let sum = amounts.entry((id, it.to_balance)).or_insert(Some(0_u64));
+            *sum = sum
+                .zip(it.amount)
+                .map(|(sum, amount)| sum.saturating_add(amount));
+        }
+        let share = |((member_id, to_balance), amount)| Share {
+            member_id,
+            amount,
+            to_balance,
+        };
+        amounts.into_iter().map(share).collect()
+    }
+
+    pub(super) fn find<'t>(
+        &self,
+        transfer: &'t Transfer,
+        assignment: Option<&Assignment>,
+    ) -> Candidate<'t> {
+        let (shares, evidence) = match assignment {
+            Some(assignment) => (self.decided(assignment), Evidence::Decision),
+            None => self.search(transfer),
+        };
+        Candidate {
+            transfer,
+            shares,
+            evidence,
+            charges_fee: assignment.is_some_and(|it| it.charges_fee),
+            id: String::new(),
+            recorded_for: MemberId::NONE,
+        }
+    }
+}

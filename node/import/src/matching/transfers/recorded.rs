@@ -1,0 +1,220 @@
+//! Recognises the transfers that an earlier import has booked, also from a file of another form.
+//!
+//! Banks give a transfer no id that all their formats share. So its id is made of who sent it, the
+//! day, the amount, and how many equal transfers came before it. Each earlier booking accounts for
+//! one transfer of the file at most.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use dctrl_proto::calendar::Day;
+use dctrl_proto::v1::{BankBooking, BankPart, MemberId};
+use ring::digest::{SHA256, digest};
+
+use super::payers::{Candidate, Payers, references};
+use crate::bank::Transfer;
+use crate::matching::name_key;
+
+/// How far the day of booking and the value date of one transfer can be apart, the nearest first.
+const DAYS_APART: [i64; 7] = [0, -1, 1, -2, 2, -3, 3];
+
+/// 16 bits of a hash: enough to tell senders apart, and too few to identify anybody.
+fn tag(text: &str) -> [u8; 2] {
+    let hash = digest(&SHA256, text.as_bytes());
+    [hash.as_ref()[0], hash.as_ref()[1]]
+}
+
+/// The tag of the other party's account, or 0 if the file does not name it.
+pub(super) fn sender(transfer: &Transfer) -> u32 {
+    if transfer.iban.is_empty() {
+        0
+    } else {
+        u16::from_be_bytes(tag(&transfer.iban)).max(1).into()
+    }
+}
+
+fn id(fingerprint: &str, count: u32) -> String {
+    hex::encode(&digest(&SHA256, format!("{fingerprint} {count}").as_bytes()).as_ref()[..16])
+}
+
+/// The texts that a transfer's id can be made of. It is booked under the first.
+fn fingerprints(transfer: &Transfer, payers: &Payers<'_>) -> Vec<String> {
+    let name = |name: &str| hex::encode(tag(&name_key(name)));
+    let member = payers.sender(transfer).and_then(|id| payers.views.get(id));
+    // Formats differ in how they write a name, and in whether they have the reference.
+    let senders = [
+        references(transfer).pop_first(),
+        member
+            .and_then(|view| view.details.as_ref())
+            .map(|it| name(&it.name)),
+        Some(name(&transfer.name)),
+        member
+            .and_then(|view| view.membership.as_ref())
+            .map(|it| it.reference()),
+    ];
+    let mut seen = BTreeSet::new();
+    let senders = senders
+        .into_iter()
+        .flatten()
+        .filter(|who| seen.insert(who.clone()));
+    senders
+        .map(|who| format!("{who} {} {}", transfer.booked_on, transfer.amount))
+        .collect()
+}
+
+/// What an earlier import may have done with a transfer.
+pub(super) enum Earlier {
+    Nothing,
+    Booked(MemberId),
+    /// It has booked something like it on this day.
+    Similar(Day),
+}
+
+/// What is known of earlier imports, as far as no transfer of this file has claimed it.
+#[derive(Default)]
+pub(super) struct Recorded {
+    /// Of each transfer, in the order of the file.
+    fingerprints: Vec<Vec<String>>,
+    /// The fingerprint of each id that a transfer of the file could have.
+    asked: BTreeMap<String, String>,
+    /// By fingerprint and id: whom it was booked for.
+    found: BTreeMap<String, BTreeMap<String, MemberId>>,
+    bookings: BTreeMap<String, BankBooking>,
+    /// By member, day and signed amount: the sender of each part.
+    parts: BTreeMap<(MemberId, Day, i64), Vec<u32>>,
+}
+
+impl Recorded {
+    /// Also gives each transfer its id.
+    pub(super) fn new(all: &mut [Candidate<'_>], payers: &Payers<'_>) -> Self {
+        let (mut recorded, mut own, mut any) = (Self::default(), BTreeMap::new(), BTreeMap::new());
+        let next = |counts: &mut BTreeMap<String, u32>, text: &String| {
+            id(
+                text,
+                *counts
+                    .entry(text.clone())
+                    .and_modify(|count| *count += 1)
+                    .or_default(),
+            )
+        };
+        for candidate in all {
+            let texts = fingerprints(candidate.transfer, payers);
+            candidate.id = next(&mut own, &texts[0]);
+            recorded.asked.extend(
+                texts
+                    .iter()
+                    .map(|text| (next(&mut any, text), text.clone())),
+            );
+            recorded.fingerprints.push(texts);
+        }
+        recorded
+    }
+
+    /// The ids to look up.
+    pub(super) fn ids(&self) -> Vec<String> {
+        self.asked.keys().cloned().collect()
+    }
+
+    pub(super) fn know_ids(&mut self, ids: &[String], whose: Vec<MemberId>) {
+        for (id, member_id) in ids.iter().zip(whose).filter(|(_, whose)| !whose.is_empty()) {
+            self.found
+                .entry(self.asked[id].clone())
+                .or_default()
+                .insert(id.clone(), member_id);
+        }
+    }
+
+    pub(super) fn know_bookings(&mut self, bookings: Vec<BankBooking>) {
+        self.bookings = bookings.into_iter().map(|it| (it.id.clone(), it)).collect();
+    }
+
+    /// Marks the transfers that are booked under one of their ids, or from the same account.
+    pub(super) fn claim(&mut self, all: &mut [Candidate<'_>]) {
+        for (it, texts) in all.iter_mut().zip(&self.fingerprints) {
+            let found = self.found.get_mut(&texts[0]);
+            it.recorded_for = found.and_then(|ids| ids.remove(&it.id)).unwrap_or_default();
+            self.bookings.remove(&it.id);
+        }
+        for (it, texts) in all.iter_mut().zip(&self.fingerprints) {
+            let Some(member_id) = it.shares.first().map(|share| &share.member_id) else {
+                continue;
+            };
+            for text in texts {
+                let Some(ids) = self
+                    .found
+                    .get_mut(text)
+                    .filter(|_| it.recorded_for.is_empty())
+                else {
+                    continue;
+                };
+                if let Some((id, whose)) = ids.extract_if(.., |_, whose| whose == member_id).next()
+                {
+                    self.bookings.remove(&id);
+                    it.recorded_for = whose;
+                }
+            }
+        }
+        let mut by_sender = BTreeMap::<_, Vec<BankBooking>>::new();
+        for it in std::mem::take(&mut self.bookings).into_values() {
+            by_sender
+                .entry((it.sender, it.booked_on.clone(), it.total()))
+                .or_default()
+                .push(it);
+        }
+        // Those that name a member are compared by member, once their amounts are known.
+        for it in all
+            .iter_mut()
+            .filter(|it| it.recorded_for.is_empty() && it.shares.is_empty())
+        {
+            let key = (
+                sender(it.transfer),
+                it.transfer.booked_on.to_string(),
+                it.transfer.amount,
+            );
+            if let Some(booking) = by_sender
+                .get_mut(&key)
+                .filter(|_| key.0 != 0)
+                .and_then(Vec::pop)
+            {
+                it.recorded_for = booking
+                    .parts
+                    .into_iter()
+                    .next()
+                    .unwrap_or_default()
+                    .member_id;
+            }
+        }
+        for it in by_sender.into_values().flatten() {
+            let day = Day::parse(&it.booked_on).unwrap_or_default();
+            for part in it.parts {
+                let amount = part.amount.cast_signed() * if it.returned { -1 } else { 1 };
+                self.parts
+                    .entry((part.member_id, day, amount))
+                    .or_default()
+                    .push(it.sender);
+            }
+        }
+    }
+
+    /// Compares the parts of a transfer with those that are booked for the same members. So a sum
+    /// in one file is recognised as the single transfers in another.
+    pub(super) fn claim_parts(&mut self, transfer: &Transfer, parts: &[BankPart]) -> Earlier {
+        let (day, own) = (Day(transfer.booked_on), sender(transfer));
+        let mut found = Vec::new();
+        for part in parts {
+            let amount = part.amount.cast_signed() * transfer.amount.signum();
+            found.extend(DAYS_APART.into_iter().find_map(|apart| {
+                let other = self
+                    .parts
+                    .get_mut(&(part.member_id.clone(), day.plus(apart), amount))?
+                    .pop()?;
+                Some((day.plus(apart), own == other || own == 0 || other == 0))
+            }));
+        }
+        let is_same = found.len() == parts.len() && found.iter().all(|it| *it == (day, true));
+        match (found.first(), parts.first()) {
+            (Some(_), Some(part)) if is_same => Earlier::Booked(part.member_id.clone()),
+            (Some((day, _)), _) => Earlier::Similar(*day),
+            (None, _) => Earlier::Nothing,
+        }
+    }
+}

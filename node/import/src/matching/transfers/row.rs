@@ -1,0 +1,372 @@
+//! Decides about one transfer after the other.
+
+use std::collections::BTreeMap;
+
+use dctrl_proto::account::AMOUNT_MAX;
+use dctrl_proto::bank::{CHARGED_FEE_MAX, PARTS_MAX, SINCE_VERSION};
+use dctrl_proto::calendar::Day;
+use dctrl_proto::v1::{BankBook, BankBooking, BankPart, DuesTransfer, MemberId};
+use dctrl_ui::{features::dues, format::date, terminal::text::or_dash};
+
+use super::dues::Dues;
+use super::payers::{Candidate, Evidence};
+use super::recorded::{self, Earlier, Recorded};
+use super::{Matcher, Row, Share, Step};
+use crate::bank::Transfer;
+use crate::matching::{Effect, Outcome};
+
+/// Why a transfer is not booked.
+type Skipped = (Effect, String);
+
+fn require(holds: bool, effect: Effect, why: impl FnOnce() -> String) -> Result<(), Skipped> {
+    if holds { Ok(()) } else { Err((effect, why())) }
+}
+
+pub(super) struct Booker<'m> {
+    pub(super) matcher: &'m Matcher<'m>,
+    pub(super) dues: BTreeMap<MemberId, Dues>,
+    pub(super) recorded: Recorded,
+}
+
+impl Booker<'_> {
+    fn money(&self, amount: u64) -> String {
+        dues::amount(self.matcher.club, amount)
+    }
+
+    pub(super) fn row(&mut self, it: &Candidate<'_>) -> Row {
+        let transfer = it.transfer;
+        let is_expense = transfer.amount < 0
+            && !transfer.is_return
+            && it.shares.is_empty()
+            && it.recorded_for.is_empty();
+        let decided = if is_expense {
+            Err((Effect::Nothing, t!("transfers-money-that-went-out")))
+        } else {
+            self.booking(it)
+        };
+        let (effect, reason, step) = match decided {
+            Ok(booking) => (
+                Effect::Pay,
+                self.apply(transfer, &booking),
+                Some(self.step(booking)),
+            ),
+            Err((effect, why)) => (effect, why, None),
+        };
+        let quoted = match effect {
+            Effect::Unclear => format!(" ({:.60})", transfer.text),
+            _ => String::new(),
+        };
+        let (amount, name) = (
+            self.money(transfer.amount.unsigned_abs()),
+            or_dash(&transfer.name),
+        );
+        let way = if transfer.amount < 0 { "to" } else { "from" };
+        let member_id = match &it.shares[..] {
+            [only] => only.member_id.clone(),
+            _ => MemberId::NONE,
+        };
+        let description = format!(
+            "{} {amount} {way} {name}: {reason}{quoted}",
+            transfer.booked_on
+        );
+        Row {
+            transfer: transfer.clone(),
+            outcome: Outcome {
+                line: transfer.line,
+                effect,
+                member_id,
+                description,
+                reason,
+            },
+            step,
+            is_expense,
+        }
+    }
+
+    fn booking(&mut self, it: &Candidate<'_>) -> Result<BankBooking, Skipped> {
+        let (transfer, is_decided) = (it.transfer, it.evidence == Evidence::Decision);
+        let before = |name: &MemberId| {
+            (
+                Effect::Nothing,
+                t!("transfers-recorded-before-for", name = name),
+            )
+        };
+        if !it.recorded_for.is_empty() {
+            return Err(before(&it.recorded_for));
+        }
+        require(
+            transfer.amount != 0 && !(is_decided && it.shares.is_empty()),
+            Effect::Nothing,
+            || t!("bank-not-dues"),
+        )?;
+        let is_foreign =
+            !transfer.currency.is_empty() && transfer.currency != self.matcher.club.currency;
+        require(!is_foreign, Effect::Unclear, || {
+            t!("transfers-it-is-in-record", currency = transfer.currency)
+        })?;
+        let parts = self.parts(it);
+        match self
+            .recorded
+            .claim_parts(transfer, parts.as_deref().unwrap_or_default())
+        {
+            Earlier::Booked(name) => return Err(before(&name)),
+            Earlier::Similar(day) if !is_decided => {
+                return Err((
+                    Effect::Unclear,
+                    t!(
+                        "transfers-it-may-be-payment",
+                        day = date::day(&day.to_string())
+                    ),
+                ));
+            }
+            _ => {}
+        }
+        if !is_decided {
+            self.require_evidence(it)
+                .map_err(|why| (Effect::Unclear, why))?;
+        }
+        let unfit = if is_decided {
+            Effect::Cannot
+        } else {
+            Effect::Unclear
+        };
+        let parts = parts.map_err(|why| (unfit, why))?;
+        let rest =
+            transfer.amount.unsigned_abs() - parts.iter().map(|part| part.amount).sum::<u64>();
+        let booking = BankBooking {
+            id: it.id.clone(),
+            import_ms: self.matcher.now_ms,
+            booked_on: transfer.booked_on.to_string(),
+            returned: transfer.amount < 0,
+            parts,
+            fee: transfer
+                .fee
+                .saturating_add(if transfer.amount < 0 && transfer.is_return {
+                    rest
+                } else {
+                    0
+                }),
+            charge_fee: it.charges_fee,
+            sender: recorded::sender(transfer),
+            fee_invoice_id: String::new(),
+        };
+        self.require_accepted(&booking)
+            .map_err(|why| (unfit, why))?;
+        Ok(booking)
+    }
+
+    /// Says why a person has to decide.
+    fn require_evidence(&self, it: &Candidate<'_>) -> Result<(), String> {
+        let (transfer, club) = (it.transfer, self.matcher.club);
+        let fits = |share: &Share| {
+            let dues = self.dues.get(&share.member_id);
+            dues.is_some_and(|dues| {
+                dues.fits(
+                    club,
+                    Day(transfer.booked_on),
+                    transfer.amount.unsigned_abs(),
+                )
+            })
+        };
+        Err(match (&transfer.doubt, it.evidence) {
+            (Some(doubt), _) => doubt.clone(),
+            _ if transfer.is_return => t!("transfers-it-was-returned-perhaps"),
+            _ if transfer.amount < 0 => t!("transfers-money-went-out-to"),
+            _ if it.shares.is_empty() => t!("transfers-there-is-no-single"),
+            (_, Evidence::Sum(number)) => t!("transfers-it-has-total-of", number = number),
+            (_, Evidence::Sender) if !it.shares.iter().all(fits) => {
+                t!("transfers-it-has-no-reference")
+            }
+            _ => return Ok(()),
+        })
+    }
+
+    /// Gives each share its amount.
+    fn parts(&self, it: &Candidate<'_>) -> Result<Vec<BankPart>, String> {
+        let transfer = it.transfer;
+        let whole = transfer.amount.unsigned_abs();
+        let named = it
+            .shares
+            .iter()
+            .filter_map(|share| share.amount)
+            .fold(0, u64::saturating_add);
+        if named > whole {
+            return Err(t!("transfers-parts-add-up-to", sum = self.money(named)));
+        }
+        let original = transfer
+            .original
+            .filter(|it| transfer.amount < 0 && *it <= whole);
+        let rest = original.unwrap_or(whole).saturating_sub(named);
+        let unsaid = Vec::from_iter(it.shares.iter().filter(|share| share.amount.is_none()));
+        let mut amounts = match unsaid[..] {
+            [] => Vec::new(),
+            [only] => {
+                let is_known = self.dues.get(&only.member_id).is_some_and(|dues| {
+                    dues.was_paid(rest) || rest > dues.returnable() && dues.returnable() == 0
+                });
+                if transfer.is_return
+                    && transfer.amount < 0
+                    && original.is_none()
+                    && !only.to_balance
+                    && !is_known
+                {
+                    return Err(t!("transfers-amount-may-include-fee"));
+                }
+                vec![rest]
+            }
+            _ => self
+                .split(&unsaid, rest)
+                .filter(|_| transfer.amount > 0)
+                .ok_or_else(|| t!("transfers-it-is-for-several"))?,
+        }
+        .into_iter();
+        let part = |share: &Share| BankPart {
+            member_id: share.member_id.clone(),
+            amount: share.amount.or_else(|| amounts.next()).unwrap_or_default(),
+            to_balance: share.to_balance,
+        };
+        Ok(it.shares.iter().map(part).collect())
+    }
+
+    /// Pays everybody's oldest invoice, then everybody's next one, until that comes out even.
+    fn split(&self, shares: &[&Share], whole: u64) -> Option<Vec<u64>> {
+        let open = |share: &&Share| {
+            self.dues
+                .get(&share.member_id)
+                .filter(|_| !share.to_balance)
+                .map(Dues::open)
+        };
+        let mut open: Vec<_> = shares.iter().map(open).collect::<Option<_>>()?;
+        let (mut amounts, mut sum) = (vec![0; shares.len()], 0);
+        while sum < whole {
+            for (amount, open) in amounts.iter_mut().zip(&mut open) {
+                *amount += open.next().unwrap_or(0);
+            }
+            let before = std::mem::replace(&mut sum, amounts.iter().sum());
+            if sum == before {
+                return None;
+            }
+        }
+        (sum == whole && !amounts.contains(&0)).then_some(amounts)
+    }
+
+    /// Says what the ledger would refuse.
+    fn require_accepted(&self, it: &BankBooking) -> Result<(), String> {
+        let Matcher {
+            club,
+            protocol_version,
+            now_ms,
+            ..
+        } = self.matcher;
+        if *protocol_version < SINCE_VERSION && (it.parts.len() > 1 || it.charge_fee) {
+            return Err(t!("transfers-splitting-transfer-and-charging"));
+        }
+        if *protocol_version >= SINCE_VERSION
+            && it.booked_on > club.latest_booking_day(*now_ms).to_string()
+        {
+            return Err(t!("transfers-its-day-has-not"));
+        }
+        let is_amount = |part: &BankPart| (1..=AMOUNT_MAX).contains(&part.amount);
+        if it.parts.len() > PARTS_MAX || it.fee > AMOUNT_MAX || !it.parts.iter().all(is_amount) {
+            return Err(t!("transfers-amount-is-zero-or"));
+        }
+        for BankPart {
+            member_id: name,
+            amount,
+            ..
+        } in it.parts.iter().filter(|part| !part.to_balance)
+        {
+            let Some(dues) = self.dues.get(name).filter(|dues| !dues.is_released()) else {
+                return Err(t!("transfers-membership-of-is-not", name = name));
+            };
+            if it.returned && *amount > dues.returnable() {
+                return Err(t!(
+                    "transfers-only-of-what-has",
+                    name = name,
+                    paid = self.money(dues.returnable())
+                ));
+            }
+        }
+        let can_be_charged = |part: &BankPart| {
+            !part.to_balance
+                && self
+                    .dues
+                    .get(&part.member_id)
+                    .is_some_and(|dues| dues.can_be_charged(&it.booked_on))
+        };
+        let is_chargeable = it.returned
+            && (1..=CHARGED_FEE_MAX).contains(&it.fee)
+            && matches!(&it.parts[..], [only] if can_be_charged(only));
+        if it.charge_fee && !is_chargeable {
+            return Err(t!(
+                "transfers-member-is-charged-only",
+                most = self.money(CHARGED_FEE_MAX)
+            ));
+        }
+        Ok(())
+    }
+
+    /// Lets later transfers see what this one has done, and says what that is.
+    fn apply(&mut self, transfer: &Transfer, it: &BankBooking) -> String {
+        let (club, mut said) = (self.matcher.club, Vec::new());
+        for part in &it.parts {
+            let (amount, dues) = (
+                self.money(part.amount),
+                self.dues.entry(part.member_id.clone()).or_default(),
+            );
+            let what = match (it.returned, part.to_balance) {
+                (true, true) => t!("transfers-takes-off-balance", amount = amount),
+                (false, true) => t!("transfers-tops-up-balance"),
+                (true, false) => {
+                    dues.take_back(part.amount);
+                    t!("transfers-undoes-payment", amount = amount)
+                }
+                (false, false) => dues.pay(club, part.amount),
+            };
+            said.push(match it.parts.len() {
+                1 => what,
+                _ => t!(
+                    "transfers-for",
+                    amount = amount,
+                    what = what,
+                    name = part.member_id
+                ),
+            });
+        }
+        let rest = (transfer.amount.unsigned_abs() + transfer.fee)
+            .saturating_sub(it.total().unsigned_abs() + it.fee);
+        if rest > 0 {
+            said.push(t!(
+                "transfers-other-are-not-booked",
+                amount = self.money(rest)
+            ));
+        }
+        if it.fee > 0 {
+            let fee = self.money(it.fee);
+            said.push(if it.charge_fee {
+                t!("transfers-member-gets-invoice-for", fee = fee)
+            } else {
+                t!("transfers-club-bears-fee-of", fee = fee)
+            });
+        }
+        said.join("; ")
+    }
+
+    fn step(&self, booking: BankBooking) -> Step {
+        if self.matcher.protocol_version >= SINCE_VERSION {
+            return Step::Book(BankBook {
+                site_id: self.matcher.club.site_id.clone(),
+                booking: Some(booking),
+            });
+        }
+        let BankPart {
+            member_id, amount, ..
+        } = booking.parts.into_iter().next().unwrap_or_default();
+        Step::Record(DuesTransfer {
+            member_id,
+            amount,
+            id: booking.id,
+            returned: booking.returned,
+        })
+    }
+}

@@ -1,0 +1,67 @@
+//! What emails about an invoice say and carry.
+
+use dctrl_documents::{Issuer, debit, invoice::Paper};
+use dctrl_email_templates::{self as templates, Values};
+use dctrl_ledger::query::EmailContext;
+use dctrl_proto::v1::{DuesState, MailKind};
+use dctrl_ui::{features::dues, t};
+
+/// The club as it is now, and as it was when the invoice was issued.
+fn issuers(matter: &EmailContext) -> [Issuer; 2] {
+    matter
+        .invoicing
+        .clone()
+        .map(|it| Issuer::new(matter.club.clone(), &matter.name, it))
+}
+
+/// The invoice or its receipt as a PDF file, with its name.
+pub(super) fn paper(matter: &EmailContext) -> Option<(String, Vec<u8>)> {
+    let invoice = matter
+        .invoice
+        .as_ref()
+        .filter(|_| matter.mail.kind().is_of_dues())?;
+    let [_, issuer] = &issuers(matter);
+    let paper = Paper {
+        issuer,
+        view: &matter.view,
+        invoice,
+        is_receipt: invoice.state() == DuesState::Paid,
+    };
+    let pdf = paper
+        .pdf()
+        .inspect_err(|error| tracing::warn!(%error, "an email goes without its PDF"));
+    Some((paper.file_name(), pdf.ok()?))
+}
+
+/// The values of the placeholders about the invoice, if the email is about one.
+pub(super) fn invoice_values(matter: &EmailContext) -> Values {
+    let Some(invoice) = &matter.invoice else {
+        return Values::new();
+    };
+    let mut values = templates::invoice_values(&matter.club, &matter.view, invoice);
+    let [issuer, _] = &issuers(matter);
+    // Somebody who is about to be locked out has to be told how to pay at once.
+    let can_wait = matches!(matter.mail.kind(), MailKind::Invoice | MailKind::Reminder);
+    if can_wait
+        && matter
+            .view
+            .details
+            .iter()
+            .any(|it| debit::is_expected(issuer, it, invoice))
+    {
+        values.insert("how_to_pay", debit::notice(issuer, &matter.view, invoice));
+    }
+    values
+}
+
+/// The advance notice of a direct debit, or that it was cancelled.
+pub(super) fn debit_notice(matter: &EmailContext) -> Option<String> {
+    let (invoice, [issuer, _]) = (matter.invoice.as_ref()?, &issuers(matter));
+    Some(match invoice.debit_number {
+        0 => t!(
+            "dues-we-have-cancelled-direct",
+            period = dues::period(invoice)
+        ),
+        _ => debit::notice(issuer, &matter.view, invoice),
+    })
+}
