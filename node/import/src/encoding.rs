@@ -3,17 +3,21 @@
 use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
 use unicode_normalization::UnicodeNormalization;
 
-use crate::{BYTES_MAX, SheetError};
+use crate::{BYTES_MAX, SheetError, archive, workbook};
 
 /// How much of a file is inspected to detect its kind.
 const START_BYTES: usize = 4096;
 
 /// Decodes UTF-8, UTF-16 or Windows-1252 into composed text (NFC) with `\n` line ends.
+/// A workbook (xlsx, ods or xls) becomes CSV.
 ///
 /// Fails for a file that is too large, is not text, or mixes encodings.
 pub fn text(bytes: &[u8]) -> Result<String, SheetError> {
     if bytes.len() > BYTES_MAX {
         return Err(SheetError::TooLarge);
+    }
+    if let Some(format) = workbook::format(bytes) {
+        return Ok(composed(&workbook::text(bytes, format)?));
     }
     let start = &bytes[..bytes.len().min(START_BYTES)];
     if let Some(message) = binary_format(start) {
@@ -32,20 +36,16 @@ pub fn text(bytes: &[u8]) -> Result<String, SheetError> {
             line: before.count() + 1,
         });
     }
-    Ok(lines.replace(['\u{feff}', '\u{200b}'], "").nfc().collect())
+    Ok(composed(&lines))
+}
+
+fn composed(text: &str) -> String {
+    text.replace(['\u{feff}', '\u{200b}'], "").nfc().collect()
 }
 
 fn binary_format(start: &[u8]) -> Option<String> {
-    let has = |mark: &[u8]| start.windows(mark.len()).any(|window| window == mark);
-    let is_zip = start.starts_with(b"PK\x03\x04");
-    if is_zip && has(b"opendocument") {
-        Some(t!("encoding-file-is-opendocument-file"))
-    } else if is_zip && (has(b"xl/") || has(b"[Content_Types]") || has(b"docProps/")) {
-        Some(t!("encoding-file-is-excel-workbook", format = "xlsx"))
-    } else if is_zip || start.starts_with(b"\x1f\x8b") {
+    if archive::is_zip(start) || start.starts_with(b"\x1f\x8b") {
         Some(t!("encoding-file-is-archive-unpack"))
-    } else if start.starts_with(b"\xd0\xcf\x11\xe0") {
-        Some(t!("encoding-file-is-excel-workbook", format = "xls"))
     } else if start.starts_with(b"%PDF") {
         Some(t!("encoding-file-is-pdf-export"))
     } else {

@@ -11,6 +11,7 @@
 #[macro_use]
 extern crate dctrl_ui;
 
+pub mod archive;
 pub mod bank;
 mod columns;
 mod dates;
@@ -23,6 +24,7 @@ pub mod psbt;
 mod records;
 mod table;
 mod words;
+mod workbook;
 
 pub use dates::{DateOrder, day};
 pub use encoding::text;

@@ -8,6 +8,8 @@ use crate::SheetError;
 pub(crate) const ROWS_MAX: usize = 500_000;
 /// Bounds the work per row. Empty cells at the end do not count.
 pub(crate) const COLUMNS_MAX: usize = 512;
+/// Stands for a line break in a cell of CSV that is made here, so that a row takes one line.
+pub(crate) const LINE_BREAK: &str = "\u{2028}";
 
 /// A row that is not empty, without the empty cells at its end.
 pub(crate) struct Record {
@@ -68,7 +70,8 @@ impl<'a> Records<'a> {
             if last >= COLUMNS_MAX {
                 return Err(SheetError::TooManyCells { line });
             }
-            let cells = self.cells.iter().take(last + 1).map(clean).collect();
+            let cells = self.cells.iter().take(last + 1).map(clean);
+            let cells = cells.map(|cell| cell.replace(LINE_BREAK, "\n")).collect();
             return Ok(Some(Record { line, cells }));
         }
         Ok(None)

@@ -23,6 +23,8 @@ pub(crate) struct Table {
     columns: Columns,
     pub(crate) separator: u8,
     pub(crate) rows: Vec<Record>,
+    /// Totals and remarks below the rows, in the order of the file.
+    pub(crate) footers: Vec<Record>,
 }
 
 impl Table {
@@ -71,13 +73,27 @@ impl Table {
                 records.push(record);
             }
         }
-        while records.pop_if(|record| is_footer(record)).is_some() {}
+        let last = records.iter().rposition(|record| !is_footer(record));
+        let footers = records.split_off(last.map_or(0, |at| at + 1));
         Ok(Self {
             headers,
             columns,
             separator,
             rows: records,
+            footers,
         })
+    }
+
+    /// The same for all files that have these headers in this order.
+    pub(crate) fn layout(&self) -> String {
+        let headers: Vec<String> = self.headers.cells.iter().map(folded).collect();
+        let hash = ring::digest::digest(&ring::digest::SHA256, headers.join("\n").as_bytes());
+        hex::encode(&hash.as_ref()[..16])
+    }
+
+    /// The line of the header.
+    pub(crate) fn first_line(&self) -> usize {
+        self.headers.line
     }
 
     /// The cells of a field that are not empty.

@@ -2559,10 +2559,15 @@ xml-file-is-xml-but = die Datei ist XML, aber kein CAMT-Auszug: Lade den Kontoau
 ## Encoding
 
 encoding-file-is-not-text = die Datei ist keine Textdatei: Speichere sie als Text (UTF-8)
-encoding-file-is-opendocument-file = die Datei ist eine OpenDocument-Datei (ods): Öffne sie und speichere die Tabelle als CSV (UTF-8)
-encoding-file-is-excel-workbook = die Datei ist eine Excel-Arbeitsmappe ({ $format }): Öffne sie und speichere die Tabelle als CSV (UTF-8)
 encoding-file-is-archive-unpack = die Datei ist ein Archiv: Entpacke es und nimm die Dateien darin
 encoding-file-is-pdf-export = die Datei ist ein PDF: Exportiere die Daten als CSV, einen Kontoauszug als CAMT.053
+archive-is-damaged = das ZIP-Archiv ist beschädigt oder ungewöhnlich gepackt: Entpacke es und nimm die Dateien darin
+archive-too-large = die Datei ist entpackt größer als { $size } MiB: Teile sie auf
+archive-too-many = das Archiv enthält mehr als { $most } Dateien: Teile es auf
+archive-is-encrypted = das Archiv ist mit einem Passwort geschützt: Entpacke es und nimm die Dateien darin
+workbook-is-damaged = die Arbeitsmappe ({ $format }) ist beschädigt, zu groß oder mit einem Passwort geschützt: Öffne sie und speichere die Tabelle als CSV (UTF-8)
+workbook-too-large = die Arbeitsmappe hat zu viele Blätter, mehr als { $cells } Zellen oder mehr als { $size } MiB Text: Kopiere die Tabelle in eine neue Datei
+workbook-other-sheets = Hinweis: Nur das Blatt { $sheet } wurde gelesen, nicht { $others }. Um ein anderes Blatt zu importieren, speichere es als eigene Datei.
 
 ## Balances
 

@@ -2563,10 +2563,15 @@ xml-file-is-xml-but = the file is XML, but no CAMT statement: download the state
 ## Encoding
 
 encoding-file-is-not-text = the file is not text: save it as text (UTF-8)
-encoding-file-is-opendocument-file = the file is an OpenDocument file (ods): open it and save the sheet as CSV (UTF-8)
-encoding-file-is-excel-workbook = the file is an Excel workbook ({ $format }): open it and save the sheet as CSV (UTF-8)
 encoding-file-is-archive-unpack = the file is an archive: unpack it and use the files inside
 encoding-file-is-pdf-export = the file is a PDF: export the data as CSV, or a bank statement as CAMT.053
+archive-is-damaged = the ZIP archive is damaged or packed in an unusual way: unpack it and use the files inside
+archive-too-large = the file unpacks to more than { $size } MiB: split it
+archive-too-many = the archive has more than { $most } files: split it
+archive-is-encrypted = the archive is protected by a password: unpack it and use the files inside
+workbook-is-damaged = the workbook ({ $format }) is damaged, too large or protected by a password: open it and save the sheet as CSV (UTF-8)
+workbook-too-large = the workbook has too many sheets, more than { $cells } cells or more than { $size } MiB of text: copy the table into a new file
+workbook-other-sheets = Note: only the sheet { $sheet } was read, not { $others }. To import another sheet, save it as a file of its own.
 
 ## Balances
 
