@@ -117,7 +117,8 @@ impl<'a> Vocabulary<'a> {
         let whole = if header == "#" {
             "nr".into()
         } else {
-            key(header)
+            // JVerein begins every header like this.
+            key(header.strip_prefix("mitglied_").unwrap_or(header))
         };
         let priced = whole
             .split_at_checked(whole.len().saturating_sub(3))

@@ -170,7 +170,7 @@ fn build(year: &str, month: i8, day: &str, latest: Date) -> Option<Date> {
     Date::new(year, month, day).ok()
 }
 
-fn month(word: &str) -> Option<i8> {
+pub(crate) fn month(word: &str) -> Option<i8> {
     let mut fitting = (1..)
         .zip(MONTHS)
         .filter(|(_, names)| names.split(' ').any(|name| name.starts_with(word)));

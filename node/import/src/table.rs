@@ -108,6 +108,18 @@ impl Table {
             .filter(|cell| !is_blank(cell))
     }
 
+    /// The same, each with its header.
+    pub(crate) fn headed<'a>(
+        &'a self,
+        row: &'a Record,
+        field: Field,
+    ) -> impl Iterator<Item = (&'a str, &'a str)> {
+        let columns = self.columns.get(field.name).into_iter().flatten();
+        columns
+            .filter_map(|&at| self.headers.cells.get(at).zip(row.cells.get(at)))
+            .filter(|(_, cell)| !is_blank(cell))
+    }
+
     pub(crate) fn cell<'a>(&'a self, row: &'a Record, field: Field) -> &'a str {
         self.first(row, &[field])
     }
@@ -160,6 +172,19 @@ impl Table {
             .filter(|&(at, header)| !is_used(at) && !header.is_empty())
             .map(|(_, header)| header.to_owned())
             .collect()
+    }
+
+    /// The columns, from 1, that have values and no header.
+    pub(crate) fn unheaded(&self) -> impl Iterator<Item = usize> {
+        let is_filled = |at| {
+            self.rows
+                .iter()
+                .any(|row| !is_blank(row.cells.get(at).unwrap_or("")))
+        };
+        let headers = self.headers.cells.iter().enumerate();
+        headers
+            .filter(move |&(at, header)| header.is_empty() && is_filled(at))
+            .map(|(at, _)| at + 1)
     }
 
     /// The last cell of a row that is one cell longer than the header.
@@ -241,7 +266,7 @@ fn is_blank(cell: &str) -> bool {
     )
 }
 
-fn is_footer(row: &Record) -> bool {
+pub(crate) fn is_footer(row: &Record) -> bool {
     let first = row.filled().next().unwrap_or_default();
     let plain = folded(first);
     let mut words = plain.split(' ').filter(|word| !has_digit(word)).peekable();

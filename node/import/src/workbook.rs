@@ -176,7 +176,7 @@ impl Csv {
     }
 }
 
-fn quoted(cell: &str) -> String {
+pub(crate) fn quoted(cell: &str) -> String {
     let cell = cell.replace("\r\n", "\n").replace(['\r', '\n'], LINE_BREAK);
     format!("\"{}\"", cell.replace('"', "\"\""))
 }

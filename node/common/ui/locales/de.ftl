@@ -415,6 +415,10 @@ column-born-on = Geburtsdatum
 column-joined-on = Mitglied seit
 column-left-on = Ausgetreten am
 column-standing = Status
+column-ended = Gekündigt, archiviert oder verstorben
+column-mandate-id = Mandatsreferenz
+column-mandate-signed-on = Mandat unterschrieben am
+column-account-holder = Kontoinhaber
 column-booked-on = Buchungstag
 column-amount = Betrag
 column-credit = Zahlungseingang
@@ -426,6 +430,17 @@ column-balance = Saldo
 column-kind = Umsatzart
 column-status = Status
 column-direction = Soll oder Haben
+column-part = Einzelbetrag einer Sammelbuchung
+column-fee = Gebühr
+column-net = Betrag nach Gebühr
+column-impact = Auswirkung auf das Guthaben
+column-refunded = Erstattet oder angefochten
+column-captured = Eingezogen
+column-transaction = Transaktionsnummer
+column-return-reason = Rückgabegrund
+column-return-fee = Gebühr der Rücklastschrift
+column-original = Ursprungsbetrag der Rücklastschrift
+column-own-account = Konto des Vereins
 
 ## Reports, and their columns
 
@@ -794,6 +809,24 @@ admin-fobs-this-node-does-not = Dieser Knoten hat den Transponder-Schlüssel des
 ## Bank
 
 bank-file-is-download-statement = die Datei hat das Format { $kind }: Lade den Kontoauszug als CAMT.053 oder CSV herunter
+bank-in-file = in { $file }: { $fault }
+bank-file-unread = Die Datei { $file } im Archiv ist nicht lesbar, es können also Überweisungen fehlen.
+bank-archive-has-no-statement = das Archiv enthält keinen lesbaren Kontoauszug; { $fault }
+bank-file-has-no-statement = die Datei hat das Format { $kind }, enthält aber keinen Kontoauszug: Lade den Kontoauszug erneut herunter
+bank-too-many = die Datei enthält mehr als { $statements } Auszüge oder { $rows } Zeilen: Lade einen kürzeren Zeitraum herunter
+bank-balances-differ = Anfangssaldo und Umsätze ergeben nicht den Endsaldo, es können also Überweisungen fehlen.
+bank-notice-alone = Das ist eine Mitteilung über einzelne Buchungen (camt.054), kein vollständiger Kontoauszug.
+bank-provider-alone = Das ist ein Export eines Zahlungsdienstes wie PayPal oder Stripe. Er sagt nichts über das Bankkonto aus.
+bank-pages-missing = Der Kontoauszug hat mehrere Seiten, und einige davon fehlen.
+bank-gap = Zwischen { $until } und { $since } scheint ein Kontoauszug zu fehlen.
+bank-cut-off = Die Datei bricht vor dem Ende des Kontoauszugs ab.
+bank-repeats-line = sie wiederholt Zeile { $line }
+bank-may-repeat-line = es könnte dieselbe Überweisung sein wie Zeile { $line }, die in einem anderen Auszug steht
+bank-is-not-booked = sie ist nicht gebucht: Ihr Status ist { $status }
+bank-status-unknown = sie ist mit { $status } gekennzeichnet, das Geld ist also vielleicht nicht gebucht
+bank-entry-unread = die Buchung { $entry } hat keinen gültigen Tag oder Betrag
+bank-interim-report = sie stammt aus einem Bericht ohne Anfangssaldo und ist vielleicht noch nicht gebucht
+bank-corrects-another = sie berichtigt oder löscht eine frühere Buchung
 bank-for-their-balance-not = Fürs Guthaben, nicht für Beiträge
 bank-what-you-skip-is = Was du überspringst, wird nicht gespeichert. Es erscheint wieder, wenn du diesen Kontoauszug erneut hochlädst.
 bank-use-this-if-you = Nutze das, wenn du die Zahlungen von Hand erfasst hast oder der Rest eines Kontoauszugs keine Beiträge enthält.
@@ -941,7 +974,7 @@ fob-key-fob-key-in-this = Der Transponder-Schlüssel im Tresor dieses Knotens is
 
 import-balances-in-this-list = Die Guthaben in dieser Liste werden nicht importiert. Schalte Guthaben unter „Einstellungen“ ein und importiere die Liste dann erneut.
 import-new-members-are-billed = Neue Mitglieder zahlen ab dem Tag, der in ihrer Zeile steht, und bekommen ihre Rechnungen per E-Mail. Um ab einem anderen Tag abzurechnen, öffne „So wurden die Spalten gelesen“.
-import-save-your-member-list = Speichere deine Mitgliederliste in der Tabellenkalkulation als CSV. Sie braucht eine Kopfzeile, etwa mit Name, E-Mail, Beitragsart und Eintrittsdatum.
+import-save-your-member-list = Lade deine Mitgliederliste als Tabelle (xlsx, ods, xls oder CSV) oder als vCards hoch. Eine Tabelle braucht eine Zeile mit Überschriften, etwa Name, E-Mail, Beitragsart und Eintrittsdatum.
 import-you-will-see-what = Bevor etwas geändert wird, siehst du, was jede Zeile bewirken würde. Vorhandene Mitglieder werden aktualisiert und nicht doppelt angelegt.
 import-member-list = Mitgliederliste
 import-fob-numbers-are-not = Die Transpondernummern werden nicht importiert, weil dieser Knoten den Transponder-Schlüssel des Standorts nicht hat. Kopple zuerst eine Tür und importiere die Liste dann erneut.
@@ -967,6 +1000,26 @@ import-nothing-is-imported-yet = { $file } · noch ist nichts importiert
 import-check-this-list = Liste prüfen
 import-line-named = Zeile { $line }: { $name }
 import-importing-members = Mitglieder werden importiert
+import-needs-decision = Braucht eine Entscheidung
+undo-last-import = Letzter Import
+undo-summary = { $time } · neu: { $added }, geändert: { $changed }
+undo-button = Rückgängig machen
+undo-question = Letzten Import rückgängig machen?
+undo-consequences = Neu hinzugefügte Mitglieder werden entfernt, ihre Rechnungen erlassen und ihre Angaben gelöscht. Geänderte Mitglieder bekommen ihre früheren Angaben zurück. Verschickte E-Mails bleiben verschickt.
+undo-progress = Der Import wird rückgängig gemacht
+undo-done = Der Import wurde rückgängig gemacht. Entfernte oder zurückgesetzte Mitglieder: { $count }. Unverändert: { $left }.
+undo-nothing = Es gibt keinen Import, der sich rückgängig machen lässt, oder es gab inzwischen einen weiteren.
+undo-left-alone = bleibt unverändert. { $why }
+undo-changed-since = Das Mitglied wurde seit dem Import geändert, oder seine früheren Angaben wurden nicht aufbewahrt: Korrigiere sie von Hand.
+undo-balance-was-used = Das Guthaben hat sich seit dem Import geändert: Korrigiere es von Hand.
+undo-has-signed-in = Die Person hat sich angemeldet: Trage eine Kündigung ein, wenn sie kein Mitglied ist.
+undo-has-paid = Die Person hat gezahlt: Trage eine Kündigung ein, wenn sie kein Mitglied ist.
+undo-pays-for-others = Die Person zahlt für ein Mitglied, das bleibt.
+undo-was-known-before = Die ID gab es schon vor dem Import: Trage eine Kündigung ein, wenn die Person kein Mitglied ist.
+undo-is-removed = wird entfernt, und die Angaben werden gelöscht
+undo-is-restored = bekommt die früheren Angaben und Konditionen zurück
+undo-fob-is-blocked = ein Transponder wird gesperrt
+undo-balance-is-taken-back = das Anfangsguthaben wird zurückgenommen
 import-imported-members =
     { $count ->
         [one] 1 Mitglied wurde importiert.
@@ -1107,21 +1160,34 @@ money-nothing-has-happened-yet = Bisher ist nichts passiert.
 
 ## Members
 
-members-somebody-who-joined-on = Eine Person, die an diesem Tag eingetreten ist, wurde gelöscht: Entferne die Zeile oder gib ihr eine neue member_id.
+members-somebody-who-joined-on = Eine Person, die an diesem Tag eingetreten ist, wurde gelöscht: Entferne die Zeile oder gib ihr in einer Spalte dctrl_id eine neue ID.
 members-there-is-no-name = Der Name fehlt.
 members-they-joined-on-and = Das Mitglied ist am { $day } eingetreten. Ein Import kann das nicht ändern.
 members-club-lists-people-at = Ein Verein kann höchstens { $most } Personen führen.
 members-duplicate-of-line = ein Duplikat von Zeile { $line }
 members-line-is-same-person = Zeile { $line } ist dieselbe Person, weicht aber ab bei: { $changed }.
 members-from = { $terms }, ab { $day }
-members-give-notice-before = vor dem { $day } kündigen
+members-give-notice-before = tritt laut Liste am { $day } aus und bekommt Rechnungen, bis du im letzten Zeitraum die Kündigung einträgst ({ $command })
 members-up-to-date = aktuell
-members-has-left-according-to = ist laut Liste ausgetreten, aber noch Mitglied: Trage die Kündigung ein
+members-has-left-according-to = ist laut Liste ausgetreten, aber noch Mitglied: Trage die Kündigung ein ({ $command })
 members-has-left = ist ausgetreten
 members-import-does-not-take = { $status }; ein Import nimmt die Person nicht wieder auf
 members-is-not-one-member = { $payer } lässt sich nicht eindeutig einem Mitglied mit Beitragsart zuordnen, das zahlen könnte.
 members-it-names-no-plan = Die Beitragsart fehlt: Wähle eine für solche Zeilen ({ $option }).
 members-club-has-no-plan = Der Verein hat keine Beitragsart namens { $name }.
+members-leaves-on-other-day = tritt laut Liste am { $day } aus, gekündigt ist aber zum { $recorded }: Korrigiere die Liste oder die Kündigung
+members-status-is-unclear = Der Status { $status } sagt nicht, ob die Person Mitglied ist. Korrigiere ihn in der Datei („aktiv“ und „ausgetreten“ werden verstanden, eine leere Zelle gilt als Mitglied), oder lass die Spalte weg, um alle zu importieren ({ $option }).
+members-id-is-foreign = Die ID { $id } gehört nicht zu diesem Verein und vielleicht jemand anderem. Lies die Spalte als Mitgliedsnummer, oder lass sie weg ({ $option }).
+members-counts-as-joined = die Liste nennt keinen genauen Eintrittstag, deshalb gilt der { $day }
+members-billing-is-too-far = Die Abrechnung würde am { $day } beginnen, darf aber höchstens ein Jahr von heute entfernt sein.
+members-details-are-too-long = Die Angaben sind zu lang: Kürze die Notizen.
+members-cannot-be-undone = die Notizen sind zu lang für eine Kopie, deshalb lässt sich diese Zeile nicht rückgängig machen
+members-mandate-is-removed = die IBAN ist neu, deshalb wird das alte Mandat entfernt: Trage für die Lastschrift ein neues ein
+members-mandate-is-kept = die IBAN ist neu, aber die Liste behält das alte Mandat: Prüfe, ob es für dieses Konto gilt
+members-mandate-lacks-iban = das Datum des Mandats wird weggelassen, weil die IBAN fehlt
+members-lines-above-are-not = Die Überschriften stehen in Zeile { $line }. Die Zeilen darüber werden nicht gelesen.
+members-column-has-no-header = Spalte { $column } hat keine Überschrift und wird nicht gelesen.
+members-line-is-no-member = Zeile { $line } wird nicht als Mitglied gelesen: { $text }
 members-applications = Anträge
 members-owe-money = Offene Rechnungen
 members-never-signed-in = Nie angemeldet
@@ -2542,6 +2608,9 @@ explorer-event-is-ordered = eingeordnet
 ## Camt
 
 camt-line = Zeile { $line }: { $fault }
+camt-batch-without-details = sie ist die Summe von { $transfers } Überweisungen, die die Datei nicht aufführt; deine Bank liefert sie als camt.054-Datei
+camt-detailed-from-line = ihre Überweisungen werden einzeln gelesen, ab Zeile { $line }
+camt-notice-not-in-statement = sie steht nur in einer Mitteilung (camt.054) und könnte Teil einer Summe im Kontoauszug sein
 camt-entry-has-no-valid = die Buchung hat keinen gültigen Buchungstag
 camt-entry-says-neither-debit = die Buchung nennt weder Soll noch Haben
 camt-transfers-of-this-batch = die { $transfers } Überweisungen dieser Sammelbuchung ergeben nicht deren Betrag von { $amount }
@@ -2550,6 +2619,16 @@ camt-transfers-of-this-batch = die { $transfers } Überweisungen dieser Sammelbu
 
 sheet-row-has-both-debit = die Zeile enthält sowohl Soll als auch Haben
 sheet-row-has-no-amount = die Zeile enthält keinen Betrag
+sheet-balances-skip = Der Saldo ergibt sich nicht von Zeile zu Zeile, es können also Überweisungen fehlen. Exportiere den Kontoauszug ohne Filter.
+sheet-below-heading = sie steht unter der Überschrift { $heading } und ist vielleicht noch nicht gebucht
+sheet-remark = sie ist eine Anmerkung oder Summe: { $row }
+sheet-balance = sie ist ein Saldo oder eine Summe: { $row }
+sheet-sum-of-parts = sie ist die Summe der Überweisungen darunter, die einzeln gelesen werden
+sheet-parts-do-not-add-up = die Überweisungen unter Zeile { $line } ergeben nicht deren Betrag
+sheet-memo = sie ist als „Memo“ gekennzeichnet, es ist also kein Geld geflossen
+sheet-refunded = die Zahlung wurde ganz oder teilweise erstattet oder angefochten
+sheet-uncaptured = die Zahlung wurde nur autorisiert und nicht eingezogen
+sheet-type-unknown = ihre Art ist { $kind }, sie ist also vielleicht keine Zahlung
 sheet-says-neither-debit-nor = { $cell } bedeutet weder Soll noch Haben
 
 ## Xml
@@ -2579,8 +2658,11 @@ balances-opening-balance = Anfangsguthaben { $amount }
 
 ## Directory
 
-directory-number-is-that-of = Die Nummer { $number } gehört zu { $name } ({ $id }).
-directory-has-this-name-and = { $id } hat diesen Namen, aber eine andere Adresse: Gib in einer Spalte member_id an, wer gemeint ist.
+directory-number-is-that-of = Die Nummer { $number } gehört zu { $name } ({ $id }) mit anderen Angaben. Ist das dieselbe Person, schreib { $id } in eine Spalte dctrl_id. Sonst korrigiere die Nummer, oder lass die Spalte weg, wenn sie nur die Zeilen zählt (--column number=).
+directory-may-be = Das kann { $name } ({ $id }) sein oder jemand anderes mit diesem Namen. Ist es dieselbe Person, schreib { $id } in eine Spalte dctrl_id. Sonst führe beide mit eigener Mitgliedsnummer auf oder füge diese Person von Hand hinzu.
+directory-id-is-that-of = Die ID { $id } gehört zu { $name }. Nimm sie aus dieser Zeile, oder ändere zuerst den Namen auf der Seite des Mitglieds.
+directory-pays-for-others = Das Mitglied zahlt für andere, deshalb kann niemand für es zahlen.
+directory-family-is-full = Ein Mitglied zahlt für höchstens { $most } andere.
 
 ## Fobs
 
@@ -2613,8 +2695,10 @@ fobs-choose-new-pin = Neue PIN wählen
 fobs-you-do-that-at = Das machst du an einem Automaten, bei einem Kauf innerhalb einer Stunde.
 fobs-block-it = Sperren
 fobs-it-is-lost-or = Er ist verloren oder gehört nicht dir. Nur ein Betreiber kann ihn wieder ausgeben.
-fobs-but-fob-was-given = aber der Transponder wurde an { $owner } ausgegeben
 fobs-new-fob = ein neuer Transponder
+fobs-fob-was-given = Der Transponder wurde an { $owner } ausgegeben. Korrigiere die Nummer oder nimm sie aus dieser Zeile.
+fobs-stays-blocked = ein gesperrter Transponder bleibt gesperrt
+fobs-too-many = Ein Mitglied kann höchstens { $most } Transponder haben.
 
 ## Transfers
 
@@ -2635,6 +2719,10 @@ row-lies-in-future = { $day } liegt in der Zukunft
 row-is-not-whole-percentage = { $cell } ist keine ganze Prozentzahl von 0 bis 100
 row-cell-runs-into-next = die Zelle reicht in die nächste Zeile: Such nach einem überzähligen Anführungszeichen (")
 row-row-has-no-name = die Zeile enthält keinen Namen
+row-percentage-may-be-all = das kann 1 % oder 100 % sein: Formatiere die Zelle als Text und schreib das Prozentzeichen dazu
+row-birthday-is-partial = der Geburtstag { $cell } ist kein vollständiges Datum und wird weggelassen
+row-further-mail = nur die erste E-Mail-Adresse wird übernommen, nicht { $others }
+vcard-is-damaged = Zeile { $line }: Die vCard ist beschädigt oder unvollständig: Exportiere die Kontakte noch einmal
 
 ## Numbers
 
@@ -2965,6 +3053,7 @@ number-mib = { $size } MiB
 
 fob-spreadsheet-has-rounded-fobs = Eine Tabellenkalkulation hat die Nummer des Transponders gerundet: Formatiere die Spalte als Text.
 fob-that-may-be-thousands = Das könnten Tausender sein: Lass das Komma weg oder schreib die Kartennummer fünfstellig, etwa 4,00711.
+fob-may-be-several = Das sieht nach mehreren Transpondern aus, denn ein Facility-Code ist höchstens 255. Trenne Transponder in einer Liste mit einem Semikolon.
 fob-fobs-number-is-like = Eine Transpondernummer sieht so aus: 0012345678 (zehn Ziffern), 188,24910 oder 00:BC:61:4E.
 
 ## Parse

@@ -419,6 +419,10 @@ column-born-on = Date of birth
 column-joined-on = Member since
 column-left-on = Left on
 column-standing = Status
+column-ended = Notice given, archived or deceased
+column-mandate-id = Mandate reference
+column-mandate-signed-on = Mandate signed on
+column-account-holder = Account holder
 column-booked-on = Booking date
 column-amount = Amount
 column-credit = Amount received
@@ -430,6 +434,17 @@ column-balance = Balance
 column-kind = Type of transaction
 column-status = Status
 column-direction = Debit or credit
+column-part = Amount within a collective booking
+column-fee = Fee
+column-net = Amount after the fee
+column-impact = Effect on the balance
+column-refunded = Refunded or disputed
+column-captured = Collected
+column-transaction = Transaction id
+column-return-reason = Reason for a return
+column-return-fee = Fee for a returned debit
+column-original = Original amount of a returned debit
+column-own-account = The club's account
 
 ## Reports, and their columns
 
@@ -798,6 +813,24 @@ admin-fobs-this-node-does-not = This node does not have the site's fob key.
 ## Bank
 
 bank-file-is-download-statement = the file is { $kind }: download the statement as CAMT.053 or CSV
+bank-in-file = in { $file }: { $fault }
+bank-file-unread = The file { $file } in the archive could not be read, so transfers may be missing.
+bank-archive-has-no-statement = the archive has no statement that can be read; { $fault }
+bank-file-has-no-statement = the file is { $kind }, but has no bank statement in it: download the statement again
+bank-too-many = the file has more than { $statements } statements or { $rows } rows: download a shorter period
+bank-balances-differ = The opening balance and the transfers do not add up to the closing balance, so transfers may be missing.
+bank-notice-alone = This is a notice of single bookings (camt.054), not a full statement of the account.
+bank-provider-alone = This is an export from a payment service such as PayPal or Stripe. It says nothing about the bank account.
+bank-pages-missing = The statement has several pages, and some of them are missing.
+bank-gap = A statement seems to be missing between { $until } and { $since }.
+bank-cut-off = The file breaks off before the end of the statement.
+bank-repeats-line = it repeats line { $line }
+bank-may-repeat-line = it may be the same transfer as line { $line }, which is in another statement
+bank-is-not-booked = it is not booked: its status is { $status }
+bank-status-unknown = it is marked { $status }, which may not mean that the money was booked
+bank-entry-unread = the entry { $entry } has no valid day or amount
+bank-interim-report = it is from a report without an opening balance, and may not be booked yet
+bank-corrects-another = it corrects or deletes an earlier entry
 bank-for-their-balance-not = For their balance, not for dues
 bank-what-you-skip-is = What you skip is not kept. It comes up again when you upload this statement again.
 bank-use-this-if-you = Use this if you have recorded the payments by hand, or if the rest of a statement is not dues.
@@ -945,7 +978,7 @@ fob-key-fob-key-in-this = The fob key in this node's vault is no key file.
 
 import-balances-in-this-list = The balances in this list are not imported. Switch on balances under Settings, and then import the list again.
 import-new-members-are-billed = New members are billed from the day in their row, and get their invoices by email. To bill from another day, open “How the columns were read”.
-import-save-your-member-list = Save your member list from the spreadsheet as CSV. It needs a row of headers, such as name, email, plan and date of joining.
+import-save-your-member-list = Upload your member list as a spreadsheet (xlsx, ods, xls or CSV) or as vCards. A spreadsheet needs a row of headers, such as name, email, plan and date of joining.
 import-you-will-see-what = You will see what each row would do before anything is changed. Members who are here already are updated, not added twice.
 import-member-list = Member list
 import-fob-numbers-are-not = The fob numbers are not imported, because this node does not have the site's fob key. Pair a door first, and then import the list again.
@@ -971,6 +1004,26 @@ import-nothing-is-imported-yet = { $file } · nothing is imported yet
 import-check-this-list = Check this list
 import-line-named = Line { $line }: { $name }
 import-importing-members = Importing members
+import-needs-decision = Needs a decision
+undo-last-import = Last import
+undo-summary = { $time } · added: { $added }, changed: { $changed }
+undo-button = Undo
+undo-question = Undo the last import?
+undo-consequences = Members whom it added are removed, their invoices waived and their details erased. Members whom it changed get their earlier details back. Emails that were sent stay sent.
+undo-progress = Undoing the import
+undo-done = The import was undone. Members removed or restored: { $count }. Left alone: { $left }.
+undo-nothing = There is no import to undo, or another one has happened since.
+undo-left-alone = is left alone. { $why }
+undo-changed-since = They were changed since the import, or their earlier details were not kept: correct them by hand.
+undo-balance-was-used = Their balance has changed since the import: correct it by hand.
+undo-has-signed-in = They have signed in: give notice if they are no member.
+undo-has-paid = They have paid: give notice if they are no member.
+undo-pays-for-others = They pay for a member who stays.
+undo-was-known-before = Their id was in use before the import: give notice if they are no member.
+undo-is-removed = is removed, and their details are erased
+undo-is-restored = gets the earlier details and terms back
+undo-fob-is-blocked = a fob is blocked
+undo-balance-is-taken-back = the opening balance is taken back
 import-imported-members =
     { $count ->
         [one] Imported 1 member.
@@ -1111,21 +1164,34 @@ money-nothing-has-happened-yet = Nothing has happened yet.
 
 ## Members
 
-members-somebody-who-joined-on = Somebody who joined on that day was erased: remove the row, or give it a new member_id.
+members-somebody-who-joined-on = Somebody who joined on that day was erased: remove the row, or give it a new id in a column dctrl_id.
 members-there-is-no-name = There is no name.
 members-they-joined-on-and = They joined on { $day }, and an import cannot change that.
 members-club-lists-people-at = A club lists { $most } people at most.
 members-duplicate-of-line = a duplicate of line { $line }
 members-line-is-same-person = Line { $line } is the same person, but differs in: { $changed }.
 members-from = { $terms }, from { $day }
-members-give-notice-before = give notice before { $day }
+members-give-notice-before = leaves on { $day } according to the list, and is billed until you give notice for them in their last period ({ $command })
 members-up-to-date = up to date
-members-has-left-according-to = has left according to the list, but is still a member: give notice for them
+members-has-left-according-to = has left according to the list, but is still a member: give notice for them ({ $command })
 members-has-left = has left
 members-import-does-not-take = { $status }; an import does not take them in again
 members-is-not-one-member = { $payer } is not one member with a plan, who could pay.
 members-it-names-no-plan = It names no plan: choose one for such rows ({ $option }).
 members-club-has-no-plan = The club has no plan called { $name }.
+members-leaves-on-other-day = leaves on { $day } according to the list, but their notice is for { $recorded }: correct the list or the notice
+members-status-is-unclear = The status { $status } does not say whether they are a member. Correct it in the file (“active” and “left” are understood, and an empty cell counts as a member), or leave the column out to import everybody ({ $option }).
+members-id-is-foreign = The id { $id } is not of this club, and may be somebody else's. Read the column as the member number, or leave it out ({ $option }).
+members-counts-as-joined = the list has no exact day of joining, so they count as a member since { $day }
+members-billing-is-too-far = Billing would begin on { $day }, but has to begin within a year of today.
+members-details-are-too-long = The details are too long: shorten the notes.
+members-cannot-be-undone = the notes are too long to keep a copy, so this row cannot be undone
+members-mandate-is-removed = the IBAN is new, so the old mandate is removed: enter a new one to collect by direct debit
+members-mandate-is-kept = the IBAN is new, but the list keeps the old mandate: check that it covers this account
+members-mandate-lacks-iban = the date of the mandate is left out, because there is no IBAN
+members-lines-above-are-not = The headers are in line { $line }. The lines above are not read.
+members-column-has-no-header = Column { $column } has no header and is not read.
+members-line-is-no-member = Line { $line } is not read as a member: { $text }
 members-applications = Applications
 members-owe-money = Open invoices
 members-never-signed-in = Never signed in
@@ -2546,6 +2612,9 @@ explorer-event-is-ordered = ordered
 ## Camt
 
 camt-line = line { $line }: { $fault }
+camt-batch-without-details = it is the sum of { $transfers } transfers that the file does not list; your bank has them in a camt.054 file
+camt-detailed-from-line = its transfers are read one by one, from line { $line } on
+camt-notice-not-in-statement = it is only in a notice (camt.054), and may be part of a sum in the statement
 camt-entry-has-no-valid = the entry has no valid day of booking
 camt-entry-says-neither-debit = the entry says neither debit nor credit
 camt-transfers-of-this-batch = the { $transfers } transfers of this batch do not add up to its amount, { $amount }
@@ -2554,6 +2623,16 @@ camt-transfers-of-this-batch = the { $transfers } transfers of this batch do not
 
 sheet-row-has-both-debit = the row has both a debit and a credit
 sheet-row-has-no-amount = the row has no amount
+sheet-balances-skip = The balance does not follow from row to row, so transfers may be missing. Export the statement without a filter.
+sheet-below-heading = it stands below the heading { $heading }, and may not be booked yet
+sheet-remark = it is a remark or a total: { $row }
+sheet-balance = it is a balance or a total: { $row }
+sheet-sum-of-parts = it is the sum of the transfers below it, which are read one by one
+sheet-parts-do-not-add-up = the transfers below line { $line } do not add up to its amount
+sheet-memo = it is marked "Memo", so it moved no money
+sheet-refunded = the payment was refunded or disputed, in whole or in part
+sheet-uncaptured = the payment was only authorised, and has not been collected
+sheet-type-unknown = its type is { $kind }, which may not be a payment
 sheet-says-neither-debit-nor = { $cell } says neither debit nor credit
 
 ## Xml
@@ -2583,8 +2662,11 @@ balances-opening-balance = opening balance { $amount }
 
 ## Directory
 
-directory-number-is-that-of = The number { $number } is that of { $name } ({ $id }).
-directory-has-this-name-and = { $id } has this name and another address: say in a column member_id who is meant.
+directory-number-is-that-of = The number { $number } is that of { $name } ({ $id }), whose details differ. If that is the same person, write { $id } into a column dctrl_id. If not, correct the number, or leave the column out if it only counts the rows (--column number=).
+directory-may-be = This may be { $name } ({ $id }), or somebody else with that name. If it is the same person, write { $id } into a column dctrl_id. If not, list both with their own member numbers, or add this one by hand.
+directory-id-is-that-of = The id { $id } is that of { $name }. Take it out of this row, or change the name on the member's page first.
+directory-pays-for-others = They pay for others, so nobody else can pay for them.
+directory-family-is-full = One member pays for { $most } others at most.
 
 ## Fobs
 
@@ -2617,8 +2699,10 @@ fobs-choose-new-pin = Choose a new PIN
 fobs-you-do-that-at = You do that at a machine, with a purchase within the hour.
 fobs-block-it = Block it
 fobs-it-is-lost-or = It is lost, or not yours. Only an operator can give it out again.
-fobs-but-fob-was-given = but the fob was given to { $owner }
 fobs-new-fob = a new fob
+fobs-fob-was-given = The fob was given to { $owner }. Correct its number, or take it out of this row.
+fobs-stays-blocked = a blocked fob stays blocked
+fobs-too-many = A member can have { $most } fobs at most.
 
 ## Transfers
 
@@ -2639,6 +2723,10 @@ row-lies-in-future = { $day } lies in the future
 row-is-not-whole-percentage = { $cell } is not a whole percentage from 0 to 100
 row-cell-runs-into-next = the cell runs into the next row: look for a stray quote (")
 row-row-has-no-name = the row has no name
+row-percentage-may-be-all = this may be 1 % or 100 %: format the cell as text, and write it with the percent sign
+row-birthday-is-partial = the birthday { $cell } is not a whole date and is left out
+row-further-mail = only the first email address is kept, not { $others }
+vcard-is-damaged = line { $line }: the vCard is damaged or incomplete: export the contacts again
 
 ## Numbers
 
@@ -2969,6 +3057,7 @@ number-mib = { $size } MiB
 
 fob-spreadsheet-has-rounded-fobs = A spreadsheet has rounded the fob's number: keep that column as text.
 fob-that-may-be-thousands = That may be thousands: leave the comma out, or give the card five digits, as in 4,00711.
+fob-may-be-several = That looks like several fobs, since a facility code is 255 at most. In a list, put a semicolon between fobs.
 fob-fobs-number-is-like = A fob's number is like 0012345678 (ten digits), 188,24910 or 00:BC:61:4E.
 
 ## Parse

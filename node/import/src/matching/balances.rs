@@ -7,7 +7,6 @@ use dctrl_proto::currency::decimals;
 use dctrl_proto::v1::{AccountOpen, AccountTerms, MemberId, SiteAccount};
 use dctrl_ui::format::money;
 
-use super::{Effect, Outcome};
 use crate::members::Row;
 use crate::numbers::{self, NumberError};
 use crate::{bank, words};
@@ -64,28 +63,29 @@ impl Balances {
         }
     }
 
-    /// The action that books a row's balance, if there is any to book. The outcome says so.
-    pub fn action(&mut self, outcome: &mut Outcome) -> Option<AccountOpen> {
-        let amount = self
-            .by_line
-            .remove(&outcome.line)
-            .filter(|_| outcome.effect != Effect::Cannot)?;
+    /// Says so if a row that is skipped has a balance.
+    pub(super) fn skipped(&self, line: usize) -> Option<String> {
+        let amount = money::amount(&self.terms.currency, *self.by_line.get(&line)?);
+        Some(t!("balances-balance-of-is-not", amount = amount))
+    }
+
+    /// The action that books a row's balance, if there is any to book.
+    pub(super) fn take(
+        &mut self,
+        line: usize,
+        member_id: &MemberId,
+        remarks: &mut Vec<String>,
+    ) -> Option<AccountOpen> {
+        let amount = self.by_line.remove(&line)?;
+        if !self.opened.insert(member_id.clone()) {
+            remarks.push(t!("balances-has-opening-balance-already"));
+            return None;
+        }
         let shown = money::amount(&self.terms.currency, amount);
-        if outcome.member_id.is_empty() {
-            outcome.add_remark(&t!("balances-balance-of-is-not", amount = shown));
-            return None;
-        }
-        if !self.opened.insert(outcome.member_id.clone()) {
-            outcome.add_remark(&t!("balances-has-opening-balance-already"));
-            return None;
-        }
-        outcome.add_remark(&t!("balances-opening-balance", amount = shown));
-        if outcome.effect == Effect::Nothing {
-            outcome.effect = Effect::Change;
-        }
+        remarks.push(t!("balances-opening-balance", amount = shown));
         Some(AccountOpen {
             site_id: self.terms.site_id.clone(),
-            member_id: outcome.member_id.clone(),
+            member_id: member_id.clone(),
             amount: amount.unsigned_abs(),
             owes: amount < 0,
             ..Default::default()

@@ -1,19 +1,22 @@
 //! Finds the key fobs in a member list that have not been handed out yet.
 //!
-//! A fob that was handed out and then blocked stays blocked.
+//! A fob that was handed out and then blocked stays blocked, unless an undo has blocked it.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::{BTreeMap, BTreeSet};
 
 use dctrl_proto::{
     calendar::Day,
     fob::Tap,
-    v1::{Fob, FobAdd, MemberId, SiteId},
+    v1::{Fob, FobAdd, MemberId, MembershipView, SiteId, Standing},
 };
 use dctrl_ui::parse::{self, Digits};
 use thiserror::Error;
 
-use super::{Effect, Outcome};
+use super::undo;
 use crate::members::Row;
+
+/// As in the ledger.
+const PER_MEMBER_MAX: usize = 8;
 
 /// A fob number has letters, so the numbers without letters are probably hexadecimal too.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
@@ -27,9 +30,11 @@ pub struct LooksHexadecimal {
 #[derive(Debug, Default)]
 pub struct Fobs {
     site_id: SiteId,
-    by_line: BTreeMap<usize, VecDeque<Vec<u8>>>,
-    /// The owner of each fob that the site has handed out.
-    owners: BTreeMap<Vec<u8>, MemberId>,
+    by_line: BTreeMap<usize, Vec<Vec<u8>>>,
+    /// The owner of each fob that the site has handed out, and whether it is blocked.
+    owners: BTreeMap<Vec<u8>, (MemberId, bool)>,
+    /// How many fobs that work each member has.
+    counts: BTreeMap<MemberId, usize>,
 }
 
 impl Fobs {
@@ -49,10 +54,7 @@ impl Fobs {
             site_id: site_id.to_owned(),
             ..Self::default()
         };
-        for row in rows
-            .iter_mut()
-            .filter(|row| !row.has_left && row.left_on.is_none_or(|day| day >= today.0))
-        {
+        for row in rows.iter_mut().filter(|row| !row.is_gone(today)) {
             for text in row
                 .fob
                 .split([';', '|', '\n'])
@@ -63,7 +65,7 @@ impl Fobs {
                         .by_line
                         .entry(row.line)
                         .or_default()
-                        .push_back(tap(number).id()),
+                        .push(tap(number).id()),
                     Err(_)
                         if text.contains(char::is_alphabetic)
                             && parse::fob(text, Digits::Hex).is_ok() =>
@@ -79,40 +81,56 @@ impl Fobs {
 
     /// Takes note of the fobs that the site has handed out already.
     #[must_use]
-    pub fn with_issued(mut self, issued: Vec<Fob>) -> Self {
-        self.owners = issued
-            .into_iter()
-            .map(|fob| (fob.id, fob.member_id))
-            .collect();
+    pub fn with_issued(mut self, issued: Vec<Fob>, present: &[MembershipView]) -> Self {
+        let all = present.iter().filter_map(|view| view.membership.as_ref());
+        let struck = all.filter(|one| one.standing() == Standing::Left && one.joined_on.is_empty());
+        let struck = BTreeSet::from_iter(struck.map(|one| &one.member_id));
+        let freed = BTreeSet::from_iter(present.iter().flat_map(undo::freed_fobs));
+        for fob in issued {
+            let is_undone =
+                struck.contains(&fob.member_id) || freed.contains(&hex::encode(&fob.id));
+            *self.counts.entry(fob.member_id.clone()).or_default() += usize::from(!fob.revoked);
+            if !(fob.revoked && is_undone) {
+                self.owners.insert(fob.id, (fob.member_id, fob.revoked));
+            }
+        }
         self
     }
 
-    /// Returns the action that hands out a row's next new fob, and adds it to the row's `outcome`.
-    ///
-    /// Call it until it returns `None`. It does so early if the row has failed or has no member.
-    pub fn next_action(&mut self, outcome: &mut Outcome) -> Option<FobAdd> {
-        while outcome.effect != Effect::Cannot && !outcome.member_id.is_empty() {
-            let fob_id = self.by_line.get_mut(&outcome.line)?.pop_front()?;
-            if let Some(owner) = self.owners.get(&fob_id) {
-                if *owner != outcome.member_id {
-                    outcome.effect = Effect::Cannot;
-                    outcome.add_remark(&t!("fobs-but-fob-was-given", owner = owner));
+    /// The actions that hand out a row's new fobs: all of them, or none and the reason.
+    pub(super) fn take(
+        &mut self,
+        line: usize,
+        member_id: &MemberId,
+        remarks: &mut Vec<String>,
+    ) -> Result<Vec<FobAdd>, String> {
+        let mut new = BTreeSet::new();
+        for fob_id in self.by_line.remove(&line).unwrap_or_default() {
+            match self.owners.get(&fob_id) {
+                Some((owner, _)) if owner != member_id => {
+                    return Err(t!("fobs-fob-was-given", owner = owner));
                 }
-                continue;
+                Some((_, true)) => remarks.push(t!("fobs-stays-blocked")),
+                Some(_) => {}
+                None => drop(new.insert(fob_id)),
             }
-            if outcome.effect == Effect::Nothing {
-                outcome.effect = Effect::Change;
-            }
-            outcome.add_remark(&t!("fobs-new-fob"));
+        }
+        let count = self.counts.entry(member_id.clone()).or_default();
+        if !new.is_empty() && *count + new.len() > PER_MEMBER_MAX {
+            return Err(t!("fobs-too-many", most = PER_MEMBER_MAX));
+        }
+        *count += new.len();
+        let add = |fob_id: Vec<u8>| {
+            remarks.push(t!("fobs-new-fob"));
             self.owners
-                .insert(fob_id.clone(), outcome.member_id.clone());
-            return Some(FobAdd {
+                .insert(fob_id.clone(), (member_id.clone(), false));
+            FobAdd {
                 site_id: self.site_id.clone(),
-                member_id: outcome.member_id.clone(),
+                member_id: member_id.clone(),
                 fob_id,
                 label: String::new(),
-            });
-        }
-        None
+            }
+        };
+        Ok(new.into_iter().map(add).collect())
     }
 }

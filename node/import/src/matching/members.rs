@@ -2,19 +2,22 @@
 //!
 //! An empty cell never changes anything.
 
+use std::collections::BTreeSet;
+
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::{
-    Club, MemberId, Membership, MembershipSet, MembershipTerms, MembershipView, PersonalDetails,
-    Refusal, Standing,
+    AccountOpen, Club, FobAdd, MemberId, Membership, MembershipSet, MembershipTerms,
+    MembershipView, PersonalDetails, Refusal,
 };
 use dctrl_ui::{features::dues, format::date, text};
 
-use super::{
-    Effect, Outcome,
-    directory::{Directory, Entry},
-    name_key,
-};
+use super::directory::{Directory, Entry};
+use super::{Effect, Outcome, balances::Balances, details, fobs::Fobs, name_key, undo::Before};
+use crate::words::{joined, key, shown};
 use crate::{folded, members::Row};
+
+/// How far from today the ledger lets billing begin.
+const BILLED_DAYS_MAX: i64 = 366;
 
 /// The settings that apply to all rows of a list.
 #[derive(Debug)]
@@ -27,6 +30,30 @@ pub struct Importer<'c> {
     pub plan: Option<String>,
     /// The first day to bill. The default is the start of each plan's next period.
     pub billed_from: Option<String>,
+    /// Now, which names the import for its undo. 0 before [`super::undo::SINCE_VERSION`].
+    pub import_ms: u64,
+}
+
+/// What the caller has found out besides the members.
+#[derive(Debug, Default)]
+pub struct Extras {
+    /// The fobs of the list.
+    pub fobs: Fobs,
+    /// Its opening balances.
+    pub balances: Balances,
+    /// Those of the [`unknown_ids`] that surely nobody in the federation has.
+    pub free_ids: BTreeSet<MemberId>,
+}
+
+/// The actions of one row, in the order in which to submit them.
+#[derive(Debug, Default)]
+pub struct Actions {
+    /// Adds or changes the member.
+    pub member: Option<PlannedAction>,
+    /// Gives out fobs.
+    pub fobs: Vec<FobAdd>,
+    /// Books the opening balance.
+    pub balance: Option<AccountOpen>,
 }
 
 /// The action that imports one row.
@@ -39,30 +66,18 @@ pub struct PlannedAction {
 }
 
 /// Why a row changes nothing.
-type Skipped = (Effect, String);
+pub(super) type Skipped = (Effect, String);
 
-fn details(row: &Row, before: &PersonalDetails) -> PersonalDetails {
-    let newer = |cell: &String, before: &String| {
-        if cell.is_empty() {
-            before.clone()
-        } else {
-            cell.clone()
-        }
-    };
-    let details = PersonalDetails {
-        name: newer(&row.name, &before.name),
-        mail: newer(&row.mail, &before.mail),
-        phone: newer(&row.phone, &before.phone),
-        address: newer(&row.address, &before.address),
-        born_on: row
-            .born_on
-            .map_or_else(|| before.born_on.clone(), |day| day.to_string()),
-        iban: newer(&row.iban, &before.iban),
-        number: newer(&row.number, &before.number),
-        notes: newer(&row.notes, &before.notes),
-        ..before.clone()
-    };
-    details.tidied()
+/// The ids in a list that are not of this club. The caller asks whether somebody has them.
+#[must_use]
+pub fn unknown_ids(rows: &[Row], present: &[MembershipView]) -> BTreeSet<MemberId> {
+    let directory = Directory::of(present);
+    let ids = rows.iter().map(|row| row.id.to_lowercase());
+    let unknown = ids.filter(|id| !id.is_empty() && !directory.has(id));
+    unknown
+        .take(Club::LISTED_MAX as usize)
+        .map(MemberId::from)
+        .collect()
 }
 
 /// Whether another member pays. Lists often name the head of a family as their own payer.
@@ -83,10 +98,14 @@ fn conflicts(
     joined_on: &str,
 ) -> Vec<String> {
     let mut faults = Vec::new();
-    if !has_id && !joined_on.is_empty() && directory.erased.contains(joined_on) {
+    if !has_id
+        && was.member_id.is_empty()
+        && !joined_on.is_empty()
+        && directory.erased.contains(joined_on)
+    {
         faults.push(t!("members-somebody-who-joined-on"));
     }
-    if !has_id && name.is_empty() {
+    if !has_id && was.member_id.is_empty() && name.is_empty() {
         faults.push(t!("members-there-is-no-name"));
     }
     if !was.joined_on.is_empty() && !joined_on.is_empty() && was.joined_on != joined_on {
@@ -109,6 +128,55 @@ fn with_field(refusal: &Refusal) -> String {
     format!("{label}: {}", text::refusal(refusal))
 }
 
+/// What to do about a day of leaving that lies ahead, which an import cannot record.
+fn notice(row: &Row, id: &MemberId, was: &Membership) -> Option<String> {
+    let last = row.left_on?.to_string();
+    let day = date::day(&last);
+    if was.last_on.is_empty() {
+        let command = format!("dctrl members end {id}");
+        return Some(t!(
+            "members-give-notice-before",
+            day = day,
+            command = command
+        ));
+    }
+    let recorded = date::day(&was.last_on);
+    (was.last_on != last).then(|| {
+        t!(
+            "members-leaves-on-other-day",
+            day = day,
+            recorded = recorded
+        )
+    })
+}
+
+/// Writes into the new details what an undo needs. Returns a remark if there is no room for it.
+fn remember(before: &Entry, now: &mut PersonalDetails, actions: &Actions) -> Option<String> {
+    let mut kept = Before {
+        terms: before.membership.terms.clone(),
+        ..Before::default()
+    };
+    if before.line.is_some() {
+        kept = serde_json::from_str(&before.details.before_import).unwrap_or(kept);
+    } else if kept.terms.is_some() {
+        let replaced = details::replaced(now, &before.details);
+        kept.details = replaced
+            .map(|(name, old)| (name.into(), old.into()))
+            .collect();
+    }
+    kept.fobs
+        .extend(actions.fobs.iter().map(|add| hex::encode(&add.fob_id)));
+    if let Some(open) = &actions.balance {
+        kept.balance = open.amount.cast_signed() * if open.owes { -1 } else { 1 };
+    }
+    now.before_import = kept.json();
+    if details::fit(now) {
+        return None;
+    }
+    now.before_import.clear();
+    Some(t!("members-cannot-be-undone"))
+}
+
 impl Importer<'_> {
     /// Plans every row, given the members who are `present` already.
     ///
@@ -118,39 +186,25 @@ impl Importer<'_> {
         &self,
         rows: &[Row],
         present: &[MembershipView],
-    ) -> Vec<(Outcome, Option<PlannedAction>)> {
-        let mut directory = Directory::default();
-        for view in present.iter().cloned() {
-            directory.add(Entry {
-                membership: view.membership.unwrap_or_default(),
-                details: view.details.unwrap_or_default(),
-                line: None,
-            });
-        }
+        mut extras: Extras,
+    ) -> Vec<(Outcome, Actions)> {
+        let mut directory = Directory::of(present);
+        directory.expect(rows);
         let mut rows: Vec<&Row> = rows.iter().collect();
         rows.sort_by_cached_key(|row| has_payer(row));
         let plan_row = |row: &Row| {
-            let mut member_id = MemberId::NONE;
-            let (effect, description, action) =
-                match self.plan_row(row, &mut directory, &mut member_id) {
-                    Ok((effect, description, action)) => (effect, description, Some(action)),
-                    Err((effect, why)) => (effect, why, None),
-                };
-            let reason = description.clone();
-            let description = if row.name.is_empty() {
-                description
-            } else {
-                format!("{}: {description}", row.name)
-            };
+            let mut id = MemberId::NONE;
+            let planned = self.plan_row(row, &mut directory, &mut extras, &mut id);
+            let (effect, reason, actions) = planned.unwrap_or_else(|(effect, why)| {
+                let balance = extras.balances.skipped(row.line);
+                let balance = balance
+                    .filter(|_| effect == Effect::Nothing)
+                    .unwrap_or_default();
+                (effect, joined([&*why, &balance], "; "), Actions::default())
+            });
             (
-                Outcome {
-                    line: row.line,
-                    effect,
-                    member_id,
-                    description,
-                    reason,
-                },
-                action,
+                Outcome::new(row.line, effect, id, &row.name, reason),
+                actions,
             )
         };
         rows.into_iter().map(plan_row).collect()
@@ -160,171 +214,234 @@ impl Importer<'_> {
         &self,
         row: &Row,
         directory: &mut Directory,
+        extras: &mut Extras,
         id: &mut MemberId,
-    ) -> Result<(Effect, String, PlannedAction), Skipped> {
-        let found = directory
-            .find(
-                &row.id.to_lowercase(),
-                &details(row, &PersonalDetails::default()),
-            )
-            .map_err(|why| (Effect::Cannot, why))?;
-        let (is_new, before) = (found.is_none(), found.cloned().unwrap_or_default());
+    ) -> Result<(Effect, String, Actions), Skipped> {
+        let (said, named, before) = self.identify(row, directory, extras)?;
         id.clone_from(&before.membership.member_id);
-        self.require_running(row, &before)?;
-        let (set, now) = self.wanted(row, directory, &before)?;
-        id.clone_from(&set.member_id);
-        let differ = now
-            .fields()
-            .into_iter()
-            .zip(before.details.fields())
-            .filter(|(now, before)| now != before);
-        let changed: Vec<String> = differ
-            .map(|((name, _), _)| text::name_of("column", name))
+        self.require_member(row, &before)?;
+        let mut remarks = row.remarks.clone();
+        let mut now = details::merged(&said, &before.details, &mut remarks);
+        let set = self.wanted(row, &named, directory, (&before, &now), &mut remarks)?;
+        let changed: Vec<String> = details::replaced(&now, &before.details)
+            .map(|(name, _)| text::name_of("column", name))
             .chain((set.terms != before.membership.terms).then(|| t!("partner-terms")))
             .collect();
         let changed = changed.join(", ");
-        match before.line {
-            Some(line) if changed.is_empty() => {
-                return Err((
-                    Effect::Nothing,
-                    t!("members-duplicate-of-line", line = line),
-                ));
-            }
-            Some(line) => {
-                return Err((
-                    Effect::Cannot,
-                    t!(
-                        "members-line-is-same-person",
-                        line = line,
-                        changed = changed
-                    ),
-                ));
-            }
-            None => {}
+        if let Some(line) = before.line.filter(|_| !changed.is_empty()) {
+            let why = t!(
+                "members-line-is-same-person",
+                line = line,
+                changed = changed
+            );
+            return Err((Effect::Cannot, why));
         }
-        let membership = Membership {
-            member_id: id.clone(),
-            terms: set.terms.clone(),
-            standing: Standing::Active.into(),
-            ..before.membership
+        let fobs = extras.fobs.take(row.line, &set.member_id, &mut remarks);
+        let mut actions = Actions {
+            fobs: fobs.map_err(|why| (Effect::Cannot, why))?,
+            balance: extras.balances.take(row.line, &set.member_id, &mut remarks),
+            member: None,
         };
-        let (effect, description) = match is_new {
-            true => (
-                Effect::Add,
-                self.describe_new(row, &membership, &set.billed_from),
+        id.clone_from(&set.member_id);
+        let notice = notice(row, id, &before.membership);
+        let is_idle = changed.is_empty() && actions.fobs.is_empty() && actions.balance.is_none();
+        let mut entry = Entry::of(&before.membership, set.terms.clone());
+        entry.membership.member_id.clone_from(id);
+        let (effect, start) = match before.line {
+            Some(line) if is_idle => (
+                Effect::Nothing,
+                t!("members-duplicate-of-line", line = line),
             ),
-            false => (Effect::Change, changed.clone()),
+            _ if is_idle && notice.is_some() => (Effect::Unclear, String::new()),
+            _ if is_idle => (Effect::Nothing, t!("members-up-to-date")),
+            _ if before.membership.standing().runs() => (Effect::Change, changed.clone()),
+            _ => {
+                entry.membership.joined_on.clone_from(&set.joined_on);
+                let terms = dues::terms(self.club, &entry.membership);
+                let day = date::day(&set.billed_from);
+                (Effect::Add, t!("members-from", terms = terms, day = day))
+            }
         };
-        directory.add(Entry {
-            membership,
-            details: now.clone(),
-            line: Some(row.line),
-        });
-        if changed.is_empty() {
-            return Err((Effect::Nothing, t!("members-up-to-date")));
+        if !is_idle && self.import_ms > 0 {
+            remarks.extend(remember(&before, &mut now, &actions));
         }
-        let details = (now != before.details).then_some(now);
-        Ok((effect, description, PlannedAction { set, details }))
+        (entry.details, entry.line) = (now.clone(), before.line.or(Some(row.line)));
+        directory.add(entry);
+        if !changed.is_empty() || (!is_idle && self.import_ms > 0) {
+            let is_new = self.import_ms > 0 || now.fields() != before.details.fields();
+            let details = is_new.then_some(now);
+            actions.member = Some(PlannedAction { set, details });
+        }
+        let all = [&start].into_iter().chain(&notice).chain(&remarks);
+        Ok((effect, joined(all.map(String::as_str), "; "), actions))
     }
 
-    /// A new member's terms, and when they start and end.
-    fn describe_new(&self, row: &Row, membership: &Membership, billed_from: &str) -> String {
-        let start = t!(
-            "members-from",
-            terms = dues::terms(self.club, membership),
-            day = date::day(billed_from)
-        );
-        let Some(last) = row.left_on else {
-            return start;
+    /// What the row says, the id that it names, and the person as they are now.
+    fn identify(
+        &self,
+        row: &Row,
+        directory: &Directory,
+        extras: &Extras,
+    ) -> Result<(PersonalDetails, String, Entry), Skipped> {
+        let (mut said, mut named) = (details::of(row), row.id.to_lowercase());
+        // Our own export has the ids as numbers once columns are deleted from it.
+        if named.is_empty() && said.number.contains('-') && directory.has(&said.number) {
+            named = std::mem::take(&mut said.number);
+        }
+        if !named.is_empty() && !directory.has(&named) && !extras.free_ids.contains(&*named) {
+            if row.is_gone(self.today) {
+                return Err((Effect::Nothing, t!("members-has-left")));
+            }
+            let option = "--column id=";
+            let why = t!("members-id-is-foreign", id = shown(&named), option = option);
+            return Err((Effect::Unclear, why));
+        }
+        let mut before = directory.find(&named, &said)?.cloned().unwrap_or_default();
+        if before.is_struck() {
+            (before.membership.terms, before.details) = Default::default();
+        }
+        Ok((said, named, before))
+    }
+
+    /// Skips former members and doubtful ones. An import neither ends a membership nor revives one.
+    fn require_member(&self, row: &Row, before: &Entry) -> Result<(), Skipped> {
+        let (it, has_left) = (&before.membership, row.is_gone(self.today));
+        let unclear = |status: &str, option: &str| {
+            let why = t!(
+                "members-status-is-unclear",
+                status = shown(status),
+                option = option
+            );
+            Err((Effect::Unclear, why))
         };
-        let end = t!(
-            "members-give-notice-before",
-            day = date::day(&last.to_string())
-        );
-        format!("{start}; {end}")
-    }
-
-    /// Skips former members. An import neither ends a membership nor revives one.
-    fn require_running(&self, row: &Row, before: &Entry) -> Result<(), Skipped> {
-        let (it, has_left) = (
-            &before.membership,
-            row.left_on
-                .map_or(row.has_left, |day| Day(day) < self.today),
-        );
+        let status = key(&row.unclear_status);
+        let is_plan = || self.club.plans.iter().any(|plan| key(&plan.name) == status);
         if has_left && it.standing().runs() && before.line.is_none() && it.last_on.is_empty() {
-            Err((Effect::Unclear, t!("members-has-left-according-to")))
+            let command = format!("dctrl members end {}", it.member_id);
+            Err((
+                Effect::Unclear,
+                t!("members-has-left-according-to", command = command),
+            ))
         } else if has_left {
             Err((Effect::Nothing, t!("members-has-left")))
-        } else if !it.member_id.is_empty() && !it.standing().runs() {
+        } else if !it.member_id.is_empty() && !it.standing().runs() && !before.is_struck() {
+            let status = text::name_of("status", &it.standing().word());
             Err((
                 Effect::Nothing,
-                t!(
-                    "members-import-does-not-take",
-                    status = text::name_of("status", &it.standing().word())
-                ),
+                t!("members-import-does-not-take", status = status),
             ))
+        } else if !row.unclear_status.is_empty()
+            && status != key(&it.standing().word())
+            && !is_plan()
+        {
+            unclear(&row.unclear_status, "--column standing=")
+        } else if !row.warning.is_empty() && row.left_on.is_none() {
+            unclear(&row.warning, "--column ended=")
         } else {
             Ok(())
         }
     }
 
-    /// The membership and personal data that the row asks for, or everything that is wrong with it.
+    /// The membership that the row asks for, or everything that is wrong with it.
     fn wanted(
         &self,
         row: &Row,
+        named: &str,
         directory: &Directory,
-        before: &Entry,
-    ) -> Result<(MembershipSet, PersonalDetails), Skipped> {
-        let (now, was, mut faults) = (
-            details(row, &before.details),
-            &before.membership,
-            row.faults.clone(),
-        );
+        (before, now): (&Entry, &PersonalDetails),
+        remarks: &mut Vec<String>,
+    ) -> Result<MembershipSet, Skipped> {
+        let (was, mut faults) = (&before.membership, row.faults.clone());
         faults.extend(now.check().err().map(|refusal| text::refusal(&refusal)));
+        faults.extend((!details::fit(now)).then(|| t!("members-details-are-too-long")));
         let terms = self
             .terms(row, directory, was)
             .map_err(|why| faults.push(why))
             .ok();
-        let plan = terms
-            .as_ref()
-            .and_then(|terms| self.club.plan(&terms.plan_id));
-        let next = plan.map_or(self.today.first(1), |plan| plan.period(self.today).end);
-        let named = [was.member_id.clone(), row.id.to_lowercase().into()]
+        let mut joined_on = row.joined_on.map(|day| day.to_string()).unwrap_or_default();
+        if !row.joined_within.is_empty() && was.joined_on.starts_with(&row.joined_within) {
+            joined_on.clone_from(&was.joined_on);
+        }
+        let id = [&*was.member_id, named]
             .into_iter()
             .find(|id| !id.is_empty());
-        let joined_on = row.joined_on.map(|day| day.to_string()).unwrap_or_default();
         faults.extend(conflicts(
             directory,
             was,
-            named.is_some(),
+            !named.is_empty(),
             &now.name,
             &joined_on,
         ));
-        let set = MembershipSet {
-            only_new: named.is_none(),
-            member_id: named.unwrap_or_else(|| directory.fresh_id(&self.club.site_id)),
+        let mut set = MembershipSet {
+            only_new: was.member_id.is_empty(),
+            member_id: id.map_or_else(|| directory.fresh_id(&self.club.site_id), MemberId::from),
             site_id: self.club.site_id.clone(),
-            billed_from: self
-                .billed_from
-                .clone()
-                .unwrap_or_else(|| next.to_string())
-                .max(joined_on.clone()),
             terms,
             joined_on,
+            import_ms: self.import_ms,
             ..MembershipSet::default()
         };
-        if set.terms.is_some() {
-            faults.extend(
-                dctrl_ledger::query::check_membership(&set)
-                    .err()
-                    .map(|refusal| with_field(&refusal)),
-            );
+        if !was.standing().runs() {
+            faults.extend(self.begin(row, was, &mut set, remarks).err());
+        }
+        if let Some(terms) = &set.terms {
+            let checked = dctrl_ledger::query::check_membership(&set);
+            faults.extend(checked.err().map(|refusal| with_field(&refusal)));
+            if set.terms != was.terms || now.fields() != before.details.fields() {
+                faults.extend(
+                    directory
+                        .require_terms(self.club, &set.member_id, terms)
+                        .err(),
+                );
+            }
         }
         if faults.is_empty() {
-            Ok((set, now))
+            Ok(set)
         } else {
             Err((Effect::Cannot, faults.join(" ")))
         }
+    }
+
+    /// Sets the first day to bill to the one that the ledger will take.
+    fn begin(
+        &self,
+        row: &Row,
+        was: &Membership,
+        set: &mut MembershipSet,
+        remarks: &mut Vec<String>,
+    ) -> Result<(), String> {
+        let plan = set
+            .terms
+            .as_ref()
+            .and_then(|terms| self.club.plan(&terms.plan_id));
+        let next = plan.map_or(self.today.first(1), |plan| plan.period(self.today).end);
+        let asked = self.billed_from.as_deref().map_or(Some(next), Day::parse);
+        let asked = asked.ok_or_else(|| {
+            let typed = shown(self.billed_from.as_deref().unwrap_or_default());
+            t!("error-is-not-day-write", typed = typed)
+        })?;
+        let first = [&set.joined_on, &was.next_on].map(|day| Day::parse(day));
+        let first = first.into_iter().flatten().fold(asked, Day::max);
+        set.billed_from = first.to_string();
+        // Nothing is billed before the day of joining, and who joins on the first day that is
+        // billed would count as a newcomer.
+        let is_assumed = set.joined_on.is_empty() && first < self.today;
+        if is_assumed {
+            set.joined_on = first.plus(-1).to_string();
+        }
+        if is_assumed || !row.joined_within.is_empty() {
+            remarks.push(t!(
+                "members-counts-as-joined",
+                day = date::day(&set.joined_on)
+            ));
+        }
+        if self.today.until(first).abs() > BILLED_DAYS_MAX {
+            return Err(t!(
+                "members-billing-is-too-far",
+                day = date::day(&set.billed_from)
+            ));
+        }
+        Ok(())
     }
 
     fn terms(

@@ -6,13 +6,16 @@
 //! - [`members`] matches the rows of a member list to existing members.
 //! - [`fobs`] finds the key fobs in a member list that have not been handed out yet.
 //! - [`balances`] finds the opening balances in a member list.
+//! - [`undo`] takes the import of a member list back.
 //! - [`transfers`] matches bank transfers to members and their open invoices.
 
 pub mod balances;
+mod details;
 mod directory;
 pub mod fobs;
 pub mod members;
 pub mod transfers;
+pub mod undo;
 
 use std::collections::BTreeSet;
 
@@ -58,9 +61,14 @@ pub struct Outcome {
 }
 
 impl Outcome {
-    /// Adds one more item to the description.
-    fn add_remark(&mut self, remark: &str) {
-        self.description.extend(["; ", remark]);
+    fn new(line: usize, effect: Effect, member_id: MemberId, name: &str, reason: String) -> Self {
+        Self {
+            line,
+            effect,
+            member_id,
+            description: crate::words::joined([name, &reason], ": "),
+            reason,
+        }
     }
 }
 

@@ -7,7 +7,10 @@ use dctrl_proto::{
 use dctrl_ui::csv::{Dialect, Field};
 
 const HEADINGS: &str = "member_id number name mail phone address born_on iban notes plan \
-    reduction_percent payer groups joined_on left_on standing reference open_sats";
+    reduction_percent payer groups joined_on left_on standing reference open_sats mandate_id \
+    mandate_signed_on account_holder";
+/// These details came later, and stand last so that the other columns keep their places.
+const MANDATE_FIELDS: usize = 3;
 
 /// Writes the members as CSV for a spreadsheet.
 #[must_use]
@@ -33,11 +36,12 @@ fn row(view: &MembershipView) -> Vec<Field> {
         details
             .fields()
             .map(|(name, text)| match (name, text.parse::<u32>()) {
-                ("born_on", _) => day(text),
+                ("born_on" | "mandate_signed_on", _) => day(text),
                 ("number", Ok(number)) if number.to_string() == text => Field::number(number),
                 _ => Field::text(text),
             }),
     );
+    let mandate = cells.split_off(cells.len() - MANDATE_FIELDS);
     cells.extend([
         Field::text(terms.plan_id),
         Field::number(terms.reduction_percent),
@@ -49,5 +53,6 @@ fn row(view: &MembershipView) -> Vec<Field> {
         Field::text(one.reference()),
         Field::number(view.open.iter().map(DuesInvoice::open_sats).sum::<Sats>().0),
     ]);
+    cells.extend(mandate);
     cells
 }

@@ -2,23 +2,28 @@
 
 use crate::columns::Field;
 
-pub(super) const ID: Field = Field::best("id", "memberid");
+/// The "Member ID" of another program is a number. Our own export is recognised as a whole.
+pub(super) const ID: Field = Field::best("id", "dctrlid");
 pub(super) const NUMBER: Field = Field::best(
     "number",
     "membernumber membershipnumber memberno membershipno membernr mitgliedsnummer mitgliedsnr \
      mitgliedernummer mitgliedernr mitglnr mitgliedsid lidnummer lidnr numeroadherent nadherent \
-     numerodesocio nosocio number nummer numero id nr no",
+     numerodesocio nosocio externemitgliedsnummer numerodemembre memberid membershipid \
+     mitgliedid userid contactid number nummer numero id nr no",
 );
 pub(super) const NAME: Field = Field::best(
     "name",
-    "fullname name membername vollername vorundnachname namevorname nomcomplet nom naam \
-     nombrecompleto nombre displayname member mitglied",
+    "fullname name membername vollername vorundnachname namevorname nomcomplet vornamename \
+     nomprenom nometprenom nom naam nombrecompleto nombre displayname member mitglied",
 );
 pub(super) const FIRST_NAME: Field = Field::best(
     "first_name",
     "firstname givenname forename first vorname vornamen prenom voornaam",
 );
-pub(super) const MIDDLE_NAME: Field = Field::best("middle_name", "middlename tussenvoegsel");
+pub(super) const MIDDLE_NAME: Field = Field::best(
+    "middle_name",
+    "middlename tussenvoegsel additionalname weiterevornamen",
+);
 pub(super) const LAST_NAME: Field = Field::best(
     "last_name",
     "lastname surname familyname last nachname familienname zuname nomdefamille achternaam \
@@ -27,23 +32,26 @@ pub(super) const LAST_NAME: Field = Field::best(
 pub(super) const MAIL: Field = Field::best(
     "mail",
     "mail email emailaddress mailaddress emailadresse mailadresse emailprivat courriel \
-     adresseemail adressemail emailadres correo correoelectronico",
+     adresseemail adressemail emailadres correo correoelectronico email1value primaryemail \
+     primaereemail primaereemailadresse emailprimary privateemail homeemail",
 );
 pub(super) const PHONE: Field = Field::all(
     "phone",
     "phone phonenumber telephone tel telnr mobile mobilephone mobilenumber homephone cell \
      cellphone telefon telefonnummer telefonnr telefonprivat festnetz mobil mobiltelefon \
-     mobilnummer handy handynummer portable telefoon telefoonnummer mobiel telefono movil",
+     mobilnummer handy handynummer portable telefoon telefoonnummer mobiel telefono movil \
+     phone1value phone2value phone3value primaryphone businessphone workphone telefonmobil \
+     telefondienstlich telefongeschaeft telefongeschaeftlich mobiltelefonnummer",
 );
 pub(super) const ADDRESS: Field = Field::all(
     "address",
     "address addressline postaladdress mailingaddress adresse anschrift adresszusatz adres \
-     direccion domicilio",
+     direccion domicilio adressierungszusatz adressepostale",
 );
 pub(super) const STREET: Field = Field::all(
     "street",
     "street streetaddress strasse str strassenr strassehausnummer strassehausnr \
-     strasseundhausnummer rue straat calle",
+     strasseundhausnummer rue straat calle address1street homestreet strasseprivat",
 );
 pub(super) const HOUSE_NUMBER: Field = Field::best(
     "house_number",
@@ -52,18 +60,27 @@ pub(super) const HOUSE_NUMBER: Field = Field::best(
 );
 pub(super) const POSTCODE: Field = Field::best(
     "postcode",
-    "postcode postalcode zip zipcode plz postleitzahl codepostal codigopostal cp",
+    "postcode postalcode zip zipcode plz postleitzahl codepostal codigopostal cp \
+     address1postalcode homepostalcode postleitzahlprivat",
 );
 pub(super) const TOWN: Field = Field::best(
     "town",
-    "town city ort wohnort stadt plzort ville woonplaats plaats ciudad localidad poblacion",
+    "town city ort wohnort stadt plzort ville woonplaats plaats ciudad localidad poblacion \
+     address1city homecity ortprivat",
 );
-pub(super) const REGION: Field =
-    Field::best("region", "province city>state town>state county provincia");
-pub(super) const COUNTRY: Field = Field::best("country", "country land pays pais");
+pub(super) const REGION: Field = Field::best(
+    "region",
+    "province city>state town>state county provincia stateprovince provincestate address1region \
+     homestate",
+);
+pub(super) const COUNTRY: Field = Field::best(
+    "country",
+    "country land pays pais staat address1country homecountryregion homecountry \
+     landregionprivat",
+);
 pub(super) const IBAN: Field = Field::best(
     "iban",
-    "iban ibannr ibannummer bankaccount bankverbindung rekeningnummer",
+    "iban ibannr ibannummer bankaccount bankverbindung rekeningnummer ibannumber sepaiban",
 );
 pub(super) const FOB: Field = Field::best(
     "fob",
@@ -77,12 +94,14 @@ pub(super) const BALANCE: Field = Field::best(
 pub(super) const NOTES: Field = Field::all(
     "notes",
     "notes note comment comments remarks notiz notizen bemerkung bemerkungen anmerkung \
-     anmerkungen kommentar remarques commentaire opmerking opmerkingen notas observaciones",
+     anmerkungen kommentar remarques commentaire opmerking opmerkingen notas observaciones \
+     vermerk",
 );
 pub(super) const PLAN: Field = Field::best(
     "plan",
     "plan membershipplan membershiptype membershiplevel membership tier tarif beitragsart \
-     beitragsgruppe beitragsklasse mitgliedsart mitgliedschaft formule lidmaatschap tarifa",
+     beitragsgruppe beitragsklasse mitgliedsart mitgliedschaft formule lidmaatschap tarifa \
+     beitragsgruppebezeichnung beitragsbezeichnung beitragssatz",
 );
 pub(super) const PAYER: Field = Field::best(
     "payer",
@@ -91,7 +110,7 @@ pub(super) const PAYER: Field = Field::best(
 pub(super) const GROUPS: Field = Field::all(
     "groups",
     "groups group teams team gruppen gruppe abteilungen abteilung sparten sparte groupes groupe \
-     groepen groep grupos grupo",
+     groepen groep grupos grupo groupparticipation mitgliedsgruppen",
 );
 pub(super) const REDUCTION_PERCENT: Field = Field::best(
     "reduction_percent",
@@ -107,17 +126,42 @@ pub(super) const JOINED_ON: Field = Field::best(
     "joined_on",
     "joinedon joined joindate datejoined membersince eintritt eintrittsdatum eingetreten \
      eintrittam beitritt beitrittsdatum mitgliedseit datedadhesion lidsinds fechadealta \
-     fechaalta startdate since seit",
+     fechaalta datedinscription dateinscription aufnahmedatum startdate since seit",
 );
 pub(super) const LEFT_ON: Field = Field::best(
     "left_on",
     "lefton left dateleft leavedate leavingdate austritt austrittsdatum austrittam austrittzum \
      ausgetreten ausgetretenam mitgliedbis datedesortie datededepart lidtot fechadebaja \
-     fechabaja",
+     fechabaja leftat endofmembership",
 );
 pub(super) const STANDING: Field = Field::best(
     "standing",
-    "standing membershipstatus memberstatus mitgliedsstatus status statut estado",
+    "standing membershipstatus memberstatus mitgliedsstatus status statut estado active aktiv \
+     isactive",
+);
+/// Any entry in these columns puts a membership in doubt.
+pub(super) const ENDED: Field = Field::all(
+    "ended",
+    "archived suspended suspendedmember inactive deceased isdeceased deceaseddate archiviert \
+     gesperrt inaktiv gekuendigt gekuendigtam gekuendigtzum kuendigung kuendigungsdatum \
+     verstorben sterbetag sterbedatum todesdatum",
+);
+pub(super) const MANDATE_ID: Field = Field::best(
+    "mandate_id",
+    "mandateid mandatereference mandateref sepamandatereference mandatsreferenz \
+     sepamandatsreferenz mandatsreferenznummer mandatsref mandatsnummer mandatsnr mandatid \
+     mandatsid rum referencedumandat mandaatkenmerk machtigingskenmerk",
+);
+pub(super) const MANDATE_SIGNED_ON: Field = Field::best(
+    "mandate_signed_on",
+    "mandatesignedon mandatedate mandatesigned sepamandatedate mandatsdatum mandatdatum \
+     sepamandatsdatum sepadatummandsref datumdesmandats datumsepamandat mandatvom \
+     mandaterteiltam mandatsunterschrift datedumandat mandaatdatum",
+);
+pub(super) const ACCOUNT_HOLDER: Field = Field::best(
+    "account_holder",
+    "accountholder accountowner bankaccountowner kontoinhaber kontoinhaberin \
+     abweichenderkontoinhaber titulaireducompte rekeninghouder titulardelacuenta",
 );
 
 pub(super) const ALL: &[Field] = &[
@@ -148,6 +192,10 @@ pub(super) const ALL: &[Field] = &[
     JOINED_ON,
     LEFT_ON,
     STANDING,
+    ENDED,
+    MANDATE_ID,
+    MANDATE_SIGNED_ON,
+    ACCOUNT_HOLDER,
 ];
 
 /// A list needs at least one of these.

@@ -4,10 +4,15 @@
 mod export;
 mod fields;
 mod row;
+mod status;
+mod vcard;
 
+use dctrl_proto::calendar::Day;
 use jiff::civil::Date;
 
-use crate::{Options, SheetError, dates::Calendar, table::Table};
+use crate::table::{Table, is_footer};
+use crate::words::joined;
+use crate::{Options, SheetError, columns::Field, dates::Calendar, records::Record};
 pub use export::export;
 
 /// The members in a file.
@@ -17,6 +22,8 @@ pub struct List {
     pub rows: Vec<Row>,
     /// The headers of the columns that were not read.
     pub ignored: Vec<String>,
+    /// What else was not read: titles, footers, other sheets, columns without a header.
+    pub notes: Vec<String>,
 }
 
 /// One member. What the file does not say is empty.
@@ -24,7 +31,7 @@ pub struct List {
 pub struct Row {
     /// The line on which the row begins, from 1.
     pub line: usize,
-    /// Only from a column `member_id`; `ID` and `Nr.` are the number.
+    /// Only from our own export or a column `dctrl_id`; `Member ID` and `Nr.` are the number.
     pub id: String,
     /// The number that the club gave.
     pub number: String,
@@ -60,24 +67,92 @@ pub struct Row {
     pub left_on: Option<Date>,
     /// Whether a status says so. A day in `left_on` does not set it.
     pub has_left: bool,
+    /// A status that says neither that they are a member nor that they have left.
+    pub unclear_status: String,
+    /// An entry in a column such as `Archived`, with its header.
+    pub warning: String,
+    /// `2019` or `2019-03` if that is all the file says. `joined_on` is then the first day of it.
+    pub joined_within: String,
+    /// The reference of a SEPA mandate.
+    pub mandate_id: String,
+    /// The day on which the mandate was signed.
+    pub mandate_signed_on: Option<Date>,
+    /// Whose account the IBAN is.
+    pub account_holder: String,
+    /// What was left out of the row, which can be imported all the same.
+    pub remarks: Vec<String>,
     /// All that is wrong with this row, without its line.
     pub faults: Vec<String>,
 }
 
-/// Reads a CSV file. Fails unless a column has names, numbers, ids or email addresses.
+impl Row {
+    /// Whether the list says that they have left by now.
+    pub(crate) fn is_gone(&self, today: Day) -> bool {
+        self.left_on.map_or(self.has_left, |day| day < today.0)
+    }
+}
+
+/// Reads CSV, a workbook or vCards. Fails unless a column has names, numbers, ids or email
+/// addresses.
 pub fn read(bytes: &[u8], options: &Options) -> Result<List, SheetError> {
     use fields::*;
 
-    let table = Table::read(crate::text(bytes)?, ALL, &[WHO], options)?;
-    let calendar = Calendar::of(table.every(&[BORN_ON, JOINED_ON, LEFT_ON]), options);
-    let rows = table
-        .rows
-        .iter()
-        .map(|record| row::read(&table, record, &calendar, options.today));
+    let mut table = table(bytes, &[WHO], options)?;
+    let mut skipped = Vec::from_iter(table.rows.extract_if(.., |record| is_footer(record)));
+    skipped.append(&mut table.footers);
+    let days = table.every(&[BORN_ON, JOINED_ON, LEFT_ON, MANDATE_SIGNED_ON]);
+    let calendar = Calendar::of(days, options);
+    let is_workbook = crate::workbook::format(bytes).is_some();
+    let row = |record| row::read(&table, record, &calendar, options.today, is_workbook);
+    let title = Some(table.first_line()).filter(|line| *line > 1);
+    let title = title.map(|line| t!("members-lines-above-are-not", line = line));
+    let unheaded = table
+        .unheaded()
+        .map(|at| t!("members-column-has-no-header", column = at));
+    let footer = |record: &Record| {
+        let text = joined(record.filled(), " ");
+        t!(
+            "members-line-is-no-member",
+            line = record.line,
+            text = format!("{text:.400}")
+        )
+    };
     Ok(List {
-        rows: rows.collect(),
+        rows: table.rows.iter().map(row).collect(),
         ignored: table.ignored(),
+        notes: title
+            .into_iter()
+            .chain(unheaded)
+            .chain(skipped.iter().map(footer))
+            .collect(),
     })
+}
+
+fn table(bytes: &[u8], needed: &[&[Field]], options: &Options) -> Result<Table, SheetError> {
+    let text = crate::text(bytes)?;
+    if vcard::is_vcard(&text) {
+        let (text, lines) = vcard::table(&text)?;
+        let mut table = Table::read(text, fields::ALL, needed, options)?;
+        for record in table.rows.iter_mut().chain(&mut table.footers) {
+            let line = lines.get(record.line.saturating_sub(2));
+            record.line = line.copied().unwrap_or(record.line);
+        }
+        return Ok(table);
+    }
+    let mut options = options.clone();
+    let mut choose = |marks: [&str; 2], field: &str, header: &str| {
+        let is_marked = |line: &str| marks.iter().all(|mark| line.contains(mark));
+        let is_chosen = |(name, other): &(String, String)| {
+            name == field || (!header.is_empty() && other == header)
+        };
+        if text.lines().take(3).any(is_marked) && !options.columns.iter().any(is_chosen) {
+            options.columns.push((field.into(), header.into()));
+        }
+    };
+    choose(["member_id", "open_sats"], "id", "member_id");
+    // In Wild Apricot a balance is what the member owes.
+    choose(["User ID", "Membership level"], "balance", "");
+    Table::read(text, fields::ALL, needed, &options)
 }
 
 /// The names of the fields that a column can hold.
@@ -89,5 +164,9 @@ pub fn fields() -> Vec<&'static str> {
 /// How [`read`] takes each column.
 #[must_use]
 pub fn columns(bytes: &[u8], options: &Options) -> crate::Columns {
-    crate::readings(bytes, fields::ALL, &[fields::WHO], options)
+    let table = table(bytes, &[fields::WHO], options).or_else(|_| table(bytes, &[], options));
+    crate::Columns {
+        readings: table.map(|table| table.readings()).unwrap_or_default(),
+        fields: fields(),
+    }
 }

@@ -2,10 +2,16 @@
 #![cfg(test)]
 
 mod bank_csv;
+mod bank_formats;
+mod bank_rows;
 mod camt;
+mod club;
 mod match_fobs;
 mod match_members;
 mod match_transfers;
+mod member_doubts;
+mod member_formats;
+mod member_undo;
 mod members;
 mod typed;
 

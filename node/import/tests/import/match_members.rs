@@ -1,6 +1,6 @@
 //! What importing each row of a member list does.
 
-use dctrl_import::matching::members::{Importer, PlannedAction};
+use dctrl_import::matching::members::{Extras, Importer, PlannedAction};
 use dctrl_import::matching::{Effect::*, Outcome};
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::{Club, DuesPlan, Membership, MembershipSet, MembershipView, Standing};
@@ -40,8 +40,12 @@ fn plan_import(list: &str, present: &[MembershipView]) -> Vec<(Outcome, Option<P
         today,
         plan: None,
         billed_from: None,
+        import_ms: 0,
     }
-    .plan(&list.rows, present)
+    .plan(&list.rows, present, Extras::default())
+    .into_iter()
+    .map(|(outcome, actions)| (outcome, actions.member))
+    .collect()
 }
 
 fn imported() -> Vec<MembershipView> {
@@ -143,7 +147,7 @@ fn a_new_address_changes_somebody_only_where_it_is_surely_them() {
         plan_import("name,mail\nJoerg Mueller,other@example.org\n", &imported())[0]
             .0
             .effect,
-        Cannot
+        Unclear
     );
 }
 

@@ -35,7 +35,7 @@ fn our_own_export_comes_back_whole() {
         joined_on: Some(date(2020, 3, 4)),
         left_on: Some(date(2026, 5, 6)),
         has_left: true,
-        faults: Vec::new(),
+        ..Row::default()
     };
     assert_eq!(list.rows, [ann]);
     assert_eq!(list.ignored, ["reference", "open_sats"]);

@@ -2,18 +2,20 @@
 
 use axum::{extract::Path, response::Response};
 use dctrl_auth::sealed;
+use dctrl_host::clock::now_ms;
 use dctrl_import::{
     matching::{
         Effect, Outcome,
         balances::Balances,
         fobs::Fobs,
-        members::{Importer, PlannedAction},
+        members::{Actions, Extras, Importer, PlannedAction, unknown_ids},
+        undo,
     },
     members,
 };
 use dctrl_proto::{
     site::Permission,
-    v1::{AccountOpen, FobAdd, MemberId, MembershipSet, Refusal},
+    v1::{MemberId, MembershipSet, MembershipView, Refusal, RefusalCode},
 };
 use dctrl_ui::{
     components::form,
@@ -24,7 +26,7 @@ use dctrl_ui::{
 use maud::html;
 use serde_json::json;
 
-use super::{admin_fobs, fob_key, upload};
+use super::{admin_fobs, fob_key, undo_import, upload};
 use crate::{
     admin::{
         Admin,
@@ -40,25 +42,28 @@ use crate::{
     signing::Plan,
 };
 
+const FORMATS: &str = ".csv,.tsv,.txt,.xlsx,.ods,.xls,.vcf,text/csv";
+
 /// One row of the file, and what importing it does.
 struct Row {
     name: String,
     outcome: Outcome,
-    action: Option<PlannedAction>,
-    fobs: Vec<FobAdd>,
-    balance: Option<AccountOpen>,
+    actions: Actions,
 }
 
 /// `GET /desk/import`
 pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let has_plans = !admin.require_club()?.plans.is_empty();
+    // The upload reports it if the members cannot be read.
+    let last = undo_import::card(&admin).await.unwrap_or_default();
     let content = html! {
         @if has_plans {
             section {
                 p { (t!("import-save-your-member-list")) }
                 p { (t!("import-you-will-see-what")) }
-                (upload::form(&admin, &t!("import-member-list"), ".csv,.tsv,.txt,text/csv"))
+                (upload::form(&admin, &t!("import-member-list"), FORMATS))
             }
+            (last)
         } @else {
             (parts::empty(&t!("common-your-club-has-no-plans"), &parts::link(&t!("common-go-to-plans"), "/desk/dues")))
         }
@@ -66,21 +71,27 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     Ok(admin.show(&t!("common-import-members"), &html! {}, &content))
 }
 
-/// Works out each row, and returns them with a note about the whole file.
-async fn rows(
-    admin: &Admin,
-    bytes: &[u8],
-    params: &QueryParams,
-) -> Result<(Vec<Row>, String), Refusal> {
-    admin.require(Permission::People)?;
-    let (club, today) = (admin.require_club()?, admin.today());
-    let options = upload::options(admin, params, &members::fields());
-    let mut list = members::read(bytes, &options).map_err(|error| upload::explain(&error))?;
+/// All of the club, with their details.
+pub(super) async fn present(admin: &Admin) -> Result<Vec<MembershipView>, Refusal> {
     let present = admin.memberships(true).await?;
     if let Some(view) = present.iter().find(|view| !view.withheld.is_empty()) {
         return Err(invalid(dctrl_ui::text::recorded(&view.withheld)));
     }
-    let (mut fobs, mut note) = (Fobs::default(), String::new());
+    Ok(present)
+}
+
+/// Works out each row, and returns them with notes about the whole file.
+async fn rows(
+    admin: &Admin,
+    bytes: &[u8],
+    params: &QueryParams,
+) -> Result<(Vec<Row>, Vec<String>), Refusal> {
+    admin.require(Permission::People)?;
+    let (club, today) = (admin.require_club()?, admin.today());
+    let options = upload::options(admin, params, &members::fields());
+    let mut list = members::read(bytes, &options).map_err(|error| upload::explain(&error))?;
+    let present = present(admin).await?;
+    let (mut extras, mut notes) = (Extras::default(), std::mem::take(&mut list.notes));
     if list.rows.iter().any(|row| !row.fob.is_empty()) {
         if let Some(key) = fob_key::find(admin).await {
             let mut read = |digits| {
@@ -95,48 +106,53 @@ async fn rows(
             let listed = read(Digits::Listed)
                 .or_else(|_| read(Digits::Hex))
                 .unwrap_or_default();
-            fobs = listed.with_issued(admin_fobs::issued(admin).await?);
+            extras.fobs = listed.with_issued(admin_fobs::issued(admin).await?, &present);
         } else {
-            note = t!("import-fob-numbers-are-not");
+            notes.push(t!("import-fob-numbers-are-not"));
         }
     }
-    let mut balances = balances(admin, &mut list.rows, &mut note).await?;
+    extras.balances = balances(admin, &mut list.rows, &mut notes).await?;
+    for id in unknown_ids(&list.rows, &present) {
+        let found = undo_import::look_up(admin, id.clone()).await;
+        if found.is_err_and(|refusal| refusal.code() == RefusalCode::Notfound) {
+            extras.free_ids.insert(id);
+        }
+    }
+    let can_undo = admin.own_status().await?.rules >= undo::SINCE_VERSION;
     let chosen = |name| Some(params.text(name).to_owned()).filter(|it| !it.is_empty());
     let importer = Importer {
         club,
         today,
         plan: chosen("plan"),
         billed_from: chosen("billed_from"),
+        import_ms: if can_undo { now_ms() } else { 0 },
     };
     let rows = importer
-        .plan(&list.rows, &present)
+        .plan(&list.rows, &present, extras)
         .into_iter()
-        .map(|(mut outcome, action)| {
+        .map(|(outcome, actions)| {
             let at = list
                 .rows
                 .binary_search_by_key(&outcome.line, |row| row.line);
-            let fobs: Vec<FobAdd> = std::iter::from_fn(|| fobs.next_action(&mut outcome)).collect();
             Row {
                 name: at.map(|at| list.rows[at].name.clone()).unwrap_or_default(),
-                balance: balances.action(&mut outcome),
                 outcome,
-                action,
-                fobs,
+                actions,
             }
         });
-    Ok((rows.collect(), note))
+    Ok((rows.collect(), notes))
 }
 
-/// The list's opening balances. `note` says so if they cannot be imported.
+/// The list's opening balances. `notes` say so if they cannot be imported.
 async fn balances(
     admin: &Admin,
     rows: &mut [members::Row],
-    note: &mut String,
+    notes: &mut Vec<String>,
 ) -> Result<Balances, Refusal> {
     let has_any = rows.iter().any(|row| !row.balance.is_empty());
     let Some(terms) = admin.terms.clone().filter(|_| has_any) else {
         if has_any {
-            *note = format!("{note} {}", t!("import-balances-in-this-list"));
+            notes.push(t!("import-balances-in-this-list"));
         }
         return Ok(Balances::default());
     };
@@ -156,7 +172,8 @@ fn kind(effect: Effect) -> (&'static str, Tone, String) {
         Effect::Add => ("new", Tone::Good, t!("import-new")),
         Effect::Change | Effect::Pay => ("changed", Tone::Good, t!("import-changed")),
         Effect::Nothing => ("same", Tone::Plain, t!("import-no-change")),
-        Effect::Unclear | Effect::Cannot => ("problem", Tone::Bad, t!("common-not-imported")),
+        Effect::Unclear => ("problem", Tone::Bad, t!("import-needs-decision")),
+        Effect::Cannot => ("problem", Tone::Bad, t!("common-not-imported")),
     }
 }
 
@@ -200,8 +217,7 @@ pub(super) async fn review(admin: Admin, Path(id): Path<String>) -> Result<Respo
     let content = html! {
         @match &read {
             Err(refusal) => p class="fault" role="alert" { (dctrl_ui::text::refusal(refusal)) },
-            Ok((_, note)) if !note.is_empty() => p class="note" { (note) },
-            Ok(_) => {}
+            Ok((_, notes)) => { @for note in notes { p class="note" { (note) } } }
         }
         @if count_of("problem") > 0 {
             p class="fault" { (t!("import-rows-cannot-be-imported", count = count_of("problem"))) }
@@ -225,26 +241,23 @@ pub(super) async fn run(admin: Admin, posted: PostedForm) -> Result<Plan, Refusa
     .await?;
     let custodians = admin.club_reply(&admin.site_id).await?.keepers;
     let (mut plan, mut count) = (Plan::default(), 0);
-    for row in rows
-        .into_iter()
-        .filter(|row| row.outcome.effect != Effect::Cannot)
-    {
+    for row in rows {
         let label = t!(
             "import-line-named",
             line = row.outcome.line,
             name = row.name
         );
-        count += usize::from(row.action.is_some() || !row.fobs.is_empty() || row.balance.is_some());
-        if let Some(PlannedAction { mut set, details }) = row.action {
+        count += usize::from(matches!(row.outcome.effect, Effect::Add | Effect::Change));
+        if let Some(PlannedAction { mut set, details }) = row.actions.member {
             set.details = details
                 .map(|it| sealed::seal(&set.member_id, it, &custodians))
                 .transpose()?;
             plan.add(&set).label.clone_from(&label);
         }
-        if let Some(balance) = &row.balance {
+        if let Some(balance) = &row.actions.balance {
             plan.add(balance).label.clone_from(&label);
         }
-        for fob in &row.fobs {
+        for fob in &row.actions.fobs {
             plan.add(fob).label.clone_from(&label);
         }
     }
@@ -252,6 +265,16 @@ pub(super) async fn run(admin: Admin, posted: PostedForm) -> Result<Plan, Refusa
     Ok(plan
         .saying(t!("import-imported-members", count = count))
         .then("/desk/members".to_owned()))
+}
+
+/// The details of a row, without advice that is meant for the command line.
+fn for_pages(details: &str, id: &MemberId) -> String {
+    let place = t!("upload-under-how-columns-were");
+    let mut details = upload::for_pages(details).replace(&format!(" (dctrl members end {id})"), "");
+    for field in ["id", "number", "standing", "ended"] {
+        details = details.replace(&format!("--column {field}="), &place);
+    }
+    details
 }
 
 /// The rows that the filter `shown` lets through.
@@ -276,7 +299,7 @@ fn table(rows: &[Row], shown: &str) -> Table {
             table.row([
                 name.into(),
                 parts::tag_cell((tone, word)),
-                upload::for_pages(details).into(),
+                for_pages(details, &outcome.member_id).into(),
                 line,
             ]);
         }

@@ -20,6 +20,7 @@ mod public_page;
 mod reports;
 mod selected;
 pub(crate) mod settings;
+mod undo_import;
 mod upload;
 
 use std::sync::Arc;
@@ -77,6 +78,7 @@ pub(crate) fn member_routes() -> Router<Arc<AppState>> {
         .route("/desk/do/invite", composed(invite::send))
         .route("/desk/do/selected", composed(selected::change))
         .route("/desk/do/import", composed(import::run))
+        .route("/desk/do/undo-import", composed(undo_import::run))
         .route("/desk/do/book", composed(bank::book))
         .route("/desk/do/plan", composed(dues::save_plan))
         .route("/desk/do/fob", composed(admin_fobs::give_by_number))

@@ -4,6 +4,7 @@ mod data;
 mod export;
 mod import;
 mod records;
+mod undo_import;
 
 use clap::{Subcommand, ValueEnum};
 use dctrl_proto::consent::SINCE_VERSION;

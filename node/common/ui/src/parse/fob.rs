@@ -26,6 +26,12 @@ pub fn fob(text: &str, digits: Digits) -> Result<u128, String> {
     let number = if text.contains("e+") {
         return Err(t!("fob-spreadsheet-has-rounded-fobs"));
     } else if let Some((facility, card)) = text.split_once(',') {
+        // A facility has eight bits.
+        let is_pair =
+            card.contains(',') || facility.trim().parse::<u128>().is_ok_and(|it| it > 255);
+        if is_pair {
+            return Err(t!("fob-may-be-several"));
+        }
         if card.len() == 3 {
             return Err(t!("fob-that-may-be-thousands"));
         }
@@ -74,6 +80,7 @@ mod tests {
             "+012345678",
             "188,99999",
             "4,711",
+            "1234, 5678",
             &"9".repeat(60),
         ] {
             assert!(fob(text, Printed).is_err(), "{text}");

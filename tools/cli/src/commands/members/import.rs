@@ -7,13 +7,16 @@ use dctrl_auth::sealed;
 use dctrl_host::clock::now_ms;
 use dctrl_import::{
     matching::{
+        Effect, Outcome,
         balances::Balances,
         fobs::Fobs,
-        members::{Importer, PlannedAction},
+        members::{Extras, Importer, PlannedAction, unknown_ids},
+        undo,
     },
     members::List,
 };
-use dctrl_proto::v1::{Club, SiteId};
+use dctrl_proto::action::Payload;
+use dctrl_proto::v1::{Club, MembershipView, RefusalCode, SiteId};
 use dctrl_ui::parse::Digits;
 
 use crate::{
@@ -48,49 +51,89 @@ pub struct ImportArgs {
 pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), Failure> {
     let mut list = args.sheet.read(dctrl_import::members::read)?;
     let (club, reply) = clubs::with_custodians(context, &args.site_id).await?;
-    let present = clubs::everybody(context, &args.site_id, true).await?;
-    if present.iter().any(|view| !view.withheld.is_empty()) {
-        let message = "these would be added twice: ask another keeper, or use `dctrl members details --replace`";
-        return Err(Failure::usage("person.withheld", message));
+    let present = present(context, &args.site_id).await?;
+    let mut extras = Extras {
+        fobs: read_fobs(context, &args, &club, &mut list, &present).await?,
+        balances: read_balances(context, &args.site_id, &mut list).await?,
+        ..Extras::default()
+    };
+    for id in unknown_ids(&list.rows, &present) {
+        match clubs::membership(context, &id, false).await {
+            Err(Failure::Refused(refusal)) if refusal.code() == RefusalCode::Notfound => {
+                extras.free_ids.insert(id);
+            }
+            // A site's staff cannot find out whether an id exists at another site.
+            Err(Failure::Refused(refusal)) if refusal.code() != RefusalCode::Unavailable => {}
+            found => drop(found?),
+        }
     }
-    let mut fobs = read_fobs(context, &args, &club, &mut list).await?;
-    let mut balances = read_balances(context, &args.site_id, &mut list).await?;
+    let can_undo = context.protocol_version().await? >= undo::SINCE_VERSION;
     let importer = Importer {
         club: &club,
         today: club.clocks().day(now_ms()),
         plan: args.plan,
         billed_from: args.billed_from,
+        import_ms: if can_undo { now_ms() } else { 0 },
     };
-    let mut outcomes = Vec::new();
-    for (mut outcome, action) in importer.plan(&list.rows, &present) {
-        if let Some(PlannedAction { mut set, details }) = action.filter(|_| !args.sheet.dry_run) {
-            set.details = details
-                .map(|it| sealed::seal(&set.member_id, it, &reply.keepers))
-                .transpose()
-                .map_err(Failure::Refused)?;
-            sheets::submit_row(context, &mut outcome, &set).await?;
-        }
-        while let Some(add) = fobs.next_action(&mut outcome) {
-            if !args.sheet.dry_run {
-                sheets::submit_row(context, &mut outcome, &add).await?;
+    let (mut outcomes, mut has_changed) = (Vec::new(), false);
+    for (mut outcome, actions) in importer.plan(&list.rows, &present, extras) {
+        if !args.sheet.dry_run {
+            if let Some(PlannedAction { mut set, details }) = actions.member {
+                set.details = details
+                    .map(|it| sealed::seal(&set.member_id, it, &reply.keepers))
+                    .transpose()
+                    .map_err(Failure::Refused)?;
+                submit(context, &mut outcome, &set).await?;
+                has_changed |= outcome.effect != Effect::Cannot;
             }
-        }
-        if let Some(open) = balances
-            .action(&mut outcome)
-            .filter(|_| !args.sheet.dry_run)
-        {
-            sheets::submit_row(context, &mut outcome, &open).await?;
+            for add in &actions.fobs {
+                submit(context, &mut outcome, add).await?;
+            }
+            if let Some(open) = &actions.balance {
+                submit(context, &mut outcome, open).await?;
+            }
         }
         outcomes.push(outcome);
     }
-    let ignored = (!list.ignored.is_empty()).then(|| {
-        format!(
-            "columns that are not read (see --column): {}",
-            list.ignored.join(", ")
-        )
-    });
-    args.sheet
-        .print_outcomes(context, outcomes, ignored.as_slice())
+    let mut notes = list.notes;
+    if !list.ignored.is_empty() {
+        let ignored = list.ignored.join(", ");
+        notes.push(format!(
+            "columns that are not read (see --column): {ignored}"
+        ));
+    }
+    if has_changed && can_undo {
+        notes.push(format!(
+            "to take this back: dctrl members undo-import {}",
+            args.site_id
+        ));
+    }
+    args.sheet.print_outcomes(context, outcomes, &notes)
+}
+
+/// All of a club, with their details.
+pub(super) async fn present(
+    context: &Context,
+    site_id: &SiteId,
+) -> Result<Vec<MembershipView>, Failure> {
+    let present = clubs::everybody(context, site_id, true).await?;
+    if present.iter().any(|view| !view.withheld.is_empty()) {
+        let message = "these would be added twice: ask another keeper, or use `dctrl members details --replace`";
+        return Err(Failure::usage("person.withheld", message));
+    }
+    Ok(present)
+}
+
+/// Submits one of a member's actions, unless an earlier one was refused.
+pub(super) async fn submit(
+    context: &Context,
+    outcome: &mut Outcome,
+    action: &impl Payload,
+) -> Result<(), Failure> {
+    if outcome.effect == Effect::Cannot {
+        return Ok(());
+    }
+    sheets::submit_row(context, outcome, action).await
 }
 
 async fn read_balances(
@@ -115,6 +158,7 @@ async fn read_fobs(
     args: &ImportArgs,
     club: &Club,
     list: &mut List,
+    present: &[MembershipView],
 ) -> Result<Fobs, Failure> {
     let Some(file) = &args.fob_key else {
         if list.rows.iter().any(|row| !row.fob.is_empty()) {
@@ -141,5 +185,6 @@ async fn read_fobs(
             format!("{error}: say --hex if all are hexadecimal"),
         )
     })?;
-    Ok(listed.with_issued(fobs::all(context, None, Some(club.site_id.clone())).await?))
+    let issued = fobs::all(context, None, Some(club.site_id.clone())).await?;
+    Ok(listed.with_issued(issued, present))
 }

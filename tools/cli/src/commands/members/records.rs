@@ -10,7 +10,7 @@ use dctrl_proto::v1::{
 };
 use dctrl_ui::terminal::{safe::printable, text::or_dash};
 
-use super::{data, export, import};
+use super::{data, export, import, undo_import};
 use crate::context::Context;
 use crate::failure::Failure;
 use crate::submit::{SubmitArgs, submit_and_show};
@@ -19,8 +19,10 @@ use crate::{clubs, sheets};
 /// Members of clubs.
 #[derive(Debug, Subcommand)]
 pub enum RecordsCommand {
-    /// Take a club's list in, from CSV. Who is there already is brought up to date
+    /// Take a club's list in, from CSV, xlsx, ods, xls or vCards. Who is there already is updated
     Import(import::ImportArgs),
+    /// Take the newest import of a club's list back
+    UndoImport(undo_import::UndoArgs),
     /// A club's list with personal data, as CSV
     Export(export::ExportArgs),
     /// Take somebody into a club, or change what is named here and keep the rest
@@ -173,6 +175,7 @@ impl Fields {
 pub(super) async fn run(context: &mut Context, command: RecordsCommand) -> Result<(), Failure> {
     match command {
         RecordsCommand::Import(args) => import::run(context, args).await,
+        RecordsCommand::UndoImport(args) => undo_import::run(context, args).await,
         RecordsCommand::Export(args) => export::run(context, args).await,
         RecordsCommand::Enrol(args) => enrol(context, args).await,
         RecordsCommand::Apply {
