@@ -1,18 +1,17 @@
 //! Read a bank's CSV by the meaning of its headers; there is no list of banks.
 
-use super::{Statement, Transfer, fields::*, money, remittance};
+use std::collections::BTreeSet;
+
+use super::section::{Row, Section, Source};
+use super::status::{self, Provider};
+use super::{Transfer, account, fields::*, headers, money, remittance, returns};
 use crate::numbers;
-use crate::words::{code, folded, has_digit, is_among, key, mentions, one_line, shown};
+use crate::words::{code, has_digit, is_among, joined, key, mentions, one_line, shown};
 use crate::{Options, SheetError, columns::Field, dates::Calendar, records::Record, table::Table};
 
-const UNBOOKED: &str = "pending processing scheduled declined failed cancelled canceled reverted \
-    rejected vorgemerkt offen ausstehend abgelehnt attente pendiente";
 const BALANCES: &str = "anfangssaldo endsaldo kontostand alterkontostand neuerkontostand saldo \
-    openingbalance closingbalance beginningbalance endingbalance balancebroughtforward total summe";
-const RETURNS: &str = "ruecklastschrift rueckbelastung rueckbuchung lastschriftrueckgabe retoure \
-    retouren storno stornierung stornering returned reversal chargeback unpaid rejet impaye";
-/// People write the text too, so past its first word only these count, for money going out.
-const RETURNS_IN_TEXT: &str = "ruecklastschrift rueckbelastung lastschriftrueckgabe";
+    openingbalance closingbalance beginningbalance endingbalance balancebroughtforward total summe \
+    balancecarriedforward schlusssaldo";
 
 /// A table, and what all its rows together say about how to read each.
 struct Sheet<'a> {
@@ -25,14 +24,17 @@ struct Sheet<'a> {
     has_signs: bool,
     /// If debits are mostly written without a minus, one with it is money coming back.
     debit_sign: i64,
+    provider: Option<Provider>,
 }
 
-pub(super) fn read(
-    text: String,
-    decimals: u32,
-    options: &Options,
-) -> Result<Statement, SheetError> {
-    let table = &Table::read(text, ALL, NEEDED, options)?;
+pub(super) fn read(text: String, decimals: u32, options: &Options) -> Result<Section, SheetError> {
+    let (text, options, added_lines) = headers::completed(text, options);
+    let (start, options) = (headers::start(&text).to_owned(), &options);
+    let mut table = Table::read(text, ALL, NEEDED, options)?;
+    for row in table.rows.iter_mut().chain(&mut table.footers) {
+        row.line = row.line.saturating_sub(added_lines);
+    }
+    let table = &table;
     let amounts = table.every(&[AMOUNT, DEBIT, CREDIT, BALANCE]);
     let mark = numbers::common_mark(amounts.map(|cell| money::split(cell)[1]));
     let sign = |cell| money::read(cell, decimals, mark).map_or(0, |(units, _)| units.signum());
@@ -41,6 +43,7 @@ pub(super) fn read(
         calendar: Calendar::of(table.every(&[BOOKED_ON]), options),
         decimals,
         mark,
+        provider: status::provider(table),
         currency: money::currency(&[AMOUNT, CREDIT].map(|field| table.header(field)).join(" ")),
         has_signs: table.every(&[AMOUNT]).any(|cell| sign(cell) < 0),
         debit_sign: if table.every(&[DEBIT]).map(sign).sum::<i64>() < 0 {
@@ -49,42 +52,153 @@ pub(super) fn read(
             -1
         },
     };
-    let mut statement = Statement::default();
-    for row in table.rows.iter().filter(|row| sheet.is_booking(row)) {
-        let overflow = table
-            .overflow(row)
-            .filter(|_| sheet.unheaded_direction(row).is_none());
-        match (overflow, sheet.transfer(row)) {
-            (Some(fault), _) | (None, Err(fault)) => {
-                statement
-                    .faults
-                    .push(t!("camt-line", fault = fault, line = row.line))
-            }
-            (None, Ok(transfer)) => statement.transfers.push(transfer),
-        }
+    let title: Vec<_> = start.lines().take(table.first_line() - 1).collect();
+    let mut accounts: BTreeSet<_> = table.every(&[OWN_ACCOUNT]).map(account::named).collect();
+    accounts.extend(account::in_title(&title));
+    accounts.remove("");
+    let mut section = Section {
+        source: sheet.provider.map_or(Source::Bank, |_| Source::Provider),
+        account: accounts.pop_first().unwrap_or_default(),
+        more_accounts: accounts,
+        since: headers::since(&title, &sheet.calendar),
+        ignored: table.ignored(),
+        layout: table.layout(),
+        ..Section::default()
+    };
+    sheet.fill(&mut section);
+    if section.faults.is_empty() && section.more_accounts.is_empty() && sheet.skips_rows() {
+        section.incomplete = Some(t!("sheet-balances-skip"));
     }
-    Ok(statement)
+    Ok(section)
+}
+
+/// A row in a message.
+fn quoted(row: &Record) -> String {
+    shown(&joined(row.filled(), " "))
 }
 
 impl Sheet<'_> {
-    /// False for what is pending, for a balance, and for a remark.
-    fn is_booking(&self, row: &Record) -> bool {
-        let first = |fields: &[Field]| self.table.first(row, fields);
-        let day = first(&[BOOKED_ON]);
-        let is_unbooked = mentions(first(&[STATUS]), UNBOOKED) || mentions(day, UNBOOKED);
-        let is_balance = (!has_digit(day) || first(&[NAME, PAYER, PAYEE, IBAN]).is_empty())
-            && row.filled().any(|cell| is_among(&key(cell), BALANCES));
-        let is_remark = !row.filled().any(has_digit);
-        !(is_unbooked || is_balance || is_remark)
+    fn fill(&self, section: &mut Section) {
+        let mut heading = None;
+        for group in self.table.rows.chunk_by(|_, next| self.is_part(next)) {
+            let Some((row, parts)) = group.split_first() else {
+                continue;
+            };
+            if !row.filled().any(has_digit) {
+                heading = Some(quoted(row)).filter(|text| mentions(text, status::PENDING_HEADINGS));
+            }
+            let rows = match self.no_booking(row) {
+                Some(reason) => Ok(group
+                    .iter()
+                    .map(|row| Row::passed_over(row.line, reason.clone()))
+                    .collect()),
+                None => self.booking(row, parts),
+            };
+            match rows {
+                Ok(rows) => section.rows.extend(rows.into_iter().map(|mut row| {
+                    if let Some(heading) = &heading {
+                        row.doubt(|| t!("sheet-below-heading", heading = heading));
+                    }
+                    row
+                })),
+                Err(fault) => group.iter().for_each(|row| section.fault(row.line, &fault)),
+            }
+        }
+        let remark =
+            |row: &Record| Row::passed_over(row.line, t!("sheet-remark", row = quoted(row)));
+        section.rows.extend(self.table.footers.iter().map(remark));
     }
 
-    fn transfer(&self, row: &Record) -> Result<Transfer, String> {
+    fn is_part(&self, row: &Record) -> bool {
+        self.table.first(row, &[AMOUNT, DEBIT, CREDIT]).is_empty()
+            && !self.table.cell(row, PART).is_empty()
+    }
+
+    /// The reason to pass over what is pending, a balance, or a remark.
+    fn no_booking(&self, row: &Record) -> Option<String> {
+        let first = |fields: &[Field]| self.table.first(row, fields);
+        let has_day = has_digit(first(&[BOOKED_ON]));
+        let is_balance = (!has_day || first(&[NAME, PAYER, PAYEE, IBAN]).is_empty())
+            && row.filled().any(|cell| is_among(&key(cell), BALANCES));
+        let has_amount = has_digit(first(&[AMOUNT, DEBIT, CREDIT, PART]));
+        let is_label =
+            row.cells.len() <= 2 && row.filled().next().is_some_and(|cell| cell.ends_with(':'));
+        if !row.filled().any(has_digit) || (is_label && !has_day && !has_amount) {
+            Some(t!("sheet-remark", row = quoted(row)))
+        } else if is_balance {
+            Some(t!("sheet-balance", row = quoted(row)))
+        } else {
+            status::moves_nothing(self.table, row)
+        }
+    }
+
+    /// The transfer of a row, or those of the rows that list its parts.
+    fn booking(&self, row: &Record, parts: &[Record]) -> Result<Vec<Row>, String> {
+        let id = self.table.cell(row, TRANSACTION);
+        let mut whole = self.transfer(row, self.table.cell(row, BOOKED_ON), self.amount(row))?;
+        let mut rows = Vec::new();
+        for (part, count) in parts.iter().zip(1..) {
+            let (units, _) = self.money(part, PART)?.unwrap_or_default();
+            let amount = Ok((units.abs() * whole.amount.signum(), whole.currency.clone()));
+            let mut transfer = self.transfer(part, self.table.cell(row, BOOKED_ON), amount)?;
+            transfer.doubt.clone_from(&whole.doubt);
+            transfer.is_return |= whole.is_return;
+            rows.push(Row::new(transfer, id, count));
+        }
+        let sum: i128 = rows.iter().map(|row| i128::from(row.transfer.amount)).sum();
+        if parts.is_empty() {
+            rows.push(Row::new(whole, id, 0));
+        } else if sum == i128::from(whole.amount) {
+            rows.push(Row::passed_over(row.line, t!("sheet-sum-of-parts")));
+        } else {
+            let reason = t!("sheet-parts-do-not-add-up", line = row.line);
+            for part in &mut rows {
+                part.reason = Some(reason.clone());
+            }
+            whole.doubt = Some(reason);
+            rows.push(Row::new(whole, id, 0));
+        }
+        Ok(rows)
+    }
+
+    /// Whether the running balance breaks off somewhere, as in an export with a filter.
+    fn skips_rows(&self) -> bool {
         let table = self.table;
-        let booked_on = self
-            .calendar
-            .day(table.cell(row, BOOKED_ON))
-            .map_err(|error| error.to_string())?;
-        let (mut amount, amount_currency) = self.amount(row)?;
+        let step = |row| {
+            let (after, _) = self.money(row, BALANCE).ok()??;
+            let (amount, _) = self.amount(row).ok()?;
+            let fee = self.fee(row, amount).ok()?;
+            Some((after.checked_sub(amount)?.checked_add_unsigned(fee)?, after))
+        };
+        let rows = table.rows.iter();
+        let rows = rows.filter(|row| !self.is_part(row) && self.no_booking(row).is_none());
+        let steps = rows
+            .map(step)
+            .collect::<Option<Vec<_>>>()
+            .unwrap_or_default();
+        let afters: BTreeSet<_> = steps.iter().map(|step| step.1).collect();
+        let starts = steps
+            .iter()
+            .filter(|step| !afters.contains(&step.0))
+            .count();
+        // Some banks repeat the balance of the day in each of its rows.
+        let is_running = starts < steps.len() && steps.windows(2).all(|two| two[0].1 != two[1].1);
+        let currencies: BTreeSet<_> = table.every(&[CURRENCY]).collect();
+        starts > 1 && is_running && currencies.len() <= 1
+    }
+
+    fn transfer(
+        &self,
+        row: &Record,
+        day: &str,
+        amount: Result<(i64, String), String>,
+    ) -> Result<Transfer, String> {
+        let table = self.table;
+        if let (Some(fault), None) = (table.overflow(row), self.unheaded_direction(row)) {
+            return Err(fault);
+        }
+        let booked_on = self.calendar.day(day).map_err(|error| error.to_string())?;
+        let (mut amount, amount_currency) = amount?;
         let mut currency = table.cell(row, CURRENCY);
         if amount > 0
             && let Some((received, _)) = self.money(row, RECEIVED)?
@@ -108,23 +222,9 @@ impl Sheet<'_> {
         } else {
             other
         };
-        let text = remittance(table.cells(
-            row,
-            if table.header(TEXT).is_empty() {
-                KIND
-            } else {
-                TEXT
-            },
-        ));
-        let opens_as_return = || {
-            folded(&text)
-                .split(' ')
-                .next()
-                .is_some_and(|word| is_among(word, RETURNS))
-        };
-        let is_return = (!table.header(TEXT).is_empty()
-            && table.cells(row, KIND).any(|kind| mentions(kind, RETURNS)))
-            || (amount < 0 && (mentions(&text, RETURNS_IN_TEXT) || opens_as_return()));
+        let has_text = !table.header(TEXT).is_empty();
+        let text = remittance(table.cells(row, if has_text { TEXT } else { KIND }));
+        let (is_return, original) = self.returned(row, amount, &text);
         Ok(Transfer {
             line: row.line,
             booked_on,
@@ -134,10 +234,52 @@ impl Sheet<'_> {
                 .find(|code| code.contains(char::is_alphabetic))
                 .unwrap_or_default(),
             name: one_line(table.first(row, &[NAME, party])),
-            iban: code(table.cell(row, IBAN)),
+            iban: if table.header(IBAN).is_empty() {
+                account::in_text(&text)
+            } else {
+                code(table.cell(row, IBAN))
+            },
             text,
             is_return,
+            doubt: status::doubt(table, row, amount, self.provider),
+            fee: self.fee(row, amount)?,
+            original,
         })
+    }
+
+    /// Whether the row is a return, and the amount of the debit that it undoes.
+    fn returned(&self, row: &Record, amount: i64, text: &str) -> (bool, Option<u64>) {
+        let table = self.table;
+        let units = |field| Some(self.money(row, field).ok()??.0.abs()).filter(|&units| units > 0);
+        // Without a column for the text, the type holds what people wrote.
+        let is_typed = !table.header(TEXT).is_empty() || self.provider.is_some();
+        let is_refund = |kind| amount < 0 && self.provider.is_some() && returns::is_refund(kind);
+        let mut kinds = table.cells(row, KIND).filter(|_| is_typed);
+        let is_return = kinds.any(|kind| returns::in_kind(kind) || is_refund(kind))
+            || returns::in_text(text, amount)
+            || !table.cell(row, RETURN_REASON).is_empty()
+            || units(RETURN_FEE).is_some();
+        let original = || {
+            let named = units(ORIGINAL)
+                .or_else(|| returns::named_in(text, self.decimals))
+                .or_else(|| Some(amount.abs() - units(RETURN_FEE)?))?;
+            returns::original(named, amount)
+        };
+        (is_return, is_return.then(original).flatten())
+    }
+
+    /// PayPal writes a fee with a minus and Stripe without, and both the other way for its refund.
+    fn fee(&self, row: &Record, amount: i64) -> Result<u64, String> {
+        let Some((fee, _)) = self.money(row, FEE)?.filter(|fee| fee.0 != 0) else {
+            return Ok(0);
+        };
+        let charged = match (self.money(row, NET)?, self.provider) {
+            (Some((net, _)), _) => fee.abs() * amount.saturating_sub(net).signum(),
+            (None, Some(Provider::PayPal)) if amount < 0 => -fee,
+            (None, Some(Provider::Stripe)) => fee,
+            (None, _) => fee.abs(),
+        };
+        Ok(charged.try_into().unwrap_or(0))
     }
 
     fn amount(&self, row: &Record) -> Result<(i64, String), String> {
