@@ -23,6 +23,8 @@ pub(crate) struct Table {
     columns: Columns,
     pub(crate) separator: u8,
     pub(crate) rows: Vec<Record>,
+    /// Totals and remarks below the rows, in the order of the file.
+    pub(crate) footers: Vec<Record>,
 }
 
 impl Table {
@@ -71,13 +73,27 @@ impl Table {
                 records.push(record);
             }
         }
-        while records.pop_if(|record| is_footer(record)).is_some() {}
+        let last = records.iter().rposition(|record| !is_footer(record));
+        let footers = records.split_off(last.map_or(0, |at| at + 1));
         Ok(Self {
             headers,
             columns,
             separator,
             rows: records,
+            footers,
         })
+    }
+
+    /// The same for all files that have these headers in this order.
+    pub(crate) fn layout(&self) -> String {
+        let headers: Vec<String> = self.headers.cells.iter().map(folded).collect();
+        let hash = ring::digest::digest(&ring::digest::SHA256, headers.join("\n").as_bytes());
+        hex::encode(&hash.as_ref()[..16])
+    }
+
+    /// The line of the header.
+    pub(crate) fn first_line(&self) -> usize {
+        self.headers.line
     }
 
     /// The cells of a field that are not empty.
@@ -90,6 +106,18 @@ impl Table {
         columns
             .filter_map(|&at| row.cells.get(at))
             .filter(|cell| !is_blank(cell))
+    }
+
+    /// The same, each with its header.
+    pub(crate) fn headed<'a>(
+        &'a self,
+        row: &'a Record,
+        field: Field,
+    ) -> impl Iterator<Item = (&'a str, &'a str)> {
+        let columns = self.columns.get(field.name).into_iter().flatten();
+        columns
+            .filter_map(|&at| self.headers.cells.get(at).zip(row.cells.get(at)))
+            .filter(|(_, cell)| !is_blank(cell))
     }
 
     pub(crate) fn cell<'a>(&'a self, row: &'a Record, field: Field) -> &'a str {
@@ -144,6 +172,19 @@ impl Table {
             .filter(|&(at, header)| !is_used(at) && !header.is_empty())
             .map(|(_, header)| header.to_owned())
             .collect()
+    }
+
+    /// The columns, from 1, that have values and no header.
+    pub(crate) fn unheaded(&self) -> impl Iterator<Item = usize> {
+        let is_filled = |at| {
+            self.rows
+                .iter()
+                .any(|row| !is_blank(row.cells.get(at).unwrap_or("")))
+        };
+        let headers = self.headers.cells.iter().enumerate();
+        headers
+            .filter(move |&(at, header)| header.is_empty() && is_filled(at))
+            .map(|(at, _)| at + 1)
     }
 
     /// The last cell of a row that is one cell longer than the header.
@@ -225,7 +266,7 @@ fn is_blank(cell: &str) -> bool {
     )
 }
 
-fn is_footer(row: &Record) -> bool {
+pub(crate) fn is_footer(row: &Record) -> bool {
     let first = row.filled().next().unwrap_or_default();
     let plain = folded(first);
     let mut words = plain.split(' ').filter(|word| !has_digit(word)).peekable();

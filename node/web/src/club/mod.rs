@@ -22,6 +22,7 @@ mod public_page;
 mod reports;
 mod selected;
 pub(crate) mod settings;
+mod undo_import;
 mod upload;
 
 use std::sync::Arc;
@@ -82,6 +83,7 @@ pub(crate) fn member_routes() -> Router<Arc<AppState>> {
         .route("/desk/do/invite", composed(invite::send))
         .route("/desk/do/selected", composed(selected::change))
         .route("/desk/do/import", composed(import::run))
+        .route("/desk/do/undo-import", composed(undo_import::run))
         .route("/desk/do/book", composed(bank::book))
         .route("/desk/do/undo-statement", composed(bank::undo))
         .route("/desk/do/debit", composed(debits::start))
