@@ -1160,7 +1160,7 @@ money-nothing-has-happened-yet = Bisher ist nichts passiert.
 
 ## Members
 
-members-somebody-who-joined-on = Eine Person, die an diesem Tag eingetreten ist, wurde gelöscht: Entferne die Zeile oder gib ihr in einer Spalte dctrl_id eine neue ID.
+members-somebody-who-joined-on = Eine Person, die an diesem Tag eingetreten ist, wurde gelöscht: Entferne die Zeile oder gib ihr in einer Spalte member_id eine neue ID.
 members-there-is-no-name = Der Name fehlt.
 members-they-joined-on-and = Das Mitglied ist am { $day } eingetreten. Ein Import kann das nicht ändern.
 members-club-lists-people-at = Ein Verein kann höchstens { $most } Personen führen.
@@ -2658,8 +2658,8 @@ balances-opening-balance = Anfangsguthaben { $amount }
 
 ## Directory
 
-directory-number-is-that-of = Die Nummer { $number } gehört zu { $name } ({ $id }) mit anderen Angaben. Ist das dieselbe Person, schreib { $id } in eine Spalte dctrl_id. Sonst korrigiere die Nummer, oder lass die Spalte weg, wenn sie nur die Zeilen zählt (--column number=).
-directory-may-be = Das kann { $name } ({ $id }) sein oder jemand anderes mit diesem Namen. Ist es dieselbe Person, schreib { $id } in eine Spalte dctrl_id. Sonst führe beide mit eigener Mitgliedsnummer auf oder füge diese Person von Hand hinzu.
+directory-number-is-that-of = Die Nummer { $number } gehört zu { $name } ({ $id }) mit anderen Angaben. Ist das dieselbe Person, schreib { $id } in eine Spalte member_id. Sonst korrigiere die Nummer, oder lass die Spalte weg, wenn sie nur die Zeilen zählt (--column number=).
+directory-may-be = Das kann { $name } ({ $id }) sein oder jemand anderes mit diesem Namen. Ist es dieselbe Person, schreib { $id } in eine Spalte member_id. Sonst führe beide mit eigener Mitgliedsnummer auf oder füge diese Person von Hand hinzu.
 directory-id-is-that-of = Die ID { $id } gehört zu { $name }. Nimm sie aus dieser Zeile, oder ändere zuerst den Namen auf der Seite des Mitglieds.
 directory-pays-for-others = Das Mitglied zahlt für andere, deshalb kann niemand für es zahlen.
 directory-family-is-full = Ein Mitglied zahlt für höchstens { $most } andere.

@@ -1189,7 +1189,7 @@ money-nothing-has-happened-yet = Nothing has happened yet.
 
 ## Members
 
-members-somebody-who-joined-on = Somebody who joined on that day was erased: remove the row, or give it a new id in a column dctrl_id.
+members-somebody-who-joined-on = Somebody who joined on that day was erased: remove the row, or give it a new id in a column member_id.
 members-there-is-no-name = There is no name.
 members-they-joined-on-and = They joined on { $day }, and an import cannot change that.
 members-club-lists-people-at = A club lists { $most } people at most.
@@ -2690,8 +2690,8 @@ balances-opening-balance = opening balance { $amount }
 
 ## Directory
 
-directory-number-is-that-of = The number { $number } is that of { $name } ({ $id }), whose details differ. If that is the same person, write { $id } into a column dctrl_id. If not, correct the number, or leave the column out if it only counts the rows (--column number=).
-directory-may-be = This may be { $name } ({ $id }), or somebody else with that name. If it is the same person, write { $id } into a column dctrl_id. If not, list both with their own member numbers, or add this one by hand.
+directory-number-is-that-of = The number { $number } is that of { $name } ({ $id }), whose details differ. If that is the same person, write { $id } into a column member_id. If not, correct the number, or leave the column out if it only counts the rows (--column number=).
+directory-may-be = This may be { $name } ({ $id }), or somebody else with that name. If it is the same person, write { $id } into a column member_id. If not, list both with their own member numbers, or add this one by hand.
 directory-id-is-that-of = The id { $id } is that of { $name }. Take it out of this row, or change the name on the member's page first.
 directory-pays-for-others = They pay for others, so nobody else can pay for them.
 directory-family-is-full = One member pays for { $most } others at most.

@@ -31,7 +31,7 @@ pub struct List {
 pub struct Row {
     /// The line on which the row begins, from 1.
     pub line: usize,
-    /// Only from our own export or a column `dctrl_id`; `Member ID` and `Nr.` are the number.
+    /// Only from a column `member_id`; `Member ID` and `Nr.` are the number.
     pub id: String,
     /// The number that the club gave.
     pub number: String,
@@ -139,21 +139,20 @@ fn table(bytes: &[u8], needed: &[&[Field]], options: &Options) -> Result<Table, 
         }
         return Ok(table);
     }
-    let mut options = options.clone();
-    let mut choose = |marks: [&str; 2], field: &str, header: &str| {
-        let is_marked = |line: &str| marks.iter().all(|mark| line.contains(mark));
-        let is_chosen = |(name, other): &(String, String)| {
-            name == field || (!header.is_empty() && other == header)
-        };
-        if text.lines().take(3).any(is_marked) && !options.columns.iter().any(is_chosen) {
-            options.columns.push((field.into(), header.into()));
-        }
-    };
-    choose(["member_id", "open_sats"], "id", "member_id");
-    // In Wild Apricot a balance is what the member owes.
-    choose(["User ID", "Membership level"], "balance", "");
-    Table::read(text, fields::ALL, needed, &options)
+    let table = Table::read(text.clone(), fields::ALL, needed, options)?;
+let readings = table.readings();
+let find = |header: &str| readings.iter().find(|it| it.header.eq_ignore_ascii_case(header));
+// Other programs count their members under this header, but ids hold in the whole federation.
+let has_ids = find("member_id").is_some_and(|it| find("open_sats").is_some() || it.example.parse::<f64>().is_err());
+// In Wild Apricot a balance is what the member owes.
+let has_debts = find("User ID").and(find("Membership level")).is_some();
+let mut more = options.clone();
+for (applies, field, header) in [(has_ids, "id", "member_id"), (has_debts, "balance", "")] {
+let is_chosen = |(name, other): &(String, String)| name == field || (!header.is_empty() && other.eq_ignore_ascii_case(header));
+if applies && !options.columns.iter().any(is_chosen) { more.columns.push((field.into(), header.into())); }
 }
+if more.columns == options.columns { return Ok(table); }
+Table::read(text, fields::ALL, needed, &more) }
 
 /// The names of the fields that a column can hold.
 #[must_use]

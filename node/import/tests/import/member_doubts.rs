@@ -16,7 +16,7 @@ fn shifted_numbers_give_nobody_the_record_of_a_twin() {
     let all = lab.import(&format!("{head}{}{}", row(1, "Ada"), row(2, "Eva")));
     assert_eq!(effects(&all), [Unclear, Unclear]);
     assert_eq!(lab.details("lab-2").name, "Tom Holt");
-    let renamed = lab.import("dctrl_id;Name\nlab-1;Eva Lind\nlab-2;Max Other");
+    let renamed = lab.import("member_id;Name\nlab-1;Eva Lind\nlab-2;Max Other");
     assert_eq!(effects(&renamed), [Change, Unclear]);
 }
 

@@ -50,7 +50,7 @@ fn who_was_changed_has_paid_or_has_signed_in_is_left_alone_with_their_payer() {
 
 #[test]
 fn a_struck_id_can_be_imported_again() {
-    let list = "dctrl_id;Name;Joined\nnew-1;Eva;1.2.2020";
+    let list = "member_id;Name;Joined\nnew-1;Eva;1.2.2020";
     let mut lab = Lab::with(list);
     lab.undo();
     assert_eq!(effects(&lab.import(list)), [Add]);

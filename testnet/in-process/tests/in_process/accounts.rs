@@ -67,7 +67,7 @@ fn opening_balances_are_imported_once_and_a_transfer_tops_up() {
     operator.cli("accounts set alpha --currency EUR");
     federation.write(
         "list.csv",
-        "dctrl_id;name;plan;balance\ndora;Dora Dahl;Full;-3,20\nemil;Emil Roth;Full;12,50 €\nfritz;Fritz Fink;Full; - € \n",
+        "member_id;name;plan;balance\ndora;Dora Dahl;Full;-3,20\nemil;Emil Roth;Full;12,50 €\nfritz;Fritz Fink;Full; - € \n",
     );
     for _ in 0..2 {
         operator.cli("members import alpha ./list.csv");

@@ -169,7 +169,7 @@ impl Booker<'_> {
             })
         };
         Err(match (&transfer.doubt, it.evidence) {
-            (Some(doubt), _) => doubt.clone(),
+            (Some(doubt), _) => { let mut letters = doubt.chars(); letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect() }
             _ if transfer.is_return => t!("transfers-it-was-returned-perhaps"),
             _ if transfer.amount < 0 => t!("transfers-money-went-out-to"),
             _ if it.shares.is_empty() => t!("transfers-there-is-no-single"),
@@ -202,7 +202,7 @@ impl Booker<'_> {
             [] => Vec::new(),
             [only] => {
                 let is_known = self.dues.get(&only.member_id).is_some_and(|dues| {
-                    dues.was_paid(rest) || rest > dues.returnable() && dues.returnable() == 0
+                    dues.was_paid(rest) || dues.returnable() == 0
                 });
                 if transfer.is_return
                     && transfer.amount < 0

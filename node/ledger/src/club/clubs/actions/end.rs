@@ -78,8 +78,9 @@ fn strike(scope: &mut Scope<'_>, membership: Membership) {
     let cause = "It was imported by mistake.";
     let mut file = File::open(scope, membership);
     for mut invoice in std::mem::take(&mut file.open) {
-        money::waive(scope, &mut invoice, cause);
-    }
+        money::waive(scope, &mut invoice, cause); }
+// If they are imported again, the same days can be billed.
+file.membership.next_on = file.today.plus(-366).to_string();
     status::enter(scope, &mut file.membership, Standing::Left, cause);
     file.membership.joined_on.clear();
     file.membership.last_import = None;
