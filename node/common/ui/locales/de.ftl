@@ -476,6 +476,9 @@ books-liability-held = Laufende Käufe
 books-equity-opening = Anfangsguthaben
 books-income-sales = Verkäufe
 books-income-dues = Beiträge
+books-income-fees = Weiterberechnete Gebühren
+books-expense-bank-fees = Bankgebühren
+books-equity-received-in-bitcoin = In Bitcoin erhalten
 books-expense-shares = Anteile an Verkäufen
 books-expense-corrections = Korrekturen
 books-expense-offline-losses = Verluste aus Offline-Verkäufen
@@ -725,6 +728,10 @@ listing-filters = Filter
 
 ## Menu
 
+menu-direct-debit = Lastschrift
+
+## Menu
+
 menu-this-server = Dieser Server
 menu-balances = Guthaben
 menu-members = Mitglieder
@@ -808,6 +815,26 @@ admin-fobs-this-node-does-not = Dieser Knoten hat den Transponder-Schlüssel des
 
 ## Bank
 
+bank-choose-member-for-amount = Wähle das Mitglied für den Betrag { $amount }.
+bank-amount-without-fee-if = Betrag ohne eine etwaige Gebühr
+bank-charge-them-fee = Gebühr dem Mitglied berechnen
+bank-split-it = Aufteilen
+bank-their-part = Anteil
+bank-further-member = Weiteres Mitglied
+bank-direct-debit-of = Lastschrift vom { $day }, { $total }
+bank-rows-that-move-no = Zeilen ohne Geldbewegung: { $count }
+bank-booked-at = Gebucht am
+bank-transfers = Überweisungen
+bank-invoices-that-it-has = Die damit bezahlten Rechnungen sind wieder offen, und die Mitglieder bekommen eine E-Mail. Danach kannst du den Kontoauszug erneut buchen.
+bank-undo-these-bookings = Diese Buchungen rückgängig machen?
+bank-last-statements = Letzte Kontoauszüge
+bank-undoing-bookings = Die Buchungen werden rückgängig gemacht
+bank-undid-bookings-of-this = Die Buchungen dieses Kontoauszugs wurden rückgängig gemacht.
+bank-you-can-book-its = Du kannst die Zahlungen buchen, aber der Kontoauszug gilt nicht als vollständig.
+bank-nothing-was-booked = Es wurde nichts gebucht. { $transfer }: { $why }.
+
+## Bank
+
 bank-file-is-download-statement = die Datei hat das Format { $kind }: Lade den Kontoauszug als CAMT.053 oder CSV herunter
 bank-in-file = in { $file }: { $fault }
 bank-file-unread = Die Datei { $file } im Archiv ist nicht lesbar, es können also Überweisungen fehlen.
@@ -834,7 +861,7 @@ bank-no-statement-has-been = Bisher ist kein Kontoauszug vollständig gebucht.
 bank-all-payments-up-to = Alle Zahlungen bis { $until } sind gebucht.
 bank-invoices-do-not-name = Auf den Rechnungen steht noch kein Bankkonto. Der Betreiber des Vereins kann unter „Einstellungen“ eines eintragen.
 bank-nobody-is-locked-out = Mitglieder werden nur dann wegen offener Beiträge gesperrt, wenn die Kontoauszüge aktuell sind. Hast du Überweisungen ungeklärt gelassen, lade den Kontoauszug erneut hoch und schließe ihn ab.
-bank-download-statement-from-your = Lade den Kontoauszug im Online-Banking als CSV oder CAMT herunter. Bevor etwas gebucht wird, siehst du, wie jede Überweisung zugeordnet wird. Keine Überweisung wird doppelt gebucht, die Auszüge dürfen sich also überschneiden.
+bank-download-statement-from-your = Lade den Kontoauszug im Online-Banking als CAMT, MT940, OFX, CSV oder Tabelle herunter, oder exportiere ihn aus PayPal oder Stripe. Bevor etwas gebucht wird, siehst du, wie jede Überweisung zugeordnet wird. Keine Überweisung wird doppelt gebucht, die Auszüge dürfen sich also überschneiden.
 bank-bank-statement = Kontoauszug
 bank-upload-statement = Kontoauszug hochladen
 bank-booked-so-far = Bisher gebucht
@@ -888,6 +915,11 @@ doors-fob = Transponder
 doors-without-network = Ohne Netz
 doors-it-stays-closed = Bleibt zu
 doors-fobs-work-for-hours = Transponder funktionieren noch { $offline_hours } Std.
+
+## Dues
+
+dues-we-have-cancelled-direct = Wir haben die Lastschrift für { $period } abgesagt. Bevor wir den Betrag einziehen, schreiben wir dir noch einmal.
+dues-fee-for-returned-debit = Rücklastschriftgebühr
 
 ## Dues
 
@@ -1081,6 +1113,11 @@ access-member-id = Mitglieds-ID: { $id }
 access-signing-in = Anmeldung
 access-no-device-shows-this = Kein Gerät zeigt diesen Code für dieses Mitglied. Ein Code gilt 15 Minuten.
 access-proposed-it-new-device = Der Vorschlag ist eingereicht. Das neue Gerät wird einen Tag nach der Zustimmung der Betreiber zugelassen, sofern das Mitglied nicht widerspricht.
+
+## Membership
+
+membership-we-collect-it-by = Wir ziehen den Betrag am { $day } per Lastschrift ein.
+membership-direct-debit-mandate-to = Lastschriftmandat zum Unterschreiben (PDF)
 
 ## Membership
 
@@ -2134,6 +2171,12 @@ wallet-payouts-need-copayers-but = Auszahlungen brauchen { $needed } Mitzeichner
 
 ## My dues
 
+my-dues-to-pay-by-direct = Um per Lastschrift zu zahlen, unterschreib dieses Mandat (PDF) und gib es beim Kassenwart ab.
+my-dues-you-need-not-do = Du musst nichts tun: Wir ziehen den Betrag per Lastschrift ein.
+my-dues-transfer-as-qr-code = Die Überweisung als QR-Code für deine Banking-App
+
+## My dues
+
 my-dues-my-membership = Meine Mitgliedschaft
 my-dues-my-dues = Meine Beiträge
 my-dues-join-club = Einem Verein beitreten
@@ -2702,11 +2745,43 @@ fobs-too-many = Ein Mitglied kann höchstens { $most } Transponder haben.
 
 ## Transfers
 
+transfers-money-that-went-out = Eine Ausgabe, die nichts mit Beiträgen zu tun hat
+transfers-it-may-be-payment = Das könnte die Zahlung sein, die schon für den { $day } gebucht ist
+transfers-money-went-out-to = Geld ging an ein Mitglied. Das kann eine Erstattung oder eine Rücklastschrift sein
+transfers-it-has-total-of = Der Betrag ist die Summe der Lastschrift Nr. { $number }, aber sie wird nicht genannt
+transfers-parts-add-up-to = Die Anteile ergeben { $sum } und damit mehr als die Überweisung
+transfers-amount-may-include-fee = Der Betrag enthält vielleicht eine Gebühr. Gib an, wie hoch die Lastschrift selbst war
+transfers-it-is-for-several = Die Zahlung ist für mehrere Mitglieder oder Zwecke und passt nicht zu deren Rechnungen. Gib die Anteile an
+transfers-splitting-transfer-and-charging = Eine Überweisung aufzuteilen und eine Gebühr zu berechnen geht erst ab Protokollversion 2
+transfers-its-day-has-not = Der Buchungstag liegt in der Zukunft
+transfers-amount-is-zero-or = Ein Betrag ist null oder zu groß
+transfers-membership-of-is-not = Die Mitgliedschaft von { $name } gehört nicht mehr zu diesem Verein
+transfers-only-of-what-has = Von { $name } sind nur Zahlungen über { $paid } gebucht, so viel kann also nicht zurückgegangen sein
+transfers-member-is-charged-only = Einem Mitglied lässt sich nur eine Gebühr bis { $most } berechnen, und nur für die Rückgabe einer hier angekündigten Lastschrift
+transfers-takes-off-balance = Zieht { $amount } vom Guthaben ab
+transfers-for = { $amount } für { $name }: { $what }
+transfers-other-are-not-booked = die übrigen { $amount } werden nicht gebucht
+transfers-member-gets-invoice-for = das Mitglied bekommt eine Rechnung über die Gebühr von { $fee }
+transfers-club-bears-fee-of = der Verein trägt die Gebühr von { $fee }
+transfers-line-is-not-transfer = Zeile { $line } ist keine Überweisung.
+transfers-line-there-is-no = Zeile { $line }: Eine Lastschrift Nr. { $number } gibt es nicht.
+transfers-line-there-is-no-member = Zeile { $line }: In diesem Verein gibt es kein Mitglied „{ $id }“.
+transfers-line-this-club-keeps = Zeile { $line }: Dieser Verein führt keine Guthaben.
+transfers-this-statement-is-of = Dieser Auszug gehört zum Konto { $other }, aber die Mitglieder zahlen auf { $own }.
+transfers-some-rows-cannot-be = Einige Zeilen sind nicht lesbar.
+transfers-no-statement-has-covered = Für die Tage vom { $from } bis zum { $to } fehlt ein Kontoauszug.
+transfers-file-does-not-say = Die Datei nennt ihren Zeitraum nicht.
+transfers-there-is-no-such = diese Zeile gibt es nicht
+transfers-this-line-has-another = diese Zeile ist schon anders zugeordnet
+transfers-some-transfers-still-need = Einige Überweisungen brauchen noch eine Entscheidung.
+
+## Transfers
+
 transfers-recorded-before-for = Schon erfasst, für { $name }
 transfers-it-is-in-record = Die Zahlung ist in { $currency }: Erfasse sie von Hand
 transfers-there-is-no-single = Verwendungszweck, Konto und Name passen zu keinem Mitglied eindeutig
 transfers-it-was-returned-perhaps = Die Zahlung wurde zurückgebucht, vielleicht mit Gebühr
-transfers-undoes-payment = Macht eine Zahlung rückgängig
+transfers-undoes-payment = Macht eine Zahlung von { $amount } rückgängig
 transfers-tops-up-balance = Lädt das Guthaben auf
 transfers-it-has-no-reference = Der Verwendungszweck fehlt, und an dem Tag war keine Rechnung über diesen Betrag offen
 transfers-part-of = ein Teil von { $invoice }
@@ -3203,6 +3278,7 @@ mail-kind-low-balance = Wenig Guthaben
 mail-kind-application = Antrag
 mail-kind-accepted = Antrag angenommen
 mail-kind-declined = Antrag abgelehnt
+mail-kind-debit = Vorabankündigung einer Lastschrift
 mail-kind-notice = Kündigung
 mail-kind-signed-in = Anmeldung durch das Team
 mail-kind-recovery = Wiederherstellung des Zugangs
@@ -3320,6 +3396,13 @@ email-kind-declined =
     .subject = zu deinem Antrag
 email-kind-notice =
     .subject = das Ende deiner Mitgliedschaft
+email-kind-debit =
+    .subject = Lastschrift für deinen Beitrag
+email-fee =
+    deine Bank hat unsere Lastschrift zurückgegeben, und dafür mussten wir eine Gebühr zahlen. Bitte zahle { $amount } bis zum { $pay_by }.
+
+    { $how_to_pay }
+    .subject = Gebühr für eine Rücklastschrift
 email-kind-signed-in =
     am { $what } hat das Team des Vereins ein neues Gerät bei deinem Konto angemeldet.
 
@@ -3383,6 +3466,21 @@ script-not-taken = Nicht angenommen:
 script-no-network = Kein Netz
 script-not-sent = Noch nicht auf der Liste
 script-offline = Das ist der letzte Stand. Was du hier tust, wird gesendet, sobald das Netz wieder da ist.
+
+## Actions for joining and signing in
+
+action-bank-book = Überweisung buchen
+    .done = Die Überweisung wurde gebucht.
+action-bank-undo = Buchung rückgängig machen
+    .done = Die Buchung wurde rückgängig gemacht.
+action-bank-columns = Spalten einer Bank merken
+    .done = Die Spalten werden ab jetzt so gelesen.
+action-club-invoicing = Rechnungsangaben ändern
+    .done = Gespeichert. Neue Rechnungen tragen diese Angaben.
+action-debit-start = Lastschrift ankündigen
+    .done = Die Lastschrift ist angekündigt. Lade jetzt die Datei herunter und reiche sie bei deiner Bank ein.
+action-debit-cancel = Lastschrift absagen
+    .done = Die Lastschrift wurde abgesagt. Die Mitglieder bekommen eine E-Mail.
 
 ## Actions for joining and signing in
 
@@ -3733,6 +3831,21 @@ field-Club-bank_account = Bankverbindung
     .help = Kontoinhaber und IBAN, so wie sie auf Rechnungen stehen sollen.
 field-Club-retention_days = Aufbewahrung des Zutrittsprotokolls in Tagen
     .help = Gib 0 ein für die üblichen 30 Tage.
+field-Invoicing-name = Offizieller Name
+    .help = Lass das Feld leer, um den Namen des Standorts zu nehmen.
+field-Invoicing-address = Anschrift
+field-Invoicing-tax_number = Steuernummer oder USt-IdNr.
+field-Invoicing-footer = Fußzeile
+    .help = Etwa euer Eintrag im Vereinsregister oder der Grund, warum ihr keine Umsatzsteuer berechnet.
+field-Invoicing-number_prefix = Präfix der Rechnungsnummern
+    .help = Bis zu 12 Buchstaben, Ziffern und Bindestriche. Mit LAB- ist LAB-2027-0001 die erste Nummer des Jahres 2027.
+field-Invoicing-creditor_id = Gläubiger-Identifikationsnummer
+    .help = Du brauchst sie für SEPA-Lastschriften. In Deutschland vergibt sie die Bundesbank, anderswo die Zentralbank oder deine Bank.
+field-Invoicing-debit_notice_days = Frist der Vorabankündigung in Tagen
+    .help = 14, wenn eure Mandate keine kürzere Frist vereinbaren.
+field-InvoicingSet-site_id = Verein
+field-DebitCancel-site_id = Verein
+field-DebitCancel-number = Nummer der Lastschrift
 field-DuesPlan-name = Name
 field-DuesPlan-amount = Beitrag pro Zeitraum
 field-DuesPlan-months = Monate pro Zeitraum
@@ -3867,10 +3980,16 @@ field-PersonalDetails-phone = Telefon
 field-PersonalDetails-address = Anschrift
 field-PersonalDetails-born_on = Geburtsdatum
 field-PersonalDetails-iban = IBAN
-    .help = Das Konto, von dem die Beiträge gezahlt werden.
+    .help = Das Konto, von dem die Beiträge gezahlt werden. Mit einer neuen IBAN endet das Lastschriftmandat.
 field-PersonalDetails-number = Mitgliedsnummer
 field-PersonalDetails-notes = Notizen
     .help = Das Mitglied und der Verein können sie lesen.
+field-PersonalDetails-mandate_id = Mandatsreferenz
+    .help = Für die SEPA-Lastschrift. Lass das Feld leer, um den Verwendungszweck des Mitglieds zu nehmen.
+field-PersonalDetails-mandate_signed_on = Mandat unterschrieben am
+    .help = Mit diesem Datum und einer IBAN werden die Beiträge per Lastschrift eingezogen.
+field-PersonalDetails-account_holder = Kontoinhaber
+    .help = Nur wenn das Konto jemand anderem gehört.
 field-BudgetMove-site_id = Standort
 field-BudgetMove-sats = Betrag
 field-BudgetMove-out = Aus dem Budget entnehmen
@@ -3984,6 +4103,7 @@ data-section-visit = Besuche bei Partnern
 data-field-about = Betrifft
 data-field-accepted = Angenommen
 data-field-account = Konto
+data-field-account-holder = Kontoinhaber
 data-field-actions = Erlaubte Aktionen
 data-field-added = Hinzugefügt
 data-field-addon = Add-on
@@ -4012,6 +4132,7 @@ data-field-balance = Guthaben
 data-field-balance-sats = Guthaben in Sats
 data-field-bank-account = Bankverbindung
 data-field-barcodes = Barcodes
+data-field-before-import = Vor dem Import
 data-field-best-before = Mindestens haltbar bis
 data-field-billed-amount = Angeforderter Betrag
 data-field-billed-from = Berechnet ab
@@ -4019,6 +4140,7 @@ data-field-biller = Abrechnungsdienst
 data-field-billing = Abrechnung
 data-field-bolt11 = Lightning-Rechnung
 data-field-booked = Gebucht
+data-field-booked-on = Buchungstag
 data-field-born-on = Geburtsdatum
 data-field-bounced = Unzustellbar
 data-field-budget-per-mille = Anteil des Budgets in Promille
@@ -4060,6 +4182,9 @@ data-field-day-limit = Tageslimit
 data-field-day-sats = Sats pro Tag
 data-field-day-sats-max = Tageslimit in Sats
 data-field-deadline-s = Frist in Sekunden
+data-field-debit-amount = Betrag der Lastschrift
+data-field-debit-number = Nummer der Lastschrift
+data-field-debit-on = Lastschrift am
 data-field-debt-sats = Schuld in Sats
 data-field-debt-sats-max = Schuld, höchstens (Sats)
 data-field-decimals = Nachkommastellen
@@ -4127,13 +4252,18 @@ data-field-home-site = Heimatstandort
 data-field-iban = IBAN
 data-field-id = ID
 data-field-image = Image
+data-field-import = Import
 data-field-in-force = In Kraft
 data-field-in-good-standing = Weder gesperrt noch ausgesetzt
 data-field-incarnation = Inkarnation
 data-field-instance = Instanz
+data-field-invoice-number = Rechnungsnummer
 data-field-invoices = Rechnungen
+data-field-invoicing-version = Version der Rechnungsangaben
+data-field-is-added = Durch den Import hinzugefügt
 data-field-is-local = Gilt nur an diesem Standort
 data-field-is-new = Neu
+data-field-issued-on = Ausgestellt am
 data-field-joined-on = Mitglied seit
 data-field-keepers = Datenverwahrer
 data-field-kept = Einbehalten
@@ -4155,6 +4285,8 @@ data-field-made-by = Erstellt von
 data-field-mail = E-Mail
 data-field-mailed = E-Mail verschickt
 data-field-mailed-on = E-Mail verschickt am
+data-field-mandate = Mandatsreferenz
+data-field-mandate-signed-on = Mandat unterschrieben am
 data-field-media-type = Dateityp
 data-field-member = Mitglied
 data-field-memory-mib = Speicher in MiB
@@ -4191,6 +4323,7 @@ data-field-own-notice = Selbst gekündigt
 data-field-owner = Gehört
 data-field-pages-url = Adresse der Seiten
 data-field-paid = Bezahlt
+data-field-paid-on = Bezahlt am
 data-field-paid-sats = Bezahlte Sats
 data-field-parent = Übergeordneter Standort
 data-field-part = Bereich
@@ -4205,6 +4338,7 @@ data-field-per-mille = Promille
 data-field-percent-max = Höchstens (Prozent)
 data-field-percent-min = Mindestens (Prozent)
 data-field-percent-off = Rabatt in Prozent
+data-field-person-version = Version der Angaben
 data-field-phone = Telefon
 data-field-pin-day-sats = Sats pro Tag mit PIN
 data-field-plan = Beitragsart
@@ -4293,6 +4427,7 @@ data-field-tab-sats = Sats vom Bitcoin-Guthaben
 data-field-tags = Schlagwörter
 data-field-taken = In Bearbeitung
 data-field-taken-sats = Abgebuchte Sats
+data-field-tax-basis-points = Steuersatz in Hundertstelprozent
 data-field-term-months = Mindestlaufzeit in Monaten
 data-field-text = Text
 data-field-time = Zeit
@@ -4324,6 +4459,7 @@ data-field-waived-amount = Erlassener Betrag
 data-field-waived-sats = Erlassene Sats
 data-field-warned = Gewarnt am
 data-field-was-disputed = Es gab einen Widerspruch
+data-field-was-returned = Lastschrift kam zurück
 data-field-what = Vorgang
 data-field-whole-periods = Erster Zeitraum voll berechnet
 data-field-withheld = Zurückgehalten
@@ -4366,6 +4502,7 @@ data-value-contract = Vertrag
 data-value-copayer = Mitzeichner
 data-value-correction = Korrektur
 data-value-credited = gutgeschrieben
+data-value-debit = Lastschrift
 data-value-declined = abgelehnt
 data-value-delivery = Ausgabe der Ware
 data-value-dispatched = an den Automaten gesendet
@@ -4491,7 +4628,7 @@ refusal-account-currency = Guthaben werden in der Währung des Vereins geführt.
 refusal-account-day = Das ist mehr, als ein Mitglied an diesem Standort pro Tag ausgeben darf.
 refusal-account-member = Dieses Konto kann hier zurzeit nicht zahlen oder hat an diesem Standort keine Rolle. Wende dich an das Team.
 refusal-account-offline-hours = Automaten können 1 bis 720 Stunden offline verkaufen.
-refusal-account-opening = Dieses Konto hat schon ein Anfangsguthaben. Buche stattdessen eine Korrektur.
+refusal-account-opening = Dieses Konto hat schon ein Anfangsguthaben, oder es hat keines, das sich zurücknehmen lässt. Buche stattdessen eine Korrektur.
 refusal-account-price = Ein Produkt hat keinen Preis in der Währung des Guthabens. Bezahle anders oder frag das Team.
 refusal-account-reason = Gib für die Korrektur einen Grund an.
 refusal-account-shares = Das ist mehr, als der Standort diesem Mitglied schuldet.
@@ -4533,6 +4670,11 @@ refusal-asset-state = Das passt nicht dazu, wo der Gegenstand gerade ist. Lade d
 refusal-asset-until = Der letzte Tag darf nicht in der Vergangenheit liegen. Bei einer Rückgabe bleibt er leer.
 refusal-asset-version = Jemand hat den Gegenstand inzwischen geändert. Lade die Seite neu und versuch es noch einmal.
 refusal-balances-sum = Die Summe dieser Konten ist zu groß. Wähle weniger Konten.
+refusal-bank-booking = Diese Überweisung ist nicht gebucht, oder die Buchung ist ungültig: Sie hat 1 bis 1000 Anteile und nennt jedes Mitglied nur einmal.
+refusal-bank-columns = Ein Verein kann sich höchstens 64 Spalten einer Datei merken.
+refusal-bank-currency = Dieser Verein rechnet in Sats, Banken tun das nicht.
+refusal-bank-fee = Eine Gebühr lässt sich nur einem aktuellen Mitglied berechnen, dessen Lastschrift zurückgekommen ist, und nur bis 50,00.
+refusal-bank-member = Dieses Mitglied ist nicht in diesem Verein.
 refusal-barcode-count = Das sind zu viele Barcodes für ein Produkt.
 refusal-barcode-format = Ein Barcode besteht aus 4 bis 32 Ziffern, Buchstaben und Bindestrichen.
 refusal-barcode-taken = Ein anderes Produkt im selben Automaten hat diesen Barcode schon.
@@ -4565,6 +4707,7 @@ refusal-club-currency = Sobald es Mitglieder gibt, lässt sich die Währung nich
 refusal-club-custodian = Das dürfen nur die Datenverwahrer des Vereins.
 refusal-club-group = In diesem Verein oder dieser Gruppe ist niemand. Prüfe den Namen.
 refusal-club-in-use = Das wird noch für eine Mitgliedschaft gebraucht. Ändere zuerst deren Bedingungen.
+refusal-club-invoicing = Eine Rechnungsangabe ist ungültig. Prüfe Präfix, Gläubiger-Identifikationsnummer, Frist der Vorabankündigung und Steuersätze.
 refusal-club-plan = Diese Beitragsart gibt es nicht. Wähle eine andere.
 refusal-club-report-to = Berichte kann nur bekommen, wer die Daten dieses Standorts lesen darf.
 refusal-club-size = Mehr Personen kann ein Verein nicht führen.
@@ -4594,6 +4737,11 @@ refusal-contract-version = Der Vertrag hat inzwischen eine andere Version. Lade 
 refusal-currency-format = Gib die Währung mit drei Großbuchstaben an, etwa EUR.
 refusal-currency-unknown = Kein Knoten meldet einen Bitcoin-Kurs in dieser Währung.
 refusal-day-format = Schreib das Datum so: 2027-01-31.
+refusal-debit-club = Für Lastschriften braucht der Verein Beiträge in Euro, seine IBAN und seine Gläubiger-Identifikationsnummer.
+refusal-debit-day = Wähle einen Tag nach der Frist der Vorabankündigung und innerhalb von 90 Tagen.
+refusal-debit-invoice = Eine der Rechnungen ist nicht offen oder wird schon eingezogen.
+refusal-debit-invoices = Eine Lastschrift umfasst 1 bis 1000 Rechnungen in aufsteigender Reihenfolge.
+refusal-debit-number = Diese Lastschrift gibt es nicht, oder sie ist schon abgesagt.
 refusal-debt-due = Das ist mehr, als geschuldet wird. Nimm einen kleineren Betrag.
 refusal-debt-limit = Damit würde die Schuld des Betreibers ihr Limit übersteigen. Er muss erst etwas ins Wallet einzahlen oder die Betreiber um ein höheres Limit bitten.
 refusal-debt-sats = Das sind mehr Sats, als es je geben wird.
@@ -4827,6 +4975,7 @@ refusal-membership-ended = Die Mitgliedschaft ist schon beendet.
 refusal-membership-family = Für so viele andere kann ein Mitglied nicht zahlen.
 refusal-membership-fixed = Das Eintrittsdatum steht fest und lässt sich nicht mehr ändern.
 refusal-membership-import = Diese Mitgliedschaft lässt sich so nicht importieren: Eine Angabe, ein Datum oder eine offene Rechnung ist ungültig, oder ein Guthaben lautet auf Bitcoin.
+refusal-membership-mistake = Die Person hat seit dem Import gezahlt, sich angemeldet oder wurde geändert. Trage stattdessen eine Kündigung ein.
 refusal-membership-notice = Eine Kündigung kann nur zurücknehmen, wer sie ausgesprochen hat.
 refusal-membership-payer = Die Beiträge einer Familie laufen über das Mitglied, das für sie zahlt. Das muss ein anderes Mitglied des Vereins mit eigener Beitragsart sein.
 refusal-membership-released = Ein Beschluss hat diese Mitgliedschaft beendet.
@@ -5245,6 +5394,7 @@ recorded-membership-first-invoice = Die erste Rechnung ist noch nicht bezahlt.
 recorded-membership-invoice-overdue = Rechnung { $id } ist überfällig.
 recorded-membership-invoice-late = Rechnung { $id } ist im Rückstand.
 recorded-membership-none-late = Keine Rechnung ist überfällig.
+recorded-membership-mistake = Das wurde versehentlich importiert.
 
 ## Recorded: an invoice's history, and why it or the next one waits
 
@@ -5270,6 +5420,14 @@ recorded-invoice-sats-came = { $sats } Sats sind eingegangen.
 recorded-invoice-money-came = Beim Verein ist Geld eingegangen.
 recorded-invoice-payment-gone = Eine Zahlung ist aus der Blockchain verschwunden.
 recorded-invoice-payment-back = Eine Zahlung ist zurückgegangen.
+recorded-invoice-debited = Sie wird per Lastschrift eingezogen.
+recorded-invoice-debit-cancelled = Die Lastschrift wurde abgesagt.
+recorded-invoice-booked-by-mistake = Sie wurde versehentlich gebucht.
+recorded-invoice-membership-ended = Die Mitgliedschaft ist beendet.
+recorded-invoicing-prefix = Ein Präfix hat bis zu 12 Buchstaben, Ziffern und Bindestriche.
+recorded-invoicing-creditor-id = Diese Gläubiger-Identifikationsnummer enthält einen Tippfehler. Sie hat die Form DE98ZZZ09999999999.
+recorded-invoicing-notice-days = Die Frist der Vorabankündigung beträgt 1 bis 60 Tage.
+recorded-debit-day = Wegen der Frist der Vorabankündigung geht es frühestens am { $day }. Wähle einen Tag innerhalb der nächsten 90 Tage.
 recorded-invoice-no-price = Es gibt keinen aktuellen Bitcoin-Kurs in { $currency }.
 recorded-invoice-too-much = Eine Rechnung kann höchstens über einen Bitcoin lauten.
 recorded-invoice-unwatched = Die Knoten sehen die Bitcoin-Blöcke noch nicht und würden eine Zahlung übersehen.
@@ -5768,6 +5926,9 @@ recorded-details-too-long =
 recorded-details-no-mail = „{ $typed }“ ist keine E-Mail-Adresse wie bob@example.org.
 recorded-details-no-day = „{ $typed }“ ist kein Datum wie 1990-02-28.
 recorded-details-iban = Die IBAN „{ $typed }“ enthält einen Tippfehler.
+recorded-details-mandate-iban = Für ein Mandat braucht es eine IBAN.
+recorded-details-mandate-id = Eine Mandatsreferenz hat bis zu 35 Zeichen: Buchstaben ohne Umlaute und Akzente, Ziffern sowie + ? - : ( ) . , und /.
+recorded-template-no-placeholder = { $written_id } ist kein Platzhalter. Schreib { $id }.
 
 ## Recorded: faults in a wallet's descriptor
 
@@ -5827,6 +5988,107 @@ recorded-search-sale = Verkauf von { $id } an { $machine_id }
 ## Incidents
 
 recorded-invoice-imported = Sie stammt aus einem anderen Verbund.
+
+## Documents
+
+documents-tax-number = Steuernummer/USt-IdNr.: { $number }
+documents-write-tax-rate-in = Gib den Steuersatz in Prozent an, etwa 19 oder 7,7.
+documents-receipt-for-invoice = Quittung zur Rechnung { $number }
+documents-invoice = Rechnung { $number }
+documents-invoice-number = Rechnungsnummer
+documents-invoice-date = Rechnungsdatum
+documents-member-number = Mitgliedsnummer
+documents-membership-dues = Mitgliedsbeitrag ({ $plan }), { $period }
+documents-membership-dues-2 = Mitgliedsbeitrag, { $period }
+documents-tax = Umsatzsteuer, { $rate } %
+documents-description = Bezeichnung
+documents-we-received-on-thank = Wir haben am { $day } { $amount } erhalten. Vielen Dank.
+documents-this-invoice-was-paid = Diese Rechnung wurde am { $day } bezahlt.
+documents-what-was-open-of = Der offene Betrag dieser Rechnung wurde am { $day } erlassen. Es ist nichts zu zahlen.
+documents-please-pay-by = Bitte zahle { $amount } bis zum { $day }.
+documents-by-bank-transfer = Per Überweisung
+documents-scan-code-with-your = Scanne den Code mit deiner Banking-App.
+documents-in-bitcoin = Mit Bitcoin
+documents-there-is-no-such = Unter den letzten 120 Rechnungen des Mitglieds ist diese nicht.
+documents-this-invoice-is-not = Diese Rechnung ist nicht bezahlt, deshalb gibt es keine Quittung.
+documents-you-need-not-do = Du musst nichts tun. Wir ziehen den Betrag per Lastschrift von deinem Konto mit den Endziffern { $ending } ein und kündigen dir den Tag vorher an.
+documents-on-we-will-collect = Am { $day } ziehen wir { $amount } für { $period } per SEPA-Lastschrift von deinem Konto mit den Endziffern { $ending } ein. Bitte sorge für ausreichende Deckung und überweise den Betrag nicht selbst.
+documents-mandate-reference = Mandatsreferenz: { $id }
+documents-creditor-id = Gläubiger-Identifikationsnummer: { $id }
+documents-direct-debits-need-dues = Für Lastschriften braucht der Verein Beiträge in Euro, seine IBAN und seine Gläubiger-Identifikationsnummer.
+documents-this-direct-debit-was = Diese Lastschrift wurde abgesagt.
+documents-has-no-mandate-any = { $name } hat kein Mandat mehr. Sag diese Lastschrift ab und kündige eine neue an.
+documents-invoice-of-was-paid = Die Rechnung von { $name } wurde inzwischen bezahlt oder erlassen. Wenn die Bank diese Datei noch nicht hat, sag diese Lastschrift ab und kündige eine neue an.
+documents-sepa-direct-debit-mandate = SEPA-Lastschriftmandat
+documents-creditor-id-2 = Gläubiger-Identifikationsnummer
+documents-mandate-reference-2 = Mandatsreferenz
+documents-i-authorise-to-collect = Ich ermächtige { $club }, Zahlungen von meinem Konto mittels Lastschrift einzuziehen. Zugleich weise ich mein Kreditinstitut an, die von { $club } auf mein Konto gezogenen Lastschriften einzulösen. Das Mandat gilt für wiederkehrende Zahlungen.
+documents-i-can-ask-my = Hinweis: Ich kann innerhalb von acht Wochen, beginnend mit dem Belastungsdatum, die Erstattung des belasteten Betrages verlangen. Es gelten dabei die mit meinem Kreditinstitut vereinbarten Bedingungen.
+documents-i-will-be-told =
+    { $count ->
+        [one] Jede Lastschrift wird mir mindestens einen Tag vorher angekündigt (Vorabankündigung).
+       *[other] Jede Lastschrift wird mir mindestens { $count } Tage vorher angekündigt (Vorabankündigung).
+    }
+documents-account-holder = Kontoinhaber
+documents-place-and-date = Ort und Datum
+documents-signature = Unterschrift
+documents-payment = Zahlung
+documents-paid-in-bitcoin = Mit Bitcoin bezahlt
+documents-correction = Korrektur
+documents-sale = Verkauf
+documents-refund = Erstattung
+documents-there-is-nothing-to = Es gibt nichts zu berichten.
+documents-at-end-of-each = Jeweils am Monatsende.
+documents-payment-by-bank-counts = Eine Zahlung über die Bank zählt an ihrem Buchungstag.
+documents-balances-held-for-members = Guthaben der Mitglieder
+documents-accounts = Konten
+documents-what-club-has-is = Das Vermögen des Vereins ist positiv, Verbindlichkeiten und Einnahmen sind negativ.
+documents-stock = Warenbestand
+documents-annual-report = Jahresbericht { $year }
+documents-as-of = { $club }, Stand: { $day }
+
+## Debits
+
+debits-there-is-no-such = Dieses Dokument gibt es nicht.
+debits-to-collect-dues-by = Um Beiträge per Lastschrift einzuziehen, braucht dein Verein:
+debits-dues-in-euros-and = Beiträge in Euro und seine IBAN unter „Einstellungen“.
+debits-its-creditor-id-under = Seine Gläubiger-Identifikationsnummer unter „Rechnungsangaben“.
+debits-signed-mandate-of-each = Von jedem Mitglied ein unterschriebenes Mandat, dessen Datum du bei seinen Angaben einträgst.
+debits-last-debit-came-back = Die letzte Lastschrift kam zurück.
+debits-they-get-no-email = Das Mitglied bekommt keine E-Mail. Schick ihm die Vorabankündigung selbst.
+debits-collect-on = Einziehen am
+debits-each-member-gets-email = Jedes Mitglied bekommt per E-Mail eine Vorabankündigung mit Betrag und Tag. Danach lädst du eine Datei herunter und reichst sie bei deiner Bank ein.
+debits-no-member-with-mandate = Kein Mitglied mit Mandat hat eine Rechnung, die sich einziehen lässt. Ein Mandat trägst du auf der Seite des Mitglieds bei seinen Angaben ein.
+debits-announce-direct-debit = Lastschrift ankündigen
+debits-invoices-to-collect = Einzuziehende Rechnungen
+debits-cancelled = Abgesagt
+debits-booked = Gebucht
+debits-payments-not-booked-yet =
+    { $count ->
+        [one] 1 Zahlung noch nicht gebucht
+       *[other] { $count } Zahlungen noch nicht gebucht
+    }
+debits-do-this-only-if = Tu das nur, wenn deine Bank sie nicht ausgeführt hat. Die offenen Rechnungen lassen sich danach erneut einziehen.
+debits-download-file = Datei herunterladen
+debits-call-off = Absagen
+debits-call-off-this-direct = Diese Lastschrift absagen?
+debits-no = { $day } (Nr. { $number })
+debits-money-counts-when-you = Das Geld zählt, sobald du den Kontoauszug buchst, auf dem es steht.
+debits-announced = Angekündigt
+
+## Papers
+
+papers-invoice-pdf = Rechnung (PDF)
+papers-receipt-pdf = Quittung (PDF)
+papers-annual-report-pdf = Jahresbericht (PDF)
+papers-books-for-tax-adviser = Buchungen für die Steuerberatung (CSV)
+papers-books-for-tax-adviser-csv = Buchungen für die Steuerberatung (CSV mit Semikolon)
+papers-books-for-hledger-plain = Buchungen für hledger (Text)
+papers-year = Jahr
+papers-document = Dokument
+papers-annual-report-and-books = Jahresbericht und Buchungen
+papers-tax-included-in-in = In „{ $plan }“ enthaltene Umsatzsteuer, in Prozent
+papers-invoice-details = Rechnungsangaben
 recorded-halted = Die Server können gerade keine Käufe annehmen. Diese Ware wird nicht ausgegeben.
 recorded-halted-by-clock = Der letzte Block des Servers liegt in der Zukunft, weil seine Uhr falsch geht oder falsch ging.
 recorded-incident-future-block = Der letzte Block liegt { $minutes } Minuten in der Zukunft, deshalb kann bis { $time } nichts entschieden werden.
