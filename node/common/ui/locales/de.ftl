@@ -815,6 +815,8 @@ admin-fobs-this-node-does-not = Dieser Knoten hat den Transponder-Schlüssel des
 
 ## Bank
 
+bank-forget = Vergessen
+bank-remembered-columns = Gemerkte Spalten
 bank-choose-member-for-amount = Wähle das Mitglied für den Betrag { $amount }.
 bank-amount-without-fee-if = Betrag ohne eine etwaige Gebühr
 bank-charge-them-fee = Gebühr dem Mitglied berechnen
@@ -3474,7 +3476,7 @@ action-bank-book = Überweisung buchen
 action-bank-undo = Buchung rückgängig machen
     .done = Die Buchung wurde rückgängig gemacht.
 action-bank-columns = Spalten einer Bank merken
-    .done = Die Spalten werden ab jetzt so gelesen.
+    .done = Es ist gespeichert, wie die Spalten gelesen werden.
 action-club-invoicing = Rechnungsangaben ändern
     .done = Gespeichert. Neue Rechnungen tragen diese Angaben.
 action-debit-start = Lastschrift ankündigen
@@ -3888,6 +3890,7 @@ field-DoorSet-offline_hours = Stunden, die Transponder ohne Netz funktionieren
 field-DoorSet-by_phone = Mitglieder können sie mit dem Handy öffnen
 field-DoorOpen-machine_id = Tür
 field-DuesTransfer-amount = Betrag
+field-DuesTransfer-in_cash = In bar, nicht per Überweisung
 field-DuesTransfer-returned = Das Geld ging an das Mitglied zurück
     .help = Für eine Rücklastschrift oder um einen Fehler rückgängig zu machen.
 field-DuesStatement-until = Alle Zahlungen sind gebucht bis
