@@ -3,8 +3,8 @@
 use crate::calendar::Day;
 use crate::dues::remainder;
 use crate::v1::{
-    BankBooking, Club, DebitItem, DirectDebit, DuesInvoice, DuesState, Invoicing, MemberId,
-    PersonalDetails,
+    BankBooking, Billing, Club, DebitItem, DirectDebit, DuesInvoice, DuesState, Invoicing,
+    MemberId, PersonalDetails,
 };
 
 /// The protocol version that brought bookings, direct debits and invoice numbers.
@@ -13,6 +13,8 @@ pub const SINCE_VERSION: u32 = 2;
 pub const PARTS_MAX: usize = 1_000;
 /// The most that a member is charged for a returned debit.
 pub const CHARGED_FEE_MAX: u64 = 5_000;
+/// How many fees a member is charged between two invoices for dues, waived ones included.
+pub const FEES_IN_A_ROW_MAX: usize = 4;
 /// How many of a member's newest invoices a returned payment can open again.
 pub const REOPENED_MAX: usize = 36;
 /// How far ahead the day of a direct debit can be.
@@ -129,7 +131,21 @@ impl DuesInvoice {
     /// Whether a new direct debit can collect it.
     #[must_use]
     pub fn is_collectable(&self) -> bool {
-        self.is_open() && self.state() != DuesState::Disputed && self.debit_number == 0
+        self.is_open()
+            && self.state() != DuesState::Disputed
+            && self.debit_number == 0
+            && self.billing() != Billing::Asked
+    }
+
+    /// An amount that the bank booked on this day pays the lowest rank first, and within it the oldest
+    /// invoice. A debit pays what it has collected, and a fee never takes money that dues need.
+    #[must_use]
+    pub fn payment_rank(&self, booked_on: &str, amount: u64) -> u8 {
+        if self.was_debited_by(booked_on) && amount >= self.open_amount() {
+            0
+        } else {
+            1 + u8::from(self.is_fee())
+        }
     }
 
     /// Whether a direct debit of it can have come back by this day. Banks may reject one early.

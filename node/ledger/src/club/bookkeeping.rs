@@ -13,10 +13,11 @@ use dctrl_proto::v1::{
 use crate::club::dues;
 use crate::core::caller::Caller;
 use crate::core::feature::Feature;
-use crate::core::ids;
+use crate::core::keys::text;
 use crate::core::refuse::{ensure, exists, invalid, precond};
 use crate::core::registry::{Action, action};
 use crate::core::scope::{Scope, View};
+use crate::core::{ids, tables};
 use crate::identity::sites::rights;
 use crate::identity::{club_records, members};
 use crate::money::accounts::{self, check_amount, journal};
@@ -24,8 +25,12 @@ use crate::money::exchange_rates::costs;
 use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 use crate::money::{self, tabs};
 
+/// By site and member: the opening balance, so that undoing it cannot stand in for a correction.
+const OPENINGS: &[u8] = b"opening-balance/";
+
 pub(crate) static FEATURE: Feature = Feature {
     name: "bookkeeping",
+    tables: &[&[OPENINGS]],
     actions: &[
         action::<AccountConvert>(),
         action::<AccountCorrect>(),
@@ -181,6 +186,10 @@ impl Action for AccountCorrect {
     }
 }
 
+fn opening(terms: &AccountTerms, member_id: &MemberId) -> Vec<u8> {
+    text(OPENINGS, &format!("{}/{member_id}", terms.site_id))
+}
+
 impl Action for AccountOpen {
     type Plan = AccountTerms;
 
@@ -191,9 +200,16 @@ impl Action for AccountOpen {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<AccountTerms, Refusal> {
         let terms = for_cashier(view, caller, &self.site_id, &self.member_id)?;
         let is_opened = accounts::account(view.state, &terms, &self.member_id).has_opening_balance;
-        ensure(is_opened || !self.undo, || {
-            precond("account.opening", "This account has no opening balance.")
-        })?;
+        let given = tables::read(view.state, &opening(&terms, &self.member_id));
+        ensure(
+            !self.undo || given == Some(signed(self.amount, self.owes)),
+            || {
+                precond(
+                    "account.opening",
+                    "This account has no such opening balance.",
+                )
+            },
+        )?;
         ensure(!is_opened || self.undo, || {
             exists(
                 "account.opening",
@@ -211,7 +227,9 @@ impl Action for AccountOpen {
             caller,
             entry(&terms, &self.member_id, against, amount),
         );
+        let key = opening(&terms, &self.member_id);
         if self.undo {
+            scope.delete(key);
             let account = accounts::account(scope, &terms, &self.member_id);
             accounts::save(
                 scope,
@@ -220,6 +238,8 @@ impl Action for AccountOpen {
                     ..account
                 },
             );
+        } else {
+            scope.put(key, &amount);
         }
         id
     }

@@ -86,6 +86,10 @@ pub(crate) struct File {
     pub(crate) open: Vec<DuesInvoice>,
     /// The day on which the bank booked the transfer that is being applied, if any is.
     pub(crate) booked_on: String,
+    /// The payment that is being applied was made in cash.
+    in_cash: bool,
+    /// That transfer was booked by mistake, and is being undone.
+    pub(crate) is_undoing: bool,
     zone: Zone,
     /// When time alone may change something.
     next_ms: Option<u64>,
@@ -102,6 +106,8 @@ impl File {
             membership,
             zone,
             booked_on: String::new(),
+            in_cash: false,
+            is_undoing: false,
             next_ms: None,
         }
     }

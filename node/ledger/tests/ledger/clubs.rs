@@ -2,9 +2,13 @@
 
 mod any_order;
 mod assisting;
+pub(crate) mod bank;
+mod debits;
 mod dunning;
 mod email;
 pub(crate) mod import;
+mod invoicing;
+mod mistakes;
 mod paying;
 mod records;
 mod reports;

@@ -11,6 +11,7 @@ use dctrl_proto::v1::{
 };
 use serde_json::{Value, json};
 
+use crate::clubs::bank::{bank_actions, busy_club};
 use crate::clubs::{HOUR, club, merged, rules, sealed};
 use crate::common::nodes::{remove, rule};
 use crate::common::{Federation, Key, NODES, OPERATOR};
@@ -135,14 +136,16 @@ fn replacing(found: &query::ClearText, key_id: &str, text: &str) -> TextEncrypt 
     TextEncrypt { rows }
 }
 
-/// A state, and one of each action that it would accept about encrypted texts, standbys and imports.
-pub(crate) fn text_actions() -> (Federation, [SignedAction; 6]) {
-    let mut all = club();
+/// A state, and one of each action that it would accept about encrypted texts, standbys, imports
+/// and a club's bank account.
+pub(crate) fn text_actions() -> (Federation, [SignedAction; 12]) {
+    let mut all = busy_club();
     let [ready, sight] = crate::standbys::standby_actions(&mut all);
     let id = all.makes(NODES[0], "text_key.add", key("hall", 1, &[0]));
     all.does(BOB, "message.post", post("hall", "Hello"));
     let encrypt = replacing(&find_clear(&all, "Hello"), &id, "Hello");
     let share = json!({"key_id": id, "wrap": sealed(&[1])["wraps"][0]});
+    let [book, undo, columns, start, cancel, invoicing] = bank_actions(&mut all);
     let actions = [
         all.written(NODES[0], "text_key.add", &key("hall", 2, &[0])),
         all.written(NODES[0], "text_key.share", &json!({"shares": [share]})),
@@ -150,6 +153,12 @@ pub(crate) fn text_actions() -> (Federation, [SignedAction; 6]) {
         ready,
         sight,
         crate::clubs::import::import_action(&mut all),
+        book,
+        undo,
+        columns,
+        start,
+        cancel,
+        invoicing,
     ];
     (all, actions)
 }

@@ -19,7 +19,7 @@ use crate::tabs::{TAB, buy, cash, top_up};
 const UNCLAIMED: &str = "liability:tab:unclaimed-1";
 
 /// The node with this key goes on alone.
-fn recover(all: &mut Federation, seed: u8) {
+pub(crate) fn recover(all: &mut Federation, seed: u8) {
     let transactions = recovery::transactions(&Recovery {
         cause: RecoveryCause::Takeover.into(),
         key: Key::new(seed).public(),

@@ -4,13 +4,13 @@ use std::collections::BTreeSet;
 
 use dctrl_proto::account::{books, named};
 use dctrl_proto::action::Payload;
-use dctrl_proto::bank::{CHARGED_FEE_MAX, OPEN_MAX, PARTS_MAX};
+use dctrl_proto::bank::{CHARGED_FEE_MAX, FEES_IN_A_ROW_MAX, OPEN_MAX, PARTS_MAX};
 use dctrl_proto::v1::{
     BankBook, BankBooking, BankImport, BankPart, BankUndo, Club, EntryKind, MemberId, Refusal,
     SiteEntry, SiteId,
 };
 
-use super::{BOOKINGS, IMPORTS, debits, for_treasurer, numbered};
+use super::{BOOKINGS, IMPORTS, for_treasurer, numbered};
 use crate::club::clubs;
 use crate::club::dues::{self, File, invoices, money};
 use crate::core::caller::Caller;
@@ -54,7 +54,8 @@ fn require_part(
 /// Refuses to charge a fee unless a direct debit of this member can have come back.
 fn require_chargeable(view: &View<'_>, booking: &BankBooking) -> Result<(), Refusal> {
     let membership = club_records::membership(view.state, &booking.parts[0].member_id)?;
-    let was_debited = money::recent(view.state, &membership)
+    let recent = money::recent(view.state, &membership);
+    let was_debited = recent
         .iter()
         .any(|one| one.was_returned || one.was_debited_by(&booking.booked_on));
     ensure(
@@ -65,7 +66,15 @@ fn require_chargeable(view: &View<'_>, booking: &BankBooking) -> Result<(), Refu
                 "A fee is charged only to a present member whose direct debit has come back.",
             )
         },
-    )
+    )?;
+    // A notice, and a payment that leaves the chain, have to find the invoices behind the fees.
+    let fees = recent.iter().take_while(|one| one.is_fee()).count();
+    ensure(fees < FEES_IN_A_ROW_MAX, || {
+        precond(
+            "bank.fee",
+            "A member is charged at most four fees between two invoices for dues.",
+        )
+    })
 }
 
 /// Books the parts and the fee, or the opposite if `is_undone`.
@@ -109,9 +118,13 @@ fn post(
         }
         let mut file = File::of(scope, member_id);
         file.booked_on.clone_from(&booking.booked_on);
+        file.is_undoing = is_undone;
+        if is_undone && let Ok(fee) = invoices::find(scope, &booking.fee_invoice_id) {
+            money::withdraw_fee(scope, &mut file, fee);
+        }
         dues::apply_transfer(scope, &mut file, &booking.id, *amount, goes_back);
         if goes_back && !is_undone {
-            debits::mark_returned(&mut file);
+            money::mark_returned(scope, &mut file.open, &booking.booked_on);
         }
         file.close(scope);
     }
@@ -235,10 +248,6 @@ impl Action for BankUndo {
 
     fn execute(self, plan: Self::Plan, scope: &mut Scope<'_>, caller: &Caller) -> String {
         let (mut club, it) = *plan;
-        if let Ok(mut invoice) = invoices::require_open(scope, &it.fee_invoice_id) {
-            money::waive(scope, &mut invoice, "It was booked by mistake.");
-            dues::review(scope, &invoice.member_id);
-        }
         post(scope, &club, &it, &caller.signing_member().id, true);
         dues::forget_transfer(scope, &club.site_id, &it.id);
         scope.delete(key(&club.site_id, &it.booked_on, &it.id));

@@ -9,7 +9,7 @@ use dctrl_proto::v1::{
 
 use super::{DEBITS, for_treasurer, newest, numbered};
 use crate::club::clubs::invoicing;
-use crate::club::dues::{self, File, invoices};
+use crate::club::dues::{self, invoices};
 use crate::core::caller::Caller;
 use crate::core::refuse::{ensure, invalid, not_found, precond};
 use crate::core::registry::Action;
@@ -21,22 +21,6 @@ use crate::jobs::email;
 
 /// For so many days after a direct debit nobody is reminded, so that its statement can come in.
 const SETTLING_DAYS: i64 = 7;
-
-fn release(invoice: &mut DuesInvoice) {
-    (invoice.debit_number, invoice.debit_amount) = (0, 0);
-    invoice.debit_on.clear();
-}
-
-/// Money has gone back to a member, so their invoices that were debited and are open can be
-/// collected again. Closing the file saves them.
-pub(super) fn mark_returned(file: &mut File) {
-    for invoice in &mut file.open {
-        if invoice.was_debited_by(&file.booked_on) {
-            release(invoice);
-            invoice.was_returned = true;
-        }
-    }
-}
 
 /// Direct debits can be started and cancelled without end, so their emails are limited.
 fn notify(scope: &mut Scope<'_>, invoice: &DuesInvoice) {
@@ -170,8 +154,9 @@ impl Action for DebitCancel {
     fn execute(self, mut debit: DirectDebit, scope: &mut Scope<'_>, _: &Caller) -> String {
         for item in &debit.items {
             let mut invoice = tables::must(invoices::find(scope, &item.invoice_id));
-            if invoice.debit_number == debit.number && invoice.is_open() {
-                release(&mut invoice);
+            // A settled invoice can open again, and must not wait for this debit then.
+            if invoice.debit_number == debit.number {
+                invoices::end_debit(&mut invoice);
                 let state = invoice.state();
                 invoices::step(
                     scope,
@@ -179,7 +164,9 @@ impl Action for DebitCancel {
                     state,
                     "The direct debit was cancelled.",
                 );
-                notify(scope, &invoice);
+                if invoice.is_open() {
+                    notify(scope, &invoice);
+                }
             }
         }
         debit.is_cancelled = true;

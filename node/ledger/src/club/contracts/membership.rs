@@ -80,6 +80,7 @@ pub(super) fn paid_until(state: &dyn StateRead, terms: &ContractTerms) -> Option
     let is_meant = terms.kind() == ContractKind::Membership && membership.standing().runs();
     invoices::newest(state, &membership)
         .take_while(|one| is_meant && one.site_id == terms.site_id)
+        .filter(|one| !one.is_fee())
         .find(|one| one.paid_sats > Sats::ZERO || one.transferred_amount > 0)
         .and_then(|one| Day::parse(&one.to_on))
 }

@@ -57,7 +57,7 @@ fn press(scope: &mut Scope<'_>, file: &mut File, invoice: &mut DuesInvoice) -> R
         .as_ref()
         .is_some_and(|terms| terms.by_biller);
     if invoice.stage() == Issued && file.reaches(pay_by) {
-        if by_biller && invoice.billing() == Billing::None {
+        if by_biller && invoice.billing() == Billing::None && invoice.debit_number == 0 {
             invoice.set_billing(Billing::Asked);
             invoice.billed_amount = invoice.open_amount();
         }

@@ -3,10 +3,10 @@
 use dctrl_proto::account::{SINCE_VERSION, books, named};
 use dctrl_proto::currency::decimals;
 use dctrl_proto::v1::{
-    AccountTerms, Club, DuesInvoice, EntryKind, MemberId, Membership, SiteEntry,
+    AccountTerms, Club, DuesInvoice, DuesState, EntryKind, MemberId, Membership, SiteEntry,
 };
 
-use super::{File, day};
+use super::{File, day, money};
 use crate::StateRead;
 use crate::core::scope::Scope;
 use crate::money::accounts::{self, journal};
@@ -63,6 +63,11 @@ pub(super) fn billed(scope: &mut Scope<'_>, invoice: &DuesInvoice, amount: i64) 
 /// Money for dues has reached the club, or has gone back if `amount` is negative.
 pub(super) fn received(scope: &mut Scope<'_>, file: &File, reference: &str, amount: i64) {
     let member_id = &file.membership.member_id;
+    let (kind, account) = if file.in_cash {
+        (EntryKind::Cash, books::CASH)
+    } else {
+        (EntryKind::Bank, books::BANK)
+    };
     post(
         scope,
         SiteEntry {
@@ -71,8 +76,8 @@ pub(super) fn received(scope: &mut Scope<'_>, file: &File, reference: &str, amou
             member_id: member_id.clone(),
             reference: reference.to_owned(),
             booked_on: file.booked_on.clone(),
-            kind: EntryKind::Bank.into(),
-            postings: journal::transfer(books::BANK, &named(books::DUES_CREDIT, member_id), amount),
+            kind: kind.into(),
+            postings: journal::transfer(account, &named(books::DUES_CREDIT, member_id), amount),
             ..SiteEntry::default()
         },
     );
@@ -137,12 +142,15 @@ pub(crate) fn from_account(
 }
 
 /// Takes what is due from the member's site account, if the club does that. The oldest invoice comes
-/// first, and each is taken whole or not at all. Returns whether anything was taken.
+/// first and fees last, and each is taken whole or not at all. Returns whether anything was taken.
 pub(super) fn collect(scope: &mut Scope<'_>, file: &mut File) -> bool {
-    let is_due = |it: &&DuesInvoice| it.is_collectable() && day(&it.pay_by) <= file.today;
-    let Some(amount) = file.open.iter().find(is_due).map(DuesInvoice::open_amount) else {
+    let due = file.open.iter_mut().filter(|it| {
+        it.state() != DuesState::Disputed && it.debit_number == 0 && day(&it.pay_by) <= file.today
+    });
+    let Some(invoice) = due.min_by_key(|it| it.is_fee()) else {
         return false;
     };
+    let amount = invoice.open_amount();
     let terms = account_terms(scope, &file.club).filter(|terms| {
         terms.pays_dues
             && amount.cast_signed()
@@ -150,6 +158,9 @@ pub(super) fn collect(scope: &mut Scope<'_>, file: &mut File) -> bool {
     });
     if let Some(terms) = &terms {
         from_account(scope, terms, &mut file.membership, amount, &MemberId::NONE);
+        // As credit, it could go to an older invoice that a direct debit collects.
+        let credit = &mut file.membership.credit_amount;
+        *credit = money::transfer(scope, invoice, *credit, file.today, "");
     }
     terms.is_some()
 }

@@ -173,6 +173,12 @@ pub(crate) fn step(
     save(scope, invoice);
 }
 
+/// No direct debit collects it any more.
+pub(crate) fn end_debit(invoice: &mut DuesInvoice) {
+    (invoice.debit_number, invoice.debit_amount) = (0, 0);
+    invoice.debit_on.clear();
+}
+
 /// It is to be paid by another day, and all that comes before a lock comes again.
 pub(crate) fn give_time(
     scope: &mut Scope<'_>,

@@ -80,13 +80,12 @@ pub(super) fn onto_tab(scope: &mut Scope<'_>, member_id: &MemberId, sats: Sats) 
     }
 }
 
-/// Pays what the member's credit can, the oldest first.
+/// Pays what the member's credit can, in the order of [`DuesInvoice::payment_rank`].
 pub(super) fn collect(scope: &mut Scope<'_>, file: &mut File) {
-    for invoice in file
-        .open
-        .iter_mut()
-        .filter(|one| one.state() != DuesState::Disputed)
-    {
+    let mut payable = Vec::from_iter(file.open.iter_mut());
+    payable.retain(|one| one.state() != DuesState::Disputed);
+    payable.sort_by_key(|one| one.payment_rank(&file.booked_on, file.membership.credit_amount));
+    for invoice in payable {
         file.membership.credit_amount = transfer(
             scope,
             invoice,
@@ -197,6 +196,30 @@ pub(super) fn waive_fees(scope: &mut Scope<'_>, file: &mut File) {
     }
 }
 
+/// Takes back a fee that was charged by mistake. What was paid for it is the member's credit again.
+pub(crate) fn withdraw_fee(scope: &mut Scope<'_>, file: &mut File, mut invoice: DuesInvoice) {
+    let paid = std::mem::take(&mut invoice.transferred_amount);
+    if paid > 0 {
+        in_currency::applied(scope, &invoice, -paid.cast_signed(), "");
+        file.membership.credit_amount += paid;
+        invoice.paid_on.clear();
+    }
+    if invoice.is_open() {
+        waive(scope, &mut invoice, "It was booked by mistake.");
+    }
+    file.open.retain(|one| one.id != invoice.id);
+}
+
+/// Money has gone back to a member on this day, so their open invoices that were debited can be
+/// collected again.
+pub(crate) fn mark_returned(scope: &mut Scope<'_>, open: &mut [DuesInvoice], day: &str) {
+    for invoice in open.iter_mut().filter(|one| one.was_debited_by(day)) {
+        invoices::end_debit(invoice);
+        invoice.was_returned = true;
+        invoices::save(scope, invoice);
+    }
+}
+
 /// The invoices that an undone payment can open again, the newest first.
 pub(crate) fn recent(state: &dyn StateRead, membership: &Membership) -> Vec<DuesInvoice> {
     invoices::newest(state, membership)
@@ -208,7 +231,12 @@ pub(crate) fn recent(state: &dyn StateRead, membership: &Membership) -> Vec<Dues
 /// Takes up to `wanted` out of the newest invoices. One that was settled gets as much time as a
 /// new one. Satoshi go back to the member's credit.
 pub(super) fn reopen(scope: &mut Scope<'_>, file: &mut File, way: Way, mut wanted: u64) {
-    for mut invoice in recent(scope, &file.membership) {
+    let mut recent = recent(scope, &file.membership);
+    if file.is_undoing {
+        // What was settled on other days stays so, if it can.
+        recent.sort_by_key(|one| (!one.is_open(), one.paid_on != file.booked_on));
+    }
+    for mut invoice in recent {
         let (taken, was_settled) = (wanted.min(way.paid(&invoice)), !invoice.is_open());
         if taken == 0 {
             continue;

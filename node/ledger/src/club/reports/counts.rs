@@ -15,6 +15,7 @@ use dctrl_proto::v1::{Report, Slot, SlotChanged, Standing};
 fn status_changes(past: &Past<'_>) -> Vec<(u64, MemberId, Standing)> {
     let (mut changes, mut joined) = (Vec::new(), BTreeSet::new());
     let (mut dated, mut struck) = (BTreeSet::new(), BTreeMap::new());
+    let mut absent = BTreeSet::new();
     for row in log::rows(past.state, past.request.height) {
         let Some(Event::Membership(one)) = row.event else {
             continue;
@@ -30,7 +31,13 @@ fn status_changes(past: &Past<'_>) -> Vec<(u64, MemberId, Standing)> {
         } else if dated.remove(&key) {
             joined.remove(&one.member_id);
             struck.insert(one.member_id.clone(), changes.len());
+            absent.insert(one.member_id.clone());
         }
+        // It would count as leaving if they are imported again with an earlier day of joining.
+        if one.standing().has_ended() && absent.contains(&one.member_id) {
+            continue;
+        }
+        absent.remove(&one.member_id);
         let is_first = one.standing().runs() && joined.insert(one.member_id.clone());
         let joined_on = (is_first && now.runs()).then(|| Day::parse(&one.joined_on));
         if let Some(day) = joined_on

@@ -63,6 +63,7 @@ fn require_unused(state: &dyn StateRead, membership: &Membership) -> Result<(), 
     let is_unused = membership.last_import.is_some_and(|mark| mark.is_added)
         && membership.family.is_empty()
         && membership.credit_amount == 0
+        && membership.coming_sats + money::credit_sats(state, id) == Sats::ZERO
         && !invoices::newest(state, membership).any(|one| is_part_paid(&one))
         && members::find(state, id).is_some_and(|one| !members::has_signed_in(state, &one));
     ensure(is_unused, || {
@@ -78,9 +79,10 @@ fn strike(scope: &mut Scope<'_>, membership: Membership) {
     let cause = "It was imported by mistake.";
     let mut file = File::open(scope, membership);
     for mut invoice in std::mem::take(&mut file.open) {
-        money::waive(scope, &mut invoice, cause); }
-// If they are imported again, the same days can be billed.
-file.membership.next_on = file.today.plus(-366).to_string();
+        money::waive(scope, &mut invoice, cause);
+    }
+    // If they are imported again, the same days can be billed.
+    file.membership.next_on = file.today.plus(-366).to_string();
     status::enter(scope, &mut file.membership, Standing::Left, cause);
     file.membership.joined_on.clear();
     file.membership.last_import = None;

@@ -205,6 +205,16 @@ pub(super) fn plan(
     plan_membership(view, club, set)?.with_details(view.state, club, set)
 }
 
+/// Whether nobody has this id, or only somebody whom an earlier import added by mistake.
+fn is_unknown(state: &dyn StateRead, membership: &Membership) -> bool {
+    // An applicant has no day of joining either, but was never billed.
+    let is_struck = membership.standing() == Standing::Left
+        && membership.joined_on.is_empty()
+        && !membership.next_on.is_empty();
+    members::find(state, &membership.member_id)
+        .is_none_or(|one| is_struck && !members::has_signed_in(state, &one))
+}
+
 fn plan_membership(
     view: &View<'_>,
     club: &Club,
@@ -212,6 +222,7 @@ fn plan_membership(
 ) -> Result<Enrolment, Refusal> {
     let (state, id) = (view.state, &set.member_id);
     let mut membership = clubs::at(state, id, &set.site_id)?;
+    let is_added = set.import_ms > 0 && is_unknown(state, &membership);
     let joined = &membership.joined_on;
     ensure(
         joined.is_empty() || set.joined_on.is_empty() || *joined == set.joined_on,
@@ -235,7 +246,7 @@ fn plan_membership(
         .is_some_and(|mark| mark.is_added && mark.import_ms == set.import_ms);
     membership.last_import = (set.import_ms > 0).then(|| ImportMark {
         import_ms: set.import_ms,
-        is_added: was_added || members::find(state, id).is_none(),
+        is_added: was_added || is_added,
         person_version: 0,
     });
     terms::require(state, club, &membership)?;

@@ -130,7 +130,11 @@ impl Action for DuesTransfer {
     fn execute(self, membership: Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
         record_transfer(scope, &membership.site_id, &self.id, &self.member_id);
         let mut file = dues::File::open(scope, membership);
+        file.in_cash = self.in_cash;
         apply_transfer(scope, &mut file, &self.id, self.amount, self.returned);
+        if self.returned {
+            money::mark_returned(scope, &mut file.open, &file.today.to_string());
+        }
         file.close(scope);
         self.member_id.into()
     }
