@@ -100,6 +100,9 @@ impl PersonalDetails {
         let mut now = self.tidied();
         if now.iban != before.iban && now.mandate_signed_on == before.mandate_signed_on {
             now.mandate_signed_on.clear();
+            if now.mandate_id == before.mandate_id {
+                now.mandate_id.clear();
+            }
         }
         now.before_import.clear();
         now
@@ -124,7 +127,7 @@ impl PersonalDetails {
                     format!("{text:?} is no day, such as 1990-02-28.")
                 }
                 "mandate_signed_on" if self.iban.is_empty() => "A mandate needs an IBAN.".to_owned(),
-"mandate_id" if !is_mandate_id(text) => "A mandate reference has up to 35 letters without accents, digits and the signs + ? - : ( ) . , and /.".to_owned(),
+"mandate_id" if !is_mandate_id(text) => "A mandate reference has up to 35 characters: letters without accents, digits and plain punctuation.".to_owned(),
 "iban" if !is_iban(text) => {
                     format!("The IBAN {text:?} is mistyped.")
                 }

@@ -32,6 +32,7 @@ mod sight;
 mod sign_in;
 mod split;
 mod tour;
+mod treasurer;
 mod upgrade;
 
 use std::{path::PathBuf, process::ExitCode};
@@ -63,6 +64,8 @@ pub enum Name {
     Admin,
     /// Strangers apply, pay, buy, lose their phones and leave, in English and German. Twins: an expired link; an impostor
     Join,
+    /// A member list, invoices, a direct debit, the annual report and the books. Twins: a debit comes back; one statement in two formats
+    Treasurer,
     /// Every admin page of the demo's club, which has a year of history
     Tour,
     /// Somebody buys at the machine's screen. Twins: the motor jams; a node lies
@@ -257,13 +260,16 @@ async fn with_pages(name: Name, stage: Stage<'_>) -> Result<Value> {
         return program::go(stage).await;
     }
     let mailbox = match name {
-        Name::SignIn | Name::Admin => Some(sign_in::prepare(stage.federation, "127.0.0.1").await?),
+        Name::SignIn | Name::Admin | Name::Treasurer => {
+            Some(sign_in::prepare(stage.federation, "127.0.0.1").await?)
+        }
         Name::Join => Some(sign_in::prepare(stage.federation, join::HOST).await?),
         _ => None,
     };
     stage.federation.start().await?;
     match (name, mailbox) {
         (Name::Admin, Some(mailbox)) => admin::go(stage, mailbox).await,
+        (Name::Treasurer, Some(mailbox)) => treasurer::go(stage, mailbox).await,
         (Name::Join, Some(mailbox)) => join::go(stage, mailbox).await,
         (_, Some(mailbox)) => sign_in::go(stage, mailbox).await,
         (Name::Kiosk, _) => kiosk::go(stage).await,

@@ -242,6 +242,9 @@ pub(crate) fn journeying<A: AsRef<OsStr>>(
     if is("setup") {
         setup::browser::certificate_authority()?;
     }
+    if is("treasurer") {
+        command.env("DCTRL_SEPA_SCHEMA", setup::papers::install(project)?);
+    }
     if is("lightning") {
         setup::bitcoind::install(project)?;
     }
@@ -251,7 +254,7 @@ pub(crate) fn journeying<A: AsRef<OsStr>>(
     if is("split") {
         command.env("DCTRL_ELECTRUM", setup::electrum::install(project)?);
     }
-    if ["admin", "dues", "join", "setup", "sign-in"]
+    if ["admin", "dues", "join", "setup", "sign-in", "treasurer"]
         .into_iter()
         .any(is)
     {

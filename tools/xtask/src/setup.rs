@@ -8,6 +8,7 @@ pub(crate) mod browser;
 pub(crate) mod electrum;
 pub(crate) mod guest;
 pub(crate) mod mail;
+pub(crate) mod papers;
 pub(crate) mod postgres;
 pub(crate) mod python;
 pub(crate) mod released;

@@ -50,6 +50,16 @@ struct Column {
     is_optional: bool,
 }
 
+impl Column {
+    fn of(source: &str, shown_as: &str, is_optional: bool) -> Self {
+        Self {
+            heading: report::heading(shown_as),
+            sources: vec![source.to_owned()],
+            is_optional,
+        }
+    }
+}
+
 /// The rows of a report that have the same name are added up.
 fn table(
     report: &Report,
@@ -161,20 +171,49 @@ impl AnnualReport {
         products: &BTreeMap<String, String>,
         today: Day,
     ) -> Result<Vec<u8>, Error> {
-        let currency = &issuer.club.currency;
-        let column = |name: &str, shown: String, is_optional| Column {
-            heading: report::heading(&shown),
-            sources: vec![name.to_owned()],
-            is_optional,
-        };
-        let count = |name: &str| column(name, name.to_owned(), false);
-        let sats = |name: &str| column(name, format!("{name}_sats"), !currency.is_empty());
+        let title = t!("documents-annual-report", year = self.year);
+        let last = today.to_string().min(format!("{}-12-31", self.year));
+        let mut blocks = vec![
+            Block::Title(title.clone()),
+            Block::Text(t!(
+                "documents-as-of",
+                club = issuer.invoicing.name,
+                day = date::day(&last)
+            )),
+        ];
+        let headings = [
+            (t!("menu-members"), Some(t!("documents-at-end-of-each"))),
+            (
+                t!("overview-income"),
+                Some(t!("documents-payment-by-bank-counts")),
+            ),
+            (t!("books-asset-dues"), None),
+            (t!("documents-balances-held-for-members"), None),
+            (
+                t!("documents-accounts"),
+                Some(t!("documents-what-club-has-is")),
+            ),
+            (t!("documents-stock"), None),
+        ];
+        let tables = self.tables(&issuer.club.currency, members, products);
+        for ((heading, note), table) in headings.into_iter().zip(tables) {
+            blocks.extend([Block::Heading(heading), table]);
+            blocks.extend(note.map(Block::Note));
+        }
+        issuer.document(title, blocks).render()
+    }
+
+    fn tables(
+        &self,
+        currency: &str,
+        members: &Names,
+        products: &BTreeMap<String, String>,
+    ) -> [Block; 6] {
+        let count = |name: &str| Column::of(name, name, false);
+        let sats = |name: &str| Column::of(name, &format!("{name}_sats"), !currency.is_empty());
         let own = |name: &str, is_optional| {
-            column(
-                &format!("{name}_{currency}"),
-                format!("{name}_{currency}"),
-                is_optional,
-            )
+            let name = format!("{name}_{currency}");
+            Column::of(&name, &name, is_optional)
         };
         let dues = |name: &str| {
             if currency.is_empty() {
@@ -205,62 +244,16 @@ impl AnnualReport {
             sats("dues_in_advance"),
         ];
         let books = ["opening", "change", "closing"].map(|name| own(name, false));
-        let sections = [
-            (
-                t!("menu-members"),
-                t!("documents-at-end-of-each"),
-                table(
-                    &self.members,
-                    "month",
-                    date::month,
-                    vec![all, count("came"), count("went")],
-                ),
-            ),
-            (
-                t!("overview-income"),
-                t!("documents-payment-by-bank-counts"),
-                table(&self.income, "month", date::month, income),
-            ),
-            (
-                t!("books-asset-dues"),
-                String::new(),
-                table(&self.balances, "member", member, vec![dues("dues_open")]),
-            ),
-            (
-                t!("documents-balances-held-for-members"),
-                String::new(),
-                table(&self.balances, "member", member, held),
-            ),
-            (
-                t!("documents-accounts"),
-                t!("documents-what-club-has-is"),
-                table(&self.books, "account", account, books.into()),
-            ),
-            (
-                t!("documents-stock"),
-                String::new(),
-                table(
-                    &self.stock,
-                    "product",
-                    product,
-                    ["put_in", "sold", "missing", "left"].map(count).into(),
-                ),
-            ),
-        ];
-        let title = t!("documents-annual-report", year = self.year);
-        let last = today.to_string().min(format!("{}-12-31", self.year));
-        let mut blocks = vec![
-            Block::Title(title.clone()),
-            Block::Text(t!(
-                "documents-as-of",
-                club = issuer.invoicing.name,
-                day = date::day(&last)
-            )),
-        ];
-        for (heading, note, table) in sections {
-            blocks.extend([Block::Heading(heading), table]);
-            blocks.extend((!note.is_empty()).then_some(Block::Note(note)));
-        }
-        issuer.document(title, blocks).render()
+        let by_member = |columns| table(&self.balances, "member", member, columns);
+        let stock = ["put_in", "sold", "missing", "left"].map(count).into();
+        let monthly = |report, columns| table(report, "month", date::month, columns);
+        [
+            monthly(&self.members, vec![all, count("came"), count("went")]),
+            monthly(&self.income, income),
+            by_member(vec![dues("dues_open")]),
+            by_member(held),
+            table(&self.books, "account", account, books.into()),
+            table(&self.stock, "product", product, stock),
+        ]
     }
 }

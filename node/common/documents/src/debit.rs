@@ -13,20 +13,30 @@ use dctrl_ui::format::date;
 use crate::pdf::Block;
 use crate::{Error, Issuer, invoice, sepa};
 
-/// The reference of a member's mandate.
+/// The reference of a member's mandate. Banks expect a new one for each mandate, so the usual one
+/// has the day of signing in it.
 fn mandate_id(membership: &Membership, details: &PersonalDetails) -> String {
-    if details.mandate_id.is_empty() {
-        membership.reference()
-    } else {
-        details.mandate_id.clone()
+    match (
+        details.mandate_id.as_str(),
+        details.mandate_signed_on.as_str(),
+    ) {
+        ("", "") => t!("documents-follows-by-email"),
+        ("", day) => format!("{}-{}", membership.reference(), day.replace('-', "")),
+        (given, _) => given.to_owned(),
     }
+}
+
+/// Whether an invoice's debit has come back, or it is the fee for that. The member was asked to
+/// transfer the money, so it is collected only if the treasurer says so.
+#[must_use]
+pub fn follows_return(invoice: &DuesInvoice) -> bool {
+    invoice.was_returned || invoice.is_fee()
 }
 
 /// Whether a member should wait for a direct debit, and not pay an invoice themselves.
 #[must_use]
 pub fn is_expected(issuer: &Issuer, details: &PersonalDetails, invoice: &DuesInvoice) -> bool {
-    let is_usual =
-        issuer.club.can_debit(&issuer.invoicing) && !invoice.was_returned && !invoice.is_fee();
+    let is_usual = issuer.club.can_debit(&issuer.invoicing) && !follows_return(invoice);
     details.has_mandate() && (invoice.debit_number > 0 || is_usual)
 }
 
@@ -149,8 +159,12 @@ pub fn file(
         let found = members
             .get(&id)
             .filter(|(.., details)| details.has_mandate());
-        let (view, membership, details) =
-            found.ok_or_else(|| t!("documents-has-no-mandate-any", name = id))?;
+        let (view, membership, details) = found.ok_or_else(|| {
+            t!(
+                "documents-has-no-mandate-any",
+                name = members.get(&id).map_or(id.as_str(), |(.., it)| &it.name)
+            )
+        })?;
         let invoice = view.open.iter().find(|it| {
             it.id == item.invoice_id
                 && it.debit_number == debit.number

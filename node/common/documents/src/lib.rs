@@ -138,3 +138,27 @@ pub fn usual_invoicing() -> Invoicing {
         ..Invoicing::default()
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_tax_rate_is_read_as_people_type_it_and_written_back() {
+        for (typed, rate, written) in [
+            ("19", 1900, "19"),
+            (" 7,7 %", 770, "7.7"),
+            ("5.55", 555, "5.55"),
+            ("100", 10_000, "100"),
+            ("", 0, "0"),
+        ] {
+            assert_eq!(
+                (parse_percent(typed), percent(rate).as_str()),
+                (Ok(rate), written)
+            );
+        }
+        for typed in ["-1", "101", "1.234", "much"] {
+            assert!(parse_percent(typed).is_err(), "{typed}");
+        }
+    }
+}

@@ -30,20 +30,20 @@ const WIDTH: f32 = RIGHT - LEFT;
 
 /// What is to be printed.
 #[derive(Clone, Debug, Default)]
-pub struct Document {
+pub(crate) struct Document {
     /// What a viewer calls the document. [`Block::Title`] prints a title.
-    pub title: String,
+    pub(crate) title: String,
     /// The language of the text, such as `en` or `de`.
-    pub language: String,
+    pub(crate) language: String,
     /// Small print on every page, beside the page number if there are several.
-    pub footer: String,
+    pub(crate) footer: String,
     /// The content, from top to bottom.
-    pub blocks: Vec<Block>,
+    pub(crate) blocks: Vec<Block>,
 }
 
 /// A part of a document that takes the whole width of the page.
 #[derive(Clone, Debug)]
-pub enum Block {
+pub(crate) enum Block {
     /// The top of a letter. It always starts a page.
     Letterhead {
         /// At the top, the first line in bold.
@@ -97,7 +97,7 @@ pub enum Error {
 
 impl Document {
     /// The PDF file. The same document always gives the same bytes.
-    pub fn render(&self) -> Result<Vec<u8>, Error> {
+    pub(crate) fn render(&self) -> Result<Vec<u8>, Error> {
         let fonts = Fonts::load().ok_or(Error::Font)?;
         let settings = PageSettings::from_wh(PAGE_WIDTH, PAGE_HEIGHT).unwrap_or_default();
         let mut pdf = krilla::Document::new();

@@ -10,54 +10,54 @@ const MOST_CENTS: u64 = 99_999_999_999;
 
 /// Who collects the money.
 #[derive(Clone, Debug)]
-pub struct Creditor {
+pub(crate) struct Creditor {
     /// The holder of the account.
-    pub name: String,
+    pub(crate) name: String,
     /// The account that the money goes to.
-    pub iban: String,
+    pub(crate) iban: String,
     /// The SEPA creditor identifier.
-    pub id: String,
+    pub(crate) id: String,
 }
 
 /// One amount to take from one account.
 #[derive(Clone, Debug)]
-pub struct Debit {
+pub(crate) struct Debit {
     /// Comes back in bank statements. At most 35 characters of the SEPA set.
-    pub end_to_end_id: String,
+    pub(crate) end_to_end_id: String,
     /// The amount in euro cents, above zero.
-    pub cents: u64,
+    pub(crate) cents: u64,
     /// The holder of the account.
-    pub name: String,
+    pub(crate) name: String,
     /// The account that the money comes from.
-    pub iban: String,
+    pub(crate) iban: String,
     /// The reference of the mandate. At most 35 characters of the SEPA set.
-    pub mandate_id: String,
+    pub(crate) mandate_id: String,
     /// A day such as `2026-01-31`.
-    pub mandate_signed_on: String,
+    pub(crate) mandate_signed_on: String,
     /// What the payer reads on their statement.
-    pub text: String,
+    pub(crate) text: String,
 }
 
 /// Direct debits that are due on the same day.
 #[derive(Clone, Debug)]
-pub struct Collection {
+pub(crate) struct Collection {
     /// Lets the bank notice a file that is sent twice. At most 35 characters of the SEPA set.
-    pub id: String,
+    pub(crate) id: String,
     /// A time such as `2026-01-31T12:00:00Z`.
-    pub created: String,
+    pub(crate) created: String,
     /// A day such as `2026-02-05`.
-    pub collect_on: String,
+    pub(crate) collect_on: String,
     /// Who collects.
-    pub creditor: Creditor,
+    pub(crate) creditor: Creditor,
     /// At least one, or banks refuse the file.
-    pub debits: Vec<Debit>,
+    pub(crate) debits: Vec<Debit>,
 }
 
 impl Collection {
     /// The file for the bank: pain.008.001.08, recurring core debits that are booked one by one.
     ///
     /// Accounts, dates and amounts are not checked here.
-    pub fn xml(&self) -> String {
+    pub(crate) fn xml(&self) -> String {
         let id = field(&self.id, LONGEST_ID);
         let created = field(&self.created, LONGEST_ID);
         let collect_on = field(&self.collect_on, LONGEST_ID);
@@ -142,7 +142,7 @@ impl Debit {
 ///
 /// `None` without a name, for an amount outside 0.01 to 999,999,999.99 euros, or unless the IBAN
 /// and the RF reference (ISO 11649) have the right length and check digits.
-pub fn epc_qr_text(name: &str, iban: &str, cents: u64, reference: &str) -> Option<String> {
+pub(crate) fn epc_qr_text(name: &str, iban: &str, cents: u64, reference: &str) -> Option<String> {
     let (name, iban, reference) = (
         reduce(name, LONGEST_NAME),
         compact(iban),

@@ -3988,7 +3988,7 @@ field-PersonalDetails-number = Mitgliedsnummer
 field-PersonalDetails-notes = Notizen
     .help = Das Mitglied und der Verein können sie lesen.
 field-PersonalDetails-mandate_id = Mandatsreferenz
-    .help = Für die SEPA-Lastschrift. Lass das Feld leer, um den Verwendungszweck des Mitglieds zu nehmen.
+    .help = Für die SEPA-Lastschrift. Lass das Feld leer, dann wird eine vergeben.
 field-PersonalDetails-mandate_signed_on = Mandat unterschrieben am
     .help = Mit diesem Datum und einer IBAN werden die Beiträge per Lastschrift eingezogen.
 field-PersonalDetails-account_holder = Kontoinhaber
@@ -5930,7 +5930,7 @@ recorded-details-no-mail = „{ $typed }“ ist keine E-Mail-Adresse wie bob@exa
 recorded-details-no-day = „{ $typed }“ ist kein Datum wie 1990-02-28.
 recorded-details-iban = Die IBAN „{ $typed }“ enthält einen Tippfehler.
 recorded-details-mandate-iban = Für ein Mandat braucht es eine IBAN.
-recorded-details-mandate-id = Eine Mandatsreferenz hat bis zu 35 Zeichen: Buchstaben ohne Umlaute und Akzente, Ziffern sowie + ? - : ( ) . , und /.
+recorded-details-mandate-id = Eine Mandatsreferenz hat bis zu 35 Zeichen: Buchstaben ohne Umlaute und Akzente, Ziffern und einfache Satzzeichen.
 recorded-template-no-placeholder = { $written_id } ist kein Platzhalter. Schreib { $id }.
 
 ## Recorded: faults in a wallet's descriptor
@@ -6021,7 +6021,7 @@ documents-creditor-id = Gläubiger-Identifikationsnummer: { $id }
 documents-direct-debits-need-dues = Für Lastschriften braucht der Verein Beiträge in Euro, seine IBAN und seine Gläubiger-Identifikationsnummer.
 documents-this-direct-debit-was = Diese Lastschrift wurde abgesagt.
 documents-has-no-mandate-any = { $name } hat kein Mandat mehr. Sag diese Lastschrift ab und kündige eine neue an.
-documents-invoice-of-was-paid = Die Rechnung von { $name } wurde inzwischen bezahlt oder erlassen. Wenn die Bank diese Datei noch nicht hat, sag diese Lastschrift ab und kündige eine neue an.
+documents-invoice-of-was-paid = Die Rechnung von { $name } hat sich seitdem geändert. Wenn die Bank diese Datei noch nicht hat, sag diese Lastschrift ab und kündige eine neue an.
 documents-sepa-direct-debit-mandate = SEPA-Lastschriftmandat
 documents-creditor-id-2 = Gläubiger-Identifikationsnummer
 documents-mandate-reference-2 = Mandatsreferenz
@@ -6049,6 +6049,7 @@ documents-what-club-has-is = Das Vermögen des Vereins ist positiv, Verbindlichk
 documents-stock = Warenbestand
 documents-annual-report = Jahresbericht { $year }
 documents-as-of = { $club }, Stand: { $day }
+documents-follows-by-email = wird mitgeteilt
 
 ## Debits
 
@@ -6065,7 +6066,7 @@ debits-no-member-with-mandate = Kein Mitglied mit Mandat hat eine Rechnung, die 
 debits-announce-direct-debit = Lastschrift ankündigen
 debits-invoices-to-collect = Einzuziehende Rechnungen
 debits-cancelled = Abgesagt
-debits-booked = Gebucht
+debits-booked = Abgeschlossen
 debits-payments-not-booked-yet =
     { $count ->
         [one] 1 Zahlung noch nicht gebucht

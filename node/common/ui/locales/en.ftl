@@ -816,6 +816,8 @@ admin-fobs-this-node-does-not = This node does not have the site's fob key.
 
 ## Bank
 
+bank-forget = Forget
+bank-remembered-columns = Remembered columns
 bank-choose-member-for-amount = Choose the member for the amount { $amount }.
 bank-amount-without-fee-if = Amount without the fee, if there is one
 bank-charge-them-fee = Charge them the fee
@@ -3460,11 +3462,11 @@ action-bank-book = Book a transfer
 action-bank-undo = Undo a booking
     .done = Undid the booking.
 action-bank-columns = Remember a bank's columns
-    .done = The columns will be read like this from now on.
+    .done = Saved how the columns are read.
 action-club-invoicing = Change the invoice details
     .done = Saved. New invoices carry these details.
-action-debit-start = Start a direct debit
-    .done = Started the direct debit. Now download its file, and upload it to your bank.
+action-debit-start = Announce a direct debit
+    .done = Announced the direct debit. Now download its file, and upload it to your bank.
 action-debit-cancel = Cancel a direct debit
     .done = Cancelled the direct debit. Its members get an email.
 action-club-page = Save the public page
@@ -3739,6 +3741,7 @@ recorded-membership-first-invoice = The first invoice is not paid yet.
 recorded-membership-invoice-overdue = Invoice { $id } is overdue.
 recorded-membership-invoice-late = Invoice { $id } is late.
 recorded-membership-none-late = No invoice is late.
+recorded-membership-mistake = It was imported by mistake.
 
 ## Recorded: an invoice's history, and why it or the next one waits
 
@@ -3764,6 +3767,14 @@ recorded-invoice-sats-came = { $sats } sats have come.
 recorded-invoice-money-came = Money has come to the club.
 recorded-invoice-payment-gone = A payment is gone from the chain.
 recorded-invoice-payment-back = A payment has gone back.
+recorded-invoice-debited = It is collected by direct debit.
+recorded-invoice-debit-cancelled = The direct debit was cancelled.
+recorded-invoice-booked-by-mistake = It was booked by mistake.
+recorded-invoice-membership-ended = The membership has ended.
+recorded-invoicing-prefix = A prefix has up to 12 letters, digits and dashes.
+recorded-invoicing-creditor-id = This creditor ID is mistyped. It looks like DE98ZZZ09999999999.
+recorded-invoicing-notice-days = Give 1 to 60 days of notice.
+recorded-debit-day = Members need their notice, so choose a day from { $day } on, within 90 days.
 recorded-invoice-no-price = There is no fresh price of a bitcoin in { $currency }.
 recorded-invoice-too-much = An invoice is for one bitcoin at most.
 recorded-invoice-unwatched = The nodes do not see bitcoin's blocks yet, so they would miss a payment.
@@ -4227,6 +4238,9 @@ recorded-details-too-long = The { $id } can have { $most } bytes at most.
 recorded-details-no-mail = "{ $typed }" is no mail address, such as bob@example.org.
 recorded-details-no-day = "{ $typed }" is no day, such as 1990-02-28.
 recorded-details-iban = The IBAN "{ $typed }" is mistyped.
+recorded-details-mandate-iban = A mandate needs an IBAN.
+recorded-details-mandate-id = A mandate reference has up to 35 characters: letters without accents, digits and plain punctuation.
+recorded-template-no-placeholder = { $written_id } is no placeholder. Write { $id }.
 
 ## Recorded: faults in a wallet's descriptor
 
@@ -4507,8 +4521,8 @@ documents-mandate-reference = Mandate reference: { $id }
 documents-creditor-id = Creditor ID: { $id }
 documents-direct-debits-need-dues = Direct debits need dues in euros, the club's IBAN and its creditor ID.
 documents-this-direct-debit-was = This direct debit was cancelled.
-documents-has-no-mandate-any = { $name } has no mandate any more. Cancel this direct debit, and start a new one.
-documents-invoice-of-was-paid = The invoice of { $name } was paid or waived meanwhile. If the bank does not have this file yet, cancel this direct debit, and start a new one.
+documents-has-no-mandate-any = { $name } has no mandate any more. Cancel this direct debit, and announce a new one.
+documents-invoice-of-was-paid = The invoice of { $name } has changed since. If the bank does not have this file yet, cancel this direct debit, and announce a new one.
 documents-sepa-direct-debit-mandate = SEPA direct debit mandate
 documents-creditor-id-2 = Creditor ID
 documents-mandate-reference-2 = Mandate reference
@@ -4536,6 +4550,7 @@ documents-what-club-has-is = What the club has is positive. What it owes or has 
 documents-stock = Stock
 documents-annual-report = Annual report { $year }
 documents-as-of = { $club }, as of { $day }
+documents-follows-by-email = We will tell you
 
 ## Debits
 
@@ -4552,7 +4567,7 @@ debits-no-member-with-mandate = No member with a mandate has an invoice to colle
 debits-announce-direct-debit = Announce the direct debit
 debits-invoices-to-collect = Invoices to collect
 debits-cancelled = Cancelled
-debits-booked = Booked
+debits-booked = Finished
 debits-payments-not-booked-yet =
     { $count ->
         [one] 1 payment not booked yet
@@ -4560,8 +4575,8 @@ debits-payments-not-booked-yet =
     }
 debits-do-this-only-if = Do this only if your bank has not carried it out. Its open invoices can then be collected again.
 debits-download-file = Download the file
-debits-call-off = Call off
-debits-call-off-this-direct = Call off this direct debit?
+debits-call-off = Cancel the debit
+debits-call-off-this-direct = Cancel this direct debit?
 debits-no = { $day } (no. { $number })
 debits-money-counts-when-you = The money counts when you book the bank statement that shows it.
 debits-announced = Announced

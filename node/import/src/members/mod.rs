@@ -140,19 +140,31 @@ fn table(bytes: &[u8], needed: &[&[Field]], options: &Options) -> Result<Table, 
         return Ok(table);
     }
     let table = Table::read(text.clone(), fields::ALL, needed, options)?;
-let readings = table.readings();
-let find = |header: &str| readings.iter().find(|it| it.header.eq_ignore_ascii_case(header));
-// Other programs count their members under this header, but ids hold in the whole federation.
-let has_ids = find("member_id").is_some_and(|it| find("open_sats").is_some() || it.example.parse::<f64>().is_err());
-// In Wild Apricot a balance is what the member owes.
-let has_debts = find("User ID").and(find("Membership level")).is_some();
-let mut more = options.clone();
-for (applies, field, header) in [(has_ids, "id", "member_id"), (has_debts, "balance", "")] {
-let is_chosen = |(name, other): &(String, String)| name == field || (!header.is_empty() && other.eq_ignore_ascii_case(header));
-if applies && !options.columns.iter().any(is_chosen) { more.columns.push((field.into(), header.into())); }
+    let readings = table.readings();
+    let find = |header: &str| {
+        readings
+            .iter()
+            .find(|it| it.header.eq_ignore_ascii_case(header))
+    };
+    // Other programs count their members under this header, but ids hold in the whole federation.
+    let has_ids = find("member_id")
+        .is_some_and(|it| find("open_sats").is_some() || it.example.parse::<f64>().is_err());
+    // In Wild Apricot a balance is what the member owes.
+    let has_debts = find("User ID").and(find("Membership level")).is_some();
+    let mut more = options.clone();
+    for (applies, field, header) in [(has_ids, "id", "member_id"), (has_debts, "balance", "")] {
+        let is_chosen = |(name, other): &(String, String)| {
+            name == field || (!header.is_empty() && other.eq_ignore_ascii_case(header))
+        };
+        if applies && !options.columns.iter().any(is_chosen) {
+            more.columns.push((field.into(), header.into()));
+        }
+    }
+    if more.columns == options.columns {
+        return Ok(table);
+    }
+    Table::read(text, fields::ALL, needed, &more)
 }
-if more.columns == options.columns { return Ok(table); }
-Table::read(text, fields::ALL, needed, &more) }
 
 /// The names of the fields that a column can hold.
 #[must_use]

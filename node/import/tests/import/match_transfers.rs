@@ -6,7 +6,7 @@ use std::task::{Context, Poll, Waker};
 use dctrl_import::{
     Options,
     bank::{self, Statement, Transfer},
-    matching::{Effect, transfers::{self, Assignment, Matcher, Review, Step}},
+    matching::transfers::{self, Assignment, Matcher, Review, Step},
 };
 use dctrl_proto::{calendar::Day, v1::*};
 use dctrl_ui::club_reader::ClubReader;
@@ -27,40 +27,94 @@ impl ClubReader for Lab {
     type Error = ();
 
     async fn read_club(&self, request: GetClubRequest) -> Result<ClubReply, ()> {
-        let whose = |id: &String| self.booked.iter().find(|it| it.id == *id).map(|it| it.parts[0].member_id.clone());
-        let recorded_for = request.transfers.iter().map(|id| whose(id).unwrap_or_default()).collect();
-        Ok(ClubReply { recorded_for, ..Default::default() })
+        let whose = |id: &String| {
+            self.booked
+                .iter()
+                .find(|it| it.id == *id)
+                .map(|it| it.parts[0].member_id.clone())
+        };
+        let recorded_for = request
+            .transfers
+            .iter()
+            .map(|id| whose(id).unwrap_or_default())
+            .collect();
+        Ok(ClubReply {
+            recorded_for,
+            ..Default::default()
+        })
     }
 
     async fn read_bank(&self, request: GetBankRequest) -> Result<BankReply, ()> {
         assert!(self.version >= 2);
-        let bookings = self.booked.iter().filter(|it| (&request.from_on..=&request.to_on).contains(&&it.booked_on));
-        Ok(BankReply { bookings: bookings.cloned().collect(), ..Default::default() })
+        let bookings = self
+            .booked
+            .iter()
+            .filter(|it| (&request.from_on..=&request.to_on).contains(&&it.booked_on));
+        Ok(BankReply {
+            bookings: bookings.cloned().collect(),
+            ..Default::default()
+        })
     }
 
     async fn read_membership(&self, id: MemberId) -> Result<MembershipReply, ()> {
-        let invoices = self.members.iter().flat_map(|it| &it.open).filter(|it| it.member_id == id);
-        Ok(MembershipReply { invoices: invoices.rev().cloned().collect(), ..Default::default() })
+        let invoices = self
+            .members
+            .iter()
+            .flat_map(|it| &it.open)
+            .filter(|it| it.member_id == id);
+        Ok(MembershipReply {
+            invoices: invoices.rev().cloned().collect(),
+            ..Default::default()
+        })
     }
 
-    async fn read_accounts(&self, _: ListAccountsRequest) -> Result<AccountList, ()> { Err(()) }
+    async fn read_accounts(&self, _: ListAccountsRequest) -> Result<AccountList, ()> {
+        Err(())
+    }
 
-    async fn read_report(&self, _: GetReportRequest) -> Result<Report, ()> { Err(()) }
+    async fn read_report(&self, _: GetReportRequest) -> Result<Report, ()> {
+        Err(())
+    }
 }
 
 fn lab() -> Lab {
     let member = |id: &str, number, name: &str, iban: &str| {
-        let invoice = |count| DuesInvoice { id: format!("{id}.000{count}"), member_id: id.into(), amount: 2000, due_on: "2027-03-01".into(), ..Default::default() };
+        let invoice = |count| DuesInvoice {
+            id: format!("{id}.000{count}"),
+            member_id: id.into(),
+            amount: 2000,
+            due_on: "2027-03-01".into(),
+            ..Default::default()
+        };
         MembershipView {
-            membership: Some(Membership { member_id: id.into(), number, standing: Standing::Active.into(), ..Default::default() }),
-            details: Some(PersonalDetails { name: name.into(), iban: iban.into(), ..Default::default() }),
+            membership: Some(Membership {
+                member_id: id.into(),
+                number,
+                standing: Standing::Active.into(),
+                ..Default::default()
+            }),
+            details: Some(PersonalDetails {
+                name: name.into(),
+                iban: iban.into(),
+                ..Default::default()
+            }),
             open: vec![invoice(1), invoice(2)],
             ..Default::default()
         }
     };
     Lab {
-        club: Club { currency: "EUR".into(), decimals: 2, notice_days: 14, bank_account: format!("Lab, {OWN}"), ..Club::default() },
-        members: vec![member("a", 1, "Jörg Müller", IBAN_A), member("b", 2, "Kim Li", ""), member("c", 3, "Kim Li", "")],
+        club: Club {
+            currency: "EUR".into(),
+            decimals: 2,
+            notice_days: 14,
+            bank_account: format!("Lab, {OWN}"),
+            ..Club::default()
+        },
+        members: vec![
+            member("a", 1, "Jörg Müller", IBAN_A),
+            member("b", 2, "Kim Li", ""),
+            member("c", 3, "Kim Li", ""),
+        ],
         debits: Vec::new(),
         booked: Vec::new(),
         version: 2,
@@ -68,21 +122,39 @@ fn lab() -> Lab {
 }
 
 fn transfer(day: u8, amount: i64, name: &str, text: &str) -> Transfer {
-    Transfer { booked_on: format!("2027-03-{day:02}").parse().unwrap(), amount, name: name.into(), text: text.into(), ..Default::default() }
+    Transfer {
+        booked_on: format!("2027-03-{day:02}").parse().unwrap(),
+        amount,
+        name: name.into(),
+        text: text.into(),
+        ..Default::default()
+    }
 }
 
 fn from_a(day: u8, name: &str) -> Transfer {
-    Transfer { iban: IBAN_A.into(), ..transfer(day, 2000, name, "dues") }
+    Transfer {
+        iban: IBAN_A.into(),
+        ..transfer(day, 2000, name, "dues")
+    }
 }
 
 fn statement(transfers: &[Transfer]) -> Statement {
-    let transfers = transfers.iter().zip(1..).map(|(it, line)| Transfer { line, ..it.clone() });
-    Statement { transfers: transfers.collect(), until: "2027-03-10".parse().ok(), ..Default::default() }
+    let transfers = transfers
+        .iter()
+        .zip(1..)
+        .map(|(it, line)| Transfer { line, ..it.clone() });
+    Statement {
+        transfers: transfers.collect(),
+        until: "2027-03-10".parse().ok(),
+        ..Default::default()
+    }
 }
 
 impl Lab {
     fn try_review(&self, statement: &Statement, assigned: &str) -> Result<Review, String> {
-        let pairs = assigned.split_whitespace().map(|it| it.split_once('=').unwrap());
+        let pairs = assigned
+            .split_whitespace()
+            .map(|it| it.split_once('=').unwrap());
         let pairs = Vec::from_iter(pairs.map(|(line, whose)| (line.to_owned(), whose.to_owned())));
         let assigned: BTreeMap<_, _> = Assignment::parse(&self.club, &pairs)?;
         let matcher = Matcher {
@@ -91,7 +163,10 @@ impl Lab {
             has_accounts: true,
             debits: self.debits.clone(),
             protocol_version: self.version,
-            now_ms: self.club.clocks().at_ms(Day::parse("2027-03-20").unwrap(), 12),
+            now_ms: self
+                .club
+                .clocks()
+                .at_ms(Day::parse("2027-03-20").unwrap(), 12),
         };
         let review = std::pin::pin!(matcher.review(self, statement, &assigned));
         match review.poll(&mut Context::from_waker(Waker::noop())) {
@@ -102,17 +177,32 @@ impl Lab {
 
     /// Books the transfers, and says what became of each, in the order of the file.
     fn import(&mut self, transfers: &[Transfer], assigned: &str) -> Vec<String> {
-        let mut rows = self.try_review(&statement(transfers), assigned).unwrap().rows;
+        let mut rows = self
+            .try_review(&statement(transfers), assigned)
+            .unwrap()
+            .rows;
         rows.sort_by_key(|row| row.outcome.line);
         for step in rows.iter().filter_map(|row| row.step.clone()) {
             let booking = match step {
                 Step::Book(it) => it.booking.unwrap(),
-                Step::Record(it) => BankBooking { id: it.id, parts: vec![BankPart { member_id: it.member_id, ..Default::default() }], ..Default::default() },
+                Step::Record(it) => BankBooking {
+                    id: it.id,
+                    parts: vec![BankPart {
+                        member_id: it.member_id,
+                        ..Default::default()
+                    }],
+                    ..Default::default()
+                },
             };
-            assert!(self.booked.iter().all(|it| it.id != booking.id), "the ledger would refuse this id");
+            assert!(
+                self.booked.iter().all(|it| it.id != booking.id),
+                "the ledger would refuse this id"
+            );
             self.booked.push(booking);
         }
-        rows.iter().map(|row| format!("{:?}: {}", row.outcome.effect, row.outcome.reason)).collect()
+        rows.iter()
+            .map(|row| format!("{:?}: {}", row.outcome.effect, row.outcome.reason))
+            .collect()
     }
 }
 
@@ -120,25 +210,55 @@ impl Lab {
 fn says(said: Vec<String>, expected: &[&str]) {
     assert_eq!(said.len(), expected.len(), "{said:#?}");
     for (said, expected) in said.iter().zip(expected) {
-        assert!(expected.split('…').all(|part| said.contains(part)), "{said:?} is not {expected:?}");
+        assert!(
+            expected.split('…').all(|part| said.contains(part)),
+            "{said:?} is not {expected:?}"
+        );
     }
 }
 
 #[test]
 fn a_reference_is_believed_and_a_name_only_with_the_amount() {
-    let early = Transfer { booked_on: "2027-02-01".parse().unwrap(), ..transfer(1, 2000, "Jörg Müller", "") };
+    let early = Transfer {
+        booked_on: "2027-02-01".parse().unwrap(),
+        ..transfer(1, 2000, "Jörg Müller", "")
+    };
     let cases = [
         (early, "Unclear…no invoice"),
-        (transfer(1, 5000, "Jörg Müller", "gift"), "Unclear…no invoice"),
+        (
+            transfer(1, 5000, "Jörg Müller", "gift"),
+            "Unclear…no invoice",
+        ),
         (transfer(1, 2000, "MUELLER, JOERG", ""), "Pay: a.0001"),
         (transfer(1, 2000, "MUELLER, JOERG", ""), "Pay: a.0002"),
-        (transfer(1, 2000, "MUELLER, JOERG", ""), "Unclear…no invoice"),
+        (
+            transfer(1, 2000, "MUELLER, JOERG", ""),
+            "Unclear…no invoice",
+        ),
         (transfer(1, 2000, "Kim Li", ""), "Unclear…no single member"),
-        (transfer(1, 1500, "Aunt", "Dorf rf47 0000 00 02 März"), "Pay: a part of b.0001"),
-        (transfer(1, 3500, "Aunt", "RF4700000002"), "Pay: b.0001, b.0002, 10.00"),
-        (transfer(1, 2000, "Aunt", "RF4700000003"), "Unclear…no single member"),
-        (Transfer { doubt: Some("it is on hold".into()), ..transfer(1, 2000, "", "RF2000000003") }, "Unclear: It is on hold"),
-        (transfer(28, 2000, "", "RF2000000003"), "Unclear…has not come"),
+        (
+            transfer(1, 1500, "Aunt", "Dorf rf47 0000 00 02 März"),
+            "Pay: a part of b.0001",
+        ),
+        (
+            transfer(1, 3500, "Aunt", "RF4700000002"),
+            "Pay: b.0001, b.0002, 10.00",
+        ),
+        (
+            transfer(1, 2000, "Aunt", "RF4700000003"),
+            "Unclear…no single member",
+        ),
+        (
+            Transfer {
+                doubt: Some("it is on hold".into()),
+                ..transfer(1, 2000, "", "RF2000000003")
+            },
+            "Unclear: It is on hold",
+        ),
+        (
+            transfer(28, 2000, "", "RF2000000003"),
+            "Unclear…has not come",
+        ),
     ];
     let (transfers, expected): (Vec<_>, Vec<_>) = cases.into_iter().unzip();
     says(lab().import(&transfers, ""), &expected);
@@ -146,25 +266,71 @@ fn a_reference_is_believed_and_a_name_only_with_the_amount() {
 
 #[test]
 fn money_that_goes_out_to_a_member_waits_for_a_decision_and_other_money_is_named() {
-    let transfers = [transfer(1, 2000, "", "RF7400000001"), transfer(2, -2000, "", "RF7400000001"), transfer(2, -700, "Jörg Müller", ""), transfer(2, -8810, "Power", "")];
-    says(lab().import(&transfers, ""), &["Pay", "Unclear…went out", "Unclear…went out", "Nothing…went out"]);
-    says(lab().import(&transfers, "2=a 3="), &["Pay", "Pay: Undoes…20.00", "Nothing: Not dues", "Nothing"]);
+    let transfers = [
+        transfer(1, 2000, "", "RF7400000001"),
+        transfer(2, -2000, "", "RF7400000001"),
+        transfer(2, -700, "Jörg Müller", ""),
+        transfer(2, -8810, "Power", ""),
+    ];
+    says(
+        lab().import(&transfers, ""),
+        &[
+            "Pay",
+            "Unclear…went out",
+            "Unclear…went out",
+            "Nothing…went out",
+        ],
+    );
+    says(
+        lab().import(&transfers, "2=a 3="),
+        &["Pay", "Pay: Undoes…20.00", "Nothing: Not dues", "Nothing"],
+    );
 }
 
 #[test]
 fn a_return_undoes_the_debit_without_its_fee_or_is_refused_as_the_ledger_would() {
     let paid = transfer(1, 2000, "", "RF4700000002");
-    let back = Transfer { is_return: true, ..transfer(3, -2300, "", "RF4700000002") };
-    let named = Transfer { original: Some(2000), ..back.clone() };
-    says(lab().import(&[paid.clone(), named.clone()], ""), &["Pay", "Unclear"]);
-    says(lab().import(&[paid.clone(), named.clone()], "2=b"), &["Pay", "Pay: Undoes…20.00…bears the fee of 3.00"]);
-    says(lab().import(&[paid.clone(), back.clone()], "2=b"), &["Pay", "Cannot…may include a fee"]);
-    says(lab().import(&[paid.clone(), back], "2=b:20"), &["Pay", "Pay: Undoes…20.00…3.00"]);
-    says(lab().import(std::slice::from_ref(&named), "1=b"), &["Cannot…cannot have come back"]);
-    says(lab().import(&[paid.clone(), named.clone()], "2=b:fee"), &["Pay", "Cannot…was started here"]);
+    let back = Transfer {
+        is_return: true,
+        ..transfer(3, -2300, "", "RF4700000002")
+    };
+    let named = Transfer {
+        original: Some(2000),
+        ..back.clone()
+    };
+    says(
+        lab().import(&[paid.clone(), named.clone()], ""),
+        &["Pay", "Unclear"],
+    );
+    says(
+        lab().import(&[paid.clone(), named.clone()], "2=b"),
+        &["Pay", "Pay: Undoes…20.00…bears the fee of 3.00"],
+    );
+    says(
+        lab().import(&[paid.clone(), back.clone()], "2=b"),
+        &["Pay", "Cannot…may include a fee"],
+    );
+    says(
+        lab().import(&[paid.clone(), back], "2=b:20"),
+        &["Pay", "Pay: Undoes…20.00…3.00"],
+    );
+    says(
+        lab().import(std::slice::from_ref(&named), "1=b"),
+        &["Cannot…cannot have come back"],
+    );
+    says(
+        lab().import(&[paid.clone(), named.clone()], "2=b:fee"),
+        &["Pay", "Cannot…was started here"],
+    );
     let mut lab = lab();
     lab.members[1].open[0].debit_on = "2027-03-01".into();
-    says(lab.import(&[paid, named, transfer(5, 2000, "", "RF4700000002")], "2=b:fee"), &["Pay", "Pay…gets an invoice", "Pay: b.0001"]);
+    says(
+        lab.import(
+            &[paid, named, transfer(5, 2000, "", "RF4700000002")],
+            "2=b:fee",
+        ),
+        &["Pay", "Pay…gets an invoice", "Pay: b.0001"],
+    );
 }
 
 #[test]
@@ -172,27 +338,68 @@ fn a_transfer_is_split_by_invoices_or_as_told_and_no_assignment_is_dropped() {
     let both = [transfer(1, 4000, "", "RF4700000002 RF2000000003")];
     let odd = [transfer(1, 5000, "", "RF4700000002 RF2000000003")];
     for assigned in ["", "1=b 1=c"] {
-        says(lab().import(&both, assigned), &["Pay…20.00…for b: b.0001…20.00…for c: c.0001"]);
+        says(
+            lab().import(&both, assigned),
+            &["Pay…20.00…for b: b.0001…20.00…for c: c.0001"],
+        );
     }
     says(lab().import(&odd, ""), &["Unclear…how much each"]);
     says(lab().import(&odd, "1=b 1=c"), &["Cannot…how much each"]);
-    says(lab().import(&odd, "1=b:20 1=b:balance"), &["Pay…b.0001…30.00…Tops up"]);
+    says(
+        lab().import(&odd, "1=b:20 1=b:balance"),
+        &["Pay…b.0001…30.00…Tops up"],
+    );
     says(lab().import(&odd, "1=b:20"), &["Pay: b.0001…other 30.00"]);
-    says(lab().import(&odd, "1=b:40 1=c:20"), &["Cannot…more than the transfer"]);
-    says(Lab { version: 1, ..lab() }.import(&both, "1=b 1=c"), &["Cannot…protocol version 2"]);
-    for wrong in ["1=b 1=", "1= 1=b", "2=b", "x=b", "1=nobody", "1=b:much", "1=debit:1"] {
-        assert!(lab().try_review(&statement(&both), wrong).is_err(), "{wrong}");
+    says(
+        lab().import(&odd, "1=b:40 1=c:20"),
+        &["Cannot…more than the transfer"],
+    );
+    says(
+        Lab {
+            version: 1,
+            ..lab()
+        }
+        .import(&both, "1=b 1=c"),
+        &["Cannot…protocol version 2"],
+    );
+    for wrong in [
+        "1=b 1=",
+        "1= 1=b",
+        "2=b",
+        "x=b",
+        "1=nobody",
+        "1=b:much",
+        "1=debit:1",
+    ] {
+        assert!(
+            lab().try_review(&statement(&both), wrong).is_err(),
+            "{wrong}"
+        );
     }
 }
 
 #[test]
 fn one_transfer_counts_once_however_two_files_write_it() {
-    let with_reference = Transfer { text: "RF7400000001".into(), ..from_a(1, "Jörg Müller") };
-    let forms = [from_a(1, "Jörg Müller Lindenweg 4"), from_a(1, ""), transfer(1, 2000, "MUELLER JOERG", ""), with_reference];
-    for (version, first, second) in [1, 2].into_iter().flat_map(|version| (0..16).map(move |at| (version, at / 4, at % 4))) {
+    let with_reference = Transfer {
+        text: "RF7400000001".into(),
+        ..from_a(1, "Jörg Müller")
+    };
+    let forms = [
+        from_a(1, "Jörg Müller Lindenweg 4"),
+        from_a(1, ""),
+        transfer(1, 2000, "MUELLER JOERG", ""),
+        with_reference,
+    ];
+    for (version, first, second) in [1, 2]
+        .into_iter()
+        .flat_map(|version| (0..16).map(move |at| (version, at / 4, at % 4)))
+    {
         let mut lab = Lab { version, ..lab() };
         says(lab.import(&forms[first..=first], ""), &["Pay"]);
-        says(lab.import(&forms[second..=second], ""), &["Nothing: Recorded before"]);
+        says(
+            lab.import(&forms[second..=second], ""),
+            &["Nothing: Recorded before"],
+        );
         // A second transfer on that day is a second payment, in whichever order the file has them.
         let mut said = lab.import(&[forms[second].clone(), forms[first].clone()], "");
         said.sort();
@@ -203,21 +410,56 @@ fn one_transfer_counts_once_however_two_files_write_it() {
 #[test]
 fn what_was_assigned_by_hand_is_recognised_in_another_file() {
     let mut lab = lab();
-    let aunt = |name| Transfer { iban: "NL91ABNA0417164300".into(), ..transfer(2, 2000, name, "") };
-    says(lab.import(&[transfer(1, 2000, "J. M.", ""), aunt("Aunt")], "1=a 2=b"), &["Pay", "Pay"]);
-    says(lab.import(&[from_a(1, "Herr M"), aunt("Aunt Ida, Kiel")], ""), &["Nothing…for a", "Nothing…for b"]);
-    says(lab.import(&[transfer(1, -5, "Bank", ""), from_a(3, "Herr M")], ""), &["Nothing", "Unclear…booked already"]);
+    let aunt = |name| Transfer {
+        iban: "NL91ABNA0417164300".into(),
+        ..transfer(2, 2000, name, "")
+    };
+    says(
+        lab.import(&[transfer(1, 2000, "J. M.", ""), aunt("Aunt")], "1=a 2=b"),
+        &["Pay", "Pay"],
+    );
+    says(
+        lab.import(&[from_a(1, "Herr M"), aunt("Aunt Ida, Kiel")], ""),
+        &["Nothing…for a", "Nothing…for b"],
+    );
+    says(
+        lab.import(&[transfer(1, -5, "Bank", ""), from_a(3, "Herr M")], ""),
+        &["Nothing", "Unclear…booked already"],
+    );
     says(lab.import(&[from_a(3, "Herr M")], ""), &["Pay"]);
 }
 
 #[test]
 fn the_sum_of_a_direct_debit_is_the_same_money_as_its_single_transfers() {
-    let items = ["a.0001", "b.0001"].map(|id| DebitItem { invoice_id: id.into(), amount: 2000 }).into();
-    let debit = DirectDebit { number: 1, id: "d00ff".into(), collect_on: "2027-03-01".into(), items, ..Default::default() };
-    let lab = || Lab { debits: vec![debit.clone()], ..lab() };
-    let (sum, unnamed) = ([transfer(1, 4000, "", "KREF+D00FF")], [transfer(2, 4000, "", "2 debits")]);
-    let single = [transfer(1, 2000, "", "RF7400000001"), transfer(1, 2000, "", "RF4700000002")];
-    says(lab().import(&unnamed, ""), &["Unclear…direct debit number 1"]);
+    let items = ["a.0001", "b.0001"]
+        .map(|id| DebitItem {
+            invoice_id: id.into(),
+            amount: 2000,
+        })
+        .into();
+    let debit = DirectDebit {
+        number: 1,
+        id: "d00ff".into(),
+        collect_on: "2027-03-01".into(),
+        items,
+        ..Default::default()
+    };
+    let lab = || Lab {
+        debits: vec![debit.clone()],
+        ..lab()
+    };
+    let (sum, unnamed) = (
+        [transfer(1, 4000, "", "KREF+D00FF")],
+        [transfer(2, 4000, "", "2 debits")],
+    );
+    let single = [
+        transfer(1, 2000, "", "RF7400000001"),
+        transfer(1, 2000, "", "RF4700000002"),
+    ];
+    says(
+        lab().import(&unnamed, ""),
+        &["Unclear…direct debit number 1"],
+    );
     says(lab().import(&unnamed, "1=debit:1"), &["Pay…a.0001…b.0001"]);
     let (mut one, mut other) = (lab(), lab());
     says(one.import(&sum, ""), &["Pay…a.0001…b.0001"]);
@@ -232,29 +474,82 @@ fn the_sum_of_a_direct_debit_is_the_same_money_as_its_single_transfers() {
 fn dues_are_complete_only_if_the_statement_shows_all_of_the_clubs_account() {
     let mut lab = lab();
     lab.club.statement_until = "2027-02-26".into();
-    let until = |statement: Statement| lab.try_review(&statement, "").unwrap().complete_until().map(|day| day.to_string());
-    let of = |account: &str| Statement { accounts: vec![account.into()], ..statement(&[]) };
+    let until = |statement: Statement| {
+        lab.try_review(&statement, "")
+            .unwrap()
+            .complete_until()
+            .map(|day| day.to_string())
+    };
+    let of = |account: &str| Statement {
+        accounts: vec![account.into()],
+        ..statement(&[])
+    };
     for account in [OWN, "37040044/532013000", "532013000"] {
         assert_eq!(until(of(account)).unwrap(), "2027-03-10");
     }
-    assert_eq!(until(Statement { until: "2027-03-20".parse().ok(), ..of(OWN) }).unwrap(), "2027-03-19");
+    assert_eq!(
+        until(Statement {
+            until: "2027-03-20".parse().ok(),
+            ..of(OWN)
+        })
+        .unwrap(),
+        "2027-03-19"
+    );
     assert!(until(of(IBAN_A)).unwrap_err().contains(IBAN_A));
     assert!(until(of("37040044/5320130")).is_err());
-    assert_eq!(until(Statement { incomplete: Some("A page is missing.".into()), ..of(OWN) }).unwrap_err(), "A page is missing.");
-    assert!(until(Statement { since: "2027-03-01".parse().ok(), ..of(OWN) }).unwrap_err().contains("27 Feb"));
-    assert!(until(Statement { faults: vec!["?".into()], ..of(OWN) }).is_err());
+    assert_eq!(
+        until(Statement {
+            incomplete: Some("A page is missing.".into()),
+            ..of(OWN)
+        })
+        .unwrap_err(),
+        "A page is missing."
+    );
+    assert!(
+        until(Statement {
+            since: "2027-03-01".parse().ok(),
+            ..of(OWN)
+        })
+        .unwrap_err()
+        .contains("27 Feb")
+    );
+    assert!(
+        until(Statement {
+            faults: vec!["?".into()],
+            ..of(OWN)
+        })
+        .is_err()
+    );
     assert!(until(statement(&[transfer(1, 100, "Stranger", "")])).is_err());
 }
 
 #[test]
 fn chosen_columns_are_remembered_for_files_with_the_same_headers() {
     let (club, today) = (lab().club, "2027-03-20".parse().unwrap());
-    let usual = Options { today, dates: None, columns: Vec::new() };
-    let chosen = Options { columns: vec![("amount".into(), "Zaster".into())], ..usual.clone() };
+    let usual = Options {
+        today,
+        dates: None,
+        columns: Vec::new(),
+    };
+    let chosen = Options {
+        columns: vec![("amount".into(), "Zaster".into())],
+        ..usual.clone()
+    };
     let first = bank::read(b"Date;Zaster;Text\n2027-03-01;20,00;x\n", 2, &chosen).unwrap();
-    let remembered = [transfers::to_remember(&club, &first, &chosen, &[]).unwrap().columns.unwrap()];
-    let columns = |file: &[u8]| transfers::remembered_options(&club, file, &usual, &remembered).map(|it| it.columns);
-    assert_eq!(columns(b"Date;Zaster;Text\n2027-04-01;5,00;y\n"), Some(chosen.columns.clone()));
+    let remembered = [transfers::to_remember(&club, &first, &chosen, &[])
+        .unwrap()
+        .columns
+        .unwrap()];
+    let columns = |file: &[u8]| {
+        transfers::remembered_options(&club, file, &usual, &remembered).map(|it| it.columns)
+    };
+    assert_eq!(
+        columns(b"Date;Zaster;Text\n2027-04-01;5,00;y\n"),
+        Some(chosen.columns.clone())
+    );
     assert_eq!(columns(b"Date;Zaster;Amount\n2027-04-01;5,00;7,00\n"), None);
-    assert_eq!(transfers::to_remember(&club, &first, &chosen, &remembered), None);
+    assert_eq!(
+        transfers::to_remember(&club, &first, &chosen, &remembered),
+        None
+    );
 }

@@ -14,7 +14,10 @@ use dctrl_import::{
 use dctrl_proto::{
     bank::SINCE_VERSION,
     site::Permission,
-    v1::{BankImport, BankReply, BankUndo, DirectDebit, DuesStatement, DuesTransfer, Refusal},
+    v1::{
+        BankBook, BankColumns, BankColumnsSet, BankImport, BankReply, BankUndo, DirectDebit,
+        DuesStatement, Refusal,
+    },
 };
 use dctrl_ui::{
     club_reader::ClubReader,
@@ -72,16 +75,14 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
         p { (t!("bank-download-statement-from-your")) }
         (upload::form(&admin, &t!("bank-bank-statement"), FORMATS))
     };
-    let imports = imports(
-        &admin,
-        &admin.bank_overview(admin.site_id.clone()).await?.imports,
-    );
+    let known = admin.bank_overview(admin.site_id.clone()).await?;
     let content = html! {
         div class="columns" {
             (parts::card(&t!("bank-upload-statement"), &html! {}, &upload))
             (parts::card(&t!("bank-booked-so-far"), &html! {}, &html! { (state) div class="acts" { (complete.titled()) } }))
         }
-        (imports)
+        (imports(&admin, &known.imports))
+        (remembered(&admin, &known.columns))
     };
     Ok(admin.show(&t!("menu-bank"), &html! {}, &content))
 }
@@ -116,6 +117,18 @@ fn imports(admin: &Admin, all: &[BankImport]) -> Markup {
         ]);
     }
     html! { @if !all.is_empty() { (parts::card(&t!("bank-last-statements"), &html! {}, &parts::table_or(&table, ""))) } }
+}
+
+/// The columns that somebody has chosen, each with a button to have them guessed again.
+fn remembered(admin: &Admin, all: &[BankColumns]) -> Markup {
+    let rows = html! {
+        @for it in all.iter().filter(|it| !it.columns.is_empty() || !it.dates.is_empty()) {
+            @let headers = Vec::from_iter(it.columns.iter().map(|column| column.header.as_str()).filter(|header| !header.is_empty()));
+            @let forget = admin.form::<BankColumnsSet>(json!({"site_id": admin.site_id, "columns": {"layout": it.layout}}));
+            (parts::row(&headers.join(", "), "", &forget.inline(&t!("bank-forget"))))
+        }
+    };
+    html! { @if !rows.0.is_empty() { (parts::card(&t!("bank-remembered-columns"), &html! {}, &rows)) } }
 }
 
 /// `POST /desk/do/undo-statement`
@@ -176,7 +189,7 @@ async fn matched(
             .iter()
             .any(|it| it.site_id == club.site_id && it.currency == club.currency),
         debits,
-        protocol_version: admin.protocol_version().await?,
+        protocol_version: admin.own_status().await?.rules,
         now_ms: dctrl_host::clock::now_ms(),
     };
     let assigned = Assignment::parse(club, decisions).map_err(invalid)?;
@@ -213,7 +226,7 @@ pub(super) async fn review(admin: Admin, Path(id): Path<String>) -> Result<Respo
                 @if let (Err(why), true) = (&matched.review.covered, matched.statement.faults.is_empty()) {
                     p class="fault" id="incomplete" { (why) " " (t!("bank-you-can-book-its")) }
                 }
-                @let form = Form::new::<DuesTransfer>("/desk/bank", json!({})).to(format!("/desk/do/book?site={}", admin.site_id));
+                @let form = Form::new::<BankBook>("/desk/bank", json!({})).to(format!("/desk/do/book?site={}", admin.site_id));
                 @let form = form.hidden("upload", &id).hidden("query", params.with(&[])).with(&tables::render(&admin, matched));
                 (form.main().inline(&t!("bank-book-payments")))
             }

@@ -83,14 +83,12 @@ fn new_debit(admin: &Admin, issuer: &Issuer, members: &[MembershipView]) -> Mark
     for it in &all {
         let (invoice, name) = (it.invoice, names.of(&it.invoice.member_id));
         let notes = [
-            invoice
-                .was_returned
-                .then(|| t!("debits-last-debit-came-back")),
+            debit::follows_return(invoice).then(|| t!("debits-last-debit-came-back")),
             it.lacks_email.then(|| t!("debits-they-get-no-email")),
         ];
         table.row([
             Cell::from(name).with_html(html! {
-                label class="tick" { input type="checkbox" name="invoice" value=(invoice.id) checked[!invoice.was_returned]; (name) }
+                label class="tick" { input type="checkbox" name="invoice" value=(invoice.id) checked[!debit::follows_return(invoice)]; (name) }
             }),
             dues::period(invoice).into(),
             admin.money_cell(invoice.open_amount()),

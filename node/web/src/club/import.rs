@@ -113,7 +113,7 @@ async fn rows(
     }
     extras.balances = balances(admin, &mut list.rows, &mut notes).await?;
     for id in unknown_ids(&list.rows, &present) {
-        let found = undo_import::look_up(admin, id.clone()).await;
+        let found = admin.membership(&id, false).await;
         if found.is_err_and(|refusal| refusal.code() == RefusalCode::Notfound) {
             extras.free_ids.insert(id);
         }

@@ -3,7 +3,7 @@
 use axum::response::Response;
 use dctrl_documents::Issuer;
 use dctrl_proto::v1::{
-    Club, DuesInvoice, DuesState, Membership, MembershipView, Refusal, Sats, SiteAccount, Standing,
+    DuesInvoice, DuesState, Membership, MembershipView, Refusal, Sats, SiteAccount, Standing,
     TabReply,
 };
 use dctrl_ui::{

@@ -76,14 +76,6 @@ impl Admin {
         let saved = self.club_by_id(&self.site_id).await?.invoicing;
         Ok(saved.unwrap_or_else(dctrl_documents::usual_invoicing))
     }
-
-    pub(crate) async fn protocol_version(&self) -> Result<u32, Refusal> {
-        let request = dctrl_proto::v1::GetStatusRequest::default();
-        Ok(self
-            .call(request, |api, it| api.get_status(it))
-            .await?
-            .rules)
-    }
 }
 
 /// Links to the PDF of an invoice, and to that of its receipt.
@@ -209,7 +201,7 @@ pub(super) async fn of_year(admin: Admin) -> Result<Response, ErrorPage> {
 /// The button that opens the club's details, for those who may change them.
 pub(super) async fn details_form(admin: &Admin) -> Result<Markup, Refusal> {
     if !admin.can(Permission::Cash)
-        || admin.protocol_version().await? < dctrl_proto::bank::SINCE_VERSION
+        || admin.own_status().await?.rules < dctrl_proto::bank::SINCE_VERSION
     {
         return Ok(html! {});
     }

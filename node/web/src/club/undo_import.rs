@@ -8,7 +8,7 @@ use dctrl_import::matching::{
 };
 use dctrl_proto::{
     site::Permission,
-    v1::{GetMembershipRequest, MemberId, MembershipReply, MembershipSet, MembershipView, Refusal},
+    v1::{MemberId, MembershipSet, MembershipView, Refusal},
 };
 use maud::{Markup, html};
 use serde_json::json;
@@ -20,18 +20,6 @@ use crate::{
     signing::Plan,
 };
 
-/// Somebody's membership and invoices, without personal data.
-pub(super) async fn look_up(
-    admin: &Admin,
-    member_id: MemberId,
-) -> Result<MembershipReply, Refusal> {
-    let request = GetMembershipRequest {
-        member_id,
-        details: false,
-    };
-    admin.call(request, |api, it| api.get_membership(it)).await
-}
-
 async fn rows(
     admin: &Admin,
     present: &[MembershipView],
@@ -39,7 +27,7 @@ async fn rows(
 ) -> Result<Vec<(Outcome, Option<Reversal>)>, Refusal> {
     let (mut invoices, mut accounts) = (Vec::new(), Vec::new());
     for id in undo::with_closed_invoices(present, import_ms) {
-        invoices.extend(look_up(admin, id).await?.invoices);
+        invoices.extend(admin.membership(&id, false).await?.invoices);
     }
     if admin.terms.is_some() {
         accounts = admin

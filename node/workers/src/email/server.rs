@@ -179,7 +179,7 @@ impl Server {
             .expose();
         let message = Message::builder()
             .from(self.from.clone())
-            .to(Mailbox::new(None, address(&mail.to)?))
+            .to(Mailbox::new(None, address(mail.to)?))
             .message_id(Some(format!(
                 "<{}@{}>",
                 hex::encode(unique),

@@ -33,5 +33,6 @@ mod server;
 mod shop;
 mod sign_in;
 mod tabs;
+mod treasurer;
 mod wallet;
 mod without_bitcoin;

@@ -11,12 +11,14 @@ use dctrl_proto::action::{ACTIONS, Description};
 use regex_lite::Regex;
 
 /// GET routes that need no snapshot with the status 200.
-const EXCEPTIONS: [&str; 11] = [
+const EXCEPTIONS: [&str; 13] = [
     // Not pages of their own.
     "/chain/find",
     "/desk/bitcoin/{payout}/psbt",
     "/desk/export",
+    "/desk/reports/year",
     "/desk/server/backup",
+    "/me/papers/{kind}/{id}",
     "/start",
     "/files/{site}/{name}",
     "/m/{machine}/photos",

@@ -6,7 +6,7 @@
 
 pub(super) mod devices;
 mod federation;
-mod people;
+pub(super) mod people;
 
 use std::fs;
 
@@ -97,7 +97,11 @@ pub(super) async fn sign_in<'s>(
 }
 
 /// Saves a file for somebody to upload, and returns its path.
-fn save(federation: &Federation, name: &str, contents: impl AsRef<[u8]>) -> Result<String> {
+pub(super) fn save(
+    federation: &Federation,
+    name: &str,
+    contents: impl AsRef<[u8]>,
+) -> Result<String> {
     let file = std::path::absolute(federation.dir().join(name))?;
     fs::write(&file, contents)?;
     Ok(file.display().to_string())

@@ -125,6 +125,7 @@ impl World {
                     amount,
                     id: format!("back-{number}"),
                     returned: true,
+                    ..Default::default()
                 });
             }
         }
@@ -174,6 +175,7 @@ impl World {
                 amount,
                 id: number.to_string(),
                 returned: false,
+                ..Default::default()
             });
         } else {
             self.chain.send(number, payer.address_index, amount);

@@ -104,6 +104,9 @@ pub enum DuesCommand {
         /// It has gone back, or was recorded by mistake
         #[arg(long)]
         returned: bool,
+        /// It came by bank transfer
+        #[arg(long)]
+        bank: bool,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
@@ -148,6 +151,7 @@ pub(crate) async fn run(context: &mut Context, command: DuesCommand) -> Result<(
             member_id,
             amount,
             returned,
+            bank,
             submit,
         } => {
             let club = clubs::membership(context, &member_id, false)
@@ -164,6 +168,8 @@ pub(crate) async fn run(context: &mut Context, command: DuesCommand) -> Result<(
                 amount,
                 id,
                 returned,
+                in_cash: !bank
+                    && context.protocol_version().await? >= dctrl_proto::bank::SINCE_VERSION,
             };
             submit_and_show(context, &submit, &action).await
         }

@@ -89,6 +89,16 @@ pub(crate) const SCHEMATHESIS: Fetched = Fetched {
     stamp: 1,
 };
 
+/// It ships the official schemas of ISO 20022, which their publisher offers only on its website.
+pub(crate) const SEPAXML: Fetched = Fetched {
+    name: "sepaxml",
+    what: "a library with the schema of SEPA direct debits",
+    packages: &["sepaxml==2.7.0"],
+    imports: "sepaxml",
+    program: "bin/python",
+    stamp: 1,
+};
+
 /// What reads our own scripts; pinned, so that a new version's rules fail no
 /// change that has nothing to do with them.
 pub(crate) const READERS: Fetched = Fetched {

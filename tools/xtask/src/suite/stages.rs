@@ -194,6 +194,7 @@ const JOURNEYS: &[&str] = &[
     "sign-in",
     "split",
     "tour",
+    "treasurer",
 ];
 
 /// What the stages share.

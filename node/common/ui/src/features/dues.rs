@@ -8,7 +8,7 @@ use dctrl_proto::v1::{
 
 use crate::{
     components::stage::{Stage, Step},
-    format::money,
+    format::{date, money},
     text::{self, recorded},
 };
 

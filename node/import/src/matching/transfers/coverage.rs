@@ -10,12 +10,20 @@ use crate::words::code;
 
 /// Whether the club's bank account is this one, which is an IBAN or the numbers of bank and account.
 fn is_own(club: &Club, account: &str) -> bool {
-    let own = club.iban().unwrap_or_else(|| code(&club.bank_account).replace(['-', '.'], ""));
-let (bank, number) = account.rsplit_once('/').unwrap_or(("", account));
-// A French or Belgian IBAN has two check digits behind the number.
-let ends = [&own[..], own.get(..own.len().saturating_sub(2)).filter(|_| !own.starts_with("DE")).unwrap_or_default()];
-let has_number = ends.iter().any(|it| it.ends_with(number)) || (club.iban().is_none() && own.contains(number));
-has_number && own.contains(bank)
+    let own = club
+        .iban()
+        .unwrap_or_else(|| code(&club.bank_account).replace(['-', '.'], ""));
+    let (bank, number) = account.rsplit_once('/').unwrap_or(("", account));
+    // A French or Belgian IBAN has two check digits behind the number.
+    let ends = [
+        &own[..],
+        own.get(..own.len().saturating_sub(2))
+            .filter(|_| !own.starts_with("DE"))
+            .unwrap_or_default(),
+    ];
+    let has_number = ends.iter().any(|it| it.ends_with(number))
+        || (club.iban().is_none() && own.contains(number));
+    has_number && own.contains(bank)
 }
 
 /// It is yesterday at the latest, because the bank may still book transfers today.

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use dctrl_proto::bank::{OPEN_MAX, REOPENED_MAX};
+use dctrl_proto::bank::{FEES_IN_A_ROW_MAX, OPEN_MAX, REOPENED_MAX};
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::{Club, DuesInvoice, DuesState, MemberId, Membership, MembershipView, SiteId};
 use dctrl_ui::features::dues;
@@ -114,15 +114,26 @@ impl Dues {
     pub(super) fn can_be_charged(&self, day: &str) -> bool {
         let was_debited =
             |it: &Invoice| it.as_stored.was_returned || it.as_stored.was_debited_by(day);
+        let fees = self
+            .invoices
+            .iter()
+            .rev()
+            .take_while(|it| it.as_stored.is_fee())
+            .count();
         self.membership.standing().runs()
+            && fees < FEES_IN_A_ROW_MAX
             && self.open().count() < OPEN_MAX
             && self.invoices.iter().any(was_debited)
     }
 
-    /// Pays the oldest invoices, and names them.
-    pub(super) fn pay(&mut self, club: &Club, mut amount: u64) -> String {
-        let mut paid = Vec::new();
-        for it in self.invoices.iter_mut().filter(|it| it.is_payable()) {
+    /// Pays invoices in the ledger's order, and names them.
+    pub(super) fn pay(&mut self, club: &Club, day: &str, mut amount: u64) -> String {
+        let (mut paid, mut payable) = (
+            Vec::new(),
+            Vec::from_iter(self.invoices.iter_mut().filter(|it| it.is_payable())),
+        );
+        payable.sort_by_key(|it| it.as_stored.payment_rank(day, amount));
+        for it in payable {
             let part = amount.min(it.open);
             (amount, it.open, it.paid) = (amount - part, it.open - part, it.paid + part);
             match (part, it.open) {

@@ -32,8 +32,10 @@ pub fn remembered_options(
         let statement = bank::read(bytes, club.decimals, &options).ok()?;
         (statement.layout == it.layout).then_some(options)
     };
+    let is_kept = |it: &&BankColumns| !it.columns.is_empty() || !it.dates.is_empty();
     remembered
         .iter()
+        .filter(is_kept)
         .filter(|_| chosen.columns.is_empty())
         .find_map(fitting)
 }

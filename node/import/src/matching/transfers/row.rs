@@ -169,7 +169,15 @@ impl Booker<'_> {
             })
         };
         Err(match (&transfer.doubt, it.evidence) {
-            (Some(doubt), _) => { let mut letters = doubt.chars(); letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect() }
+            (Some(doubt), _) => {
+                let mut letters = doubt.chars();
+                letters
+                    .next()
+                    .into_iter()
+                    .flat_map(char::to_uppercase)
+                    .chain(letters)
+                    .collect()
+            }
             _ if transfer.is_return => t!("transfers-it-was-returned-perhaps"),
             _ if transfer.amount < 0 => t!("transfers-money-went-out-to"),
             _ if it.shares.is_empty() => t!("transfers-there-is-no-single"),
@@ -201,9 +209,10 @@ impl Booker<'_> {
         let mut amounts = match unsaid[..] {
             [] => Vec::new(),
             [only] => {
-                let is_known = self.dues.get(&only.member_id).is_some_and(|dues| {
-                    dues.was_paid(rest) || dues.returnable() == 0
-                });
+                let is_known = self
+                    .dues
+                    .get(&only.member_id)
+                    .is_some_and(|dues| dues.was_paid(rest) || dues.returnable() == 0);
                 if transfer.is_return
                     && transfer.amount < 0
                     && original.is_none()
@@ -321,7 +330,7 @@ impl Booker<'_> {
                     dues.take_back(part.amount);
                     t!("transfers-undoes-payment", amount = amount)
                 }
-                (false, false) => dues.pay(club, part.amount),
+                (false, false) => dues.pay(club, &it.booked_on, part.amount),
             };
             said.push(match it.parts.len() {
                 1 => what,
@@ -367,6 +376,7 @@ impl Booker<'_> {
             amount,
             id: booking.id,
             returned: booking.returned,
+            in_cash: false,
         })
     }
 }

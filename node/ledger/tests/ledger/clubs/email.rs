@@ -162,6 +162,7 @@ fn an_uncertain_vend_and_a_receipt_overtake_5000_newsletters() {
                 amount: 12_000,
                 id: "1".into(),
                 returned: false,
+                ..Default::default()
             },
         ),
         club.action(

@@ -43,7 +43,15 @@ fn folded(table: &Table, shown: usize, otherwise: &str) -> Markup {
     }
 }
 
-pub(super) fn invoices(admin: &Admin, Profile { person, reply, .. }: &Profile) -> Markup {
+pub(super) fn invoices(
+    admin: &Admin,
+    Profile {
+        person,
+        reply,
+        protocol_version,
+        ..
+    }: &Profile,
+) -> Markup {
     let mut table = Table::new(&[
         t!("common-period"),
         parts::right(&t!("common-amount")),
@@ -82,11 +90,14 @@ pub(super) fn invoices(admin: &Admin, Profile { person, reply, .. }: &Profile) -
     let credit = person.view.membership.as_ref().map(|one| one.credit_amount);
     let id = format!("cash-{}", forms::version(&(&person.id, steps, credit)));
     let amount = Some(person.owes()).filter(|owes| *owes > 0);
-    let record =
-        admin.form::<DuesTransfer>(json!({"member_id": person.id, "id": id, "amount": amount}));
+    let in_cash = *protocol_version >= dctrl_proto::bank::SINCE_VERSION;
+    let fields = &["amount", "returned", "in_cash"][..2 + usize::from(in_cash)];
+    let record = admin.form::<DuesTransfer>(
+        json!({"member_id": person.id, "id": id, "amount": amount, "in_cash": in_cash}),
+    );
     let record = record
         .note(t!("money-for-dues-that-were"))
-        .fields(&["amount", "returned"], &admin.choices());
+        .fields(fields, &admin.choices());
     let buttons = html! { @if admin.can(Permission::Cash) && person.view.membership.is_some() { (record.titled()) } };
     let open = reply
         .invoices

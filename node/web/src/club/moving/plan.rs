@@ -400,7 +400,7 @@ pub(super) async fn of(
             });
             if let Some(mut details) = file.invoicing.clone() {
                 // The old federation has used this year's first numbers, so a new series begins.
-                details.number_prefix = format!("{:.10}M-", details.number_prefix);
+                details.number_prefix = format!("M{:.11}", details.number_prefix);
                 plan.add(&InvoicingSet {
                     site_id: admin.site_id.clone(),
                     invoicing: Some(details),

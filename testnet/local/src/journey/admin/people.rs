@@ -23,7 +23,7 @@ use crate::{
 /// More than fit on one page of the list.
 const MEMBERS: usize = 53;
 
-pub(super) async fn create_club(board: &Browser<'_>) -> Result<()> {
+pub(in crate::journey) async fn create_club(board: &Browser<'_>) -> Result<()> {
     let club = [
         ("Name", "Fablab"),
         ("Time zone", "Europe/Berlin"),

@@ -54,7 +54,7 @@ pub struct InvoicingArgs {
 
 /// One year of one club.
 #[derive(Args, Debug)]
-pub struct YearArgs {
+struct YearArgs {
     /// The club's site
     site_id: SiteId,
     /// Such as 2027 [default: this one]

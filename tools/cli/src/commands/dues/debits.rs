@@ -6,7 +6,8 @@ use clap::Args;
 use dctrl_documents::{Issuer, debit};
 use dctrl_host::clock::now_ms;
 use dctrl_proto::bank::SINCE_VERSION;
-use dctrl_proto::v1::{MemberId, SiteId};
+use dctrl_proto::calendar::Day;
+use dctrl_proto::v1::{MemberId, MembershipView, SiteId};
 use dctrl_ui::club_reader::ClubReader;
 use dctrl_ui::features::{dues, names::Names};
 use dctrl_ui::table::Table;
@@ -29,7 +30,7 @@ pub struct CollectArgs {
     /// Leave these members out
     #[arg(long, value_name = "MEMBERS", value_delimiter = ',')]
     except: Vec<MemberId>,
-    /// Also collect invoices whose last debit has come back
+    /// Also collect invoices whose last debit has come back, and their fees
     #[arg(long)]
     again: bool,
     /// Only list the invoices
@@ -51,6 +52,39 @@ async fn collector(context: &Context, site_id: &SiteId) -> Result<Issuer, Failur
         return Err(Failure::usage("debit.club", advice));
     }
     Ok(issuer)
+}
+
+/// All invoices with a mandate, and the ids of those to collect.
+fn choose(
+    args: &CollectArgs,
+    issuer: &Issuer,
+    members: &[MembershipView],
+    today: Day,
+) -> (Table, Vec<String>) {
+    let (names, mut ids) = (Names::of_members(members), Vec::new());
+    let mut table = Table::new(&["INVOICE", "MEMBER", "FOR", ">AMOUNT", "NOTE"]);
+    for it in debit::collectable(members, today) {
+        let invoice = it.invoice;
+        let (is_taken, note) = match debit::follows_return(invoice) && !args.again {
+            _ if args.except.contains(&invoice.member_id) => (false, "left out"),
+            true => (
+                false,
+                "left out: a debit has come back; --again collects it",
+            ),
+            false if it.lacks_email => (true, "gets no email: give the notice yourself"),
+            false => (true, ""),
+        };
+        ids.extend(is_taken.then(|| invoice.id.clone()));
+        let amount = dues::amount(&issuer.club, invoice.open_amount());
+        table.row([
+            invoice.number_or_id(),
+            &printable(names.of(&invoice.member_id)),
+            &dues::period(invoice),
+            &amount,
+            note,
+        ]);
+    }
+    (table, ids)
 }
 
 pub(super) async fn collect(context: &mut Context, args: CollectArgs) -> Result<(), Failure> {
@@ -78,30 +112,9 @@ pub(super) async fn collect(context: &mut Context, args: CollectArgs) -> Result<
     }
     let day = args
         .on
+        .clone()
         .unwrap_or_else(|| debit::earliest_day(&issuer, today).to_string());
-    let (names, mut ids) = (Names::of_members(&members), Vec::new());
-    let mut table = Table::new(&["INVOICE", "MEMBER", "FOR", ">AMOUNT", "NOTE"]);
-    for it in debit::collectable(&members, today) {
-        let invoice = it.invoice;
-        let (is_taken, note) = match invoice.was_returned && !args.again {
-            _ if args.except.contains(&invoice.member_id) => (false, "left out"),
-            true => (
-                false,
-                "left out: it came back last time; --again collects it",
-            ),
-            false if it.lacks_email => (true, "gets no email: give the notice yourself"),
-            false => (true, ""),
-        };
-        ids.extend(is_taken.then(|| invoice.id.clone()));
-        let amount = dues::amount(&issuer.club, invoice.open_amount());
-        table.row([
-            invoice.number_or_id(),
-            &printable(names.of(&invoice.member_id)),
-            &dues::period(invoice),
-            &amount,
-            note,
-        ]);
-    }
+    let (table, ids) = choose(&args, &issuer, &members, today);
     if args.dry_run {
         let summary = format!(
             "{} invoices would be collected on {day}; nothing was changed",
@@ -123,6 +136,7 @@ pub(super) async fn collect(context: &mut Context, args: CollectArgs) -> Result<
     for action in debit::start(&issuer, &day, ids) {
         let receipt = submit(context, &SubmitArgs::usual(), &action)
             .await?
+            .reply
             .reply
             .receipt;
         let number = receipt

@@ -3,7 +3,7 @@
 use clap::Args;
 use dctrl_host::clock::now_ms;
 use dctrl_import::bank::{self, Statement};
-use dctrl_import::matching::transfers::{self, Assignment, Matcher, Step};
+use dctrl_import::matching::transfers::{self, Assignment, Matcher, Review, Step};
 use dctrl_import::matching::{Effect, Outcome};
 use dctrl_proto::bank::SINCE_VERSION;
 use dctrl_proto::v1::{BankColumnsSet, BankReply, Club, DuesStatement, MemberId, SiteId};
@@ -78,8 +78,7 @@ fn read(
     Ok((statement, remember))
 }
 
-pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), Failure> {
-    let (club, _) = clubs::club(context, &args.site_id, &[]).await?;
+fn check(args: &ImportArgs, club: &Club) -> Result<(), Failure> {
     if club.currency.is_empty() {
         return Err(Failure::usage(
             "club.currency",
@@ -93,6 +92,12 @@ pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), F
             "--complete-until: that day has not come yet",
         ));
     }
+    Ok(())
+}
+
+pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), Failure> {
+    let (club, _) = clubs::club(context, &args.site_id, &[]).await?;
+    check(&args, &club)?;
     let protocol_version = context.protocol_version().await?;
     // Nodes that run an earlier protocol version may not know this call.
     let known = match protocol_version {
@@ -121,25 +126,23 @@ pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), F
         .await?
         .map_err(wrong)?;
     let is_real = !args.sheet.dry_run;
-    for row in review.rows.iter_mut().filter(|_| is_real) {
-        match &row.step {
-            Some(Step::Book(action)) => {
-                sheets::submit_row(context, &mut row.outcome, action).await?
-            }
-            Some(Step::Record(action)) => {
-                sheets::submit_row(context, &mut row.outcome, action).await?
-            }
-            None => {}
-        }
+    if is_real {
+        book(context, &mut review).await?;
     }
-    match args.complete_until.ok_or(()).or_else(|()| review.complete_until().map(|day| day.to_string())) {
-        Ok(until) => {
-            notes.push(format!("all dues up to {until} count as in"));
-            if is_real {
-                submit(context, &SubmitArgs::usual(), &DuesStatement { site_id: args.site_id, until }).await?;
-            }
-        }
-        Err(why) => notes.extend([why, "locks wait until the rest is settled with --assign, or passed over with --complete-until".to_owned()]),
+    let until = args
+        .complete_until
+        .or_else(|| review.complete_until().ok().map(|day| day.to_string()));
+    notes.extend(completeness(&review, until.as_deref()));
+    if let Some(until) = until.filter(|_| is_real) {
+        submit(
+            context,
+            &SubmitArgs::usual(),
+            &DuesStatement {
+                site_id: args.site_id,
+                until,
+            },
+        )
+        .await?;
     }
     if let Some(action) = remember.filter(|_| is_real && protocol_version >= SINCE_VERSION) {
         submit(context, &SubmitArgs::usual(), &action).await?;
@@ -156,6 +159,29 @@ pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), F
         .chain(passed_over);
     args.sheet
         .print_outcomes(context, outcomes.collect(), &notes)
+}
+
+async fn book(context: &Context, review: &mut Review) -> Result<(), Failure> {
+    for row in &mut review.rows {
+        match &row.step {
+            Some(Step::Book(action)) => {
+                sheets::submit_row(context, &mut row.outcome, action).await?
+            }
+            Some(Step::Record(action)) => {
+                sheets::submit_row(context, &mut row.outcome, action).await?
+            }
+            None => {}
+        }
+    }
+    Ok(())
+}
+
+fn completeness(review: &Review, until: Option<&str>) -> Vec<String> {
+    match (until, &review.covered) {
+(Some(until), _) => vec![format!("all dues up to {until} count as in")],
+(None, Ok(_)) => vec!["locks wait until the rest is settled with --assign, or passed over with --complete-until".to_owned()],
+(None, Err(why)) => vec![why.clone(), "locks wait for a complete statement, or for --complete-until".to_owned()],
+}
 }
 
 fn outcome(line: usize, effect: Effect, member_id: MemberId, description: String) -> Outcome {

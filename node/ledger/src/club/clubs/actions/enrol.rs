@@ -244,7 +244,7 @@ fn plan_membership(
     let was_added = membership
         .last_import
         .is_some_and(|mark| mark.is_added && mark.import_ms == set.import_ms);
-    membership.last_import = (set.import_ms > 0).then(|| ImportMark {
+    membership.last_import = (set.import_ms > 0).then_some(ImportMark {
         import_ms: set.import_ms,
         is_added: was_added || is_added,
         person_version: 0,
