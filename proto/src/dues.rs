@@ -114,6 +114,16 @@ impl Membership {
 }
 
 impl MembershipView {
+    /// Whether nothing is left of somebody who never was a member, as after an import that was undone.
+    #[must_use]
+    pub fn is_blank(&self) -> bool {
+        self.membership
+            .iter()
+            .any(|it| it.standing() == Standing::Left && it.joined_on.is_empty())
+            && self.person.iter().any(|it| it.details.is_none())
+            && !self.has_key
+    }
+
     /// The open invoices that a payment would go to, in that order.
     pub fn payable(&self) -> impl Iterator<Item = &DuesInvoice> {
         self.open

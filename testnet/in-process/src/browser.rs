@@ -287,7 +287,11 @@ impl Browser {
                 self.response.header("location").clone_into(&mut target);
             }
             if target.is_empty() {
-                self.document = dom::parse(&self.response.body, self.key.is_some());
+                let is_pdf = self.response.header("content-type") == "application/pdf";
+                self.document = dom::parse(
+                    if is_pdf { "" } else { &self.response.body },
+                    self.key.is_some(),
+                );
                 self.refusal = None;
                 if is_get {
                     self.assert_translated();

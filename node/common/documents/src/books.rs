@@ -243,7 +243,11 @@ impl Year {
             vec![
                 Field::Day(Some(day)),
                 Field::number(entry.number),
-                Field::text(&entry.invoice_number),
+                // On its own, a spreadsheet would take the number for a date.
+                Field::text(match entry.invoice_number.as_str() {
+                    "" => String::new(),
+                    number => t!("documents-invoice", number = number),
+                }),
                 Field::text(names.of(&entry.member_id)),
                 Field::text(description(entry)),
                 Field::text(account),

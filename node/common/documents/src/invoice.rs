@@ -151,7 +151,7 @@ impl Paper<'_> {
     }
 
     fn payment(&self) -> Vec<Block> {
-        let (invoice, amount) = (self.invoice, dues::billed(self.invoice));
+        let (invoice, amount) = (self.invoice, self.money(self.invoice.amount.cast_signed()));
         let day = self.day_or(&invoice.paid_on, invoice.history.last());
         let text = match invoice.state() {
             DuesState::Paid if self.is_receipt => {
@@ -195,12 +195,14 @@ impl Paper<'_> {
             None => {}
         }
         if invoice.takes_bitcoin() {
+            let (first, second) = invoice.address.split_at(invoice.address.len() / 2);
             blocks.push(Block::Qr {
                 data: money::scanned(&money::uri(&invoice.address, invoice.open_sats())),
                 lines: vec![
                     t!("documents-in-bitcoin"),
                     money::sats(invoice.open_sats()),
-                    invoice.address.clone(),
+                    first.to_owned(),
+                    second.to_owned(),
                 ],
             });
         }

@@ -2788,6 +2788,7 @@ transfers-tops-up-balance = Lädt das Guthaben auf
 transfers-it-has-no-reference = Der Verwendungszweck fehlt, und an dem Tag war keine Rechnung über diesen Betrag offen
 transfers-part-of = ein Teil von { $invoice }
 transfers-in-advance = { $amount } im Voraus
+transfers-for-members = Der Betrag wird auf { $count } Mitglieder verteilt
 
 ## Row
 

@@ -2774,6 +2774,7 @@ transfers-tops-up-balance = Tops up the balance
 transfers-it-has-no-reference = It has no reference, and no invoice of that amount was open on that day
 transfers-part-of = a part of { $invoice }
 transfers-in-advance = { $amount } in advance
+transfers-for-members = It is divided among { $count } members
 
 ## Row
 

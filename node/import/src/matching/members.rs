@@ -41,7 +41,7 @@ pub struct Extras {
     pub fobs: Fobs,
     /// Its opening balances.
     pub balances: Balances,
-    /// Those of the [`unknown_ids`] that surely nobody in the federation has.
+    /// Those of the [`unknown_ids`] that [`can_be_enrolled`].
     pub free_ids: BTreeSet<MemberId>,
 }
 
@@ -373,7 +373,7 @@ impl Importer<'_> {
             &joined_on,
         ));
         let mut set = MembershipSet {
-            only_new: was.member_id.is_empty(),
+            only_new: id.is_none(),
             member_id: id.map_or_else(|| directory.fresh_id(&self.club.site_id), MemberId::from),
             site_id: self.club.site_id.clone(),
             terms,
@@ -488,4 +488,14 @@ impl Importer<'_> {
         }
         Ok(terms)
     }
+}
+
+/// Whether a club can take somebody in under an id, given what the node has answered about it. A
+/// site's staff are not told who is a member elsewhere, so then only the ledger can refuse it.
+#[must_use]
+pub fn can_be_enrolled(club: &Club, answer: Option<&dctrl_proto::v1::MembershipReply>) -> bool {
+    answer.is_none_or(|it| {
+        it.view.iter().all(|view| view.membership.is_none())
+            && it.club.iter().all(|home| home.site_id == club.site_id)
+    })
 }

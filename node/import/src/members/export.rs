@@ -20,7 +20,10 @@ pub fn export(all: &[MembershipView], separator: u8) -> String {
         spreadsheet: true,
         separator,
     }
-    .table(&headings, all.iter().map(row))
+    .table(
+        &headings,
+        all.iter().filter(|view| !view.is_blank()).map(row),
+    )
 }
 
 fn row(view: &MembershipView) -> Vec<Field> {

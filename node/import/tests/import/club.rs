@@ -136,7 +136,7 @@ impl Lab {
     fn set(&mut self, PlannedAction { set, details }: PlannedAction) {
         let view = self.view(&set.member_id);
         let is_added = view.membership.is_none();
-        assert_eq!(is_added, set.only_new);
+        assert!(is_added || !set.only_new);
         let person = view.person.get_or_insert_default();
         person.version += 1;
         let one = view.membership.get_or_insert_default();

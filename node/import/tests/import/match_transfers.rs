@@ -283,7 +283,7 @@ fn money_that_goes_out_to_a_member_waits_for_a_decision_and_other_money_is_named
     );
     says(
         lab().import(&transfers, "2=a 3="),
-        &["Pay", "Pay: Undoes…20.00", "Nothing: Not dues", "Nothing"],
+        &["Pay", "Pay: Undoes…20.00", "Nothing", "Nothing"],
     );
 }
 
@@ -471,6 +471,43 @@ fn the_sum_of_a_direct_debit_is_the_same_money_as_its_single_transfers() {
 }
 
 #[test]
+fn a_sum_with_two_invoices_of_one_member_is_the_same_money_as_its_single_transfers() {
+    for (ids, again) in [
+        (&["a.0001", "a.0002", "b.0001"][..], "Nothing"),
+        (&["a.0001", "a.0002"], "Unclear"),
+    ] {
+        let items = ids
+            .iter()
+            .map(|&id| DebitItem {
+                invoice_id: id.into(),
+                amount: 2000,
+            })
+            .collect();
+        let debit = DirectDebit {
+            number: 1,
+            id: "d00ff".into(),
+            items,
+            ..Default::default()
+        };
+        let sum = [transfer(1, debit.total().cast_signed(), "", "D00FF")];
+        let single = [
+            from_a(1, ""),
+            from_a(1, ""),
+            transfer(1, 2000, "", "RF4700000002"),
+        ];
+        let single = &single[..ids.len()];
+        let [mut one, mut other] = [(); 2].map(|()| Lab {
+            debits: vec![debit.clone()],
+            ..lab()
+        });
+        says(one.import(&sum, ""), &["Pay"]);
+        says(one.import(single, ""), &vec![again; ids.len()]);
+        says(other.import(single, ""), &vec!["Pay"; ids.len()]);
+        says(other.import(&sum, ""), &["Nothing"]);
+    }
+}
+
+#[test]
 fn dues_are_complete_only_if_the_statement_shows_all_of_the_clubs_account() {
     let mut lab = lab();
     lab.club.statement_until = "2027-02-26".into();
@@ -507,11 +544,19 @@ fn dues_are_complete_only_if_the_statement_shows_all_of_the_clubs_account() {
     );
     assert!(
         until(Statement {
-            since: "2027-03-01".parse().ok(),
+            since: "2027-03-02".parse().ok(),
             ..of(OWN)
         })
         .unwrap_err()
         .contains("27 Feb")
+    );
+    assert!(
+        until(Statement {
+            since: "2027-03-01".parse().ok(),
+            ..of(OWN)
+        })
+        .is_ok(),
+        "a weekend is no gap"
     );
     assert!(
         until(Statement {

@@ -164,6 +164,7 @@ impl Admin {
         {
             all.entry(row.member_id).or_default().roles = row.roles;
         }
+        all.retain(|_, person| !person.view.is_blank());
         let names = self.names(all.keys()).await?;
         let named = all.into_iter().map(|(id, person)| {
             let full_name = person.view.details.as_ref().map(|it| it.name.as_str());

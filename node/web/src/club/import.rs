@@ -8,14 +8,14 @@ use dctrl_import::{
         Effect, Outcome,
         balances::Balances,
         fobs::Fobs,
-        members::{Actions, Extras, Importer, PlannedAction, unknown_ids},
+        members::{Actions, Extras, Importer, PlannedAction, can_be_enrolled, unknown_ids},
         undo,
     },
     members,
 };
 use dctrl_proto::{
     site::Permission,
-    v1::{MemberId, MembershipSet, MembershipView, Refusal, RefusalCode},
+    v1::{MemberId, MembershipSet, MembershipView, Refusal},
 };
 use dctrl_ui::{
     components::form,
@@ -114,7 +114,7 @@ async fn rows(
     extras.balances = balances(admin, &mut list.rows, &mut notes).await?;
     for id in unknown_ids(&list.rows, &present) {
         let found = admin.membership(&id, false).await;
-        if found.is_err_and(|refusal| refusal.code() == RefusalCode::Notfound) {
+        if can_be_enrolled(admin.require_club()?, found.ok().as_ref()) {
             extras.free_ids.insert(id);
         }
     }

@@ -209,9 +209,7 @@ fn a_direct_debit_is_announced_cancelled_and_collected_again() {
     operator.cli("dues collect alpha --out ./");
     operator.cli("dues debit-file alpha 2 --out ./again.xml");
     operator.cli("members details carla --iban NL91ABNA0417164300");
-    operator
-        .try_cli("dues debit-file alpha 2")
-        .assert_prints("has no mandate any more");
+    assert_eq!(operator.refusal("dues debit-file alpha 2"), "debit.file");
 }
 
 #[test]
@@ -280,6 +278,14 @@ fn an_import_of_members_is_undone_and_can_then_be_repeated() {
     operator.cli("members undo-import alpha");
     assert_eq!((phone(), owes(&federation, "alpha-1")), ("".into(), 0));
 
+    let list = operator
+        .browser()
+        .open("/desk/members?show=left")
+        .response()
+        .body
+        .clone();
+    assert!(!list.contains("alpha-1"), "{list}");
+
     assert_eq!(import(&federation, &command), ["change", "add"]);
     let mut admin = operator.browser();
     admin
@@ -288,6 +294,23 @@ fn an_import_of_members_is_undone_and_can_then_be_repeated() {
         .wait_for("The import was undone.");
     assert_eq!((phone(), owes(&federation, "alpha-2")), ("".into(), 0));
     federation.assert_consistent();
+}
+
+#[test]
+fn a_column_of_ids_takes_in_those_who_are_no_other_clubs() {
+    let federation = start_club();
+    let operator = federation.operator();
+    operator.cli("sites set yard --name Yard");
+    operator.cli("club set yard --currency EUR --keepers alpha");
+    operator.cli("club plan yard full --name Full --price 20");
+    federation.write(
+        "list.csv",
+        "member_id;name\nalice;Alice\ncarla;Carla Other\nnew;Nina\n",
+    );
+    assert_eq!(
+        import(&federation, "members import yard ./list.csv"),
+        ["add", "unclear", "add"]
+    );
 }
 
 #[test]
@@ -300,7 +323,7 @@ fn placeholders_in_double_braces_are_filled_in_or_refused() {
     );
     operator
         .cli("mail template alpha invoice ./good.txt --preview")
-        .assert_prints("Hello Alex Example, pay 23.50 EUR. { is a brace.");
+        .assert_prints("Hello Alex Example, pay 23.50\u{a0}EUR. { is a brace.");
     for text in ["{{first_name}}", "%name%", "${name}"] {
         federation.write("bad.txt", format!("Dues\n\nHello {text}"));
         assert_eq!(

@@ -26,6 +26,14 @@ fn is_own(club: &Club, account: &str) -> bool {
     has_number && own.contains(bank)
 }
 
+/// Banks make no statement for a weekend.
+fn next_weekday(day: Day) -> Day {
+    match day.0.weekday().to_monday_zero_offset() {
+        friday_or_later @ 4.. => day.plus(7 - friday_or_later),
+        _ => day.plus(1),
+    }
+}
+
 /// It is yesterday at the latest, because the bank may still book transfers today.
 pub(super) fn last_day(club: &Club, statement: &Statement, today: Day) -> Result<Day, String> {
     let accounts = &statement.accounts;
@@ -46,7 +54,7 @@ pub(super) fn last_day(club: &Club, statement: &Statement, today: Day) -> Result
         return Err(t!("transfers-some-rows-cannot-be"));
     }
     if let Some((booked, since)) = Day::parse(&club.statement_until).zip(statement.since)
-        && booked.plus(1) < Day(since)
+        && next_weekday(booked) < Day(since)
     {
         let [from, to] =
             [booked.plus(1), Day(since).plus(-1)].map(|day| date::day(&day.to_string()));

@@ -69,6 +69,43 @@ pub(super) enum Earlier {
     Similar(Day),
 }
 
+/// What an earlier import has booked for one member.
+struct Part {
+    amount: u64,
+    sender: u32,
+    /// It comes from the sum of a direct debit, and so it may be several transfers.
+    is_of_sum: bool,
+}
+
+/// Takes an amount out of what is booked for a member on its day. Returns whether it surely is the
+/// same money, or nothing if it is not.
+fn take(booked: &mut Vec<Part>, amount: u64, sender: u32) -> Option<bool> {
+    let fits = |part: &Part| sender == part.sender || sender == 0 || part.sender == 0;
+    if let Some(at) = booked.iter().position(|part| part.amount == amount) {
+        return Some(fits(&booked.swap_remove(at)));
+    }
+    if let Some(part) = booked
+        .iter_mut()
+        .find(|part| part.is_of_sum && part.amount > amount)
+    {
+        part.amount -= amount;
+        return Some(true);
+    }
+    if sender == 0 && booked.iter().map(|part| part.amount).sum::<u64>() == amount {
+        booked.clear();
+        return Some(true);
+    }
+    // One of the two names no account, so it may be a sum that the other is part of.
+    let may_include = |part: &Part| {
+        if part.amount > amount {
+            part.sender == 0
+        } else {
+            sender == 0
+        }
+    };
+    booked.iter().any(may_include).then_some(false)
+}
+
 /// What is known of earlier imports, as far as no transfer of this file has claimed it.
 #[derive(Default)]
 pub(super) struct Recorded {
@@ -79,8 +116,8 @@ pub(super) struct Recorded {
     /// By fingerprint and id: whom it was booked for.
     found: BTreeMap<String, BTreeMap<String, MemberId>>,
     bookings: BTreeMap<String, BankBooking>,
-    /// By member, day and signed amount: the sender of each part.
-    parts: BTreeMap<(MemberId, Day, i64), Vec<u32>>,
+    /// By member, day, and whether the money went back.
+    parts: BTreeMap<(MemberId, Day, bool), Vec<Part>>,
 }
 
 impl Recorded {
@@ -185,12 +222,19 @@ impl Recorded {
         }
         for it in by_sender.into_values().flatten() {
             let day = Day::parse(&it.booked_on).unwrap_or_default();
-            for part in it.parts {
-                let amount = part.amount.cast_signed() * if it.returned { -1 } else { 1 };
+            let (sender, is_of_sum) = (it.sender, it.sender == 0 && it.parts.len() > 1);
+            for BankPart {
+                member_id, amount, ..
+            } in it.parts
+            {
                 self.parts
-                    .entry((part.member_id, day, amount))
+                    .entry((member_id, day, it.returned))
                     .or_default()
-                    .push(it.sender);
+                    .push(Part {
+                        amount,
+                        sender,
+                        is_of_sum,
+                    });
             }
         }
     }
@@ -201,13 +245,17 @@ impl Recorded {
         let (day, own) = (Day(transfer.booked_on), sender(transfer));
         let mut found = Vec::new();
         for part in parts {
-            let amount = part.amount.cast_signed() * transfer.amount.signum();
             found.extend(DAYS_APART.into_iter().find_map(|apart| {
-                let other = self
-                    .parts
-                    .get_mut(&(part.member_id.clone(), day.plus(apart), amount))?
-                    .pop()?;
-                Some((day.plus(apart), own == other || own == 0 || other == 0))
+                let booked = self.parts.get_mut(&(
+                    part.member_id.clone(),
+                    day.plus(apart),
+                    transfer.amount < 0,
+                ))?;
+                let is_near = apart == 0 || booked.iter().any(|it| it.amount == part.amount);
+                Some((
+                    day.plus(apart),
+                    is_near.then(|| take(booked, part.amount, own))??,
+                ))
             }));
         }
         let is_same = found.len() == parts.len() && found.iter().all(|it| *it == (day, true));

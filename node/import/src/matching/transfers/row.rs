@@ -15,6 +15,9 @@ use super::{Matcher, Row, Share, Step};
 use crate::bank::Transfer;
 use crate::matching::{Effect, Outcome};
 
+/// A transfer for more members than this only says how many they are.
+const PARTS_NAMED_MAX: usize = 8;
+
 /// Why a transfer is not booked.
 type Skipped = (Effect, String);
 
@@ -341,6 +344,9 @@ impl Booker<'_> {
                     name = part.member_id
                 ),
             });
+        }
+        if said.len() > PARTS_NAMED_MAX {
+            said = vec![t!("transfers-for-members", count = said.len())];
         }
         let rest = (transfer.amount.unsigned_abs() + transfer.fee)
             .saturating_sub(it.total().unsigned_abs() + it.fee);

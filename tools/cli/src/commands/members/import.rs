@@ -10,7 +10,7 @@ use dctrl_import::{
         Effect, Outcome,
         balances::Balances,
         fobs::Fobs,
-        members::{Extras, Importer, PlannedAction, unknown_ids},
+        members::{Extras, Importer, PlannedAction, can_be_enrolled, unknown_ids},
         undo,
     },
     members::List,
@@ -58,14 +58,13 @@ pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), F
         ..Extras::default()
     };
     for id in unknown_ids(&list.rows, &present) {
-        match clubs::membership(context, &id, false).await {
-            Err(Failure::Refused(refusal)) if refusal.code() == RefusalCode::Notfound => {
-                extras.free_ids.insert(id);
-            }
-            // A site's staff cannot find out whether an id exists at another site.
-            Err(Failure::Refused(refusal)) if refusal.code() != RefusalCode::Unavailable => {}
-            found => drop(found?),
-        }
+        let found = match clubs::membership(context, &id, false).await {
+            Err(Failure::Refused(refusal)) if refusal.code() != RefusalCode::Unavailable => None,
+            found => Some(found?),
+        };
+        extras
+            .free_ids
+            .extend(can_be_enrolled(&club, found.as_ref()).then_some(id));
     }
     let can_undo = context.protocol_version().await? >= undo::SINCE_VERSION;
     let importer = Importer {
