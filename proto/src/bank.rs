@@ -176,6 +176,13 @@ impl BankBooking {
 }
 
 impl DirectDebit {
+    /// What the bank knows one of its parts by, and names in the statement.
+    #[must_use]
+    pub fn end_to_end_id(&self, membership: &crate::v1::Membership, item: &DebitItem) -> String {
+        let count = item.invoice_id.rsplit('.').next().unwrap_or_default();
+        format!("{}-{count}-{}", membership.reference(), self.number)
+    }
+
     /// What it collects.
     #[must_use]
     pub fn total(&self) -> u64 {

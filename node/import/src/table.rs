@@ -262,7 +262,20 @@ fn missing(columns: &Columns, needed: &[&[Field]]) -> Option<&'static str> {
 fn is_blank(cell: &str) -> bool {
     matches!(
         cell,
-        "" | "-" | "--" | "–" | "—" | "n/a" | "N/A" | "#N/A" | "NULL" | "\\N"
+        "" | "-"
+            | "--"
+            | "–"
+            | "—"
+            | "n/a"
+            | "N/A"
+            | "#N/A"
+            | "#DIV/0!"
+            | "#REF!"
+            | "#VALUE!"
+            | "#NV"
+            | "#WERT!"
+            | "NULL"
+            | "\\N"
     )
 }
 

@@ -181,6 +181,15 @@ impl AnnualReport {
                 day = date::day(&last)
             )),
         ];
+        let mut accounts = t!("documents-what-club-has-is");
+        if self
+            .income
+            .numbers
+            .iter()
+            .any(|name| name == "dues_in_bitcoin")
+        {
+            accounts = format!("{accounts} {}", t!("documents-billed-in-bitcoin"));
+        }
         let headings = [
             (t!("menu-members"), Some(t!("documents-at-end-of-each"))),
             (
@@ -189,10 +198,7 @@ impl AnnualReport {
             ),
             (t!("books-asset-dues"), None),
             (t!("documents-balances-held-for-members"), None),
-            (
-                t!("documents-accounts"),
-                Some(t!("documents-what-club-has-is")),
-            ),
+            (t!("documents-accounts"), Some(accounts)),
             (t!("documents-stock"), None),
         ];
         let tables = self.tables(&issuer.club.currency, members, products);

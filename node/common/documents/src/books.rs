@@ -98,6 +98,7 @@ fn description(entry: &SiteEntry) -> String {
     match entry.kind() {
         EntryKind::Cash => t!("books-asset-cash"),
         EntryKind::Bank if entry.debit(books::BANK_FEES) != 0 => t!("books-expense-bank-fees"),
+        EntryKind::Bank if entry.debit(books::BANK) < 0 => t!("documents-payment-back"),
         EntryKind::Bank => t!("documents-payment"),
         EntryKind::Bitcoin => t!("documents-paid-in-bitcoin"),
         EntryKind::Opening => t!("books-equity-opening"),

@@ -172,12 +172,9 @@ pub fn file(
         });
         let invoice =
             invoice.ok_or_else(|| t!("documents-invoice-of-was-paid", name = details.name))?;
-        let (reference, count) = (
-            membership.reference(),
-            item.invoice_id.rsplit('.').next().unwrap_or_default(),
-        );
+        let reference = membership.reference();
         Ok(sepa::Debit {
-            end_to_end_id: format!("{reference}-{count}-{}", debit.number),
+            end_to_end_id: debit.end_to_end_id(membership, item),
             cents: item.amount,
             name: [&details.account_holder, &details.name]
                 .into_iter()

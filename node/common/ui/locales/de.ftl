@@ -2789,6 +2789,9 @@ transfers-it-has-no-reference = Der Verwendungszweck fehlt, und an dem Tag war k
 transfers-part-of = ein Teil von { $invoice }
 transfers-in-advance = { $amount } im Voraus
 transfers-for-members = Der Betrag wird auf { $count } Mitglieder verteilt
+transfers-debit-is-paid = Diese Lastschrift gehört zu einer Rechnung, die schon bezahlt ist. Vielleicht wurde sie aus einer anderen Datei gebucht
+transfers-may-be-donation = Das kann eine Spende sein oder eine enthalten
+transfers-may-be-for-several = Der Betrag passt nicht zu den Rechnungen, und von diesem Konto zahlen auch andere Mitglieder
 
 ## Row
 
@@ -3401,7 +3404,7 @@ email-kind-notice =
     .subject = das Ende deiner Mitgliedschaft
 email-kind-debit =
     .subject = Lastschrift für deinen Beitrag
-email-fee =
+email-kind-fee =
     deine Bank hat unsere Lastschrift zurückgegeben, und dafür mussten wir eine Gebühr zahlen. Bitte zahle { $amount } bis zum { $pay_by }.
 
     { $how_to_pay }
@@ -6051,6 +6054,8 @@ documents-stock = Warenbestand
 documents-annual-report = Jahresbericht { $year }
 documents-as-of = { $club }, Stand: { $day }
 documents-follows-by-email = wird mitgeteilt
+documents-payment-back = Zahlung zurückgebucht
+documents-billed-in-bitcoin = Eine Rechnung, die mit Bitcoin bezahlt werden kann, erscheint in diesen Konten erst, wenn sie an den Verein bezahlt ist. Daher können hier weniger offene Beiträge stehen als in der Liste oben.
 
 ## Debits
 

@@ -2775,6 +2775,9 @@ transfers-it-has-no-reference = It has no reference, and no invoice of that amou
 transfers-part-of = a part of { $invoice }
 transfers-in-advance = { $amount } in advance
 transfers-for-members = It is divided among { $count } members
+transfers-debit-is-paid = This direct debit is for an invoice that is paid already, so it may have been booked from another file
+transfers-may-be-donation = It may be a donation, or include one
+transfers-may-be-for-several = It does not fit their invoices, and other members pay from this account too
 
 ## Row
 
@@ -3387,7 +3390,7 @@ email-kind-notice =
     .subject = the end of your membership
 email-kind-debit =
     .subject = direct debit of your dues
-email-fee =
+email-kind-fee =
     Your bank has returned our direct debit, and that has cost us a fee. Please pay { $amount } by { $pay_by }.
 
     { $how_to_pay }
@@ -4552,6 +4555,8 @@ documents-stock = Stock
 documents-annual-report = Annual report { $year }
 documents-as-of = { $club }, as of { $day }
 documents-follows-by-email = We will tell you
+documents-payment-back = Payment taken back
+documents-billed-in-bitcoin = An invoice that can be paid in bitcoin enters these accounts only when it is paid to the club. So they can show fewer open dues than the list above.
 
 ## Debits
 

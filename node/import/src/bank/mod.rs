@@ -72,6 +72,8 @@ pub struct Transfer {
     pub fee: u64,
     /// The amount of the debit that was returned, if the file names it.
     pub original: Option<u64>,
+    /// It went through a payment service such as PayPal, and not through the bank account.
+    pub is_by_provider: bool,
 }
 
 /// Reads a statement; `decimals` are those of the club's currency.

@@ -124,6 +124,7 @@ fn row(
         is_return,
         doubt,
         fee: 0,
+        is_by_provider: false,
         original: named.and_then(|named| returns::original(named, amount)),
     };
     Ok(Row::new(transfer, said("FITID"), 0))

@@ -244,6 +244,7 @@ impl Sheet<'_> {
             doubt: status::doubt(table, row, amount, self.provider),
             fee: self.fee(row, amount)?,
             original,
+            is_by_provider: self.provider.is_some(),
         })
     }
 

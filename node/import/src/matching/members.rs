@@ -2,6 +2,10 @@
 //!
 //! An empty cell never changes anything.
 
+mod ids;
+
+pub use ids::{can_be_enrolled, unknown_ids};
+
 use std::collections::BTreeSet;
 
 use dctrl_proto::calendar::Day;
@@ -67,18 +71,6 @@ pub struct PlannedAction {
 
 /// Why a row changes nothing.
 pub(super) type Skipped = (Effect, String);
-
-/// The ids in a list that are not of this club. The caller asks whether somebody has them.
-#[must_use]
-pub fn unknown_ids(rows: &[Row], present: &[MembershipView]) -> BTreeSet<MemberId> {
-    let directory = Directory::of(present);
-    let ids = rows.iter().map(|row| row.id.to_lowercase());
-    let unknown = ids.filter(|id| !id.is_empty() && !directory.has(id));
-    unknown
-        .take(Club::LISTED_MAX as usize)
-        .map(MemberId::from)
-        .collect()
-}
 
 /// Whether another member pays. Lists often name the head of a family as their own payer.
 fn has_payer(row: &Row) -> bool {
@@ -488,14 +480,4 @@ impl Importer<'_> {
         }
         Ok(terms)
     }
-}
-
-/// Whether a club can take somebody in under an id, given what the node has answered about it. A
-/// site's staff are not told who is a member elsewhere, so then only the ledger can refuse it.
-#[must_use]
-pub fn can_be_enrolled(club: &Club, answer: Option<&dctrl_proto::v1::MembershipReply>) -> bool {
-    answer.is_none_or(|it| {
-        it.view.iter().all(|view| view.membership.is_none())
-            && it.club.iter().all(|home| home.site_id == club.site_id)
-    })
 }

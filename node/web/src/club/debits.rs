@@ -154,8 +154,7 @@ fn started(admin: &Admin, debits: &[DirectDebit], members: &[MembershipView]) ->
             parts::buttons_cell(&buttons),
         ]);
     }
-    let content =
-        html! { (parts::table_or(&table, "")) small { (t!("debits-money-counts-when-you")) } };
+    let content = html! { (parts::table_or(&table, "")) p class="quiet" { (t!("debits-money-counts-when-you")) } };
     parts::card(&t!("debits-announced"), &html! {}, &content)
 }
 

@@ -33,7 +33,7 @@ const TRANSFERS: &str = "Şebnem Þórsdóttir";
 const CREDITOR_ID: &str = "DE98ZZZ09999999999";
 
 /// The treasurer's browser, and where it saves files.
-struct Office<'a> {
+struct Treasurer<'a> {
     browser: Browser<'a>,
     federation: &'a Federation,
     downloads: PathBuf,
@@ -50,24 +50,24 @@ pub(super) async fn go(stage: Stage<'_>, mut mailbox: Mailbox) -> Result<Value> 
         .vault("put mail/password", mailbox::PASSWORD)
         .await?;
     let berlin = Zone::parse("CET-1CEST,M3.5.0,M10.5.0/3").context("no zone")?;
-    let office = Office {
+    let treasurer = Treasurer {
         browser: admin::sign_in(federation, studio, LAPTOP, "operator").await?,
         downloads: std::path::absolute(federation.dir().join("downloads"))?,
         today: berlin.day(now_ms()),
         federation,
     };
-    office.browser.download_to(&office.downloads).await?;
+    treasurer.browser.download_to(&treasurer.downloads).await?;
 
     story.step("The treasurer enters the club's details, and imports its members from a workbook");
-    people::create_club(&office.browser).await?;
-    office.enter_details().await?;
-    office.import().await?;
+    people::create_club(&treasurer.browser).await?;
+    treasurer.enter_details().await?;
+    treasurer.import().await?;
 
     story.step("Each member gets an invoice as a PDF file");
-    let invoice = office
+    let invoice = treasurer
         .read_attachment(&mut mailbox, TRANSFERS, "Your dues for")
         .await?;
-    let number = format!("FL-{}-000", office.today.0.year());
+    let number = format!("FL-{}-000", treasurer.today.0.year());
     require_all(
         &invoice,
         &[
@@ -82,34 +82,36 @@ pub(super) async fn go(stage: Stage<'_>, mut mailbox: Mailbox) -> Result<Value> 
     )?;
 
     story.step("She announces a direct debit, and downloads its file for the bank");
-    let collection = office.collect(&mut mailbox).await?;
+    let collection = treasurer.collect(&mut mailbox).await?;
 
     story.step("The statement has the debit as one sum, and one member's part has come back");
-    office.book(&collection).await?;
-    let receipt = office
+    treasurer.book(&collection).await?;
+    let receipt = treasurer
         .read_attachment(&mut mailbox, DEBITED[0], "is paid")
         .await?;
     require_all(
         &receipt,
         &[DEBITED[0], "Receipt for invoice", "We received"],
     )?;
-    let fee = office
+    let fee = treasurer
         .read_attachment(&mut mailbox, DEBITED[1], "has cost us a fee")
         .await?;
     require_all(&fee, &[DEBITED[1], "Fee for a returned debit", "3.00"])?;
 
     story.step("The same statement as MT940, with each debit on its own, books nothing again");
-    office.upload("statement.sta", collection.mt940()).await?;
-    office
+    treasurer
+        .upload("statement.sta", collection.mt940())
+        .await?;
+    treasurer
         .browser
         .shows(&format!("Booked before: {}", collection.debits.len() + 1))
         .await?;
-    office.browser.shows("Matched: 0").await?;
+    treasurer.browser.shows("Matched: 0").await?;
 
     story.step("She prints the annual report, and hledger agrees with the books");
-    office.print_report().await?;
-    let balances = office.export_books(&collection).await?;
-    office.browser.close().await?;
+    treasurer.print_report().await?;
+    let balances = treasurer.export_books(&collection).await?;
+    treasurer.browser.close().await?;
     Ok(
         json!({"jobs": [13], "debits": collection.debits.len(), "schema": "pain.008.001.08", "hledger": balances}),
     )
@@ -136,7 +138,7 @@ async fn pdf_text(file: &Path) -> Result<String> {
     read_with("pdftotext", &["-layout", "-enc", "UTF-8"], file, &["-"]).await
 }
 
-impl Office<'_> {
+impl Treasurer<'_> {
     async fn downloaded(&self, start: &str) -> Result<PathBuf> {
         until(LIMIT, format!("the download of {start}"), async || {
             let mut files = fs::read_dir(&self.downloads)?

@@ -285,7 +285,7 @@ fn one(reply: &MembershipReply) -> String {
 
 fn list(club: &Club, all: &[MembershipView]) -> String {
     let mut table = Table::new(&["MEMBER", "STANDING", ">OPEN", "PAY BY", "TERMS"]);
-    for view in all {
+    for view in all.iter().filter(|view| !view.is_blank()) {
         let one = view.membership.clone().unwrap_or_default();
         table.row([
             one.member_id.to_string(),

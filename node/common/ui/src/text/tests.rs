@@ -45,6 +45,7 @@ fn the_code_and_the_translation_file_have_the_same_messages_and_variables() {
         String::new(),
     );
     for folder in [
+        "node/common/documents/src",
         "node/common/ui/src",
         "node/import/src",
         "node/src",

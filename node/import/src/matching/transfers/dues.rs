@@ -77,6 +77,12 @@ impl Dues {
             .map(|it| it.open)
     }
 
+    pub(super) fn owes(&self, invoice_id: &str) -> bool {
+        self.invoices
+            .iter()
+            .any(|it| it.open > 0 && it.as_stored.id == invoice_id)
+    }
+
     /// Whether an amount is that of an invoice which was out on that day, or of the oldest ones.
     pub(super) fn fits(&self, club: &Club, day: Day, amount: u64) -> bool {
         let was_out = |it: &&Invoice| {

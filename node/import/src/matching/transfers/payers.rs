@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use dctrl_proto::calendar::Day;
-use dctrl_proto::v1::{DirectDebit, MemberId, MembershipView};
+use dctrl_proto::v1::{DebitItem, DirectDebit, MemberId, MembershipView};
 
 use super::{Assignment, Matcher, Share};
 use crate::bank::{Statement, Transfer};
@@ -20,8 +20,8 @@ pub(super) enum Evidence {
     Decision,
     Reference,
     Sender,
-    /// Only its amount and day fit the direct debit with this number.
-    Sum(u32),
+    /// Only its amount and day fit a direct debit.
+    Sum,
 }
 
 /// A transfer, and whose it probably is.
@@ -30,6 +30,12 @@ pub(super) struct Candidate<'t> {
     pub(super) shares: Vec<Share>,
     pub(super) evidence: Evidence,
     pub(super) charges_fee: bool,
+    /// The direct debit whose sum it is.
+    pub(super) debit: Option<&'t DirectDebit>,
+    /// The invoices that it has collected, if it is a direct debit or a part of one.
+    pub(super) collected: Vec<&'t DebitItem>,
+    /// It comes from an account that other members pay from too.
+    pub(super) is_from_shared_account: bool,
     /// What it is booked under.
     pub(super) id: String,
     /// Empty unless an earlier import has booked it.
@@ -52,6 +58,8 @@ pub(super) struct Payers<'m> {
     by_key: BTreeMap<String, BTreeSet<MemberId>>,
     /// Whose balance each reference tops up. Empty if the club keeps no balances.
     top_ups: BTreeMap<String, MemberId>,
+    /// The parts of direct debits, by the ids that the bank has for them.
+    items: BTreeMap<String, &'m DebitItem>,
 }
 
 /// A transfer's text without all that banks put in where they break it.
@@ -101,6 +109,7 @@ impl<'m> Payers<'m> {
             views: BTreeMap::new(),
             by_key: BTreeMap::new(),
             top_ups: BTreeMap::new(),
+            items: BTreeMap::new(),
         };
         for view in &matcher.members {
             let Some(one) = &view.membership else {
@@ -124,6 +133,17 @@ impl<'m> Payers<'m> {
                     .insert(one.top_up_reference(), one.member_id.clone());
             }
         }
+        for debit in payers.debits() {
+            for item in &debit.items {
+                let member = payers
+                    .views
+                    .get(&item.member_id())
+                    .and_then(|view| view.membership.as_ref());
+                payers
+                    .items
+                    .extend(member.map(|one| (debit.end_to_end_id(one, item), item)));
+            }
+        }
         payers
     }
 
@@ -139,7 +159,7 @@ impl<'m> Payers<'m> {
             .clone()
     }
 
-    fn debits(&self) -> impl Iterator<Item = &DirectDebit> {
+    fn debits(&self) -> impl Iterator<Item = &'m DirectDebit> + use<'m> {
         self.matcher
             .debits
             .iter()
@@ -191,7 +211,7 @@ impl<'m> Payers<'m> {
         only(&transfer.iban).or_else(|| only(&name_key(&transfer.name)))
     }
 
-    fn search(&self, transfer: &Transfer) -> (Vec<Share>, Evidence) {
+    fn search(&self, transfer: &Transfer) -> (Vec<Share>, Evidence, Option<&'m DirectDebit>) {
         let mut named = BTreeSet::new();
         for reference in references(transfer) {
             named.extend(
@@ -206,34 +226,28 @@ impl<'m> Payers<'m> {
         let has_sum = |debit: &&DirectDebit| debit.total().cast_signed() == transfer.amount;
         let is_named = |debit: &&DirectDebit| squeezed(transfer).contains(&debit.id.to_uppercase());
         if let Some(debit) = self.debits().filter(has_sum).find(is_named) {
-            return (shares_of(debit), Evidence::Reference);
+            return (shares_of(debit), Evidence::Reference, Some(debit));
         }
         if !named.is_empty() {
             let shares = named
                 .into_iter()
                 .map(|(id, to_balance)| share(id, to_balance));
-            return (shares.collect(), Evidence::Reference);
+            return (shares.collect(), Evidence::Reference, None);
         }
         if let Some(id) = self.sender(transfer) {
-            return (vec![share(id, false)], Evidence::Sender);
+            return (vec![share(id, false)], Evidence::Sender, None);
         }
         let is_due = |debit: &&DirectDebit| {
             Day::parse(&debit.collect_on)
                 .is_some_and(|day| CREDITED_DAYS.contains(&day.until(Day(transfer.booked_on))))
         };
         match self.debits().filter(has_sum).find(is_due) {
-            Some(debit) => (shares_of(debit), Evidence::Sum(debit.number)),
-            None => (Vec::new(), Evidence::Sender),
+            Some(debit) => (shares_of(debit), Evidence::Sum, Some(debit)),
+            None => (Vec::new(), Evidence::Sender, None),
         }
     }
 
     fn decided(&self, assignment: &Assignment) -> Vec<Share> {
-        if let Some(debit) = self
-            .debits()
-            .find(|debit| Some(debit.number) == assignment.debit)
-        {
-            return shares_of(debit);
-        }
         // Two members of one family have one payer.
         let mut amounts = BTreeMap::new();
         for it in &assignment.shares {
@@ -255,16 +269,37 @@ impl<'m> Payers<'m> {
         amounts.into_iter().map(share).collect()
     }
 
-    pub(super) fn find<'t>(
+    pub(super) fn find(
         &self,
-        transfer: &'t Transfer,
+        transfer: &'m Transfer,
         assignment: Option<&Assignment>,
-    ) -> Candidate<'t> {
-        let (shares, evidence) = match assignment {
-            Some(assignment) => (self.decided(assignment), Evidence::Decision),
+    ) -> Candidate<'m> {
+        let (shares, evidence, debit) = match assignment {
+            Some(it) => {
+                let debit = self.debits().find(|debit| Some(debit.number) == it.debit);
+                (
+                    debit.map_or_else(|| self.decided(it), shares_of),
+                    Evidence::Decision,
+                    debit,
+                )
+            }
             None => self.search(transfer),
         };
+        let words = transfer
+            .text
+            .split(|sign: char| !sign.is_ascii_alphanumeric() && sign != '-');
+        let named = words.filter_map(|word| self.items.get(word).copied());
         Candidate {
+            collected: debit
+                .iter()
+                .flat_map(|debit| &debit.items)
+                .chain(named)
+                .collect(),
+            is_from_shared_account: self
+                .by_key
+                .get(&transfer.iban)
+                .is_some_and(|all| all.len() > 1),
+            debit,
             transfer,
             shares,
             evidence,

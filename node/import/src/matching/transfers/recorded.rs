@@ -11,7 +11,7 @@ use dctrl_proto::v1::{BankBooking, BankPart, MemberId};
 use ring::digest::{SHA256, digest};
 
 use super::payers::{Candidate, Payers, references};
-use crate::bank::Transfer;
+
 use crate::matching::name_key;
 
 /// How far the day of booking and the value date of one transfer can be apart, the nearest first.
@@ -23,13 +23,21 @@ fn tag(text: &str) -> [u8; 2] {
     [hash.as_ref()[0], hash.as_ref()[1]]
 }
 
-/// The tag of the other party's account, or 0 if the file does not name it.
-pub(super) fn sender(transfer: &Transfer) -> u32 {
-    if transfer.iban.is_empty() {
-        0
-    } else {
-        u16::from_be_bytes(tag(&transfer.iban)).max(1).into()
+/// Stands for the account of all that comes through a payment service.
+const PROVIDER: u32 = u16::MAX as u32;
+
+/// The tag of the other party's account. It is 0 if the file does not name it, and for a sum.
+pub(super) fn sender(it: &Candidate<'_>) -> u32 {
+    match it.transfer {
+        transfer if transfer.is_by_provider => PROVIDER,
+        transfer if transfer.iban.is_empty() || it.debit.is_some() => 0,
+        transfer => u32::from(u16::from_be_bytes(tag(&transfer.iban))).clamp(1, PROVIDER - 1),
     }
+}
+
+/// Whether two transfers have surely come different ways.
+fn differ(one: u32, other: u32) -> bool {
+    one != other && (one.min(other) != 0 || one.max(other) == PROVIDER)
 }
 
 fn id(fingerprint: &str, count: u32) -> String {
@@ -37,7 +45,11 @@ fn id(fingerprint: &str, count: u32) -> String {
 }
 
 /// The texts that a transfer's id can be made of. It is booked under the first.
-fn fingerprints(transfer: &Transfer, payers: &Payers<'_>) -> Vec<String> {
+fn fingerprints(it: &Candidate<'_>, payers: &Payers<'_>) -> Vec<String> {
+    if let Some(debit) = it.debit {
+        return vec![debit.id.clone()];
+    }
+    let transfer = it.transfer;
     let name = |name: &str| hex::encode(tag(&name_key(name)));
     let member = payers.sender(transfer).and_then(|id| payers.views.get(id));
     // Formats differ in how they write a name, and in whether they have the reference.
@@ -80,18 +92,21 @@ struct Part {
 /// Takes an amount out of what is booked for a member on its day. Returns whether it surely is the
 /// same money, or nothing if it is not.
 fn take(booked: &mut Vec<Part>, amount: u64, sender: u32) -> Option<bool> {
-    let fits = |part: &Part| sender == part.sender || sender == 0 || part.sender == 0;
+    let fits = |part: &Part| !differ(sender, part.sender);
     if let Some(at) = booked.iter().position(|part| part.amount == amount) {
         return Some(fits(&booked.swap_remove(at)));
     }
     if let Some(part) = booked
         .iter_mut()
-        .find(|part| part.is_of_sum && part.amount > amount)
+        .find(|part| part.is_of_sum && part.amount > amount && fits(part))
     {
         part.amount -= amount;
         return Some(true);
     }
-    if sender == 0 && booked.iter().map(|part| part.amount).sum::<u64>() == amount {
+    if sender == 0
+        && booked.iter().all(fits)
+        && booked.iter().map(|part| part.amount).sum::<u64>() == amount
+    {
         booked.clear();
         return Some(true);
     }
@@ -103,7 +118,10 @@ fn take(booked: &mut Vec<Part>, amount: u64, sender: u32) -> Option<bool> {
             sender == 0
         }
     };
-    booked.iter().any(may_include).then_some(false)
+    booked
+        .iter()
+        .any(|part| fits(part) && may_include(part))
+        .then_some(false)
 }
 
 /// What is known of earlier imports, as far as no transfer of this file has claimed it.
@@ -134,7 +152,7 @@ impl Recorded {
             )
         };
         for candidate in all {
-            let texts = fingerprints(candidate.transfer, payers);
+            let texts = fingerprints(candidate, payers);
             candidate.id = next(&mut own, &texts[0]);
             recorded.asked.extend(
                 texts
@@ -167,9 +185,26 @@ impl Recorded {
     /// Marks the transfers that are booked under one of their ids, or from the same account.
     pub(super) fn claim(&mut self, all: &mut [Candidate<'_>]) {
         for (it, texts) in all.iter_mut().zip(&self.fingerprints) {
-            let found = self.found.get_mut(&texts[0]);
-            it.recorded_for = found.and_then(|ids| ids.remove(&it.id)).unwrap_or_default();
-            self.bookings.remove(&it.id);
+            let own = sender(it);
+            // The usual id is that of a transfer from another account, so this one needs its own.
+            if self
+                .bookings
+                .get(&it.id)
+                .is_some_and(|other| differ(own, other.sender))
+            {
+                it.id = id(&it.id, own);
+            }
+            let found = self
+                .found
+                .get_mut(&texts[0])
+                .and_then(|ids| ids.remove(&it.id));
+            let booked = self
+                .bookings
+                .remove(&it.id)
+                .and_then(|booking| booking.parts.into_iter().next());
+            it.recorded_for = found
+                .or(booked.map(|part| part.member_id))
+                .unwrap_or_default();
         }
         for (it, texts) in all.iter_mut().zip(&self.fingerprints) {
             let Some(member_id) = it.shares.first().map(|share| &share.member_id) else {
@@ -183,13 +218,24 @@ impl Recorded {
                 else {
                     continue;
                 };
-                if let Some((id, whose)) = ids.extract_if(.., |_, whose| whose == member_id).next()
-                {
+                let is_same = |id: &String, whose: &mut MemberId| {
+                    whose == member_id
+                        && self
+                            .bookings
+                            .get(id)
+                            .is_none_or(|other| !differ(sender(it), other.sender))
+                };
+                let same = ids.extract_if(.., is_same).next();
+                if let Some((id, whose)) = same {
                     self.bookings.remove(&id);
                     it.recorded_for = whose;
                 }
             }
         }
+        self.claim_by_account(all);
+    }
+
+    fn claim_by_account(&mut self, all: &mut [Candidate<'_>]) {
         let mut by_sender = BTreeMap::<_, Vec<BankBooking>>::new();
         for it in std::mem::take(&mut self.bookings).into_values() {
             by_sender
@@ -203,13 +249,13 @@ impl Recorded {
             .filter(|it| it.recorded_for.is_empty() && it.shares.is_empty())
         {
             let key = (
-                sender(it.transfer),
+                sender(it),
                 it.transfer.booked_on.to_string(),
                 it.transfer.amount,
             );
             if let Some(booking) = by_sender
                 .get_mut(&key)
-                .filter(|_| key.0 != 0)
+                .filter(|_| ![0, PROVIDER].contains(&key.0))
                 .and_then(Vec::pop)
             {
                 it.recorded_for = booking
@@ -241,8 +287,8 @@ impl Recorded {
 
     /// Compares the parts of a transfer with those that are booked for the same members. So a sum
     /// in one file is recognised as the single transfers in another.
-    pub(super) fn claim_parts(&mut self, transfer: &Transfer, parts: &[BankPart]) -> Earlier {
-        let (day, own) = (Day(transfer.booked_on), sender(transfer));
+    pub(super) fn claim_parts(&mut self, it: &Candidate<'_>, parts: &[BankPart]) -> Earlier {
+        let (transfer, day, own) = (it.transfer, Day(it.transfer.booked_on), sender(it));
         let mut found = Vec::new();
         for part in parts {
             found.extend(DAYS_APART.into_iter().find_map(|apart| {

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use dctrl_proto::account::AMOUNT_MAX;
 use dctrl_proto::bank::{CHARGED_FEE_MAX, PARTS_MAX, SINCE_VERSION};
 use dctrl_proto::calendar::Day;
-use dctrl_proto::v1::{BankBook, BankBooking, BankPart, DuesTransfer, MemberId};
+use dctrl_proto::v1::{BankBook, BankBooking, BankPart, DebitItem, DuesTransfer, MemberId};
 use dctrl_ui::{features::dues, format::date, terminal::text::or_dash};
 
 use super::dues::Dues;
@@ -17,6 +17,9 @@ use crate::matching::{Effect, Outcome};
 
 /// A transfer for more members than this only says how many they are.
 const PARTS_NAMED_MAX: usize = 8;
+
+/// Parts of the words for a donation.
+const GIFTS: [&str; 5] = ["spende", "donat", "donaci", "schenking", "sponsor"];
 
 /// Why a transfer is not booked.
 type Skipped = (Effect, String);
@@ -56,7 +59,7 @@ impl Booker<'_> {
             Err((effect, why)) => (effect, why, None),
         };
         let quoted = match effect {
-            Effect::Unclear => format!(" ({:.60})", transfer.text),
+            Effect::Unclear if !transfer.text.is_empty() => format!(" ({:.60})", transfer.text),
             _ => String::new(),
         };
         let (amount, name) = (
@@ -110,7 +113,7 @@ impl Booker<'_> {
         let parts = self.parts(it);
         match self
             .recorded
-            .claim_parts(transfer, parts.as_deref().unwrap_or_default())
+            .claim_parts(it, parts.as_deref().unwrap_or_default())
         {
             Earlier::Booked(name) => return Err(before(&name)),
             Earlier::Similar(day) if !is_decided => {
@@ -150,7 +153,7 @@ impl Booker<'_> {
                     0
                 }),
             charge_fee: it.charges_fee,
-            sender: recorded::sender(transfer),
+            sender: recorded::sender(it),
             fee_invoice_id: String::new(),
         };
         self.require_accepted(&booking)
@@ -171,6 +174,15 @@ impl Booker<'_> {
                 )
             })
         };
+        let is_owed = |item: &&DebitItem| {
+            self.dues
+                .get(&item.member_id())
+                .is_some_and(|dues| dues.owes(&item.invoice_id))
+        };
+        let is_gift = crate::folded(&transfer.text)
+            .split(' ')
+            .any(|word| GIFTS.iter().any(|gift| word.contains(gift)));
+        let is_odd = matches!(&it.shares[..], [only] if it.debit.is_none() && !only.to_balance && !fits(only));
         Err(match (&transfer.doubt, it.evidence) {
             (Some(doubt), _) => {
                 let mut letters = doubt.chars();
@@ -184,10 +196,18 @@ impl Booker<'_> {
             _ if transfer.is_return => t!("transfers-it-was-returned-perhaps"),
             _ if transfer.amount < 0 => t!("transfers-money-went-out-to"),
             _ if it.shares.is_empty() => t!("transfers-there-is-no-single"),
-            (_, Evidence::Sum(number)) => t!("transfers-it-has-total-of", number = number),
+            _ if !it.collected.iter().all(is_owed) => t!("transfers-debit-is-paid"),
+            (_, Evidence::Sum) => t!(
+                "transfers-it-has-total-of",
+                number = it.debit.map_or(0, |debit| debit.number)
+            ),
             (_, Evidence::Sender) if !it.shares.iter().all(fits) => {
                 t!("transfers-it-has-no-reference")
             }
+            _ if is_gift && (is_odd || it.evidence == Evidence::Sender) => {
+                t!("transfers-may-be-donation")
+            }
+            _ if is_odd && it.is_from_shared_account => t!("transfers-may-be-for-several"),
             _ => return Ok(()),
         })
     }

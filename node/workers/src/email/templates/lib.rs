@@ -43,7 +43,7 @@ pub fn standard(kind: MailKind) -> MailTemplate {
 /// The template of an invoice for the fee of a returned debit.
 #[must_use]
 pub fn fee() -> MailTemplate {
-    worded(MailKind::Invoice, "email-fee")
+    worded(MailKind::Invoice, "email-kind-fee")
 }
 
 fn worded(kind: MailKind, id: &str) -> MailTemplate {

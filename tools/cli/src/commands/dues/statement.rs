@@ -233,11 +233,10 @@ pub(super) async fn undo(context: &mut Context, args: UndoArgs) -> Result<(), Fa
         .zip(1..)
     {
         let total = money::local(&club.currency, club.decimals, it.total());
-        let member_id = it
-            .parts
-            .first()
-            .map(|part| part.member_id.clone())
-            .unwrap_or_default();
+        let member_id = match &it.parts[..] {
+            [only] => only.member_id.clone(),
+            _ => MemberId::NONE,
+        };
         let mut row = outcome(
             line,
             Effect::Change,
