@@ -1,14 +1,14 @@
 //! Which member and invoice a bank transfer belongs to, and that none counts twice.
 
+mod remembered;
 mod repeats;
 
 use std::collections::BTreeMap;
 use std::task::{Context, Poll, Waker};
 
 use dctrl_import::{
-    Options,
-    bank::{self, Statement, Transfer},
-    matching::transfers::{self, Assignment, Matcher, Review, Step},
+    bank::{Statement, Transfer},
+    matching::transfers::{Assignment, Matcher, Review, Step},
 };
 use dctrl_proto::{calendar::Day, v1::*};
 use dctrl_ui::club_reader::ClubReader;
@@ -468,35 +468,4 @@ fn dues_are_complete_only_if_the_statement_shows_all_of_the_clubs_account() {
         .is_err()
     );
     assert!(until(statement(&[transfer(1, 100, "Stranger", "")])).is_err());
-}
-
-#[test]
-fn chosen_columns_are_remembered_for_files_with_the_same_headers() {
-    let (club, today) = (lab().club, "2027-03-20".parse().unwrap());
-    let usual = Options {
-        today,
-        dates: None,
-        columns: Vec::new(),
-    };
-    let chosen = Options {
-        columns: vec![("amount".into(), "Zaster".into())],
-        ..usual.clone()
-    };
-    let first = bank::read(b"Date;Zaster;Text\n2027-03-01;20,00;x\n", 2, &chosen).unwrap();
-    let remembered = [transfers::to_remember(&club, &first, &chosen, &[])
-        .unwrap()
-        .columns
-        .unwrap()];
-    let columns = |file: &[u8]| {
-        transfers::remembered_options(&club, file, &usual, &remembered).map(|it| it.columns)
-    };
-    assert_eq!(
-        columns(b"Date;Zaster;Text\n2027-04-01;5,00;y\n"),
-        Some(chosen.columns.clone())
-    );
-    assert_eq!(columns(b"Date;Zaster;Amount\n2027-04-01;5,00;7,00\n"), None);
-    assert_eq!(
-        transfers::to_remember(&club, &first, &chosen, &remembered),
-        None
-    );
 }

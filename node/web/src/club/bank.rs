@@ -2,6 +2,8 @@
 
 mod tables;
 
+use std::collections::BTreeMap;
+
 use axum::{extract::Path, response::Response};
 use dctrl_import::{
     Options,
@@ -21,6 +23,7 @@ use dctrl_proto::{
 };
 use dctrl_ui::{
     club_reader::ClubReader,
+    features::dues,
     format::date,
     table::{Cell, Table},
 };
@@ -46,6 +49,8 @@ const FORMATS: &str =
 /// A statement, matched to the club's members.
 struct Matched {
     people: People,
+    /// What each open invoice is for, by its id.
+    periods: BTreeMap<String, String>,
     statement: Statement,
     review: Review,
     debits: Vec<DirectDebit>,
@@ -203,7 +208,9 @@ async fn matched(
         protocol_version,
         ..
     } = matcher;
+    let open = people.all.iter().flat_map(|one| &one.view.open);
     Ok(Matched {
+        periods: open.map(|it| (it.id.clone(), dues::period(it))).collect(),
         people,
         statement,
         review,
@@ -279,7 +286,7 @@ pub(super) async fn book(admin: Admin, posted: PostedForm) -> Result<Plan, Refus
             Some(Step::Book(action)) => plan.add(action).label = label,
             Some(Step::Record(action)) => plan.add(action).label = label,
             None if row.outcome.effect == Effect::Cannot => {
-                let why = tables::reason(&matched.people, &row.outcome);
+                let why = tables::reason(&matched, &row.outcome);
                 return Err(invalid(t!(
                     "bank-nothing-was-booked",
                     why = why,

@@ -41,7 +41,7 @@ fn the_same_seed_tells_the_same_story_twice() {
 
 #[test]
 fn those_who_sign_in_as_somebody_else_get_near_the_daily_limits_and_never_past_them() {
-    let total = Insiders::new(NEWEST).unwrap().run(0..20, 2, |_, _| {});
+    let total = Insiders::new(NEWEST).unwrap().run(0..80, 2, |_, _| {});
     assert_eq!(Vec::from_iter(total.faults.keys()), [""; 0]);
     let most = total.impersonation;
     assert!(

@@ -60,6 +60,7 @@ pub(super) struct Payers<'m> {
     top_ups: BTreeMap<String, MemberId>,
     /// The parts of direct debits, by the ids that the bank has for them.
     items: BTreeMap<String, &'m DebitItem>,
+    by_total: BTreeMap<i64, Vec<&'m DirectDebit>>,
 }
 
 /// A transfer's text without all that banks put in where they break it.
@@ -110,6 +111,7 @@ impl<'m> Payers<'m> {
             by_key: BTreeMap::new(),
             top_ups: BTreeMap::new(),
             items: BTreeMap::new(),
+            by_total: BTreeMap::new(),
         };
         for view in &matcher.members {
             let Some(one) = &view.membership else {
@@ -134,6 +136,11 @@ impl<'m> Payers<'m> {
             }
         }
         for debit in payers.debits() {
+            payers
+                .by_total
+                .entry(debit.total().cast_signed())
+                .or_default()
+                .push(debit);
             for item in &debit.items {
                 let member = payers
                     .views
@@ -223,9 +230,15 @@ impl<'m> Payers<'m> {
             );
             named.extend(self.top_ups.get(&reference).map(|id| (id, true)));
         }
-        let has_sum = |debit: &&DirectDebit| debit.total().cast_signed() == transfer.amount;
+        let with_sum = || {
+            self.by_total
+                .get(&transfer.amount)
+                .into_iter()
+                .flatten()
+                .copied()
+        };
         let is_named = |debit: &&DirectDebit| squeezed(transfer).contains(&debit.id.to_uppercase());
-        if let Some(debit) = self.debits().filter(has_sum).find(is_named) {
+        if let Some(debit) = with_sum().find(is_named) {
             return (shares_of(debit), Evidence::Reference, Some(debit));
         }
         if !named.is_empty() {
@@ -241,7 +254,7 @@ impl<'m> Payers<'m> {
             Day::parse(&debit.collect_on)
                 .is_some_and(|day| CREDITED_DAYS.contains(&day.until(Day(transfer.booked_on))))
         };
-        match self.debits().filter(has_sum).find(is_due) {
+        match with_sum().find(is_due) {
             Some(debit) => (shares_of(debit), Evidence::Sum, Some(debit)),
             None => (Vec::new(), Evidence::Sender, None),
         }

@@ -160,7 +160,7 @@ pub(super) fn render(admin: &Admin, matched: &Matched) -> Markup {
                 Cell::from("").with_html(html! { (transfer.name) small { (transfer.text) } }),
                 Cell::day(&transfer.booked_on.to_string()),
                 admin.money_cell(transfer.amount),
-                reason(people, &row.outcome).into(),
+                reason(matched, &row.outcome).into(),
                 match effect {
                     Effect::Unclear => {
                         Cell::from("").with_html(decision(matched, &options, transfer))
@@ -213,26 +213,21 @@ pub(super) fn render(admin: &Admin, matched: &Matched) -> Markup {
 }
 
 /// What a transfer pays, or why it is unclear, with periods and names in the place of ids.
-pub(super) fn reason(people: &People, outcome: &Outcome) -> String {
-    let invoice = |id: &str| {
-        let member_id = dctrl_proto::v1::DuesInvoice::member_in(id);
-        let member = people
-            .all
-            .iter()
-            .find(|one| id.contains('.') && one.id == member_id)?;
-        member
-            .view
-            .open
-            .iter()
-            .find(|one| one.id == id)
-            .map(dctrl_ui::features::dues::period)
-    };
+pub(super) fn reason(
+    Matched {
+        people, periods, ..
+    }: &Matched,
+    outcome: &Outcome,
+) -> String {
     let words = outcome
         .reason
         .split_inclusive([' ', ',', ';'])
         .map(|piece| {
             let word = piece.trim_end_matches([' ', ',', ';']);
-            invoice(word).map_or_else(|| piece.to_owned(), |period| period + &piece[word.len()..])
+            periods.get(word).map_or_else(
+                || piece.to_owned(),
+                |period| format!("{period}{}", &piece[word.len()..]),
+            )
         });
     let reason = people.names.in_sentence(&words.collect::<String>());
     match people
