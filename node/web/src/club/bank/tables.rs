@@ -14,7 +14,7 @@ use maud::{Markup, html};
 
 use super::Matched;
 use crate::{
-    admin::{Admin, parts, people::People},
+    admin::{Admin, parts},
     common::{error::invalid, posted_form::PostedForm},
     forms,
 };
