@@ -301,7 +301,7 @@ fn a_column_of_ids_takes_in_those_who_are_no_other_clubs() {
     let federation = start_club();
     let operator = federation.operator();
     operator.cli("sites set yard --name Yard");
-    operator.cli("club set yard --currency EUR --keepers alpha");
+    operator.cli("club set yard --currency EUR --custodians alpha");
     operator.cli("club plan yard full --name Full --price 20");
     federation.write(
         "list.csv",

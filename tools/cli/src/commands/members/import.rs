@@ -117,7 +117,7 @@ pub(super) async fn present(
 ) -> Result<Vec<MembershipView>, Failure> {
     let present = clubs::everybody(context, site_id, true).await?;
     if present.iter().any(|view| !view.withheld.is_empty()) {
-        let message = "these would be added twice: ask another keeper, or use `dctrl members details --replace`";
+        let message = "these would be added twice: ask another data custodian, or use `dctrl members details --replace`";
         return Err(Failure::usage("person.withheld", message));
     }
     Ok(present)

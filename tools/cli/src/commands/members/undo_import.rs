@@ -88,7 +88,7 @@ async fn reverse(
     context: &Context,
     outcome: &mut Outcome,
     reversal: Reversal,
-    keepers: &[DataKeeper],
+    custodians: &[DataKeeper],
 ) -> Result<(), Failure> {
     for revoke in &reversal.fobs {
         submit(context, outcome, revoke).await?;
@@ -98,7 +98,7 @@ async fn reverse(
     }
     if let Some(PlannedAction { mut set, details }) = reversal.restore {
         set.details = details
-            .map(|it| sealed::seal(&set.member_id, it, keepers))
+            .map(|it| sealed::seal(&set.member_id, it, custodians))
             .transpose()
             .map_err(Failure::Refused)?;
         submit(context, outcome, &set).await?;
