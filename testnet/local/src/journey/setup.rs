@@ -3,6 +3,7 @@
 //! In the end the club moves to another federation.
 
 use std::{
+    collections::BTreeMap,
     fs,
     path::{Path, PathBuf},
 };
@@ -182,25 +183,26 @@ async fn restore(server: &mut Server, backup: &Path, recovery_key: &str) -> Resu
         .ok()
 }
 
-async fn memberships(server: &Server) -> Result<Vec<Value>> {
+/// The memberships by the number in their bank reference. The list itself is in the order of the
+/// members' ids, which are random, and a member can have another id in another federation.
+async fn memberships(server: &Server) -> Result<BTreeMap<u64, Value>> {
     let mut list = server.cli().line("dues list werkstatt-sued").await?;
-    serde_json::from_value(list["members"].take()).with_context(|| list.to_string())
-}
-
-/// The numbers in the members' bank references, in order.
-async fn references(server: &Server) -> Result<Vec<u64>> {
-    let number = |view: &Value| {
-        ["reference_number", "number"]
+    let views: Vec<Value> =
+        serde_json::from_value(list["members"].take()).with_context(|| list.to_string())?;
+    let mut by_number = BTreeMap::new();
+    for view in views {
+        let number = ["reference_number", "number"]
             .iter()
             .find_map(|name| view["membership"][name].as_u64().filter(|it| *it != 0))
-    };
-    let mut all: Vec<u64> = memberships(server)
-        .await?
-        .iter()
-        .filter_map(number)
-        .collect();
-    all.sort_unstable();
-    Ok(all)
+            .with_context(|| format!("no reference in {view}"))?;
+        let earlier = by_number.insert(number, view);
+        ensure!(earlier.is_none(), "two members have the reference {number}");
+    }
+    Ok(by_number)
+}
+
+async fn references(server: &Server) -> Result<Vec<u64>> {
+    Ok(memberships(server).await?.into_keys().collect())
 }
 
 async fn move_club(testbed: &Testbed<'_>, old: &Server, board: &Browser<'_>) -> Result<()> {
@@ -233,17 +235,17 @@ async fn move_club(testbed: &Testbed<'_>, old: &Server, board: &Browser<'_>) -> 
         there.shows("Imported Werkstatt Süd.").await?;
     }
     let essence = async |server| {
-        let one = |view: Value| {
+        let one = |(number, view): (u64, Value)| {
             json!([
+                number,
                 view["membership"]["standing"],
                 view["membership"]["open"],
                 view["membership"]["next_on"],
                 view["open"][0]["amount"]
             ])
         };
-        anyhow::Ok((
-            references(server).await?,
-            Vec::from_iter(memberships(server).await?.into_iter().map(one)),
+        anyhow::Ok(Vec::from_iter(
+            memberships(server).await?.into_iter().map(one),
         ))
     };
     let (before, after) = (essence(old).await?, essence(&new).await?);
