@@ -72,6 +72,8 @@ impl Drop for Node {
                 wait_until("the store to close", || {
                     file.try_lock().map_err(|error| error.to_string())
                 });
+                // Closing the file is not enough while a child that another thread forks has it too.
+                file.unlock().expect("the lock is ours");
             }
         }
     }
