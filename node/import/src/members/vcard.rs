@@ -149,7 +149,11 @@ impl Card {
                 whole.split('T').next().unwrap_or_default().to_owned(),
             ),
             "NOTE" => ("Notes", whole),
-            "KIND" | "X-ADDRESSBOOKSERVER-KIND" if whole.eq_ignore_ascii_case("group") => {
+            // A group or a company is in many address books, and is not known to be a member.
+            "KIND" | "X-ADDRESSBOOKSERVER-KIND" | "X-ABSHOWAS" => {
+                if ["individual", "person"].contains(&&*whole.trim().to_lowercase()) {
+                    return;
+                }
                 ("Status", whole)
             }
             _ => (name, whole.chars().take(UNREAD_CHARS_MAX).collect()),

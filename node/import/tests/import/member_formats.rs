@@ -139,6 +139,21 @@ fn vcards_of_all_versions_are_read() {
 }
 
 #[test]
+fn a_vcard_that_is_not_a_persons_needs_a_decision() {
+    for (property, status) in [
+        ("KIND:org", "org"),
+        ("X-ABShowAs:COMPANY", "COMPANY"),
+        ("X-ADDRESSBOOKSERVER-KIND:group", "group"),
+        ("KIND:location", "location"),
+        ("KIND:Individual", ""),
+        ("X-ABShowAs:PERSON", ""),
+    ] {
+        let card = format!("BEGIN:VCARD\nFN:Mill\n{property}\nEND:VCARD\n");
+        assert_eq!(list(&card).rows[0].unclear_status, status, "{property}");
+    }
+}
+
+#[test]
 fn other_programs_need_no_choice_of_columns() {
     for head in [
         "Given Name;Family Name;E-mail 1 - Value;Address 1 - City;Birthday",
