@@ -122,6 +122,18 @@ fn former(site_id: &SiteId, member_id: &MemberId) -> Vec<u8> {
     text(FORMER, &format!("{site_id}/{member_id}"))
 }
 
+/// A member's record at a club, also after they have gone on to another.
+pub(crate) fn present_or_former(
+    state: &dyn StateRead,
+    member_id: &MemberId,
+    site_id: &SiteId,
+) -> Option<Membership> {
+    let present = club_records::membership(state, member_id)
+        .ok()
+        .filter(|one| one.site_id == site_id);
+    present.or_else(|| tables::read(state, &former(site_id, member_id)))
+}
+
 /// An offer that has nothing but the price of a plan.
 fn price(club: &Club, plan_id: &str) -> Offer {
     Offer {

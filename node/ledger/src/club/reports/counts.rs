@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::MemberId;
 
 use super::{Past, Table, log, past::is_meant};
@@ -39,7 +38,8 @@ fn status_changes(past: &Past<'_>) -> Vec<(u64, MemberId, Standing)> {
         }
         absent.remove(&one.member_id);
         let is_first = one.standing().runs() && joined.insert(one.member_id.clone());
-        let joined_on = (is_first && now.runs()).then(|| Day::parse(&one.joined_on));
+        let joined_on =
+            (is_first && now.runs()).then(|| log::joined_on(past.state, &one, past.request.height));
         if let Some(day) = joined_on
             .flatten()
             .filter(|day| *day < past.zone.day(row.time_ms))

@@ -2,6 +2,7 @@
 //! where machines stood, and once a day the time. A row is a `BusBody` with only that much of its
 //! event.
 
+use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
     BusBody, CashBox, Club, Condition, Machine, MachineChanged, Membership, Slot, SlotChanged,
@@ -9,9 +10,10 @@ use dctrl_proto::v1::{
 use prost::Message;
 
 use crate::StateRead;
-use crate::club::clubs::personal;
+use crate::club::clubs::{self, personal};
 use crate::core::money::DAY_MS;
 use crate::core::personal::{ErasedAt, PersonalTable, VisitText};
+use crate::core::protocol_version;
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::machine_records;
@@ -52,6 +54,18 @@ fn erase(scope: &mut Scope<'_>, key: &[u8], value: &[u8], erased_at: ErasedAt) {
 /// All rows up to a height.
 pub(crate) fn rows(state: &dyn StateRead, height: u64) -> impl Iterator<Item = BusBody> {
     tables::rows(state, LOG).take_while(move |row: &BusBody| row.height <= height)
+}
+
+/// The day of joining for a row of a membership. Rows from before protocol version 2 lack it. It never
+/// changes, so reports as of a later height take it from the membership, and earlier ones stay as
+/// they were.
+pub(super) fn joined_on(state: &dyn StateRead, row: &Membership, height: u64) -> Option<Day> {
+    Day::parse(&row.joined_on).or_else(|| {
+        if protocol_version::at(state, height) < 2 {
+            return None;
+        }
+        Day::parse(&clubs::present_or_former(state, &row.member_id, &row.site_id)?.joined_on)
+    })
 }
 
 fn add(scope: &mut Scope<'_>, event: Option<Event>) {

@@ -188,3 +188,25 @@ fn a_clubs_income_is_reported_in_its_currency_too() {
         [[12_000, 2_000], [0, 10_000]]
     );
 }
+
+#[test]
+fn a_member_imported_before_the_upgrade_counts_from_the_day_of_joining_after_it() {
+    let mut club = crate::sites::two_sites_with(|genesis| genesis.rules = 1);
+    club.prices();
+    club.set_club(json!({}));
+    club.enrol(
+        "carl",
+        json!({"terms": {"plan_id": "year"}, "joined_on": "2020-02-29"}),
+    );
+    let before = query::meta(&club.state).height;
+    club.upgrade_to(2);
+    club.prices();
+    let june = |height| {
+        rows(
+            &club,
+            json!({"kind": "members", "site_id": "hall", "from": "2026-06", "to": "2026-06", "height": height}),
+        )
+    };
+    assert_eq!(june(0), ["2026-06 [1, 0, 0, 0, 0, 0, 0, 0, 0]"]);
+    assert_eq!(june(before), ["2026-06 [0, 0, 0, 0, 0, 0, 0, 0, 0]"]);
+}
