@@ -137,6 +137,17 @@ fn an_agent_is_paired_by_its_code_and_only_it_gets_the_fob_key() {
         .assert_shows("Gave the fob to Carla Weiß.")
         .submit("Block", &[])
         .assert_shows("Blocked 1");
+
+    // With the key in the vault, a member list brings its fobs along. Ida's can be two, or one.
+    let list = "Name;Fobs\nIda Falk;1234, 5678\nUdo Lenz;0007654321";
+    admin
+        .open("/desk/import")
+        .upload("Upload and check", &[], "list.csv", list)
+        .assert_shows("| Ida Falk | ✕ Not imported")
+        .submit("Import 1 member", &[])
+        .open("/desk/fobs")
+        .assert_shows("| [Udo Lenz]")
+        .assert_lacks("Ida Falk");
 }
 
 #[test]

@@ -297,6 +297,23 @@ fn an_import_of_members_is_undone_and_can_then_be_repeated() {
 }
 
 #[test]
+fn the_first_day_to_bill_holds_for_a_list_without_days_of_joining() {
+    let federation = start_club();
+    let mut admin = federation.operator().browser();
+    let list = "Name;E-Mail\nIda Falk;ida@example.org";
+    let first = day().first(-3).to_string();
+    admin
+        .open("/desk/import")
+        .upload("Upload and check", &[], "list.csv", list)
+        .submit("Read the file again", &[("First day to bill", &first)])
+        .submit("Import 1 member", &[])
+        .assert_shows("Imported 1 member.");
+    let shown = federation.operator().json("dues show alpha-1");
+    assert_eq!(shown["view"]["open"][0]["from_on"], first, "{shown}");
+    assert!(owes(&federation, "alpha-1") >= 3 * 2_350);
+}
+
+#[test]
 fn a_column_of_ids_takes_in_those_who_are_no_other_clubs() {
     let federation = start_club();
     let operator = federation.operator();
@@ -332,4 +349,29 @@ fn placeholders_in_double_braces_are_filled_in_or_refused() {
             "{text}"
         );
     }
+
+    let mut admin = operator.browser();
+    admin
+        .open("/desk/email")
+        .submit_near(
+            "Invoice Standard wording",
+            "Save",
+            &[("Text", "Hello {{first_name}}")],
+        )
+        .assert_shows("\n! ")
+        .open("/desk/email")
+        .assert_lacks("Your own wording")
+        .submit_near(
+            "Invoice Standard wording",
+            "Save",
+            &[("Text", "Hello {{name}}, pay {{amount}}.")],
+        )
+        .assert_shows("Your own wording");
+    operator.cli("members enrol alpha emil --plan full --name Emil --mail emil@example.org");
+    let email = federation.mailbox().take("emil@example.org", "your dues");
+    assert!(
+        email.text.starts_with("Hello Emil, pay 23.50"),
+        "{}",
+        email.text
+    );
 }
