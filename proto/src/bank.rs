@@ -138,10 +138,11 @@ impl DuesInvoice {
     }
 
     /// An amount that the bank booked on this day pays the lowest rank first, and within it the oldest
-    /// invoice. A debit pays what it has collected, and a fee never takes money that dues need.
+    /// invoice. A debit pays what it has collected, if the amount is enough for that, and a fee never
+    /// takes money that dues need.
     #[must_use]
-    pub fn payment_rank(&self, booked_on: &str, amount: u64) -> u8 {
-        if self.was_debited_by(booked_on) && amount >= self.open_amount() {
+    pub fn payment_rank(&self, booked_on: &str, is_enough: bool) -> u8 {
+        if self.was_debited_by(booked_on) && is_enough {
             0
         } else {
             1 + u8::from(self.is_fee())

@@ -2,6 +2,7 @@
 
 mod remembered;
 mod repeats;
+mod returns;
 
 use std::collections::BTreeMap;
 use std::task::{Context, Poll, Waker};

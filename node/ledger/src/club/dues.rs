@@ -90,6 +90,8 @@ pub(crate) struct File {
     in_cash: bool,
     /// That transfer was booked by mistake, and is being undone.
     pub(crate) is_undoing: bool,
+    /// The invoice whose payment that transfer takes back, if it names one.
+    pub(crate) returned_invoice_id: String,
     zone: Zone,
     /// When time alone may change something.
     next_ms: Option<u64>,
@@ -108,6 +110,7 @@ impl File {
             booked_on: String::new(),
             in_cash: false,
             is_undoing: false,
+            returned_invoice_id: String::new(),
             next_ms: None,
         }
     }

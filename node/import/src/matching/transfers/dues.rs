@@ -61,7 +61,15 @@ impl Dues {
             .take_while(|it| it.site_id == *site_id)
             .enumerate();
         let own = own.filter(|(age, it)| *age < REOPENED_MAX || it.is_open());
-        self.invoices = own.map(|(_, it)| it.into()).collect();
+        let invoice = |(age, it): (usize, DuesInvoice)| Invoice {
+            paid: if age < REOPENED_MAX {
+                it.transferred_amount
+            } else {
+                0
+            },
+            ..it.into()
+        };
+        self.invoices = own.map(invoice).collect();
         self.invoices.reverse();
     }
 
@@ -138,7 +146,7 @@ impl Dues {
             Vec::new(),
             Vec::from_iter(self.invoices.iter_mut().filter(|it| it.is_payable())),
         );
-        payable.sort_by_key(|it| it.as_stored.payment_rank(day, amount));
+        payable.sort_by_key(|it| it.as_stored.payment_rank(day, amount >= it.open));
         for it in payable {
             let part = amount.min(it.open);
             (amount, it.open, it.paid) = (amount - part, it.open - part, it.paid + part);
@@ -158,14 +166,22 @@ impl Dues {
         paid.join(", ")
     }
 
-    /// Takes an amount out of what was paid in advance, and then out of the newest invoices.
-    pub(super) fn take_back(&mut self, amount: u64) {
+    /// Takes an amount out of what was paid in advance, then out of the invoice with this id, and then
+    /// out of the newest ones. The debits that have come back on this day end.
+    pub(super) fn take_back(&mut self, amount: u64, invoice_id: &str, day: &str) {
         let credit = &mut self.membership.credit_amount;
         let mut left = amount.saturating_sub(*credit);
         *credit = credit.saturating_sub(amount);
-        for it in self.invoices.iter_mut().rev() {
+        let mut invoices = Vec::from_iter(self.invoices.iter_mut().rev());
+        invoices.sort_by_key(|it| it.as_stored.id != invoice_id);
+        for it in invoices {
+            let is_pending = it.open > 0 && !invoice_id.is_empty() && it.as_stored.id != invoice_id;
             let part = left.min(it.paid);
             (left, it.open, it.paid) = (left - part, it.open + part, it.paid - part);
+            if it.open > 0 && !is_pending && it.as_stored.was_debited_by(day) {
+                it.as_stored.debit_on.clear();
+                it.as_stored.was_returned = true;
+            }
         }
     }
 }

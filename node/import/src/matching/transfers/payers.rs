@@ -43,6 +43,19 @@ pub(super) struct Candidate<'t> {
 }
 
 impl Candidate<'_> {
+    /// The id of the only invoice of this member whose direct debit the transfer takes back.
+    pub(super) fn returned_invoice(&self, share: &Share) -> Option<String> {
+        let own = self
+            .collected
+            .iter()
+            .filter(|item| item.member_id() == share.member_id);
+        let mut ids = BTreeSet::from_iter(own.map(|item| &item.invoice_id));
+        let is_return = self.transfer.amount < 0 && !share.to_balance;
+        ids.pop_first()
+            .filter(|_| is_return && ids.is_empty())
+            .cloned()
+    }
+
     pub(super) fn member_ids(&self) -> Vec<MemberId> {
         self.shares
             .iter()

@@ -256,6 +256,10 @@ impl Booker<'_> {
             member_id: share.member_id.clone(),
             amount: share.amount.or_else(|| amounts.next()).unwrap_or_default(),
             to_balance: share.to_balance,
+            invoice_id: it
+                .returned_invoice(share)
+                .filter(|_| self.matcher.protocol_version >= SINCE_VERSION)
+                .unwrap_or_default(),
         };
         Ok(it.shares.iter().map(part).collect())
     }
@@ -350,7 +354,7 @@ impl Booker<'_> {
                 (true, true) => t!("transfers-takes-off-balance", amount = amount),
                 (false, true) => t!("transfers-tops-up-balance"),
                 (true, false) => {
-                    dues.take_back(part.amount);
+                    dues.take_back(part.amount, &part.invoice_id, &it.booked_on);
                     t!("transfers-undoes-payment", amount = amount)
                 }
                 (false, false) => dues.pay(club, &it.booked_on, part.amount),

@@ -22,8 +22,29 @@ use crate::core::{ids, tables};
 use crate::identity::club_records;
 use crate::money::accounts::{self, check_amount, journal};
 
+/// Of the count in an invoice's id.
+const INVOICE_DIGITS_MAX: usize = 10;
+
 fn key(site_id: &SiteId, booked_on: &str, id: &str) -> Vec<u8> {
     text(BOOKINGS, &format!("{site_id}/{booked_on}/{id}"))
+}
+
+/// Refuses an invoice unless the part takes back dues, and the id can be one of that member's.
+fn check_invoice(part: &BankPart, is_returned: bool) -> Result<(), Refusal> {
+    let (member_id, count) = part.invoice_id.split_once('.').unwrap_or_default();
+    let is_own = part.member_id == member_id
+        && (1..=INVOICE_DIGITS_MAX).contains(&count.len())
+        && count.bytes().all(|byte| byte.is_ascii_digit());
+    ensure(
+        part.invoice_id.is_empty() || (is_own && is_returned && !part.to_balance),
+        || {
+            invalid(
+                "bank.booking",
+                "booking.parts",
+                "Only dues that went back name an invoice, and it is that member's.",
+            )
+        },
+    )
 }
 
 /// Refuses a part that cannot be paid in, or taken back if `goes_back`.
@@ -102,6 +123,7 @@ fn post(
         member_id,
         amount,
         to_balance,
+        invoice_id,
     } in &booking.parts
     {
         if *to_balance {
@@ -119,12 +141,21 @@ fn post(
         let mut file = File::of(scope, member_id);
         file.booked_on.clone_from(&booking.booked_on);
         file.is_undoing = is_undone;
+        file.returned_invoice_id.clone_from(invoice_id);
         if is_undone && let Ok(fee) = invoices::find(scope, &booking.fee_invoice_id) {
             money::withdraw_fee(scope, &mut file, fee);
         }
+        // If the bank names the invoice, the debits of other open ones may still be on their way.
+        let others = file.open.iter().map(|one| one.id.clone());
+        let pending =
+            BTreeSet::from_iter(others.filter(|id| !invoice_id.is_empty() && id != invoice_id));
         dues::apply_transfer(scope, &mut file, &booking.id, *amount, goes_back);
         if goes_back && !is_undone {
-            money::mark_returned(scope, &mut file.open, &booking.booked_on);
+            let open = file
+                .open
+                .iter_mut()
+                .filter(|one| !pending.contains(&one.id));
+            money::mark_returned(scope, open, &booking.booked_on);
         }
         file.close(scope);
     }
@@ -150,6 +181,7 @@ impl Action for BankBook {
         for part in &it.parts {
             ids::id("booking.parts", &part.member_id)?;
             check_amount("booking.parts", part.amount, 1)?;
+            check_invoice(part, it.returned)?;
         }
         let purposes = BTreeSet::from_iter(
             it.parts

@@ -84,7 +84,14 @@ pub(super) fn onto_tab(scope: &mut Scope<'_>, member_id: &MemberId, sats: Sats) 
 pub(super) fn collect(scope: &mut Scope<'_>, file: &mut File) {
     let mut payable = Vec::from_iter(file.open.iter_mut());
     payable.retain(|one| one.state() != DuesState::Disputed);
-    payable.sort_by_key(|one| one.payment_rank(&file.booked_on, file.membership.credit_amount));
+    payable.sort_by_key(|one| {
+        let rank = one.payment_rank(
+            &file.booked_on,
+            file.membership.credit_amount >= one.open_amount(),
+        );
+        // Undoing a return pays what it has opened.
+        (one.id != file.returned_invoice_id, rank)
+    });
     for invoice in payable {
         file.membership.credit_amount = transfer(
             scope,
@@ -212,8 +219,12 @@ pub(crate) fn withdraw_fee(scope: &mut Scope<'_>, file: &mut File, mut invoice: 
 
 /// Money has gone back to a member on this day, so their open invoices that were debited can be
 /// collected again.
-pub(crate) fn mark_returned(scope: &mut Scope<'_>, open: &mut [DuesInvoice], day: &str) {
-    for invoice in open.iter_mut().filter(|one| one.was_debited_by(day)) {
+pub(crate) fn mark_returned<'a>(
+    scope: &mut Scope<'_>,
+    open: impl IntoIterator<Item = &'a mut DuesInvoice>,
+    day: &str,
+) {
+    for invoice in open.into_iter().filter(|one| one.was_debited_by(day)) {
         invoices::end_debit(invoice);
         invoice.was_returned = true;
         invoices::save(scope, invoice);
@@ -228,14 +239,15 @@ pub(crate) fn recent(state: &dyn StateRead, membership: &Membership) -> Vec<Dues
         .collect()
 }
 
-/// Takes up to `wanted` out of the newest invoices. One that was settled gets as much time as a
-/// new one. Satoshi go back to the member's credit.
+/// Takes up to `wanted` out of the invoice that a return names, and then out of the newest ones. One
+/// that was settled gets as much time as a new one. Satoshi go back to the member's credit.
 pub(super) fn reopen(scope: &mut Scope<'_>, file: &mut File, way: Way, mut wanted: u64) {
     let mut recent = recent(scope, &file.membership);
     if file.is_undoing {
         // What was settled on other days stays so, if it can.
         recent.sort_by_key(|one| (!one.is_open(), one.paid_on != file.booked_on));
     }
+    recent.sort_by_key(|one| one.id != file.returned_invoice_id);
     for mut invoice in recent {
         let (taken, was_settled) = (wanted.min(way.paid(&invoice)), !invoice.is_open());
         if taken == 0 {

@@ -118,6 +118,74 @@ fn a_debits_money_pays_its_own_invoice_though_an_older_one_has_come_back() {
     assert!(club.first().is_collectable() && club.first().was_returned);
 }
 
+fn taking_back(invoice_id: &str) -> Value {
+    let part = merged(part("bob", 3_100), json!({"invoice_id": invoice_id}));
+    json!({"returned": true, "parts": [part]})
+}
+
+/// On 2 February, when the debit of Bob's second invoice has been carried out too.
+fn collected_twice() -> Federation {
+    let mut club = collected();
+    club.sleep_to("2027-01-22", 9);
+    club.does(OPERATOR, "debit.start", debit("2027-02-01", &["bob.0002"]));
+    club.sleep_to("2027-02-02", 9);
+    club
+}
+
+#[test]
+fn a_late_return_opens_the_invoice_that_it_names_and_otherwise_the_newest() {
+    for (invoice_id, unpaid) in [
+        ("bob.0001", [3_100, 0]),
+        ("", [0, 3_100]),
+        ("bob.0009", [0, 3_100]),
+    ] {
+        let mut club = collected_twice();
+        club.book("february", "2027-02-01", json!({}));
+        club.book("back", "2027-02-02", taking_back(invoice_id));
+        assert_eq!(club.unpaid("bob"), unpaid, "{invoice_id}");
+        let invoices = club.file("bob").invoices;
+        assert!(
+            invoices
+                .iter()
+                .all(|it| it.is_open() == it.is_collectable())
+        );
+        club.unbook("back", "2027-02-02");
+        assert_eq!(club.unpaid("bob"), [0, 0]);
+    }
+}
+
+#[test]
+fn a_return_does_not_free_another_invoice_whose_debit_is_not_booked_yet() {
+    let mut club = collected_twice();
+    club.book("back", "2027-02-02", taking_back("bob.0001"));
+    let invoices = club.file("bob").invoices;
+    let collectable = invoices.iter().filter(|it| it.is_collectable());
+    assert!(collectable.map(|it| &it.id).eq(["bob.0001"]));
+    club.unbook("back", "2027-02-02");
+    assert_eq!(club.unpaid("bob"), [0, 3_100]);
+}
+
+#[test]
+fn only_a_return_names_an_invoice_and_only_its_members() {
+    let mut club = collected();
+    let paying = merged(taking_back("bob.0001"), json!({"returned": false}));
+    let wrong = [
+        "carl.0001",
+        "bob",
+        "bob.",
+        "bob.1 Main Street",
+        "bob.00000000001",
+    ];
+    for more in wrong.map(taking_back).into_iter().chain([paying]) {
+        let back = booking("back", "2027-01-19", more);
+        assert_eq!(
+            club.says(OPERATOR, "bank.book", &back),
+            "bank.booking",
+            "{back}"
+        );
+    }
+}
+
 #[test]
 fn a_return_that_is_entered_by_hand_can_be_collected_again() {
     let mut club = collected();
