@@ -344,7 +344,7 @@ impl Treasurer<'_> {
         )?;
         let january = report
             .lines()
-            .find(|line| line.contains(&format!("Jan {year}")));
+            .find(|line| line.trim_start().starts_with(&format!("Jan {year}")));
         let counts = january.map(|line| Vec::from_iter(line.split_whitespace().skip(2)));
         ensure!(
             counts == Some(vec!["3", "0", "0"]),
