@@ -26,7 +26,7 @@ use super::{
 
 /// How long one call may take.
 const CALL_TIMEOUT: Duration = Duration::from_secs(5);
-/// A silent connection is asked for a sign of life this often.
+/// A silent stream of notices is asked for a sign of life this often.
 const KEEP_ALIVE_EVERY: Duration = Duration::from_secs(5);
 /// Largest answer, bytes: a full mempool of the model.
 const ANSWER_BYTES_MAX: usize = 8 << 20;
@@ -41,6 +41,7 @@ pub struct Simulated {
     /// Replaced if it gave no answer in time: a connection may be half open.
     client: Mutex<Client<Channel>>,
     call_timeout: Duration,
+    keep_alive_every: Duration,
 }
 
 impl Simulated {
@@ -58,11 +59,7 @@ impl Simulated {
                 field: "chain.url".to_owned(),
                 problem: format!("{url} is not a URL: {error}"),
             })?
-            .connect_timeout(call_timeout)
-            // A stream of notices may be silent for long.
-            .http2_keep_alive_interval(keep_alive_every)
-            .keep_alive_timeout(keep_alive_every)
-            .keep_alive_while_idle(true);
+            .connect_timeout(call_timeout);
         let runtime = runtime()?;
         let client = Mutex::new(connect(&endpoint, &runtime));
         Ok(Self {
@@ -70,6 +67,7 @@ impl Simulated {
             runtime,
             client,
             call_timeout,
+            keep_alive_every,
         })
     }
 
@@ -241,7 +239,15 @@ impl client::Client for Simulated {
 
     fn hints(&self, _: &zmq::Context) -> Result<Hints, ChainError> {
         let runtime = runtime()?;
-        let client = connect(&self.endpoint, &runtime);
+        // Only this connection is pinged, because a stream of notices may be silent for long. The one
+        // for calls is not read between them, so it would miss the answer and give up.
+        let endpoint = self
+            .endpoint
+            .clone()
+            .http2_keep_alive_interval(self.keep_alive_every)
+            .keep_alive_timeout(self.keep_alive_every)
+            .keep_alive_while_idle(true);
+        let client = connect(&endpoint, &runtime);
         let hints = SimulatedHints {
             runtime,
             client,

@@ -102,6 +102,20 @@ fn a_half_open_connection_is_given_up_for_a_new_one() {
 }
 
 #[test]
+fn pauses_between_calls_do_not_end_the_connection() {
+    let path = Path::start();
+    let keep_alive_every = Duration::from_millis(1);
+    let client = Simulated::with_times(&path.url, TIMEOUT, keep_alive_every).unwrap();
+    for _ in 0..100 {
+        client.tip().unwrap();
+        std::thread::sleep(3 * keep_alive_every);
+    }
+    assert_eq!(path.open.lock().unwrap().len(), 1);
+    drop(client);
+    path.runtime.shutdown_background();
+}
+
+#[test]
 fn a_stream_of_notices_that_is_half_open_is_opened_anew() {
     let path = Path::start();
     let client = Simulated::with_times(&path.url, TIMEOUT, SHORT).unwrap();
