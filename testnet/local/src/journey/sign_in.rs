@@ -177,6 +177,15 @@ async fn confirm(browser: &Browser<'_>, field: &str, code: &str) -> Result<()> {
 async fn buy(federation: &Federation, plain: &Browser<'_>) -> Result<usize> {
     plain.touch("#buy").await?;
     plain.touch(&format!("#tab-{MACHINE}-A1")).await?;
+    // The click can return before the form's answer is there, and reloading would then cancel that.
+    let has_arrived = async || {
+        Ok(plain
+            .address()
+            .await?
+            .contains("/me/purchase/")
+            .then_some(()))
+    };
+    until(1000 * POLL, "the page of the purchase", has_arrived).await?;
     plain.reload_until("Receipt").await?;
     plain.check_page("sign-in-plain").await?;
     let pulses = async || Ok(Some(federation.trace().pulses()?.len()).filter(|count| *count > 0));
