@@ -37,11 +37,11 @@ static void collect(struct cash *cash) {
     peripheral_credit(&cash->validator.device, &cash->due_minor);
 }
 
-static void enable(struct cash *cash) {
+static void enable(struct cash *cash, bool may_probe) {
     /* The change for a note is reckoned without coins that would follow it. */
     bool note = cash->validator.note != NO_NOTE;
     changer_enable(&cash->changer, note ? 0 : wanted(cash, &cash->changer.device));
-    validator_enable(&cash->validator, wanted(cash, &cash->validator.device));
+    validator_enable(&cash->validator, wanted(cash, &cash->validator.device), may_probe);
 }
 
 static void tell_health(const struct cash *cash) {
@@ -59,7 +59,7 @@ static const char *on_open(void *board) {
 static void on_step(void *board) {
     struct cash *cash = board;
     collect(cash);
-    enable(cash);
+    enable(cash, true);
     payout_step(&cash->payout, &cash->changer);
     tell_health(cash);
 }
@@ -78,7 +78,7 @@ static void on_pay_out(void *board, uint32_t minor) {
 static void on_close(void *board) {
     struct cash *cash = board;
     payout_stop(&cash->payout);
-    enable(cash);
+    enable(cash, false);
 }
 
 int cash_run(void) {

@@ -20,10 +20,14 @@ struct peripheral {
     /* MDB's non-response time, and what people are told after it. */
     unsigned silence_ms_max;
     const char *missing;
+    /* What each of the 16 status codes means, if it is a fault. */
+    const char *const *fault_names;
 
     enum { AWAITS_RESET, AWAITS_JUST_RESET, AWAITS_SETUP, READY } state;
-    uint64_t heard_ms, ready_ms, reset_ms, fault_ms;
-    const char *fault;
+    uint64_t heard_ms, ready_ms, reset_ms;
+    /* One bit for each status code. MDB reports most faults only once, so a bit stays set until
+     * the device shows that it works, or is reset. */
+    unsigned faults;
     /* 0 for a type that is never taken. */
     uint32_t worth_minor[TYPES];
     /* Pieces that came in. They wait here while their worth is not known. */
@@ -35,7 +39,7 @@ struct peripheral {
 
 struct changer {
     struct peripheral device;
-    uint16_t has_tube;
+    uint16_t has_tube, bad_tubes;
     uint8_t tubes[TYPES];
     /* When the tubes were counted; 0 if they have changed since. */
     uint64_t counted_ms;
@@ -47,7 +51,7 @@ struct changer {
 
 struct validator {
     struct peripheral device;
-    bool has_escrow, full;
+    bool has_escrow;
     /* When the stacker was looked at; 0 if it has changed since. */
     uint64_t looked_ms;
     enum { NO_NOTE, NOTE_HELD, NOTE_MOVING } note;
@@ -80,7 +84,7 @@ void peripheral_price(struct peripheral *device, const uint8_t *credits, unsigne
                       unsigned decimals);
 void peripheral_enable(struct peripheral *device, uint16_t types, uint16_t second_mask);
 void peripheral_credit(struct peripheral *device, uint32_t *due_minor);
-void peripheral_complain(struct peripheral *device, const char *fault);
+unsigned peripheral_fault_bit(const struct peripheral *device, uint8_t status);
 const char *peripheral_fault(const struct peripheral *device);
 
 /* changer.c */
@@ -93,7 +97,7 @@ enum result changer_dispense(struct changer *changer, unsigned type);
 /* validator.c */
 struct validator validator_new(void);
 void validator_step(struct validator *validator);
-void validator_enable(struct validator *validator, uint16_t types);
+void validator_enable(struct validator *validator, uint16_t types, bool may_probe);
 
 /* change.c: the most that the tubes can give of an amount, and the type of coin to begin with. */
 struct change {

@@ -3,6 +3,8 @@
 
 enum { TUBE_STATUS = 2, DISPENSE = 5 };
 enum { LEVER = 0x01, PAYOUT_BUSY = 0x02, TUBE_JAM = 0x07, BUSY = 0x0A, JUST_RESET = 0x0B };
+enum { TUBE_SENSOR = 0x04, UNPLUGGED = 0x06, ROM_ERROR = 0x08, COIN_JAM = 0x0C };
+enum { TUBE_FAULTS = 1 << TUBE_SENSOR | 1 << TUBE_JAM };
 /* Reports of two bytes, 1nnntttt and 01rrtttt, each followed by the count of the tube. */
 enum { DISPENSED_BY_HAND = 0x80, DEPOSITED = 0x40 };
 enum { TO_CASH_BOX, TO_TUBE };
@@ -12,31 +14,35 @@ enum { SCALE_AT = 3, DECIMALS_AT = 4, ROUTING_AT = 5, CREDITS_AT = 7, COUNTS_AT 
 enum { COUNT_PAUSE_MS = 1000 };
 
 static const char *const FAULTS[16] = {
-    [0x04] = "a tube sensor of the coin changer is defective",
-    [0x06] = "the acceptor of the coin changer is unplugged",
+    [TUBE_SENSOR] = "a tube sensor of the coin changer is defective",
+    [UNPLUGGED] = "the acceptor of the coin changer is unplugged",
     [TUBE_JAM] = "a tube of the coin changer is jammed",
-    [0x08] = "the firmware of the coin changer is damaged",
-    [0x0C] = "a coin is jammed in the coin changer",
+    [ROM_ERROR] = "the firmware of the coin changer is damaged",
+    [COIN_JAM] = "a coin is jammed in the coin changer",
 };
 
 struct changer changer_new(void) {
     return (struct changer){.device = {.address = 0x08,
                                        .silence_ms_max = 2000,
+                                       .fault_names = FAULTS,
                                        .missing = "the coin changer does not answer"}};
 }
 
-static void hear_status(struct changer *changer, uint8_t status) {
+/* Returns the bit of the fault that the status reports, or 0. */
+static unsigned hear_status(struct changer *changer, uint8_t status) {
     struct peripheral *device = &changer->device;
     if (status == LEVER && peripheral_is_news(device, status)) dctrl_return_lever();
     if (status == PAYOUT_BUSY || status == BUSY) changer->idle = false;
     if (status == TUBE_JAM) changer->tube_jammed = true;
     if (status == JUST_RESET) peripheral_was_reset(device);
-    if (status < 16 && FAULTS[status]) peripheral_complain(device, FAULTS[status]);
+    return peripheral_fault_bit(device, status);
 }
 
 static void hear_coin(struct changer *changer, uint16_t report) {
     unsigned first = report >> 8, route = first >> 4 & 3;
     changer->counted_ms = 0;
+    /* A coin that got through, even a rejected one, shows that its path is free. */
+    changer->device.faults &= first & DISPENSED_BY_HAND ? ~(unsigned)TUBE_FAULTS : ~(1u << COIN_JAM);
     if (first & DISPENSED_BY_HAND || (route != TO_CASH_BOX && route != TO_TUBE)) return;
     if (peripheral_is_news(&changer->device, report)) changer->device.uncredited[first & 15]++;
 }
@@ -45,10 +51,13 @@ static void poll_changer(struct changer *changer) {
     struct block answer;
     changer->idle = peripheral_poll(&changer->device, &answer);
     if (!changer->idle) return;
+    unsigned faults = 0;
     for (size_t at = 0; at < answer.length; at++) {
-        if (answer.bytes[at] < DEPOSITED) hear_status(changer, answer.bytes[at]);
+        if (answer.bytes[at] < DEPOSITED) faults |= hear_status(changer, answer.bytes[at]);
         else if (++at < answer.length) hear_coin(changer, pair_at(&answer, at - 1));
     }
+    /* An unplugged acceptor is the only fault that is repeated at every poll. */
+    changer->device.faults = (changer->device.faults & ~(1u << UNPLUGGED)) | faults;
 }
 
 void changer_step(struct changer *changer) {
@@ -79,9 +88,16 @@ bool changer_count(struct changer *changer) {
     if (changer->device.state != READY || !changer->idle) return false;
     if (exchange(&changer->device, BLOCK(TUBE_STATUS), &answer) != ANSWERED) return false;
     if (answer.length < COUNTS_AT) return false;
+    /* A tube that is "full" and has no coins is out of order (MDB 5.3). */
+    uint16_t bad = pair_at(&answer, 0) & changer->has_tube;
     for (unsigned type = 0; type < TYPES; type++) {
         changer->tubes[type] = changer->has_tube >> type & 1 ? answer.bytes[COUNTS_AT + type] : 0;
+        if (changer->tubes[type] > 0) bad &= (uint16_t)~(1u << type);
     }
+    unsigned *faults = &changer->device.faults;
+    if (bad && !(*faults & TUBE_FAULTS)) *faults |= 1u << TUBE_JAM;
+    if (!bad && changer->bad_tubes) *faults &= ~(unsigned)TUBE_FAULTS;
+    changer->bad_tubes = bad;
     changer->counted_ms = dctrl_now_ms();
     return true;
 }

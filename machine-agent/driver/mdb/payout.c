@@ -1,7 +1,7 @@
 /* Gives out an amount coin by coin, so that no more than one coin is ever in doubt.
  *
  * A coin counts if the changer took the command and ended it without trouble. After a lost
- * answer, a reset or a jam, the count of its tube decides. */
+ * answer or a reset, the count of its tube decides. A coin from a jammed tube never counts. */
 #include "cash.h"
 
 /* Together they stay below the five minutes that the agent allows. */
@@ -19,13 +19,14 @@ static void end(struct payout *payout) {
 }
 
 static void judge_coin(struct payout *payout, const struct changer *changer) {
-    bool smooth = payout->acknowledged && !changer->was_reset && !changer->tube_jammed;
+    bool smooth = payout->acknowledged && !changer->was_reset;
     payout->state = AWAITS_CHANGER;
     payout->progress_ms = dctrl_now_ms();
-    if (changer->tube_jammed) payout->jammed |= (uint16_t)(1u << payout->type);
-    if (smooth || changer->tubes[payout->type] < payout->count_before) {
+    if (changer->tube_jammed || changer->bad_tubes >> payout->type & 1) {
+        payout->jammed |= (uint16_t)(1u << payout->type);
+    } else if (smooth || changer->tubes[payout->type] < payout->count_before) {
         payout->given_minor += payout->worth_minor;
-    } else if (!changer->tube_jammed) {
+    } else {
         /* A changer may only estimate its tubes, and then another try would pay twice. */
         end(payout);
     }

@@ -6,8 +6,8 @@ enum {
     RESET_PAUSE_MS = 1000,
     /* From a reset until it is ready. */
     START_MS_MAX = 20000,
-    /* MDB has no report for the end of a fault: it is over after so long of answers without it. */
-    FAULT_MS = 2000,
+    /* Some changers must not be asked for their tubes sooner after a reset (MDB 5.3). */
+    SETUP_DELAY_MS = 500,
     /* In place of a credit: a token for a free vend. */
     TOKEN = 0xFF
 };
@@ -52,6 +52,7 @@ bool peripheral_is_news(struct peripheral *device, uint16_t report) {
 void peripheral_was_reset(struct peripheral *device) {
     if (device->state == AWAITS_RESET) return;
     device->state = AWAITS_SETUP;
+    device->faults = 0;
     device->reset_ms = dctrl_now_ms();
 }
 
@@ -62,6 +63,7 @@ bool peripheral_set_up(struct peripheral *device, struct block *setup, size_t le
         if (exchange(device, BLOCK(RESET), setup) == ANSWERED) device->state = AWAITS_JUST_RESET;
     }
     if (device->state != AWAITS_SETUP) return false;
+    if (dctrl_now_ms() - device->reset_ms <= SETUP_DELAY_MS) return false;
     if (exchange(device, BLOCK(SETUP), setup) != ANSWERED) return false;
     if (setup->length < length_min) return false;
     device->state = READY;
@@ -98,14 +100,17 @@ void peripheral_credit(struct peripheral *device, uint32_t *due_minor) {
     }
 }
 
-void peripheral_complain(struct peripheral *device, const char *fault) {
-    device->fault = fault;
-    device->fault_ms = dctrl_now_ms();
+/* The bit of `faults` for a status code, or 0 if the code is no fault. */
+unsigned peripheral_fault_bit(const struct peripheral *device, uint8_t status) {
+    return status > 0 && status < 16 && device->fault_names[status] ? 1u << status : 0;
 }
 
 const char *peripheral_fault(const struct peripheral *device) {
     uint64_t now = dctrl_now_ms();
     if (device->state == AWAITS_RESET && is_silent(device)) return device->missing;
     if (device->state != READY && now - device->ready_ms > START_MS_MAX) return device->missing;
-    return device->heard_ms < device->fault_ms + FAULT_MS ? device->fault : NULL;
+    for (unsigned status = 0; status < 16; status++) {
+        if (device->faults >> status & 1) return device->fault_names[status];
+    }
+    return NULL;
 }

@@ -1,7 +1,8 @@
 //! A simulated MDB bus on a pseudo-terminal, and the example driver to run on it.
 //!
-//! It checks what is sent, not when: MDB's milliseconds cannot be kept on a
-//! busy computer. It shares no code with the example.
+//! It checks what is sent, and the pauses that MDB demands. It does not check
+//! MDB's upper time limits, which a busy computer cannot keep. It shares no code
+//! with the driver.
 
 mod bus;
 mod cash;

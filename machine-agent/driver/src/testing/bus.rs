@@ -30,7 +30,7 @@ pub enum Mishap {
     ResetBeforeCoin,
     /// It loses power when the coin has fallen.
     ResetAfterCoin,
-    /// The coin sticks in its tube.
+    /// The coin sticks in its tube, which stays jammed until the tubes are filled.
     TubeJam,
 }
 

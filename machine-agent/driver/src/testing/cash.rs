@@ -98,14 +98,33 @@ impl CashBus {
         }
     }
 
-    /// Sets how many coins each tube has, the smallest coin first.
+    /// Sets how many coins each tube has, the smallest coin first, and frees jammed tubes.
     pub fn fill_tubes(&self, counts: [u8; 5]) {
-        lock(&self.bus).changer.tubes = counts;
+        let changer = &mut lock(&self.bus).changer;
+        changer.tubes = counts;
+        changer.jammed_tubes = 0;
     }
 
-    /// Jams the coins' way in, or clears it.
+    /// Jams the coins' way in, which the changer reports once, or clears it without a report.
     pub fn jam(&self, jammed: bool) {
-        lock(&self.bus).changer.jammed = jammed;
+        let changer = &mut lock(&self.bus).changer;
+        changer.jammed = jammed;
+        changer.news.extend(jammed.then_some(0x0C));
+    }
+
+    /// Drops in a coin that the changer rejects, as staff do to try it after a jam.
+    pub fn drop_test_coin(&self) {
+        let changer = &mut lock(&self.bus).changer;
+        if !changer.jammed {
+            changer.news.extend([0x70, changer.tubes[0]]);
+        }
+    }
+
+    /// Jams the validator, or clears it. It reports the jam once, and then that it is disabled.
+    pub fn jam_notes(&self, jammed: bool) {
+        let validator = &mut lock(&self.bus).validator;
+        validator.jammed = jammed;
+        validator.news.extend(jammed.then_some(0x05));
     }
 
     /// Lets these happen, one after another.
@@ -182,7 +201,8 @@ fn kind_of(pieces: &[u32], minor: u32) -> Option<usize> {
 
 fn takes(bus: &Bus, minor: u32) -> bool {
     let has = |pieces, bits: u16| kind_of(pieces, minor).is_some_and(|kind| bits >> kind & 1 == 1);
-    has(&COINS, bus.changer.enabled) || has(&NOTES, bus.validator.enabled)
+    !bus.changer.jammed && has(&COINS, bus.changer.enabled)
+        || !bus.validator.jammed && has(&NOTES, bus.validator.enabled)
 }
 
 fn serve(mut line: Line, bus: &Mutex<Bus>) {

@@ -1,11 +1,15 @@
 //! A coin changer of level 2, which counts in fives of a hundredth.
 
+use std::time::{Duration, Instant};
+
 use super::bus::{Answer, Mishap, Mishaps};
 
 pub(super) const COINS: [u32; 5] = [10, 20, 50, 100, 200];
 const SCALE: u8 = 5;
 /// Further coins go to the cash box.
 const TUBE_COINS_MAX: u8 = 50;
+/// The least time from a reset to the first TUBE STATUS (MDB 5.3).
+const RESET_PAUSE: Duration = Duration::from_millis(500);
 
 #[derive(Default)]
 pub(super) struct Changer {
@@ -15,6 +19,9 @@ pub(super) struct Changer {
     pub(super) news: Vec<u8>,
     pub(super) paid_out: u32,
     pub(super) jammed: bool,
+    /// One bit for each tube. A jammed tube reports "full" and a count of 0.
+    pub(super) jammed_tubes: u8,
+    reset_at: Option<Instant>,
     set_up: bool,
     busy_polls: u8,
 }
@@ -24,7 +31,9 @@ impl Changer {
         self.enabled = 0;
         self.set_up = false;
         self.busy_polls = 0;
+        self.reset_at = Some(Instant::now());
         self.news = vec![0x0B];
+        self.news.extend(self.jammed.then_some(0x0C));
     }
 
     pub(super) fn insert(&mut self, kind: usize) {
@@ -46,10 +55,7 @@ impl Changer {
             // The controller cannot know of a reset before it has been told.
             _ if !self.set_up && self.news.first() == Some(&0x0B) => {}
             _ if !self.set_up => return Err("the changer is not set up"),
-            [0x0A] => {
-                let full = |bits, count: &u8| bits << 1 | u8::from(*count >= TUBE_COINS_MAX);
-                return Ok([&[0, self.tubes.iter().rfold(0, full)], &self.tubes[..]].concat());
-            }
+            [0x0A] => return self.tube_status(),
             [0x0C, 0, kinds @ ..0b10_0000, _, _] => self.enabled = kinds.into(),
             [0x0D, what] => return self.dispense(usize::from(what & 15), what >> 4, mishaps),
             _ => return Err("the changer has no such coins"),
@@ -57,9 +63,20 @@ impl Changer {
         Ok(Vec::new())
     }
 
+    fn tube_status(&self) -> Answer {
+        if self.reset_at.is_some_and(|at| at.elapsed() < RESET_PAUSE) {
+            return Err("too soon after a reset");
+        }
+        let mut answer = vec![0, self.jammed_tubes];
+        for (kind, &count) in self.tubes.iter().enumerate() {
+            answer[1] |= u8::from(count >= TUBE_COINS_MAX) << kind;
+            answer.push(count * (!self.jammed_tubes >> kind & 1));
+        }
+        Ok(answer)
+    }
+
     fn poll(&mut self) -> Vec<u8> {
         let mut answer = self.news.clone();
-        answer.extend(self.jammed.then_some(0x0C));
         answer.extend((self.busy_polls > 0).then_some(0x02));
         self.busy_polls = self.busy_polls.saturating_sub(1);
         answer
@@ -72,7 +89,8 @@ impl Changer {
         if self.tubes.get(kind).is_none_or(|tube| *tube < count) {
             return Err("the tube has too few coins");
         }
-        if mishaps.strikes(Mishap::TubeJam) {
+        if self.jammed_tubes >> kind & 1 == 1 || mishaps.strikes(Mishap::TubeJam) {
+            self.jammed_tubes |= 1 << kind;
             self.news.push(0x07);
         } else if mishaps.strikes(Mishap::ResetBeforeCoin) {
             self.reset();

@@ -12,6 +12,7 @@ pub(super) struct Validator {
     /// The type of the note in escrow.
     pub(super) held: Option<u8>,
     pub(super) stacked: u16,
+    pub(super) jammed: bool,
     escrowed: u8,
     set_up: bool,
 }
@@ -21,8 +22,10 @@ impl Validator {
         *self = Self {
             news: vec![0x06],
             stacked: self.stacked,
+            jammed: self.jammed,
             ..Self::default()
         };
+        self.news.extend(self.jammed.then_some(0x05));
     }
 
     pub(super) fn insert(&mut self, kind: usize) {
@@ -49,7 +52,7 @@ impl Validator {
                 return Ok([&head[..], &credits, &[0; 14]].concat());
             }
             [0x33] => {
-                let disabled = (self.enabled == 0).then_some(0x09);
+                let disabled = (self.enabled == 0 || self.jammed).then_some(0x09);
                 return Ok(self.news.iter().copied().chain(disabled).collect());
             }
             // The controller cannot know of a reset before it has been told.

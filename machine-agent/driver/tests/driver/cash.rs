@@ -1,5 +1,8 @@
 //! The example as the controller of a changer and a validator.
 
+use std::thread;
+use std::time::Duration;
+
 use dctrl_driver::Event;
 use dctrl_driver::testing::{CashBus, Controller, Mishap};
 
@@ -39,6 +42,14 @@ impl Checkout {
         self.rig.driver.pay_out(asked);
         assert_eq!(self.rig.next(), Event::CashOut { minor: given });
         assert_eq!(self.bus.paid_out() - before, given);
+    }
+
+    /// The device says no more about the fault, and that must not clear it.
+    #[track_caller]
+    fn stays_degraded(&self) {
+        thread::sleep(Duration::from_millis(2500));
+        self.bus.settle();
+        assert!(self.rig.driver.health().is_err());
     }
 
     /// The lever is the next event, so there was no other; and MDB was kept.
@@ -129,15 +140,46 @@ fn a_troubled_payout_says_what_really_fell() {
 }
 
 #[test]
-fn other_tubes_stand_in_for_a_jammed_one() {
-    let checkout = Checkout::with(FILLED);
+fn a_coin_stuck_in_its_tube_is_not_counted_and_other_tubes_pay_what_they_can() {
+    let checkout = Checkout::with([0, 0, 1, 1, 20]);
     checkout.bus.plan(&[Mishap::TubeJam]);
     checkout.rig.driver.pay_out(200);
     checkout
         .rig
         .is_degraded("tube of the coin changer is jammed");
-    assert!((0..2).any(|_| checkout.rig.next() == Event::CashOut { minor: 200 }));
-    assert_eq!(checkout.bus.paid_out(), 200);
+    assert_eq!(checkout.rig.next(), Event::CashOut { minor: 150 });
+    assert_eq!(checkout.bus.paid_out(), 150);
+    checkout.stays_degraded();
+    checkout.bus.fill_tubes(FILLED);
+    checkout.rig.becomes_healthy();
+    checkout.pays(200, 200);
+    checkout.is_in_order();
+}
+
+#[test]
+fn a_coin_jam_holds_until_a_coin_gets_through() {
+    let checkout = Checkout::with(FILLED);
+    checkout.bus.jam(true);
+    checkout.rig.is_degraded("a coin is jammed");
+    checkout.stays_degraded();
+    checkout.bus.jam(false);
+    checkout.bus.drop_test_coin();
+    checkout.rig.becomes_healthy();
+    checkout.is_in_order();
+}
+
+#[test]
+fn a_note_jam_holds_until_the_validator_can_be_enabled_again() {
+    let checkout = Checkout::with(FILLED);
+    checkout.bus.jam_notes(true);
+    checkout.rig.is_degraded("a note is jammed");
+    checkout.stays_degraded();
+    checkout.bus.jam_notes(false);
+    checkout.bus.slip_in(500);
+    checkout.rig.becomes_healthy();
+    checkout.bus.settle();
+    assert_eq!(checkout.enabled(), []);
+    checkout.is_in_order();
 }
 
 #[test]
@@ -147,7 +189,7 @@ fn a_jammed_or_missing_changer_degrades_until_it_is_back() {
     checkout.takes(10);
     checkout.bus.jam(true);
     checkout.rig.is_degraded("a coin is jammed");
-    assert_eq!(checkout.enabled(), []);
+    assert!(!checkout.bus.takes(500));
     checkout.bus.unplug(true);
     checkout.bus.jam(false);
     checkout.rig.is_degraded("the coin changer does not answer");
