@@ -38,5 +38,11 @@ struct change change_for(const struct changer *changer, uint32_t minor, uint16_t
         add_tube(type, changer->tubes[type], worth[type] / step, goal);
     }
     while (best[goal].coins == IMPOSSIBLE) goal--;
-    return (struct change){goal * step, best[goal].type};
+    /* Of two types with the same value, the higher is paid out first (MDB 5.3). */
+    unsigned first = best[goal].type;
+    for (unsigned type = first + 1; type < TYPES; type++) {
+        bool available = changer->tubes[type] > 0 && !(barred >> type & 1);
+        if (available && worth[type] == worth[first]) first = type;
+    }
+    return (struct change){goal * step, first};
 }

@@ -11,12 +11,16 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
+#include <sys/ioctl.h>
 #include <termios.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "mdb.h"
 
 enum { ESCAPE = 0xFF };
+/* Eleven bits at 9600 baud, and how much longer than expected the transmitter is watched. */
+enum { WORD_US = 1146, LATE_US_MAX = 20000 };
 
 static int port = -1;
 static struct termios modes;
@@ -97,28 +101,43 @@ static void write_all(const uint8_t *bytes, size_t length) {
     }
 }
 
-/* It waits until the bytes before are on the wire. */
-static void set_ninth_bit(bool set) {
-    modes.c_cflag = set ? modes.c_cflag | PARODD : modes.c_cflag & ~(tcflag_t)PARODD;
-    while (tcsetattr(port, TCSADRAIN, &modes) < 0) {
+static uint64_t now_us(void) {
+    struct timespec now = {0, 0};
+    clock_gettime(CLOCK_MONOTONIC, &now);
+    return (uint64_t)now.tv_sec * 1000000 + (uint64_t)now.tv_nsec / 1000;
+}
+
+/* Sends bytes, and sets the ninth bit for those that follow. The kernel's own wait for the
+ * transmitter sleeps for a timer tick, often 4 ms, where MDB allows a gap of 1 ms. So this
+ * watches the transmitter without sleeping, if the port lets it. */
+static void write_and_switch(const uint8_t *bytes, size_t length, bool ninth_bit) {
+    uint64_t due_us = now_us() + length * WORD_US;
+    write_all(bytes, length);
+    int status = 0;
+    while (ioctl(port, TIOCSERGETLSR, &status) == 0) {
+        /* A USB adapter may claim to be empty before it has begun. */
+        if (now_us() >= due_us + (status & TIOCSER_TEMT ? 0 : LATE_US_MAX)) break;
+    }
+    modes.c_cflag = ninth_bit ? modes.c_cflag | PARODD : modes.c_cflag & ~(tcflag_t)PARODD;
+    while (tcsetattr(port, status & TIOCSER_TEMT ? TCSANOW : TCSADRAIN, &modes) < 0) {
         if (errno != EINTR) broken();
     }
 }
 
 void line_write(struct block block, enum mark mark) {
+    size_t marked = mark == MARK_FIRST ? 0 : mark == MARK_LAST ? block.length - 1 : block.length;
+    if (!settings.escaped && marked < block.length) {
+        write_and_switch(block.bytes, marked, true);
+        write_and_switch(block.bytes + marked, 1, false);
+        write_all(block.bytes + marked + 1, block.length - marked - 1);
+        return;
+    }
     uint8_t out[2 * BLOCK_BYTES_MAX + 1] = {0};
     size_t length = 0;
     for (size_t i = 0; i < block.length; i++) {
-        bool marked = mark == MARK_FIRST ? i == 0 : mark == MARK_LAST && i + 1 == block.length;
-        if (settings.escaped) {
-            if (marked || block.bytes[i] == ESCAPE) out[length++] = ESCAPE;
-            if (marked) out[length++] = 0;
-            out[length++] = block.bytes[i];
-        } else {
-            if (marked) set_ninth_bit(true);
-            write_all(&block.bytes[i], 1);
-            if (marked) set_ninth_bit(false);
-        }
+        if (settings.escaped && (i == marked || block.bytes[i] == ESCAPE)) out[length++] = ESCAPE;
+        if (i == marked) out[length++] = 0;
+        out[length++] = block.bytes[i];
     }
     write_all(out, length);
 }

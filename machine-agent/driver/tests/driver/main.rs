@@ -4,5 +4,6 @@
 mod cash;
 mod cashless;
 mod frames;
+mod parts;
 mod rig;
 mod supervision;
