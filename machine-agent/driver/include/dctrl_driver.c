@@ -16,12 +16,14 @@
 #include <unistd.h>
 
 enum { FRAME_BYTES_MAX = 256, TEXT_BYTES_MAX = 200, ORPHAN_S_MAX = 2 };
-enum { HELLO = 1, PING, ACCEPT, PAY_OUT, VEND };
+enum { HELLO = 1, PING, ACCEPT, PAY_OUT, VEND, DECLINE };
 enum { PONG = 2, HEALTH, CASH_OUT, VENDED, CASH_IN, RETURN_LEVER, SENSOR, FOB, KEY };
+enum { CHOSEN = 11, CHOICE_CANCELLED, AWAITS_CHOICE, SOLD_FOR_CASH, MORE_TIME };
 
 static int from_agent = -1, to_agent = -1;
 static volatile sig_atomic_t agent_gone, asked_to_end;
 static bool vending, paying;
+static unsigned agent_minor;
 
 /* Runs before main(), so that no printf() and no getchar() can touch a frame. */
 __attribute__((constructor)) static void take_pipes(void) {
@@ -100,7 +102,9 @@ static bool read_frame(uint8_t *frame) {
 static bool greet(void) {
     uint8_t frame[FRAME_BYTES_MAX] = {0};
     tell(HELLO, DCTRL_VERSION_MAJOR << 16 | DCTRL_VERSION_MINOR, 4, "DCTRL", 5);
-    return read_frame(frame) && frame[0] == HELLO && get(frame + 1) >> 16 == DCTRL_VERSION_MAJOR;
+    if (!read_frame(frame) || frame[0] != HELLO) return false;
+    agent_minor = get(frame + 1) & 0xFFFF;
+    return get(frame + 1) >> 16 == DCTRL_VERSION_MAJOR;
 }
 
 static bool obey(const struct dctrl_driver *driver) {
@@ -123,6 +127,9 @@ static bool obey(const struct dctrl_driver *driver) {
         vending = true;
         if (driver->vend) driver->vend(driver->board, (const char *)frame + 5, number);
         else dctrl_vended(DCTRL_FAILED, "this driver moves no goods");
+        break;
+    case DECLINE:
+        if (driver->decline) driver->decline(driver->board);
         break;
     default: /* Of a newer minor version. */
         break;
@@ -194,6 +201,22 @@ void dctrl_vended(enum dctrl_outcome outcome, const char *reason) {
     vending = false;
     tell(VENDED, (uint64_t)outcome, 1, reason, reason ? strlen(reason) : 0);
 }
+
+void dctrl_chosen(const char *slot) { tell(CHOSEN, 0, 0, slot, strlen(slot)); }
+
+void dctrl_choice_cancelled(void) { tell(CHOICE_CANCELLED, 0, 0, NULL, 0); }
+
+void dctrl_awaits_choice(const char *slot) {
+    tell(AWAITS_CHOICE, 0, 0, slot, slot ? strlen(slot) : 0);
+}
+
+void dctrl_sold_for_cash(const char *slot) { tell(SOLD_FOR_CASH, 0, 0, slot, strlen(slot)); }
+
+void dctrl_more_time(uint32_t ms) { tell(MORE_TIME, ms, 4, NULL, 0); }
+
+unsigned dctrl_agent_minor(void) { return agent_minor; }
+
+int dctrl_help(const char *text) { return dprintf(to_agent, "%s", text) < 0; }
 
 uint64_t dctrl_now_ms(void) {
     struct timespec now = {0, 0};

@@ -20,10 +20,12 @@ extern "C" {
  * functions, callbacks at the end of the table, and kinds of frames that the older side can skip
  * without harm. */
 #define DCTRL_VERSION_MAJOR 1
-#define DCTRL_VERSION_MINOR 0
+#define DCTRL_VERSION_MINOR 1
 
 /* Longest name of a slot or key, bytes. */
 #define DCTRL_WORD_BYTES_MAX 16
+/* The most that dctrl_more_time() grants. */
+#define DCTRL_MORE_TIME_MS_MAX 44000
 
 /* Any callback may be NULL. One that takes longer than the agent's `silence_ms` counts as a hang:
  * begin long work in its callback, and carry it on in `step`. */
@@ -46,6 +48,9 @@ struct dctrl_driver {
     void (*vend)(void *board, const char *slot, uint32_t timeout_ms);
     /* The end, after `accept` with 0. Put the board to rest within half a second. */
     void (*close)(void *board);
+    /* Since 1.1: what was reported with dctrl_chosen() will not be paid. It may also come when no
+     * choice is waiting. */
+    void (*decline)(void *board);
 };
 
 enum dctrl_outcome {
@@ -74,6 +79,25 @@ void dctrl_fob(const uint8_t *uid, size_t bytes);
 void dctrl_key(const char *word);
 /* Ends a `vend`. `reason` is for people, and may be NULL. */
 void dctrl_vended(enum dctrl_outcome outcome, const char *reason);
+
+/* The following functions are new in version 1.1. An agent of version 1.0 ignores their reports. */
+
+/* The buyer has chosen `slot` on the machine, which waits for the payment. `vend` or `decline`
+ * follows, unless the buyer walks away. */
+void dctrl_chosen(const char *slot);
+/* The buyer has cancelled that choice. Do not call it if the machine merely stopped waiting. */
+void dctrl_choice_cancelled(void);
+/* During a `vend`: the buyer must press the key of `slot` on the machine. NULL: no longer. */
+void dctrl_awaits_choice(const char *slot);
+/* The machine has sold from `slot` for cash that it took itself. */
+void dctrl_sold_for_cash(const char *slot);
+/* The running `vend` may take until `ms` from now, if that is later than its timeout. Only the
+ * first call in a vend counts. */
+void dctrl_more_time(uint32_t ms);
+/* The minor version of the agent. */
+unsigned dctrl_agent_minor(void);
+/* For --help: prints to the real stdout. Return its result from main(), in place of dctrl_run(). */
+int dctrl_help(const char *text);
 
 /* A clock that never goes back. */
 uint64_t dctrl_now_ms(void);

@@ -21,7 +21,7 @@ use std::sync::{Arc, mpsc};
 use std::thread::{self, JoinHandle};
 use std::time::{Duration, Instant};
 
-use queues::{Shared, Vend};
+use queues::{Progress, Shared, Vend};
 
 /// How long an order may lie until it is seen.
 const POLL_INTERVAL: Duration = Duration::from_millis(10);
@@ -74,6 +74,24 @@ pub enum Event {
     Fob(Vec<u8>),
     /// A slot or word: 1 to 16 letters, digits and `-`.
     Key(String),
+    /// The buyer has chosen on the machine's own keys, and the machine waits for the payment.
+    /// Answer with [`Driver::vend`] or [`Driver::decline`].
+    Chosen {
+        /// The slot's name.
+        slot: String,
+    },
+    /// The buyer has cancelled that choice at the machine. This is not sent if the wait merely
+    /// ran out: a later vend then leads to [`Event::AwaitsChoice`].
+    ChoiceCancelled,
+    /// A paid vend waits for the buyer to press this slot's key on the machine. `None` always
+    /// follows, even if the driver dies, and is queued before [`Driver::vend`] returns.
+    AwaitsChoice(Option<String>),
+    /// The machine has sold an item for cash that it took itself. Like [`Event::CashIn`], this is
+    /// never dropped.
+    SoldForCash {
+        /// The slot's name.
+        slot: String,
+    },
 }
 
 /// How a vend ended.
@@ -138,21 +156,36 @@ impl Driver {
         self.shared.change(|queues| queues.order_payout(minor));
     }
 
+    /// Denies the waiting [`Event::Chosen`], which will not be paid. Does not block, and does
+    /// nothing if no choice is waiting.
+    pub fn decline(&self) {
+        let mut queues = self.shared.lock();
+        // A vend that was ordered earlier settles the choice, and must not be overtaken.
+        queues.decline |= queues.connected && queues.vends.is_empty();
+    }
+
     /// Moves the goods at most once, and waits for the result. A driver that
     /// has none within `timeout` is restarted, so that it does not vend later.
+    /// The driver can extend the wait once, to at most 45 s from the moment it asks.
     pub fn vend(&self, slot: &str, timeout: Duration) -> Vended {
         if !wire::is_word(slot) {
             return Vended::Failed(format!("{slot:?} is not the name of a slot"));
         }
         let (answer, answered) = mpsc::channel();
+        let mut deadline = Instant::now() + timeout.min(VEND_MAX);
         self.shared.lock().order_vend(Vend {
             slot: slot.to_owned(),
-            deadline: Instant::now() + timeout.min(VEND_MAX),
+            deadline,
+            extended: false,
             answer,
         });
-        answered
-            .recv_timeout(timeout.min(VEND_MAX) + STOP_MAX)
-            .unwrap_or_else(|_| Vended::Unknown(fault::Fault::Overdue("vend").to_string()))
+        loop {
+            match answered.recv_timeout(deadline + STOP_MAX - Instant::now()) {
+                Ok(Progress::Extended(later)) => deadline = later,
+                Ok(Progress::Ended(vended)) => return vended,
+                Err(_) => return Vended::Unknown(fault::Fault::Overdue("vend").to_string()),
+            }
+        }
     }
 
     fn spawn(

@@ -32,6 +32,8 @@ pub(crate) struct Queues {
     pub(crate) connected: bool,
     pub(crate) due_minor: u32,
     pub(crate) due_sent: bool,
+    /// The waiting choice is to be denied.
+    pub(crate) decline: bool,
     pub(crate) payouts: VecDeque<u32>,
     /// One for each thread that waits in a vend.
     pub(crate) vends: VecDeque<Vend>,
@@ -42,7 +44,14 @@ pub(crate) struct Queues {
 pub(crate) struct Vend {
     pub(crate) slot: String,
     pub(crate) deadline: Instant,
-    pub(crate) answer: mpsc::Sender<Vended>,
+    pub(crate) extended: bool,
+    pub(crate) answer: mpsc::Sender<Progress>,
+}
+
+/// News for the thread that waits in a vend.
+pub(crate) enum Progress {
+    Extended(Instant),
+    Ended(Vended),
 }
 
 impl Shared {
@@ -112,6 +121,7 @@ impl Queues {
     pub(crate) fn disconnect(&mut self) {
         self.connected = false;
         self.due_sent = false;
+        self.decline = false;
         for minor in std::mem::take(&mut self.payouts) {
             self.order_payout(minor);
         }
@@ -139,8 +149,16 @@ impl Queues {
 }
 
 impl Vend {
+    /// Moves the deadline to `time` from now, unless it is later or was moved before.
+    pub(crate) fn extend(&mut self, time: Duration) {
+        if !std::mem::replace(&mut self.extended, true) {
+            self.deadline = self.deadline.max(Instant::now() + time);
+            let _ = self.answer.send(Progress::Extended(self.deadline));
+        }
+    }
+
     pub(crate) fn end(self, vended: Vended) {
         // A caller that has given up has taken the result as unknown.
-        let _ = self.answer.send(vended);
+        let _ = self.answer.send(Progress::Ended(vended));
     }
 }

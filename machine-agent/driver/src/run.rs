@@ -21,6 +21,8 @@ const GRACE: Duration = Duration::from_millis(600);
 const PAYOUT_MAX: Duration = Duration::from_secs(300);
 /// The part of a vend's timeout that is kept for the answer's way, at most.
 const ANSWER_MAX: Duration = Duration::from_secs(1);
+/// The most that a vend can be extended by, including the way of the answer.
+const MORE_TIME_MAX: Duration = Duration::from_secs(45);
 const FRAMES_PER_SECOND_MAX: u32 = 1000;
 const _: () = assert!(GRACE.as_millis() < STOP_MAX.as_millis());
 
@@ -39,6 +41,8 @@ pub(crate) struct Run<'a> {
     /// The amount, and when it was asked for.
     payout: Option<(u32, Instant)>,
     vend: Option<Vend>,
+    /// The caller has been told that the vend waits for a key.
+    awaits_choice: bool,
     /// The agent has hung up: cash still counts, health does not.
     ending: bool,
 }
@@ -65,6 +69,7 @@ impl<'a> Run<'a> {
             life: Life::Owed(began),
             payout: None,
             vend: None,
+            awaits_choice: false,
             ending: false,
         }
     }
@@ -73,6 +78,7 @@ impl<'a> Run<'a> {
     pub(crate) fn live(mut self) {
         let fault = self.serve().err();
         self.shared.change(Queues::disconnect);
+        self.stop_awaiting_choice();
         self.end();
         let status = self.process.reap();
         let reason = match (fault, self.board, status) {
@@ -144,15 +150,22 @@ impl<'a> Run<'a> {
             }
             (_, None) => return Err(Fault::OutOfTurn("no greeting")),
             (Report::Hello { .. }, _) => return Err(Fault::OutOfTurn("a second greeting")),
-            (Report::Other, Some(wire::MINOR)) => {
+            (report, Some(minor)) if minor <= wire::MINOR && minor < report.since_minor() => {
                 return Err(Fault::OutOfTurn("a kind of frame that its version lacks"));
             }
             (Report::Other, _) => {}
             (Report::Pong, _) => self.life = Life::Shown(Instant::now()),
             (Report::Vended(vended), _) => {
                 let unasked = Fault::OutOfTurn("a vend that nobody asked for");
+                self.stop_awaiting_choice();
                 self.vend.take().ok_or(unasked)?.end(vended);
             }
+            (Report::MoreTime(time), _) => {
+                let unasked = Fault::OutOfTurn("more time without a vend");
+                let vend = self.vend.as_mut().ok_or(unasked)?;
+                vend.extend((time + ANSWER_MAX).min(MORE_TIME_MAX));
+            }
+            (Report::Event(Event::AwaitsChoice(None)), _) => self.stop_awaiting_choice(),
             (Report::Event(event), _) => self.pass_on(event)?,
         }
         Ok(())
@@ -165,12 +178,26 @@ impl<'a> Run<'a> {
                 let asked = self.payout.take().filter(|(asked, _)| minor <= asked);
                 asked.ok_or(Fault::OutOfTurn("more paid out than was asked for"))?;
             }
+            Event::AwaitsChoice(_) if self.vend.is_none() => {
+                return Err(Fault::OutOfTurn("a key is awaited without a vend"));
+            }
+            Event::AwaitsChoice(_) => self.awaits_choice = !self.ending,
             _ => {}
         }
-        if !self.ending || matches!(event, Event::CashIn { .. } | Event::CashOut { .. }) {
+        let is_cash = matches!(
+            event,
+            Event::CashIn { .. } | Event::CashOut { .. } | Event::SoldForCash { .. }
+        );
+        if !self.ending || is_cash {
             self.shared.emit(event);
         }
         Ok(())
+    }
+
+    fn stop_awaiting_choice(&mut self) {
+        if std::mem::take(&mut self.awaits_choice) {
+            self.shared.emit(Event::AwaitsChoice(None));
+        }
     }
 
     fn watch(&mut self, now: Instant) -> Result<(), Fault> {
@@ -216,9 +243,15 @@ impl<'a> Run<'a> {
     }
 
     fn order_vend(&mut self) -> Result<(), Fault> {
-        let Some(vend) = self.shared.lock().vends.pop_front() else {
+        let mut queues = self.shared.lock();
+        // A driver of version 1.0 has no choices, and is not sent a frame that it does not know.
+        if std::mem::take(&mut queues.decline) && self.minor_version >= Some(1) {
+            self.process.send(&Order::Decline)?;
+        }
+        let Some(vend) = queues.vends.pop_front() else {
             return Ok(());
         };
+        drop(queues);
         let left = vend.deadline - Instant::now();
         if self.vend.is_some() || left.is_zero() {
             vend.end(Vended::Failed(

@@ -2,11 +2,13 @@
 //!
 //! `include/dctrl_driver.c` is the other end, and the README has the table.
 
+use std::time::Duration;
+
 use crate::fault::Fault;
 use crate::{Event, Vended};
 
 pub(crate) const MAJOR: u16 = 1;
-pub(crate) const MINOR: u16 = 0;
+pub(crate) const MINOR: u16 = 1;
 /// Kind and body. It is below `PIPE_BUF`, so a frame is written whole or not at all.
 pub(crate) const FRAME_BYTES_MAX: u32 = 256;
 const MAGIC: &[u8] = b"DCTRL";
@@ -21,6 +23,7 @@ pub(crate) enum Order<'a> {
     Accept { due_minor: u32 },
     PayOut { minor: u32 },
     Vend { timeout_ms: u32, slot: &'a str },
+    Decline,
 }
 
 /// From the driver to the agent.
@@ -32,8 +35,27 @@ pub(crate) enum Report {
     Pong,
     Vended(Vended),
     Event(Event),
+    /// The running vend may take so long from now.
+    MoreTime(Duration),
     /// Of a kind that this version does not have.
     Other,
+}
+
+impl Report {
+    /// The first minor version that has this kind of frame.
+    pub(crate) fn since_minor(&self) -> u16 {
+        match self {
+            Self::Other => MINOR + 1,
+            Self::MoreTime(_)
+            | Self::Event(
+                Event::Chosen { .. }
+                | Event::ChoiceCancelled
+                | Event::AwaitsChoice(_)
+                | Event::SoldForCash { .. },
+            ) => 1,
+            _ => 0,
+        }
+    }
 }
 
 impl Order<'_> {
@@ -49,6 +71,7 @@ impl Order<'_> {
             Self::Vend { timeout_ms, slot } => {
                 (5, [&timeout_ms.to_be_bytes(), slot.as_bytes()].concat())
             }
+            Self::Decline => (6, Vec::new()),
         };
         let length = body.len() as u32 + 1;
         assert!(length <= FRAME_BYTES_MAX);
@@ -76,6 +99,7 @@ pub(crate) fn take(bytes: &mut Vec<u8>) -> Result<Option<Report>, Fault> {
 
 fn parse(kind: u8, body: &[u8]) -> Option<Report> {
     let amount = || body.try_into().ok().map(u32::from_be_bytes);
+    let word = || Some(text(body)).filter(|word| is_word(word));
     Some(match (kind, body) {
         (1, [a, b, c, d, magic @ ..]) if magic == MAGIC => Report::Hello {
             major: u16::from_be_bytes([*a, *b]),
@@ -100,8 +124,14 @@ fn parse(kind: u8, body: &[u8]) -> Option<Report> {
             })
         }
         (9, uid) if UID_BYTES.contains(&uid.len()) => Report::Event(Event::Fob(uid.to_vec())),
-        (10, word) if is_word(&text(word)) => Report::Event(Event::Key(text(word))),
-        (0..=10, _) => return None,
+        (10, _) => Report::Event(Event::Key(word()?)),
+        (11, _) => Report::Event(Event::Chosen { slot: word()? }),
+        (12, []) => Report::Event(Event::ChoiceCancelled),
+        (13, []) => Report::Event(Event::AwaitsChoice(None)),
+        (13, _) => Report::Event(Event::AwaitsChoice(Some(word()?))),
+        (14, _) => Report::Event(Event::SoldForCash { slot: word()? }),
+        (15, _) => Report::MoreTime(Duration::from_millis(amount()?.into())),
+        (0..=15, _) => return None,
         _ => Report::Other,
     })
 }

@@ -9,6 +9,7 @@ use tempfile::TempDir;
 use crate::rig::{Rig, program, scratch, until};
 
 const HELLO: &[u8] = b"\0\0\0\x0a\x01\0\x01\0\0DCTRL";
+const HELLO_1_1: &[u8] = b"\0\0\0\x0a\x01\0\x01\0\x01DCTRL";
 const HEALTHY: &[u8] = b"\0\0\0\x01\x03";
 const LISTEN: &str = "/bin/cat >heard";
 
@@ -40,7 +41,7 @@ fn a_newer_minor_version_works_without_what_is_new() {
     let hello = b"\0\0\0\x0a\x01\0\x01\0\x09DCTRL";
     let (dir, rig) = says(&[hello, b"\0\0\0\x02\x63x", HEALTHY], LISTEN);
     assert_eq!(rig.next(), Event::Health(Ok(())));
-    until(|| fs::read(dir.path().join("heard")).is_ok_and(|heard| heard.starts_with(HELLO)));
+    until(|| fs::read(dir.path().join("heard")).is_ok_and(|heard| heard.starts_with(HELLO_1_1)));
 }
 
 #[test]
@@ -64,7 +65,7 @@ fn a_program_that_does_not_greet_is_no_driver() {
 
 #[test]
 fn a_frame_that_is_malformed_or_out_of_turn_is_no_event() {
-    let bodies: [&[u8]; 14] = [
+    let bodies: [&[u8]; 15] = [
         b"",
         &HELLO[4..],
         b"\x04\0\0\0\x01",
@@ -78,10 +79,54 @@ fn a_frame_that_is_malformed_or_out_of_turn_is_no_event() {
         b"\x09abcdefghijk",
         b"\x0aa b",
         b"\x0aabcdefghijklmnopq",
+        b"\x0bA1",
         b"\x63",
     ];
     for body in bodies {
         let (_dir, rig) = says(&[HELLO, &[0, 0, 0, body.len() as u8], body], LISTEN);
         rig.is_degraded("broke the protocol");
     }
+}
+
+#[test]
+fn the_frames_of_version_1_1_are_checked_too() {
+    let bodies: [&[u8]; 6] = [
+        b"\x0b",
+        b"\x0cx",
+        b"\x0dA1",
+        b"\x0ea b",
+        b"\x0f\0\0\0\x01",
+        b"\x10",
+    ];
+    for body in bodies {
+        let (_dir, rig) = says(&[HELLO_1_1, &[0, 0, 0, body.len() as u8], body], LISTEN);
+        rig.is_degraded("broke the protocol");
+    }
+}
+
+#[test]
+fn only_a_driver_of_version_1_1_is_sent_a_decline() {
+    for (hello, expected) in [(HELLO, false), (HELLO_1_1, true)] {
+        let (dir, rig) = says(&[hello, HEALTHY], LISTEN);
+        let heard = |frame: &[u8]| {
+            let heard = fs::read(dir.path().join("heard")).unwrap_or_default();
+            heard.windows(frame.len()).any(|bytes| bytes == frame)
+        };
+        rig.becomes_healthy();
+        rig.driver.decline();
+        for due in [77, 78] {
+            rig.driver.accept(due.into());
+            until(|| heard(&[0, 0, 0, 5, 3, 0, 0, 0, due]));
+        }
+        assert_eq!(heard(b"\0\0\0\x01\x06"), expected);
+    }
+}
+
+#[test]
+fn a_cash_sale_counts_while_the_driver_is_ended() {
+    let (unknown, chosen, sold) = (b"\0\0\0\x01\x63", b"\0\0\0\x03\x0bA1", b"\0\0\0\x03\x0eA1");
+    let (_dir, rig) = says(&[HELLO_1_1, unknown, chosen, sold], LISTEN);
+    let slot = "A1".to_owned();
+    assert_eq!(rig.next(), Event::SoldForCash { slot });
+    rig.is_degraded("broke the protocol");
 }

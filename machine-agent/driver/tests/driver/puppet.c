@@ -30,6 +30,10 @@ static void on_vend(void *board, const char *slot, uint32_t timeout_ms) {
     (void)timeout_ms;
     if (strstr(slot, "pid")) dctrl_sensor("pid", getpid());
     if (strstr(slot, "coin")) dctrl_cash_in(50);
+    if (strstr(slot, "press")) dctrl_awaits_choice("A1");
+    if (strstr(slot, "twice")) dctrl_more_time(0);
+    if (strstr(slot, "more")) dctrl_more_time(UINT32_MAX);
+    if (strstr(slot, "slow")) sleep(5);
     if (strstr(slot, "crash")) raise(SIGKILL);
     if (strstr(slot, "term")) raise(SIGTERM);
     if (strstr(slot, "forget")) return;

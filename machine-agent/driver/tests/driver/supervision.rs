@@ -166,3 +166,23 @@ fn a_drop_reaps_the_process_even_while_the_listener_blocks() {
     drop(rig.driver);
     until(|| !process.exists());
 }
+
+#[test]
+fn the_wait_for_a_key_ends_with_the_vend_or_the_driver() {
+    let rig = puppet(TIMEOUT);
+    vends(&rig, "press");
+    leaves_open(&rig, "press-crash");
+    for _ in 0..2 {
+        assert_eq!(rig.next(), Event::AwaitsChoice(Some("A1".to_owned())));
+        assert_eq!(rig.next(), Event::AwaitsChoice(None));
+    }
+    rig.is_degraded("died");
+}
+
+#[test]
+fn a_vend_gets_more_time_but_only_once() {
+    let vend = |slot| puppet(TIMEOUT).driver.vend(slot, Duration::from_secs(3));
+    let twice = std::thread::spawn(move || vend("twice-more-slow"));
+    assert_eq!(vend("more-slow"), Vended::Dispensed);
+    assert!(matches!(twice.join().unwrap(), Vended::Unknown(_)));
+}
