@@ -25,6 +25,7 @@ enum { WORD_US = 1146, LATE_US_MAX = 20000 };
 static int port = -1;
 static struct termios modes;
 static enum { PLAIN, ESCAPED, MARKED } reading;
+static void (*on_loss)(const char *reason);
 
 static const char *fault(const char *why) {
     static char text[200];
@@ -32,8 +33,12 @@ static const char *fault(const char *why) {
     return text;
 }
 
+void line_on_loss(void (*give_up)(const char *reason)) { on_loss = give_up; }
+
 static _Noreturn void broken(void) {
-    dctrl_health(fault("the line is gone"));
+    const char *reason = fault("it was unplugged, or has failed");
+    dctrl_health(reason);
+    if (on_loss) on_loss(reason);
     exit(1);
 }
 

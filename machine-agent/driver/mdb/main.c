@@ -1,16 +1,41 @@
-/* An MDB driver for DCTRL: reads the arguments, and takes one of two roles. */
+/* An MDB driver for DCTRL: reads the arguments, and takes one of its roles. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "mdb.h"
 
-struct settings settings = {.answer_ms = 50, .decimals = 2, .currency = 978, .scale = 1};
+struct settings settings = {.answer_ms = 50,
+                            .decimals = 2,
+                            .currency = 978,
+                            .scale = 1,
+                            .address = 0x10,
+                            .pay_seconds = 60,
+                            .vend_seconds = 40};
 
 static const char USAGE[] =
-    "usage: dctrl-mdb cash DEVICE [--escaped] [--decimals N] [--notes] [--answer-ms N]\n"
-    "       dctrl-mdb cashless DEVICE [--escaped] [--decimals N] [--currency N] [--scale N]\n"
-    "                 --slot NAME=ITEM ...\n";
+    "usage: dctrl-mdb ROLE DEVICE [OPTION ...]\n"
+    "\n"
+    "Connects dctrl-agent to MDB hardware. The agent starts it; name it in agent.toml.\n"
+    "\n"
+    "Roles:\n"
+    "  cashless            card reader of a vending machine, on a nine-bit serial line\n"
+    "  cash                controller of a coin changer and a note validator, on such a line\n"
+    "\n"
+    "Options for a card reader:\n"
+    "  --slot NAME=ITEM    the machine's item number of a slot; once for each slot\n"
+    "  --keep-session      let buyers choose first on a machine without \"always idle\"\n"
+    "  --pay-seconds N     how long a choice waits for its payment (60)\n"
+    "  --vend-seconds N    how long the machine may take after the approval (40)\n"
+    "  --address ADDRESS   0x10, or 0x60 for the second card reader (0x10)\n"
+    "  --currency N        the currency's number in ISO 4217 (978, the euro)\n"
+    "  --scale N           MDB's scale factor (1)\n"
+    "Options for cash:\n"
+    "  --notes             there is a note validator\n"
+    "  --answer-ms N       how long to wait for an answer (50)\n"
+    "Other options:\n"
+    "  --decimals N        decimal places of the currency (2)\n"
+    "  --escaped           send the ninth bit as an escape sequence, not as parity\n";
 
 static bool number(const char *text, unsigned least, unsigned most, unsigned *to) {
     char *end = NULL;
@@ -24,14 +49,18 @@ static bool add_slot(char *text) {
     size_t bytes = strcspn(text, "=");
     struct slot slot = {.name = text};
     if (bytes == 0 || bytes > DCTRL_WORD_BYTES_MAX || !text[bytes]) return false;
-    /* Item 0xFFFF is what a machine says that does not name its items. */
-    if (!number(text + bytes + 1, 0, 0xFFFE, &slot.item)) return false;
+    if (!number(text + bytes + 1, 0, ITEM_UNDEFINED, &slot.item)) return false;
     if (settings.slot_count == SLOTS_MAX) return false;
     text[bytes] = '\0';
     for (size_t i = 0; i < settings.slot_count; i++) {
         if (strcmp(settings.slots[i].name, text) == 0) return false;
     }
-    settings.slots[settings.slot_count++] = slot;
+    /* The agent would take a report with any other character for a broken frame. */
+    if (text[strspn(text, "-0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz")]) {
+        printf("slot %s is ignored: a name has only letters, digits and '-'\n", text);
+    } else {
+        settings.slots[settings.slot_count++] = slot;
+    }
     return true;
 }
 
@@ -40,14 +69,26 @@ static bool option(const char *name, char *value) {
     if (strcmp(name, "--decimals") == 0) return number(value, 0, 4, &settings.decimals);
     if (strcmp(name, "--currency") == 0) return number(value, 1, 999, &settings.currency);
     if (strcmp(name, "--scale") == 0) return number(value, 1, 255, &settings.scale);
+    if (strcmp(name, "--pay-seconds") == 0) return number(value, 1, 250, &settings.pay_seconds);
+    if (strcmp(name, "--vend-seconds") == 0) {
+        return number(value, 1, DCTRL_MORE_TIME_MS_MAX / 1000, &settings.vend_seconds);
+    }
+    if (strcmp(name, "--address") == 0) {
+        settings.address = strcmp(value, "0x60") == 0 ? 0x60 : 0x10;
+        return settings.address == 0x60 || strcmp(value, "0x10") == 0;
+    }
     return strcmp(name, "--slot") == 0 && add_slot(value);
 }
 
 int main(int count, char **arguments) {
+    for (int i = 1; i < count; i++) {
+        if (strcmp(arguments[i], "--help") == 0) return dctrl_help(USAGE);
+    }
     for (int i = 3; i < count; i++) {
         const char *name = arguments[i];
         if (strcmp(name, "--escaped") == 0) settings.escaped = true;
         else if (strcmp(name, "--notes") == 0) settings.notes = true;
+        else if (strcmp(name, "--keep-session") == 0) settings.keep_session = true;
         else if (++i == count || !option(name, arguments[i])) {
             fprintf(stderr, "%s is unknown, or its value is wrong\n%s", name, USAGE);
             return 2;
@@ -56,7 +97,7 @@ int main(int count, char **arguments) {
     if (count >= 3) {
         settings.device = arguments[2];
         if (strcmp(arguments[1], "cash") == 0) return cash_run();
-        if (strcmp(arguments[1], "cashless") == 0 && settings.slot_count > 0) return reader_run();
+        if (strcmp(arguments[1], "cashless") == 0) return reader_run();
     }
     fputs(USAGE, stderr);
     return 2;

@@ -1,4 +1,4 @@
-/* What both roles share: the settings, and a line that carries words of nine bits. */
+/* What all roles share: the settings, and a line that carries words of nine bits. */
 #ifndef MDB_H
 #define MDB_H
 
@@ -11,7 +11,9 @@ enum { ACK = 0x00, RET = 0xAA, NAK = 0xFF };
 enum { MODE = 0x100 };
 /* With the checksum. */
 enum { BLOCK_BYTES_MAX = 36 };
-enum { SLOTS_MAX = 64 };
+enum { SLOTS_MAX = 256 };
+/* The item number of a machine that does not say which item was chosen (MDB 7.4.5). */
+enum { ITEM_UNDEFINED = 0xFFFF };
 
 struct block {
     size_t length;
@@ -28,8 +30,8 @@ static inline uint16_t pair_at(const struct block *block, size_t at) {
 /* main.c: the arguments. They do not change once a role runs. */
 extern struct settings {
     const char *device;
-    bool escaped, notes;
-    unsigned answer_ms, decimals, currency, scale;
+    bool escaped, notes, keep_session;
+    unsigned answer_ms, decimals, currency, scale, address, pay_seconds, vend_seconds;
     size_t slot_count;
     struct slot {
         const char *name;
@@ -42,6 +44,8 @@ enum { SILENCE = -1 };
 enum mark { MARK_NONE, MARK_FIRST, MARK_LAST };
 /* Returns NULL, or why not. */
 const char *line_open(void);
+/* The reason why the line is about to end the program goes to this function first. */
+void line_on_loss(void (*give_up)(const char *reason));
 /* The next word, or SILENCE. */
 int line_read(unsigned wait_ms);
 void line_write(struct block block, enum mark mark);

@@ -1,21 +1,16 @@
 /* The cashless device as a driver: picks its commands off the bus, and answers them. */
-#include <string.h>
-
 #include "cashless.h"
 
 enum { ADDRESS_BITS = 0xF8, WAIT_MS = 10, WORDS_PER_STEP_MAX = 64 };
-/* A controller may disable its reader, or leave it alone, for a moment. */
-enum { NEGLECT_MS_MAX = 5000 };
 
 struct reader {
     struct cashless device;
     enum { AWAITS_ADDRESS, AWAITS_REST, AWAITS_ACK } state;
     struct block command, answer;
     uint64_t heard_ms, enabled_ms;
-    const char *fault;
 };
 
-/* Without the checksum, as far as its first bytes tell; 0 if level 1 has no such command.
+/* Without the checksum, as far as its first bytes tell; 0 if the device has no such command.
  * Nothing on the bus marks a command's end. */
 static size_t length_of(const struct block *command) {
     static const uint8_t OF_VEND[] = {
@@ -26,7 +21,9 @@ static size_t length_of(const struct block *command) {
     if (code == SETUP && what <= PRICES) return 6;
     if (code == VEND && what <= CASH_SALE) return OF_VEND[what];
     if (code == READER && what <= READER_CANCEL) return 2;
-    return code == EXPANSION && what == REQUEST_ID ? 31 : 0;
+    if (code == REVALUE && what <= REVALUE_LIMIT) return what == REVALUE_REQUEST ? 4 : 2;
+    if (code != EXPANSION) return 0;
+    return what == REQUEST_ID ? 31 : what == WRITE_TIME ? 12 : what == ENABLE_OPTIONS ? 6 : 0;
 }
 
 static void answer(struct reader *reader) {
@@ -44,26 +41,26 @@ static void hear_rest(struct reader *reader, uint8_t byte) {
     }
     reader->state = AWAITS_ADDRESS;
     /* Silence makes the controller try again. */
-    if (length == 0 || byte != checksum(command)) return;
+    if (length == 0 || byte != (uint8_t)(settings.address + checksum(command))) return;
     reader->answer = cashless_obey(&reader->device, command);
     answer(reader);
     reader->heard_ms = dctrl_now_ms();
     if (reader->device.state < ENABLED) return;
     reader->enabled_ms = reader->heard_ms;
-    reader->fault = NULL;
-    dctrl_health(NULL);
+    sale_health(NULL);
 }
 
 static void hear(struct reader *reader, int word) {
     if (word & MODE) {
-        reader->command = BLOCK((uint8_t)word);
-        reader->state = (word & ADDRESS_BITS) == RESET ? AWAITS_REST : AWAITS_ADDRESS;
+        reader->command = BLOCK((uint8_t)(word & ~ADDRESS_BITS));
+        bool ours = (unsigned)(word & ADDRESS_BITS) == settings.address;
+        reader->state = ours ? AWAITS_REST : AWAITS_ADDRESS;
     } else if (reader->state == AWAITS_REST) {
         hear_rest(reader, (uint8_t)word);
     } else if (reader->state == AWAITS_ACK) {
         reader->state = AWAITS_ADDRESS;
         if (word == RET) answer(reader);
-        if (word == ACK && reader->command.bytes[0] == POLL) reader->device.pending.length = 0;
+        if (word == ACK) cashless_acknowledged(&reader->device, &reader->answer);
     }
 }
 
@@ -71,6 +68,7 @@ static const char *on_open(void *board) {
     struct reader *reader = board;
     reader->heard_ms = reader->enabled_ms = dctrl_now_ms();
     cashless_reset(&reader->device);
+    line_on_loss(sale_give_up);
     return line_open();
 }
 
@@ -81,34 +79,24 @@ static void on_step(void *board) {
         if (word == SILENCE) break;
         hear(reader, word);
     }
-    cashless_watch(&reader->device);
+    sale_watch();
     uint64_t now = dctrl_now_ms();
     /* A controller need not poll while its motor runs. */
-    if (now - reader->enabled_ms <= NEGLECT_MS_MAX || reader->device.order == APPROVED) return;
-    reader->fault = now - reader->heard_ms > NEGLECT_MS_MAX
-                        ? "the machine's controller is silent"
-                        : "the machine's controller has not enabled cashless payment";
-    dctrl_health(reader->fault);
-}
-
-static void on_vend(void *board, const char *slot, uint32_t timeout_ms) {
-    struct reader *reader = board;
-    for (size_t i = 0; i < settings.slot_count; i++) {
-        if (strcmp(settings.slots[i].name, slot) != 0) continue;
-        if (reader->fault) dctrl_vended(DCTRL_FAILED, reader->fault);
-        else cashless_order(&reader->device, settings.slots[i].item, timeout_ms);
-        return;
-    }
-    dctrl_vended(DCTRL_FAILED, "the driver has no --slot of this name");
+    if (now - reader->enabled_ms <= NEGLECT_MS_MAX || sale_is_approved()) return;
+    sale_health(now - reader->heard_ms > NEGLECT_MS_MAX ? CONTROLLER_SILENT : NOT_ENABLED);
 }
 
 static void on_close(void *board) {
-    struct reader *reader = board;
-    cashless_give_up(&reader->device, "the driver was stopped");
+    (void)board;
+    sale_give_up("the driver was stopped");
 }
 
 int reader_run(void) {
     struct reader reader = {0};
-    return dctrl_run(&(struct dctrl_driver){
-        .board = &reader, .open = on_open, .step = on_step, .vend = on_vend, .close = on_close});
+    return dctrl_run(&(struct dctrl_driver){.board = &reader,
+                                            .open = on_open,
+                                            .step = on_step,
+                                            .vend = sale_order,
+                                            .decline = sale_decline,
+                                            .close = on_close});
 }

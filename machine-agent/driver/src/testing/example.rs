@@ -24,6 +24,8 @@ const SOURCES: &[(&str, &str)] = sources![
     "mdb/payout.c",
     "mdb/peripheral.c",
     "mdb/reader.c",
+    "mdb/sale.c",
+    "mdb/sale.h",
     "mdb/validator.c",
 ];
 

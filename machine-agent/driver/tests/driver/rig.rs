@@ -6,7 +6,7 @@ use std::sync::{LazyLock, mpsc};
 use std::time::{Duration, Instant};
 use std::{fs, thread};
 
-use dctrl_driver::{Driver, Event, Program, testing};
+use dctrl_driver::{Driver, Event, Program, Vended, testing};
 
 /// Only a test that fails waits so long.
 pub(crate) const TIMEOUT: Duration = Duration::from_secs(60);
@@ -74,6 +74,26 @@ fn compiled(name: &str, compile: impl FnOnce(&Path) -> PathBuf) -> PathBuf {
     kept
 }
 
+/// The MDB driver with these arguments, and further ones that are separated by spaces.
+pub(crate) fn mdb(mut arguments: Vec<String>, options: &str) -> Rig {
+    arguments.extend(options.split_whitespace().map(str::to_owned));
+    Rig::start(program(&EXAMPLE, arguments))
+}
+
+pub(crate) fn chosen(slot: &str) -> Event {
+    let slot = slot.to_owned();
+    Event::Chosen { slot }
+}
+
+pub(crate) fn sold(slot: &str) -> Event {
+    let slot = slot.to_owned();
+    Event::SoldForCash { slot }
+}
+
+pub(crate) fn awaits(slot: &str) -> Event {
+    Event::AwaitsChoice(Some(slot.to_owned()))
+}
+
 pub(crate) fn program(path: &Path, arguments: Vec<String>) -> Program {
     Program {
         name: "test".to_owned(),
@@ -111,6 +131,16 @@ impl Rig {
     #[track_caller]
     pub(crate) fn next(&self) -> Event {
         self.events.recv_timeout(TIMEOUT).unwrap()
+    }
+
+    /// Runs a vend, during which the test plays the buyer and the machine.
+    pub(crate) fn vend(&self, slot: &str, timeout: Duration, play: impl FnOnce()) -> Vended {
+        let driver = &self.driver;
+        thread::scope(|scope| {
+            let vend = scope.spawn(|| driver.vend(slot, timeout));
+            play();
+            vend.join().unwrap()
+        })
     }
 
     /// On a busy computer a start may take so long that it is degraded first.
