@@ -80,7 +80,8 @@ static bool on_vend(struct cashless *device, const struct block *command) {
     bool in_session = device->state >= SESSION_IDLE;
     switch (command->bytes[1]) {
     case REQUEST:
-        if (approved || device->state < (device->always_idle ? ENABLED : SESSION_IDLE)) return false;
+        if (approved) return false;
+        if (!in_session && !(device->always_idle && device->state == ENABLED)) return false;
         device->state = VENDING;
         device->approved = device->asked_to_end = false;
         device->price = pair_at(command, 2);

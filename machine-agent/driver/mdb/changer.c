@@ -42,7 +42,8 @@ static void hear_coin(struct changer *changer, uint16_t report) {
     unsigned first = report >> 8, route = first >> 4 & 3;
     changer->counted_ms = 0;
     /* A coin that got through, even a rejected one, shows that its path is free. */
-    changer->device.faults &= first & DISPENSED_BY_HAND ? ~(unsigned)TUBE_FAULTS : ~(1u << COIN_JAM);
+    unsigned cleared = first & DISPENSED_BY_HAND ? TUBE_FAULTS : 1 << COIN_JAM;
+    changer->device.faults &= ~cleared;
     if (first & DISPENSED_BY_HAND || (route != TO_CASH_BOX && route != TO_TUBE)) return;
     if (peripheral_is_news(&changer->device, report)) changer->device.uncredited[first & 15]++;
 }

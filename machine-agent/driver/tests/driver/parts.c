@@ -21,6 +21,7 @@ static int uart_set(int when, const struct termios *modes) {
 #define write(port, bytes, length) uart_write(bytes, length)
 #define tcsetattr(port, when, modes) uart_set(when, modes)
 #define ioctl(port, request, status) (*(status) = TIOCSER_TEMT, 0)
+#undef _DEFAULT_SOURCE
 #include "change.c"
 #include "line.c"
 

@@ -1,7 +1,7 @@
 //! A driver in C that crashes, hangs or floods when it is told to.
 
 use std::path::Path;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use dctrl_driver::{Event, Program, Vended};
 use nix::sys::signal::{SigSet, Signal};
@@ -181,8 +181,11 @@ fn the_wait_for_a_key_ends_with_the_vend_or_the_driver() {
 
 #[test]
 fn a_vend_gets_more_time_but_only_once() {
-    let vend = |slot| puppet(TIMEOUT).driver.vend(slot, Duration::from_secs(3));
-    let twice = std::thread::spawn(move || vend("twice-more-slow"));
-    assert_eq!(vend("more-slow"), Vended::Dispensed);
-    assert!(matches!(twice.join().unwrap(), Vended::Unknown(_)));
+    let vend = |rig: Rig| rig.driver.vend("more-slow", Duration::from_secs(3));
+    let slow = std::thread::spawn(move || vend(puppet(TIMEOUT)));
+    let rig = puppet(TIMEOUT);
+    let began = Instant::now();
+    let twice = rig.driver.vend("twice-moreforget", Duration::from_secs(3));
+    assert!(matches!(twice, Vended::Unknown(_)) && began.elapsed() < Duration::from_secs(40));
+    assert_eq!(slow.join().unwrap(), Vended::Dispensed);
 }
