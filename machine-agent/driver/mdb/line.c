@@ -42,12 +42,11 @@ static _Noreturn void broken(void) {
     exit(1);
 }
 
-const char *line_open(void) {
+static const char *open_port(tcflag_t parity) {
     port = open(settings.device, O_RDWR | O_NOCTTY | O_CLOEXEC | O_NONBLOCK);
     if (port < 0) return fault(strerror(errno));
     if (tcgetattr(port, &modes) < 0) return fault("it is no serial device");
     if (flock(port, LOCK_EX | LOCK_NB) < 0) return fault("another program has it");
-    const tcflag_t parity = settings.escaped ? 0 : PARENB | CMSPAR;
     cfmakeraw(&modes);
     modes.c_iflag = parity ? INPCK | PARMRK : 0;
     modes.c_cflag = CS8 | CLOCAL | CREAD | parity;
@@ -57,16 +56,24 @@ const char *line_open(void) {
         return fault(parity ? "it has no mark and space parity" : strerror(errno));
     }
     if (fcntl(port, F_SETFL, 0) < 0) return fault(strerror(errno));
-    line_discard();
     return NULL;
 }
+
+const char *line_open(void) {
+    const char *why = open_port(settings.escaped ? 0 : PARENB | CMSPAR);
+    if (!why) line_discard();
+    return why;
+}
+
+/* What has already arrived is kept, because it may report a cash sale. */
+const char *line_open_text(void) { return open_port(0); }
 
 void line_discard(void) {
     tcflush(port, TCIFLUSH);
     reading = PLAIN;
 }
 
-static int read_byte(unsigned wait_ms) {
+int line_read_byte(unsigned wait_ms) {
     struct pollfd awaited = {.fd = port, .events = POLLIN};
     uint8_t byte = 0;
     int ready;
@@ -78,7 +85,7 @@ static int read_byte(unsigned wait_ms) {
 }
 
 int line_read(unsigned wait_ms) {
-    for (int byte; (byte = read_byte(wait_ms)) != SILENCE;) {
+    for (int byte; (byte = line_read_byte(wait_ms)) != SILENCE;) {
         switch (reading) {
         case PLAIN:
             if (byte != ESCAPE) return byte;
@@ -104,6 +111,11 @@ static void write_all(const uint8_t *bytes, size_t length) {
         bytes += written;
         length -= (size_t)written;
     }
+}
+
+void line_write_text(const char *text) {
+    write_all((const uint8_t *)text, strlen(text));
+    write_all((const uint8_t *)"\n", 1);
 }
 
 static uint64_t now_us(void) {

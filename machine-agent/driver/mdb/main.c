@@ -19,7 +19,8 @@ static const char USAGE[] =
     "Connects dctrl-agent to MDB hardware. The agent starts it; name it in agent.toml.\n"
     "\n"
     "Roles:\n"
-    "  cashless            card reader of a vending machine, on a nine-bit serial line\n"
+    "  qibixx              card reader of a vending machine, through a Qibixx adapter\n"
+    "  cashless            the same, on a nine-bit serial line\n"
     "  cash                controller of a coin changer and a note validator, on such a line\n"
     "\n"
     "Options for a card reader:\n"
@@ -30,6 +31,7 @@ static const char USAGE[] =
     "  --address ADDRESS   0x10, or 0x60 for the second card reader (0x10)\n"
     "  --currency N        the currency's number in ISO 4217 (978, the euro)\n"
     "  --scale N           MDB's scale factor (1)\n"
+    "  --set NAME=VALUE    a further setting of the Qibixx adapter; up to 8 times\n"
     "Options for cash:\n"
     "  --notes             there is a note validator\n"
     "  --answer-ms N       how long to wait for an answer (50)\n"
@@ -77,6 +79,10 @@ static bool option(const char *name, char *value) {
         settings.address = strcmp(value, "0x60") == 0 ? 0x60 : 0x10;
         return settings.address == 0x60 || strcmp(value, "0x10") == 0;
     }
+    if (strcmp(name, "--set") == 0 && settings.extra_count < EXTRAS_MAX) {
+        settings.extras[settings.extra_count++] = value;
+        return strchr(value, '=') && !strpbrk(value, "\r\n") && strlen(value) <= 100;
+    }
     return strcmp(name, "--slot") == 0 && add_slot(value);
 }
 
@@ -98,6 +104,7 @@ int main(int count, char **arguments) {
         settings.device = arguments[2];
         if (strcmp(arguments[1], "cash") == 0) return cash_run();
         if (strcmp(arguments[1], "cashless") == 0) return reader_run();
+        if (strcmp(arguments[1], "qibixx") == 0) return qibixx_run();
     }
     fputs(USAGE, stderr);
     return 2;

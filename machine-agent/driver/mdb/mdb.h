@@ -11,7 +11,7 @@ enum { ACK = 0x00, RET = 0xAA, NAK = 0xFF };
 enum { MODE = 0x100 };
 /* With the checksum. */
 enum { BLOCK_BYTES_MAX = 36 };
-enum { SLOTS_MAX = 256 };
+enum { SLOTS_MAX = 256, EXTRAS_MAX = 8 };
 /* The item number of a machine that does not say which item was chosen (MDB 7.4.5). */
 enum { ITEM_UNDEFINED = 0xFFFF };
 
@@ -32,7 +32,9 @@ extern struct settings {
     const char *device;
     bool escaped, notes, keep_session;
     unsigned answer_ms, decimals, currency, scale, address, pay_seconds, vend_seconds;
-    size_t slot_count;
+    /* Further settings of a Qibixx adapter, each as NAME=VALUE. */
+    const char *extras[EXTRAS_MAX];
+    size_t extra_count, slot_count;
     struct slot {
         const char *name;
         unsigned item;
@@ -52,9 +54,14 @@ void line_write(struct block block, enum mark mark);
 void line_discard(void);
 uint8_t checksum(const struct block *block);
 struct block with_checksum(struct block block);
+/* The same port for an adapter that speaks in lines of text. Writing adds the line's end. */
+const char *line_open_text(void);
+int line_read_byte(unsigned wait_ms);
+void line_write_text(const char *text);
 
-/* The roles: cash.c and reader.c. They return the exit code. */
+/* The roles: cash.c, reader.c and qibixx.c. They return the exit code. */
 int cash_run(void);
 int reader_run(void);
+int qibixx_run(void);
 
 #endif

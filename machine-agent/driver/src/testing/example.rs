@@ -23,6 +23,7 @@ const SOURCES: &[(&str, &str)] = sources![
     "mdb/mdb.h",
     "mdb/payout.c",
     "mdb/peripheral.c",
+    "mdb/qibixx.c",
     "mdb/reader.c",
     "mdb/sale.c",
     "mdb/sale.h",

@@ -69,10 +69,14 @@ impl Line {
             Word::Marked(byte) => vec![0xFF, 0x00, byte],
             Word::Silence => vec![0xFF, 0x01],
         });
-        self.master.write_all(&bytes.collect::<Vec<_>>())
+        self.write_bytes(&bytes.collect::<Vec<_>>())
     }
 
-    fn byte(&mut self, wait: Duration) -> io::Result<u8> {
+    pub(super) fn write_bytes(&mut self, bytes: &[u8]) -> io::Result<()> {
+        self.master.write_all(bytes)
+    }
+
+    pub(super) fn byte(&mut self, wait: Duration) -> io::Result<u8> {
         let mut awaited = [PollFd::new(self.master.as_fd(), PollFlags::POLLIN)];
         let wait = PollTimeout::try_from(wait).unwrap_or(PollTimeout::MAX);
         while poll(&mut awaited, wait) == Err(nix::Error::EINTR) {}

@@ -5,5 +5,6 @@ mod cash;
 mod cashless;
 mod frames;
 mod parts;
+mod qibixx;
 mod rig;
 mod supervision;
