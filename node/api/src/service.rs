@@ -184,7 +184,7 @@ impl Dctrl for Service {
     async fn list_machines(&self, request: Request<ListRequest>) -> Answer<MachineList> {
         let asker = self.asker_for("machine.*.status", &request)?;
         let page = Page::new(request.into_inner())?;
-        self.read_for(asker, move |snapshot, reader| {
+        self.read_texts(asker, move |snapshot, reader, _| {
             lists::machines(snapshot, reader, &page)
         })
         .await

@@ -83,7 +83,7 @@ impl Service {
     ) -> Answer<Vec<MachineView>> {
         let asker = self.asker_for("machine.*.status", &site_ids)?;
         let site_ids = site_ids.into_inner();
-        self.read_for(asker, move |snapshot, reader| {
+        self.read_texts(asker, move |snapshot, reader, _| {
             Ok(query::machines_at(
                 snapshot,
                 reader,

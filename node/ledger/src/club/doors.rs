@@ -2,28 +2,35 @@
 
 mod actions {
     pub(super) mod access_request;
+    pub(super) mod hours;
     pub(super) mod open;
     pub(super) mod set;
+    pub(super) mod unlock;
 }
 pub(crate) mod access_log;
 pub(super) mod lists;
 mod retention;
 mod reviews;
 
+use dctrl_proto::door::Times;
 use dctrl_proto::site::is_admin_role;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
-    Door, DoorKnock, DoorOpen, DoorOrder, DoorSet, Machine, MachineId, MemberId, Refusal, Verdict,
+    Door, DoorHoursSet, DoorKnock, DoorOpen, DoorOrder, DoorSet, DoorUnlock, Machine, MachineId,
+    MemberId, Refusal, Verdict,
 };
+
+use prost::Message;
 
 use crate::StateRead;
 use crate::club::fobs;
 use crate::core::feature::Feature;
+use crate::core::personal::{PersonalTable, TextUse, VisitText};
 use crate::core::refuse::not_found;
 use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::tables;
-use crate::identity::sites::rights;
+use crate::identity::sites::{groups, rights};
 use crate::identity::{club_records, machine_records, members};
 
 pub(crate) static FEATURE: Feature = Feature {
@@ -35,9 +42,11 @@ pub(crate) static FEATURE: Feature = Feature {
         reviews::TABLES,
     ],
     actions: &[
+        action::<DoorHoursSet>(),
         action::<DoorKnock>(),
         action::<DoorOpen>(),
         action::<DoorSet>(),
+        action::<DoorUnlock>(),
     ],
     deadlines: &[
         &reviews::MEMBERS,
@@ -47,13 +56,29 @@ pub(crate) static FEATURE: Feature = Feature {
         &retention::EXPIRIES,
     ],
     migrations: &[&retention::OLD_ENTRIES, &retention::OLD_LAST_USES],
-    personal: &[retention::PERSONAL],
+    personal: &[
+        retention::PERSONAL,
+        PersonalTable::of_texts(machine_records::DOORS, texts),
+    ],
     conclude: lists::conclude,
     audit: lists::audit,
     access_reported: access_log::reported,
     watched: &[machine_records::DOORS],
     ..Feature::NONE
 };
+
+fn texts(state: &dyn StateRead, key: &[u8], value: &[u8], visit: &mut VisitText<'_>) -> Vec<u8> {
+    let mut door: Door = tables::decode(key, value);
+    for hours in door
+        .hours
+        .iter_mut()
+        .filter(|one| !groups::is_role(&one.group))
+    {
+        let machine = machine_records::find(state, &door.machine_id).unwrap_or_default();
+        visit(&TextUse::group(&machine.site), &mut hours.group);
+    }
+    door.encode_to_vec()
+}
 
 /// A door with the machine that it is.
 pub(crate) struct Entrance {
@@ -86,40 +111,76 @@ fn order(scope: &mut Scope<'_>, machine_id: &MachineId, nonce: u64, verdict: Ver
     );
 }
 
+/// When somebody may enter, or why never.
+pub(crate) type Access = Result<Times, Verdict>;
+
 impl Entrance {
     /// Unpaid dues, which may be those of another club, do not lock out this site's officers.
-    pub(crate) fn for_member(&self, state: &dyn StateRead, member_id: &MemberId) -> Verdict {
+    pub(crate) fn for_member(&self, state: &dyn StateRead, member_id: &MemberId) -> Access {
         let roles = rights::roles(state, member_id, &self.machine.site);
         if !self.machine.enabled {
-            Verdict::SwitchedOff
-        } else if !self.door.is_for(&roles) {
-            Verdict::NoRole
-        } else if members::find(state, member_id)
+            return Err(Verdict::SwitchedOff);
+        }
+        let times = self
+            .times(state, member_id, &roles)
+            .ok_or(Verdict::NoRole)?;
+        if members::find(state, member_id)
             .is_none_or(|one| !members::suspension::is_active_at(state, &one, &self.machine.site))
         {
-            Verdict::Suspended
+            Err(Verdict::Suspended)
         } else if !roles.iter().any(|role| is_admin_role(role))
             && club_records::require_unlocked(state, member_id, &self.machine.site).is_err()
         {
-            Verdict::Locked
+            Err(Verdict::Locked)
         } else {
-            Verdict::Open
+            Ok(times)
         }
     }
 
-    fn for_fob(&self, state: &dyn StateRead, fob_id: &[u8]) -> Verdict {
-        let Ok(fob) = fobs::find(state, fob_id) else {
-            return Verdict::Unknown;
-        };
+    /// When a member would enter with these roles. Only the groups of the door's own club count.
+    fn times(
+        &self,
+        state: &dyn StateRead,
+        member_id: &MemberId,
+        roles: &[String],
+    ) -> Option<Times> {
+        let has_groups = self
+            .door
+            .hours
+            .iter()
+            .any(|one| !groups::is_role(&one.group));
+        let club = has_groups
+            .then(|| club_records::nearest(state, &self.machine.site))
+            .flatten();
+        let groups = club
+            .filter(|_| !roles.is_empty())
+            .map(|club| groups::of(state, member_id, &club.site_id));
+        self.door.times_for(roles, &groups.unwrap_or_default())
+    }
+
+    fn for_fob(&self, state: &dyn StateRead, fob_id: &[u8]) -> Access {
+        let fob = fobs::find(state, fob_id).map_err(|_| Verdict::Unknown)?;
         match self.for_member(state, &fob.member_id) {
-            _ if fob.revoked => Verdict::Revoked,
-            Verdict::Open
+            _ if fob.revoked => Err(Verdict::Revoked),
+            Ok(_)
                 if (!fob.confirmed || fob.is_local)
                     && !fobs::is_at_home(state, &fob, &self.machine.site) =>
             {
-                Verdict::Unconfirmed
+                Err(Verdict::Unconfirmed)
             }
-            verdict => verdict,
+            access => access,
+        }
+    }
+
+    /// What the door does for somebody at a moment.
+    fn verdict(&self, state: &dyn StateRead, access: Access, time_ms: u64) -> Verdict {
+        match access {
+            Ok(Times::Always) => Verdict::Open,
+            Ok(times) => {
+                let zone = club_records::zone(state, &self.machine.site);
+                times.verdict(&self.door.hours, &zone, time_ms)
+            }
+            Err(verdict) => verdict,
         }
     }
 }

@@ -4,10 +4,10 @@ use dctrl_proto::action::{Description, Payload};
 use dctrl_proto::member_key::invitation_id;
 use dctrl_proto::text::{Privacy, TextField, Texts, is_clear};
 use dctrl_proto::v1::{
-    AccountCorrect, ContractDecline, ContractPropose, FobAdd, InvitationAccept, KeyAdd, ListSet,
-    MailNews, MemberId, MemberSet, MembershipImport, MembershipRequest, MembershipSet, MessageEdit,
-    MessagePost, PriceListSet, PromiseEdit, PromiseList, PromiseMake, Refusal, SignedAction,
-    TabCash, TabLimit, TabTransfer, TextReaders,
+    AccountCorrect, ContractDecline, ContractPropose, DoorHoursSet, FobAdd, InvitationAccept,
+    KeyAdd, ListSet, MailNews, MemberId, MemberSet, MembershipImport, MembershipRequest,
+    MembershipSet, MessageEdit, MessagePost, PriceListSet, PromiseEdit, PromiseList, PromiseMake,
+    Refusal, SignedAction, TabCash, TabLimit, TabTransfer, TextReaders,
 };
 
 use crate::club::contracts;
@@ -16,7 +16,7 @@ use crate::core::caller::Principal;
 use crate::core::personal::TextUse;
 use crate::core::{registry, tables};
 use crate::identity::sites::{groups, people, rights};
-use crate::identity::{club_records, foreign_members, invitations, members};
+use crate::identity::{club_records, foreign_members, invitations, machine_records, members};
 use crate::money::{accounts, tabs};
 use crate::vending::prices;
 use crate::{Claim, Signatures, StateRead, admit_all};
@@ -67,7 +67,9 @@ impl ActionTexts {
         let mut usage = self.usage.clone();
         match (field.privacy, field.message, field.name) {
             // The ledger knows what these mean.
-            (Privacy::Group, "MessagePost", _) if groups::is_role(text) => return None,
+            (Privacy::Group, "DoorHours" | "MessagePost", _) if groups::is_role(text) => {
+                return None;
+            }
             (Privacy::Group, "PriceList", _) if text == prices::member::MEMBERS => return None,
             (Privacy::Group, ..) => usage = TextUse::group(&usage.owner.site_id),
             (_, "MemberKey", _) => usage.readers.members = false,
@@ -137,6 +139,7 @@ pub fn of_action(
         }
         PriceListSet::NAME => TextUse::of_site(&read::<PriceListSet>(payload)?.list?.site_id),
         MailNews::NAME => TextUse::of_site(&read::<MailNews>(payload)?.site_id),
+        DoorHoursSet::NAME => of_door(state, &read(payload)?)?,
         AccountCorrect::NAME => of_correction(state, &read(payload)?)?,
         FobAdd::NAME => {
             let add: FobAdd = read(payload)?;
@@ -163,6 +166,11 @@ pub fn of_action(
         }
         _ => return None,
     }))
+}
+
+fn of_door(state: &dyn StateRead, set: &DoorHoursSet) -> Option<TextUse> {
+    let machine = machine_records::find(state, &set.machine_id).ok()?;
+    Some(TextUse::of_site(&machine.site))
 }
 
 fn of_correction(state: &dyn StateRead, it: &AccountCorrect) -> Option<TextUse> {

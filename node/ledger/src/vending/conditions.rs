@@ -79,6 +79,7 @@ pub(crate) fn read(scope: &mut Scope<'_>, machine: &Machine, report: &MachineRep
     let mut reading = Reading {
         sensor: report.sensor.clone(),
         value: report.value,
+        decimals: report.decimals,
         words: report.words.clone(),
         alarm: report.alarm,
         time_ms: report.observed_at_ms.min(scope.time_ms()),

@@ -1,5 +1,9 @@
 //! Doors. After each block the audit compares every list with the answer to an access request.
 
+mod hours;
+
+pub(crate) use hours::hours_actions;
+
 use dctrl_ledger::audience::Reader;
 use dctrl_ledger::{StateRead, query};
 use dctrl_proto::v1::bus_body::Event;
@@ -80,7 +84,11 @@ fn expect(all: &mut Federation, number: u128, verdict: Verdict) {
         })]
     );
     all.wait(2_000);
-    assert_eq!(list(all).has(&tap(number).id()), verdict == Verdict::Open);
+    let listed = match verdict {
+        Verdict::Open | Verdict::OutsideHours => verdict,
+        _ => Verdict::NotListed,
+    };
+    assert_eq!(list(all).verdict(&tap(number).id(), all.now_ms), listed);
 }
 
 #[test]
@@ -168,7 +176,7 @@ fn a_list_is_renewed_while_the_door_is_heard() {
         list(&all),
         DoorList {
             ends_ms: all.now_ms,
-            fobs: Vec::new()
+            ..DoorList::default()
         }
     );
 }

@@ -310,3 +310,23 @@ fn reports_are_taken_in_once_and_in_order() {
     );
     federation.submit(MACHINE, &report(2)).unwrap();
 }
+
+#[test]
+fn a_sale_by_the_machines_own_changer_counts_in_the_stock_and_moves_no_money() {
+    let mut federation = Federation::new();
+    let (stock, ..) = federation.stock();
+    // One more than was counted, and one from a slot that the ledger does not have.
+    let slots = std::iter::repeat_n("A1", stock as usize + 1).chain(["Z9"]);
+    for (slot, number) in slots.zip(1..) {
+        let report = MachineReport {
+            machine_id: "m1".into(),
+            incarnation: 1,
+            number,
+            sensor: "sale".into(),
+            sold_slot: slot.to_owned(),
+            ..MachineReport::default()
+        };
+        federation.submit(MACHINE, &report).unwrap();
+    }
+    assert_eq!(federation.stock(), (0, 0, u64::from(stock) + 1));
+}

@@ -137,8 +137,8 @@ fn replacing(found: &query::ClearText, key_id: &str, text: &str) -> TextEncrypt 
 }
 
 /// A state, and one of each action that it would accept about encrypted texts, standbys, imports
-/// and a club's bank account.
-pub(crate) fn text_actions() -> (Federation, [SignedAction; 12]) {
+/// a club's bank account and opening hours.
+pub(crate) fn text_actions() -> (Federation, [SignedAction; 14]) {
     let mut all = busy_club();
     let [ready, sight] = crate::standbys::standby_actions(&mut all);
     let id = all.makes(NODES[0], "text_key.add", key("hall", 1, &[0]));
@@ -146,6 +146,7 @@ pub(crate) fn text_actions() -> (Federation, [SignedAction; 12]) {
     let encrypt = replacing(&find_clear(&all, "Hello"), &id, "Hello");
     let share = json!({"key_id": id, "wrap": sealed(&[1])["wraps"][0]});
     let [book, undo, columns, start, cancel, invoicing] = bank_actions(&mut all);
+    let [hours, unlock] = crate::doors::hours_actions(&mut all);
     let actions = [
         all.written(NODES[0], "text_key.add", &key("hall", 2, &[0])),
         all.written(NODES[0], "text_key.share", &json!({"shares": [share]})),
@@ -159,6 +160,8 @@ pub(crate) fn text_actions() -> (Federation, [SignedAction; 12]) {
         start,
         cancel,
         invoicing,
+        hours,
+        unlock,
     ];
     (all, actions)
 }

@@ -102,7 +102,7 @@ impl World {
     /// The actions to choose from. Some faults of protocol version 1 are found by only a few seeds, so
     /// its list stays as it is when actions are added: name each new one here.
     pub(super) fn actions(&self) -> Vec<&'static Description> {
-        const ADDED: [&str; 9] = [
+        const ADDED: [&str; 11] = [
             "bank.book",
             "bank.columns",
             "bank.undo",
@@ -110,6 +110,8 @@ impl World {
             "club.invoicing",
             "debit.cancel",
             "debit.start",
+            "door.hours",
+            "door.unlock",
             "membership.import",
             "node.ready",
         ];

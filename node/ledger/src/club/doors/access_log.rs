@@ -51,7 +51,7 @@ pub(crate) fn reported(scope: &mut Scope<'_>, machine_id: &MachineId, said: &Pas
         return;
     };
     // A list does not say why somebody is not on it.
-    let verdict = at.for_fob(scope, &said.fob_id);
+    let verdict = at.verdict(scope, at.for_fob(scope, &said.fob_id), entry.time_ms);
     if said.verdict() == Verdict::NotListed && verdict != Verdict::Open {
         entry.set_verdict(verdict);
     }

@@ -3,11 +3,11 @@
 
 use std::collections::BTreeSet;
 
-use dctrl_proto::door::LISTED_BYTES;
+use dctrl_proto::door::{LISTED_BYTES, Times};
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
-    Door, DoorList, Fob, Machine, MachineId, Member, MemberId, Membership, Site, SiteId,
-    SiteMember, Standing, Verdict,
+    Club, Door, DoorHours, DoorList, Fob, Machine, MachineId, Member, MemberId, Membership, Site,
+    SiteId, SiteMember, Standing,
 };
 use prost::Message;
 
@@ -57,12 +57,19 @@ fn all_fobs(state: &dyn StateRead) -> Vec<Vec<u8>> {
         .collect()
 }
 
-fn belongs(state: &dyn StateRead, at: &Entrance, fob_id: &[u8]) -> bool {
-    at.door.offline_hours > 0 && at.for_fob(state, fob_id) == Verdict::Open
+/// What stands on the list for a fob, as [`DoorList`] describes it.
+fn entry(state: &dyn StateRead, at: &Entrance, fob_id: &[u8]) -> Option<Vec<u8>> {
+    if at.door.offline_hours == 0 {
+        return None;
+    }
+    Some(match at.for_fob(state, fob_id).ok()? {
+        Times::Always => fob_id[..LISTED_BYTES].to_vec(),
+        Times::During(bits) => [&fob_id[..LISTED_BYTES], &bits.to_be_bytes()].concat(),
+    })
 }
 
 /// What stands on a door's list. If other operators' fobs make it too long, the site's own come first.
-fn listed(scope: &Scope<'_>, door: &Door) -> Vec<u8> {
+fn listed(scope: &Scope<'_>, door: &Door) -> Vec<Vec<u8>> {
     let prefix = pass(door, &[]);
     let mut passes: Vec<_> = tables::walk(scope, &prefix).collect();
     if passes.len() > LISTED_MAX {
@@ -75,18 +82,42 @@ fn listed(scope: &Scope<'_>, door: &Door) -> Vec<u8> {
         passes.truncate(LISTED_MAX);
         passes.sort();
     }
-    passes.into_iter().flat_map(|(_, listed)| listed).collect()
+    passes.into_iter().map(|(_, listed)| listed).collect()
+}
+
+pub(in crate::club) fn without_group(hours: DoorHours) -> DoorHours {
+    DoorHours {
+        group: String::new(),
+        ..hours
+    }
 }
 
 /// Saves the door, and emits its list.
 pub(super) fn sign(scope: &mut Scope<'_>, mut door: Door) {
-    let fobs = listed(scope, &door);
+    let entries = listed(scope, &door);
     door.listed_ms = scope.time_ms();
-    door.listed = u32::try_from(fobs.len() / LISTED_BYTES).unwrap_or(u32::MAX);
-    let list = DoorList {
+    door.listed = u32::try_from(entries.len()).unwrap_or(u32::MAX);
+    let (always, mut timed): (Vec<_>, Vec<_>) = entries
+        .into_iter()
+        .partition(|entry| entry.len() == LISTED_BYTES);
+    // Until a review has ended, some entries still number the hours as they were before.
+    if !timed.is_empty() && reviews::DOORS.due_ms(scope, &door.machine_id).is_some() {
+        timed.clear();
+    }
+    let mut list = DoorList {
         ends_ms: door.listed_ms + life_ms(&door),
-        fobs,
+        fobs: always.concat(),
+        timed_fobs: timed.concat(),
+        hours: door.hours.iter().cloned().map(without_group).collect(),
+        unlocked_until_ms: door.unlocked_until_ms,
+        zone_rule: String::new(),
     };
+    if !door.hours.is_empty() {
+        let machine = tables::must(machine_records::find(scope, &door.machine_id));
+        list.zone_rule = club_records::nearest(scope, &machine.site)
+            .unwrap_or_default()
+            .zone_rule;
+    }
     scope.emit(
         &format!("machine.{}.list", door.machine_id),
         Event::DoorList(list),
@@ -100,16 +131,22 @@ pub(super) fn remove(scope: &mut Scope<'_>, door: &Door) {
     for (key, _) in tables::walk(scope, &pass(door, &[])).collect::<Vec<_>>() {
         scope.delete(key);
     }
-    sign(scope, door.clone());
+    sign(
+        scope,
+        Door {
+            unlocked_until_ms: 0,
+            ..door.clone()
+        },
+    );
     scope.delete(text(DOORS, &door.machine_id));
 }
 
 pub(super) fn update_entry(scope: &mut Scope<'_>, at: &Entrance, fob_id: &[u8]) {
     let key = pass(&at.door, fob_id);
-    match (belongs(scope, at, fob_id), scope.get(&key)) {
-        (true, None) => scope.put_bytes(key, &fob_id[..LISTED_BYTES]),
-        (false, Some(_)) => scope.delete(key),
-        _ => return,
+    match (entry(scope, at, fob_id), scope.get(&key)) {
+        (right, listed) if right == listed => return,
+        (Some(right), _) => scope.put_bytes(key, &right),
+        (None, _) => scope.delete(key),
     }
     if QUEUE.due_ms(scope, &at.door.machine_id).is_none() {
         QUEUE.set(
@@ -165,6 +202,40 @@ pub(in crate::club) fn members_in_doubt(scope: &Scope<'_>) -> BTreeSet<MemberId>
     whose
 }
 
+/// The members who are in other groups than before.
+pub(super) fn regrouped(scope: &Scope<'_>) -> impl Iterator<Item = MemberId> + use<> {
+    let groups = |one: &Membership| {
+        (
+            one.site_id.clone(),
+            one.standing().runs(),
+            one.groups().to_vec(),
+        )
+    };
+    changed(scope, club_records::MEMBERSHIPS, groups)
+        .into_iter()
+        .map(|one| one.member_id)
+}
+
+/// The doors with opening hours whose club is new, or has another time zone.
+pub(super) fn rezoned(scope: &Scope<'_>) -> Vec<MachineId> {
+    let clubs = changed(scope, club_records::CLUBS, |club: &Club| {
+        club.zone_rule.clone()
+    });
+    if clubs.is_empty() {
+        return Vec::new();
+    }
+    let is_concerned = |at: &Entrance| {
+        !at.door.hours.is_empty()
+            && sites::lineage(scope, &at.machine.site)
+                .any(|site| clubs.iter().any(|club| club.site_id == site.id))
+    };
+    doors::all(scope)
+        .into_iter()
+        .filter(is_concerned)
+        .map(|at| at.machine.id)
+        .collect()
+}
+
 /// The fobs that the block has given out, changed or removed.
 pub(in crate::club) fn changed_fobs(scope: &Scope<'_>) -> Vec<Fob> {
     changed(scope, fobs::keys::FOBS, |fob: &Fob| Fob {
@@ -173,36 +244,62 @@ pub(in crate::club) fn changed_fobs(scope: &Scope<'_>) -> Vec<Fob> {
     })
 }
 
-/// The machines whose lists are made anew, if they are doors.
-pub(super) fn doors_in_doubt(scope: &Scope<'_>) -> BTreeSet<MachineId> {
-    let placement = |one: &Machine| (one.site.clone(), one.enabled, one.incarnation);
-    let mut ids: BTreeSet<MachineId> = changed(scope, machine_records::MACHINES, placement)
-        .into_iter()
-        .map(|one| one.id)
-        .collect();
-    // One that was removed and made again in this block was never listed.
-    let rules = |door: &Door| (door.roles.clone(), door.offline_hours, door.listed_ms == 0);
-    ids.extend(
-        changed(scope, DOORS, rules)
-            .into_iter()
-            .map(|door| door.machine_id),
-    );
-    // Locks and suspensions hold at one operator's sites, so any list may change with those.
-    let was_site = |key: &Vec<u8>| {
-        let site = [sites::keys::SITES, &key[responsibility::SITES.len()..]].concat();
-        scope.overlay().base().get(&site).is_some() && scope.get(key).is_some()
+/// The sites that were there before this block, and now have another operator.
+fn handed_over(scope: &Scope<'_>) -> BTreeSet<SiteId> {
+    let base = scope.overlay().base();
+    let site_id = |key: Vec<u8>| {
+        let id = &key[responsibility::SITES.len()..];
+        let was_site = base.get(&[sites::keys::SITES, id].concat()).is_some();
+        let is_other = scope
+            .get(&key)
+            .is_some_and(|now| Some(now) != base.get(&key));
+        (was_site && is_other).then(|| String::from_utf8_lossy(id).as_ref().into())
     };
-    if scope.changed(responsibility::SITES).iter().any(was_site) {
-        ids.extend(doors::all(scope).into_iter().map(|at| at.machine.id));
-    }
-    let moved = changed(scope, sites::keys::SITES, |site: &Site| site.parent.clone());
-    let moved: BTreeSet<SiteId> = moved.into_iter().map(|site| site.id).collect();
+    scope
+        .changed(responsibility::SITES)
+        .into_iter()
+        .filter_map(site_id)
+        .collect()
+}
+
+/// The machines that were moved, handed over, switched on or off, or reset.
+pub(super) fn displaced(scope: &Scope<'_>) -> BTreeSet<MachineId> {
+    let placement = |one: &Machine| (one.site.clone(), one.enabled, one.incarnation);
+    let machines = changed(scope, machine_records::MACHINES, placement);
+    let mut ids = BTreeSet::from_iter(machines.into_iter().map(|one| one.id));
+    let mut moved = handed_over(scope);
+    let parents = changed(scope, sites::keys::SITES, |site: &Site| site.parent.clone());
+    moved.extend(parents.into_iter().map(|site| site.id));
     if !moved.is_empty() {
         let is_below = |at: &Entrance| {
             sites::lineage(scope, &at.machine.site).any(|site| moved.contains(&site.id))
         };
         let below = doors::all(scope).into_iter().filter(is_below);
         ids.extend(below.map(|at| at.machine.id));
+    }
+    ids
+}
+
+/// The machines whose lists are made anew, if they are doors.
+pub(super) fn doors_in_doubt(scope: &Scope<'_>) -> BTreeSet<MachineId> {
+    let mut ids = displaced(scope);
+    // One that was removed and made again in this block was never listed.
+    let rules = |door: &Door| {
+        (
+            door.roles.clone(),
+            door.hours.clone(),
+            door.offline_hours,
+            door.listed_ms == 0,
+        )
+    };
+    ids.extend(
+        changed(scope, DOORS, rules)
+            .into_iter()
+            .map(|door| door.machine_id),
+    );
+    // Locks and suspensions hold at one operator's sites, so any list may change with those.
+    if !handed_over(scope).is_empty() {
+        ids.extend(doors::all(scope).into_iter().map(|at| at.machine.id));
     }
     ids
 }
@@ -259,9 +356,8 @@ pub(super) fn audit(state: &dyn StateRead, found: &mut Findings) {
     for at in doors::all(state) {
         let right = all_fobs(state)
             .into_iter()
-            .filter(|id| belongs(state, &at, id))
-            .map(|id| pass(&at.door, &id));
-        let is_right = right.eq(tables::walk(state, &pass(&at.door, &[])).map(|(key, _)| key));
+            .filter_map(|id| Some((pass(&at.door, &id), entry(state, &at, &id)?)));
+        let is_right = right.eq(tables::walk(state, &pass(&at.door, &[])));
         found.expect(is_right, || {
             format!("The list of door {} is wrong.", at.machine.id)
         });

@@ -10,6 +10,7 @@ use super::lists::{self, update_entry};
 use crate::StateRead;
 use crate::club::{doors, fobs};
 use crate::core::deadlines::Queue;
+use crate::core::keys::text;
 use crate::core::scope::Scope;
 use crate::core::{sweep, tables};
 use crate::identity::{machine_records, sites};
@@ -45,18 +46,23 @@ pub(super) const TABLES: &[&[u8]] = &[
 
 /// Concludes a block.
 pub(super) fn conclude(scope: &mut Scope<'_>) {
-    for id in lists::members_in_doubt(scope) {
+    let mut members = lists::members_in_doubt(scope);
+    members.extend(lists::regrouped(scope));
+    for id in members {
         MEMBERS.enqueue(scope, &id);
     }
     for fob in lists::changed_fobs(scope) {
         FOBS.enqueue(scope, &hex::encode(fob.id));
     }
-    for id in lists::doors_in_doubt(scope) {
+    let mut doors = lists::doors_in_doubt(scope);
+    doors.extend(lists::rezoned(scope));
+    for id in doors {
         if machine_records::door(scope, &id).is_some() {
             sweep::rewind(scope, &DOORS, &id);
             DOORS.enqueue(scope, &id);
         }
     }
+    lock_displaced(scope);
     for queue in [&MEMBERS, &FOBS, &DOORS] {
         queue.fire_due(scope);
     }
@@ -64,6 +70,20 @@ pub(super) fn conclude(scope: &mut Scope<'_>) {
         lists::QUEUE.enqueue(scope, &door.machine_id);
     }
     lists::QUEUE.fire_due(scope);
+}
+
+/// A door stays open to everyone only under the site and the operator that have opened it. A
+/// recovery resets every machine, so it cannot bring back an unlocking that was ended.
+fn lock_displaced(scope: &mut Scope<'_>) {
+    for id in lists::displaced(scope) {
+        let door = machine_records::door(scope, &id);
+        let Some(mut door) = door.filter(|door| door.unlocked_until_ms > 0) else {
+            continue;
+        };
+        door.unlocked_until_ms = 0;
+        scope.put(text(machine_records::DOORS, &door.machine_id), &door);
+        lists::QUEUE.enqueue(scope, &door.machine_id);
+    }
 }
 
 /// Whether no review is waiting, so that every list is as it should be.

@@ -1,8 +1,6 @@
 //! Reads of fobs.
 
-use dctrl_proto::v1::{
-    Door, FobList, ListFobsRequest, MachineId, MemberId, Refusal, SiteId, Verdict,
-};
+use dctrl_proto::v1::{Door, FobList, ListFobsRequest, MachineId, MemberId, Refusal, SiteId};
 
 use crate::StateRead;
 use crate::club::clubs::query::require_site_reader;
@@ -53,13 +51,18 @@ pub fn fobs(
         list.fobs = fobs::of(state, member_id);
         list.fobs.sort_by_key(|fob| (fob.revoked, fob.added_ms));
         list.fobs.truncate(PAGE_ROWS_MAX);
-        let open = doors_near(state, member_id)
+        list.doors = doors_near(state, member_id)
             .into_iter()
-            .filter(|one| one.for_member(state, member_id) == Verdict::Open);
-        list.doors = open
-            .map(|one| Door {
-                by_phone: one.door.by_phone,
-                ..machine_records::public_door(one.door)
+            .filter_map(|one| {
+                let own = one
+                    .for_member(state, member_id)
+                    .ok()?
+                    .among(&one.door.hours);
+                Some(Door {
+                    by_phone: one.door.by_phone,
+                    hours: own.cloned().map(doors::lists::without_group).collect(),
+                    ..machine_records::public_door(one.door)
+                })
             })
             .filter(|door| shows(&door.machine_id))
             .collect();

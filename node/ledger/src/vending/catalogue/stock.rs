@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use dctrl_proto::v1::{MachineId, Slot, Vend};
+use dctrl_proto::v1::{BasketLine, MachineId, Slot, Vend};
 
 use crate::StateRead;
 use crate::core::audit::{Change, Findings, Sums};
@@ -60,6 +60,19 @@ pub(crate) fn sell(scope: &mut Scope<'_>, vend: &mut Vend) {
     });
     promotion::count(scope, vend);
     vend.holds_stock = false;
+}
+
+/// The machine has sold a unit by itself. If none was counted, there was one more than was counted.
+pub(crate) fn sell_unheld(scope: &mut Scope<'_>, machine_id: &MachineId, name: &str) {
+    if let Ok(slot) = catalogue::slot(scope, machine_id, name) {
+        let line = BasketLine {
+            slot: slot.slot,
+            product_id: slot.product_id,
+            count: 1,
+            ..BasketLine::default()
+        };
+        baskets::move_stock(scope, machine_id, &[line], false);
+    }
 }
 
 /// Nobody knows where the unit held for `vend` is: it counts as missing.

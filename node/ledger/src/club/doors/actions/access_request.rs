@@ -22,7 +22,12 @@ impl Action for DoorKnock {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         caller.require_own(&self.machine_id)?;
-        Ok(doors::entrance(view.state, &self.machine_id)?.for_fob(view.state, &self.fob_id))
+        let at = doors::entrance(view.state, &self.machine_id)?;
+        Ok(at.verdict(
+            view.state,
+            at.for_fob(view.state, &self.fob_id),
+            view.time_ms,
+        ))
     }
 
     fn execute(self, verdict: Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {

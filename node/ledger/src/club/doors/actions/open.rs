@@ -3,7 +3,7 @@
 use dctrl_proto::site::is_admin_role;
 use dctrl_proto::v1::{DoorOpen, MemberId, Passage, Refusal, Verdict};
 
-use crate::club::doors;
+use crate::club::doors::{self, Entrance};
 use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{denied, ensure};
@@ -11,6 +11,30 @@ use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::identity::sites::rights;
 use crate::vending::machines;
+
+/// Refuses a member who may not enter now. Whether the door is switched on is checked elsewhere.
+pub(super) fn require_entry(
+    view: &View<'_>,
+    at: &Entrance,
+    member_id: &MemberId,
+) -> Result<(), Refusal> {
+    match at.verdict(
+        view.state,
+        at.for_member(view.state, member_id),
+        view.time_ms,
+    ) {
+        Verdict::Open | Verdict::SwitchedOff => Ok(()),
+        Verdict::Locked => Err(denied(
+            "member.locked",
+            "Pay your dues, and doors open again at once.",
+        )),
+        Verdict::OutsideHours => Err(denied(
+            "door.hours",
+            "This door is closed to you at this time.",
+        )),
+        _ => Err(denied("door.role", "This door is not for you.")),
+    }
+}
 
 impl Action for DoorOpen {
     type Plan = MemberId;
@@ -25,16 +49,7 @@ impl Action for DoorOpen {
             doors::entrance(view.state, &self.machine_id)?,
             caller.member_id()?,
         );
-        match at.for_member(view.state, own) {
-            Verdict::Open | Verdict::SwitchedOff => {}
-            Verdict::Locked => {
-                return Err(denied(
-                    "member.locked",
-                    "Pay your dues, and doors open again at once.",
-                ));
-            }
-            _ => return Err(denied("door.role", "This door is not for you.")),
-        }
+        require_entry(view, &at, own)?;
         ensure(at.door.by_phone, || {
             denied("door.by_phone", "This door opens for fobs only.")
         })?;
@@ -42,7 +57,9 @@ impl Action for DoorOpen {
         for role in plain.iter_mut().filter(|role| is_admin_role(role)) {
             "member".clone_into(role);
         }
-        ensure(caller.has_admin_key() || at.door.is_for(&plain), || {
+        let as_member = at.times(view.state, own, &plain).ok_or(Verdict::NoRole);
+        let as_member = at.verdict(view.state, as_member, view.time_ms);
+        ensure(caller.has_admin_key() || as_member == Verdict::Open, || {
             denied("key.limited", "This door takes a key that is for the desk.")
         })?;
         machines::sellable::require_alive(view, &at.machine)?;

@@ -10,7 +10,11 @@ use crate::core::scope::{Scope, View};
 use crate::core::{feature, ids};
 use crate::identity::machine_records;
 use crate::vending::machines::same_incarnation;
-use crate::vending::{baskets, cash, catalogue::barcodes, conditions};
+use crate::vending::{
+    baskets, cash,
+    catalogue::{barcodes, stock},
+    conditions,
+};
 
 impl Action for MachineReport {
     type Plan = Machine;
@@ -29,6 +33,9 @@ impl Action for MachineReport {
         ids::id_or_none("undone_sale_id", &self.undone_sale_id)?;
         if !self.unknown_barcode.is_empty() {
             barcodes::check("unknown_barcode", &self.unknown_barcode)?;
+        }
+        if !self.sold_slot.is_empty() {
+            ids::slot("sold_slot", &self.sold_slot)?;
         }
         ids::id("sensor", &self.sensor)
     }
@@ -70,6 +77,9 @@ impl Action for MachineReport {
         }
         if !self.unknown_barcode.is_empty() {
             barcodes::note_unknown(scope, &machine.id, &self.unknown_barcode);
+        }
+        if !self.sold_slot.is_empty() {
+            stock::sell_unheld(scope, &machine.id, &self.sold_slot);
         }
         let topic = format!("machine.{}.report", machine.id);
         let reported = MachineReported { report: Some(self) };
