@@ -79,6 +79,10 @@ action-door-open = Tür öffnen
     .done = Die Tür öffnet sich.
 action-door-set = Tür ändern
     .done = Die Tür { $name } ist gespeichert.
+action-door-hours = Öffnungszeiten einer Tür ändern
+    .done = Die Öffnungszeiten sind gespeichert.
+action-door-unlock = Tür für alle öffnen
+    .done = Der Auftrag ist auf dem Weg zur Tür.
 action-dues-decide = Rechnung erlassen oder Frist verlängern
     .done =
         { $waive ->
@@ -351,6 +355,13 @@ choice-everybody = Alle
 choice-sales = Verkäufe
 choice-payouts = Auszahlungen
 choice-signins = Anmeldungen
+choice-mon = Montag
+choice-tue = Dienstag
+choice-wed = Mittwoch
+choice-thu = Donnerstag
+choice-fri = Freitag
+choice-sat = Samstag
+choice-sun = Sonntag
 
 ## The status of a membership
 
@@ -571,6 +582,7 @@ common-your-club-has-no-plans = Dein Verein hat noch keine Beitragsarten. Eine B
 
 pairing-this-is-no-key = Das ist kein Schlüssel mit Nachweis.
 pairing-too-many-browsers-wait = Hier warten zu viele Browser. Versuche es in ein paar Minuten noch einmal.
+pairing-too-many-from-here = An deiner Adresse warten zu viele Browser. Versuch es in 15 Minuten noch einmal.
 pairing-use-device-that-is = Angemeldetes Gerät verwenden
 pairing-that-device-shows-your = Das angemeldete Gerät zeigt deine Mitglieds-ID unter „Konto“.
 pairing-your-member-id = Deine Mitglieds-ID
@@ -633,6 +645,7 @@ door-it-pays-day-everywhere = Er zahlt überall bis zu { $day } pro Tag.
 door-it-pays-day-at = Er zahlt bei { $site } bis zu { $day } pro Tag.
 door-blocked = Gesperrt.
 door-not-confirmed-it-works = Nicht bestätigt: Er funktioniert nur bei { $site }, für die Türen und das Guthaben dort.
+door-not-at-this-time = Dieser Transponder öffnet die Tür um diese Zeit nicht.
 door-it-opens-doors-and = Er öffnet Türen und kann nur vom Guthaben an einem Standort zahlen.
 door-its-pin-is-blocked = Seine PIN ist gesperrt.
 door-it-pays-day-everywhere-and = Er zahlt überall bis zu { $day } pro Tag, und bis zu { $with_pin }, sobald er eine PIN hat.
@@ -651,10 +664,16 @@ door-closed-fob-was-not = Nicht geöffnet: Der Transponder stand noch nicht auf 
 door-closed-list-was-too = Nicht geöffnet: Die Liste war zu alt
 door-closed-door-had-no = Nicht geöffnet: Die Tür hatte keine Liste
 door-closed-door-did-not = Nicht geöffnet: Die Tür kannte die Uhrzeit nicht
+door-closed-outside-hours = Geschlossen: außerhalb der Öffnungszeiten
 door-forced-open = Aufgebrochen
 door-held-open = Offen gehalten
 door-without-network = { $what } (ohne Netz)
 door-opened-by-phone = Per Handy geöffnet
+door-opened-to-everyone = Für alle geöffnet
+door-locked-again = Wieder abgeschlossen
+door-all-day = { $days }, ganztägig
+door-until-next-day = { $days }, { $from }–{ $until } am Folgetag
+door-hours-no-effect = { $hours }; ohne Wirkung, solange alle Mitglieder jederzeit herein dürfen
 
 ## Report
 
@@ -812,6 +831,7 @@ admin-fobs-hold-new-fob-to = Halte den neuen Transponder an ein Lesegerät und w
 admin-fobs-go-on-only-if = Mach nur weiter, wenn du ihn zu dieser Zeit selbst an das Lesegerät gehalten hast: { $time }.
 admin-fobs-give-it-to-member = An Mitglied ausgeben
 admin-fobs-this-node-does-not = Dieser Knoten hat den Transponder-Schlüssel des Standorts nicht.
+admin-fobs-other-number = Wenn die Leser eine andere Nummer sehen
 
 ## Bank
 
@@ -917,6 +937,19 @@ doors-fob = Transponder
 doors-without-network = Ohne Netz
 doors-it-stays-closed = Bleibt zu
 doors-fobs-work-for-hours = Transponder funktionieren noch { $offline_hours } Std.
+doors-opening-hours = Öffnungszeiten
+doors-hours-explained = Jemand kommt herein, sobald es eine seiner Rollen oder Gruppen darf. Es gilt die Zeitzone { $zone }.
+doors-hours-note = Sobald Mitglieder Öffnungszeiten haben, kommen sie nur dann herein. Das gilt auch für Team und Betreiber, außer du hakst ihre eigene Rolle unter Ändern an.
+doors-hours-for = Für
+doors-add-hours = Öffnungszeiten hinzufügen
+doors-remove-hours = Diese Öffnungszeiten entfernen?
+doors-then-at-any-time = Alle mit der Rolle { $who } kommen dann jederzeit herein.
+doors-at-any-time = Wer jederzeit herein darf
+doors-open-to-everyone = Für alle öffnen
+doors-unlock = Aufschließen
+doors-unlock-note = Dann kommt jede Person ohne Transponder herein. Verliert die Tür ihr Netz, bleibt sie offen, bis diese Zeit um ist.
+doors-unlocked-until = Sie ist bis { $time } für alle offen.
+doors-lock-again = Wieder abschließen
 
 ## Dues
 
@@ -1059,6 +1092,26 @@ import-imported-members =
         [one] 1 Mitglied wurde importiert.
        *[other] { $count } Mitglieder wurden importiert.
     }
+import-fobs-title = Prüfe zuerst einen Transponder
+import-fobs-explained = Listen und Leser haben oft verschiedene Nummern für denselben Transponder, und dann öffnet keine Tür. Halte einen Transponder aus dieser Liste an einen Leser dieses Standorts und wähle unten, wem er gehört.
+import-fobs-whose = Wessen Transponder hast du an den Leser gehalten?
+import-fobs-find = Diesen Transponder prüfen
+import-fobs-by-hand = Format von Hand einstellen
+import-fobs-use = Dieses Format verwenden
+import-fobs-not-seen = Kein Leser dieses Standorts hat eine Nummer gesehen, die zum Transponder von { $name } passt. Halte ihn an einen Leser, der online ist, und prüfe noch einmal, oder stell das Format von Hand ein.
+import-fobs-found = Der Leser hat den Transponder von { $name } gesehen. Alle Transponder werden in seinem Format importiert: { $digits }; { $part }; { $order }. Wähle dasselbe, wenn du später einen Transponder mit seiner Nummer einträgst.
+import-fobs-doubt = Dieser Transponder passt auch zu einem anderen Format. Prüfe zur Sicherheit auch den von { $name }.
+import-fobs-digits = Die Nummern sind
+import-fobs-as-written = wie sie dastehen
+import-fobs-hexadecimal = hexadezimal
+import-fobs-facility-and-card = Anlagen- und Kartennummer ohne Komma
+import-fobs-readers-see = Die Leser sehen
+import-fobs-all-bits = die ganze Nummer
+import-fobs-first-bits = die ersten { $bits } Bits
+import-fobs-last-bits = die letzten { $bits } Bits
+import-fobs-byte-order = Sie senden die Bytes
+import-fobs-reversed = in umgekehrter Reihenfolge
+import-fobs-same-order = in derselben Reihenfolge
 
 ## Invite
 
@@ -3136,6 +3189,7 @@ fob-spreadsheet-has-rounded-fobs = Eine Tabellenkalkulation hat die Nummer des T
 fob-that-may-be-thousands = Das könnten Tausender sein: Lass das Komma weg oder schreib die Kartennummer fünfstellig, etwa 4,00711.
 fob-may-be-several = Das sieht nach mehreren Transpondern aus, denn ein Facility-Code ist höchstens 255. Trenne Transponder in einer Liste mit einem Semikolon.
 fob-fobs-number-is-like = Eine Transpondernummer sieht so aus: 0012345678 (zehn Ziffern), 188,24910 oder 00:BC:61:4E.
+fob-bits-are-written = Schreib all, oder welche Bits zählen, etwa last-24 oder first-32. Es müssen mindestens 16 und höchstens 64 sein.
 
 ## Parse
 
@@ -3250,6 +3304,8 @@ task-field-is-empty = leer
 
 contract-notice-period = Kündigungsfrist
 page-clear-digits = Löschen
+page-press-the-key = Taste drücken
+page-now-press-on-machine = Es ist bezahlt. Drück jetzt { $slot } am Automaten.
 
 ## Months in full
 
@@ -3893,6 +3949,15 @@ field-DoorSet-offline_hours = Stunden, die Transponder ohne Netz funktionieren
     .help = Von 0 bis 720.
 field-DoorSet-by_phone = Mitglieder können sie mit dem Handy öffnen
 field-DoorOpen-machine_id = Tür
+field-DoorHoursSet-machine_id = Tür
+field-DoorHours-group = Rolle oder Gruppe
+field-DoorHours-days = Tage
+field-DoorHours-from = Von
+field-DoorHours-until = Bis
+    .help = Eine frühere Uhrzeit meint den nächsten Tag. Für ganze Tage wähle beide Male 00:00.
+field-DoorUnlock-machine_id = Tür
+field-DoorUnlock-hours = Stunden
+    .help = Bis zu 24. Danach schließt sie von selbst ab.
 field-DuesTransfer-amount = Betrag
 field-DuesTransfer-in_cash = In bar, nicht per Überweisung
 field-DuesTransfer-returned = Das Geld ging an das Mitglied zurück
@@ -4766,14 +4831,21 @@ refusal-decision-withdraw = Das kann nur, wer dadurch einen Schlüssel verlieren
 refusal-door = Das ist keine Tür.
 refusal-door-by-phone = Diese Tür öffnet nur mit Transponder.
 refusal-door-count = Mehr Türen kann ein Verbund nicht haben.
+refusal-door-days = Nenne die Tage: mon, tue, wed, thu, fri, sat oder sun.
+refusal-door-hours = Diese Tür ist für dich um diese Zeit geschlossen.
+refusal-door-hours-count = Eine Tür hat höchstens 16 Öffnungszeiten.
+refusal-door-no-hours = Diese Öffnungszeiten hat die Tür nicht.
 refusal-door-nonce = Die Nonce darf nicht 0 sein.
 refusal-door-offline = Transponder können höchstens 720 Stunden ohne Netz funktionieren.
+refusal-door-own-hours = Deine eigenen Öffnungszeiten enden vorher. Wähle weniger Stunden.
 refusal-door-piece = Hier können nur Knoten Dateien abrufen.
 refusal-door-request = Die Anfrage ist leer, oder dieser Knoten kennt ihre Art nicht.
 refusal-door-role = Für diese Tür hast du keine Berechtigung.
 refusal-door-site = Eine Tür muss zu einem Standort gehören, der einen Betreiber hat. Dessen Rollen regeln den Zutritt.
 refusal-door-slots = Dieses Gerät ist ein Verkaufsautomat. Trag für die Tür ein anderes ein.
+refusal-door-time = Schreib die Uhrzeit so: 08:00, von 00:00 bis 23:59.
 refusal-door-topics = Das sind zu viele Themen für eine Anfrage.
+refusal-door-unlocked = Eine Tür bleibt höchstens 24 Stunden für alle offen.
 refusal-dues-amount = Der Betrag muss größer als null sein und darf nicht höher sein, als offen oder für Beiträge möglich ist.
 refusal-dues-billing = Für diese Rechnung wird keine Antwort des Abrechnungsdienstes erwartet.
 refusal-dues-credit = So viel ist nicht im Voraus bezahlt. Nimm einen kleineren Betrag.
@@ -5516,6 +5588,9 @@ recorded-reading-forced-open = aufgebrochen
 recorded-reading-held-open = offen gehalten
 recorded-reading-alarm-over = Der Alarm ist vorbei.
 recorded-reading-program-alarm = Das Skript { $id } schlägt Alarm.
+recorded-reading-open-to-everyone = für alle offen
+recorded-reading-locked = nicht für alle offen
+recorded-reading-stays-locked = sie bleibt abgeschlossen: Wenn ihr Schloss Dauerstrom verträgt, setze door.can_stay_unlocked = true in den Einstellungen des Agenten
 
 ## Recorded: the steps of a purchase
 
@@ -6291,3 +6366,5 @@ moving-imported = { $club } ist importiert.
 ## File
 
 file-this-is-not-whole = Das ist kein vollständiger Export eines Vereins. Eine Mitgliederliste aus einer Tabellenkalkulation gehört unter „Mitglieder“, „Importieren“.
+hours-write-time-like = Schreib eine Uhrzeit wie 8:00 oder 22:30.
+hours-write-days-like = Schreib Tage wie mon-fri, sat,sun oder daily.

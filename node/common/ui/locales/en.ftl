@@ -83,6 +83,10 @@ action-door-open = Open a door
     .done = The door is opening.
 action-door-set = Change the door
     .done = Saved the door { $name }.
+action-door-hours = Change the opening hours of a door
+    .done = The opening hours are saved.
+action-door-unlock = Open a door to everyone
+    .done = The order is on its way to the door.
 action-dues-decide = Waive an invoice or give more time
     .done =
         { $waive ->
@@ -355,6 +359,13 @@ choice-everybody = Everybody
 choice-sales = Sales
 choice-payouts = Payouts
 choice-signins = Sign-ins
+choice-mon = Monday
+choice-tue = Tuesday
+choice-wed = Wednesday
+choice-thu = Thursday
+choice-fri = Friday
+choice-sat = Saturday
+choice-sun = Sunday
 
 ## The status of a membership
 
@@ -575,6 +586,7 @@ common-your-club-has-no-plans = Your club has no plans yet. A plan says what mem
 
 pairing-this-is-no-key = This is no key with its proof.
 pairing-too-many-browsers-wait = Too many browsers wait here. Try again in some minutes.
+pairing-too-many-from-here = Too many browsers at your address are waiting. Try again in 15 minutes.
 pairing-use-device-that-is = Use a device that is signed in
 pairing-that-device-shows-your = That device shows your member id under Account.
 pairing-your-member-id = Your member id
@@ -637,6 +649,7 @@ door-it-pays-day-everywhere = It pays { $day } a day everywhere.
 door-it-pays-day-at = It pays { $day } a day at { $site }.
 door-blocked = Blocked.
 door-not-confirmed-it-works = Not confirmed: it works at { $site } only, for doors and a balance there.
+door-not-at-this-time = This fob does not open the door at this time.
 door-it-opens-doors-and = It opens doors, and can pay only from a balance at a site.
 door-its-pin-is-blocked = Its PIN is blocked.
 door-it-pays-day-everywhere-and = It pays { $day } a day everywhere, and { $with_pin } once it has a PIN.
@@ -655,10 +668,16 @@ door-closed-fob-was-not = Closed: the fob was not on the list yet
 door-closed-list-was-too = Closed: the list was too old
 door-closed-door-had-no = Closed: the door had no list
 door-closed-door-did-not = Closed: the door did not know the time
+door-closed-outside-hours = Closed: outside the opening hours
 door-forced-open = Forced open
 door-held-open = Held open
 door-without-network = { $what } (without a network)
 door-opened-by-phone = Opened by phone
+door-opened-to-everyone = Opened to everyone
+door-locked-again = Locked again
+door-all-day = { $days }, all day
+door-until-next-day = { $days }, { $from }–{ $until } the next day
+door-hours-no-effect = { $hours }; no effect while all members may enter at any time
 
 ## Report
 
@@ -813,6 +832,7 @@ admin-fobs-hold-new-fob-to = Hold the new fob to a reader, and then choose “Lo
 admin-fobs-go-on-only-if = Go on only if you held it to the reader yourself, at { $time }.
 admin-fobs-give-it-to-member = Give it to a member
 admin-fobs-this-node-does-not = This node does not have the site's fob key.
+admin-fobs-other-number = If the readers see another number
 
 ## Bank
 
@@ -915,6 +935,19 @@ doors-fob = A fob
 doors-without-network = Without a network
 doors-it-stays-closed = It stays closed
 doors-fobs-work-for-hours = Fobs work for { $offline_hours } hours
+doors-opening-hours = Opening hours
+doors-hours-explained = Somebody enters whenever one of their roles or groups may. Times are in the zone { $zone }.
+doors-hours-note = Once members have hours, they enter only then. So do staff and operators, unless you tick their own role under Change.
+doors-hours-for = For
+doors-add-hours = Add opening hours
+doors-remove-hours = Remove these opening hours?
+doors-then-at-any-time = Everybody with the role { $who } can then enter at any time.
+doors-at-any-time = Who may enter at any time
+doors-open-to-everyone = Open to everyone
+doors-unlock = Unlock
+doors-unlock-note = Anybody can then walk in without a fob. If the door loses its network, it stays open until this time is over.
+doors-unlocked-until = It is open to everyone until { $time }.
+doors-lock-again = Lock again
 
 ## Dues
 
@@ -1054,6 +1087,26 @@ import-imported-members =
         [one] Imported 1 member.
        *[other] Imported { $count } members.
     }
+import-fobs-title = Check one fob first
+import-fobs-explained = Lists and readers often have different numbers for the same fob, and then no door opens. Hold one fob from this list to a reader of this site, and choose its owner below.
+import-fobs-whose = Whose fob did you hold to the reader?
+import-fobs-find = Check this fob
+import-fobs-by-hand = Set the format by hand
+import-fobs-use = Use this format
+import-fobs-not-seen = No reader of this site has seen a number that fits the fob of { $name }. Hold it to a reader that is online and check again, or set the format by hand.
+import-fobs-found = The reader has seen the fob of { $name }. All fobs will be imported in its format: { $digits }; { $part }; { $order }. Choose the same if you later enter a fob by its number.
+import-fobs-doubt = That fob also fits another format. To be sure, check the fob of { $name } too.
+import-fobs-digits = The numbers are
+import-fobs-as-written = as they are written
+import-fobs-hexadecimal = hexadecimal
+import-fobs-facility-and-card = facility and card without a comma
+import-fobs-readers-see = The readers see
+import-fobs-all-bits = the whole number
+import-fobs-first-bits = the first { $bits } bits
+import-fobs-last-bits = the last { $bits } bits
+import-fobs-byte-order = They send the bytes
+import-fobs-reversed = in reverse order
+import-fobs-same-order = in the same order
 
 ## Invite
 
@@ -3122,6 +3175,7 @@ fob-spreadsheet-has-rounded-fobs = A spreadsheet has rounded the fob's number: k
 fob-that-may-be-thousands = That may be thousands: leave the comma out, or give the card five digits, as in 4,00711.
 fob-may-be-several = That looks like several fobs, since a facility code is 255 at most. In a list, put a semicolon between fobs.
 fob-fobs-number-is-like = A fob's number is like 0012345678 (ten digits), 188,24910 or 00:BC:61:4E.
+fob-bits-are-written = Write all, or which bits count, such as last-24 or first-32. At least 16 must count, and at most 64.
 
 ## Parse
 
@@ -3236,6 +3290,8 @@ task-field-is-empty = empty
 
 contract-notice-period = Notice
 page-clear-digits = Clear
+page-press-the-key = Press the key
+page-now-press-on-machine = It is paid. Now press { $slot } on the machine.
 
 ## Months in full
 
@@ -3860,6 +3916,9 @@ recorded-reading-forced-open = forced open
 recorded-reading-held-open = held open
 recorded-reading-alarm-over = Its alarm is over.
 recorded-reading-program-alarm = The program { $id } raises an alarm.
+recorded-reading-open-to-everyone = open to everyone
+recorded-reading-locked = not open to everyone
+recorded-reading-stays-locked = it stays locked: if its lock is made for continuous power, set door.can_stay_unlocked = true in the agent's settings
 
 ## Recorded: the steps of a purchase
 
@@ -4600,3 +4659,5 @@ papers-document = Document
 papers-annual-report-and-books = Annual report and books
 papers-tax-included-in-in = Tax included in { $plan }, in percent
 papers-invoice-details = Invoice details
+hours-write-time-like = Write a time like 8:00 or 22:30.
+hours-write-days-like = Write days like mon-fri, sat,sun or daily.

@@ -9,7 +9,7 @@ use dctrl_proto::{
     fob::Tap,
     v1::{Fob, FobAdd, MemberId, MembershipView, SiteId, Standing},
 };
-use dctrl_ui::parse::{self, Digits};
+use dctrl_ui::parse::{self, Digits, FobFormat};
 use thiserror::Error;
 
 use super::undo;
@@ -24,6 +24,51 @@ const PER_MEMBER_MAX: usize = 8;
 pub struct LooksHexadecimal {
     /// The line of the first such number.
     pub line: usize,
+}
+
+/// The fob numbers in one cell.
+pub fn numbers(cell: &str) -> impl Iterator<Item = &str> {
+    let parts = cell.split([';', '|', '\n']);
+    parts.filter(|text| !text.trim_matches([' ', '-']).is_empty())
+}
+
+/// What one known fob shows about a list.
+#[derive(Debug)]
+pub struct Found<'a> {
+    /// The likeliest format.
+    pub format: FobFormat,
+    /// If another format fits too: a row whose fob would tell the two apart.
+    pub doubt: Option<&'a Row>,
+}
+
+/// Finds a list's format, after one of the fobs in the cell `known` was held to a reader.
+/// `None` if no usual format turns it into a number that `was_read`.
+pub fn find_format<'a>(
+    rows: &'a [Row],
+    known: &str,
+    was_read: impl Fn(u128) -> bool,
+) -> Option<Found<'a>> {
+    let mut fitting =
+        Vec::from_iter(numbers(known).flat_map(|text| FobFormat::fitting(text, &was_read)));
+    let listed = || {
+        rows.iter()
+            .flat_map(|row| numbers(&row.fob).map(move |text| (row, text)))
+    };
+    fitting.sort_by_cached_key(|format| {
+        listed()
+            .filter(|(_, text)| format.read(text).is_err())
+            .count()
+    });
+    let (&format, others) = fitting.split_first()?;
+    let differs = |text: &str| {
+        let readings = |other: &FobFormat| other.read(text).ok().zip(format.read(text).ok());
+        others
+            .iter()
+            .filter_map(readings)
+            .any(|(one, other)| one != other)
+    };
+    let doubt = listed().find(|(_, text)| differs(text)).map(|(row, _)| row);
+    Some(Found { format, doubt })
 }
 
 /// The fobs of a member list.
@@ -55,11 +100,7 @@ impl Fobs {
             ..Self::default()
         };
         for row in rows.iter_mut().filter(|row| !row.is_gone(today)) {
-            for text in row
-                .fob
-                .split([';', '|', '\n'])
-                .filter(|text| !text.trim_matches([' ', '-']).is_empty())
-            {
+            for text in numbers(&row.fob) {
                 match parse::fob(text, digits) {
                     Ok(number) => fobs
                         .by_line

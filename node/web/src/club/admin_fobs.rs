@@ -10,13 +10,13 @@ use dctrl_proto::{
 };
 use dctrl_ui::{
     components::form,
-    parse::{self, Digits},
+    parse::Digits,
     table::{Cell, Table},
 };
 use maud::{Markup, html};
 use serde_json::json;
 
-use super::{doors, fob_key};
+use super::{doors, fob_key, import_fobs};
 use crate::{
     admin::{
         Admin,
@@ -141,7 +141,8 @@ async fn give(admin: &Admin, people: &People, fobs: &[Fob]) -> Result<Markup, Re
     let by_number = admin.composed::<FobAdd>("fob", json!({"member_id": member}));
     let by_number = by_number
         .with(&form::text(&t!("admin-fobs-number-on-fob"), "number"))
-        .fields(&[""], &choices);
+.with(&html! { details { summary { (t!("admin-fobs-other-number")) } (import_fobs::fields(&admin.params)) } })
+.fields(&[""], &choices);
     let buttons = html! {
         (parts::link(&t!("admin-fobs-look-again"), &admin.here()))
         @if fob_key::find(admin).await.is_some() { (by_number.dialog(&t!("admin-fobs-enter-number"), &title, &t!("admin-fobs-give"))) }
@@ -165,7 +166,8 @@ pub(super) async fn give_by_number(admin: Admin, posted: PostedForm) -> Result<P
     let key = fob_key::find(&admin)
         .await
         .ok_or_else(|| invalid(t!("admin-fobs-this-node-does-not")))?;
-    let number = parse::fob(posted.text("number"), Digits::Printed).map_err(invalid)?;
+    let format = import_fobs::chosen(|name| posted.text(name), Digits::Printed);
+    let number = format.read(posted.text("number")).map_err(invalid)?;
     let add = FobAdd {
         site_id: admin.site_id.clone(),
         fob_id: key.fob(number).id(),

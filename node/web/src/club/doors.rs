@@ -18,6 +18,7 @@ use dctrl_ui::{
 use maud::{Markup, html};
 use serde_json::json;
 
+use super::door_hours;
 use crate::{
     admin::people::People,
     admin::{
@@ -101,12 +102,13 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     } };
     let pair = html! { @if admin.can(Permission::Machines) { (parts::link(&t!("doors-pair-door"), "/desk/pair")) } };
     let buttons = html! { @if !doors.is_empty() { @if !entries.is_empty() { (listing.export_button()) } (pair) } };
+    let groups = door_hours::groups(&people);
     let days = admin.club().map_or(30, |club| club.retention());
     let content = html! {
         @if doors.is_empty() {
             (parts::empty(&t!("doors-there-is-no-door"), &pair))
         } @else {
-            @for view in &doors { (card(&admin, view)) }
+            @for view in &doors { (card(&admin, view, &groups)) }
             div { h2 { (t!("doors-access-log")) } small { (t!("doors-log-retention", days = days)) } }
             @if entries.is_empty() { p class="quiet" { (t!("doors-nobody-has-come-yet")) } } @else { (listing.bar(&filters, &t!("doors-name-or-door"))) (listing.render()) }
         }
@@ -114,7 +116,7 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     Ok(admin.show(&t!("menu-doors"), &buttons, &content))
 }
 
-fn card(admin: &Admin, view: &MachineView) -> Markup {
+fn card(admin: &Admin, view: &MachineView, groups: &[(String, String)]) -> Markup {
     let (door, (tone, word)) = (view.door.clone().unwrap_or_default(), status_tag(view));
     let Door {
         machine_id,
@@ -127,18 +129,23 @@ fn card(admin: &Admin, view: &MachineView) -> Markup {
     let body = json!({"machine_id": machine_id, "name": name, "roles": roles, "offline_hours": offline_hours, "by_phone": by_phone});
     let buttons = html! {
         (parts::tag(tone, &word))
+        (door_hours::unlock(admin, &door))
         @if admin.can(Permission::Machines) {
             (admin.form::<DoorSet>(body).fields(&[""], &admin.choices()).dialog(&t!("common-change"), name, &t!("common-save")))
             (parts::link(&t!("common-device"), &format!("/desk/machines/{machine_id}")))
         }
     };
-    let roles: Vec<String> = roles
-        .iter()
+    let roles: Vec<String> = door
+        .roles_at_any_time()
         .map(|role| text::name_of("choice", role))
         .collect();
     let facts = [
         (
-            t!("doors-who-may-enter"),
+            if door.hours.is_empty() {
+                t!("doors-who-may-enter")
+            } else {
+                t!("doors-at-any-time")
+            },
             if roles.is_empty() {
                 t!("doors-nobody")
             } else {
@@ -164,7 +171,9 @@ fn card(admin: &Admin, view: &MachineView) -> Markup {
     ];
     let content = html! {
         @for alarm in view.condition.iter().flat_map(cash::needs) { p class="fault" { (alarm) } }
+        (door_hours::lock_again(admin, &door))
         (parts::facts(&facts))
+        (door_hours::list(admin, &door, groups))
     };
     parts::card(name, &buttons, &content)
 }
@@ -177,10 +186,10 @@ fn table(admin: &Admin, people: &People, entries: &[&(String, Passage)]) -> Tabl
         t!("common-what-happened"),
     ]);
     for (name, entry) in entries {
-        let tone = if entry.verdict() == Verdict::Open {
-            Tone::Good
-        } else {
-            Tone::Bad
+        let tone = match entry.verdict() {
+            Verdict::Open => Tone::Good,
+            Verdict::Unlocked | Verdict::LockedAgain => Tone::Plain,
+            _ => Tone::Bad,
         };
         table.row([
             admin.time_cell(entry.time_ms),

@@ -47,7 +47,7 @@ pub(crate) async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
             ul class="rows" {
                 @for one in &list.doors {
                     li {
-                        span { (one.name) }
+                        span { (one.name) @for hours in &one.hours { br; small { (door::hours(hours)) } } }
                         @if one.by_phone {
                             (form::signed_then("door.open", &json!({"machine_id": one.machine_id}), PATH, &html! {
                                 button class="act" id={"open-" (one.machine_id)} aria-label=(t!("fobs-open", name = one.name)) { (t!("common-open")) }

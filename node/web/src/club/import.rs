@@ -7,7 +7,6 @@ use dctrl_import::{
     matching::{
         Effect, Outcome,
         balances::Balances,
-        fobs::Fobs,
         members::{Actions, Extras, Importer, PlannedAction, can_be_enrolled, unknown_ids},
         undo,
     },
@@ -20,13 +19,12 @@ use dctrl_proto::{
 use dctrl_ui::{
     components::form,
     csv::Field,
-    parse::Digits,
     table::{Cell, Table},
 };
 use maud::html;
 use serde_json::json;
 
-use super::{admin_fobs, fob_key, undo_import, upload};
+use super::{admin_fobs, fob_key, import_fobs, undo_import, upload};
 use crate::{
     admin::{
         Admin,
@@ -94,18 +92,7 @@ async fn rows(
     let (mut extras, mut notes) = (Extras::default(), std::mem::take(&mut list.notes));
     if list.rows.iter().any(|row| !row.fob.is_empty()) {
         if let Some(key) = fob_key::find(admin).await {
-            let mut read = |digits| {
-                Fobs::read(
-                    &mut list.rows,
-                    &club.site_id,
-                    |number| key.fob(number),
-                    digits,
-                    today,
-                )
-            };
-            let listed = read(Digits::Listed)
-                .or_else(|_| read(Digits::Hex))
-                .unwrap_or_default();
+            let listed = import_fobs::read(admin, params, &key, &mut list.rows, &mut notes).await?;
             extras.fobs = listed.with_issued(admin_fobs::issued(admin).await?, &present);
         } else {
             notes.push(t!("import-fob-numbers-are-not"));
@@ -212,7 +199,9 @@ pub(super) async fn review(admin: Admin, Path(id): Path<String>) -> Result<Respo
     let more = html! {
         label { (t!("import-plan-for-rows-that")) (forms::select("plan", &admin.choices().plans, params.text("plan"), true, false)) }
         (form::day(&t!("import-first-day-to-bill"), "billed_from", params.text("billed_from")))
+        (import_fobs::kept(params))
     };
+    let fobs = import_fobs::card(&admin, &file.bytes).await;
     let listing = Listing::new(&admin, table, (3, false));
     let content = html! {
         @match &read {
@@ -224,6 +213,7 @@ pub(super) async fn review(admin: Admin, Path(id): Path<String>) -> Result<Respo
         }
         @if count_of("new") > 0 { p { (t!("import-new-members-are-billed")) } }
         (upload::columns(&admin, &columns, count == 0, &more))
+        (fobs)
         @if read.is_ok() { (listing.bar(&chips(&admin, &filters), &t!("import-find-row"))) (listing.render()) }
     };
     let subtitle = html! { (t!("import-nothing-is-imported-yet", file = file.name)) };

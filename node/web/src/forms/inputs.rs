@@ -105,6 +105,7 @@ fn input(field: &Field, values: &[String], choices: &Choices) -> Markup {
         .collect();
     let (kind, mode) = match field.kind {
         Kind::Day => ("date", None),
+        Kind::Time => ("time", None),
         Kind::Email => ("email", None),
         Kind::Phone => ("tel", None),
         Kind::Amount => ("text", Some("decimal")),

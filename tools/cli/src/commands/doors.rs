@@ -1,16 +1,28 @@
 //! `dctrl doors`
 
+use std::collections::BTreeSet;
+
 use clap::{Args, Subcommand};
+use dctrl_host::clock::now_ms;
 use dctrl_proto::fob::short;
-use dctrl_proto::v1::{DoorSet, ListPassagesRequest, MachineId, PassageList};
+use dctrl_proto::v1::{
+    DoorHours, DoorHoursSet, DoorSet, DoorUnlock, ListPassagesRequest, MachineId, PassageList,
+    SiteId,
+};
+use dctrl_proto::{site::ROLES, text};
 use dctrl_ui::table::Table;
 use dctrl_ui::{
-    features::door,
-    terminal::text::{or_dash, time},
+    features::{cash, door},
+    parse,
+    terminal::{
+        safe::printable,
+        text::{or_dash, time},
+    },
 };
 use serde_json::json;
 
 use super::machines;
+use crate::clubs;
 use crate::context::Context;
 use crate::failure::Failure;
 use crate::output::Answered;
@@ -23,6 +35,27 @@ pub enum DoorsCommand {
     List,
     /// Make a registered machine a door, or change one. What is not said stays
     Set(SetArgs),
+    /// Add or remove opening hours. They limit one of the door's roles, or let another role or a group in
+    Hours(HoursArgs),
+    /// Open a door to everyone for some hours
+    Unlock {
+        /// The door
+        machine_id: MachineId,
+        /// For how long, from now on: 24 at most
+        #[arg(long, default_value = "3", value_parser = clap::value_parser!(u32).range(1..))]
+        hours: u32,
+        /// How to submit.
+        #[command(flatten)]
+        submit: SubmitArgs,
+    },
+    /// Lock a door that is open to everyone
+    Lock {
+        /// The door
+        machine_id: MachineId,
+        /// How to submit.
+        #[command(flatten)]
+        submit: SubmitArgs,
+    },
     /// Who came, and whether it opened; of a vending machine the unknown fobs
     Log {
         /// The door or machine
@@ -41,7 +74,7 @@ pub struct SetArgs {
     /// For people [at first: its id]
     #[arg(long)]
     name: Option<String>,
-    /// Roles at its site, or `nobody` [at first: member, which is all but guests]
+    /// Roles at its site, or `nobody`. Whoever has opening hours enters at those times [at first: member, which is all but guests]
     #[arg(long, value_delimiter = ',')]
     roles: Option<Vec<String>>,
     /// For how long fobs open it without a network [at first: 72]
@@ -57,6 +90,37 @@ pub struct SetArgs {
     submit: SubmitArgs,
 }
 
+/// Opening hours for one role or group, in the club's time zone.
+#[derive(Args, Debug)]
+pub struct HoursArgs {
+    /// The door
+    machine_id: MachineId,
+    /// A role, or a group of the club
+    #[arg(
+        long = "for",
+        value_name = "WHO",
+        required_unless_present = "remove_all"
+    )]
+    group: Option<String>,
+    /// Such as mon-fri or sat,sun
+    #[arg(long, default_value = "daily")]
+    days: String,
+    /// Such as 8:00
+    #[arg(long, value_name = "TIME", default_value = "0:00", value_parser = parse::time)]
+    from: String,
+    /// Such as 22:00. An earlier time than --from is on the next day
+    #[arg(long, value_name = "TIME", default_value = "24:00", value_parser = parse::time)]
+    until: String,
+    /// Remove these hours
+    #[arg(long)]
+    remove: bool,
+    /// Remove all of the door's opening hours
+    #[arg(long, conflicts_with_all = ["group", "days", "from", "until"])]
+    remove_all: bool,
+    #[command(flatten)]
+    submit: SubmitArgs,
+}
+
 /// Runs `dctrl doors …`.
 ///
 /// # Errors
@@ -65,6 +129,23 @@ pub async fn run(context: &mut Context, command: DoorsCommand) -> Result<(), Fai
     match command {
         DoorsCommand::List => list(context).await,
         DoorsCommand::Set(args) => set(context, args).await,
+        DoorsCommand::Hours(args) => hours(context, args).await,
+        DoorsCommand::Unlock {
+            machine_id,
+            hours,
+            submit,
+        } => submit_and_show(context, &submit, &DoorUnlock { machine_id, hours }).await,
+        DoorsCommand::Lock { machine_id, submit } => {
+            submit_and_show(
+                context,
+                &submit,
+                &DoorUnlock {
+                    machine_id,
+                    hours: 0,
+                },
+            )
+            .await
+        }
         DoorsCommand::Log { machine_id, limit } => {
             let answer = passages(context, machine_id, limit).await?;
             let mut table = Table::new(&["TIME", "FOB", "MEMBER", "WHAT"]);
@@ -104,16 +185,28 @@ async fn list(context: &mut Context) -> Result<(), Failure> {
         } else {
             &view.not_sellable
         };
-        let rules = if view.condition.is_some() {
+        let rules = if now_ms() < one.unlocked_until_ms {
+            format!(
+                "Open to everyone until {}. {}",
+                time(one.unlocked_until_ms),
+                door::policy(&one)
+            )
+        } else if view.condition.is_some() {
             door::policy(&one)
         } else {
             "-".to_owned()
         };
         table.row([one.machine_id.into(), one.name, state.to_owned(), rules]);
     }
+    let mut shown = table.to_string();
+    for one in views.iter().flat_map(|view| &view.condition) {
+        for alarm in cash::needs(one) {
+            shown += &(printable(&format!("{}: ALARM: {alarm}", one.machine_id)) + "\n");
+        }
+    }
     context
         .out
-        .show(&json!({"doors": views}), |_| table.to_string())
+        .show(&json!({"doors": views}), |_| shown.clone())
 }
 
 async fn set(context: &mut Context, args: SetArgs) -> Result<(), Failure> {
@@ -136,4 +229,62 @@ async fn set(context: &mut Context, args: SetArgs) -> Result<(), Failure> {
         remove: args.remove,
     };
     submit_and_show(context, &args.submit, &set).await
+}
+
+async fn hours(context: &mut Context, args: HoursArgs) -> Result<(), Failure> {
+    let days = parse::weekdays(&args.days).map_err(|why| Failure::usage("door.days", why))?;
+    let group = args.group.map(|group| group.trim().to_lowercase());
+    if let Some(group) = group.as_ref().filter(|_| !args.remove) {
+        require_known(context, &args.machine_id, group).await?;
+    }
+    let set = DoorHoursSet {
+        machine_id: args.machine_id,
+        hours: group.map(|group| DoorHours {
+            group,
+            days,
+            from: args.from,
+            until: args.until,
+        }),
+        remove: args.remove || args.remove_all,
+    };
+    submit_and_show(context, &args.submit, &set).await
+}
+
+/// Hours for a mistyped role would be taken for those of a group, and would limit nobody.
+async fn require_known(
+    context: &Context,
+    machine_id: &MachineId,
+    group: &str,
+) -> Result<(), Failure> {
+    let mut known = Vec::from(ROLES.map(|(role, _)| role.to_owned()));
+    if known.iter().any(|role| role == group) {
+        return Ok(());
+    }
+    let view = machines::views(context, machine_id).await?.pop();
+    let Some(machine) = view.and_then(|view| view.machine) else {
+        return Ok(());
+    };
+    let sites = super::sites::known(context).await?.sites;
+    let find = |id: &SiteId| sites.iter().find(|site| site.id == id);
+    for site in std::iter::successors(find(&machine.site), |site| find(&site.parent)) {
+        if clubs::if_any(clubs::club(context, &site.id, &[]).await)?.is_some() {
+            let members = clubs::everybody(context, &site.id, false).await?;
+            let memberships = members.iter().flat_map(|view| &view.membership);
+            known.extend(BTreeSet::from_iter(
+                memberships.flat_map(|one| one.groups().to_vec()),
+            ));
+            break;
+        }
+    }
+    if known
+        .iter()
+        .any(|one| one == group || text::is_withheld(one))
+    {
+        return Ok(());
+    }
+    let message = format!(
+        "{group} is no role, and nobody is in such a group. There are: {}",
+        known.join(", ")
+    );
+    Err(Failure::usage("door.group", message))
 }

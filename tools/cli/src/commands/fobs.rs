@@ -1,5 +1,6 @@
 //! `dctrl fobs`
 
+mod format;
 mod rekey;
 
 use std::collections::BTreeSet;
@@ -13,7 +14,7 @@ use dctrl_proto::v1::{
 use dctrl_ui::table::Table;
 use dctrl_ui::{
     features::door,
-    parse::{self, Digits},
+    parse::{self, Digits, FobFormat},
     terminal::text::{or_dash, time},
 };
 use serde_json::json;
@@ -22,6 +23,8 @@ use crate::clubs;
 use crate::context::{Context, load_identity};
 use crate::failure::Failure;
 use crate::submit::{SubmitArgs, submit_and_show};
+
+pub(crate) use format::FormatArgs;
 
 /// Fobs.
 #[derive(Debug, Subcommand)]
@@ -46,9 +49,9 @@ pub enum FobsCommand {
         /// The site's fob key
         #[arg(long, value_name = "FILE", required_unless_present = "seen_at")]
         fob_key: Option<PathBuf>,
-        /// The number is hexadecimal
-        #[arg(long, requires = "fob_key")]
-        hex: bool,
+        /// How its number is written.
+        #[command(flatten)]
+        format: FormatArgs,
         /// To whose reader it was held
         #[arg(long, value_name = "MACHINE", conflicts_with = "fob_key")]
         seen_at: Option<MachineId>,
@@ -124,13 +127,13 @@ pub async fn run(context: &mut Context, command: FobsCommand) -> Result<(), Fail
             fob,
             site,
             fob_key,
-            hex,
+            format,
             seen_at,
             label,
             submit,
         } => {
             let fob_id = match fob_key {
-                Some(file) => by_number(&file, &fob, hex)?,
+                Some(file) => by_number(&file, &fob, format.format(Digits::Printed))?,
                 None => seen(context, seen_at.unwrap_or_default(), &fob).await?,
             };
             let add = FobAdd {
@@ -179,7 +182,14 @@ pub async fn run(context: &mut Context, command: FobsCommand) -> Result<(), Fail
             site,
             submit,
         } => {
-            let fob_id = only(all(context, member, site).await?, &fob)?.id;
+            let is_own = member.is_none() && site.is_none();
+            let fob_id = match only(all(context, member, site).await?, &fob) {
+                Err(Failure::Refused(_)) if is_own => {
+                    let message = "You have no such fob that still works. To block somebody else's, add --member or --site.";
+                    return Err(Failure::not_found("fob", message));
+                }
+                found => found?.id,
+            };
             submit_and_show(context, &submit, &FobRevoke { fob_id }).await
         }
     }
@@ -201,10 +211,9 @@ async fn as_issued(context: &mut Context, name: &str) -> Result<Fob, Failure> {
     only(own, name)
 }
 
-fn by_number(fob_key: &std::path::Path, text: &str, is_hex: bool) -> Result<Vec<u8>, Failure> {
-    let number = parse::fob(text, if is_hex { Digits::Hex } else { Digits::Printed });
-    let number = number.map_err(|why| {
-        let hint = if is_hex {
+fn by_number(fob_key: &std::path::Path, text: &str, format: FobFormat) -> Result<Vec<u8>, Failure> {
+    let number = format.read(text).map_err(|why| {
+        let hint = if format.digits == Digits::Hex {
             ""
         } else {
             " If it is hexadecimal, say --hex."
@@ -214,12 +223,17 @@ fn by_number(fob_key: &std::path::Path, text: &str, is_hex: bool) -> Result<Vec<
     Ok(load_identity(fob_key)?.fob(number).id())
 }
 
+/// The ids of the fobs that were held to a machine's reader.
+pub(super) async fn read_at(
+    context: &Context,
+    machine_id: MachineId,
+) -> Result<BTreeSet<Vec<u8>>, Failure> {
+    let log = super::doors::passages(context, machine_id, 0).await?.reply;
+    Ok(log.passages.into_iter().map(|one| one.fob_id).collect())
+}
+
 async fn seen(context: &Context, machine_id: MachineId, name: &str) -> Result<Vec<u8>, Failure> {
-    let passages = super::doors::passages(context, machine_id, 0)
-        .await?
-        .reply
-        .passages;
-    let ids: BTreeSet<Vec<u8>> = passages.into_iter().map(|one| one.fob_id).collect();
+    let ids = read_at(context, machine_id).await?;
     Ok(only(
         ids.into_iter()
             .map(|id| Fob {

@@ -1,7 +1,10 @@
 //! Describes doors, key fobs, and why a door opened or stayed shut.
 
 use crate::format::money::sats;
-use dctrl_proto::v1::{Door, Fob, Passage, Sats, Verdict};
+use crate::text;
+use dctrl_proto::door::WEEKDAYS;
+use dctrl_proto::site::ROLES;
+use dctrl_proto::v1::{Door, DoorHours, Fob, Passage, Sats, Verdict};
 
 /// A door with the defaults of its fields.
 #[must_use]
@@ -34,6 +37,9 @@ fn why(verdict: Verdict) -> String {
         Verdict::NoTime => t!("door-closed-door-did-not"),
         Verdict::Forced => t!("door-forced-open"),
         Verdict::HeldOpen => t!("door-held-open"),
+        Verdict::OutsideHours => t!("door-closed-outside-hours"),
+        Verdict::Unlocked => t!("door-opened-to-everyone"),
+        Verdict::LockedAgain => t!("door-locked-again"),
     }
 }
 
@@ -52,6 +58,7 @@ pub fn log_entry(one: &Passage) -> String {
 pub fn at_the_reader(verdict: Verdict) -> String {
     match verdict {
         Verdict::Open => t!("door-come-in"),
+        Verdict::OutsideHours => t!("door-not-at-this-time"),
         Verdict::Revoked => t!("quoter-this-fob-is-blocked"),
         Verdict::SwitchedOff => t!("door-this-door-is-switched"),
         Verdict::NotListed => t!("door-network-is-down-and"),
@@ -63,13 +70,63 @@ pub fn at_the_reader(verdict: Verdict) -> String {
     }
 }
 
+/// A role or a group, as people call it.
+#[must_use]
+pub fn group(name: &str) -> String {
+    if ROLES.iter().any(|(role, _)| *role == name) {
+        text::name_of("choice", name)
+    } else {
+        t!("email-group", group = name)
+    }
+}
+
+/// Days and times, such as "Monday–Friday, 08:00–22:00".
+#[must_use]
+pub fn hours(hours: &DoorHours) -> String {
+    let is_open = |day: &&str| hours.days.iter().any(|one| one == day);
+    let runs = WEEKDAYS.chunk_by(|one, next| is_open(one) == is_open(next));
+    let name = |day: &str| text::name_of("choice", day);
+    let days = runs.filter(|run| is_open(&run[0])).map(|run| match run {
+        [first, .., last] => format!("{}–{}", name(first), name(last)),
+        run => name(run[0]),
+    });
+    let (days, from, until) = (Vec::from_iter(days).join(", "), &hours.from, &hours.until);
+    match (from.as_str(), until.as_str()) {
+        ("00:00", "00:00") => t!("door-all-day", days = days),
+        (_, "00:00") => format!("{days}, {from}–24:00"),
+        _ if from >= until => t!(
+            "door-until-next-day",
+            days = days,
+            from = from,
+            until = until
+        ),
+        _ => format!("{days}, {from}–{until}"),
+    }
+}
+
+/// The same for one of a door's opening hours, with a warning if they change nothing.
+#[must_use]
+pub fn hours_at(door: &Door, one: &DoorHours) -> String {
+    if one.group != "guest" && door.roles_at_any_time().any(|role| role == "member") {
+        t!("door-hours-no-effect", hours = hours(one))
+    } else {
+        hours(one)
+    }
+}
+
 /// Says whom a door lets in.
 #[must_use]
 pub fn policy(door: &Door) -> String {
-    let who = if door.roles.is_empty() {
+    let mut who = super::names::roles(&Vec::from_iter(door.roles_at_any_time().cloned()));
+    who.extend(
+        door.hours
+            .iter()
+            .map(|one| format!("{} ({})", group(&one.group), hours_at(door, one))),
+    );
+    let who = if who.is_empty() {
         t!("door-nobody")
     } else {
-        super::names::roles(&door.roles).join(", ")
+        who.join(", ")
     };
     let how = if door.by_phone {
         t!("door-by-fob-or-phone")

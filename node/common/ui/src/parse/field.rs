@@ -48,6 +48,7 @@ impl FieldReader<'_> {
             Kind::Sats => super::sats(text)?.0.into(),
             Kind::Amount => super::amount(self.currency, self.decimals, text)?.into(),
             Kind::Day => (self.day)(text)?.into(),
+            Kind::Time => super::time(text)?.into(),
             Kind::Address => super::address(text)?.into(),
             Kind::Hex => {
                 let digits: String = super::visible(text).split_whitespace().collect();

@@ -9,6 +9,8 @@ pub enum Digits {
     Listed,
     /// Hexadecimal.
     Hex,
+    /// The facility and five digits of the card, without a comma: `17642493` for `176,42493`.
+    FacilityAndCard,
 }
 
 /// Parses `0012345678`, `188,24910` (facility and card), `0xBC614E` or `00:BC:61:4E`.
@@ -44,6 +46,10 @@ pub fn fob(text: &str, digits: Digits) -> Result<u128, String> {
     } else if digits == Digits::Hex || (bytes.len() > 2 && bytes.iter().all(|byte| byte.len() == 2))
     {
         read(&bytes.concat(), 16)
+    } else if digits == Digits::FacilityAndCard {
+        let parts = read(&text, 10).map(|both| (both / 100_000, both % 100_000));
+        let parts = parts.filter(|(facility, card)| *facility <= 0xff && *card <= 0xffff);
+        parts.map(|(facility, card)| facility << 16 | card)
     } else {
         read(&text, 10).filter(|_| digits == Digits::Listed || text.len() >= 10)
     };

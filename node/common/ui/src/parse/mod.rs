@@ -7,6 +7,8 @@
 mod amount;
 mod field;
 mod fob;
+mod fob_format;
+mod hours;
 mod number;
 mod payee;
 mod price;
@@ -15,6 +17,8 @@ mod zone;
 pub use amount::amount;
 pub use field::{FieldReader, insert};
 pub use fob::{Digits, fob};
+pub use fob_format::{Conversion, FobFormat, Part};
+pub use hours::{time, weekdays};
 pub use payee::{AmountError, Payee, address, payee, recipient};
 pub use price::price;
 pub use zone::{zone, zones};

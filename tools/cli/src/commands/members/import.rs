@@ -3,21 +3,21 @@
 use std::path::PathBuf;
 
 use clap::Args;
-use dctrl_auth::sealed;
+use dctrl_auth::{Identity, sealed};
 use dctrl_host::clock::now_ms;
 use dctrl_import::{
     matching::{
         Effect, Outcome,
         balances::Balances,
-        fobs::Fobs,
+        fobs::{Fobs, find_format},
         members::{Extras, Importer, PlannedAction, can_be_enrolled, unknown_ids},
         undo,
     },
     members::List,
 };
 use dctrl_proto::action::Payload;
-use dctrl_proto::v1::{Club, MembershipView, RefusalCode, SiteId};
-use dctrl_ui::parse::Digits;
+use dctrl_proto::v1::{Club, MachineId, MembershipView, RefusalCode, SiteId};
+use dctrl_ui::parse::{Digits, FobFormat};
 
 use crate::{
     clubs,
@@ -43,9 +43,14 @@ pub struct ImportArgs {
     /// The site's fob key, to give out the fobs of the list
     #[arg(long, value_name = "FILE")]
     fob_key: Option<PathBuf>,
-    /// Their numbers are hexadecimal
-    #[arg(long, requires = "fob_key")]
-    hex: bool,
+    #[command(flatten)]
+    format: fobs::FormatArgs,
+    /// Find the format of the list's fobs: hold this one to a reader first. Write it as the list does
+    #[arg(long, value_name = "NUMBER", requires_all = ["fob_key", "seen_at"], conflicts_with = "FormatArgs")]
+    known_fob: Option<String>,
+    /// The door or machine to whose reader it was held
+    #[arg(long, value_name = "MACHINE", requires = "known_fob")]
+    seen_at: Option<MachineId>,
 }
 
 pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), Failure> {
@@ -166,16 +171,12 @@ async fn read_fobs(
         return Ok(Fobs::default());
     };
     let (key, today) = (load_identity(file)?, club.clocks().day(now_ms()));
-    let digits = if args.hex {
-        Digits::Hex
-    } else {
-        Digits::Listed
-    };
+    let format = fob_format(context, args, &key, list).await?;
     let listed = Fobs::read(
         &mut list.rows,
         &club.site_id,
-        |number| key.fob(number),
-        digits,
+        |number| key.fob(format.conversion.apply(number)),
+        format.digits,
         today,
     )
     .map_err(|error| {
@@ -186,4 +187,39 @@ async fn read_fobs(
     })?;
     let issued = fobs::all(context, None, Some(club.site_id.clone())).await?;
     Ok(listed.with_issued(issued, present))
+}
+
+/// The format that the options name, or that a known fob shows. The list's notes say which.
+async fn fob_format(
+    context: &Context,
+    args: &ImportArgs,
+    key: &Identity,
+    list: &mut List,
+) -> Result<FobFormat, Failure> {
+    let (Some(known), Some(machine_id)) = (&args.known_fob, &args.seen_at) else {
+        if list.rows.iter().any(|row| !row.fob.is_empty()) {
+            let note = "readers may see other fob numbers than the list has. To check, hold one fob to a reader, and add --known-fob NUMBER --seen-at MACHINE";
+            list.notes.push(note.to_owned());
+        }
+        return Ok(args.format.format(Digits::Listed));
+    };
+    let seen = fobs::read_at(context, machine_id.clone()).await?;
+    let found = find_format(&list.rows, known, |number| {
+        seen.contains(&key.fob(number).id())
+    });
+    let found = found.ok_or_else(|| {
+        let message = format!("{machine_id} has seen no number that fits the known fob. Hold it to the reader again, and check that --fob-key is the key that the reader has");
+        Failure::usage("fob.unread", message)
+    })?;
+    list.notes.push(match found.format.options().as_str() {
+        "" => format!("{machine_id} reads the fobs as the list has them"),
+        options => format!("the fobs are converted to what {machine_id} reads, as with {options}. `dctrl fobs add` needs the same"),
+    });
+    list.notes.extend(found.doubt.map(|row| {
+        format!(
+            "the known fob also fits another format. To be sure, try the fob in line {}",
+            row.line
+        )
+    }));
+    Ok(found.format)
 }
