@@ -42,9 +42,9 @@ use std::{future::Future, pin::Pin, sync::Arc};
 
 use axum::{
     Router,
-    extract::State,
+    extract::{Request, State},
     http::{HeaderName, HeaderValue, Uri, header},
-    middleware::{from_fn_with_state, map_response_with_state},
+    middleware::{from_fn_with_state, map_request_with_state, map_response_with_state},
     response::{IntoResponse, Response},
     routing::get,
 };
@@ -185,6 +185,7 @@ pub fn router(site: Site) -> Router {
             Arc::clone(&app),
             common::language::choose,
         ))
+        .layer(map_request_with_state(Arc::clone(&app), name_public_host))
         .with_state(Arc::clone(&app))
         .merge(rest)
         .layer(map_response_with_state(policy, security_headers))
@@ -199,7 +200,24 @@ async fn not_found(uri: Uri) -> Response {
     ErrorPage::from(Refusal::rule(RefusalCode::Notfound, "http.path", message)).into_response()
 }
 
-/// Forbids scripts from other sites, and sends no referrer because a URL may hold a claim code.
+/// A proxy may hide the address that the browser has used, but the settings know it.
+async fn name_public_host(State(app): State<Arc<AppState>>, mut request: Request) -> Request {
+    let host = app
+        .site
+        .url
+        .as_deref()
+        .and_then(|url| url.split_once("://"));
+    if let Some(host) = host.and_then(|(_, host)| HeaderValue::from_str(host).ok()) {
+        request
+            .headers_mut()
+            .entry("x-forwarded-host")
+            .or_insert(host);
+    }
+    request
+}
+
+/// Forbids scripts from other sites, and sends those no referrer because a URL may hold a claim code.
+/// With no referrer at all, browsers would not name the origin of our own forms either.
 async fn security_headers(State(policy): State<HeaderValue>, mut response: Response) -> Response {
     let headers = response.headers_mut();
     // Files and add-ons bring their own, sandboxing policy.
@@ -208,7 +226,7 @@ async fn security_headers(State(policy): State<HeaderValue>, mut response: Respo
         .or_insert(policy);
     let fixed = [
         (header::X_CONTENT_TYPE_OPTIONS, "nosniff"),
-        (header::REFERRER_POLICY, "no-referrer"),
+        (header::REFERRER_POLICY, "same-origin"),
         (
             HeaderName::from_static("permissions-policy"),
             "camera=(), microphone=(), geolocation=()",

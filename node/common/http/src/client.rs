@@ -25,12 +25,34 @@ impl Client {
     }
 }
 
-/// Whether a form was sent from these pages: those of others cannot press anything for their
-/// readers. Old browsers do not say it.
+/// Whether a form was sent from these pages, so that other sites cannot press anything for their
+/// readers.
 #[must_use]
 pub fn is_from_here(headers: &HeaderMap) -> bool {
-    let from = headers.get("sec-fetch-site");
-    from.is_none_or(|from| from != "cross-site")
+    match headers.get("sec-fetch-site") {
+        Some(from) => from != "cross-site",
+        None => names_own_origin(headers),
+    }
+}
+
+/// The same, but not even from another host in the same domain, to which browsers send cookies too.
+#[must_use]
+pub fn is_same_origin(headers: &HeaderMap) -> bool {
+    match headers.get("sec-fetch-site") {
+        Some(from) => from == "same-origin",
+        None => names_own_origin(headers),
+    }
+}
+
+/// Old browsers send only `Origin`, and so does every browser over plain HTTP. Programs send neither.
+fn names_own_origin(headers: &HeaderMap) -> bool {
+    let text = |name| headers.get(name).map(|it| it.to_str().unwrap_or_default());
+    let Some(origin) = text("origin") else {
+        return true;
+    };
+    let mut hosts = ["host", "x-forwarded-host"].into_iter().filter_map(text);
+    let origin = origin.split_once("://");
+    origin.is_some_and(|(_, named)| hosts.any(|host| host.eq_ignore_ascii_case(named)))
 }
 
 /// Whoever has one IPv6 address has very many.
@@ -56,7 +78,28 @@ mod tests {
             is_from_here(&headers)
         };
         assert!(from("same-origin") && from("none") && !from("cross-site"));
-        assert!(is_from_here(&HeaderMap::new()), "an old browser");
+        assert!(is_from_here(&HeaderMap::new()), "a program");
+    }
+
+    #[test]
+    fn a_browser_that_sends_only_its_origin_is_judged_by_that() {
+        for (origin, is_own) in [
+            ("http://Club.example:8080", true),
+            ("https://public.example", true),
+            ("http://club.example", false),
+            ("http://club.example:8080.evil.example", false),
+            ("null", false),
+        ] {
+            let mut headers = HeaderMap::new();
+            headers.insert("host", "club.example:8080".parse().unwrap());
+            headers.insert("x-forwarded-host", "public.example".parse().unwrap());
+            headers.insert("origin", origin.parse().unwrap());
+            assert_eq!(
+                [is_from_here(&headers), is_same_origin(&headers)],
+                [is_own; 2],
+                "{origin}"
+            );
+        }
     }
 
     #[test]

@@ -39,7 +39,7 @@ use tower_service::Service as _;
 
 pub use capacity::{Capacity, Ticket};
 pub use certificates::Certificates;
-pub use client::{Client, is_from_here};
+pub use client::{Client, is_from_here, is_same_origin};
 pub use entrance::{Admitted, Entrance};
 use limits::Timeouts;
 pub use rate::Rates;

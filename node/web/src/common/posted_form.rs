@@ -41,10 +41,7 @@ pub(crate) struct File {
 
 /// Browsers also send cookies with forms from other hosts in the same domain.
 pub(crate) fn require_same_origin(headers: &HeaderMap) -> Result<(), Refusal> {
-    if headers
-        .get("sec-fetch-site")
-        .is_some_and(|from| from != "same-origin")
-    {
+    if !dctrl_http::is_same_origin(headers) {
         let message = t!("buy-this-form-was-sent");
         return Err(Refusal::rule(RefusalCode::Denied, "http.origin", message));
     }

@@ -10,8 +10,9 @@ use std::{
     time::{Duration, Instant},
 };
 
-use axum::{Json, extract::State, http::StatusCode, response::Response};
+use axum::{Extension, Json, extract::State, http::StatusCode, response::Response};
 use dctrl_auth::key_code;
+use dctrl_http::Client;
 use dctrl_proto::v1::MemberId;
 use dctrl_ui::{components::form, text::Language};
 use maud::{Markup, html};
@@ -33,6 +34,8 @@ const PASSWORD_DAYS: u64 = 365;
 const DAY_LIMIT: &str = "key.limits.day_sats_max";
 /// How many pairing requests can wait at once.
 const WAITING_MAX: usize = 1_000;
+/// The same from one address, which all visitors of a club may share.
+const WAITING_PER_ADDRESS_MAX: usize = 50;
 /// The ledger's limit on the length of an id.
 const ID_BYTES_MAX: usize = 32;
 
@@ -45,6 +48,7 @@ pub(crate) struct PairingRequest {
     pub(crate) proof: Vec<u8>,
     /// The key is in this node's vault, behind a password.
     pub(crate) is_password: bool,
+    client: Client,
     at: Instant,
 }
 
@@ -58,6 +62,7 @@ impl PairingRequest {
             key: *key,
             proof: proof.to_vec(),
             is_password: false,
+            client: Client::default(),
             at: Instant::now(),
         })
     }
@@ -92,24 +97,39 @@ impl PairingRequests {
     /// Adds a request for the key behind a new password. If too many are waiting, the member can
     /// still add the key on the command line.
     pub(crate) fn add_password(&self, member_id: MemberId, key: [u8; 32], proof: Vec<u8>) {
-        self.add(PairingRequest {
+        let _ = self.add(PairingRequest {
             member_id,
             key,
             proof,
             is_password: true,
+            client: Client::default(),
             at: Instant::now(),
         });
     }
 
-    /// Returns false if too many requests are waiting.
-    fn add(&self, pairing: PairingRequest) -> bool {
+    /// # Errors
+    /// A status and a sentence, if too many requests are waiting.
+    fn add(&self, pairing: PairingRequest) -> Result<(), (StatusCode, String)> {
         let mut all = self.lock();
         all.retain(|_, one| one.at.elapsed() < CODE_LIFETIME);
-        let has_capacity = all.len() < WAITING_MAX;
-        if has_capacity {
-            all.insert(key_code::typed(&key_code::of(&pairing.key)), pairing);
+        let is_theirs =
+            |one: &&PairingRequest| one.client == pairing.client && one.key != pairing.key;
+        if pairing.client.0.is_some()
+            && all.values().filter(is_theirs).count() >= WAITING_PER_ADDRESS_MAX
+        {
+            return Err((
+                StatusCode::TOO_MANY_REQUESTS,
+                t!("pairing-too-many-from-here"),
+            ));
         }
-        has_capacity
+        if all.len() >= WAITING_MAX {
+            return Err((
+                StatusCode::SERVICE_UNAVAILABLE,
+                t!("pairing-too-many-browsers-wait"),
+            ));
+        }
+        all.insert(key_code::typed(&key_code::of(&pairing.key)), pairing);
+        Ok(())
     }
 }
 
@@ -125,6 +145,7 @@ pub(crate) struct RequestBody {
 /// `POST /me/knock`
 pub(crate) async fn create(
     State(app): State<Arc<AppState>>,
+    Extension(client): Extension<Client>,
     Json(body): Json<RequestBody>,
 ) -> (StatusCode, Json<serde_json::Value>) {
     let refused = |status, detail: &str| (status, Json(serde_json::json!({"detail": detail})));
@@ -141,13 +162,12 @@ pub(crate) async fn create(
         key,
         proof,
         is_password: false,
+        client,
         at: Instant::now(),
     };
-    if app.pairings.add(pairing) {
-        (StatusCode::OK, Json(serde_json::json!({})))
-    } else {
-        let message = &t!("pairing-too-many-browsers-wait");
-        refused(StatusCode::SERVICE_UNAVAILABLE, message)
+    match app.pairings.add(pairing) {
+        Ok(()) => (StatusCode::OK, Json(serde_json::json!({}))),
+        Err((status, message)) => refused(status, &message),
     }
 }
 
@@ -275,17 +295,35 @@ mod tests {
             key: [key; 32],
             proof: Vec::new(),
             is_password: false,
+            client: Client::default(),
             at: Instant::now(),
         };
-        assert!(pairings.add(pairing(1)) && pairings.add(pairing(2)));
+        assert!(pairings.add(pairing(1)).is_ok() && pairings.add(pairing(2)).is_ok());
         let code = key_code::of(&[1; 32]);
         for typed in [code.clone(), code.to_lowercase(), code.replace('-', " ")] {
             assert_eq!(pairings.find(&typed).unwrap().key, [1; 32], "{typed}");
         }
         assert!(pairings.find("").is_none() && pairings.find_by_key(&[3; 32]).is_none());
         for key in 0..u8::MAX {
-            pairings.add(pairing(key));
+            pairings.add(pairing(key)).unwrap();
         }
         assert!(pairings.find_by_key(&[9; 32]).is_some());
+    }
+
+    #[test]
+    fn one_stranger_cannot_keep_everybody_else_from_pairing() {
+        let pairings = PairingRequests::default();
+        let ask = |address: u8, number: usize| {
+            let mut key = [address; 32];
+            key[..2].copy_from_slice(&(number as u16).to_be_bytes());
+            let mut request =
+                PairingRequest::from_long_code(&"alice".into(), &"00".repeat(96)).unwrap();
+            (request.key, request.client) = (key, Client(Some([192, 0, 2, address].into())));
+            pairings.add(request).is_ok()
+        };
+        let taken = (0..WAITING_MAX).filter(|number| ask(1, *number)).count();
+        assert_eq!(taken, WAITING_PER_ADDRESS_MAX);
+        assert!(ask(2, 0), "somebody else");
+        assert!(ask(1, 0), "the same browser again");
     }
 }

@@ -35,14 +35,23 @@ fn records_are_read_and_actions_are_drafted_signed_and_submitted() {
 fn other_sites_claimed_addresses_and_hidden_files_get_nothing() {
     let federation = Federation::start();
     let rest = federation.rest();
-    let foreign = rest.with_header("sec-fetch-site", "cross-site");
-    for path in ["/m/m1/buy", "/me", "/sign-in", "/sign-out"] {
-        assert_eq!(
-            foreign.request("POST", path, "slot=A1").status,
-            403,
-            "{path}"
-        );
+    for (name, value) in [
+        ("sec-fetch-site", "cross-site"),
+        ("origin", "https://other.example"),
+        ("origin", "null"),
+    ] {
+        for path in ["/m/m1/buy", "/me", "/sign-in", "/sign-out"] {
+            let status = rest
+                .with_header(name, value)
+                .request("POST", path, "slot=A1")
+                .status;
+            assert_eq!(status, 403, "{path} from {value}");
+        }
     }
+    let own = rest.with_header("origin", federation.pages_url(0).trim_end_matches('/'));
+    assert_ne!(own.request("POST", "/sign-out", "").status, 403);
+    // With `no-referrer`, browsers would give the origin of our own forms as `null`.
+    assert_eq!(rest.get("/me").header("referrer-policy"), "same-origin");
     for (name, value) in [
         ("x-forwarded-for", "127.0.0.1"),
         ("dctrl-caller", "node/0"),
