@@ -5,7 +5,7 @@ use std::sync::Arc;
 use axum::{Router, routing::get};
 use dctrl_host::clock::now_ms;
 use dctrl_ledger::{StateRead, audience::Reader, query};
-use dctrl_proto::v1::MachineId;
+use dctrl_proto::v1::{MachineId, Reading};
 use dctrl_telemetry::{Figures, Journal, METRICS_TYPE, Sink};
 
 use crate::{Hosting, runtimes::Health};
@@ -97,7 +97,7 @@ fn machines(state: &dyn StateRead) -> Figures {
                     .unwrap_or_default()
                     .readings
                     .into_iter()
-                    .map(|one| (id.to_string(), one.sensor, one.value)),
+                    .map(|one| (id.to_string(), one.sensor.clone(), in_its_unit(&one))),
             );
             if view.door.is_none() {
                 figures
@@ -110,4 +110,9 @@ fn machines(state: &dyn StateRead) -> Figures {
         }
         after = page.next;
     }
+}
+
+/// Such as 4.5 for 4500 with three decimal places.
+fn in_its_unit(reading: &Reading) -> f64 {
+    reading.value as f64 / 10_f64.powf(reading.decimals.into())
 }

@@ -49,7 +49,7 @@ pub struct Figures {
     /// Machine, slot, and the items in it.
     pub stock: Vec<(String, String, u64)>,
     /// Machine, sensor, and what it read last.
-    pub readings: Vec<(String, String, i64)>,
+    pub readings: Vec<(String, String, f64)>,
     /// Name, whether it is healthy, and its restarts.
     pub addons: Vec<(String, bool, u64)>,
     /// Of the files that this node holds.
@@ -96,6 +96,10 @@ impl<T: EncodeMetric + std::fmt::Debug + Send + Sync> Value for T {}
 
 fn gauge(value: impl TryInto<i64>) -> Sample {
     Box::new(ConstGauge::new(value.try_into().unwrap_or(i64::MAX)))
+}
+
+fn fraction(value: f64) -> Sample {
+    Box::new(ConstGauge::new(value))
 }
 
 fn counter(value: u64) -> Sample {
@@ -183,7 +187,7 @@ impl Scrape {
         let readings = it
             .readings
             .iter()
-            .map(|it| (at(&it.0, "sensor", &it.1), gauge(it.2)));
+            .map(|it| (at(&it.0, "sensor", &it.1), fraction(it.2)));
         self.each("sensor_reading", "What a sensor read last.", readings);
         let healthy = it.addons.iter().map(|it| (by("addon", &it.0), gauge(it.1)));
         self.each("addon_healthy", "1 for a healthy add-on.", healthy);

@@ -98,7 +98,7 @@ impl Link {
     pub(super) async fn last(&self, table: &Table) -> Result<Position, Trouble> {
         match self.ask_last(table).await {
             Err(trouble) if trouble.said().is_some() => {
-                let made = self.run(&table.create()).await;
+                let made = self.run(&table.create(&self.server().await?)).await;
                 self.if_possible(&table.index()).await?;
                 // Another node may have made it at the same time.
                 self.ask_last(table)
@@ -107,6 +107,15 @@ impl Link {
             }
             found => found,
         }
+    }
+
+    /// What the database says its version is.
+    async fn server(&self) -> Result<String, Trouble> {
+        let rows = in_time(self.client.query_typed("SELECT version()", &[])).await?;
+        Ok(rows
+            .first()
+            .and_then(|row| row.try_get(0).ok())
+            .unwrap_or_default())
     }
 
     async fn ask_last(&self, table: &Table) -> Result<Position, Trouble> {

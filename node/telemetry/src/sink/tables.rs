@@ -51,14 +51,21 @@ pub(super) const EVENTS: Table = Table {
 };
 
 impl Table {
-    pub(super) fn create(&self) -> String {
+    /// `server` is what the database says its version is.
+    pub(super) fn create(&self, server: &str) -> String {
         let columns = self
             .columns
             .iter()
             .map(|(name, kind)| format!(", {name} {kind}"));
         let columns: String = columns.collect();
+        // Without these, QuestDB takes one writer at a time, and old rows can never be dropped.
+        let partitions = if server.contains("QuestDB") {
+            " TIMESTAMP(time) PARTITION BY DAY"
+        } else {
+            ""
+        };
         format!(
-            "CREATE TABLE IF NOT EXISTS {} (node TEXT{columns})",
+            "CREATE TABLE IF NOT EXISTS {} (node TEXT{columns}){partitions}",
             self.name
         )
     }
@@ -193,5 +200,23 @@ impl Row {
             _ => 0,
         };
         self.values.iter().map(bytes).sum()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_questdb_gets_a_designated_timestamp_and_partitions() {
+        let questdb = "PostgreSQL 12.3, compiled by Visual C++ build 1914, 64-bit, QuestDB";
+        for table in [LOGS, EVENTS] {
+            assert!(
+                table
+                    .create(questdb)
+                    .ends_with("TEXT) TIMESTAMP(time) PARTITION BY DAY")
+            );
+            assert!(table.create("PostgreSQL 15.8 on x86_64").ends_with("TEXT)"));
+        }
     }
 }

@@ -13,7 +13,7 @@ fn figures() -> Figures {
         actor_lag_ms: vec![(name("engine"), 1500)],
         machines: vec![(name("a\"} 1\n\\"), true)],
         stock: vec![(name("mate"), name("1"), 7)],
-        readings: vec![(name("mate"), name("cold"), -4)],
+        readings: vec![(name("mate"), name("cold"), -4.5)],
         addons: vec![(name("camera"), false, 2)],
         sink: Some(SinkStatus::default()),
         ..Figures::default()
@@ -32,7 +32,7 @@ fn figures_and_a_bounded_number_of_actions_become_series() {
         r#"dctrl_peer_forked{peer="bob"} 1"#,
         r#"dctrl_actor_lag_seconds{actor="engine"} 1.5"#,
         r#"dctrl_machine_sells{machine="a\"} 1\n\\"} 1"#,
-        r#"dctrl_sensor_reading{machine="mate",sensor="cold"} -4"#,
+        r#"dctrl_sensor_reading{machine="mate",sensor="cold"} -4.5"#,
         r#"dctrl_addon_restarts_total{addon="camera"} 2"#,
         r#"dctrl_actions_total{action="Restock",outcome="refused"} 2"#,
         r#"dctrl_actions_total{action="other",outcome="applied"} 746"#,

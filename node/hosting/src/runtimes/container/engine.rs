@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use axum::http::StatusCode;
-use bollard::{API_DEFAULT_VERSION, Docker, errors::Error};
+use bollard::{API_DEFAULT_VERSION, ClientVersion, Docker, errors::Error};
 use thiserror::Error;
 use tokio::{
     sync::{Mutex, Semaphore, watch},
@@ -45,6 +45,8 @@ pub(crate) struct Engine {
     /// Held while something is made or removed, so that sweep and supervisors do not cross.
     pub(super) changing: Mutex<()>,
     pub(super) jobs: Semaphore,
+    /// The newest version of the API that both the engine and our client know.
+    version: watch::Sender<ClientVersion>,
     /// `None` before the first probe.
     ability: watch::Sender<Option<Result<String, String>>>,
 }
@@ -53,6 +55,7 @@ impl Engine {
     pub(crate) fn new(socket: Option<PathBuf>, owner: String) -> Self {
         Self {
             ability: watch::Sender::new(socket.is_none().then(|| Err(UNSET.to_owned()))),
+            version: watch::Sender::new(*API_DEFAULT_VERSION),
             socket,
             owner,
             changing: Mutex::new(()),
@@ -96,7 +99,11 @@ impl Engine {
         let socket = self.socket.as_ref().ok_or(UNSET)?.display();
         let away =
             || format!("No engine answers: start Docker, and let the node's user open {socket}.");
-        let docker = self.docker().map_err(|_| away())?;
+        // The engine may have been replaced by a newer one since the last look.
+        let docker = self.client(API_DEFAULT_VERSION).map_err(|_| away())?;
+        let docker = timeout(ENGINE_TIMEOUT, docker.negotiate_version()).await;
+        let docker = docker.ok().and_then(Result::ok).ok_or_else(away)?;
+        self.version.send_replace(docker.client_version());
         let info = timeout(ENGINE_TIMEOUT, docker.info()).await;
         let info = info.ok().and_then(Result::ok).ok_or_else(away)?;
         // An engine drops the limits that its kernel lacks, with no more than a warning.
@@ -127,13 +134,13 @@ impl Engine {
     }
 
     pub(super) fn docker(&self) -> Result<Docker, Trouble> {
+        self.client(&self.version.borrow())
+    }
+
+    fn client(&self, version: &ClientVersion) -> Result<Docker, Trouble> {
         let socket = self.socket.as_ref().ok_or(Trouble::Unset)?;
         let (socket, timeout) = (socket.to_string_lossy(), ENGINE_TIMEOUT.as_secs());
-        Ok(Docker::connect_with_unix(
-            &socket,
-            timeout,
-            API_DEFAULT_VERSION,
-        )?)
+        Ok(Docker::connect_with_unix(&socket, timeout, version)?)
     }
 }
 
@@ -153,5 +160,28 @@ pub(super) fn said(error: &Error) -> String {
         Error::DockerResponseServerError { message, .. } => message.clone(),
         Error::DockerStreamError { error } => error.clone(),
         other => other.to_string(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use axum::{Json, Router};
+    use serde_json::json;
+
+    use super::*;
+
+    #[tokio::test]
+    async fn an_older_engine_is_spoken_to_in_its_own_version() {
+        let folder = tempfile::tempdir().unwrap();
+        let socket = folder.path().join("engine");
+        let listener = tokio::net::UnixListener::bind(&socket).unwrap();
+        let older = Router::new().fallback(async || Json(json!({"ApiVersion": "1.41"})));
+        tokio::spawn(axum::serve(listener, older).into_future());
+        let engine = Engine::new(Some(socket), "owner".to_owned());
+        assert!(engine.probe().await, "{:?}", engine.ability());
+        assert_eq!(
+            engine.docker().unwrap().client_version().to_string(),
+            "1.41"
+        );
     }
 }
