@@ -9,6 +9,7 @@
 //! When the process is killed in the middle of a pulse, a second one puts the GPIO
 //! lines to rest: see [`stand_guard`].
 
+mod chips;
 mod driver;
 mod fake;
 mod gpio;
@@ -22,11 +23,12 @@ use dctrl_proto::v1::Outcome;
 use crate::machine::{Pulse, PulseEnd};
 use crate::stopping::Cut;
 
+pub use chips::find_chip;
 pub use driver::DriverActuator;
 pub use fake::{FakeActuator, Physics, TraceLine};
 pub(crate) use gpio::Input;
 pub use gpio::{Chip, DropSensor, GpioActuator, Interface, stand_guard};
-pub use level::Level;
+pub use level::{Level, other_use};
 pub use script::ScriptActuator;
 
 /// Longest pulse, milliseconds, whatever the configuration says.

@@ -9,6 +9,7 @@ mod cashier;
 mod entrance;
 mod error;
 mod input_devices;
+mod machine_keys;
 mod seller;
 mod start;
 
@@ -70,6 +71,8 @@ pub(crate) enum Event {
     Gauge(String, Result<i64, String>),
     /// Of the reader with this number.
     Read(usize, reader::Read),
+    /// The number of a fob that a driver has read.
+    Fob(u128),
     /// Of the driver with this name.
     Driver(String, dctrl_driver::Event),
     Tick,
@@ -94,6 +97,8 @@ pub struct Agent {
     seller: Option<seller::Seller>,
     fob_key: Option<Identity>,
     drivers: Vec<Arc<Driver>>,
+    /// The slot that was last chosen on the machine's own keys, while it is being sold.
+    chosen: Option<String>,
     tested: Option<Instant>,
     phase: Arc<Phase>,
 }
@@ -124,7 +129,9 @@ impl Agent {
         let (mut journal, mut durable) = Journal::open(&config.journal, config.journal_bytes_max)?;
         dctrl_host::crash::point("agent.after_journal_open");
         // Behind the journal's lock: two drivers must not speak with one board.
-        let drivers = input_devices::drivers(config, &to_events).map_err(AgentError::Driver)?;
+        let shown = Arc::default();
+        let drivers =
+            input_devices::drivers(config, &to_events, &shown).map_err(AgentError::Driver)?;
 
         let rosters = Rosters::open(&federation, &config.journal.join(ROSTERS_FILE))?;
         go_back_to_recovery(&rosters, &mut journal, &mut durable)?;
@@ -166,13 +173,15 @@ impl Agent {
                 others,
             },
             rosters: screen_context.rosters.clone(),
-            screen: screen::start(screen_context),
+            screen: screen::start(screen_context)
+                .inspect(|it| drop(shown.set(Arc::clone(&it.screen_state)))),
             alarms: Alarms::new(&config.sensor),
             cashier: Cashier::of(config, &drivers),
             entrance,
             seller,
             fob_key,
             drivers,
+            chosen: None,
             tested: None,
             phase: Arc::default(),
         })
@@ -278,6 +287,7 @@ impl Agent {
             self.sell()?;
             self.perform(input)?;
             self.offer_cash();
+            self.watch_choice();
         }
         Ok(())
     }
@@ -300,6 +310,7 @@ impl Agent {
             Event::Gauge(name, Ok(value)) => self.on_sensor(&name, value, 0)?,
             Event::Gauge(name, Err(why)) => self.on_health(&name, Err(why))?,
             Event::Read(reader, read) => self.on_read(reader, read)?,
+            Event::Fob(number) => self.on_fob(number)?,
             Event::Driver(name, reported) => self.on_driver(&name, reported)?,
             Event::Tick => {}
         }

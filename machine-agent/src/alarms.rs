@@ -60,6 +60,7 @@ impl Gauge {
         Some(Report {
             sensor: name.clone(),
             value,
+            decimals: Some(self.row.decimals).filter(|decimals| *decimals > 0),
             words: format!(
                 "{name} is {shown} {}",
                 self.row.unit.as_deref().unwrap_or_default()

@@ -9,13 +9,17 @@ use std::collections::BTreeMap;
 use dctrl_auth::Identity;
 use dctrl_client::follow::Federation;
 
-use crate::actuator::{GpioActuator, Level};
+use crate::actuator::{GpioActuator, Level, other_use};
 use crate::agent::AgentError;
 use crate::config::{Config, ConfigError};
 use crate::door::memory;
 use crate::machine::{SlotLine, can_be_ordered};
 use crate::sensor::gauge;
 use crate::{reader, screen};
+
+/// The lines of a Raspberry Pi that are fit for relays.
+const RESTING_HIGH: &str = "5 to 8, which rest high";
+const RESTING_LOW: &str = "9 to 13 and 16 to 27, which rest low";
 
 /// Checks the settings and what they name; hands each sentence to `say`.
 ///
@@ -85,7 +89,9 @@ fn parts(config: &Config, say: &mut dyn FnMut(&str)) -> Result<(), AgentError> {
         ));
     }
     for row in &config.reader {
-        reader::check(config, row)?;
+        if let Err(why) = reader::check(config, row)? {
+            say(&format!("warning: a reader is not ready: {why}"));
+        }
     }
     for row in &config.sensor {
         match row.file.as_deref().map(gauge::read) {
@@ -158,8 +164,13 @@ pub(crate) fn doubts(
             (pulled == *on).then(|| unsafe_at_rest(*line, pulled))
         });
         doubts.extend(unheld);
+        doubts.extend(lines.keys().filter_map(|line| {
+            let why = other_use(chip.as_deref(), *line)?;
+            Some(format!("GPIO {line} may switch by itself, because a Raspberry Pi {why}. Take one of GPIO {RESTING_HIGH}, or of {RESTING_LOW}"))
+        }));
     }
-    if !config.reader.is_empty() && config.fob_key.is_none() {
+    // Pairing brings the key along.
+    if !config.reader.is_empty() && config.fob_key.is_none() && !config.machine.is_empty() {
         doubts.push("there is a reader, but no `fob_key`: no fob counts".to_owned());
     }
     if config.is_door() && memory::clocks(&config.door.clock).battery_ms.is_none() {
@@ -174,8 +185,8 @@ pub(crate) fn doubts(
 /// A line that the chip itself switches on.
 fn unsafe_at_rest(line: u32, pulled: Level) -> String {
     let (others, pull) = match pulled {
-        Level::Low => ("0 to 8, which rest high", "pu"),
-        Level::High => ("9 to 27, which rest low", "pd"),
+        Level::Low => (RESTING_HIGH, "pu"),
+        Level::High => (RESTING_LOW, "pd"),
     };
     format!(
         "a Raspberry Pi pulls GPIO {line} {pulled} while no program holds it, from power-on until \
@@ -208,11 +219,18 @@ mod tests {
                  [[slot]]\nname = \"B7\"\nline = {line}\npulse_ms = 90\n"
             ))
         };
-        let (descriptions, doubts) = wired(true, 4);
-        let expected = "B7: line 4 of /dev/gpiochip-none rests high; low for 90 ms is a vend";
+        let (descriptions, doubts) = wired(true, 5);
+        let expected = "B7: line 5 of /dev/gpiochip-none rests high; low for 90 ms is a vend";
         assert_eq!(descriptions, [expected]);
         assert!(doubts.is_empty(), "{doubts:?}");
         assert!(wired(false, 21).1.is_empty());
+        for (line, why) in [(0, "each boot"), (3, "battery clock"), (4, "1-Wire")] {
+            let (_, doubts) = wired(true, line);
+            assert!(
+                doubts[0].contains(why) && doubts[0].contains("5 to 8"),
+                "{doubts:?}"
+            );
+        }
         for (active_low, line, pull) in [(true, 21, "gpio=21=pu"), (false, 4, "gpio=4=pd")] {
             let (_, doubts) = wired(active_low, line);
             assert!(doubts[0].contains(pull), "{doubts:?}");

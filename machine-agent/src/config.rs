@@ -14,11 +14,11 @@ use dctrl_proto::v1::{Genesis, MachineId};
 use dctrl_ui::text::Language;
 use serde::Deserialize;
 
-use crate::actuator::{ActuatorError, Interface, LINES_MAX};
+use crate::actuator::{ActuatorError, Interface, LINES_MAX, find_chip};
 use crate::sensor::Source;
 
 pub use parts::{DoorConfig, DriverConfig, SensorConfig};
-pub use readers::{ReaderConfig, ReaderFormat, ReaderKind};
+pub use readers::{FobBits, ReaderConfig, ReaderFormat, ReaderKind};
 pub use schema::SCHEMA;
 
 /// Prefix of the environment variables.
@@ -235,6 +235,7 @@ impl Config {
             let message = "with `actuator.kind = \"none\"` the machine is a fridge: set `screen = \"page\"`, and name no [[slot]] and no lock";
             return Err(ConfigError::Misfits(message.to_owned()));
         }
+        config.actuator.chip = find_chip(&config.actuator.chip).map_err(ConfigError::Misfits)?;
         if Language::find(&config.language).is_none() {
             return Err(ConfigError::Language(config.language));
         }

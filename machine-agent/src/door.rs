@@ -30,6 +30,8 @@ pub struct Times {
     pub ask_ms: u64,
     /// The door may stand open; 0 for ever.
     pub held_ms: u64,
+    /// Whether the lock may give way for hours.
+    pub can_stay_unlocked: bool,
 }
 
 /// What happened.
@@ -67,6 +69,8 @@ pub enum Effect {
     Passed(Passage),
     /// How the door stands now: forced, held open, or in order.
     Stands(Option<Verdict>),
+    /// The door is to be open to everyone, or no longer.
+    Unlocked(bool),
 }
 
 struct Asked {
@@ -88,6 +92,8 @@ pub struct Doorkeeper {
     is_for_the_next: bool,
     /// The signs of a refusal: from, until.
     signs_ms: (u64, u64),
+    /// Whether the list says that the door is open to everyone now; unknown before the first time.
+    is_to_be_unlocked: Option<bool>,
     is_pressed: bool,
     contact: Contact,
 }
@@ -106,6 +112,7 @@ impl Doorkeeper {
             open_until_ms: 0,
             is_for_the_next: false,
             signs_ms: (0, 0),
+            is_to_be_unlocked: None,
             // A button that is stuck, or wired the wrong way round, opens nothing at each start.
             is_pressed: true,
             contact: Contact::new(has_exit_button, times.held_ms),
@@ -119,9 +126,15 @@ impl Doorkeeper {
         let signs =
             (from..until).contains(&now_ms) && ((now_ms - from) / SIGN_MS).is_multiple_of(2);
         [
-            now_ms < self.open_until_ms,
+            now_ms < self.open_until_ms || self.is_unlocked(),
             signs || self.contact.alarm().is_some(),
         ]
+    }
+
+    /// Whether the door is open to everyone.
+    #[must_use]
+    pub fn is_unlocked(&self) -> bool {
+        self.is_to_be_unlocked == Some(true) && self.times.can_stay_unlocked
     }
 
     /// Whether nothing is due soon.
@@ -166,15 +179,30 @@ impl Doorkeeper {
                     self.open_until_ms = self.open_until_ms.min(now_ms);
                 }
                 self.is_for_the_next &= is_open;
-                self.contact
-                    .set(now_ms, is_open, now_ms < self.open_until_ms + LATE_MS);
+                let is_allowed = now_ms < self.open_until_ms + LATE_MS || self.is_unlocked();
+                self.contact.set(now_ms, is_open, is_allowed);
             }
             Input::Heard | Input::Tick => {}
         }
+        out.extend(self.follow_switch(now_ms, time_ms));
         if self.contact.has_news(now_ms) {
             out.push(Effect::Stands(self.contact.alarm()));
         }
         out
+    }
+
+    /// A door that does not know the time stays locked. The first state is news, too: an alarm may
+    /// be from before the start.
+    fn follow_switch(&mut self, now_ms: u64, time_ms: Option<u64>) -> Option<Effect> {
+        if self.is_unlocked() {
+            self.contact.excuse(now_ms);
+        }
+        let until_ms = self.list.as_ref()?.unlocked_until_ms;
+        if time_ms.is_none() && self.is_to_be_unlocked.is_none() {
+            return None;
+        }
+        let wanted = time_ms.is_some_and(|time_ms| time_ms < until_ms);
+        (self.is_to_be_unlocked.replace(wanted) != Some(wanted)).then_some(Effect::Unlocked(wanted))
     }
 
     fn on_fob(&mut self, now_ms: u64, time_ms: Option<u64>, fob_id: Vec<u8>) -> Option<Effect> {
@@ -202,8 +230,7 @@ impl Doorkeeper {
             (None, _) => Verdict::NoList,
             (_, None) => Verdict::NoTime,
             (Some(list), Some(time_ms)) if time_ms >= list.ends_ms => Verdict::ListTooOld,
-            (Some(list), _) if list.has(fob_id) => Verdict::Open,
-            _ => Verdict::NotListed,
+            (Some(list), Some(time_ms)) => list.verdict(fob_id, time_ms),
         }
     }
 

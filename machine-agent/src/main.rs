@@ -37,6 +37,10 @@ struct Arguments {
     /// Stop the agent first: only one program can have a reader.
     #[arg(long, conflicts_with = "check")]
     read: bool,
+    /// With --read: the number of one fob, as it is printed or listed. Hold that fob to each
+    /// reader, and you are told the settings that make the two agree.
+    #[arg(long, value_name = "NUMBER", requires = "read")]
+    known: Option<String>,
     /// Be the process that an agent starts to put its lines to rest when it dies.
     #[arg(long, hide = true, exclusive = true)]
     guard: bool,
@@ -78,7 +82,7 @@ fn main() -> anyhow::Result<()> {
         return Ok(());
     }
     if arguments.read {
-        return print_reads(&config);
+        return print_reads(&config, arguments.known.as_deref());
     }
     let (stop, phase) = (Arc::new(AtomicBool::new(false)), Arc::new(Phase::default()));
     stop_on_signal(Arc::clone(&stop), Arc::clone(&phase))?;
@@ -102,18 +106,29 @@ fn main() -> anyhow::Result<()> {
 }
 
 /// For installers, and the only place where a fob's number is shown.
-fn print_reads(config: &Config) -> anyhow::Result<()> {
+fn print_reads(config: &Config, known: Option<&str>) -> anyhow::Result<()> {
     anyhow::ensure!(!config.reader.is_empty(), "the settings have no [[reader]]");
     let (to, reads) = std::sync::mpsc::sync_channel(0);
     for (row, reader_number) in config.reader.iter().zip(1..) {
         let to = to.clone();
         let deliver = Box::new(move |read| to.send((reader_number, read)).is_ok());
-        reader::start(config, row, Arc::default(), deliver)?;
+        let mut row = row.clone();
+        if known.is_some() {
+            (row.bits, row.reversed) = Default::default();
+        }
+        reader::start(config, &row, Arc::default(), deliver)?;
     }
     drop(to);
     for (reader_number, read) in reads {
         let said = match read {
-            Read::Fob(number) => format!("fob {number} (hex {number:X})"),
+            Read::Fob(number) => {
+                let advice =
+                    known.map(|known| format!(". {}", reader::advice::advice(known, number)));
+                format!(
+                    "fob {number} (hex {number:X}){}",
+                    advice.unwrap_or_default()
+                )
+            }
             Read::Barcode(code) => format!("barcode {code}"),
             Read::Digit(digit) => format!("key {digit}"),
             Read::Enter => "key Enter".to_owned(),

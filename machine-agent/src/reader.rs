@@ -1,4 +1,4 @@
-//! Readers of fobs, and keypads: by Wiegand, as a keyboard, or on a serial port.
+//! Readers of fobs, and keypads: by Wiegand, as a keyboard, on a serial port, or by PC/SC.
 //!
 //! Each reader has a thread, which sleeps until its device speaks, and opens a device
 //! that is missing again. The decoders are pure; time is their argument.
@@ -7,7 +7,9 @@
 //!
 //! Deliberately absent: whose fob it is, and what it may do.
 
+pub mod advice;
 mod device;
+mod pcsc;
 #[cfg(test)]
 mod tests;
 mod text;
@@ -58,6 +60,12 @@ impl fmt::Debug for Read {
     }
 }
 
+/// The number of a fob with this UID.
+pub(crate) fn number_of(uid: &[u8]) -> u128 {
+    uid.iter()
+        .fold(0, |number, byte| number << 8 | u128::from(*byte))
+}
+
 /// Why a row of `[[reader]]` is of no use.
 #[derive(Debug, thiserror::Error)]
 pub enum ReaderError {
@@ -72,12 +80,12 @@ pub enum ReaderError {
 /// Takes what was read; false if nobody wants any more.
 pub type Deliver = Box<dyn Fn(Read) -> bool + Send>;
 
-/// Checks a row without opening anything.
+/// Checks a row, and says if its device is missing. No device is taken from a running agent.
 ///
 /// # Errors
 /// As [`start`].
-pub fn check(config: &Config, row: &ReaderConfig) -> Result<(), ReaderError> {
-    Wiring::of(config, row).map(|_| ())
+pub fn check(config: &Config, row: &ReaderConfig) -> Result<Result<(), String>, ReaderError> {
+    Ok(Wiring::of(config, row)?.is_there())
 }
 
 /// Reads on a thread of its own until `stop` is set. A device that is there is open when
@@ -93,9 +101,15 @@ pub fn start(
 ) -> Result<JoinHandle<()>, ReaderError> {
     let wiring = Wiring::of(config, row)?;
     let mut device = wiring.open();
+    let conversion = row.bits.conversion(row.reversed);
     Ok(thread::spawn(move || {
         let mut news = News::default();
-        let mut emit = |read| !news.is_new(&read, clock::monotonic()) || deliver(read);
+        let mut emit = |mut read| {
+            if let Read::Fob(number) = &mut read {
+                *number = conversion.apply(*number);
+            }
+            !news.is_new(&read, clock::monotonic()) || deliver(read)
+        };
         while !stop.load(Ordering::Relaxed) {
             let health = device.as_ref().map(|_| ()).map_err(String::clone);
             if !emit(Read::Health(health)) {

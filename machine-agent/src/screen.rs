@@ -56,10 +56,9 @@ use crate::clock;
 use crate::config::{Config, ScreenKind};
 use crate::sensor::SensorError;
 use checkout::{Checkout, Moment};
-use screen_state::ScreenState;
 
 pub(crate) use keys::Key;
-pub(crate) use screen_state::Request;
+pub(crate) use screen_state::{Request, ScreenState};
 pub use terminal::restore as restore_terminal;
 
 /// Why there is no screen.

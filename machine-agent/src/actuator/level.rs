@@ -4,7 +4,7 @@
 use std::fmt;
 
 /// Chips of a Raspberry Pi's header, by the name that their driver gives them.
-const PI_CHIPS: [&str; 3] = ["pinctrl-bcm2835", "pinctrl-bcm2711", "pinctrl-rp1"];
+pub(super) const PI_CHIPS: [&str; 3] = ["pinctrl-bcm2835", "pinctrl-bcm2711", "pinctrl-rp1"];
 
 /// The level of a line, as a voltmeter sees it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
@@ -43,6 +43,19 @@ impl Level {
             9..=27 => Some(Self::Low),
             _ => None,
         }
+    }
+}
+
+/// What else a Raspberry Pi uses a line of its header for. `chip` is as for [`Level::unheld`].
+#[must_use]
+pub fn other_use(chip: Option<&str>, line: u32) -> Option<&'static str> {
+    match line {
+        _ if chip.is_some_and(|chip| !PI_CHIPS.contains(&chip)) => None,
+        0 | 1 => Some("toggles it at each boot, to look for an add-on board"),
+        2 | 3 => Some("uses it for I²C, which carries the battery clock"),
+        4 => Some("uses it for 1-Wire, which carries temperature sensors"),
+        14 | 15 => Some("uses it for the serial port, on which it may write at each boot"),
+        _ => None,
     }
 }
 

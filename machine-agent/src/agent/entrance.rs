@@ -16,6 +16,10 @@ use crate::machine::Report;
 /// Whoever has opened by phone waits no longer.
 const ORDER_LIFE_MS: u64 = 15_000;
 
+/// The name under which the lock is reported.
+const LOCK: &str = "lock";
+const CANNOT_STAY_UNLOCKED: &str = "it stays locked: if its lock is made for continuous power, set door.can_stay_unlocked = true in the agent's settings";
+
 pub(super) struct Entrance {
     pub(super) doorkeeper: Doorkeeper,
     memory: Memory,
@@ -41,6 +45,7 @@ impl Entrance {
             open_ms: door.open_ms,
             ask_ms: door.ask_ms,
             held_ms: door.held_s * 1000,
+            can_stay_unlocked: door.can_stay_unlocked,
         };
         let exit = config
             .sensor
@@ -114,6 +119,7 @@ impl Agent {
                         ..Report::default()
                     })
                 }
+                Effect::Unlocked(is_wanted) => self.on_switch(is_wanted),
                 Effect::Stands(None) => {
                     self.alarms
                         .says(CONTACT, false, "neither forced nor held open".to_owned())
@@ -146,6 +152,21 @@ impl Agent {
             }))?;
         }
         self.move_lock()
+    }
+
+    /// The door is to be open to everyone, or no longer. It is an alarm if it cannot be.
+    fn on_switch(&mut self, is_wanted: bool) -> Option<Report> {
+        let is_unlocked = self.entrance.iter().any(|it| it.doorkeeper.is_unlocked());
+        if let Some(screen) = &self.screen {
+            screen.screen_state.show_unlocked(is_unlocked);
+        }
+        let words = match (is_wanted, is_unlocked) {
+            (true, false) => CANNOT_STAY_UNLOCKED,
+            (_, true) => "open to everyone",
+            (false, false) => "not open to everyone",
+        };
+        self.alarms
+            .says(LOCK, is_wanted && !is_unlocked, words.to_owned())
     }
 
     fn move_lock(&mut self) -> Result<(), AgentError> {

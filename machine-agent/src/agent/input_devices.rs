@@ -3,9 +3,9 @@
 use dctrl_auth::Identity;
 use dctrl_driver::{Event as DriverEvent, Program};
 use std::io;
-use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 use std::sync::mpsc::SyncSender;
+use std::sync::{Arc, OnceLock};
 use std::thread::JoinHandle;
 use std::time::Duration;
 
@@ -17,7 +17,7 @@ use crate::config::Config;
 use crate::door;
 use crate::machine::Report;
 use crate::reader::Read;
-use crate::screen::Key;
+use crate::screen::{Key, ScreenState};
 use crate::{clock, reader, sensor};
 
 /// Starts a thread for each source of sensors, and for each reader.
@@ -54,18 +54,34 @@ pub(super) fn listen(
     Ok(threads)
 }
 
-/// Starts each driver.
-pub(super) fn drivers(config: &Config, events: &SyncSender<Event>) -> io::Result<Vec<Arc<Driver>>> {
+/// Starts each driver. `shown` gets the screen once there is one.
+pub(super) fn drivers(
+    config: &Config,
+    events: &SyncSender<Event>,
+    shown: &Arc<OnceLock<Arc<ScreenState>>>,
+) -> io::Result<Vec<Arc<Driver>>> {
     let mut drivers = Vec::new();
     for row in config.driver.iter().cloned() {
-        let (events, name) = (events.clone(), row.name.clone());
+        let (events, name, shown) = (events.clone(), row.name.clone(), Arc::clone(shown));
+        let conversion = row.bits.conversion(row.reversed);
         let program = Program {
             name: row.name,
             path: row.program,
             arguments: row.arguments,
             silence_max: Duration::from_millis(row.silence_ms),
         };
-        let emit = Box::new(move |event| drop(events.send(Event::Driver(name.clone(), event))));
+        let emit = Box::new(move |event| match event {
+            // The loop is waiting for that very vend, so it could not pass this on.
+            DriverEvent::AwaitsChoice(slot) => shown
+                .get()
+                .into_iter()
+                .for_each(|it| it.await_key(slot.clone())),
+            DriverEvent::Fob(uid) => {
+                let number = conversion.apply(reader::number_of(&uid));
+                drop(events.send(Event::Fob(number)));
+            }
+            event => drop(events.send(Event::Driver(name.clone(), event))),
+        });
         drivers.push(Arc::new(Driver::start(program, emit)?));
     }
     Ok(drivers)
@@ -180,11 +196,11 @@ impl Agent {
             DriverEvent::CashIn { minor } => self.on_cash(minor, 0)?,
             DriverEvent::CashOut { minor } => self.on_cash(0, minor)?,
             DriverEvent::Sensor { name, value } => self.on_sensor(&name, value, 0)?,
-            DriverEvent::Fob(bytes) => self.on_fob(
-                bytes
-                    .iter()
-                    .fold(0, |number, byte| number << 8 | u128::from(*byte)),
-            )?,
+            DriverEvent::Chosen { slot } => self.on_chosen(slot),
+            DriverEvent::ChoiceCancelled => self.on_choice_cancelled(),
+            DriverEvent::SoldForCash { slot } => self.on_sold_for_cash(slot)?,
+            // These are handled where they are emitted.
+            DriverEvent::AwaitsChoice(_) | DriverEvent::Fob(_) => {}
             DriverEvent::ReturnLever => self
                 .screen
                 .iter()
@@ -200,7 +216,7 @@ impl Agent {
         }
     }
 
-    fn on_fob(&mut self, number: u128) -> Result<(), AgentError> {
+    pub(super) fn on_fob(&mut self, number: u128) -> Result<(), AgentError> {
         let Some(key) = &self.fob_key else {
             tracing::warn!("a fob was read, but the settings have no `fob_key`");
             return Ok(());

@@ -59,3 +59,9 @@ fn without_settings_tilt_is_an_alarm_that_stops_nothing_and_each_coin_is_reporte
     assert!(alarms.feed(0, "tilt", 1).unwrap().alarm && alarms.interlock().is_ok());
     assert!((0..2).all(|at| alarms.feed(at, "coin", 1).is_some_and(|it| !it.alarm)));
 }
+
+#[test]
+fn a_report_says_how_many_decimal_places_its_value_has() {
+    let report = fridge().feed(0, "fridge", 4_500).unwrap();
+    assert_eq!((report.value, report.decimals), (4_500, Some(3)));
+}

@@ -8,6 +8,7 @@ use dctrl_host::settings::Kind;
 use serde::Deserialize;
 
 use super::ScreenKind;
+use super::readers::{BITS, FobBits, REVERSED};
 use super::schema::LINE;
 use crate::config::{Config, ConfigError};
 
@@ -73,6 +74,8 @@ pub(super) const DRIVER: &[Key] = &[
         Kind::Text,
         "Of the coins and notes that it takes, such as EUR.",
     ),
+    BITS,
+    REVERSED,
 ];
 
 /// One row of `[[sensor]]`.
@@ -101,6 +104,8 @@ pub struct DriverConfig {
     pub arguments: Vec<String>,
     pub silence_ms: u64,
     pub currency: Option<String>,
+    pub bits: FobBits,
+    pub reversed: bool,
 }
 
 /// Section `door`.
@@ -110,6 +115,7 @@ pub struct DoorConfig {
     pub lock_line: Option<u32>,
     pub signal_line: Option<u32>,
     pub open_ms: u64,
+    pub can_stay_unlocked: bool,
     pub ask_ms: u64,
     pub held_s: u64,
     pub clock: PathBuf,

@@ -3,6 +3,7 @@
 use std::path::PathBuf;
 
 use dctrl_host::settings::{Key, Kind};
+use dctrl_ui::parse::{Conversion, Part};
 use serde::Deserialize;
 
 use super::schema::LINE;
@@ -10,7 +11,7 @@ use super::schema::LINE;
 pub(super) const READER: &[Key] = &[
     Key::required(
         "kind",
-        Kind::Choice(&["wiegand", "keyboard", "serial"]),
+        Kind::Choice(&["wiegand", "keyboard", "serial", "pcsc"]),
         "How the reader is connected.",
     ),
     Key::optional(
@@ -23,6 +24,11 @@ pub(super) const READER: &[Key] = &[
         "device",
         Kind::Path,
         "For keyboard: an event device, best one of /dev/input/by-id. For serial: a port or FIFO.",
+    ),
+    Key::optional(
+        "name",
+        Kind::Text,
+        "For pcsc: a part of the reader's name, such as ACR122U, if there are several.",
     ),
     Key::with_default(
         "baud",
@@ -39,7 +45,48 @@ pub(super) const READER: &[Key] = &[
         "decimal",
         "For keyboard and serial: how it writes a fob's number; keys for a keypad on which people type; barcode for a barcode scanner.",
     ),
+    BITS,
+    REVERSED,
 ];
+
+pub(super) const BITS: Key = Key::with_default(
+    "bits",
+    Kind::Text,
+    "all",
+    "Which part of a fob's number counts, such as last-24 or first-32.",
+);
+pub(super) const REVERSED: Key = Key::with_default(
+    "reversed",
+    Kind::Bool,
+    "false",
+    "Whether the bytes of that part are put in reverse order.",
+);
+
+/// The setting `bits`.
+#[derive(Debug, Clone, Copy, Default, Deserialize)]
+#[serde(try_from = "String")]
+pub struct FobBits(Part);
+
+impl TryFrom<String> for FobBits {
+    type Error = String;
+
+    fn try_from(text: String) -> Result<Self, String> {
+        text.parse()
+            .map(Self)
+            .map_err(|why| format!("`bits`: {why}"))
+    }
+}
+
+impl FobBits {
+    /// Together with the setting `reversed`.
+    #[must_use]
+    pub fn conversion(self, is_reversed: bool) -> Conversion {
+        Conversion {
+            part: self.0,
+            is_reversed,
+        }
+    }
+}
 
 /// One row of `[[reader]]`.
 #[derive(Debug, Clone, Deserialize)]
@@ -51,6 +98,9 @@ pub struct ReaderConfig {
     pub device: Option<PathBuf>,
     pub baud: u32,
     pub format: ReaderFormat,
+    pub name: Option<String>,
+    pub bits: FobBits,
+    pub reversed: bool,
 }
 
 /// How a reader is connected.
@@ -63,6 +113,8 @@ pub enum ReaderKind {
     Keyboard,
     /// By a serial port.
     Serial,
+    /// Through the service pcscd.
+    Pcsc,
 }
 
 /// What the characters of a reader mean.

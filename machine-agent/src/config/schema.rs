@@ -172,8 +172,8 @@ pub const SCHEMA: &[Key] = &[
     Key::with_default(
         "actuator.chip",
         Kind::Text,
-        "/dev/gpiochip0",
-        "For gpio: the chip.",
+        "auto",
+        "The GPIO chip, by its label or its path. auto is the header of a Raspberry Pi, or else /dev/gpiochip0.",
     ),
     Key::with_default(
         "actuator.interface",
@@ -272,6 +272,12 @@ pub const SCHEMA: &[Key] = &[
         },
         "5000",
         "How long the lock gives way.",
+    ),
+    Key::with_default(
+        "door.can_stay_unlocked",
+        Kind::Bool,
+        "false",
+        "Whether the lock may give way for hours, when the door is opened to everyone. A strike that is not made for continuous power overheats.",
     ),
     Key::with_default(
         "door.ask_ms",

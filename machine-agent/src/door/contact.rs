@@ -42,6 +42,12 @@ impl Contact {
         self.is_known = true;
     }
 
+    /// At this moment it may stand open, for however long.
+    pub(super) fn excuse(&mut self, now_ms: u64) {
+        self.open_since_ms = self.open_since_ms.map(|_| now_ms);
+        self.is_news |= self.alarm.take().is_some();
+    }
+
     pub(super) fn has_news(&mut self, now_ms: u64) -> bool {
         let is_held = self.held_ms > 0
             && self

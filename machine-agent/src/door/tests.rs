@@ -12,6 +12,7 @@ fn list() -> DoorList {
     DoorList {
         ends_ms: ENDS_MS,
         fobs: [[1; 8], [3; 8]].concat(),
+        ..DoorList::default()
     }
 }
 
@@ -28,6 +29,7 @@ impl Bench {
                 open_ms: 5_000,
                 ask_ms: 1_500,
                 held_ms: 60_000,
+                can_stay_unlocked: true,
             },
             has_exit_button,
             0,
@@ -216,4 +218,69 @@ fn a_kept_list_counts_only_as_it_was_signed_for_this_door_and_no_older_one_repla
     bytes[at] = 2;
     std::fs::write(file, bytes).unwrap();
     assert_eq!(open("front").1, None);
+}
+
+#[test]
+fn opening_hours_hold_without_a_network() {
+    let mut bench = Bench::new(false);
+    let hours = dctrl_proto::v1::DoorHours {
+        days: vec!["thu".to_owned()],
+        from: "00:10".to_owned(),
+        until: "00:15".to_owned(),
+        ..Default::default()
+    };
+    bench.step(Input::List(DoorList {
+        timed_fobs: [&[2; 8][..], &[0, 1]].concat(),
+        hours: vec![hours],
+        ..list()
+    }));
+    // The first of January 1970 was a Thursday.
+    for (minute, verdict) in [
+        (9, Verdict::OutsideHours),
+        (10, Verdict::Open),
+        (15, Verdict::OutsideHours),
+        (17, Verdict::ListTooOld),
+    ] {
+        bench.time_ms = Some(minute * 60_000);
+        let mut effects = bench.tap(2);
+        effects.extend(bench.wait(1_500));
+        assert_eq!(
+            effects[effects.len() - 1..],
+            passed(2, verdict, true),
+            "{minute}"
+        );
+    }
+}
+
+#[test]
+fn a_door_that_is_open_to_everyone_raises_no_alarm_and_locks_by_itself() {
+    let unlocked = || {
+        Input::List(DoorList {
+            unlocked_until_ms: 2 * ENDS_MS,
+            ..list()
+        })
+    };
+    let mut bench = Bench::new(true);
+    bench.step(Input::Contact(false));
+    assert_eq!(bench.step(unlocked()), [Effect::Unlocked(true)]);
+    assert_eq!(bench.step(Input::Contact(true)), []);
+    bench.time_ms = Some(2 * ENDS_MS - 1);
+    assert_eq!(bench.wait(600_000), []);
+    assert!(bench.is_open());
+    bench.time_ms = Some(2 * ENDS_MS);
+    assert_eq!(bench.wait(1), [Effect::Unlocked(false)]);
+    assert!(!bench.is_open());
+    assert_eq!(
+        bench.wait(60_000),
+        [Effect::Stands(Some(Verdict::HeldOpen))]
+    );
+
+    let mut without_time = Bench::new(true);
+    without_time.time_ms = None;
+    let mut with_plain_strike = Bench::new(true);
+    with_plain_strike.door.times.can_stay_unlocked = false;
+    for mut bench in [without_time, with_plain_strike] {
+        bench.step(unlocked());
+        assert!(!bench.is_open());
+    }
 }

@@ -6,12 +6,12 @@ use crate::machine::{Begin, Life, LogPosition, Report};
 const BYTES_MAX: u64 = 1 << 20;
 
 fn sensed(value: i64) -> Record {
-    Record::Sensed(Report {
+    Record::Sensed(Box::new(Report {
         sensor: "door".to_owned(),
         value,
         observed_at_ms: 7,
         ..Report::default()
-    })
+    }))
 }
 
 /// Appends records as the agent does.

@@ -119,6 +119,12 @@ pub struct Report {
     /// A barcode that no product has.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub unknown_barcode: String,
+    /// The slot from which the machine has sold a unit by itself.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub sold_slot: String,
+    /// Decimal places of the value, if it has any.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub decimals: Option<u32>,
 }
 
 /// A position in the order of the federation.
@@ -182,7 +188,7 @@ pub enum Record {
         receipt_hash: [u8; 32],
     },
     /// A sensor changed.
-    Sensed(Report),
+    Sensed(Box<Report>),
     /// The federation knows all reports up to this one.
     Forwarded {
         /// The report's number.
@@ -294,7 +300,7 @@ impl Durable {
                     self.receipts.drain(..=position);
                 }
             }
-            Record::Sensed(report) => self.reports.push_back(report.clone()),
+            Record::Sensed(report) => self.reports.push_back(Report::clone(report)),
             Record::Forwarded { number } => {
                 while self.reports_done < *number && self.reports.pop_front().is_some() {
                     self.reports_done += 1;

@@ -266,7 +266,7 @@ impl Machine {
             )));
             return;
         }
-        self.append(Record::Sensed(report), out);
+        self.append(Record::Sensed(Box::new(report)), out);
     }
 
     /// Sends the first report that the federation does not know.
@@ -301,6 +301,8 @@ impl Machine {
                     sale: report.sale.as_deref().cloned(),
                     undone_sale_id: report.undone_sale_id.clone(),
                     unknown_barcode: report.unknown_barcode.clone(),
+                    sold_slot: report.sold_slot.clone(),
+                    decimals: report.decimals.unwrap_or_default(),
                 };
                 let (action, expires_at_ms) = self.sign(now, RECEIPT_LIFE_MS, &payload);
                 self.report_in_flight = Some((number, expires_at_ms, action.clone()));

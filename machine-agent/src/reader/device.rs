@@ -13,7 +13,7 @@ use rustix::termios::{ControlModes, OptionalActions, tcgetattr, tcsetattr};
 
 use super::text::Text;
 use super::wiegand::{Frame, Framer, GAP};
-use super::{Read, ReaderError};
+use super::{Read, ReaderError, pcsc};
 use crate::actuator::{Chip, Input, Level};
 use crate::clock;
 use crate::config::{Config, ReaderConfig, ReaderFormat, ReaderKind};
@@ -24,6 +24,8 @@ pub(super) enum Wiring {
     Wiegand(Chip, [u32; 2]),
     Keyboard(PathBuf, ReaderFormat),
     Serial(PathBuf, u32, ReaderFormat),
+    /// With a part of the reader's name, which may be empty.
+    Pcsc(String),
 }
 
 /// An open device with its decoder.
@@ -31,6 +33,7 @@ pub(super) enum Device {
     Wiegand(Box<Wires>),
     Keyboard(Box<RawDevice>, Text),
     Serial(File, Text),
+    Pcsc(pcsc::Reader),
 }
 
 impl Wiring {
@@ -39,10 +42,22 @@ impl Wiring {
         match (row.kind, row.d0, row.d1) {
             (ReaderKind::Keyboard, ..) => Ok(Self::Keyboard(path?, row.format)),
             (ReaderKind::Serial, ..) => Ok(Self::Serial(path?, row.baud, row.format)),
+            (ReaderKind::Pcsc, ..) => Ok(Self::Pcsc(row.name.clone().unwrap_or_default())),
             (_, None, _) => Err(ReaderError::Needed("d0")),
             (_, _, None) => Err(ReaderError::Needed("d1")),
             (_, Some(d0), Some(d1)) if d0 == d1 => Err(ReaderError::OneLine(d0)),
             (_, Some(d0), Some(d1)) => Ok(Self::Wiegand(config.chip(), [d0, d1])),
+        }
+    }
+
+    pub(super) fn is_there(&self) -> Result<(), String> {
+        match self {
+            Self::Wiegand(..) => Ok(()),
+            Self::Keyboard(path, _) | Self::Serial(path, ..) => path
+                .metadata()
+                .map(drop)
+                .map_err(|error| format!("{self}: {error}")),
+            Self::Pcsc(_) => self.open().map(drop),
         }
     }
 
@@ -59,6 +74,7 @@ impl Wiring {
             Self::Serial(path, baud, format) => {
                 open_port(path, *baud).map(|port| Device::Serial(port, Text::new(*format)))
             }
+            Self::Pcsc(name) => pcsc::Reader::open(name).map(Device::Pcsc),
         };
         opened.map_err(|error| format!("{self}: {error}"))
     }
@@ -69,6 +85,8 @@ impl std::fmt::Display for Wiring {
         match self {
             Self::Wiegand(_, [d0, d1]) => write!(f, "edges of lines {d0} and {d1}"),
             Self::Keyboard(path, _) | Self::Serial(path, ..) => path.display().fmt(f),
+            Self::Pcsc(name) if name.is_empty() => f.write_str("PC/SC"),
+            Self::Pcsc(name) => write!(f, "PC/SC {name}"),
         }
     }
 }
@@ -93,6 +111,7 @@ impl Device {
     /// What comes within [`STOP_POLL`]. After an error the device is to be opened again.
     pub(super) fn read(&mut self) -> io::Result<Vec<Read>> {
         match self {
+            Self::Pcsc(reader) => reader.read(),
             Self::Wiegand(wires) => wires.read().map_err(io::Error::other),
             Self::Keyboard(keyboard, text) => {
                 if !waiting::readable([keyboard.as_fd()], STOP_POLL)? {

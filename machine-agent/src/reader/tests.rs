@@ -1,5 +1,7 @@
 //! Claims about a reader as a whole.
 
+mod pcsc;
+
 use std::io::Write;
 use std::path::Path;
 
@@ -17,10 +19,14 @@ fn config(folder: &Path, row: &str) -> Config {
 
 /// Starts a serial reader; each call of the result is the next thing that it says.
 fn serial(port: &Path) -> impl Fn() -> Read {
-    let config = config(
+    started(
         port.parent().unwrap(),
         &format!("kind = 'serial'\ndevice = {port:?}"),
-    );
+    )
+}
+
+fn started(folder: &Path, row: &str) -> impl Fn() -> Read + use<> {
+    let config = config(folder, row);
     let (to, from) = std::sync::mpsc::channel();
     let deliver = Box::new(move |read| to.send(read).is_ok());
     start(&config, &config.reader[0], Arc::default(), deliver).unwrap();
@@ -89,4 +95,17 @@ fn an_incomplete_row_is_refused_by_the_name_of_what_it_lacks() {
         let error = check(&config, &config.reader[0]).unwrap_err().to_string();
         assert!(error.contains(said), "{error}");
     }
+}
+
+#[test]
+fn a_reader_converts_its_numbers_as_its_settings_say() {
+    let folder = tempfile::tempdir().unwrap();
+    let port = folder.path().join("port");
+    nix::unistd::mkfifo(&port, nix::sys::stat::Mode::S_IRWXU).unwrap();
+    let row =
+        "kind = 'serial'\ndevice = 'port'\nformat = 'hex'\nbits = 'first-24'\nreversed = true";
+    let next = started(folder.path(), row);
+    assert_eq!(next(), Read::Health(Ok(())));
+    std::fs::write(&port, "1E:A6:86:71\n").unwrap();
+    assert_eq!(next(), Read::Fob(0x86_a61e));
 }

@@ -60,9 +60,28 @@ impl Frame {
                 let is_whole = is_even(bits >> (length - half)) && !is_even(lowest(bits, half));
                 is_whole.then(|| Read::Fob(lowest(bits >> 1, length - 2).into()))
             }
+            35 | 48 => is_corporate_1000(bits, length)
+                .then(|| Read::Fob(lowest(bits >> 1, length - 3).into())),
             _ => None,
         }
     }
+}
+
+/// HID's Corporate 1000 has three parity bits. The first makes the whole frame odd. The second and
+/// the last one each cover two of every three bits, and make them even and odd.
+fn is_corporate_1000(bits: u64, length: u32) -> bool {
+    // Positions count from the last bit.
+    let is_odd = |covers: &dyn Fn(u32) -> bool| {
+        (0..length)
+            .filter(|at| covers(*at) && bits >> at & 1 == 1)
+            .count()
+            % 2
+            == 1
+    };
+    let second = length - 2;
+    is_odd(&|_| true)
+        && !is_odd(&|at| at == second || (at < second && at % 3 != 0))
+        && is_odd(&|at| at <= second && at % 3 != 1)
 }
 
 fn lowest(bits: u64, count: u32) -> u64 {
@@ -82,7 +101,15 @@ fn key(code: u64) -> Option<Read> {
 mod tests {
     use super::*;
 
-    const FOBS: [(&str, u128); 4] = [
+    const FOBS: [(&str, u128); 6] = [
+        (
+            "01 100100101001 11010101111111111111 0",
+            2345 << 20 | 876_543,
+        ),
+        (
+            "01 1011011100011011000001 11101001100101110110001 0",
+            3_000_001 << 23 | 7_654_321,
+        ),
         ("1 000000010000 000000000011 1", 0x01_0003),
         ("0 1000000000000001 0000000000000111 0", 0x8001_0007),
         ("1 00000000000000000 1 00000000000000001 1", 0x2_0001),

@@ -74,6 +74,7 @@ fn title(scene: &Scene) -> String {
         Scene::Asking(_) => t!("top-up-one-moment"),
         Scene::Refused(_) => t!("shop-not-now"),
         Scene::Buying(sale) => sale.stage.word.clone(),
+        Scene::PressKey(_) => t!("page-press-the-key"),
         Scene::Pin { .. } => t!("page-pin"),
         Scene::Shopping(_) => t!("page-choose"),
         Scene::Door(_) => t!("doors-door"),
@@ -120,6 +121,13 @@ fn body(scene: &Scene, hint: &str, appearance: &Appearance) -> Markup {
                 h1 { (t!("shop-not-now")) }
                 p role="status" { (why) }
                 (act("/back", "back", "act", &t!("page-choose-again")))
+            }
+        },
+        Scene::PressKey(slot) => html! {
+            div class="end" id="press-key" {
+                h1 { (t!("page-press-the-key")) }
+                p class="sum" { (slot) }
+                p role="status" { (t!("page-now-press-on-machine", slot = slot)) }
             }
         },
         Scene::Buying(sale) => sale_of(sale, hint, appearance),

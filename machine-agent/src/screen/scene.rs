@@ -25,6 +25,8 @@ pub(super) enum Scene {
     Refused(String),
     /// Somebody buys.
     Buying(Box<Sale>),
+    /// It is paid, and the machine waits for the key of this slot.
+    PressKey(String),
     /// Goods go into a basket.
     Shopping(Box<Shopping>),
     /// A PIN is typed, for `what`.

@@ -1,6 +1,7 @@
 //! Catalogue and checkout, with whoever waits for a change of them.
 
 mod language;
+mod machine_keys;
 mod shopping;
 mod ways;
 
@@ -10,7 +11,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use dctrl_client::follow::Position;
 use dctrl_proto::claim::CLAIM_SECRET_BYTES;
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{BasketLine, BusBody, Genesis, MachineId, Sats, VendState};
+use dctrl_proto::v1::{BasketLine, BusBody, Genesis, MachineId, Sats, VendState, Verdict};
 use dctrl_ui::{
     components::{pictures::Pictures, stage::Step},
     features::vend,
@@ -418,7 +419,11 @@ impl ScreenState {
         let now = inside.now();
         let offline = inside.is_offline(now);
         if inside.ways.is_door {
-            return Scene::Door(inside.ways.verdict.map(|(verdict, _)| verdict));
+            let unlocked = inside.ways.is_unlocked.then_some(Verdict::Open);
+            return Scene::Door(unlocked.or(inside.ways.verdict.map(|(verdict, _)| verdict)));
+        }
+        if let Some(slot) = &inside.ways.awaited_key {
+            return Scene::PressKey(slot.clone());
         }
         if let Some(scene) = inside
             .shopping(now, pictures)

@@ -187,6 +187,10 @@ pub(super) fn text(scene: &Scene, appearance: &Appearance, typed: &str) -> Strin
             t!("terminal-enter-choose-again")
         ),
         Scene::Buying(sale) => sale_of(sale, appearance),
+        Scene::PressKey(slot) => notice(
+            t!("page-press-the-key"),
+            &t!("page-now-press-on-machine", slot = slot),
+        ),
         Scene::Shopping(shopping) => basket(shopping, typed),
         Scene::Pin {
             prompt,

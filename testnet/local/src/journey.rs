@@ -21,6 +21,7 @@ mod lan;
 mod liar;
 mod lightning;
 mod mailbox;
+mod mdb;
 mod member;
 mod outpost;
 mod own_server;
@@ -86,6 +87,8 @@ pub enum Name {
     Fridge,
     /// Coins buy; pick list, count, fill. Twins: fewer than expected; a driver dies; a warm fridge
     Restock,
+    /// A second-hand machine behind a Qibixx adapter: choose on it, then pay. Twins: coins; no adapter
+    Mdb,
     /// A contract's shares become a payout, signed with Electrum and `dctrl`. Twin: a changed PSBT
     Split,
     /// A chore list on two phones, one offline; the reward is on the tab. Twin: a claim comes too late
@@ -276,6 +279,7 @@ async fn with_pages(name: Name, stage: Stage<'_>) -> Result<Value> {
         (Name::Fridge, _) => fridge::go(stage).await,
         (Name::Door, _) => door::go(stage).await,
         (Name::Restock, _) => restock::go(stage).await,
+        (Name::Mdb, _) => mdb::go(stage).await,
         (Name::Split, _) => split::go(stage).await,
         (Name::Chores, _) => chores::go(stage).await,
         (Name::GuestMember, _) => guest_member::go(stage).await,

@@ -144,3 +144,18 @@ fn a_screen_hears_once_that_nobody_is_there_however_late_that_is_seen() {
     screen_state.tick();
     assert!(!changes.has_changed().unwrap());
 }
+
+#[test]
+fn a_choice_on_the_machine_is_sold_until_its_price_is_refused() {
+    let folder = tempfile::tempdir().unwrap();
+    let (screen_state, asks) = screen_state(&folder);
+    screen_state.chosen_at_machine("A1");
+    let Ok(Ask::Price { claim, .. }) = asks.try_recv() else {
+        panic!("no price is asked for")
+    };
+    assert!(screen_state.is_selling("A1") && !screen_state.is_selling("A3"));
+    screen_state.refused(&claim, "Sold out".to_owned());
+    assert!(!screen_state.is_selling("A1"));
+    screen_state.await_key(Some("A1".to_owned()));
+    assert!(matches!(scene(&screen_state), Scene::PressKey(slot) if slot == "A1"));
+}

@@ -20,6 +20,12 @@ pub(super) struct Ways {
     pub(super) is_door: bool,
     /// With its end.
     pub(super) verdict: Option<(Verdict, u64)>,
+    /// The door is open to everyone.
+    pub(super) is_unlocked: bool,
+    /// The slot whose key on the machine a paid vend waits for.
+    pub(super) awaited_key: Option<String>,
+    /// A slot that was chosen on the machine, and until when it waits for its turn.
+    pub(super) next_choice: Option<(String, u64)>,
     pub(super) pad: Pad,
     pub(super) takes_fobs: bool,
     /// For the price at hand.
@@ -142,6 +148,11 @@ impl ScreenState {
 
     pub(crate) fn show_verdict(&self, verdict: Verdict) {
         self.lock().ways.verdict = Some((verdict, clock::now().boot_ms + VERDICT_MS));
+        self.notify_change();
+    }
+
+    pub(crate) fn show_unlocked(&self, is_unlocked: bool) {
+        self.lock().ways.is_unlocked = is_unlocked;
         self.notify_change();
     }
 

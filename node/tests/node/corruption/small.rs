@@ -44,12 +44,12 @@ pub(crate) fn disk(chance: &mut Chance, tally: &mut Tally) {
 
 fn record(chance: &mut Chance, number: u64) -> Record {
     match chance.below(3) {
-        0 => Record::Sensed(Report {
+        0 => Record::Sensed(Box::new(Report {
             sensor: "door".to_owned(),
             value: i64::try_from(number).unwrap(),
             observed_at_ms: number,
             ..Report::default()
-        }),
+        })),
         1 => Record::Begun { time_ms: number },
         _ => Record::Followed(LogPosition {
             height: number,

@@ -2,6 +2,7 @@
 //! cut. The twins: a blocked fob, a list that is too old, a dead battery clock, a forced door.
 
 pub(super) mod front;
+mod hours;
 mod listed;
 mod paying;
 
@@ -76,8 +77,9 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     admin_browser.shows("the list was too old").await?;
     admin_browser.check_page("door-log").await?;
     block(federation, &admin_browser).await?;
-    story.step("A club's list brings more fobs; then the door is switched off");
-    listed::go(federation, &mut front, &screen).await?;
+    story.step("A club's list brings more fobs");
+    listed::go(federation, &mut front).await?;
+    hours::go(federation, &mut front, [&screen, &admin_browser], story).await?;
     for browser in [screen, admin_browser, phone] {
         browser.close().await?;
     }

@@ -102,6 +102,12 @@ pub(super) async fn go_back(browser: &Browser<'_>) -> Result<()> {
     browser.touch("#back").await
 }
 
+/// Pays the code that is on the screen, and confirms the payment.
+pub(super) async fn pay_code(federation: &Federation, browser: &Browser<'_>) -> Result<()> {
+    let asked = bill(&browser.scan().await?)?;
+    pay(federation, browser, &asked).await
+}
+
 async fn pay(federation: &Federation, browser: &Browser<'_>, bill: &Bill) -> Result<()> {
     let chain = federation.chain()?;
     chain.pay(&bill.address, bill.sats).await?;

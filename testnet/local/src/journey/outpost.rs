@@ -103,4 +103,11 @@ impl Outpost {
         )?;
         self.start()
     }
+
+    /// Replaces a dead battery clock, and starts the agent again.
+    pub(super) fn replace_battery(&mut self) -> Result<()> {
+        self.agent = None;
+        fs::write(self.dir.join("battery"), (now_ms() / 1000).to_string())?;
+        self.start()
+    }
 }

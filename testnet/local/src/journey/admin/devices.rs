@@ -125,6 +125,27 @@ pub(super) async fn machine(
     Ok(agent)
 }
 
+/// A list has the fob that was just read with a further byte, which the reader does not see.
+async fn check_listed_fob(federation: &Federation, board: &Browser<'_>) -> Result<()> {
+    let file = federation.dir().join("fobs.csv");
+    let listed = FOB.parse::<u32>()? + (2 << 24);
+    fs::write(
+        &file,
+        format!("Name;Fob;Plan\nIda Falk;{listed:010};Full\n"),
+    )?;
+    board
+        .open(&format!("{}desk/import", federation.pages_url(0)))
+        .await?;
+    board
+        .enter(&[("Member list", &file.to_string_lossy())])
+        .await?;
+    board.press("Upload and check").await?;
+    board.enter(&[("Whose fob", "Ida Falk")]).await?;
+    board.press("Check this fob").await?;
+    board.shows("the last 24 bits; in the same order").await?;
+    board.check_page("admin-import-fobs").await
+}
+
 pub(super) async fn door(federation: &Federation, board: &Browser<'_>) -> Result<Process> {
     let dir = federation.machine_dir("front");
     fs::create_dir(&dir)?;
@@ -162,6 +183,8 @@ pub(super) async fn door(federation: &Federation, board: &Browser<'_>) -> Result
     })
     .await?;
 
+    check_listed_fob(federation, board).await?;
+    board.press("Fobs").await?;
     board.press_near("Works", "Block").await?;
     board.press("Block").await?;
     board.shows("Blocked the fob.").await?;

@@ -25,7 +25,7 @@ impl Front {
     pub(in crate::journey) async fn fit(federation: &Federation) -> Result<Self> {
         let settings = format!(
             "sensor_lines = 'sensors'\n[actuator]\nkind = 'fake'\ntrace = 'actuator.trace'\n\
-             [[sensor]]\nname = 'exit'\n{READER}[door]\nlock_line = 5\nopen_ms = 1000\nask_ms = 3000\nheld_s = 1\n"
+             [[sensor]]\nname = 'exit'\n{READER}[door]\nlock_line = 5\nopen_ms = 1000\nask_ms = 3000\nheld_s = 1\ncan_stay_unlocked = true\n"
         );
         let mut outpost = Outpost::fit(federation, "front", &settings).await?;
         let (reader, sensors) = (
@@ -53,6 +53,15 @@ impl Front {
         hours: Option<u64>,
     ) -> Result<()> {
         self.outpost.power_cut(hours)?;
+        self.comes_up(screen).await
+    }
+
+    pub(in crate::journey) async fn replace_battery(&mut self, screen: &Browser<'_>) -> Result<()> {
+        self.outpost.replace_battery()?;
+        self.comes_up(screen).await
+    }
+
+    async fn comes_up(&self, screen: &Browser<'_>) -> Result<()> {
         until(LIMIT, "the door's screen", async || {
             screen.open(&self.screen_url).await?;
             Ok(screen.text().await?.contains("Hold your fob").then_some(()))
@@ -67,6 +76,22 @@ impl Front {
             self.holds().map(Some)
         })
         .await
+    }
+
+    /// Waits until the lock gives way once more, and goes on doing so.
+    pub(in crate::journey) async fn stays_open(&self) -> Result<()> {
+        let trace = Trace::new(self.outpost.dir.join("actuator.trace"));
+        until(LIMIT, "the lock to give way", async || {
+            Ok((trace.pulses()?.len() > self.openings).then_some(()))
+        })
+        .await?;
+        tokio::time::sleep(std::time::Duration::from_secs(2)).await;
+        let pulses = trace.pulses()?;
+        ensure!(
+            pulses.last().is_some_and(|one| one.low_at_ms.is_none()),
+            "it has locked again: {pulses:?}"
+        );
+        Ok(())
     }
 
     pub(in crate::journey) fn holds(&self) -> Result<()> {

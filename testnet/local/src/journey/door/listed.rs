@@ -5,17 +5,14 @@ use serde_json::json;
 
 use super::front::Front;
 use crate::federation::Federation;
-use crate::journey::browser::Browser;
+
 use crate::journey::fittings::{prints, run};
 
 const LIST: &str = "Name;Transponder;Status\r\nBob;4711;\r\nCarla;1,2E+11;\r\nDora;0000004711;\r\nEmil;4712;ausgetreten\r\n";
+pub(super) const BOBS_FOB: &str = "0000004711";
 const IMPORT: &str = "members import alpha list.csv --fob-key fob.key";
 
-pub(super) async fn go(
-    federation: &Federation,
-    front: &mut Front,
-    screen: &Browser<'_>,
-) -> Result<()> {
+pub(super) async fn go(federation: &Federation, front: &mut Front) -> Result<()> {
     std::fs::write(federation.dir().join("list.csv"), LIST)?;
     run(
         federation,
@@ -38,10 +35,5 @@ pub(super) async fn go(
         "{again}"
     );
     prints(federation, "doors list", "on its list: 1").await?;
-    front.opens_for("0000004711").await?;
-    run(federation, &["machines set front --enabled false"]).await?;
-    front
-        .refuses(screen, "0000004711", "switched off")
-        .await
-        .map(drop)
+    front.opens_for(BOBS_FOB).await
 }
