@@ -2,7 +2,8 @@
 # node/SERVER.md); compose.yaml makes a whole federation of it.
 FROM debian:12-slim
 COPY target/package/dctrl_*.deb /tmp/
-RUN dpkg --install /tmp/dctrl_*.deb && rm /tmp/dctrl_*.deb
+RUN apt-get update && apt-get install --yes --no-install-recommends /tmp/dctrl_*.deb \
+    && rm -r /tmp/dctrl_*.deb /var/lib/apt/lists/*
 USER dctrl
 ENV DCTRL_CONFIG=/var/lib/dctrl/dctrl.toml DCTRL_NODE_HTTPS_PORT=8443
 VOLUME /var/lib/dctrl

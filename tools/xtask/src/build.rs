@@ -26,7 +26,8 @@ pub(crate) enum Profile {
 }
 
 impl Profile {
-    fn folder(self) -> &'static str {
+    /// Its folder below the build folder.
+    pub(crate) fn folder(self) -> &'static str {
         match self {
             Self::Development => "debug",
             Self::Release => "release",
@@ -66,7 +67,7 @@ pub(crate) fn cargo(project: &Project) -> Command {
 const SEPARATOR: &str = "\x1f";
 
 /// The programs of the product.
-const PRODUCT: [&str; 6] = [
+pub(crate) const PRODUCT: [&str; 6] = [
     "--bin",
     "dctrl",
     "--bin",
@@ -92,14 +93,6 @@ impl Driver {
             Self::Bench => "dctrl-bench",
         }
     }
-}
-
-/// Builds the programs of the product.
-///
-/// # Errors
-/// If the build fails.
-pub(crate) fn product(project: &Project, profile: Profile) -> Result<()> {
-    build(project, profile, &PRODUCT)
 }
 
 /// Builds the programs that a federation consists of, and what drives them.

@@ -8,6 +8,7 @@
 //! Deliberately absent: any knowledge of the wire, of configuration files or
 //! of how a process is started and stopped.
 
+mod architecture;
 mod bench;
 mod build;
 mod command;
@@ -86,7 +87,7 @@ enum Command {
         #[command(subcommand)]
         what: Campaign,
     },
-    /// Make a Debian package of the three programs, and print where it is.
+    /// Make the Debian packages, for this computer or a Raspberry Pi, and print where they are.
     Package(package::Package),
     /// Check the project rules: import table, file sizes, words, top level.
     Tidy,

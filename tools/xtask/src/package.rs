@@ -1,6 +1,6 @@
-//! `package`: the three programs as one Debian package, and a trial of it where nothing
-//! else is installed.
+//! `package`: the Debian packages, and a trial of them where nothing else is installed.
 
+mod builder;
 mod control;
 mod libraries;
 mod system;
@@ -13,27 +13,60 @@ use std::{
     process::Command,
 };
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 use clap::Args;
 use serde_json::json;
 
 use crate::{
-    build::{self, Driver, Profile},
+    architecture::Architecture,
+    build::Profile,
     command::{execute, say},
     project::Project,
     setup,
 };
-
-/// The product's programs.
-const PROGRAMS: [&str; 3] = ["dctrl", "dctrl-agent", "dctrl-node"];
+use builder::Builder;
 
 /// What of the package is no program, below the root of the checkout.
 const SOURCE: &str = "tools/xtask/debian";
 
+/// What a package holds. A computer has one of the two.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Contents {
+    /// Node, agent and command line.
+    Everything,
+    /// What the computer in a machine or at a door needs.
+    Agent,
+}
+
+impl Contents {
+    /// The name of the package.
+    fn name(self) -> &'static str {
+        match self {
+            Self::Everything => "dctrl",
+            Self::Agent => "dctrl-agent",
+        }
+    }
+
+    fn programs(self) -> &'static [&'static str] {
+        match self {
+            Self::Everything => &["dctrl", "dctrl-agent", MDB_DRIVER, "dctrl-node"],
+            Self::Agent => &["dctrl-agent", MDB_DRIVER],
+        }
+    }
+}
+
+/// The only program that is written in C.
+const MDB_DRIVER: &str = "dctrl-mdb";
+
 /// Arguments of `cargo xtask package`.
 #[derive(Debug, Args)]
 pub(crate) struct Package {
-    /// Install it in a clean Debian 12 without network, and sell a can there. Needs root.
+    /// The processor that the packages are for [default: that of this computer]
+    #[arg(long)]
+    arch: Option<Architecture>,
+    /// Install them in a clean Debian 12 without network, sell a can there, and boot it to try the
+    /// services. For another processor, this runs under emulation and also replays the recorded
+    /// histories. Needs root.
     #[arg(long)]
     r#try: bool,
     /// Pack the development build, which tests have made already. It serves to try the
@@ -51,53 +84,80 @@ impl Package {
     /// # Errors
     /// If a preparation, the build or the trial fails.
     pub(crate) fn run(&self, project: &Project) -> Result<()> {
-        setup::prepare(project)?;
+        ensure!(
+            !self.r#try || setup::is_root(),
+            "--try installs the package in a folder that is like a computer: run it as root"
+        );
         setup::package_tools()?;
-        let profile = if self.development {
-            Profile::Development
-        } else {
-            Profile::Release
+        let builder = Builder {
+            project,
+            architecture: self.arch.map_or_else(Architecture::host, Ok)?,
+            profile: if self.development {
+                Profile::Development
+            } else {
+                Profile::Release
+            },
         };
-        if self.r#try {
-            build::federation(project, profile, Driver::Testnet)?;
-        } else {
-            build::product(project, profile)?;
-        }
+        builder.build(self.r#try)?;
         say("Packing");
         let mut version = control::Version::find(project)?;
         if self.development {
             version.text += ".development";
         }
-        let programs = build::programs(project, profile);
-        let package = pack(project, &programs, &version)?;
+        // Packages of an earlier version go too, so that whoever looks for one finds one.
+        empty(&folder(&builder))?;
+        let agent = pack(&builder, Contents::Agent, &version)?;
+        let everything = builder.architecture.runs_nodes();
+        let everything = everything
+            .then(|| pack(&builder, Contents::Everything, &version))
+            .transpose()?;
+        let package = everything.as_ref().unwrap_or(&agent);
         let mut result = json!({
             "ok": true,
+            "architecture": builder.architecture.name(),
             "package": package,
+            "agent_package": agent,
             "version": version.text,
-            "bytes": fs::metadata(&package)?.len(),
+            "bytes": fs::metadata(package)?.len(),
+            "agent_bytes": fs::metadata(&agent)?.len(),
         });
         if self.r#try {
-            result["tried"] = trial::run(project, &package, &programs)?;
+            result["tried"] = trial::run(&builder, &agent, everything.as_deref())?;
         }
         if self.json {
             println!("{result}");
         } else {
-            println!("{}", package.display());
+            for package in [&agent].into_iter().chain(&everything) {
+                println!("{}", package.display());
+            }
         }
         Ok(())
     }
 }
 
-/// Makes the package's tree and the file of it.
-fn pack(project: &Project, programs: &Path, version: &control::Version) -> Result<PathBuf> {
-    let folder = project.target.join("package");
-    // Of an earlier version, too: whoever looks for the package finds one.
-    empty(&folder)?;
-    let root = folder.join("root");
-    tree::fill(project, programs, &root, version)?;
-    control::write(project, &root, version)?;
-    let architecture = control::architecture()?;
-    let package = folder.join(format!("dctrl_{}_{architecture}.deb", version.text));
+/// Where the packages are put.
+fn folder(builder: &Builder<'_>) -> PathBuf {
+    let Builder {
+        project,
+        architecture,
+        ..
+    } = builder;
+    if architecture.is_foreign() {
+        project
+            .target
+            .join(format!("package-{}", architecture.name()))
+    } else {
+        project.target.join("package")
+    }
+}
+
+/// Makes a package's tree, and the file of it.
+fn pack(builder: &Builder<'_>, contents: Contents, version: &control::Version) -> Result<PathBuf> {
+    let root = folder(builder).join("root");
+    tree::fill(builder, contents, &root, version)?;
+    control::write(builder, contents, &root, version)?;
+    let (name, architecture) = (contents.name(), builder.architecture.name());
+    let package = root.with_file_name(format!("{name}_{}_{architecture}.deb", version.text));
     execute(
         Command::new("dpkg-deb")
             .args(["--root-owner-group", "-Zxz", "--build"])

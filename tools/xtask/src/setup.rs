@@ -5,14 +5,16 @@
 
 pub(crate) mod bitcoind;
 pub(crate) mod browser;
+pub(crate) mod cross;
 pub(crate) mod electrum;
 pub(crate) mod guest;
 pub(crate) mod mail;
 pub(crate) mod papers;
+pub(crate) mod pcscd;
 pub(crate) mod postgres;
 pub(crate) mod python;
 pub(crate) mod released;
-mod rocksdb;
+pub(crate) mod rocksdb;
 pub(crate) mod sandbox;
 
 use std::{collections::BTreeSet, path::Path, process::Command};
@@ -30,7 +32,7 @@ struct Need {
     why: &'static str,
 }
 
-const NEEDS: [Need; 7] = [
+const NEEDS: [Need; 8] = [
     Need {
         package: "g++",
         why: "compiles RocksDB, the store of every node",
@@ -42,6 +44,10 @@ const NEEDS: [Need; 7] = [
     Need {
         package: "libclang-dev",
         why: "generates the Rust bindings of RocksDB",
+    },
+    Need {
+        package: "libpcsclite-dev",
+        why: "lets the agent use PC/SC readers of fobs",
     },
     Need {
         package: "libsodium-dev",
@@ -125,6 +131,14 @@ pub(crate) fn package_tools() -> Result<()> {
             package: "debootstrap",
             why: "makes a clean Debian to try the package in",
         },
+        Need {
+            package: "make",
+            why: "builds the MDB driver",
+        },
+        Need {
+            package: "systemd-container",
+            why: "boots that Debian, to try the services",
+        },
     ])
 }
 
@@ -171,19 +185,21 @@ fn has_native_parts() -> bool {
             .is_ok_and(|status| status.success())
 }
 
-/// Names of all packages that are installed, without architecture.
+/// Names of all packages that are installed. Those of another architecture end in it, as `libc6:arm64`.
 fn installed() -> Result<BTreeSet<String>> {
-    let text = output(
-        Command::new("dpkg-query")
-            .args(["--show", "--showformat=${db:Status-Status} ${Package}\n"]),
-    )?;
-    Ok(parse_installed(&text))
+    let format = "--showformat=${db:Status-Status} ${Package}:${Architecture}\n";
+    let text = output(Command::new("dpkg-query").args(["--show", format]))?;
+    let own = output(Command::new("dpkg").arg("--print-architecture"))?;
+    Ok(parse_installed(&text, own.trim()))
 }
 
-fn parse_installed(text: &str) -> BTreeSet<String> {
+fn parse_installed(text: &str, own: &str) -> BTreeSet<String> {
     text.lines()
         .filter_map(|line| line.strip_prefix("installed "))
-        .map(str::to_owned)
+        .map(|package| match package.split_once(':') {
+            Some((name, architecture)) if [own, "all"].contains(&architecture) => name.to_owned(),
+            _ => package.to_owned(),
+        })
         .collect()
 }
 
@@ -202,16 +218,16 @@ fn install(packages: &[&str]) -> Result<()> {
     .context("apt-get could not install what the build needs")
 }
 
-/// `apt-get`, through `sudo` where we are not root.
 fn apt_get() -> Command {
-    let mut command = if is_root() {
-        Command::new("apt-get")
-    } else {
-        let mut sudo = Command::new("sudo");
-        sudo.arg("apt-get");
-        sudo
-    };
+    let mut command = as_root("apt-get");
     command.env("DEBIAN_FRONTEND", "noninteractive");
+    command
+}
+
+/// A program, through `sudo` where we are not root.
+fn as_root(program: &str) -> Command {
+    let mut command = Command::new(if is_root() { program } else { "sudo" });
+    command.args((!is_root()).then_some(program));
     command
 }
 
@@ -231,10 +247,11 @@ mod tests {
 
     #[test]
     fn a_package_that_was_removed_counts_as_missing() {
-        let found = parse_installed("installed g++\nconfig-files pkg-config\nnot-installed zsh\n");
+        let listed = "installed g++:amd64\nconfig-files pkg-config:amd64\ninstalled zsh:arm64\n";
+        let found = parse_installed(listed, "amd64");
         assert!(found.contains("g++"));
         assert!(!found.contains("pkg-config"));
-        assert!(!found.contains("zsh"));
+        assert!(!found.contains("zsh") && found.contains("zsh:arm64"));
     }
 
     #[test]

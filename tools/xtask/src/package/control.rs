@@ -9,11 +9,20 @@ use std::{
 
 use anyhow::{Context, Result};
 
-use super::{PROGRAMS, SOURCE};
+use super::{Contents, SOURCE, builder::Builder};
 use crate::{command::output, project::Project};
 
 /// What dpkg runs when it installs, upgrades and removes.
 const SCRIPTS: [&str; 3] = ["postinst", "prerm", "postrm"];
+
+const EVERYTHING: &str = "federation of bitcoin-paid vending machines
+ Independent operators run machines together, without having to trust each other.
+ dctrl-node is one operator's part of the federation, dctrl-agent moves one
+ machine, and dctrl is the command line of members, staff, copayers and operators.";
+
+const AGENT: &str = "agent for one vending machine or door of DCTRL
+ dctrl-agent runs on the computer in a machine or at a door, and obeys a
+ federation of nodes elsewhere. dctrl-mdb connects it to an MDB bus.";
 
 /// Which source is packed.
 #[derive(Debug)]
@@ -52,8 +61,14 @@ impl Version {
 ///
 /// # Errors
 /// If a tool of dpkg refuses.
-pub(super) fn write(project: &Project, root: &Path, version: &Version) -> Result<()> {
-    let (depends, kib) = (depends(root)?, kib(root)?);
+pub(super) fn write(
+    builder: &Builder<'_>,
+    contents: Contents,
+    root: &Path,
+    version: &Version,
+) -> Result<()> {
+    let (project, architecture) = (builder.project, builder.architecture.name());
+    let (depends, kib) = (depends(root, contents, architecture)?, kib(root)?);
     let sums = output(
         Command::new("sh")
             .args(["-c", "find * -type f -print0 | sort -z | xargs -0 md5sum"])
@@ -66,47 +81,51 @@ pub(super) fn write(project: &Project, root: &Path, version: &Version) -> Result
         fs::set_permissions(folder.join(name), Permissions::from_mode(0o755))?;
     }
     fs::write(folder.join("md5sums"), sums)?;
-    let (version, architecture) = (&version.text, architecture()?);
+    let (name, version) = (contents.name(), &version.text);
+    let (other, description) = match contents {
+        Contents::Everything => (Contents::Agent.name(), EVERYTHING),
+        Contents::Agent => (Contents::Everything.name(), AGENT),
+    };
     let control = format!(
-        "Package: dctrl
+        "Package: {name}
 Version: {version}
 Architecture: {architecture}
 Maintainer: The DCTRL maintainers <dctrl@localhost>
 Installed-Size: {kib}
 Depends: {depends}, adduser
 Recommends: chrony | time-daemon
+Suggests: pcscd
+Conflicts: {other}
+Replaces: {other}
 Section: net
 Priority: optional
-Description: federation of bitcoin-paid vending machines
- Independent operators run machines together, without having to trust each other.
- dctrl-node is one operator's part of the federation, dctrl-agent moves one
- machine, and dctrl is the command line of members, staff, copayers and operators.
+Description: {description}
 "
     );
     fs::write(folder.join("control"), control)?;
     Ok(())
 }
 
-/// That of this machine, for which cargo has built.
-///
-/// # Errors
-/// If dpkg does not report it.
-pub(super) fn architecture() -> Result<String> {
-    let text = output(Command::new("dpkg").arg("--print-architecture"))?;
-    Ok(text.trim().to_owned())
-}
-
 /// The packages of the libraries that the programs load.
-fn depends(root: &Path) -> Result<String> {
+fn depends(root: &Path, contents: Contents, architecture: &str) -> Result<String> {
     // The tool wants to be in the source of a package.
     let source = root.with_file_name("source");
     fs::create_dir_all(source.join("debian"))?;
     let control = "Source: dctrl\n\nPackage: dctrl\nArchitecture: any\n";
     fs::write(source.join("debian/control"), control)?;
-    let programs = PROGRAMS.map(|name| root.join("usr/bin").join(name));
+    let programs = contents
+        .programs()
+        .iter()
+        .map(|name| root.join("usr/bin").join(name));
     let text = output(
-        Command::new("dpkg-shlibdeps")
-            .arg("-O")
+        Command::new("dpkg-architecture")
+            .args([
+                "--host-arch",
+                architecture,
+                "--command",
+                "dpkg-shlibdeps",
+                "-O",
+            ])
             .args(programs)
             .current_dir(&source),
     )?;

@@ -10,8 +10,7 @@ use std::{
 use anyhow::{Context, Result};
 use cargo_metadata::{DependencyKind, Metadata, MetadataCommand, PackageId};
 
-use super::PROGRAMS;
-use crate::{command::output, project::Project};
+use super::{Contents, builder::Builder};
 
 /// Files with a notice begin so, in capitals or not.
 const NAMES: [&str; 5] = ["licen", "copying", "copyright", "notice", "unlicense"];
@@ -24,12 +23,12 @@ const SODIUM: &str = "/usr/share/doc/libsodium-dev/copyright";
 ///
 /// # Errors
 /// If cargo does not know the crates, or a file cannot be read.
-pub(super) fn notices(project: &Project) -> Result<String> {
+pub(super) fn notices(builder: &Builder<'_>, contents: Contents) -> Result<String> {
     let metadata = MetadataCommand::new()
-        .current_dir(&project.root)
-        .other_options(["--filter-platform".to_owned(), host()?])
+        .current_dir(&builder.project.root)
+        .other_options(["--filter-platform", builder.architecture.triple()].map(str::to_owned))
         .exec()?;
-    let linked = linked(&metadata)?;
+    let linked = linked(&metadata, contents.programs())?;
     let mut texts: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
     for package in &metadata.packages {
         // Without a source it is ours.
@@ -62,21 +61,13 @@ pub(super) fn notices(project: &Project) -> Result<String> {
     Ok(all)
 }
 
-/// The system that cargo builds for.
-fn host() -> Result<String> {
-    let text = output(std::process::Command::new("rustc").arg("-vV"))?;
-    let mut lines = text.lines();
-    let host = lines.find_map(|line| line.strip_prefix("host: "));
-    Ok(host.context("rustc names its host")?.to_owned())
-}
-
 /// What the programs consist of.
-fn linked(metadata: &Metadata) -> Result<BTreeSet<&PackageId>> {
+fn linked<'a>(metadata: &'a Metadata, programs: &[&str]) -> Result<BTreeSet<&'a PackageId>> {
     let resolved = metadata.resolve.as_ref().context("cargo resolves")?;
     let nodes: BTreeMap<_, _> = resolved.nodes.iter().map(|node| (&node.id, node)).collect();
     let has_program = |package: &&cargo_metadata::Package| {
         let mut targets = package.targets.iter();
-        package.source.is_none() && targets.any(|it| it.is_bin() && PROGRAMS.contains(&&*it.name))
+        package.source.is_none() && targets.any(|it| it.is_bin() && programs.contains(&&*it.name))
     };
     let programs = metadata.packages.iter().filter(has_program);
     let mut open: Vec<&PackageId> = programs.map(|package| &package.id).collect();

@@ -3,13 +3,16 @@
 use std::{
     fs,
     path::{Path, PathBuf},
-    process::{Command, Stdio},
+    process::{Child, Command, Stdio},
+    thread,
+    time::Duration,
 };
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Context, Result, bail, ensure};
 
 use crate::{
-    command::{execute, say},
+    architecture::Architecture,
+    command::{execute, output, say},
     project::Project,
 };
 
@@ -20,26 +23,39 @@ pub(super) const RELEASE: &str = "bookworm";
 const INSIDE: &str =
     "ip link set lo up && mount -t proc proc \"$0/proc\" && exec chroot \"$0\" \"$@\"";
 
+const BOOT_S_MAX: u32 = 120;
+
 /// The folder, as long as it is needed.
 pub(super) struct System {
     root: PathBuf,
+    /// Once it is booted: `systemd-nspawn`, and the process id of its systemd.
+    booted: Option<(Child, String)>,
 }
 
 impl Drop for System {
     fn drop(&mut self) {
+        if let Some((nspawn, _)) = &mut self.booted {
+            // It then shuts the system down.
+            let _ = Command::new("kill").arg(nspawn.id().to_string()).status();
+            let _ = nspawn.wait();
+        }
         // The next trial begins with this, too.
         let _ = fs::remove_dir_all(&self.root);
     }
 }
 
 impl System {
-    /// A copy of what debootstrap makes, which is made once.
+    /// A copy of what debootstrap makes, which is made once. It has this computer's architecture,
+    /// and takes libraries and programs of `architecture` too.
     ///
     /// # Errors
     /// If debootstrap fails.
-    pub(super) fn clean(project: &Project) -> Result<Self> {
+    pub(super) fn clean(project: &Project, architecture: Architecture) -> Result<Self> {
         let folder = project.cache.join("debian");
-        let (base, root) = (folder.join(RELEASE), folder.join("try"));
+        let (base, root) = (
+            folder.join(format!("{RELEASE}-systemd")),
+            folder.join("try"),
+        );
         if !base.exists() {
             say("Making a Debian 12 to install in, which takes some minutes, but only once");
             let unfinished = folder.join("unfinished");
@@ -49,7 +65,7 @@ impl System {
             fs::create_dir_all(&folder)?;
             let mut command = Command::new("debootstrap");
             command
-                .args(["--variant=minbase", RELEASE])
+                .args(["--variant=minbase", "--include=systemd", RELEASE])
                 .arg(&unfinished);
             execute(command.stdout(std::io::stderr()))?;
             fs::rename(unfinished, &base)?;
@@ -58,17 +74,87 @@ impl System {
             fs::remove_dir_all(&root)?;
         }
         execute(Command::new("cp").arg("--archive").args([&base, &root]))?;
-        Ok(Self { root })
+        let system = Self { root, booted: None };
+        system.run(&["dpkg", "--add-architecture", architecture.name()])?;
+        system.online(&["apt-get", "update"])?;
+        Ok(system)
     }
 
-    /// Puts a file of this computer to the top, by the name that it has.
+    /// Puts a package there, and downloads what it depends on. Returns the command that installs
+    /// it without a network.
+    ///
+    /// # Errors
+    /// If Debian does not have what it depends on.
+    pub(super) fn offer(&self, package: &Path) -> Result<String> {
+        let file = self.take(package, "/")?;
+        let install = [
+            "apt-get",
+            "install",
+            "--yes",
+            "--reinstall",
+            "--no-install-recommends",
+            &file,
+        ];
+        self.online(&[&install[..], &["--download-only"]].concat())?;
+        Ok(install.join(" "))
+    }
+
+    fn online(&self, words: &[&str]) -> Result<()> {
+        output(Command::new("chroot").arg(&self.root).args(words)).map(drop)
+    }
+
+    /// Starts its systemd, still without a network. Commands then run in the booted system.
+    ///
+    /// # Errors
+    /// If it does not come up.
+    pub(super) fn boot(&mut self) -> Result<()> {
+        let mut nspawn = Command::new("systemd-nspawn")
+            .args([
+                "--quiet",
+                "--boot",
+                "--private-network",
+                "--register=no",
+                "--keep-unit",
+            ])
+            // Without this call, systemd would silently leave out the services' limits on devices.
+            .args(["--system-call-filter=bpf", "--console=passive"])
+            .arg("--directory")
+            .arg(&self.root)
+            .env("SYSTEMD_NSPAWN_UNIFIED_HIERARCHY", "1")
+            .stdin(Stdio::null())
+            .stdout(Stdio::null())
+            .spawn()
+            .context("cannot start systemd-nspawn")?;
+        let children = format!("/proc/{0}/task/{0}/children", nspawn.id());
+        for _ in 0..BOOT_S_MAX {
+            ensure!(nspawn.try_wait()?.is_none(), "the system does not boot");
+            let children = fs::read_to_string(&children)?;
+            let inside = |id: &str| Path::new("/proc").join(id).join("root");
+            let is_up = |id: &&str| inside(id).join("run/systemd/private").exists();
+            if let Some(init) = children.split_whitespace().find(is_up) {
+                self.booted = Some((nspawn, init.to_owned()));
+                return Ok(());
+            }
+            thread::sleep(Duration::from_secs(1));
+        }
+        nspawn.kill()?;
+        bail!("systemd has not started within {BOOT_S_MAX} seconds")
+    }
+
+    /// Copies a file of this computer into a folder there, and returns its path there.
     ///
     /// # Errors
     /// If it is not there.
-    pub(super) fn take(&self, file: &Path) -> Result<()> {
-        let name = file.file_name().context("a file has a name")?;
-        fs::copy(file, self.root.join(name)).with_context(|| file.display().to_string())?;
-        Ok(())
+    pub(super) fn take(&self, file: &Path, folder: &str) -> Result<String> {
+        let path = Path::new(folder).join(file.file_name().context("a file has a name")?);
+        let copy = self.root.join(path.strip_prefix("/")?);
+        fs::copy(file, copy).with_context(|| file.display().to_string())?;
+        Ok(path.display().to_string())
+    }
+
+    /// The same as [`Self::run`], for a script that ends at its first error.
+    pub(super) fn script(&self, script: &str) -> Result<String> {
+        self.run(&["sh", "-ec", script])
     }
 
     pub(super) fn has(&self, path: &str) -> bool {
@@ -80,12 +166,18 @@ impl System {
     /// # Errors
     /// If it fails.
     pub(super) fn run(&self, words: &[&str]) -> Result<String> {
-        let mut command = Command::new("unshare");
-        command.args(["--mount", "--net", "--pid", "--fork", "--kill-child"]);
-        command
-            .args(["sh", "-c", INSIDE])
-            .arg(&self.root)
-            .args(words);
+        let mut command = Command::new(if self.booted.is_some() {
+            "nsenter"
+        } else {
+            "unshare"
+        });
+        if let Some((_, init)) = &self.booted {
+            command.args(["--all", "--target", init]);
+        } else {
+            command.args(["--mount", "--net", "--pid", "--fork", "--kill-child"]);
+            command.args(["sh", "-c", INSIDE]).arg(&self.root);
+        }
+        command.args(words);
         command
             .env_clear()
             .env("PATH", "/usr/sbin:/usr/bin:/sbin:/bin");
@@ -93,7 +185,7 @@ impl System {
             .env("DEBIAN_FRONTEND", "noninteractive")
             .env("LC_ALL", "C.UTF-8");
         command.stdin(Stdio::null()).stderr(Stdio::inherit());
-        let output = command.output().context("cannot start unshare")?;
+        let output = command.output().context("cannot enter the system")?;
         let said = String::from_utf8_lossy(&output.stdout).into_owned();
         ensure!(
             output.status.success(),

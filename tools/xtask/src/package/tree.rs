@@ -8,7 +8,7 @@ use std::{
 
 use anyhow::{Context, Result};
 
-use super::{PROGRAMS, SOURCE, control::Version, libraries};
+use super::{Contents, MDB_DRIVER, SOURCE, builder::Builder, control::Version, libraries};
 use crate::{
     command::{execute, output},
     project::Project,
@@ -19,7 +19,7 @@ const FILES: [(&str, &str); 4] = [
     ("usr/lib/systemd/system", "dctrl-node.service"),
     ("usr/lib/systemd/system", "dctrl-agent@.service"),
     ("usr/lib/udev/rules.d", "60-dctrl-gpio.rules"),
-    ("usr/share/doc/dctrl", "copyright"),
+    ("usr/share/polkit-1/rules.d", "60-dctrl-pcsc.rules"),
 ];
 
 /// Example settings: the first that a page of the manual shows.
@@ -28,53 +28,73 @@ const EXAMPLES: [(&str, &str); 2] = [
     ("agent.toml", "machine-agent/README.md"),
 ];
 
-/// Where Debian's packages have their documents.
-const DOC: &str = "usr/share/doc/dctrl";
-
 /// Folders of the operator, which begin empty.
 const FOLDERS: [&str; 2] = ["etc/dctrl", "var/lib/dctrl"];
 
 /// Commits in the changelog: what is older is in git.
 const CHANGES: &str = "--max-count=100";
 
-/// Fills the folder `root` as the package will fill `/`, with what was built into `programs`.
+/// Fills the folder `root` as the package will fill `/`.
 ///
 /// # Errors
 /// If a program was not built, or a tool refuses.
 pub(super) fn fill(
-    project: &Project,
-    programs: &Path,
+    builder: &Builder<'_>,
+    contents: Contents,
     root: &Path,
     version: &Version,
 ) -> Result<()> {
+    let (project, doc) = (
+        builder.project,
+        format!("usr/share/doc/{}", contents.name()),
+    );
+    let belongs = |name: &str| contents == Contents::Everything || !name.contains("node");
     for folder in FOLDERS {
         fs::create_dir_all(root.join(folder))?;
     }
-    for (folder, name) in FILES {
+    let files = FILES.into_iter().chain([(doc.as_str(), "copyright")]);
+    for (folder, name) in files.filter(|(_, name)| belongs(name)) {
         let text = fs::read_to_string(project.root.join(SOURCE).join(name))?;
         write(root, &format!("{folder}/{name}"), &text)?;
     }
-    for (name, page) in EXAMPLES {
+    for (name, page) in EXAMPLES.into_iter().filter(|(name, _)| belongs(name)) {
         let text = fs::read_to_string(project.root.join(page))?;
         let example = example(&text).with_context(|| format!("{page} shows no {name}"))?;
-        write(root, &format!("{DOC}/examples/{name}"), example)?;
+        write(root, &format!("{doc}/examples/{name}"), example)?;
     }
     fs::create_dir_all(root.join("usr/bin"))?;
-    for name in PROGRAMS {
+    for &name in contents.programs() {
         let program = root.join("usr/bin").join(name);
         let strip = ["--strip-unneeded", "--remove-section=.comment", "-o"];
-        let mut command = Command::new("strip");
-        execute(command.args(strip).arg(&program).arg(programs.join(name)))?;
-        manual(&program, &root.join("usr/share"))?;
+        let mut command = Command::new(builder.architecture.tool("strip"));
+        execute(
+            command
+                .args(strip)
+                .arg(&program)
+                .arg(builder.programs().join(name)),
+        )?;
+        // The programs in Rust write their own man pages and completions.
+        let word = match name {
+            MDB_DRIVER => continue,
+            "dctrl-agent" => "--manual",
+            _ => "manual",
+        };
+        execute(
+            builder
+                .architecture
+                .run(&program)
+                .arg(word)
+                .arg(root.join("usr/share")),
+        )?;
     }
     for page in fs::read_dir(root.join("usr/share/man/man1"))? {
         pack(&page?.path())?;
     }
     for (name, text) in [
-        ("changelog", changes(project, version)?),
-        ("libraries", libraries::notices(project)?),
+        ("changelog", changes(project, contents.name(), version)?),
+        ("libraries", libraries::notices(builder, contents)?),
     ] {
-        pack(&write(root, &format!("{DOC}/{name}"), &text)?)?;
+        pack(&write(root, &format!("{doc}/{name}"), &text)?)?;
     }
     // What a umask takes away, dpkg would take away everywhere.
     execute(Command::new("chmod").args(["-R", "u=rwX,go=rX"]).arg(root))
@@ -85,16 +105,6 @@ fn write(root: &Path, path: &str, text: &str) -> Result<PathBuf> {
     fs::create_dir_all(path.parent().context("a path below the root")?)?;
     fs::write(&path, text).with_context(|| path.display().to_string())?;
     Ok(path)
-}
-
-/// The program itself writes its man pages and completions.
-fn manual(program: &Path, share: &Path) -> Result<()> {
-    let word = if program.ends_with("dctrl-agent") {
-        "--manual"
-    } else {
-        "manual"
-    };
-    execute(Command::new(program).arg(word).arg(share))
 }
 
 /// Compresses a file, the same way at any time.
@@ -109,12 +119,12 @@ fn example(page: &str) -> Option<&str> {
 }
 
 /// In the form of Debian's changelogs.
-fn changes(project: &Project, version: &Version) -> Result<String> {
+fn changes(project: &Project, name: &str, version: &Version) -> Result<String> {
     let mut git = Command::new("git");
     git.current_dir(&project.root);
     let subjects = output(git.args(["log", "--no-merges", CHANGES, "--format=  * %s"]))?;
     Ok(format!(
-        "dctrl ({}) stable; urgency=medium\n\n{subjects}\n -- The DCTRL maintainers <dctrl@localhost>  {}\n",
+        "{name} ({}) stable; urgency=medium\n\n{subjects}\n -- The DCTRL maintainers <dctrl@localhost>  {}\n",
         version.text, version.date
     ))
 }

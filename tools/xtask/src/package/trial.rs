@@ -1,13 +1,18 @@
-//! The package on a computer that has nothing else: it is installed, offers its set-up
-//! link, sells a can, is upgraded and removed, and never takes the operator's files along.
+//! The packages on a computer that has nothing else. They are installed, sell a can, run as
+//! services, are upgraded and removed, and never take the operator's files along.
 
 use std::path::Path;
 
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 
+use super::builder::Builder;
 use super::system::{RELEASE, System};
-use crate::{build::Driver, command::say, project::Project, setup};
+use crate::{
+    build::{self, Driver, Profile},
+    command::say,
+    setup,
+};
 
 /// What the installation tells people to run where there is no systemd.
 const START: &str = "runuser -u dctrl -- dctrl-node run";
@@ -29,53 +34,100 @@ runuser -u dctrl -- dctrl-node check --config /etc/dctrl/node.toml
 const SETTINGS: &str = "etc/dctrl/node.toml";
 const KEY: &str = "var/lib/dctrl/node.key";
 
-/// Everything above, and what was seen.
+/// The first steps of the agent's manual.
+const CHECK_AGENT: &str = "
+dctrl-mdb --help
+runuser -u dctrl -- dctrl-agent --check --config /usr/share/doc/dctrl-agent/examples/agent.toml
+";
+
+/// Tries the package of the agent, and that of everything if there is one. Returns what was seen.
 ///
 /// # Errors
 /// If a step does not go as the manual says.
-pub(super) fn run(project: &Project, package: &Path, programs: &Path) -> Result<Value> {
-    ensure!(
-        setup::is_root(),
-        "--try installs the package in a folder that is like a computer: run it as root"
-    );
-    let system = System::clean(project)?;
-    system.take(package)?;
-    let name = package.file_name().context("the package has a name")?;
-    let file = format!("/{}", name.to_string_lossy());
-    let install = ["dpkg", "--install", &file];
-    say("Installing the package in a clean Debian 12");
-    let said = system.run(&install)?;
+pub(super) fn run(builder: &Builder<'_>, agent: &Path, everything: Option<&Path>) -> Result<Value> {
+    let architecture = builder.architecture;
+    if architecture.is_foreign() {
+        setup::cross::emulation(architecture)?;
+    }
+    let mut system = System::clean(builder.project, architecture)?;
+    say("Installing the agent's package in a clean Debian 12");
+    system.script(&system.offer(agent)?)?;
+    system.script(CHECK_AGENT)?;
+    let mut tried = json!({"system": RELEASE, "emulated": architecture.is_foreign()});
+    let Some(everything) = everything else {
+        tried["sold"] = sell_with_own_nodes(builder, &system)?;
+        return Ok(tried);
+    };
+    say("Installing the package of everything in its place");
+    let install = system.offer(everything)?;
+    let said = system.script(&install)?;
     ensure!(
         said.contains(START),
         "the installation does not say how to start the node: {said}"
     );
-    let script = format!("{START} >/dev/null &{ASK_FOR_LINK}");
-    let said = system.run(&["sh", "-ec", &script])?;
+    require_link(&system.script(&format!("{START} >/dev/null &{ASK_FOR_LINK}"))?)?;
+    tried["sold"] = sell(&system, &builder.programs())?;
+    say("Setting up a node as the manual says, upgrading, removing and purging");
+    system.script(SET_UP)?;
+    system.script(&install)?;
+    remove(&system)?;
+    tried["keys_kept"] = true.into();
+    tried["services"] = services(&mut system, &install, architecture.is_foreign())?;
+    if architecture.is_foreign() {
+        tried["histories_replayed"] = builder.replay_histories()?.into();
+    }
+    Ok(tried)
+}
+
+fn require_link(said: &str) -> Result<()> {
     ensure!(
         said.contains("https://") && said.contains("/setup/"),
         "a fresh installation has no set-up link: {said}"
     );
-    say("Selling a can there");
-    let sold = sell(&system, programs)?;
-    say("Setting up a node as the manual says, upgrading, removing and purging");
-    system.run(&["sh", "-ec", SET_UP])?;
-    system.run(&install)?;
-    remove(&system)?;
-    Ok(json!({"system": RELEASE, "sold": sold, "keys_kept": true}))
+    Ok(())
+}
+
+/// Installs the package anew in the booted system, and runs a node and an agent as services.
+fn services(system: &mut System, install: &str, is_emulated: bool) -> Result<Value> {
+    say("Booting that system, and trying the services");
+    system.script("rm -rf /var/lib/dctrl /tmp/*")?;
+    if is_emulated {
+        system.script(ALLOW_EMULATOR)?;
+    }
+    system.boot()?;
+    require_link(&system.script(install)?)?;
+    last_line(&system.script(include_str!("services.sh"))?)
+}
+
+/// QEMU writes the code that it runs, which the units forbid.
+const ALLOW_EMULATOR: &str = "
+mkdir -p /etc/systemd/system/dctrl-.service.d
+printf '[Service]\\nMemoryDenyWriteExecute=no\\n' >/etc/systemd/system/dctrl-.service.d/qemu.conf
+";
+
+/// The installed agent sells for nodes that were built for this computer.
+fn sell_with_own_nodes(builder: &Builder<'_>, system: &System) -> Result<Value> {
+    setup::prepare(builder.project)?;
+    build::federation(builder.project, Profile::Development, Driver::Testnet)?;
+    let programs = build::programs(builder.project, Profile::Development);
+    for name in ["dctrl", "dctrl-node"] {
+        system.take(&programs.join(name), "/usr/bin")?;
+    }
+    sell(system, &programs)
 }
 
 /// The demonstration, by the installed programs. Only who plays the customer is not installed.
 fn sell(system: &System, programs: &Path) -> Result<Value> {
-    let driver = Driver::Testnet.name();
-    system.take(&programs.join(driver))?;
-    let driver = format!("/{driver}");
-    let words = [
-        &["runuser", "-u", "dctrl", "--", &driver][..],
-        &["--programs", "/usr/bin", "demo", "--once", "--json"],
-    ];
-    let said = system.run(&words.concat())?;
+    say("Selling a can there");
+    let driver = system.take(&programs.join(Driver::Testnet.name()), "/")?;
+    let demo = format!("runuser -u dctrl -- {driver} --programs /usr/bin demo --once --json");
+    last_line(&system.script(&demo)?)
+}
+
+/// The result that a program has printed last, if it is good.
+fn last_line(said: &str) -> Result<Value> {
     let result = said.lines().last().unwrap_or_default();
-    let result: Value = serde_json::from_str(result).with_context(|| said.clone())?;
+    let result: Value = serde_json::from_str(result).with_context(|| said.to_owned())?;
     ensure!(result["ok"] == true, "no can was sold: {result}");
     Ok(result)
 }

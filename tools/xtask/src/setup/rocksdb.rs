@@ -16,6 +16,7 @@ use anyhow::{Context, Result, bail};
 use cargo_metadata::{Metadata, MetadataCommand};
 
 use crate::{
+    architecture::Architecture,
     command::{execute, output, say},
     project::Project,
 };
@@ -50,10 +51,25 @@ const DEFINED: [&str; 11] = [
 /// # Errors
 /// If sources cannot be fetched, or do not compile.
 pub(crate) fn install(project: &Project) -> Result<()> {
-    let sources = Sources::find(project)?;
-    let expected = project.root.join(EXPECTED);
-    let recipe = expected.file_name().context("a path with a name")?;
-    let folder = project.cache.join(recipe).join(sources.name());
+    let folder = compiled(project, std::env::consts::ARCH, "c++")?;
+    link(&folder, &project.root.join(EXPECTED))
+}
+
+/// The folder of the library for another architecture.
+///
+/// # Errors
+/// As [`install`].
+pub(crate) fn cross(project: &Project, architecture: Architecture) -> Result<PathBuf> {
+    compiled(project, architecture.processor(), &architecture.tool("g++"))
+}
+
+fn compiled(project: &Project, processor: &str, compiler: &str) -> Result<PathBuf> {
+    let sources = Sources::find(project, compiler)?;
+    let recipe = Path::new(EXPECTED)
+        .file_name()
+        .context("a path with a name")?;
+    let name = format!("{}-{processor}", sources.version);
+    let folder = project.cache.join(recipe).join(name);
     fs::create_dir_all(&folder)?;
     // Another checkout may be at it; then the library is there when it is our turn.
     let lock = fs::File::create(folder.join("lock"))?;
@@ -62,11 +78,12 @@ pub(crate) fn install(project: &Project) -> Result<()> {
         say("Compiling RocksDB, which takes some minutes, but only once");
         sources.compile(&folder)?;
     }
-    link(&folder, &expected)
+    Ok(folder)
 }
 
-/// Where the crates have their sources.
+/// Where the crates have their sources, and what compiles them.
 struct Sources {
+    compiler: String,
     version: String,
     rocksdb: PathBuf,
     lz4: PathBuf,
@@ -74,22 +91,18 @@ struct Sources {
 
 impl Sources {
     /// Cargo fetches what is missing.
-    fn find(project: &Project) -> Result<Self> {
+    fn find(project: &Project, compiler: &str) -> Result<Self> {
         let mut command = MetadataCommand::new();
         command.current_dir(&project.root);
         let metadata = command.exec().context("cargo cannot fetch the crates")?;
         let (version, rocksdb) = package(&metadata, "librocksdb-sys")?;
         let (_, lz4) = package(&metadata, "lz4-sys")?;
         Ok(Self {
+            compiler: compiler.to_owned(),
             version,
             rocksdb,
             lz4: lz4.join("liblz4/lib"),
         })
-    }
-
-    /// Of the folder.
-    fn name(&self) -> String {
-        format!("{}-{}", self.version, std::env::consts::ARCH)
     }
 
     fn compile(&self, folder: &Path) -> Result<()> {
@@ -131,7 +144,7 @@ impl Sources {
         }
         let (source, unfinished) = (object.with_extension("cc"), object.with_extension("part"));
         fs::write(&source, text)?;
-        let mut command = Command::new("c++");
+        let mut command = Command::new(&self.compiler);
         command
             .current_dir(&self.rocksdb)
             .args(["-O2", "-fPIC", "-ffunction-sections", "-fdata-sections"])

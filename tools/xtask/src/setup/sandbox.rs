@@ -95,7 +95,12 @@ pub(crate) fn machine(project: &Project) -> Result<PathBuf> {
 }
 
 /// Fills `home` anew, unless a run with this `stamp` came to its end.
-fn make(home: &Path, what: &str, stamp: &str, fill: impl Fn(&Path) -> Result<()>) -> Result<()> {
+pub(super) fn make(
+    home: &Path,
+    what: &str,
+    stamp: &str,
+    fill: impl Fn(&Path) -> Result<()>,
+) -> Result<()> {
     if stamped(&home.join("stamp"), stamp) {
         return Ok(());
     }
@@ -155,7 +160,7 @@ fn depends(package: &str) -> Result<String> {
     output(ask.env("LC_ALL", "C").args(["depends", package]))
 }
 
-fn download(packages: &[&str], downloads: &Path) -> Result<()> {
+pub(super) fn download(packages: &[&str], downloads: &Path) -> Result<()> {
     fs::create_dir_all(downloads)?;
     let mut download = Command::new("apt-get");
     output(

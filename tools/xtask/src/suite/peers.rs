@@ -51,6 +51,7 @@ impl Peers {
                 setup::electrum::install(project),
             ),
             ("docker", "DCTRL_DOCKER", setup::sandbox::engine(project)),
+            ("pcscd", "DCTRL_PCSCD", setup::pcscd::install(project)),
             ("qemu", "DCTRL_MICROVM", setup::sandbox::machine(project)),
             (
                 "postgres",

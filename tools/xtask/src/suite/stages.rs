@@ -160,15 +160,19 @@ pub(super) const STAGES: &[Stage] = &[
     },
     Stage {
         name: "package",
-        about: "the release build, installed and tried in a clean Debian 12",
+        about: "the release builds, also for a Raspberry Pi, installed and tried in a clean Debian 12",
         level: Level::Release,
         pace: Pace::Alone,
         is_searched: false,
         checks: |it| {
-            Ok(vec![Check::new(
-                "package",
-                it.xtask("package --try --json"),
-            )])
+            let runs = [
+                ("package", ""),
+                ("package::arm64", " --arch arm64"),
+                ("package::armhf", " --arch armhf"),
+            ];
+            let check =
+                |(name, arch)| Check::new(name, it.xtask(&format!("package --try --json{arch}")));
+            Ok(runs.map(check).into())
         },
     },
 ];
@@ -186,6 +190,7 @@ const JOURNEYS: &[&str] = &[
     "join",
     "kiosk",
     "lightning",
+    "mdb",
     "member",
     "phone",
     "program",
