@@ -16,8 +16,8 @@ use crate::machine::Report;
 /// Whoever has opened by phone waits no longer.
 const ORDER_LIFE_MS: u64 = 15_000;
 
-/// The name under which the lock is reported.
-const LOCK: &str = "lock";
+/// The name under which the switch is reported.
+const LOCK: &str = "open-to-everyone";
 const CANNOT_STAY_UNLOCKED: &str = "it stays locked: if its lock is made for continuous power, set door.can_stay_unlocked = true in the agent's settings";
 
 pub(super) struct Entrance {

@@ -92,7 +92,7 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("door.knock", &[&[Machine]]),
     ("door.open", &[MEMBERS]),
     ("door.set", RUN_A_SITE),
-    ("door.unlock", INVITE),
+    ("door.unlock", SELL),
     ("dues.billed", &[&[Node]]),
     ("dues.decide", RESOLVE),
     ("dues.dispute", &[MEMBERS]),
