@@ -255,9 +255,21 @@ async fn apply_as_a_stranger(club: &mut Club) -> Result<()> {
         .map(drop)
 }
 
-/// The operator writes to Dora's group. With that, every private field has had a marker.
+/// The operator gives Dora's group opening hours, and writes to it. With that, every private field
+/// has had a marker.
 async fn write_to_the_group(club: &mut Club) -> Result<()> {
     let operator = club.key("operator")?;
+    club.key("front")?;
+    club.run("machines set front --site alpha --public-key keys/front.key")
+        .await?;
+    club.run("doors set front").await?;
+    let hours = json!({"group": "some", "days": ["mon"], "from": "08:00", "until": "22:00"});
+    club.act(
+        &operator,
+        "door.hours",
+        json!({"machine_id": "front", "hours": hours}),
+    )
+    .await?;
     for name in ["mail.news", "message.post"] {
         club.act(
             &operator,
