@@ -182,16 +182,26 @@ pub async fn run(context: &mut Context, command: FobsCommand) -> Result<(), Fail
             site,
             submit,
         } => {
-            let is_own = member.is_none() && site.is_none();
-            let fob_id = match only(all(context, member, site).await?, &fob) {
-                Err(Failure::Refused(_)) if is_own => {
-                    let message = "You have no such fob that still works. To block somebody else's, add --member or --site.";
-                    return Err(Failure::not_found("fob", message));
-                }
-                found => found?.id,
-            };
+            let fob_id = to_block(context, member, site, &fob).await?;
             submit_and_show(context, &submit, &FobRevoke { fob_id }).await
         }
+    }
+}
+
+/// The id of the fob that is to be blocked.
+async fn to_block(
+    context: &Context,
+    member: Option<MemberId>,
+    site: Option<SiteId>,
+    name: &str,
+) -> Result<Vec<u8>, Failure> {
+    let is_own = member.is_none() && site.is_none();
+    match only(all(context, member, site).await?, name) {
+        Err(Failure::Refused(_)) if is_own => {
+            let message = "You have no such fob that still works. To block somebody else's, add --member or --site.";
+            Err(Failure::not_found("fob", message))
+        }
+        found => Ok(found?.id),
     }
 }
 
