@@ -160,6 +160,8 @@ fn pack(builder: &Builder<'_>, contents: Contents, version: &control::Version) -
     let package = root.with_file_name(format!("{name}_{}_{architecture}.deb", version.text));
     execute(
         Command::new("dpkg-deb")
+            // The development build is large, and is packed only to be tried.
+            .args((builder.profile == Profile::Development).then_some("-z0"))
             .args(["--root-owner-group", "-Zxz", "--build"])
             .arg(&root)
             .arg(&package)
