@@ -50,7 +50,7 @@ pub(super) const KEYS: [Key; 17] = [
     Key::optional(
         "addons.engine",
         Kind::Path,
-        "Socket of a Docker Engine, such as /run/docker.sock; without it there are no containers.",
+        "Socket of Docker Engine or Podman, such as /run/docker.sock; without it there are no containers.",
     ),
     Key::optional(
         "addons.images",

@@ -142,6 +142,23 @@ pub(crate) fn package_tools() -> Result<()> {
     ])
 }
 
+/// Installs Podman.
+///
+/// # Errors
+/// As [`packages`].
+pub(crate) fn podman() -> Result<()> {
+    packages_of(&[
+        Need {
+            package: "podman",
+            why: "runs containers in place of Docker",
+        },
+        Need {
+            package: "netavark",
+            why: "makes their networks",
+        },
+    ])
+}
+
 /// Installs those of `needs` that are missing.
 fn packages_of(needs: &[Need]) -> Result<()> {
     if !exists("dpkg-query") {

@@ -139,10 +139,13 @@ async fn give(admin: &Admin, people: &People, fobs: &[Fob]) -> Result<Markup, Re
     };
     let (member, title) = (admin.params.text("member"), t!("common-give-out-fob"));
     let by_number = admin.composed::<FobAdd>("fob", json!({"member_id": member}));
+    let format = html! {
+        details { summary { (t!("admin-fobs-other-number")) } (import_fobs::fields(&admin.params)) }
+    };
     let by_number = by_number
         .with(&form::text(&t!("admin-fobs-number-on-fob"), "number"))
-.with(&html! { details { summary { (t!("admin-fobs-other-number")) } (import_fobs::fields(&admin.params)) } })
-.fields(&[""], &choices);
+        .with(&format)
+        .fields(&[""], &choices);
     let buttons = html! {
         (parts::link(&t!("admin-fobs-look-again"), &admin.here()))
         @if fob_key::find(admin).await.is_some() { (by_number.dialog(&t!("admin-fobs-enter-number"), &title, &t!("admin-fobs-give"))) }

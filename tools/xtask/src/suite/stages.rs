@@ -151,6 +151,14 @@ pub(super) const STAGES: &[Stage] = &[
         checks: campaigns,
     },
     Stage {
+        name: "podman",
+        about: "the tests of containers, with Podman in place of Docker",
+        level: Level::Release,
+        pace: Pace::Alone,
+        is_searched: false,
+        checks: with_podman,
+    },
+    Stage {
         name: "dependencies",
         about: "advisories, licences, bans and sources, by cargo-deny",
         level: Level::Release,
@@ -278,6 +286,24 @@ fn system_tests<'a>(context: &'a Context<'a>) -> Result<Vec<Check<'a>>> {
         })
     };
     Ok(context.tests(Kind::System)?.map(check).collect())
+}
+
+fn with_podman<'a>(context: &'a Context<'a>) -> Result<Vec<Check<'a>>> {
+    let check = |test: &'a TestCase| {
+        Check::needing(format!("podman::{}", test.name), move || {
+            let mut command = test.command(context.project);
+            // Docker's client and runc serve Podman, too.
+            command.env("DCTRL_DOCKER", setup::sandbox::engine(context.project)?);
+            command.env("DCTRL_PODMAN", "1");
+            setup::podman()?;
+            Ok(command)
+        })
+    };
+    let tests = context.tests(Kind::System)?;
+    Ok(tests
+        .filter(|test| test.name.contains("sandboxes::docker::"))
+        .map(check)
+        .collect())
 }
 
 fn journeys<'a>(context: &'a Context<'a>) -> Result<Vec<Check<'a>>> {

@@ -7,13 +7,13 @@ use bollard::{API_DEFAULT_VERSION, ClientVersion, Docker, errors::Error};
 use thiserror::Error;
 use tokio::{
     sync::{Mutex, Semaphore, watch},
-    time::{sleep, timeout},
+    time::{Instant, sleep, timeout},
 };
 
 use crate::runtimes::{
     Health,
     addon::Addon,
-    limits::{ENGINE_TIMEOUT, JOBS_MAX, POLL_INTERVAL},
+    limits::{ENGINE_TIMEOUT, JOBS_MAX, POLL_INTERVAL, POLL_INTERVAL_SHORT},
 };
 
 const UNSET: &str = "No container engine is set: name Docker's socket in the setting `engine`.";
@@ -39,14 +39,22 @@ pub(crate) enum Trouble {
     Sick(StatusCode),
 }
 
+/// How the engine that has answered last wants to be spoken to.
+#[derive(Clone, Copy)]
+pub(super) struct Dialect {
+    /// The newest version of the API that both the engine and our client know.
+    version: ClientVersion,
+    /// Podman offers Docker's API, but has some options of its own.
+    pub(super) is_podman: bool,
+}
+
 pub(crate) struct Engine {
     socket: Option<PathBuf>,
     pub(super) owner: String,
     /// Held while something is made or removed, so that sweep and supervisors do not cross.
     pub(super) changing: Mutex<()>,
     pub(super) jobs: Semaphore,
-    /// The newest version of the API that both the engine and our client know.
-    version: watch::Sender<ClientVersion>,
+    dialect: watch::Sender<Dialect>,
     /// `None` before the first probe.
     ability: watch::Sender<Option<Result<String, String>>>,
 }
@@ -55,7 +63,10 @@ impl Engine {
     pub(crate) fn new(socket: Option<PathBuf>, owner: String) -> Self {
         Self {
             ability: watch::Sender::new(socket.is_none().then(|| Err(UNSET.to_owned()))),
-            version: watch::Sender::new(*API_DEFAULT_VERSION),
+            dialect: watch::Sender::new(Dialect {
+                version: *API_DEFAULT_VERSION,
+                is_podman: false,
+            }),
             socket,
             owner,
             changing: Mutex::new(()),
@@ -101,11 +112,22 @@ impl Engine {
             || format!("No engine answers: start Docker, and let the node's user open {socket}.");
         // The engine may have been replaced by a newer one since the last look.
         let docker = self.client(API_DEFAULT_VERSION).map_err(|_| away())?;
-        let docker = timeout(ENGINE_TIMEOUT, docker.negotiate_version()).await;
-        let docker = docker.ok().and_then(Result::ok).ok_or_else(away)?;
-        self.version.send_replace(docker.client_version());
-        let info = timeout(ENGINE_TIMEOUT, docker.info()).await;
-        let info = info.ok().and_then(Result::ok).ok_or_else(away)?;
+        let asking = async {
+            let docker = docker.negotiate_version().await?;
+            Ok::<_, Error>((
+                docker.client_version(),
+                docker.version().await?,
+                docker.info().await?,
+            ))
+        };
+        let answers = timeout(ENGINE_TIMEOUT, asking).await;
+        let (version, about, info) = answers.ok().and_then(Result::ok).ok_or_else(away)?;
+        let is_podman = about
+            .components
+            .iter()
+            .flatten()
+            .any(|it| it.name.starts_with("Podman"));
+        self.dialect.send_replace(Dialect { version, is_podman });
         // An engine drops the limits that its kernel lacks, with no more than a warning.
         if [info.memory_limit, info.cpu_cfs_quota, info.pids_limit].contains(&Some(false)) {
             let words = "The engine cannot limit containers: \
@@ -133,14 +155,35 @@ impl Engine {
         }
     }
 
+    pub(super) fn dialect(&self) -> Dialect {
+        *self.dialect.borrow()
+    }
+
     pub(super) fn docker(&self) -> Result<Docker, Trouble> {
-        self.client(&self.version.borrow())
+        self.client(&self.dialect().version)
     }
 
     fn client(&self, version: &ClientVersion) -> Result<Docker, Trouble> {
         let socket = self.socket.as_ref().ok_or(Trouble::Unset)?;
         let (socket, timeout) = (socket.to_string_lossy(), ENGINE_TIMEOUT.as_secs());
         Ok(Docker::connect_with_unix(&socket, timeout, version)?)
+    }
+}
+
+/// Asks until the answer can be read. For a moment after a container's end, Podman reports a state
+/// that Docker's API does not have.
+pub(super) async fn settled<T, Answer>(ask: impl Fn() -> Answer) -> Result<T, Error>
+where
+    Answer: Future<Output = Result<T, Error>>,
+{
+    let began = Instant::now();
+    loop {
+        match ask().await {
+            Err(Error::JsonDataError { .. }) if began.elapsed() < ENGINE_TIMEOUT => {
+                sleep(POLL_INTERVAL_SHORT).await
+            }
+            answer => return answer,
+        }
     }
 }
 

@@ -7,6 +7,7 @@ use bollard::models::{
     NetworkCreateRequest,
 };
 
+use super::Engine;
 use crate::runtimes::{
     Sandbox,
     addon::Addon,
@@ -23,7 +24,7 @@ pub(super) const FINGERPRINT: &str = "dctrl.fingerprint";
 const CPU_PERIOD_US: i64 = 100_000;
 
 /// A network of its own, so that add-ons do not reach each other; none where it needs none.
-pub(super) fn network(owner: &str, addon: &Addon) -> Option<NetworkCreateRequest> {
+pub(super) fn network(engine: &Engine, addon: &Addon) -> Option<NetworkCreateRequest> {
     let Sandbox::Container { port, network, .. } = addon.spec.sandbox else {
         return None;
     };
@@ -31,24 +32,28 @@ pub(super) fn network(owner: &str, addon: &Addon) -> Option<NetworkCreateRequest
         name: addon.stem.clone(),
         driver: Some("bridge".to_owned()),
         internal: Some(!network),
-        labels: Some(labels(owner, addon)),
+        labels: Some(labels(&engine.owner, addon)),
         ..NetworkCreateRequest::default()
     })
 }
 
-pub(super) fn container(owner: &str, addon: &Addon, image: ImageInspect) -> ContainerCreateBody {
+pub(super) fn container(
+    engine: &Engine,
+    addon: &Addon,
+    image: ImageInspect,
+) -> ContainerCreateBody {
     let volumes = image.config.and_then(|config| config.volumes);
     let mut body = ContainerCreateBody {
         image: image.id,
         user: Some(USER.to_owned()),
-        labels: Some(labels(owner, addon)),
+        labels: Some(labels(&engine.owner, addon)),
         healthcheck: Some(HealthConfig {
             test: Some(vec!["NONE".to_owned()]),
             ..HealthConfig::default()
         }),
         ..ContainerCreateBody::default()
     };
-    let mut bars = bars(addon, volumes.unwrap_or_default());
+    let mut bars = bars(engine, addon, &volumes.unwrap_or_default());
     if let Sandbox::Container {
         command,
         environment,
@@ -69,12 +74,21 @@ pub(super) fn container(owner: &str, addon: &Addon, image: ImageInspect) -> Cont
     body
 }
 
-fn bars(addon: &Addon, volumes: Vec<String>) -> HostConfig {
+fn bars(engine: &Engine, addon: &Addon, volumes: &[String]) -> HostConfig {
     let memory = i64::from(addon.spec.memory_mib) << 20;
     // It is the user's own, because older engines give it the mode of the folder that it covers.
-    let scratch = format!("rw,noexec,nosuid,nodev,uid=65534,gid=65534,size={SCRATCH_BYTES}");
+    let (owner, usual) = if engine.dialect().is_podman {
+        // Podman would make all three writable by itself, without these options.
+        ("U,notmpcopyup", &["/run", "/tmp", "/var/tmp"][..])
+    } else {
+        ("uid=65534,gid=65534", &["/tmp"][..])
+    };
+    let scratch = format!("rw,noexec,nosuid,nodev,{owner},size={SCRATCH_BYTES}");
     // For a volume that is not covered, the engine would give it the disk without a limit.
-    let folders = volumes.into_iter().chain(["/tmp".to_owned()]);
+    let folders = volumes
+        .iter()
+        .map(String::as_str)
+        .chain(usual.iter().copied());
     let folders = folders.map(|it| (it.trim_end_matches('/').to_owned(), scratch.clone()));
     HostConfig {
         privileged: Some(false),

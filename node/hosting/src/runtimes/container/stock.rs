@@ -15,7 +15,7 @@ use futures_util::TryStreamExt;
 use tokio::time::timeout;
 
 use super::{
-    engine::{Engine, Trouble, found, said},
+    engine::{Engine, Trouble, found, said, settled},
     sandbox::{self, FINGERPRINT, OWNER, STEM},
 };
 use crate::runtimes::{
@@ -32,7 +32,8 @@ impl Engine {
         &self,
         addon: &Addon,
     ) -> Result<Option<ContainerInspectResponse>, Trouble> {
-        let container = found(self.docker()?.inspect_container(&addon.stem, None).await)?;
+        let docker = self.docker()?;
+        let container = found(settled(|| docker.inspect_container(&addon.stem, None)).await)?;
         Ok(container.filter(|it| {
             let labels = it.config.as_ref().and_then(|it| it.labels.as_ref());
             labels.and_then(|labels| labels.get(FINGERPRINT)) == Some(&addon.fingerprint)
@@ -51,14 +52,14 @@ impl Engine {
             drop(changing);
             let image = self.image(addon, image).await?;
             let _changing = self.changing.lock().await;
-            if let Some(network) = sandbox::network(&self.owner, addon) {
+            if let Some(network) = sandbox::network(self, addon) {
                 docker.create_network(network).await?;
             }
             let options = CreateContainerOptions {
                 name: Some(addon.stem.clone()),
                 ..CreateContainerOptions::default()
             };
-            let body = sandbox::container(&self.owner, addon, image);
+            let body = sandbox::container(self, addon, image);
             docker.create_container(Some(options), body).await?;
         }
         if found(docker.start_container(&addon.stem, None).await)?.is_some() {
@@ -108,7 +109,7 @@ impl Engine {
         };
         // One that sticks does not keep the others.
         let mut outcome = Ok(());
-        for container in docker.list_containers(Some(all)).await? {
+        for container in settled(|| docker.list_containers(Some(all.clone()))).await? {
             if let Some(id) = container.id.filter(|_| goes(&container.labels)) {
                 let _ = self.halt(&id).await;
                 let removed = docker.remove_container(&id, Some(wholly.clone())).await;

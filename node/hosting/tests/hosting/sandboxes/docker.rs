@@ -1,10 +1,9 @@
-//! Containers in a real Docker Engine, in networks that each test makes for itself.
+//! Containers in a real Docker Engine or Podman, in networks that each test makes for itself.
 
 use axum::{Router, body::Body, extract::Request};
 use dctrl_hosting::runtimes::{Health, RuntimeError, Runtimes, Settings, Spec};
 use http_body_util::BodyExt;
 use tempfile::TempDir;
-use tokio::net::TcpListener;
 
 use crate::sandboxes::{
     becomes, container, eventually,
@@ -89,6 +88,13 @@ async fn a_container_has_no_privilege_no_disk_and_its_limits() {
     let expected = "65534\n65534\nlo\nCapBnd:\t0000000000000000\nNoNewPrivs:\t1\nSeccomp:\t2\n\
                     / overlay ro\n/data tmpfs rw\n/tmp tmpfs rw\n33554432\n256\n20000\n";
     assert_eq!((code, seen.as_str()), (7, expected));
+    let smuggle = "for folder in /data /dev/shm /run /tmp /var/tmp; do
+        cp /bin/busybox $folder/true && $folder/true && echo $folder; rm $folder/true; done 2> /dev/null";
+    assert_eq!(
+        shell(&node, "a/box", smuggle).await.1,
+        "",
+        "programs run from there"
+    );
     assert_eq!(site.engine.docker(&["volume", "ls", "-q"]).unwrap(), "");
 
     let flood = node.exec("a/box", vec!["yes".into()]).await.unwrap();
@@ -116,10 +122,12 @@ async fn pages_are_reached_but_only_an_allowed_container_reaches_out() {
     node.want(vec![
         container("a/closed", &image, SERVER, (8080, "/"), false),
         container("a/open", &image, SERVER, (8080, "/sub"), true),
+        container("a/other", &image, SERVER, (8080, "/"), true),
         container("a/sick", &image, SERVER, (8080, "/missing"), false),
     ]);
-    becomes(&node, "a/closed", Health::Healthy).await;
-    becomes(&node, "a/open", Health::Healthy).await;
+    for name in ["a/closed", "a/open", "a/other"] {
+        becomes(&node, name, Health::Healthy).await;
+    }
     let get = async |rest| {
         let request = Request::new(Body::empty());
         node.forward("a/closed", "/p", rest, "ann", request)
@@ -130,21 +138,24 @@ async fn pages_are_reached_but_only_an_allowed_container_reaches_out() {
     assert_eq!(page.to_bytes(), "good day\n");
     assert_eq!(get("/sub?a=1").await.headers()["location"], "/p/sub/?a=1");
 
-    let outside = TcpListener::bind((site.engine.outside().unwrap(), 0))
-        .await
-        .unwrap();
+    let outside = site.engine.listen_outside().unwrap();
     let briefly = |command: &str| format!("timeout 2 {command}; exit $?");
     let out = format!("wget -qO- http://{}/", outside.local_addr().unwrap());
     tokio::spawn(async { axum::serve(outside, Router::new().fallback(async || "out")).await });
     assert_eq!(shell(&node, "a/open", &out).await, (0, "out".to_owned()));
-    let neighbour = shell(&node, "a/closed", "hostname -i").await.1;
-    let across = briefly(&format!("wget -qO- http://{}:8080/", neighbour.trim()));
+    let across = async |name| {
+        let address = shell(&node, name, "hostname -i").await.1;
+        let ask = briefly(&format!("wget -qO- http://{}:8080/", address.trim()));
+        shell(&node, "a/open", &ask).await
+    };
     let out = briefly(&out);
-    let (out, across) = tokio::join!(
+    let tries = tokio::join!(
         shell(&node, "a/closed", &out),
-        shell(&node, "a/open", &across)
+        across("a/closed"),
+        across("a/other")
     );
-    assert!(out.0 != 0 && across.0 != 0, "{out:?} {across:?}");
+    let tries = <[_; 3]>::from(tries);
+    assert!(tries.iter().all(|(code, _)| *code != 0), "{tries:?}");
 
     let sick = until(&node, "a/sick", |it| it.restarts > 0).await;
     assert_eq!(sick.health, Health::Failing);

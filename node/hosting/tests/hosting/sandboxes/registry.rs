@@ -8,7 +8,6 @@ use axum::{
     response::IntoResponse,
 };
 use serde_json::json;
-use tokio::net::TcpListener;
 
 use crate::fixtures::Engine;
 
@@ -52,9 +51,7 @@ pub(crate) async fn serve(engine: &Engine, folder: &Path) -> (String, String) {
             None => StatusCode::NOT_FOUND.into_response(),
         }
     });
-    let listener = TcpListener::bind((engine.outside().unwrap(), 0))
-        .await
-        .unwrap();
+    let listener = engine.listen_outside().unwrap();
     let address = listener.local_addr().unwrap().to_string();
     tokio::spawn(async { axum::serve(listener, routes).await });
     (address, manifest["digest"].as_str().unwrap().to_owned())
