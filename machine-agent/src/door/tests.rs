@@ -284,3 +284,14 @@ fn a_door_that_is_open_to_everyone_raises_no_alarm_and_locks_by_itself() {
         assert!(!bench.is_open());
     }
 }
+
+#[test]
+fn a_restarted_door_says_that_it_is_not_open_to_everyone_so_that_an_old_alarm_ends() {
+    let mut door = Doorkeeper::new(Bench::new(false).door.times, false, 0);
+    assert_eq!(door.step(1, None, Input::List(list())), []);
+    assert_eq!(
+        door.step(2, Some(0), Input::Tick),
+        [Effect::Unlocked(false)]
+    );
+    assert_eq!(door.step(3, Some(1), Input::Tick), []);
+}

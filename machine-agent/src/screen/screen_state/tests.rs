@@ -159,3 +159,30 @@ fn a_choice_on_the_machine_is_sold_until_its_price_is_refused() {
     screen_state.await_key(Some("A1".to_owned()));
     assert!(matches!(scene(&screen_state), Scene::PressKey(slot) if slot == "A1"));
 }
+
+#[test]
+fn a_choice_on_the_machine_clears_the_last_purchase_unless_its_code_is_worth_money() {
+    for (state, is_cleared) in [
+        (VendState::Dispensed, true),
+        (VendState::Expired, true),
+        (VendState::Credited, false),
+        (VendState::Dispatched, false),
+    ] {
+        let folder = tempfile::tempdir().unwrap();
+        let (screen_state, asks) = screen_state(&folder);
+        screen_state.chosen_at_machine("A1");
+        let Ok(Ask::Price { claim, .. }) = asks.try_recv() else {
+            panic!("no price is asked for")
+        };
+        for state in [VendState::Reserved, state] {
+            let vend = Some(vend(&wallet(1), &claim, state));
+            screen_state.hear(body(Event::Vend(VendChanged { vend })), true);
+        }
+        screen_state.chosen_at_machine("A3");
+        assert_eq!(screen_state.is_selling("A3"), is_cleared, "{state:?}");
+        assert_eq!(
+            matches!(scene(&screen_state), Scene::Buying(_)),
+            !is_cleared
+        );
+    }
+}

@@ -182,14 +182,15 @@ fn staff_cannot_keep_a_door_open_beyond_their_own_hours() {
 }
 
 #[test]
-fn a_door_that_is_switched_off_reset_moved_or_removed_is_no_longer_open_to_everyone() {
-    let operations: [fn(&mut Federation); 5] = [
+fn a_door_that_is_switched_off_reset_recovered_moved_or_removed_is_no_longer_open_to_everyone() {
+    let operations: [fn(&mut Federation); 6] = [
         |all| {
             let mut off = machine("front", DOOR, "shop");
             off["machine"]["enabled"] = false.into();
             all.does(OPERATOR, "machine.set", off);
         },
         |all| all.does(OPERATOR, "machine.reset", json!({"machine_id": "front"})),
+        |all| crate::recovery::recover(all, 9),
         |all| all.does(OPERATOR, "machine.set", machine("front", DOOR, "hall")),
         |all| decide(all, Kind::Site(owner("shop", "otto"))),
         |all| all.does(OPERATOR, "door.set", rules(json!({"remove": true}))),
