@@ -5,7 +5,7 @@ use std::time::Duration;
 /// Open connections of one listener at most.
 pub(crate) const CONNECTIONS_MAX: usize = 12_000;
 /// Open files that the process asks the system for.
-pub(crate) const FILES_WANTED: u64 = 65_536;
+pub(crate) const FILES_WANTED: nix::sys::resource::rlim_t = 65_536;
 /// Of them those that no connection gets; half, if there are few.
 pub(crate) const FILES_KEPT: usize = 2_000;
 /// What the kernel keeps for a client that does not read. By itself it would keep megabytes, behind
