@@ -191,6 +191,18 @@ impl Doorkeeper {
         out
     }
 
+    /// The effects of the step at `step_ms` were done only at `now_ms`. An opening or a signal that
+    /// began in that step still gets its full time.
+    pub fn catch_up(&mut self, step_ms: u64, now_ms: u64) {
+        let delay_ms = now_ms.saturating_sub(step_ms);
+        if self.open_until_ms == step_ms + self.times.open_ms {
+            self.open_until_ms += delay_ms;
+        }
+        if self.signs_ms.0 == step_ms {
+            self.signs_ms = (now_ms, self.signs_ms.1 + delay_ms);
+        }
+    }
+
     /// A door that does not know the time stays locked. The first state is news, too: an alarm may
     /// be from before the start.
     fn follow_switch(&mut self, now_ms: u64, time_ms: Option<u64>) -> Option<Effect> {

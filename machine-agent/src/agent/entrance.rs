@@ -151,6 +151,12 @@ impl Agent {
                 ..report
             }))?;
         }
+        // The log is written before the lock moves, which can take a while on an SD card.
+        if let Some(entrance) = &mut self.entrance {
+            entrance
+                .doorkeeper
+                .catch_up(now.boot_ms, clock::now().boot_ms);
+        }
         self.move_lock()
     }
 

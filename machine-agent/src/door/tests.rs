@@ -295,3 +295,18 @@ fn a_restarted_door_says_that_it_is_not_open_to_everyone_so_that_an_old_alarm_en
     );
     assert_eq!(door.step(3, Some(1), Input::Tick), []);
 }
+
+#[test]
+fn a_slow_disk_does_not_shorten_an_opening_and_later_delays_do_not_lengthen_it() {
+    let mut bench = Bench::new(false);
+    bench.tap(1);
+    assert_eq!(bench.wait(1_500), passed(1, Verdict::Open, true));
+    for delay_ms in [4_000, 2_000] {
+        bench.door.catch_up(bench.now_ms, bench.now_ms + delay_ms);
+        bench.wait(delay_ms + 1);
+    }
+    bench.wait(2_997);
+    assert!(bench.is_open());
+    bench.wait(1);
+    assert!(!bench.is_open());
+}
