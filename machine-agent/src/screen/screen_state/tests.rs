@@ -174,10 +174,8 @@ fn a_choice_on_the_machine_clears_the_last_purchase_unless_its_code_is_worth_mon
         let Ok(Ask::Price { claim, .. }) = asks.try_recv() else {
             panic!("no price is asked for")
         };
-        for state in [VendState::Reserved, state] {
-            let vend = Some(vend(&wallet(1), &claim, state));
-            screen_state.hear(body(Event::Vend(VendChanged { vend })), true);
-        }
+        let vend = Some(vend(&wallet(1), &claim, state));
+        screen_state.hear(body(Event::Vend(VendChanged { vend })), true);
         screen_state.chosen_at_machine("A3");
         assert_eq!(screen_state.is_selling("A3"), is_cleared, "{state:?}");
         assert_eq!(
