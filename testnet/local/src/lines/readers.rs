@@ -1,10 +1,12 @@
 //! An installer tries the readers with `dctrl-agent --read`.
 
 use anyhow::{Result, ensure};
+use nix::sys::signal::Signal;
 use serde_json::{Value, json};
 
 use super::{
     guest::{Guest, LIMIT},
+    inside::Whom,
     inside::{KEYBOARD, LOG, OUTPUT},
     stage::{Settings, Stage},
 };
@@ -37,7 +39,7 @@ pub(super) async fn read(stage: &mut Stage) -> Result<Value> {
         "[[reader]]\nkind = 'wiegand'\nd0 = {d0}\nd1 = {d1}\n\
          [[reader]]\nkind = 'keyboard'\ndevice = '{KEYBOARD}'"
     )))?;
-    let guest = &mut stage.guest;
+    let (is_v2, guest) = (stage.interface == "v2", &mut stage.guest);
     guest.pull(d0, true)?;
     guest.pull(d1, true)?;
     guest.start(&["--read"], &[])?;
@@ -45,6 +47,14 @@ pub(super) async fn read(stage: &mut Stage) -> Result<Value> {
     guest.wiegand(WIRES, DAMAGED)?;
     for (bits, meaning) in FRAMES {
         guest.wiegand(WIRES, bits)?;
+        says(guest, 1, meaning).await?;
+    }
+    // By the first interface, the kernel keeps only 16 edges for a program that is busy.
+    if is_v2 {
+        let (bits, meaning) = FRAMES[2];
+        guest.signal(Whom::Agent, Signal::SIGSTOP)?;
+        guest.wiegand(WIRES, bits)?;
+        guest.signal(Whom::Agent, Signal::SIGCONT)?;
         says(guest, 1, meaning).await?;
     }
     for (keys, meaning) in TYPED {
