@@ -104,8 +104,11 @@ impl Input {
                 )
             }
             Line::V2(request) => {
+                // `read_edge_event` of gpiocdev 0.8 takes up to eight events, and drops all but one.
+                let mut one = vec![0; request.edge_event_u64_size()];
                 let event = request
-                    .read_edge_event()
+                    .read_edge_events_into_slice(&mut one)
+                    .and_then(|length| request.edge_event_from_slice(&one[..length]))
                     .map_err(|error| error.to_string())?;
                 (event.kind == EdgeKind::Rising, event.timestamp_ns)
             }

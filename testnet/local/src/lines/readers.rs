@@ -51,7 +51,7 @@ pub(super) async fn read(stage: &mut Stage) -> Result<Value> {
     }
     // By the first interface, the kernel keeps only 16 edges for a program that is busy.
     if is_v2 {
-        let (bits, meaning) = FRAMES[2];
+        let (bits, meaning) = FRAMES[1];
         guest.signal(Whom::Agent, Signal::SIGSTOP)?;
         guest.wiegand(WIRES, bits)?;
         guest.signal(Whom::Agent, Signal::SIGCONT)?;
