@@ -11,6 +11,7 @@ pub(crate) mod guest;
 pub(crate) mod mail;
 pub(crate) mod papers;
 pub(crate) mod pcscd;
+pub(crate) mod podman;
 pub(crate) mod postgres;
 pub(crate) mod python;
 pub(crate) mod released;
@@ -138,23 +139,6 @@ pub(crate) fn package_tools() -> Result<()> {
         Need {
             package: "systemd-container",
             why: "boots that Debian, to try the services",
-        },
-    ])
-}
-
-/// Installs Podman.
-///
-/// # Errors
-/// As [`packages`].
-pub(crate) fn podman() -> Result<()> {
-    packages_of(&[
-        Need {
-            package: "podman",
-            why: "runs containers in place of Docker",
-        },
-        Need {
-            package: "netavark",
-            why: "makes their networks",
         },
     ])
 }

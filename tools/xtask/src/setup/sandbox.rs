@@ -172,7 +172,7 @@ pub(super) fn download(packages: &[&str], downloads: &Path) -> Result<()> {
     .map(drop)
 }
 
-fn script(path: &Path, text: &str) -> Result<()> {
+pub(super) fn script(path: &Path, text: &str) -> Result<()> {
     fs::write(path, text)?;
     Ok(fs::set_permissions(path, Permissions::from_mode(0o755))?)
 }

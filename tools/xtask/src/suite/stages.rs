@@ -292,10 +292,9 @@ fn with_podman<'a>(context: &'a Context<'a>) -> Result<Vec<Check<'a>>> {
     let check = |test: &'a TestCase| {
         Check::needing(format!("podman::{}", test.name), move || {
             let mut command = test.command(context.project);
-            // Docker's client and runc serve Podman, too.
-            command.env("DCTRL_DOCKER", setup::sandbox::engine(context.project)?);
+            command.env("DCTRL_DOCKER", setup::podman::install(context.project)?);
             command.env("DCTRL_PODMAN", "1");
-            setup::podman()?;
+
             Ok(command)
         })
     };

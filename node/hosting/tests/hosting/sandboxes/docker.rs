@@ -1,9 +1,14 @@
 //! Containers in a real Docker Engine or Podman, in networks that each test makes for itself.
 
+use std::{fs::File, os::unix::net::UnixStream};
+
 use axum::{Router, body::Body, extract::Request};
 use dctrl_hosting::runtimes::{Health, RuntimeError, Runtimes, Settings, Spec};
 use http_body_util::BodyExt;
+use nix::sched::{CloneFlags, setns};
+use nix::sys::socket::{getsockopt, sockopt::PeerCredentials};
 use tempfile::TempDir;
+use tokio::net::TcpListener;
 
 use crate::sandboxes::{
     becomes, container, eventually,
@@ -42,6 +47,19 @@ impl Site {
             ..Settings::default()
         };
         Runtimes::start(settings, self.folder.path().join(owner), owner.to_owned())
+    }
+
+    /// Podman forwards no answer from a closed network, so with it the test moves to the engine's
+    /// network, where a node would be. Returns the network that it was in.
+    fn enter_engines_network(&self) -> File {
+        let outside = File::open("/proc/thread-self/ns/net").unwrap();
+        if std::env::var_os("DCTRL_PODMAN").is_some() {
+            let socket = UnixStream::connect(self.engine.socket()).unwrap();
+            let engine = getsockopt(&socket, PeerCredentials).unwrap().pid();
+            let inside = File::open(format!("/proc/{engine}/ns/net")).unwrap();
+            setns(inside, CloneFlags::CLONE_NEWNET).unwrap();
+        }
+        outside
     }
 
     /// The ids of an owner's containers, then of its networks.
@@ -118,6 +136,10 @@ async fn a_container_has_no_privilege_no_disk_and_its_limits() {
 #[ignore = "needs Docker Engine"]
 async fn pages_are_reached_but_only_an_allowed_container_reaches_out() {
     let Some(site) = Site::new() else { return };
+    let outside = TcpListener::bind((site.engine.outside().unwrap(), 0))
+        .await
+        .unwrap();
+    site.enter_engines_network();
     let (node, image) = (site.node("one", &["busybox"]), site.engine.image());
     node.want(vec![
         container("a/closed", &image, SERVER, (8080, "/"), false),
@@ -138,7 +160,6 @@ async fn pages_are_reached_but_only_an_allowed_container_reaches_out() {
     assert_eq!(page.to_bytes(), "good day\n");
     assert_eq!(get("/sub?a=1").await.headers()["location"], "/p/sub/?a=1");
 
-    let outside = site.engine.listen_outside().unwrap();
     let briefly = |command: &str| format!("timeout 2 {command}; exit $?");
     let out = format!("wget -qO- http://{}/", outside.local_addr().unwrap());
     tokio::spawn(async { axum::serve(outside, Router::new().fallback(async || "out")).await });
@@ -166,6 +187,7 @@ async fn pages_are_reached_but_only_an_allowed_container_reaches_out() {
 #[ignore = "needs Docker Engine"]
 async fn a_node_adopts_replaces_and_removes_its_own_containers_and_no_others() {
     let Some(site) = Site::new() else { return };
+    site.enter_engines_network();
     let image = site.engine.image();
     let kept = container("a/kept", &image, SERVER, (8080, "/"), false);
     let [node, other] = ["one", "two"].map(|owner| site.node(owner, &["busybox"]));
@@ -204,6 +226,7 @@ async fn a_node_adopts_replaces_and_removes_its_own_containers_and_no_others() {
 #[ignore = "needs Docker Engine"]
 async fn what_dies_comes_back_and_keeps_its_log_even_the_engine() {
     let Some(mut site) = Site::new() else { return };
+    let outside = site.enter_engines_network();
     let (node, image) = (site.node("one", &["busybox"]), site.engine.image());
     let server = container("a/server", &image, SERVER, (8080, "/"), false);
     node.want(vec![
@@ -220,6 +243,7 @@ async fn what_dies_comes_back_and_keeps_its_log_even_the_engine() {
 
     node.want(vec![server]);
     becomes(&node, "a/server", Health::Healthy).await;
+    setns(outside, CloneFlags::CLONE_NEWNET).unwrap();
     site.engine.kill();
     becomes(&node, "a/server", Health::Unavailable).await;
     assert!(node.abilities().containers.is_err());
@@ -228,6 +252,7 @@ async fn what_dies_comes_back_and_keeps_its_log_even_the_engine() {
         .await;
     assert!(matches!(page, Err(RuntimeError::Unavailable(_))));
     site.engine.revive().unwrap();
+    site.enter_engines_network();
     becomes(&node, "a/server", Health::Healthy).await;
 }
 

@@ -8,6 +8,7 @@ use axum::{
     response::IntoResponse,
 };
 use serde_json::json;
+use tokio::net::TcpListener;
 
 use crate::fixtures::Engine;
 
@@ -51,7 +52,9 @@ pub(crate) async fn serve(engine: &Engine, folder: &Path) -> (String, String) {
             None => StatusCode::NOT_FOUND.into_response(),
         }
     });
-    let listener = engine.listen_outside().unwrap();
+    let listener = TcpListener::bind((engine.outside().unwrap(), 0))
+        .await
+        .unwrap();
     let address = listener.local_addr().unwrap().to_string();
     tokio::spawn(async { axum::serve(listener, routes).await });
     (address, manifest["digest"].as_str().unwrap().to_owned())
