@@ -32,9 +32,6 @@ pub(super) const LIMIT: Duration = Duration::from_secs(60);
 /// How often a signal is played until the host has let the guest play it in time.
 pub(super) const TRIES_MAX: usize = 20;
 
-/// The usual pause between two Wiegand bits. By the first interface the kernel keeps only 16 edges,
-/// and an emulated agent is slow to fetch its first ones.
-const BIT_US: u64 = 4_000;
 /// Longest pause within a Wiegand frame.
 const BIT_US_MAX: u64 = 20_000;
 
@@ -166,7 +163,7 @@ impl Guest {
             .filter(char::is_ascii_digit)
             .map(|bit| if bit == '0' { d0 } else { d1 });
         let frame: Vec<Pull> = lines
-            .flat_map(|line| [pull(line, false, 50), pull(line, true, BIT_US)])
+            .flat_map(|line| [pull(line, false, 50), pull(line, true, 1_000)])
             .collect();
         for _ in 0..TRIES_MAX {
             let times_us = self.play(frame.clone())?;
