@@ -24,12 +24,18 @@ async fn a_wiped_node_votes_on_old_addresses_and_a_machine_that_was_off_sells_th
     stage.vend(SLOT_SATS).await?;
     let quote = stage.quote(SLOT_SATS).await?;
     stage.kill_agent();
+    let event_log = stage
+        .node_dir(3)
+        .join("log/events/events-000000000001.jsonl");
+    let early_events = fs::read(&event_log)?;
     // Each gets its seat back in a block that seals; from the second one on the
     // others forget what was before the older.
     for (roster, node) in [(1, 1), (2, 2), (3, 3)] {
         stage.kill_node(node);
         if node == 3 {
             have_forgotten(&stage, &[0, 1, 2]).await?;
+            // Its event log could reach the state that it takes over, and would then lack nothing.
+            fs::write(&event_log, &early_events)?;
         }
         fs::remove_dir_all(stage.node_dir(node).join("data"))?;
         stage.start_node(node)?;
