@@ -33,7 +33,7 @@ pub(crate) struct Test {
     /// Only formatting, the project's rules and the tests that need no federation of processes.
     #[arg(long, conflicts_with = "release_check")]
     quick: bool,
-    /// Also what is too slow for every commit: upgrade, package, dependencies and campaigns.
+    /// Also what is too slow for every commit: searches, upgrade, package, dependencies and campaigns.
     #[arg(long)]
     release_check: bool,
     /// List the stages, and run nothing.

@@ -20,6 +20,7 @@ const OLD_FAULTS: [&str; 10] = [
 ];
 
 #[test]
+#[ignore = "long search"]
 fn the_faults_of_protocol_version_1_are_found_without_a_script() {
     let (world, mut missing) = (Insiders::new(1).unwrap(), BTreeSet::from(OLD_FAULTS));
     for first in (0..2_000).step_by(20) {

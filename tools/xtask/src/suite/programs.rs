@@ -26,6 +26,8 @@ pub(super) enum Kind {
     /// It plays through long histories, which takes many seconds: a test of the simulator, or one
     /// that is marked `#[ignore = "simulation"]`.
     Simulation,
+    /// It tries seeds for minutes, and is marked `#[ignore = "long search"]`.
+    Search,
     /// It is marked `#[ignore]`, so that a plain `cargo test` stays quick and needs no other programs.
     System,
     /// It is ignored with a reason that begins with `on request`: a campaign, a recorder, or
@@ -126,6 +128,7 @@ fn kind(path: &str, reasons: &str) -> Kind {
         None => Kind::Unit,
         Some(reason) if reason.starts_with(", on request") => Kind::OnRequest,
         Some(", simulation") => Kind::Simulation,
+        Some(", long search") => Kind::Search,
         Some(_) => Kind::System,
     }
 }
@@ -136,13 +139,15 @@ mod tests {
 
     #[test]
     fn an_ignored_test_is_a_system_test_unless_its_reason_says_otherwise() {
-        let reasons = "running 4 tests\n\
+        let reasons = "running 5 tests\n\
+                       test a::finds ... ignored, long search\n\
                        test a::any_order ... ignored, simulation\n\
                        test a::sells ... ignored, starts processes\n\
                        test a::bare ... ignored\n\
                        test a::record ... ignored, on request: writes files\n";
         assert_eq!(kind("a::sells", reasons), Kind::System);
         assert_eq!(kind("a::any_order", reasons), Kind::Simulation);
+        assert_eq!(kind("a::finds", reasons), Kind::Search);
         assert_eq!(kind("a::bare", reasons), Kind::System);
         assert_eq!(kind("a::record", reasons), Kind::OnRequest);
         assert_eq!(kind("a::sell", reasons), Kind::Unit);

@@ -130,6 +130,14 @@ pub(super) const STAGES: &[Stage] = &[
         checks: simulations,
     },
     Stage {
+        name: "searches",
+        about: "the simulator looks for faults in many more histories",
+        level: Level::Release,
+        pace: Pace::Alone,
+        is_searched: true,
+        checks: searches,
+    },
+    Stage {
         name: "upgrade",
         about: "a running federation is upgraded through every release",
         level: Level::Release,
@@ -341,7 +349,12 @@ fn lints<'a>(context: &'a Context<'a>) -> Result<Vec<Check<'a>>> {
 fn simulations<'a>(context: &'a Context<'a>) -> Result<Vec<Check<'a>>> {
     let test =
         |test: &TestCase| Check::new(&test.name, low_priority(&test.command(context.project)));
-    let mut checks: Vec<_> = context.tests(Kind::Simulation)?.map(test).collect();
+    Ok(context.tests(Kind::Simulation)?.map(test).collect())
+}
+
+fn searches<'a>(context: &'a Context<'a>) -> Result<Vec<Check<'a>>> {
+    let test = |test: &TestCase| Check::new(&test.name, test.command(context.project));
+    let mut checks: Vec<_> = context.tests(Kind::Search)?.map(test).collect();
     // A release build would run them faster, but take longer to compile than that saves.
     let simulator = build::programs(context.project, Profile::Development).join("dctrl-sim");
     for (name, arguments) in [
@@ -356,7 +369,7 @@ fn simulations<'a>(context: &'a Context<'a>) -> Result<Vec<Check<'a>>> {
     ] {
         let mut command = Command::new(&simulator);
         command.args(arguments.split(' ')).arg("--json");
-        checks.push(Check::new(name, low_priority(&command)));
+        checks.push(Check::new(name, command));
     }
     Ok(checks)
 }
