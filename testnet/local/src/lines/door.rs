@@ -88,6 +88,10 @@ async fn boot(stage: &Stage, image: &Image, ports: &[u16], files: &Files) -> Res
         Ok((guest.handles()?.len() == 4).then_some(()))
     })
     .await?;
+    // Noise comes first. An emulator translates code when it first runs, and meanwhile the edges
+    // of a whole frame would overflow the 16 that the kernel's first interface keeps.
+    guest.wiegand(WIRES, "01")?;
+    logs(&mut guest, "a Wiegand frame has an unknown length").await?;
     Ok(guest)
 }
 
