@@ -13,8 +13,10 @@ use crate::programs::Programs;
 /// Where the guest finds those ports of the host's loopback that it may reach.
 pub(super) const HOST: &str = "10.0.2.100";
 
+/// With random addresses, the emulator would translate the agent's code again for every process, and
+/// that time would be measured as the agent's.
 const KERNEL_LINE: &str =
-    "console=ttyS0 quiet panic=-1 ip=10.0.2.15:::255.255.255.0::eth0:off -- lines-guest";
+    "console=ttyS0 quiet norandmaps panic=-1 ip=10.0.2.15:::255.255.255.0::eth0:off -- lines-guest";
 
 /// A PC without devices, which ends when its kernel does.
 const PLAIN: [&str; 5] = [
