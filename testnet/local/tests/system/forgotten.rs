@@ -27,7 +27,10 @@ async fn a_wiped_node_votes_on_old_addresses_and_a_machine_that_was_off_sells_th
     let event_log = stage
         .node_dir(3)
         .join("log/events/events-000000000001.jsonl");
-    let early_events = fs::read(&event_log)?;
+    let early_events = until(STEP_LIMIT, "the first events in the log", async || {
+        Ok(fs::read(&event_log).ok().filter(|it| it.contains(&b'\n')))
+    })
+    .await?;
     // Each gets its seat back in a block that seals; from the second one on the
     // others forget what was before the older.
     for (roster, node) in [(1, 1), (2, 2), (3, 3)] {
