@@ -124,6 +124,7 @@ pub struct ActuatorConfig {
     pub fake_sensor: bool,
     pub script: Option<PathBuf>,
     pub script_timeout_ms: u64,
+    pub reports_jams: bool,
     pub driver: Option<String>,
     pub driver_timeout_ms: u64,
     pub chip: PathBuf,

@@ -63,6 +63,8 @@ pub struct MachineSettings {
     pub slots: BTreeMap<String, SlotLine>,
     /// It has no motor: people take the goods themselves.
     pub is_fridge: bool,
+    /// It notices a jam.
+    pub has_drop_sensor: bool,
     /// Least pause between the ends of two pulses, milliseconds.
     pub spacing_ms: u64,
     /// Pause between heartbeats, milliseconds.

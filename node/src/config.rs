@@ -291,6 +291,7 @@ pub const SCHEMA: &[Key] = &[
     VAULT[9],
     VAULT[10],
     VAULT[11],
+    VAULT[12],
     HOSTING[0],
     HOSTING[1],
     HOSTING[2],
@@ -323,6 +324,9 @@ pub const SCHEMA: &[Key] = &[
     LIGHTNING[3],
     LIGHTNING[4],
     LIGHTNING[5],
+    LIGHTNING[6],
+    LIGHTNING[7],
+    LIGHTNING[8],
     Key::optional(
         "price.fixed",
         Kind::TextList,

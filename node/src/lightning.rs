@@ -6,7 +6,7 @@ use anyhow::Context;
 use dctrl_bitcoin::{Backend, Credentials};
 use dctrl_lightning::{
     invoice_worker::Kind,
-    ldk::{self, Login, Source},
+    ldk::{self, Login, Provider, Source},
     lnd::{self, Lnd},
     manage::{self, Done},
 };
@@ -23,9 +23,28 @@ pub struct Unfit(&'static str);
 /// The Lightning node of a federation on this network, if there is to be one.
 pub(crate) fn kind(config: &Config, network: &str) -> Result<Option<Kind>, Unfit> {
     let it = config.lightning.clone();
+    let provider = it.provider.map(|address| Provider {
+        address,
+        token: it.provider_token,
+    });
+    if provider.iter().any(|it| it.check().is_err()) {
+        return Err(Unfit(
+            "provider is written KEY@HOST:PORT, with a key of 66 hexadecimal digits and no Tor address",
+        ));
+    }
+    if it
+        .gossip_url
+        .iter()
+        .any(|url| !url.trim().starts_with("http"))
+    {
+        return Err(Unfit("gossip_url is a URL that begins with https://"));
+    }
     match (it.folder, it.lnd, it.certificate, it.macaroon) {
         (None, ..) if it.listen.is_some() => Err(Unfit(
             "listen is for the built-in node: set lightning.folder",
+        )),
+        (None, ..) if provider.is_some() || it.gossip_url.is_some() => Err(Unfit(
+            "provider and gossip_url are for the built-in node: set lightning.folder",
         )),
         (None, None, None, None) => Ok(None),
         (Some(folder), None, None, None) => {
@@ -42,6 +61,8 @@ pub(crate) fn kind(config: &Config, network: &str) -> Result<Option<Kind>, Unfit
                 network,
                 listen: it.listen,
                 source,
+                provider,
+                gossip_url: it.gossip_url,
             })))
         }
         (Some(_), ..) => Err(Unfit(
@@ -73,7 +94,7 @@ fn source(config: &Config) -> Option<Source> {
                 Source::Bitcoind(it.url, both((user, password)))
             }
         },
-        Backend::Electrum(it) => Source::Electrum(it.url),
+        Backend::Electrum(it) => Source::Electrum(it.url, it.certificate),
         Backend::Esplora(it) => Source::Esplora(it.url, it.login.map(both)),
         Backend::Simulated { .. } => return None,
     })

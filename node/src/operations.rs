@@ -1,6 +1,8 @@
 //! What a running node does for the person who runs it, whether they ask on its pages or on the
 //! command line.
 
+mod shown;
+
 use std::{
     path::PathBuf,
     sync::Arc,
@@ -12,6 +14,11 @@ use dctrl_api::{Gateway, NodeClient};
 use dctrl_auth::Identity;
 use dctrl_host::clock::now_ms;
 use dctrl_ledger::query;
+use dctrl_lightning::{
+    invoice_worker::Kind as LightningKind,
+    ldk::Provider,
+    manage::{self, Command, Done},
+};
 use dctrl_proto::{
     action::Payload,
     genesis::cluster_id,
@@ -23,15 +30,15 @@ use dctrl_proto::{
 use dctrl_ui::text;
 use dctrl_vault::{Asker, Secret, VaultHandle};
 use dctrl_web::server::{
-    Address, BackupFile, BitcoinSettings, Change, Changed, EmailSettings, JoinRequest, Server,
-    ServerView,
+    Address, BackupFile, BitcoinSettings, Change, Changed, EmailSettings, EmailUsage, JoinRequest,
+    LightningSetup, Server, ServerView,
 };
 use tokio::{runtime::Handle, sync::Notify};
 
 use crate::{
     backup,
     config::{
-        BackendSetting, Config,
+        Config,
         edit::{self, Draft},
     },
     control::Operation,
@@ -207,6 +214,27 @@ impl Operations {
         Ok(self.restarting(t!("operations-bitcoin-backend-answers")))
     }
 
+    fn lightning_kind(&self, config: &Config) -> anyhow::Result<Option<LightningKind>> {
+        let network = query::decided_genesis(&self.gateway.store.snapshot()).network;
+        Ok(crate::lightning::kind(config, &network)?)
+    }
+
+    fn set_lightning(&self, provider: &Provider) -> anyhow::Result<Changed> {
+        ensure!(
+            self.config.chain.simulated().is_none(),
+            t!("lightning-needs-real-backend")
+        );
+        ensure!(
+            provider.address.is_empty() || provider.check().is_ok(),
+            t!("lightning-provider-unreadable")
+        );
+        let mut draft = Draft::of(&self.config.file)?;
+        draft.set_lightning(provider);
+        self.lightning_kind(&draft.read(&self.config.file)?)?;
+        draft.save(&self.config.file)?;
+        Ok(self.restarting(t!("lightning-settings-saved")))
+    }
+
     fn set_address(&self, address: &Address) -> anyhow::Result<Changed> {
         let (config, mut draft) = (&self.config, Draft::of(&self.config.file)?);
         let host = draft.set_address(
@@ -312,6 +340,7 @@ impl Operations {
         match change {
             Change::Email(email) => self.set_email(email),
             Change::Bitcoin(bitcoin) => self.set_bitcoin(&bitcoin),
+            Change::Lightning(provider) => self.set_lightning(&provider),
             Change::Address(address) => self.set_address(&address),
             Change::BackUp(folder) => self.back_up(folder),
             Change::TakeOver => self.carry_out(&self.take_over()?),
@@ -338,47 +367,6 @@ impl Operations {
             })),
             Change::SoleVoter(key) => self.propose(Kind::SoleVoter(NodeSoleVoter { key })),
         }
-    }
-}
-
-fn email_settings(config: &Config) -> EmailSettings {
-    let mail = &config.mail;
-    EmailSettings {
-        host: mail
-            .port
-            .map_or_else(|| mail.host.clone(), |port| format!("{}:{port}", mail.host)),
-        security: format!("{:?}", mail.security).to_lowercase(),
-        user: mail.user.clone().unwrap_or_default(),
-        from: mail.from.clone(),
-        operator: config.operator.email.clone().unwrap_or_default(),
-        ..EmailSettings::default()
-    }
-}
-
-fn bitcoin_settings(config: &Config) -> BitcoinSettings {
-    let (kind, backend) = match &config.chain.backend {
-        Some(BackendSetting::Rows(rows)) if !rows.is_empty() => (rows[0].kind.as_str(), &rows[0]),
-        Some(BackendSetting::Only(kind)) => (kind.as_str(), &config.chain.only),
-        _ => ("", &config.chain.only),
-    };
-    let fixed = config
-        .price
-        .fixed
-        .first()
-        .and_then(|rate| rate.split_once(':'));
-    let asked = config
-        .price
-        .source
-        .first()
-        .map(|source| (source.currency.as_str(), ""));
-    let (currency, fixed_rate) = fixed.or(asked).unwrap_or_default();
-    BitcoinSettings {
-        kind: kind.to_owned(),
-        url: backend.url.clone().unwrap_or_default(),
-        user: backend.user.clone().unwrap_or_default(),
-        currency: currency.to_owned(),
-        fixed_rate: fixed_rate.to_owned(),
-        ..BitcoinSettings::default()
     }
 }
 
@@ -417,8 +405,8 @@ impl Server for Operations {
     fn view(&self) -> ServerView {
         let config = &self.config;
         ServerView {
-            email: email_settings(config),
-            bitcoin: bitcoin_settings(config),
+            email: shown::email(config),
+            bitcoin: shown::bitcoin(config),
             address: Address {
                 host: vault::pages_url(config)
                     .rsplit("://")
@@ -437,6 +425,35 @@ impl Server for Operations {
                 .map(|plan| plan.lines),
             may_rejoin: self.may_rejoin(),
         }
+    }
+
+    fn email_usage(&self) -> Option<EmailUsage> {
+        let allowance = vault::check(&self.config).ok()??.allowance;
+        Some(EmailUsage {
+            limit: allowance.limit()?,
+            news_limit: allowance.share(dctrl_proto::email_template::Lane::Bulk),
+            used: allowance.used(now_ms() / 1000),
+        })
+    }
+
+    fn lightning(&self) -> LightningSetup {
+        match self.lightning_kind(&self.config) {
+            Ok(Some(LightningKind::Ldk(settings))) => LightningSetup::BuiltIn(settings.provider),
+            Ok(Some(LightningKind::Lnd(_))) => LightningSetup::Lnd,
+            _ => LightningSetup::Off,
+        }
+    }
+
+    fn manage_lightning(&self, command: Command) -> Result<Done, String> {
+        let kind = self
+            .lightning_kind(&self.config)
+            .ok()
+            .flatten()
+            .ok_or_else(|| t!("lightning-is-off"))?;
+        // The client for LND brings a runtime of its own, which cannot start on a thread of the node's.
+        let done = std::thread::spawn(move || manage::run(&kind, command)).join();
+        done.unwrap_or_else(|panic| std::panic::resume_unwind(panic))
+            .map_err(|error| error.to_string())
     }
 
     fn last_backup(&self) -> Option<BackupFile> {

@@ -16,7 +16,7 @@ use dctrl_vault::{
     sign_in::{AccountEmail, Outside},
 };
 use dctrl_workers::biller::BillerError;
-use dctrl_workers::email::{self, AccountMailer, MailError, Server};
+use dctrl_workers::email::{self, AccountMailer, MailConfig, MailError, Server};
 use thiserror::Error;
 use tokio::runtime::Handle;
 
@@ -82,7 +82,14 @@ pub(crate) fn check(config: &Config) -> Result<Option<Server>, VaultError> {
             return Err(VaultError::Needs(name, needed));
         }
     }
-    Ok(has_mail.then(|| Server::new(&config.mail)).transpose()?)
+    let mail = MailConfig {
+        own_host: crate::config::edit::host_and_port(&pages_url(config))
+            .unwrap_or_default()
+            .0,
+        sent_file: config.log.dir.join("emails-sent"),
+        ..config.mail.clone()
+    };
+    Ok(has_mail.then(|| Server::new(&mail)).transpose()?)
 }
 
 /// The file that says that the vault comes from a backup.

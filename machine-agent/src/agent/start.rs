@@ -46,6 +46,7 @@ pub(super) fn machine_settings(
         machine_id: config.machine.clone(),
         slots,
         is_fridge: config.is_fridge(),
+        has_drop_sensor: config.has_drop_sensor(),
         spacing_ms: config.spacing_ms,
         heartbeat_ms: config.heartbeat_s * 1000,
         nonce_seed,

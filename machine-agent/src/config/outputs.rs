@@ -116,6 +116,17 @@ impl Config {
         })
     }
 
+    /// Whether the machine notices that nothing has come out. Only then are buyers promised that.
+    #[must_use]
+    pub fn has_drop_sensor(&self) -> bool {
+        match self.actuator.kind.as_str() {
+            "gpio" => self.drop_sensor().is_some(),
+            "fake" => self.actuator.fake_sensor,
+            "none" => false,
+            _ => self.actuator.reports_jams,
+        }
+    }
+
     fn sensor_wait(&self) -> Duration {
         Duration::from_millis(self.actuator.sensor_wait_ms)
     }
@@ -188,6 +199,23 @@ mod tests {
         let plain = text.replace("active_low = true\n", "");
         let expected = [(5, Level::High), (22, Level::High)];
         assert_eq!(lines(&plain).unwrap(), expected.into());
+    }
+
+    #[test]
+    fn a_machine_has_a_drop_sensor_only_if_its_kind_of_actuator_uses_one() {
+        for (actuator, has_one) in [
+            ("kind = 'gpio'\nsensor_line = 23", true),
+            ("kind = 'gpio'\nreports_jams = true", false),
+            ("kind = 'script'\nreports_jams = true", true),
+            ("kind = 'script'\nsensor_line = 23", false),
+            ("kind = 'fake'", false),
+        ] {
+            assert_eq!(
+                config(&format!("[actuator]\n{actuator}\n")).has_drop_sensor(),
+                has_one,
+                "{actuator}"
+            );
+        }
     }
 
     #[test]

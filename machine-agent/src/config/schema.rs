@@ -147,6 +147,12 @@ pub const SCHEMA: &[Key] = &[
     ),
     Key::optional("actuator.script", Kind::Path, "For script: the program."),
     Key::with_default(
+        "actuator.reports_jams",
+        Kind::Bool,
+        "false",
+        "For script: whether the program or the machine behind it notices when nothing comes out.",
+    ),
+    Key::with_default(
         "actuator.script_timeout_ms",
         Kind::Integer {
             min: 1,

@@ -42,6 +42,7 @@ impl Machine {
                 &LightningHash {
                     invoice_id,
                     payment_hash,
+                    has_drop_sensor: self.settings.has_drop_sensor,
                 },
             );
             self.send("lightning.hash", action, out);

@@ -55,6 +55,7 @@ impl Bench {
             heartbeat_ms: 30_000,
             nonce_seed: [3; 32],
             is_fridge: false,
+            has_drop_sensor: false,
         };
         Self {
             machine: Machine::new(settings, Arc::new(identity.unwrap()), durable),

@@ -263,9 +263,11 @@ fn checkout(sale: &Sale, hint: &str, appearance: &Appearance) -> Markup {
     } = sale;
     let is_begun = vend.received_sats > Sats::ZERO;
     let has_lightning = vend.bolt11().is_some() || vend.lightning.iter().any(|it| it.was_held());
+    let checkout = Checkout::new(vend, product, sale.time_ms, sale.on_chain);
     let play = appearance.pages.as_ref().filter(|_| appearance.plays);
     let acts = html! {
         @if !hint.is_empty() { p { strong id="hint" role="status" { (hint) } } }
+        @if let Some(other) = checkout.request.other_way() { (act("/way", "way", "act second", &other)) }
         @if is_begun {
             p { (t!("page-if-you-do-not")) " " code id="claim" { (code) } }
             (act("/back", "back", "act second", &t!("page-let-next-one-choose")))
@@ -281,8 +283,8 @@ fn checkout(sale: &Sale, hint: &str, appearance: &Appearance) -> Markup {
         }
     };
     html! {
-        @if is_begun || has_lightning { p { (sale.stage.sentence) } } @else { p { (t!("page-scan-code-with-bitcoin")) } }
-        (Checkout::new(vend, product, sale.time_ms).render(&acts))
+        @if is_begun || (has_lightning && !checkout.request.hides_invoice()) { p { (sale.stage.sentence) } } @else { p { (t!("page-scan-code-with-bitcoin")) } }
+        (checkout.render(&acts))
     }
 }
 

@@ -48,6 +48,8 @@ pub(super) struct Sale {
     pub(super) code: String,
     /// The federation's time.
     pub(super) time_ms: u64,
+    /// The buyer has asked to pay on the chain instead of by Lightning.
+    pub(super) on_chain: bool,
 }
 
 /// A basket with what can go into it.

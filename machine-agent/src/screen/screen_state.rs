@@ -369,6 +369,7 @@ impl ScreenState {
             (Scene::Buying(sale), Key::Choose) if sale.stage.step != Step::Pay => {
                 return self.back();
             }
+            (Scene::Buying(_), Key::Next | Key::Previous) => return self.switch_way(),
             (Scene::Buying(_), Key::Back) | (Scene::Refused(_), Key::Back | Key::Choose) => {
                 return self.back();
             }
@@ -460,6 +461,7 @@ impl ScreenState {
                     vend: purchase.vend.clone(),
                     code: purchase.claim.text().to_owned(),
                     time_ms: now.time_ms,
+                    on_chain: inside.ways.on_chain_for == purchase.vend.id,
                 }));
             }
             _ if offline => return Scene::Offline,

@@ -100,6 +100,10 @@ fn routes(shared: Arc<Shared>) -> Router {
             "/bitcoin",
             post(|state, headers| press(state, headers, ScreenState::pay_with_bitcoin)),
         )
+        .route(
+            "/way",
+            post(|state, headers| press(state, headers, ScreenState::switch_way)),
+        )
         .route("/language", post(switch_language))
         .route("/less", post(less))
         .route("/scan", post(scan))

@@ -253,9 +253,9 @@ fn sale_of(sale: &Sale, appearance: &Appearance) -> String {
         return format!("{head}\n{}\n{cancel}\n", money::price(product));
     }
     if stage.step == Step::Pay {
-        let checkout = Checkout::new(vend, product, sale.time_ms);
+        let checkout = Checkout::new(vend, product, sale.time_ms, sale.on_chain);
         let price = checkout.price.as_ref().map(|price| format!(" ({price})"));
-        let drawn = qr::blocks(&money::scanned(&checkout.uri())).unwrap_or_default();
+        let drawn = qr::blocks(&money::scanned(&checkout.request.uri())).unwrap_or_default();
         let end = if vend.cash.iter().any(|cash| cash.kept > 0) {
             format!("{} {cancel}", stage.sentence)
         } else if vend.received_sats == Sats::ZERO {
@@ -267,9 +267,19 @@ fn sale_of(sale: &Sale, appearance: &Appearance) -> String {
                 t!("terminal-esc-let-next-one")
             )
         };
-        let amount = money::sats(checkout.sats) + &price.unwrap_or_default();
+        let amount = money::sats(checkout.request.sats) + &price.unwrap_or_default();
         let due = t!("terminal-left", amount = amount, time = checkout.left());
-        return format!("{head}{drawn}{due}\n{}\n{end}\n", checkout.address);
+        let request = checkout.request;
+        let address = if request.is_lightning_only() {
+            t!("checkout-by-lightning")
+        } else {
+            request.address.clone()
+        };
+        let switch = request
+            .other_way()
+            .map(|other| format!("   ↓ {other}"))
+            .unwrap_or_default();
+        return format!("{head}{drawn}{due}\n{address}\n{end}{switch}\n");
     }
     let Some(worth) = vend::claim_code_note(vend) else {
         return format!("{head}\n{}\n", stage.sentence);
@@ -360,6 +370,7 @@ mod tests {
             vend,
             code: "00ff".to_owned(),
             time_ms: 0,
+            on_chain: false,
         };
         text(&Scene::Buying(Box::new(sale)), &appearance(), "")
     }
@@ -381,6 +392,7 @@ mod tests {
             product: Product::default(),
             code: String::new(),
             time_ms: 0,
+            on_chain: false,
         };
         let scene = Scene::Buying(Box::new(sale));
         let lines = |size| {

@@ -20,6 +20,7 @@ mod hints;
 mod histories;
 mod link;
 mod news;
+mod relay;
 mod session;
 
 use std::{collections::BTreeSet, path::PathBuf, sync::Arc};
@@ -40,6 +41,7 @@ pub use hints::ElectrumHints;
 use histories::script_hash;
 use link::Books;
 pub(super) use link::Link;
+pub use relay::relay;
 use session::{BROADCAST, Session};
 
 /// Coins whose spending is watched.

@@ -47,7 +47,7 @@ pub use bitcoind::{Bitcoind, BitcoindConfig, BitcoindHints, Credentials};
 pub use board::{BackendStatus, Board};
 pub use client::ChainSource;
 pub use crash::CRASH_POINTS;
-pub use electrum::{Electrum, ElectrumConfig, ElectrumHints};
+pub use electrum::{Electrum, ElectrumConfig, ElectrumHints, relay as electrum_relay};
 pub use esplora::{Esplora, EsploraConfig, EsploraHints};
 pub use hints::Hints;
 pub use simulated::{Simulated, SimulatedHints};

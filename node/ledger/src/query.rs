@@ -41,7 +41,9 @@ pub use crate::money::tabs::query::*;
 pub use crate::money::tabs::statement::tab_statement;
 pub use crate::money::tabs::unclaimed::unclaimed;
 pub use crate::vending::catalogue::query::*;
-pub use crate::vending::lightning::top_up::{last_top_up, top_up_sats_max};
+pub use crate::vending::lightning::top_up::{
+    has_address as has_lightning_address, last_top_up, lightning_invoice, top_up_sats_max,
+};
 pub use crate::vending::machines::query::*;
 pub use crate::vending::prices::query::*;
 pub use crate::vending::programs::query::*;

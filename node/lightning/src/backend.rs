@@ -35,6 +35,8 @@ pub struct Wanted {
     pub sats: Sats,
     /// What the wallet shows.
     pub memo: String,
+    /// For LNURL-pay: what the invoice has instead of the memo.
+    pub description_hash: Option<Hash>,
     /// For how long it can be paid.
     pub expiry_s: u32,
 }
@@ -88,6 +90,16 @@ pub struct Channel {
     pub peer_fee: Option<(u32, u32)>,
     /// What miners would take of this node if it were closed now.
     pub closing_fee_sats: Sats,
+}
+
+impl Channel {
+    /// What the peer takes from somebody who pays this much through it.
+    #[must_use]
+    pub fn fee_for(&self, sats: Sats) -> Option<Sats> {
+        let (base_msat, millionths) = self.peer_fee?;
+        let msat = u64::from(base_msat) + sats.0.saturating_mul(millionths.into()) / 1000;
+        Some(Sats(msat.div_ceil(1000)))
+    }
 }
 
 /// What a Lightning node has, and can take.

@@ -4,11 +4,13 @@
 //! ends in order when the node dies, and its own end takes no vote from the federation.
 //!
 //! The node writes the [`Settings`] to its standard input and closes that to stop it. Each line
-//! on its standard output is news: an empty one of a payment, another one why it ends. Everything
+//! on its standard output is news: an empty one of a payment, another one why it waits or ends. Everything
 //! else goes over a socket in its folder.
 
 mod folder;
 mod holds;
+mod log;
+mod orders;
 mod process;
 mod socket;
 mod source;
@@ -21,6 +23,7 @@ use std::{net::SocketAddr, path::PathBuf};
 use bitcoin::Network;
 use serde::{Deserialize, Serialize};
 
+pub use orders::Provider;
 pub use process::run;
 pub use socket::Client;
 pub use source::{Login, Source};
@@ -40,4 +43,8 @@ pub struct Settings {
     pub listen: Option<SocketAddr>,
     /// Where it reads the chain.
     pub source: Source,
+    /// Who sells it channels.
+    pub provider: Option<Provider>,
+    /// A server for Rapid Gossip Sync. Without one, the network's map comes from peers.
+    pub gossip_url: Option<String>,
 }

@@ -15,5 +15,6 @@ pub mod invoice_worker;
 pub mod ldk;
 pub mod lnd;
 pub mod manage;
+pub mod order;
 
 pub use backend::{Backend, Channel, ChannelState, Hash, Hold, LightningError, Liquidity, Wanted};

@@ -102,7 +102,7 @@ impl Backend for Lnd {
                 && it["private"] != true
                 && channel(it).payment_sats_max >= wanted.sats
         });
-        let body = json!({
+        let mut body = json!({
             "hash": BASE64_STANDARD.encode(wanted.hash),
             "value": wanted.sats.to_string(),
             "memo": wanted.memo,
@@ -110,6 +110,9 @@ impl Backend for Lnd {
             "cltv_expiry": CLTV_BLOCKS.to_string(),
             "private": !is_public,
         });
+        if let Some(hash) = wanted.description_hash {
+            body["description_hash"] = BASE64_STANDARD.encode(hash).into();
+        }
         Ok(text(
             &self.ask("/v2/invoices/hodl", Some(&body))?["payment_request"],
         ))

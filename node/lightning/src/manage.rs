@@ -8,8 +8,11 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     Backend, Channel, ChannelState, LightningError, Liquidity, backend::refused,
-    invoice_worker::Kind, ldk,
+    invoice_worker::Kind, ldk, order::Order,
 };
+
+/// The payment by which a peer's fee is explained.
+pub const FEE_EXAMPLE_SATS: Sats = Sats(10_000);
 
 /// What `dctrl lightning` asks for, with what was typed.
 #[derive(Debug, Serialize, Deserialize)]
@@ -20,6 +23,9 @@ pub enum Command {
     Fund,
     Backup,
     Connect { peer: String },
+    Buy { sats: Sats, days: u32 },
+    Order,
+    PayOrder { id: Option<String> },
     Open { peer: String, sats: Sats },
     Close { channel: String, force: bool },
     Withdraw { address: String, sats: Option<Sats> },
@@ -62,6 +68,8 @@ pub enum Done {
     Opening(String),
     /// A channel's id.
     Closing(String),
+    /// The newest order for a channel, if there has been one.
+    Order(Option<Order>),
     /// Of a withdrawal.
     Txid(String),
     /// How it stands.
@@ -82,7 +90,9 @@ pub fn run(kind: &Kind, command: Command) -> Result<Done, LightningError> {
         Command::Fund => "newaddress",
         Command::Backup => "exportchanbackup",
         Command::Connect { .. } => "connect",
-        Command::Open { .. } => "openchannel",
+        Command::Open { .. } | Command::Buy { .. } | Command::Order | Command::PayOrder { .. } => {
+            "openchannel"
+        }
         Command::Close { .. } => "closechannel",
         Command::Withdraw { .. } => "sendcoins",
         Command::Pay { .. } => "payinvoice",
@@ -106,8 +116,8 @@ impl fmt::Display for Done {
             Self::Words(words) => writeln!(
                 f,
                 "{words}\nWrite them down, and show them to nobody. In any wallet (BIP-39, BIP-84) they \
-                 bring back the coins on the chain.\nThey do not bring back what is in channels: keep \
-                 that small. Never start an old copy of the folder."
+                 bring back the coins on the chain.\nAfter a lost disk, ask your peers to close the \
+                 channels: the words can then find your part.\nNever start an old copy of the folder."
             ),
             Self::Connected(peer) => writeln!(f, "Connected to {peer}, also after a restart."),
             Self::Opening(id) => writeln!(
@@ -119,6 +129,10 @@ impl fmt::Display for Done {
                 f,
                 "Channel {id} closes. Your part comes to the node's wallet."
             ),
+            Self::Order(Some(order)) => order.fmt(f),
+            Self::Order(None) => {
+                writeln!(f, "Nothing has been ordered: see `dctrl lightning buy`.")
+            }
             Self::Txid(txid) => writeln!(f, "Sent in transaction {txid}"),
             Self::Payment(Payment::Unpaid) => writeln!(f, "Not paid."),
             Self::Payment(Payment::Pending) => writeln!(
@@ -147,7 +161,7 @@ fn status(f: &mut fmt::Formatter<'_>, it: &Liquidity) -> fmt::Result {
     match it.inbound_sats() {
         Sats::ZERO => writeln!(
             f,
-            "Buyers cannot pay now. That takes a channel with money on the peer's side."
+            "Buyers cannot pay now. That takes a channel with money on the peer's side: `dctrl lightning buy`."
         )?,
         all => writeln!(
             f,
@@ -185,13 +199,19 @@ fn channel(f: &mut fmt::Formatter<'_>, it: &Channel) -> fmt::Result {
         sats(it.inbound_sats),
         sats(it.outbound_sats)
     )?;
-    if let Some((base_msat, millionths)) = it.peer_fee {
-        let fee = (u64::from(base_msat) + 10 * u64::from(millionths)).div_ceil(1000);
+    if it.payment_sats_max < it.inbound_sats {
+        writeln!(
+            f,
+            "  One payment can be {} at most, because of how the channel was opened.",
+            sats(it.payment_sats_max)
+        )?;
+    }
+    if let Some(fee) = it.fee_for(FEE_EXAMPLE_SATS) {
         writeln!(
             f,
             "  Who pays {} through the peer gives it {} more.",
-            sats(Sats(10_000)),
-            grouped(fee)
+            sats(FEE_EXAMPLE_SATS),
+            grouped(fee.0)
         )?;
     }
     match it.closing_fee_sats {

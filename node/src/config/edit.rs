@@ -7,6 +7,7 @@ use std::{
 
 use anyhow::{Context as _, anyhow, bail, ensure};
 use dctrl_bitcoin::{ChainAdaptor, ChainSource};
+use dctrl_lightning::ldk::Provider;
 use dctrl_ui::text::Language;
 use dctrl_web::server::{Address, BitcoinSettings, EmailSettings};
 use dctrl_workers::email::{self, SendError};
@@ -208,10 +209,36 @@ impl Draft {
             if is_wanted { &email.security } else { "" },
         );
         self.set_or_remove("mail.user", &email.user);
+        let limit = Some(&email.daily_limit).filter(|typed| is_wanted && !typed.is_empty());
+        let limit = limit
+            .map(|typed| typed.replace([',', '.', ' '], "").parse::<u32>())
+            .transpose();
+        let limit = limit.ok().context(t!("edit-write-daily-limit-as"))?;
+        self.put(
+            "mail.daily_limit",
+            limit.map(|limit| toml_edit::value(i64::from(limit))),
+        );
         self.set_or_remove("mail.from", from.map_or("", String::as_str));
         self.set_or_remove("operator.email", &email.operator);
         self.set("operator.language", Language::current().code());
         Ok(())
+    }
+
+    /// Switches the built-in Lightning node on, with a folder beside the settings unless it has one.
+    pub(crate) fn set_lightning(&mut self, provider: &Provider) {
+        if self
+            .0
+            .get("lightning")
+            .and_then(|table| table.get("folder"))
+            .is_none()
+        {
+            self.set("lightning.folder", "lightning");
+        }
+        self.set_or_remove("lightning.provider", &provider.address);
+        self.set_or_remove(
+            "lightning.provider_token",
+            provider.token.as_deref().unwrap_or_default(),
+        );
     }
 
     pub(crate) fn set_bitcoin(&mut self, bitcoin: &BitcoinSettings) -> anyhow::Result<()> {
@@ -270,6 +297,7 @@ pub(crate) fn test_email(
     let text = t!("edit-your-server-can-send");
     match server.send(to, &t!("edit-test-message", club = club), &text, password) {
         Ok(()) => Ok(()),
+        Err(SendError::NoPasswords) => bail!(t!("mail-cause-no-passwords")),
         Err(SendError::Login) => bail!(t!("edit-mail-server-does-not", host = config.mail.host)),
         Err(why) => bail!(t!(
             "edit-test-message-could-not",

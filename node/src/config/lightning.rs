@@ -13,6 +13,12 @@ pub struct Lightning {
     pub folder: Option<PathBuf>,
     /// Where peers reach that.
     pub listen: Option<SocketAddr>,
+    /// Who sells it channels, as `KEY@HOST:PORT`.
+    pub provider: Option<String>,
+    /// A code that the provider has given out.
+    pub provider_token: Option<String>,
+    /// A server for Rapid Gossip Sync.
+    pub gossip_url: Option<String>,
     /// URL of an LND's REST API.
     pub lnd: Option<String>,
     /// Its certificate.
@@ -24,7 +30,7 @@ pub struct Lightning {
 }
 
 /// The keys of `[lightning]`.
-pub(super) const KEYS: [Key; 6] = [
+pub(super) const KEYS: [Key; 9] = [
     Key::optional(
         "lightning.folder",
         Kind::Path,
@@ -34,6 +40,21 @@ pub(super) const KEYS: [Key; 6] = [
         "lightning.listen",
         Kind::SocketAddress,
         "Where other Lightning nodes reach it, such as 0.0.0.0:9735; without it, it only calls them.",
+    ),
+    Key::optional(
+        "lightning.provider",
+        Kind::Text,
+        "A Lightning service provider that sells it channels by LSPS1, as KEY@HOST:PORT.",
+    ),
+    Key::optional(
+        "lightning.provider_token",
+        Kind::Text,
+        "A discount or access code of that provider.",
+    ),
+    Key::optional(
+        "lightning.gossip_url",
+        Kind::Text,
+        "A server for Rapid Gossip Sync, such as https://rapidsync.lightningdevkit.org/snapshot. With a pruned bitcoind, the node needs one to pay invoices.",
     ),
     Key::optional(
         "lightning.lnd",

@@ -31,7 +31,7 @@ impl Vault {
 }
 
 /// The keys of all three.
-pub(super) const KEYS: [Key; 12] = [
+pub(super) const KEYS: [Key; 13] = [
     Key::optional(
         "vault.file",
         Kind::Path,
@@ -81,6 +81,14 @@ pub(super) const KEYS: [Key; 12] = [
         "mail.from",
         Kind::Text,
         "The sender, such as \"Mate <mate@example.org>\".",
+    ),
+    Key::optional(
+        "mail.daily_limit",
+        Kind::Integer {
+            min: 0,
+            max: 100_000,
+        },
+        "How many emails the provider accepts in 24 hours: 500 for smtp.gmail.com, else 0 for any number. News leaves room for the rest.",
     ),
     Key::optional(
         "mail.sites",

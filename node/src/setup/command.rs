@@ -98,6 +98,7 @@ impl SetupCommand {
                     .into(),
                 from: self.smtp_from.unwrap_or_default(),
                 operator: self.email.unwrap_or_default(),
+                daily_limit: String::new(),
             },
             invitation: self.join,
         };

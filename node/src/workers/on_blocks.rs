@@ -83,15 +83,11 @@ impl Starter<'_> {
             self.start("clear-texts", ClearTextWorker::new(self.client()))?,
         ];
         if let Some(server) = started.mail_server.clone() {
-            let sender = OutboxSender {
-                client: self.client(),
-                vault: vault(),
-                server,
-                links: Links {
-                    url: vault::pages_url(config),
-                    opt_out_path: dctrl_web::opt_out_path,
-                },
+            let links = Links {
+                url: vault::pages_url(config),
+                opt_out_path: dctrl_web::opt_out_path,
             };
+            let sender = OutboxSender::new(self.client(), vault(), server, links);
             all.push(self.start("email", sender)?);
         }
         if !config.biller.url.is_empty() {

@@ -126,6 +126,8 @@ struct AppState {
     /// One entry for each test email of the last hour.
     test_emails: Memory<()>,
     email_limits: EmailLimits,
+    /// One entry for each invoice that a network address has asked a Lightning address for.
+    address_invoices: Memory<()>,
     /// Keys with which staff sign members in.
     handovers: Memory<sign_in::by_staff::Handover>,
     machine_pairings: vending::pairing::Pairings,
@@ -151,6 +153,7 @@ pub fn router(site: Site) -> Router {
         uploads: Memory::new(2, 96 << 20),
         test_emails: Memory::new(10, 16 << 20),
         email_limits: EmailLimits::default(),
+        address_invoices: Memory::new(15, 16 << 20),
         handovers: Memory::new(1, 16 << 20),
         machine_pairings: vending::pairing::Pairings::default(),
         site,

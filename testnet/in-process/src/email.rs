@@ -46,7 +46,10 @@ impl fmt::Display for Email {
 
 /// The emails that have arrived and have not been taken yet.
 #[derive(Clone, Debug, Default)]
-pub struct Mailbox(Arc<Mutex<Vec<Email>>>);
+pub struct Mailbox {
+    emails: Arc<Mutex<Vec<Email>>>,
+    refusal: Arc<Mutex<Option<&'static str>>>,
+}
 
 impl Mailbox {
     /// Waits for an email to this address whose subject contains `subject`, and removes it.
@@ -62,12 +65,30 @@ impl Mailbox {
         })
     }
 
+    /// Has the server answer all emails like this from now on, or accept them again.
+    pub fn refuse_with(&self, answer: Option<&'static str>) {
+        *self.refusal.lock().unwrap_or_else(PoisonError::into_inner) = answer;
+    }
+
+    /// How many emails have arrived and have not been taken.
+    #[must_use]
+    pub fn count(&self) -> usize {
+        self.lock().len()
+    }
+
     fn lock(&self) -> MutexGuard<'_, Vec<Email>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+        self.emails.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     pub(crate) async fn serve(self, listener: TcpListener) {
-        mail_sink::serve(listener, move |to, raw| self.lock().push(parse(to, raw))).await;
+        mail_sink::serve(listener, move |to, raw| {
+            let refusal = *self.refusal.lock().unwrap_or_else(PoisonError::into_inner);
+            refusal.unwrap_or_else(|| {
+                self.lock().push(parse(to, raw));
+                mail_sink::ACCEPTED
+            })
+        })
+        .await;
     }
 }
 

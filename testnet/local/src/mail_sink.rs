@@ -1,4 +1,4 @@
-//! A mail server that accepts everything and delivers nothing.
+//! A mail server that delivers nothing.
 
 use std::io;
 
@@ -7,15 +7,21 @@ use tokio::{
     net::{TcpListener, TcpStream},
 };
 
-/// Calls `keep` with the recipient and the whole message of each email.
-pub async fn serve(listener: TcpListener, keep: impl Fn(&str, &str) + Clone + Send + 'static) {
+/// What a server says when it has taken an email.
+pub const ACCEPTED: &str = "250 ok";
+
+/// Calls `keep` with the recipient and the whole message of each email. That gives the answer.
+pub async fn serve(
+    listener: TcpListener,
+    keep: impl Fn(&str, &str) -> &'static str + Clone + Send + 'static,
+) {
     while let Ok((stream, _)) = listener.accept().await {
         tokio::spawn(receive(stream, keep.clone()));
     }
 }
 
 /// Speaks as much SMTP as a sender needs.
-async fn receive(stream: TcpStream, keep: impl Fn(&str, &str)) -> io::Result<()> {
+async fn receive(stream: TcpStream, keep: impl Fn(&str, &str) -> &'static str) -> io::Result<()> {
     let (reader, mut writer) = stream.into_split();
     let (mut lines, mut to) = (BufReader::new(reader).lines(), String::new());
     writer.write_all(b"220 localhost\r\n").await?;
@@ -29,7 +35,10 @@ async fn receive(stream: TcpStream, keep: impl Fn(&str, &str)) -> io::Result<()>
                 raw += line.strip_prefix('.').unwrap_or(&line);
                 raw += "\r\n";
             }
-            keep(&to, &raw);
+            writer
+                .write_all(format!("{}\r\n", keep(&to, &raw)).as_bytes())
+                .await?;
+            continue;
         } else if command == "QUIT" {
             return writer.write_all(b"221 bye\r\n").await;
         }

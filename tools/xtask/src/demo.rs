@@ -247,6 +247,14 @@ pub(crate) fn journeying<A: AsRef<OsStr>>(
     }
     if is("lightning") {
         setup::bitcoind::install(project)?;
+        command.env(
+            "DCTRL_ELECTRUMX",
+            setup::python::ELECTRUMX.install(project)?,
+        );
+        command.env(
+            "DCTRL_ELECTRUM_WALLET",
+            setup::electrum::install_wallet(project)?,
+        );
     }
     if is("program") {
         setup::compiler()?;

@@ -28,6 +28,8 @@ pub(super) struct Ways {
     pub(super) next_choice: Option<(String, u64)>,
     pub(super) pad: Pad,
     pub(super) takes_fobs: bool,
+    /// The vend whose buyer wants to pay on the chain instead of by Lightning.
+    pub(super) on_chain_for: String,
     /// For the price at hand.
     takes_cash: bool,
 }
@@ -58,6 +60,18 @@ impl Inside {
 }
 
 impl ScreenState {
+    /// Shows the address instead of the Lightning invoice, or the other way round.
+    pub(in crate::screen) fn switch_way(&self) {
+        let mut inside = self.lock();
+        let other = inside
+            .unpaid()
+            .map(|vend| vend.id.clone())
+            .filter(|id| *id != inside.ways.on_chain_for);
+        inside.ways.on_chain_for = other.unwrap_or_default();
+        drop(inside);
+        self.wake();
+    }
+
     pub(in crate::screen) fn set_up(&self, config: &Config) {
         self.lock().language.configured = config.language();
         self.lock().shop.is_fridge = config.is_fridge();

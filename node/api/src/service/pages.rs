@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use dctrl_host::clock::now_ms;
 use dctrl_ledger::{query, records};
 use dctrl_proto::v1::{
-    BusBody, ClubReply, Guest, Invitation, MachineView, MemberId, Refusal, SignInState, SiteId,
-    bus_body::Event,
+    BusBody, ClubReply, Guest, Invitation, LightningInvoice, MachineView, MemberId, Refusal, Sats,
+    SignInState, SiteId, bus_body::Event,
 };
 use tonic::Request;
 
@@ -106,5 +106,21 @@ impl Service {
             Ok(query::guest(snapshot, reader, &member_id)?)
         })
         .await
+    }
+}
+
+/// What the pages need to answer wallets that pay a Lightning address. No visitor is signed in there.
+impl Service {
+    /// The largest payment that a member's address takes now; nothing if there is no such address.
+    #[must_use]
+    pub fn lightning_address_max(&self, member_id: &MemberId) -> Option<Sats> {
+        let state = self.gateway().store.snapshot();
+        query::has_lightning_address(&state, member_id).then(|| query::top_up_sats_max(&state))
+    }
+
+    /// An invoice that this node has asked for.
+    #[must_use]
+    pub fn lightning_invoice(&self, id: &str) -> Option<LightningInvoice> {
+        query::lightning_invoice(&self.gateway().store.snapshot(), id)
     }
 }

@@ -25,7 +25,7 @@ use super::{
 const CALL_TIMEOUT: Duration = Duration::from_secs(20);
 /// Longest line, bytes: a history as long as servers give, or a transaction as
 /// large as a block, in hex.
-const LINE_BYTES_MAX: usize = 16 << 20;
+pub(super) const LINE_BYTES_MAX: usize = 16 << 20;
 /// Shortest wait for bytes.
 const READ_MIN: Duration = Duration::from_millis(1);
 /// Calls that are under way at once.
@@ -36,7 +36,7 @@ const SLOW: Duration = Duration::from_secs(2);
 /// Headers that are requested with a call. A server that pads what it sends
 /// (ElectrumX since 1.19) keeps a short answer back for a second, in which more
 /// may come, and sends 1024 bytes and more at once.
-const FILL_HEADERS: usize = 8;
+pub(super) const FILL_HEADERS: usize = 8;
 /// Behind so much silence it sends a single short answer at once, too.
 const PADS_FOR: Duration = Duration::from_millis(1_100);
 /// Servers end a connection on which nothing is said for ten minutes.

@@ -46,8 +46,17 @@ impl Secret {
     /// Nothing for a node that is none of its senders.
     #[must_use]
     pub fn unwrapped(hook: &Webhook, node: &Identity) -> Option<Self> {
-        let own = hook
-            .senders
+        Self::unwrap(hook, &hook.senders, node)
+    }
+
+    /// The secret that this one has replaced, for as long as that signs, too.
+    #[must_use]
+    pub fn previous(hook: &Webhook, node: &Identity, now_ms: u64) -> Option<Self> {
+        Self::unwrap(hook, &hook.previous_senders, node).filter(|_| now_ms < hook.previous_until_ms)
+    }
+
+    fn unwrap(hook: &Webhook, senders: &[WrappedKey], node: &Identity) -> Option<Self> {
+        let own = senders
             .iter()
             .find(|wrap| wrap.key == node.curve_public())?;
         let key = sealed::unwrap(own, &Key::new(node.curve_secret()))?;
@@ -60,7 +69,7 @@ impl Secret {
         format!("whsec_{}", STANDARD.encode(&*self.0))
     }
 
-    /// The header `webhook-signature`.
+    /// One signature of the header `webhook-signature`, which separates them with spaces.
     #[must_use]
     pub fn sign(&self, id: &str, time_s: u64, body: &str) -> String {
         let key = hmac::Key::new(hmac::HMAC_SHA256, &self.0);
@@ -94,6 +103,14 @@ mod tests {
             secret.text()
         );
         assert!(Secret::unwrapped(&hook, &other).is_none());
+        let replaced = Webhook {
+            previous_senders: hook.senders.clone(),
+            previous_until_ms: 10,
+            senders: Vec::new(),
+            ..hook.clone()
+        };
+        let previous = |now_ms| Secret::previous(&replaced, &sender, now_ms).map(|it| it.text());
+        assert_eq!((previous(9), previous(10)), (Some(secret.text()), None));
         let copied = Webhook {
             site_id: "cellar".into(),
             ..hook

@@ -163,6 +163,8 @@ action-lightning-settle = Lightning-Schulden begleichen
     .done = Du hast { $sats } deiner Lightning-Schulden beglichen.
 action-lightning-top-up = Per Lightning aufladen
     .done = Eine Lightning-Rechnung über { $sats } ist angefordert.
+action-lightning-address = Lightning-Adresse ein- oder ausschalten
+    .done = Die Einstellung für deine Lightning-Adresse ist gespeichert.
 action-list-leave = Liste verlassen oder entfernen
     .done =
         { $remove ->
@@ -187,6 +189,8 @@ action-mail-news = Rundmail senden
     .done = Die Rundmail „{ $subject }“ ist unterwegs.
 action-mail-template = Text einer E-Mail ändern
     .done = Der Text ist gespeichert.
+action-mail-resend = E-Mails erneut senden
+    .done = Der nächste Versuch ist unterwegs.
 action-member-leave = Verbund verlassen
     .done = Du hast den Verbund verlassen.
 action-member-set = Mitglied speichern
@@ -735,6 +739,11 @@ to-do-webhook-has-stopped = Der Webhook { $id } wurde angehalten
 to-do-last-bank-statement-ends = Der letzte Kontoauszug endet am { $day }
 to-do-nobody-is-locked-out = Bis ein neuerer vorliegt, wird niemand gesperrt.
 to-do-upload = Hochladen
+to-do-emails-have-failed =
+    { $count ->
+        [one] Eine E-Mail konnte nicht gesendet werden
+       *[other] { $count } E-Mails konnten nicht gesendet werden
+    }
 
 ## Listing
 
@@ -966,8 +975,6 @@ dues-paid-by = Bezahlt von { $payer }
 dues-less = { $reduction_percent }{ "\u00A0" }% ermäßigt
 dues-also-pays-for = zahlt auch für { $family }
 dues-collected-by-biller = wird vom Abrechnungsdienst eingezogen
-dues-email-to-could-not = Eine E-Mail ({ $kind }) an { $who } konnte von keinem Datenverwahrer gesendet werden.
-dues-email-to-was-refused = Eine E-Mail ({ $kind }) an { $who } wurde vom Server abgelehnt ({ $code }).
 dues-node-keeps-nothing-it = Der Knoten { $name } verwahrt nichts: Er braucht einen entsiegelten Tresor.
 dues-node-has-not-destroyed = Der Knoten { $name } hat die Schlüssel zu gelöschten Daten noch nicht vernichtet.
 dues-mail-waits-and-no = E-Mails warten auf den Versand, aber kein Datenverwahrer hat einen Mailserver.
@@ -990,6 +997,7 @@ dues-add-plan = Beitragsart hinzufügen
 dues-plans = Beitragsarten
 dues-saved-plan = Die Beitragsart { $name } ist gespeichert.
 dues-removed-plan = Die Beitragsart { $name } wurde entfernt.
+dues-email-to-was-not-sent = Eine E-Mail ({ $kind }) an { $who } wurde nicht gesendet. { $why }
 
 ## Email
 
@@ -1389,6 +1397,7 @@ error-is-not-day-write = { $typed } ist kein Datum: Schreibe es wie 2027-01-31
 error-may-begin-with-day = { $typed } kann mit dem Tag oder mit dem Monat beginnen: Gib die Reihenfolge an ({ $option }) oder schreibe es wie 2027-01-31
 error-xml-is-damaged-download = das XML ist beschädigt ({ $error }): Lade den Kontoauszug erneut herunter
 error-somebody-else-has-changed = Jemand anderes hat das geändert, seit du die Seite geöffnet hast. Deshalb wurde nichts gespeichert. Lade die Seite neu, um die Änderung zu sehen, und nimm deine dann noch einmal vor.
+error-check-before-trying-again = Falls das eine Zahlung war, prüfe vor dem nächsten Versuch, ob sie hinausgegangen ist.
 
 ## Posted form
 
@@ -1944,7 +1953,86 @@ lightning-node-takes-lightning-for = Knoten { $node } nimmt Lightning an, für {
 lightning-nothing-now = zurzeit nichts
 lightning-payments-up-to = Zahlungen bis { $most }
 lightning-node-takes-for-owed = Knoten { $name } nimmt { $takes } an, für { $purposes }. { $operator } schuldet { $owed } von höchstens { $most }.
+lightning-node-key = Schlüssel dieses Knotens:
 lightning-machine-has-dispensed-and = Automat { $machine } hat die Ware ausgegeben, und der Käufer hat die { $price } zurückbekommen. { $loss } Den Preis schuldet { $operator }.
+lightning-is-off = Lightning ist ausgeschaltet
+lightning-is-starting = Es startet gerade. Aktualisiere diese Seite in ein paar Sekunden.
+lightning-introduction = Mit Lightning zahlt man eine Dose in einer Sekunde und fast ohne Gebühren. Dieser Server kann einen eigenen Lightning-Knoten betreiben. Du brauchst etwas Bitcoin und einen Anbieter, der ihm einen Kanal verkauft, über den Zahlungen eingehen.
+lightning-switch-on = Lightning einschalten
+lightning-needs-real-backend = Das simulierte Netz hat kein Lightning. Wähle zuerst auf der Seite „Dieser Server“ ein echtes Bitcoin-Backend.
+lightning-provider = Knoten des Anbieters
+lightning-provider-hint = KEY@HOST:PORT eines Lightning-Anbieters (LSP), der LSPS1 unterstützt, von seiner Website. Wähle einen, dem du vertraust, denn du zahlst im Voraus. Du kannst ihn später eintragen.
+lightning-provider-unreadable = Schreib den Knoten des Anbieters als KEY@HOST:PORT, mit einem Schlüssel aus 66 Zeichen. Tor-Adressen gehen nicht.
+lightning-token = Zugangscode
+lightning-token-hint = Nur falls der Anbieter dir einen gegeben hat.
+lightning-settings-saved = Die Einstellungen sind gespeichert, und Lightning startet damit.
+lightning-not-running = Lightning läuft noch nicht
+lightning-refresh = Aktualisieren
+lightning-can-receive = Kann empfangen
+lightning-at-once = bis zu { $sats } auf einmal
+lightning-yours-in-channels = Dein Anteil in Kanälen
+lightning-coming-back = { $sats } kommen noch aus geschlossenen Kanälen zurück
+lightning-in-wallet = Im Wallet des Knotens
+lightning-reserved = und { $sats } als Reserve zum Schließen von Kanälen
+lightning-you-owe = Du schuldest dem Verbund
+lightning-of-limit = von höchstens { $sats }
+lightning-steps = Schritte zum Empfang von Zahlungen
+lightning-step-done = Erledigt
+lightning-step-words = Schreib die Wiederherstellungswörter auf
+lightning-step-words-detail = Die Sicherungen des Servers lassen den Lightning-Knoten aus.
+lightning-step-fund = Zahl in das Wallet des Knotens ein
+lightning-step-fund-detail = Es hält für jeden Kanal { $reserve } in Reserve. Rechne die Gebühr des Anbieters dazu, wenn du sie nicht aus einem anderen Wallet zahlst.
+lightning-step-buy = Kauf Empfangskapazität
+lightning-step-buy-detail = Gegen eine Gebühr öffnet ein Anbieter mit eigenem Geld einen Kanal. So viel kann man darüber an dich zahlen.
+lightning-step-allow = Lass die Betreiber dein Limit festlegen
+lightning-step-allow-detail = Zahlungen landen in deinem Knoten, also schuldest du sie dem Verbund. Am Limit pausiert Lightning, bis du zahlst.
+lightning-show-words = Wörter anzeigen
+lightning-recovery-words = Wiederherstellungswörter
+lightning-words-explained = Schreib diese Wörter auf Papier und zeig sie niemandem. In jedem Bitcoin-Wallet holen sie die Coins aus dem Wallet dieses Knotens zurück. Geht die Platte verloren, heb sie auf und bitte deine Gegenstellen, die Kanäle zu schließen: Mit den Wörtern lässt sich dann auch dein Anteil finden.
+lightning-add-funds = Einzahlen
+lightning-address-explained = Sende Bitcoin an diese Adresse. Sie gehört deinem eigenen Lightning-Knoten, nicht dem Verbund. Das Geld erscheint nach einem Block, meist binnen einer halben Stunde.
+lightning-choose-provider = Anbieter wählen
+lightning-buy-capacity = Kapazität kaufen
+lightning-asking-is-free = Du siehst den Preis, bevor du zahlst.
+lightning-capacity = Kapazität in Sats
+lightning-capacity-hint = Etwa so viel, wie du verkaufst, bis du den Kanal leerst.
+lightning-days = Tage
+lightning-days-hint = Mindestens so lange hält der Anbieter den Kanal offen.
+lightning-days-unreadable = Schreib die Tage als ganze Zahl, etwa 90.
+lightning-ask-for-price = Preis anfragen
+lightning-offer-made = Der Anbieter hat ein Angebot gemacht.
+lightning-your-order = Deine Bestellung
+lightning-order-for = { $sats } Empfangskapazität für { $days } Tage
+lightning-order-price-on-chain = Sie kostet on-chain { $sats } und die Netzwerkgebühr.
+lightning-order-price-by-lightning = { $sats } aus einem Lightning-Wallet zahlen
+lightning-order-paid = Die Bestellung ist bezahlt.
+lightning-order-waits = Sie ist bezahlt. Der Anbieter öffnet den Kanal, sobald die Zahlung bestätigt ist; das kann eine Stunde dauern. Lass diesen Server laufen.
+lightning-order-refunded = Der Anbieter konnte den Kanal nicht öffnen und zahlt dein Geld zurück. Du kannst neu bestellen.
+lightning-order-expired = Dieses Angebot ist abgelaufen. Frag einen neuen Preis an.
+lightning-pay-from-wallet = Aus dem Wallet des Knotens zahlen
+lightning-pay-invoice = Rechnung bezahlen
+lightning-pay-explained = Bezahle eine Rechnung deines eigenen Wallets, um deine Einnahmen abzuheben. Der Kanal kann dann wieder so viel empfangen.
+lightning-lnd-is-yours = Dieser Server nutzt dein eigenes LND. Verwalte sein Wallet und seine Kanäle mit lncli.
+lightning-propose-limit = Limit vorschlagen
+lightning-channels = Kanäle
+lightning-no-channel-yet = Es gibt noch keinen Kanal.
+lightning-peer = Gegenstelle
+lightning-yours = Dein Anteil
+lightning-buyers-fee = Gebühr des Käufers für { $sats }
+lightning-channel-opening = Wird geöffnet
+lightning-channel-usable = In Betrieb
+lightning-channel-closes = Der Kanal wird geschlossen. Dein Anteil kommt nach einigen Blöcken im Wallet des Knotens an.
+lightning-close-channel = Kanal schließen
+lightning-close-explained = Deine { $sats } gehen ins Wallet des Knotens, und die Kapazität des Kanals ist verloren. Die Netzwerkgebühr kostet dich etwa { $fee }.
+lightning-close-by-force = Ohne die Gegenstelle schließen, was mehr kostet und Tage dauert
+lightning-close = Schließen
+lightning-invoice = Lightning-Rechnung
+lightning-invoice-paid = { $sats } und eine Gebühr von { $fee } sind bezahlt.
+lightning-payment-pending = Die Zahlung ist noch unterwegs.
+lightning-withdraw = Aus dem Wallet abheben
+lightning-amount = Betrag in Sats
+lightning-withdraw-hint = Lass das Feld leer, um alles außer der Reserve zu senden.
+lightning-sent = Gesendet in der Transaktion { $txid }.
 
 ## Offer
 
@@ -2144,6 +2232,7 @@ vend-did-it-come-out = Kam die Ware heraus?
 vend-machine-cannot-say = Der Automat weiß es nicht.
 vend-it-is-over = Kauf beendet
 vend-scan-code-with-bitcoin = Scanne den Code mit einem Bitcoin-Wallet oder öffne es über den Link.
+vend-scan-code-with-wallet = Scanne den Code mit deinem Wallet.
 vend-pay-rest = Bezahle den Rest
 vend-came-are-missing = { $received } sind angekommen, { $missing } fehlen.
 vend-payment-seen = Zahlung erkannt
@@ -2937,7 +3026,11 @@ top-up-invoice-is-no-longer = Die Rechnung gilt nicht mehr
 top-up-if-your-wallet-has = { $why } Falls dein Wallet sie trotzdem bezahlt hat, heb den Zahlungsnachweis auf und frag einen Betreiber.
 top-up-one-moment = Einen Moment
 top-up-your-top-up-of = Deine Aufladung über { $sats } wird vorbereitet.
-top-up-invoice-as-qr-code = Die Rechnung als QR-Code für ein Bitcoin-Wallet
+top-up-my-lightning-address = Meine Lightning-Adresse
+top-up-address-explained = Was jemand an diese Adresse zahlt, lädt dein Guthaben auf. Speichere sie in deinem Wallet, um sie wieder zu verwenden.
+top-up-address-offered = Mit einer Lightning-Adresse lädst du aus jedem Wallet auf, ohne diese Seite zu öffnen. Jeder kann dann herausfinden, dass es hier ein Mitglied „{ $id }“ gibt.
+top-up-switch-address-on = Meine Adresse einschalten
+top-up-switch-address-off = Meine Adresse ausschalten
 
 ## Buy
 
@@ -2951,11 +3044,13 @@ buy-this-federation-takes-real = Dieser Verbund nimmt nur echtes Geld.
 checkout-payment-as-qr-code = Die Zahlung als QR-Code für ein Bitcoin-Wallet
 checkout-time-left = Restzeit:
 checkout-bitcoin-address = Bitcoin-Adresse
-checkout-lightning-invoice-alone = Nur die Lightning-Rechnung
+checkout-lightning-invoice-alone = Lightning-Rechnung kopieren
 checkout-open-lightning-wallet = Lightning-Wallet öffnen
 checkout-price-was-not-genuine = Der Preis war nicht echt. Bezahle nichts, was du hier gesehen hast.
 checkout-buy-something-else = Etwas anderes kaufen
 checkout-pay-with-play-money = Mit Spielgeld bezahlen
+checkout-pay-by-lightning-instead = Stattdessen per Lightning zahlen
+checkout-pay-on-chain-instead = Stattdessen on-chain zahlen
 checkout-your-claim-code = Dein Erstattungscode
 checkout-keep-it-and-show = Heb ihn auf und zeig ihn nur der Person, die dir das Geld erstattet.
 checkout-members-can-put-money = Mitglieder können das Geld auf ihr Guthaben buchen.
@@ -2963,6 +3058,7 @@ checkout-received = Erhalten
 checkout-returned = Zurückgezahlt
 checkout-kept-for-you = Für dich aufbewahrt
 checkout-if-this-page-stops = Falls diese Seite nicht mehr reagiert, geht es hier weiter:
+checkout-by-lightning = Zahle mit einem Lightning-Wallet
 
 ## Live
 
@@ -3345,6 +3441,15 @@ mail-kind-notice = Kündigung
 mail-kind-signed-in = Anmeldung durch das Team
 mail-kind-recovery = Wiederherstellung des Zugangs
 mail-kind-approval = Bitte um Zustimmung
+mail-cause-no-sender = Kein Server konnte sie rechtzeitig senden.
+mail-cause-no-passwords = Dieser Mailserver nimmt wie Microsoft 365 keine Passwörter an, und DCTRL kann sich nicht mit OAuth anmelden. Nimm einen anderen Anbieter oder ein Relay.
+mail-cause-no-key = Der sendende Server kann die Adresse des Mitglieds nicht lesen. Prüfe, ob sein Tresor entsiegelt ist.
+mail-cause-unreachable = Der Mailserver antwortet nicht. Prüfe seinen Namen auf der Seite „Dieser Server“.
+mail-cause-sign-in = Der Mailserver nimmt Benutzername und Passwort nicht an. Korrigiere sie auf der Seite „Dieser Server“.
+mail-cause-quota = Das Sendekontingent beim Anbieter ist aufgebraucht. Es wird meist binnen 24 Stunden zurückgesetzt.
+mail-cause-account = Der Anbieter lässt dieses Konto sie nicht senden. Prüfe die Absenderadresse oder frag den Anbieter.
+mail-cause-later = Der Mailserver bittet um einen späteren Versuch.
+mail-cause-refused = Der Mailserver hat diese E-Mail abgelehnt. Prüfe die Adresse des Mitglieds.
 
 ## More columns and rows of reports
 
@@ -4972,8 +5077,10 @@ refusal-lease-max-ttl = Dieses Lease hat seine längste Laufzeit erreicht und l�
 refusal-lease-path = Dieses Lease darf das mit diesem Pfad nicht tun.
 refusal-lease-terms = Ein Lease braucht Pfade und eine Laufzeit innerhalb seiner Höchstdauer von höchstens einem Jahr.
 refusal-lease-unknown = Dieses Lease gibt es nicht, oder es ist abgelaufen oder widerrufen.
+refusal-lightning-address = Diese Lightning-Adresse gibt es nicht.
 refusal-lightning-asked = Du hast in dieser Stunde zu viele Lightning-Rechnungen angefordert. Versuch es später noch einmal.
 refusal-lightning-bolt11 = Die Lightning-Rechnung ist ungültig oder passt nicht zu dieser Zahlung.
+refusal-lightning-busy = Es wurden zu viele Rechnungen angefordert. Versuch es in einer Stunde noch einmal.
 refusal-lightning-deadline = Eine zurückgehaltene Zahlung braucht eine Frist.
 refusal-lightning-debt = Das ist mehr, als du schuldest. Nimm einen kleineren Betrag.
 refusal-lightning-hash = Dieser Zahlungs-Hash wurde schon benutzt.
@@ -5025,6 +5132,7 @@ refusal-mail = Unter den E-Mails der letzten 30 Tage ist diese nicht.
 refusal-mail-count = Das sind zu viele E-Mails auf einmal.
 refusal-mail-kind = Vorlagen gibt es nur für E-Mails zu Beiträgen.
 refusal-mail-news = Der Verein hat heute schon so oft Neuigkeiten verschickt, wie erlaubt ist. Versuch es morgen noch einmal.
+refusal-mail-resend = Es gibt keine E-Mail, die erneut gesendet werden könnte.
 refusal-mail-sender = Diese E-Mail liegt nicht bei diesem Knoten.
 refusal-mail-state = Die E-Mail wurde nicht verschickt, ist schon zurückgekommen, oder ihr Zustand fehlt.
 refusal-mail-template = Betreff oder Text der Vorlage sind ungültig. Prüfe die Länge und die Platzhalter.
@@ -5905,6 +6013,9 @@ recorded-alert-mail-refuses = der Server lehnt sie ab ({ $code })
 recorded-alert-mail-refuses-now = der Server lehnt sie vorerst ab ({ $code })
 recorded-alert-mail-refuses-address = der Server lehnt die Adresse ab ({ $code })
 recorded-alert-mail-refuses-user = der Server lehnt `mail.user` oder `mail/password` aus dem Tresor ab ({ $code })
+recorded-alert-mail-refuses-passwords = der Server lehnt alle Passwörter ab, du brauchst also einen anderen Mailserver ({ $code })
+recorded-alert-mail-refuses-quota = der Server lehnt weitere E-Mails ab, bis das Kontingent des Absenders zurückgesetzt ist ({ $code })
+recorded-alert-mail-refuses-sender = der Server lehnt diesen Absender ab ({ $code })
 
 ## Recorded: alerts about exchange rates
 
@@ -5958,13 +6069,20 @@ recorded-backend-cannot-watch = Dieser Knoten kann das Wallet nicht beobachten: 
 recorded-lightning-restarted = Lightning wurde beendet und wird neu gestartet: { $why }
 recorded-lightning-away = Der Lightning-Knoten antwortet nicht: { $error }
 recorded-lightning-chain-only = Beim letzten Kauf konnte nur über die Blockchain bezahlt werden. { $why }
-recorded-lightning-closing = Ein Kanal ist geschlossen, und { $amount } warten auf Blöcke.
-recorded-lightning-undecided = Dieser Knoten nimmt nichts an, bis die Betreiber es beschließen: `dctrl decisions propose-lightning`.
-recorded-lightning-owes = { $id } schuldet { $owed }, und ab { $most } gibt es keine Rechnungen mehr: `dctrl lightning settle`.
-recorded-lightning-behind = Der Knoten hinkt der Blockchain hinterher und erstellt keine Rechnungen. Siehe `dctrl lightning status`.
-recorded-lightning-dry = Die Kanäle sind fast erschöpft: Nur noch { $amount } können eingehen. Siehe `dctrl lightning status`.
-recorded-lightning-no-peer = Keine Gegenstelle eines Kanals ist verbunden, daher gibt es keine Rechnungen. Siehe `dctrl lightning status`.
-recorded-lightning-none-open = Kein Kanal ist offen, daher gibt es keine Rechnungen. Siehe `dctrl lightning status`.
+recorded-lightning-closing = Ein Kanal ist geschlossen, und { $amount } warten auf Blöcke. Sie kommen von selbst ins Wallet zurück.
+recorded-lightning-undecided = Dieser Knoten nimmt keine Zahlungen an, bis die Betreiber es erlauben. Schlag das auf der Lightning-Seite vor oder mit `dctrl decisions propose-lightning`.
+recorded-lightning-owes = { $id } schuldet { $owed }, und ab { $most } gibt es keine Rechnungen mehr. Zahle es auf der Lightning-Seite oder mit `dctrl lightning settle`.
+recorded-lightning-behind = Der Knoten hinkt der Blockchain hinterher und erstellt keine Rechnungen. Prüfe, ob das Bitcoin-Backend läuft und aktuell ist.
+recorded-lightning-dry = Die Kanäle sind fast erschöpft: Nur noch { $amount } können eingehen. Zahle eine Rechnung daraus oder kauf mehr Kapazität, auf der Lightning-Seite oder mit `dctrl lightning`.
+recorded-lightning-no-peer = Keine Gegenstelle eines Kanals ist verbunden, daher gibt es keine Rechnungen. Prüfe die Internetverbindung dieses Servers und frag dann die Gegenstelle.
+recorded-lightning-no-estimates = Das Bitcoin-Backend hat noch keine Gebührenschätzungen. Nach dem ersten Start oder nach 60 Stunden offline muss bitcoind erst einige Blöcke beobachten. Mit `blocksonly` hat es nie welche.
+recorded-lightning-no-offer = Der Anbieter hat kein Angebot gemacht. Prüfe seine Adresse und welche Größen und Laufzeiten er verkauft. { $error }
+recorded-lightning-none-open = Kein Kanal ist offen, daher gibt es keine Rechnungen. Kauf einen bei einem Anbieter, auf der Lightning-Seite oder mit `dctrl lightning buy`.
+recorded-lightning-waits = Lightning kann noch nicht starten und versucht es weiter: { $why }
+recorded-lightning-opening = Ein Kanal wird geöffnet. Nach einigen Blöcken kann man darüber zahlen.
+recorded-lightning-needs-funds = Das Wallet des Knotens hat { $has } und braucht dafür { $needs }. Zahl etwas ein und warte auf einen Block.
+recorded-lightning-last-order = Die letzte Bestellung ist bezahlt, und ihr Kanal ist noch nicht offen. Warte erst darauf.
+recorded-lightning-order-over = Diese Bestellung ist schon bezahlt oder abgelaufen.
 
 ## Recorded: notes in the place of personal texts
 
@@ -6209,6 +6327,7 @@ recorded-incident-lost-actions = Was nur dieser Server aufgezeichnet hat, steht 
 
 edit-is-not-name-or = „{ $typed }“ ist weder der Name noch die Adresse eines Servers.
 edit-write-currency-as-three = Gib die Währung mit drei Buchstaben an, etwa EUR oder USD.
+edit-write-daily-limit-as = Schreib das Tageslimit als Zahl, etwa 500.
 edit-certificate-needs-domain-such = Ein Zertifikat braucht eine Domain wie verein.example.org und die Einstellung https.listen.
 edit-enter-your-own-email = Gib deine eigene E-Mail-Adresse ein, etwa ada@example.org.
 edit-your-server-can-send = Dein Server kann E-Mails senden. Er schreibt an diese Adresse, wenn du dich um etwas kümmern musst.
@@ -6312,6 +6431,9 @@ fields-encryption = Verschlüsselung
 fields-user-name = Benutzername
 fields-sender = Absender
 fields-address-that-members-get = Von dieser Adresse bekommen die Mitglieder E-Mails. Lass das Feld leer, wenn es der Benutzername ist.
+fields-daily-limit = E-Mails pro Tag
+fields-daily-limit-hint = Das Limit deines Anbieters, falls er eines hat. Rundmails lassen dann Platz für Rechnungen, Codes und Alarme. Bei Gmail werden 500 angenommen.
+fields-dkim-and-microsoft = Dieser Server signiert keine E-Mails: Richte DKIM und SPF für deine Domain beim Anbieter ein. Microsoft 365 schafft Passwörter für den Versand ab, nimm also einen anderen Anbieter oder ein Relay.
 
 ## Wizard
 
@@ -6368,3 +6490,33 @@ moving-imported = { $club } ist importiert.
 file-this-is-not-whole = Das ist kein vollständiger Export eines Vereins. Eine Mitgliederliste aus einer Tabellenkalkulation gehört unter „Mitglieder“, „Importieren“.
 hours-write-time-like = Schreib eine Uhrzeit wie 8:00 oder 22:30.
 hours-write-days-like = Schreib Tage wie mon-fri, sat,sun oder daily.
+outbox-title = Postausgang
+outbox-failed = Fehlgeschlagen
+outbox-waiting = Wartend
+outbox-nothing-failed = In den letzten 30 Tagen ist keine E-Mail fehlgeschlagen.
+outbox-nothing-waits = Keine E-Mail wartet.
+outbox-tried-by-themselves = Du musst nichts tun: Sie werden fünf Tage lang erneut versucht, Rundmails zwanzig.
+outbox-and-more = Und { $count } weitere.
+outbox-send-all-again = Alle erneut senden
+outbox-send-again = Erneut senden
+outbox-usage = Von diesem Server in den letzten 24 Stunden gesendet: { $used } von höchstens { $limit }.
+outbox-news-is-held-back = Rundmails warten jetzt, damit Platz für Rechnungen, Codes und Alarme bleibt.
+outbox-news-stops-at = Rundmails halten bei { $count } an, damit Platz für Rechnungen, Codes und Alarme bleibt.
+outbox-kind = Art der E-Mail
+outbox-since = Geschrieben
+outbox-why = Grund
+outbox-being-sent = Sie wird gerade gesendet.
+outbox-goes-out-at = Sie geht nach der Ruhezeit hinaus: { $time }.
+outbox-waits-for-turn = Sie wartet, bis sie an der Reihe ist.
+lnurl-whole-sats = Der Betrag muss eine ganze Zahl von Sats sein.
+lnurl-price-has-changed = Der Preis ist jetzt { $sats }. Scanne den Code noch einmal.
+lnurl-no-such-slot = Dieser Automat hat kein solches Fach.
+lnurl-no-such-address = Diese Lightning-Adresse gibt es nicht.
+lnurl-machine-takes-none = Dieser Automat kann gerade kein Lightning annehmen. Es wurde nichts abgebucht.
+lnurl-address-takes-none = Diese Adresse kann gerade keine Zahlungen annehmen. Versuch es später noch einmal.
+lnurl-too-many = Es wurden zu viele Rechnungen angefordert. Versuch es in einer Stunde noch einmal.
+stickers-title = Lightning-Codes
+stickers-explained = Druck diese Seite und kleb jeden Code an sein Fach. Ein Code kauft, was gerade im Fach ist, zum aktuellen Preis, solange dieser Server unter { $address } erreichbar ist.
+stickers-need-public-address = Wallets lehnen diese Codes ab, weil dieser Server keine öffentliche Adresse mit Zertifikat hat. Richte das vor dem Drucken auf der Seite „Dieser Server“ ein.
+stickers-code-of = Der Lightning-Code von Fach { $slot }
+stickers-scan = Zum Kaufen mit einem Lightning-Wallet scannen

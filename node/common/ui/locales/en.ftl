@@ -167,6 +167,8 @@ action-lightning-settle = Pay what you owe for Lightning
     .done = Paid { $sats } of what you owe for Lightning.
 action-lightning-top-up = Top up by Lightning
     .done = Asked for a Lightning invoice of { $sats }.
+action-lightning-address = Switch your Lightning address on or off
+    .done = Saved the setting for your Lightning address.
 action-list-leave = Leave or remove a list
     .done =
         { $remove ->
@@ -191,6 +193,8 @@ action-mail-news = Send news
     .done = The news “{ $subject }” is on its way.
 action-mail-template = Change the wording of an email
     .done = Saved the wording.
+action-mail-resend = Send emails again
+    .done = The next try is on its way.
 action-member-leave = Leave the federation
     .done = You have left the federation.
 action-member-set = Save a member
@@ -739,6 +743,11 @@ to-do-webhook-has-stopped = The webhook { $id } has stopped
 to-do-last-bank-statement-ends = The last bank statement ends on { $day }
 to-do-nobody-is-locked-out = Nobody is locked out until a newer one is in.
 to-do-upload = Upload
+to-do-emails-have-failed =
+    { $count ->
+        [one] An email could not be sent
+       *[other] { $count } emails could not be sent
+    }
 
 ## Listing
 
@@ -961,8 +970,6 @@ dues-paid-by = Paid by { $payer }
 dues-less = { $reduction_percent }% less
 dues-also-pays-for = also pays for { $family }
 dues-collected-by-biller = collected by the biller
-dues-email-to-could-not = An email ({ $kind }) to { $who } could not be sent by any data custodian.
-dues-email-to-was-refused = An email ({ $kind }) to { $who } was refused by the server ({ $code }).
 dues-node-keeps-nothing-it = Node { $name } keeps nothing: it needs an unsealed vault.
 dues-node-has-not-destroyed = Node { $name } has not destroyed the keys to erased data yet.
 dues-mail-waits-and-no = Mail waits, and no data custodian has a mail server.
@@ -985,6 +992,7 @@ dues-add-plan = Add plan
 dues-plans = Plans
 dues-saved-plan = Saved the plan { $name }.
 dues-removed-plan = Removed the plan { $name }.
+dues-email-to-was-not-sent = An email ({ $kind }) to { $who } was not sent. { $why }
 
 ## Email
 
@@ -1381,6 +1389,7 @@ error-is-not-day-write = { $typed } is not a day: write it like 2027-01-31
 error-may-begin-with-day = { $typed } may begin with the day or with the month: say which ({ $option }), or write it like 2027-01-31
 error-xml-is-damaged-download = the XML is damaged ({ $error }): download the statement again
 error-somebody-else-has-changed = Somebody else has changed this since you opened the page, so nothing was saved. Reload the page to see their change, and then make yours again.
+error-check-before-trying-again = If this was a payment, check whether it went out before you try again.
 
 ## Posted form
 
@@ -1936,7 +1945,86 @@ lightning-node-takes-lightning-for = node { $node } takes Lightning for { $purpo
 lightning-nothing-now = nothing now
 lightning-payments-up-to = payments up to { $most }
 lightning-node-takes-for-owed = Node { $name } takes { $takes }, for { $purposes }. Owed by { $operator }: { $owed } of at most { $most }.
+lightning-node-key = This node's key:
 lightning-machine-has-dispensed-and = Machine { $machine } has dispensed, and the buyer has got the { $price } back. { $loss } The price is owed by { $operator }.
+lightning-is-off = Lightning is switched off
+lightning-is-starting = It is starting. Refresh this page in a few seconds.
+lightning-introduction = With Lightning, people pay for a can in a second and almost without fees. This server can run its own Lightning node. You need a little bitcoin, and a provider that sells it a channel through which payments come in.
+lightning-switch-on = Switch Lightning on
+lightning-needs-real-backend = The simulated network has no Lightning. Choose a real bitcoin backend on the page “This server” first.
+lightning-provider = Provider's node
+lightning-provider-hint = KEY@HOST:PORT of a Lightning service provider (LSP) that supports LSPS1, from its website. Choose one that you trust, because you pay in advance. You can add it later.
+lightning-provider-unreadable = Write the provider's node as KEY@HOST:PORT, with a key of 66 characters. Tor addresses do not work.
+lightning-token = Token
+lightning-token-hint = Only if the provider has given you one.
+lightning-settings-saved = The settings are saved, and Lightning starts with them.
+lightning-not-running = Lightning is not running yet
+lightning-refresh = Refresh
+lightning-can-receive = Can receive
+lightning-at-once = up to { $sats } at once
+lightning-yours-in-channels = Yours in channels
+lightning-coming-back = { $sats } more are coming back from closed channels
+lightning-in-wallet = In the node's wallet
+lightning-reserved = and { $sats } reserved for closing channels
+lightning-you-owe = You owe the federation
+lightning-of-limit = of at most { $sats }
+lightning-steps = Steps to receive payments
+lightning-step-done = Done
+lightning-step-words = Write down the recovery words
+lightning-step-words-detail = The server's backups leave the Lightning node out.
+lightning-step-fund = Fund the node's wallet
+lightning-step-fund-detail = It keeps { $reserve } in reserve for each channel. Add the provider's fee, unless you pay that from another wallet.
+lightning-step-buy = Buy inbound capacity
+lightning-step-buy-detail = For a fee, a provider opens a channel with its own money. Buyers can pay that much through it.
+lightning-step-allow = Have the operators set your limit
+lightning-step-allow-detail = Payments land in your node, so you owe them to the federation. At the limit, Lightning pauses until you pay.
+lightning-show-words = Show the words
+lightning-recovery-words = Recovery words
+lightning-words-explained = Write these words on paper, and show them to nobody. In any bitcoin wallet they bring back the coins of this node's wallet. If the disk is lost, keep them and ask your peers to close the channels: the words can then find your part, too.
+lightning-add-funds = Add funds
+lightning-address-explained = Send bitcoin to this address. It belongs to your own Lightning node, not to the federation. The money shows after one block, usually within half an hour.
+lightning-choose-provider = Choose provider
+lightning-buy-capacity = Buy capacity
+lightning-asking-is-free = You see the price before you pay.
+lightning-capacity = Capacity in sats
+lightning-capacity-hint = About what you expect to sell before you empty the channel.
+lightning-days = Days
+lightning-days-hint = The provider keeps the channel open for at least so long.
+lightning-days-unreadable = Write the days as a whole number, such as 90.
+lightning-ask-for-price = Ask for the price
+lightning-offer-made = The provider has made an offer.
+lightning-your-order = Your order
+lightning-order-for = { $sats } of inbound capacity for { $days } days
+lightning-order-price-on-chain = It costs { $sats } on the chain, and the miners' fee.
+lightning-order-price-by-lightning = Pay { $sats } from a Lightning wallet
+lightning-order-paid = The order is paid.
+lightning-order-waits = It is paid. The provider opens the channel when the payment is confirmed, which can take an hour. Keep this server running.
+lightning-order-refunded = The provider could not open the channel, and returns your payment. You can order again.
+lightning-order-expired = This offer has expired. Ask for a new price.
+lightning-pay-from-wallet = Pay from the node's wallet
+lightning-pay-invoice = Pay an invoice
+lightning-pay-explained = Pay an invoice of your own wallet to take your earnings out. The channel can then receive that much again.
+lightning-lnd-is-yours = This server uses your own LND. Manage its wallet and channels with lncli.
+lightning-propose-limit = Propose a limit
+lightning-channels = Channels
+lightning-no-channel-yet = There is no channel yet.
+lightning-peer = Peer
+lightning-yours = Yours
+lightning-buyers-fee = Buyer's fee for { $sats }
+lightning-channel-opening = Opening
+lightning-channel-usable = Working
+lightning-channel-closes = The channel is closing. Your part arrives in the node's wallet after some blocks.
+lightning-close-channel = Close channel
+lightning-close-explained = Your { $sats } go to the node's wallet, and the channel's capacity is lost. The miners' fee costs you about { $fee }.
+lightning-close-by-force = Close it without the peer, which costs more and takes days
+lightning-close = Close it
+lightning-invoice = Lightning invoice
+lightning-invoice-paid = Paid { $sats } and a fee of { $fee }.
+lightning-payment-pending = The payment is still on its way.
+lightning-withdraw = Withdraw from the wallet
+lightning-amount = Amount in sats
+lightning-withdraw-hint = Leave it empty to send all but the reserve.
+lightning-sent = Sent in transaction { $txid }.
 
 ## Offer
 
@@ -2136,6 +2224,7 @@ vend-did-it-come-out = Did it come out?
 vend-machine-cannot-say = The machine cannot say.
 vend-it-is-over = It is over
 vend-scan-code-with-bitcoin = Scan the code with a bitcoin wallet, or open it by the link.
+vend-scan-code-with-wallet = Scan the code with your wallet.
 vend-pay-rest = Pay the rest
 vend-came-are-missing = { $received } came, { $missing } are missing.
 vend-payment-seen = Payment seen
@@ -2923,7 +3012,11 @@ top-up-invoice-is-no-longer = The invoice is no longer valid
 top-up-if-your-wallet-has = { $why } If your wallet has paid it all the same, keep its proof of payment and ask an operator.
 top-up-one-moment = One moment
 top-up-your-top-up-of = Your top-up of { $sats } is being prepared.
-top-up-invoice-as-qr-code = The invoice as a QR code for a bitcoin wallet
+top-up-my-lightning-address = My Lightning address
+top-up-address-explained = Whatever anybody pays to this address tops up your tab. Save it in your wallet to use it again.
+top-up-address-offered = With a Lightning address you can top up from any wallet without opening this page. Anybody can then find out that there is a member “{ $id }” here.
+top-up-switch-address-on = Switch my address on
+top-up-switch-address-off = Switch my address off
 
 ## Buy
 
@@ -2937,11 +3030,13 @@ buy-this-federation-takes-real = This federation takes real money only.
 checkout-payment-as-qr-code = The payment as a QR code for a bitcoin wallet
 checkout-time-left = Time left:
 checkout-bitcoin-address = Bitcoin address
-checkout-lightning-invoice-alone = The Lightning invoice alone
+checkout-lightning-invoice-alone = Copy the Lightning invoice
 checkout-open-lightning-wallet = Open Lightning wallet
 checkout-price-was-not-genuine = The price was not genuine. Do not pay anything that you have seen here.
 checkout-buy-something-else = Buy something else
 checkout-pay-with-play-money = Pay with play money
+checkout-pay-by-lightning-instead = Pay by Lightning instead
+checkout-pay-on-chain-instead = Pay on the chain instead
 checkout-your-claim-code = Your claim code
 checkout-keep-it-and-show = Keep it, and show it to nobody but whoever pays you back.
 checkout-members-can-put-money = Members can put the money on their balance.
@@ -2949,6 +3044,7 @@ checkout-received = Received
 checkout-returned = Returned
 checkout-kept-for-you = Kept for you
 checkout-if-this-page-stops = If this page stops responding, continue here:
+checkout-by-lightning = Pay with a Lightning wallet
 
 ## Live
 
@@ -3331,6 +3427,15 @@ mail-kind-notice = Notice of termination
 mail-kind-signed-in = Sign-in by staff
 mail-kind-recovery = Key recovery
 mail-kind-approval = Request for approval
+mail-cause-no-sender = No server could send it in time.
+mail-cause-no-passwords = This mail server, like Microsoft 365, accepts no passwords, and DCTRL cannot sign in with OAuth. Use another provider or a relay.
+mail-cause-no-key = The sending server cannot read the member's address. Check that its vault is unsealed.
+mail-cause-unreachable = The mail server does not answer. Check its name on the page “This server”.
+mail-cause-sign-in = The mail server does not accept the user name and password. Correct them on the page “This server”.
+mail-cause-quota = The provider's sending quota is used up. It usually resets within 24 hours.
+mail-cause-account = The provider does not let this account send it. Check the sender's address, or ask the provider.
+mail-cause-later = The mail server has asked to try again later.
+mail-cause-refused = The mail server has refused this email. Check the member's address.
 
 ## More columns and rows of reports
 
@@ -4209,6 +4314,9 @@ recorded-alert-mail-refuses = the server refuses it ({ $code })
 recorded-alert-mail-refuses-now = the server refuses it for now ({ $code })
 recorded-alert-mail-refuses-address = the server refuses the address ({ $code })
 recorded-alert-mail-refuses-user = the server refuses `mail.user` or the vault's `mail/password` ({ $code })
+recorded-alert-mail-refuses-passwords = the server refuses all passwords, so you need another mail server ({ $code })
+recorded-alert-mail-refuses-quota = the server refuses more email until the sender's quota is reset ({ $code })
+recorded-alert-mail-refuses-sender = the server refuses this sender ({ $code })
 
 ## Recorded: alerts about exchange rates
 
@@ -4262,13 +4370,20 @@ recorded-backend-cannot-watch = This node cannot watch the wallet: { $why }. Cor
 recorded-lightning-restarted = Lightning has ended, and is started again: { $why }
 recorded-lightning-away = the Lightning node does not answer: { $error }
 recorded-lightning-chain-only = the last buyer could pay on the chain only. { $why }
-recorded-lightning-closing = a channel is closed, and { $amount } wait for blocks.
-recorded-lightning-undecided = this node takes nothing until the operators decide so: `dctrl decisions propose-lightning`.
-recorded-lightning-owes = { $id } owes { $owed }, and invoices stop at { $most }: `dctrl lightning settle`.
-recorded-lightning-behind = the node is behind the chain, and makes no invoices. See `dctrl lightning status`.
-recorded-lightning-dry = the channels run dry: only { $amount } more can come in. See `dctrl lightning status`.
-recorded-lightning-no-peer = no channel's peer is connected, so there are no invoices. See `dctrl lightning status`.
-recorded-lightning-none-open = no channel is open, so there are no invoices. See `dctrl lightning status`.
+recorded-lightning-closing = a channel is closed, and { $amount } wait for blocks. They come back to the wallet by themselves.
+recorded-lightning-undecided = this node takes no payments until the operators allow it. Propose that on the Lightning page, or with `dctrl decisions propose-lightning`.
+recorded-lightning-owes = { $id } owes { $owed }, and invoices stop at { $most }. Pay it on the Lightning page, or with `dctrl lightning settle`.
+recorded-lightning-behind = the node is behind the chain, and makes no invoices. Check that the bitcoin backend is running and up to date.
+recorded-lightning-dry = the channels run dry: only { $amount } more can come in. Pay an invoice from them or buy more capacity, on the Lightning page or with `dctrl lightning`.
+recorded-lightning-no-peer = no channel's peer is connected, so there are no invoices. Check this server's internet connection, then ask the peer.
+recorded-lightning-no-estimates = the bitcoin backend has no fee estimates yet. After its first start, or after 60 hours offline, bitcoind has to watch some blocks first. It never has any with `blocksonly`.
+recorded-lightning-no-offer = The provider has made no offer. Check its address, and which sizes and durations it sells. { $error }
+recorded-lightning-none-open = no channel is open, so there are no invoices. Buy one from a provider on the Lightning page, or with `dctrl lightning buy`.
+recorded-lightning-waits = Lightning cannot start yet, and keeps trying: { $why }
+recorded-lightning-opening = a channel is being opened. Buyers can pay through it after a few blocks.
+recorded-lightning-needs-funds = The node's wallet has { $has } and needs { $needs } for this. Add funds, and wait for a block.
+recorded-lightning-last-order = The last order is paid, and its channel is not open yet. Wait for that first.
+recorded-lightning-order-over = This order is paid already, or has expired.
 
 ## Recorded: notes in the place of personal texts
 
@@ -4397,6 +4512,7 @@ recorded-incident-lost-actions = What only this server has recorded is listed in
 
 edit-is-not-name-or = "{ $typed }" is not the name or address of a server.
 edit-write-currency-as-three = Write the currency as three letters, such as EUR or USD.
+edit-write-daily-limit-as = Write the daily limit as a number, such as 500.
 edit-certificate-needs-domain-such = A certificate needs a domain, such as club.example.org, and the setting https.listen.
 edit-enter-your-own-email = Enter your own email address, such as ada@example.org.
 edit-your-server-can-send = Your server can send email. It will write to this address when something needs you.
@@ -4504,6 +4620,9 @@ fields-encryption = Encryption
 fields-user-name = User name
 fields-sender = Sender
 fields-address-that-members-get = The address that members get emails from. Leave it empty if it is the user name.
+fields-daily-limit = Emails per day
+fields-daily-limit-hint = Your provider's limit, if it has one. News then leaves room for invoices, codes and alarms. For Gmail, 500 is assumed.
+fields-dkim-and-microsoft = This server does not sign emails: set up DKIM and SPF for your domain with your provider. Microsoft 365 is ending passwords for sending, so choose another provider or a relay.
 
 ## Wizard
 
@@ -4661,3 +4780,33 @@ papers-tax-included-in-in = Tax included in { $plan }, in percent
 papers-invoice-details = Invoice details
 hours-write-time-like = Write a time like 8:00 or 22:30.
 hours-write-days-like = Write days like mon-fri, sat,sun or daily.
+outbox-title = Outbox
+outbox-failed = Failed
+outbox-waiting = Waiting
+outbox-nothing-failed = No email has failed in the last 30 days.
+outbox-nothing-waits = No email is waiting.
+outbox-tried-by-themselves = You need not do anything: these are tried again for five days, and news for twenty.
+outbox-and-more = And { $count } more.
+outbox-send-all-again = Send all again
+outbox-send-again = Send again
+outbox-usage = Sent by this server in the last 24 hours: { $used } of at most { $limit }.
+outbox-news-is-held-back = News waits now, to leave room for invoices, codes and alarms.
+outbox-news-stops-at = News stops at { $count }, to leave room for invoices, codes and alarms.
+outbox-kind = Kind of email
+outbox-since = Written
+outbox-why = Why
+outbox-being-sent = It is being sent.
+outbox-goes-out-at = It goes out after the quiet hours: { $time }.
+outbox-waits-for-turn = It waits for its turn.
+lnurl-whole-sats = The amount must be a whole number of sats.
+lnurl-price-has-changed = The price is now { $sats }. Scan the code again.
+lnurl-no-such-slot = This machine has no such slot.
+lnurl-no-such-address = There is no such Lightning address.
+lnurl-machine-takes-none = This machine cannot take Lightning now. Nothing was charged.
+lnurl-address-takes-none = This address cannot take payments now. Try again later.
+lnurl-too-many = Too many invoices were asked for. Try again in an hour.
+stickers-title = Lightning codes
+stickers-explained = Print this page, and stick each code on its slot. A code buys whatever is in the slot at its current price, for as long as this server is at { $address }.
+stickers-need-public-address = Wallets will refuse these codes, because this server has no public address with a certificate. Set that up on the page “This server” before you print.
+stickers-code-of = The Lightning code of slot { $slot }
+stickers-scan = Scan with a Lightning wallet to buy

@@ -225,6 +225,9 @@ pub async fn list<S: Source>(
         .filter(|alert| !is_about_a_machine(alert))
         .filter(|alert| !is_halted || !alert.ends_with(" is silent"))
         .filter(|alert| status.incidents.iter().all(|one| one.text != **alert));
-    all.extend(alerts.map(|alert| Todo::new(recorded(alert), "")));
+    all.extend(alerts.map(|alert| match Todo::new(recorded(alert), "") {
+        todo if alert.starts_with("Lightning") => todo.at("/desk/lightning", t!("to-do-review")),
+        todo => todo,
+    }));
     Ok(all)
 }

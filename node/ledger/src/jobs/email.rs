@@ -5,6 +5,7 @@ mod actions {
     pub(super) mod choose;
     pub(super) mod news;
     pub(super) mod report;
+    pub(super) mod resend;
     pub(super) mod take;
     pub(super) mod template;
 }
@@ -13,9 +14,10 @@ pub(crate) mod officers;
 pub(crate) mod query;
 mod turn;
 
+use dctrl_proto::action::Payload;
 use dctrl_proto::v1::{
-    MailBounce, MailChoose, MailKind, MailNews, MailReport, MailState, MailTake, MailTemplateSet,
-    MemberId, MemberMail, Person, Refusal, SiteId,
+    MailBounce, MailChoose, MailKind, MailNews, MailReport, MailResend, MailState, MailTake,
+    MailTemplateSet, MemberId, MemberMail, Person, Refusal, SiteId,
 };
 
 use crate::StateRead;
@@ -31,6 +33,8 @@ use crate::identity::persons;
 
 /// An email that nobody could send for so long is given up.
 const TRIED_MS_MAX: u64 = 5 * DAY_MS;
+/// From protocol version 2 on, news gets longer, because a daily limit can spread it over many days.
+const NEWS_TRIED_MS_MAX: u64 = 20 * DAY_MS;
 /// One that has ended is known for so long: it may still come back.
 const KEPT_MS: u64 = 30 * DAY_MS;
 
@@ -42,6 +46,7 @@ pub(crate) static FEATURE: Feature = Feature {
         action::<MailChoose>(),
         action::<MailNews>(),
         action::<MailReport>(),
+        action::<MailResend>(),
         action::<MailTake>(),
         action::<MailTemplateSet>(),
     ],
@@ -123,7 +128,7 @@ pub(crate) fn enqueue(
         scope.time_ms(),
     );
     scope.put(keys::NUMBER.to_vec(), &id);
-    let mut email = MemberMail {
+    let email = MemberMail {
         id,
         member_id: member_id.to_owned(),
         site_id: site_id.to_owned(),
@@ -131,13 +136,31 @@ pub(crate) fn enqueue(
         about: about.to_owned(),
         height: scope.height(),
         time_ms,
-        state: MailState::Waiting.into(),
         ..MemberMail::default()
     };
-    email.due_ms = turn::after_quiet(scope, &email, time_ms);
-    save(scope, &email);
-    ends_after(scope, id, TRIED_MS_MAX);
+    start(scope, email);
     id
+}
+
+/// Puts an email into its queue, with its whole time to go out.
+fn start(scope: &mut Scope<'_>, mut email: MemberMail) {
+    email.set_state(MailState::Waiting);
+    email.due_ms = turn::after_quiet(scope, &email, scope.time_ms());
+    save(scope, &email);
+    let is_patient = email.kind() == MailKind::News && can_resend(scope);
+    ends_after(
+        scope,
+        email.id,
+        if is_patient {
+            NEWS_TRIED_MS_MAX
+        } else {
+            TRIED_MS_MAX
+        },
+    );
+}
+
+fn can_resend(scope: &Scope<'_>) -> bool {
+    scope.protocol_version() >= MailResend::ACTION.since_rules
 }
 
 /// At the end of a day, so that one block serves all.
@@ -150,9 +173,10 @@ pub(crate) fn waits(state: &dyn StateRead, id: u64) -> bool {
     find(state, id).is_ok_and(|email| email.state() == MailState::Waiting)
 }
 
-/// An email that has not gone out is not owed any more.
+/// An email that has not gone out is not owed any more. One that has failed cannot be sent again.
 pub(crate) fn withdraw(scope: &mut Scope<'_>, id: u64) {
-    if waits(scope, id) {
+    let has_failed = || find(scope, id).is_ok_and(|email| email.state() == MailState::Failed);
+    if waits(scope, id) || (can_resend(scope) && has_failed()) {
         remove(scope, id);
         ENDS.set(scope, &id.to_string(), None);
     }

@@ -15,6 +15,7 @@
 //! within the operator's limit for all debts (`money::debts`).
 
 mod actions {
+    pub(super) mod address;
     pub(super) mod dismiss;
     pub(super) mod end;
     pub(super) mod hash;
@@ -22,6 +23,7 @@ mod actions {
     pub(super) mod issue;
     pub(super) mod liquidity;
     pub(super) mod prove;
+    pub(super) mod receive;
     pub(super) mod settle;
     pub(super) mod top_up;
 }
@@ -37,8 +39,8 @@ pub(crate) mod takers;
 pub(crate) mod top_up;
 
 use dctrl_proto::v1::{
-    LightningDismiss, LightningEnd, LightningHash, LightningHold, LightningIssue,
-    LightningLiquidity, LightningProve, LightningSettle, LightningTopUp,
+    LightningAddress, LightningDismiss, LightningEnd, LightningHash, LightningHold, LightningIssue,
+    LightningLiquidity, LightningProve, LightningReceive, LightningSettle, LightningTopUp,
 };
 
 use crate::core::feature::Feature;
@@ -48,6 +50,7 @@ pub(crate) static FEATURE: Feature = Feature {
     name: "lightning",
     tables: &[keys::TABLES],
     actions: &[
+        action::<LightningAddress>(),
         action::<LightningDismiss>(),
         action::<LightningEnd>(),
         action::<LightningHash>(),
@@ -55,11 +58,12 @@ pub(crate) static FEATURE: Feature = Feature {
         action::<LightningIssue>(),
         action::<LightningLiquidity>(),
         action::<LightningProve>(),
+        action::<LightningReceive>(),
         action::<LightningSettle>(),
         action::<LightningTopUp>(),
     ],
     records: &[records::NODES, records::INVOICES],
-    deadlines: &[&deadline::QUEUE],
+    deadlines: &[&deadline::QUEUE, &deadline::UNPAID_HASHES],
     realign: takers::realign,
     audit: audit::full,
     share_accrued: debt::set_off,

@@ -160,7 +160,11 @@ impl Federation {
 
     /// All that a node could send within a day.
     fn outbox(&self) -> Vec<MemberMail> {
-        let ids = query::emails_due(&self.state, "node-0", self.now_ms + 24 * HOUR);
+        let ids = Vec::from_iter(
+            query::emails_due(&self.state, "node-0", self.now_ms + 24 * HOUR)
+                .iter()
+                .map(|it| it.id),
+        );
         ids.into_iter()
             .map(|id| query::email_context(&self.state, id).unwrap().mail)
             .collect()

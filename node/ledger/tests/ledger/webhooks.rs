@@ -164,3 +164,19 @@ fn only_who_manages_a_site_sets_its_few_webhooks_and_only_for_present_nodes() {
     });
     assert_eq!(codes.collect::<Vec<_>>()[8..], ["", "webhook.count"]);
 }
+
+#[test]
+fn a_replaced_secret_is_kept_for_a_day_unless_the_url_changes() {
+    let mut all = with_a_hook();
+    let (before, mut set) = (hook(&all), setting(&all, "books"));
+    assert_eq!(before.previous_until_ms, 0);
+    set["senders"][0]["wrapped"] = json!("08".repeat(80));
+    all.does(OPERATOR, "webhook.set", set.clone());
+    assert_eq!(
+        (hook(&all).previous_senders, hook(&all).previous_until_ms),
+        (before.senders, all.now_ms + 86_400_000)
+    );
+    set["url"] = json!("https://example.org/other");
+    all.does(OPERATOR, "webhook.set", set);
+    assert_eq!(hook(&all).previous_senders, []);
+}

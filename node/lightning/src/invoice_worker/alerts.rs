@@ -33,40 +33,41 @@ pub(super) fn of(
         ),
         (
             "closing",
-            closing.map(|it| format!("a channel is closed, and {} wait for blocks.", sats(it))),
+            closing.map(|it| format!("a channel is closed, and {} wait for blocks. They come back to the wallet by themselves.", sats(it))),
         ),
     ]
 }
 
 fn debt(terms: Option<&LightningNode>) -> Option<String> {
     let Some(terms) = terms.filter(|it| it.debt_sats_max > Sats::ZERO) else {
-        return Some("this node takes nothing until the operators decide so: `dctrl decisions propose-lightning`.".to_owned());
+        return Some("this node takes no payments until the operators allow it. Propose that on the Lightning page, or with `dctrl decisions propose-lightning`.".to_owned());
     };
     let (owed, most) = (terms.debt_sats, terms.debt_sats_max);
     (owed >= most - most / 5).then(|| {
         let (operator, owed, most) = (&terms.operator_id, sats(owed), sats(most));
-        format!("{operator} owes {owed}, and invoices stop at {most}: `dctrl lightning settle`.")
+        format!("{operator} owes {owed}, and invoices stop at {most}. Pay it on the Lightning page, or with `dctrl lightning settle`.")
     })
 }
 
 fn channels(liquidity: &Liquidity, low_sats: Sats) -> Option<String> {
     let has = |state| liquidity.channels.iter().any(|one| one.state == state);
     let inbound = liquidity.inbound_sats();
-    let cause = if !liquidity.synced {
-        "the node is behind the chain, and makes no invoices".to_owned()
+    Some(if !liquidity.synced {
+        "the node is behind the chain, and makes no invoices. Check that the bitcoin backend is running and up to date.".to_owned()
     } else if inbound >= low_sats.max(Sats(1)) {
         return None;
+    } else if has(ChannelState::Opening) {
+        "a channel is being opened. Buyers can pay through it after a few blocks.".to_owned()
+    } else if has(ChannelState::Offline) && !has(ChannelState::Usable) {
+        "no channel's peer is connected, so there are no invoices. Check this server's internet connection, then ask the peer.".to_owned()
     } else if has(ChannelState::Usable) {
         format!(
-            "the channels run dry: only {} more can come in",
+            "the channels run dry: only {} more can come in. Pay an invoice from them or buy more capacity, on the Lightning page or with `dctrl lightning`.",
             sats(inbound)
         )
-    } else if has(ChannelState::Offline) {
-        "no channel's peer is connected, so there are no invoices".to_owned()
     } else {
-        "no channel is open, so there are no invoices".to_owned()
-    };
-    Some(format!("{cause}. See `dctrl lightning status`."))
+        "no channel is open, so there are no invoices. Buy one from a provider on the Lightning page, or with `dctrl lightning buy`.".to_owned()
+    })
 }
 
 #[cfg(test)]

@@ -95,6 +95,7 @@ impl Issuer {
             hash,
             sats: invoice.sats,
             memo: format!("{} {what}", cut(&self.name, NAME_BYTES_MAX)),
+            description_hash: invoice.description_hash.as_slice().try_into().ok(),
             expiry_s: u32::try_from(left_s.max(1)).unwrap_or(u32::MAX),
         };
         match self.backend.invoice(&wanted) {

@@ -7,12 +7,13 @@ use std::{
     sync::{Arc, Mutex, MutexGuard, PoisonError},
 };
 
+use bitcoin::hashes::{Hash as _, sha256};
 use dctrl_host::clock::now_s;
 use dctrl_proto::lightning::payment_hash;
 use ldk_node::{
     Event, Node,
     lightning::ln::channelmanager::PaymentId,
-    lightning_invoice::{Bolt11InvoiceDescription, Description},
+    lightning_invoice::{Bolt11InvoiceDescription, Description, Sha256},
     lightning_types::payment::{PaymentHash, PaymentPreimage},
     payment::{PaymentDirection, PaymentStatus},
 };
@@ -152,9 +153,14 @@ impl Holds {
         if self.node.payment(&PaymentId(wanted.hash)).is_some() {
             return Err(refused("The payment hash was used before."));
         }
-        let memo = Bolt11InvoiceDescription::Direct(
-            Description::new(wanted.memo.clone()).map_err(refused)?,
-        );
+        let memo = match wanted.description_hash {
+            Some(hash) => {
+                Bolt11InvoiceDescription::Hash(Sha256(sha256::Hash::from_byte_array(hash)))
+            }
+            None => Bolt11InvoiceDescription::Direct(
+                Description::new(wanted.memo.clone()).map_err(refused)?,
+            ),
+        };
         let (msat, hash) = (wanted.sats.0.saturating_mul(1000), PaymentHash(wanted.hash));
         let made = self
             .node

@@ -11,15 +11,14 @@ use std::{
     time::Duration,
 };
 
-use ldk_node::{
-    Builder, Node,
-    logger::{LogLevel, LogRecord, LogWriter},
-};
+use ldk_node::{Builder, Node};
 use serde_json::{Value, json};
 
 use super::{
     Settings, folder,
     holds::Holds,
+    log::Log,
+    orders::Orders,
     socket::{self, Request},
     wallet::Wallet,
 };
@@ -29,6 +28,8 @@ use crate::{LightningError, backend::refused};
 const TICK: Duration = Duration::from_secs(2);
 /// Longest pause before a peer is called again; ldk-node does it once a minute.
 const REDIAL_MAX: Duration = Duration::from_secs(60);
+/// Pause between two checks of a bitcoin backend that is not ready.
+const BACKEND_WAIT: Duration = Duration::from_secs(5);
 /// Longer than ldk-node waits for its own tasks.
 const STOP_MAX: Duration = Duration::from_secs(45);
 
@@ -57,7 +58,8 @@ pub fn run(signalled: impl FnOnce() + Send + 'static) -> End {
         signalled();
         Ok(())
     });
-    serve(&settings, &end, &ended).inspect_err(|error| report_to_node(&error.to_string()))
+    serve(&settings, &end, &ended)
+        .inspect_err(|error| report_to_node(&super::supervisor::ended(error)))
 }
 
 /// When the node's end of `input` closes, asks for an orderly stop. If the process is still there
@@ -91,32 +93,33 @@ fn serve(settings: &Settings, end: &Sender<End>, ended: &Receiver<End>) -> End {
     let there = |error| refused(format!("{}: {error}", directory.display()));
     // Held until the process is gone: its threads may write to the last.
     std::mem::forget(folder::take(directory).map_err(there)?);
-    let (seed, login) = (
-        folder::seed(directory).map_err(there)?,
-        settings.source.login()?,
-    );
-    let mut builder = Builder::new();
-    builder
-        .set_network(settings.network)
-        .set_storage_dir_path(directory.display().to_string())
-        .set_entropy_bip39_mnemonic(seed, None)
-        .set_custom_logger(Arc::new(Log));
-    settings.source.set(&mut builder, &login)?;
-    if let Some(listen) = settings.listen {
-        builder
-            .set_listening_addresses(vec![listen.into()])
-            .map_err(refused)?;
+    let seed = folder::seed(directory).map_err(there)?;
+    while let Err(why) = settings.source.check(settings.network) {
+        report_to_node(&format!(
+            "Lightning cannot start yet, and keeps trying: {why}"
+        ));
+        if let Ok(end) = ended.recv_timeout(BACKEND_WAIT) {
+            return end;
+        }
     }
+    let (login, log) = (settings.source.login()?, Arc::new(Log::default()));
+    let mut builder = builder(settings, &login)?;
+    builder
+        .set_entropy_bip39_mnemonic(seed, None)
+        .set_custom_logger(log.clone());
     let node = Arc::new(builder.build().map_err(refused)?);
     let holds = Arc::new(Holds::open(node.clone(), directory).map_err(there)?);
-    let wallet = Arc::new(Wallet::new(node.clone(), directory));
-    node.start().map_err(refused)?;
+    let orders = Orders::open(node.clone(), log.clone(), settings).map_err(there)?;
+    let wallet = Arc::new(Wallet::new(node.clone(), directory, orders));
+    log.explain(|| node.start())?;
     holds.resume()?;
     let listener = socket::listen(directory).map_err(there)?;
     ends_with(end, {
         let (holds, wallet) = (holds.clone(), wallet.clone());
         move || accept(&listener, &holds, &wallet)
     });
+    let buyer = wallet.clone();
+    thread::spawn(move || buyer.orders.follow());
     ends_with(end, {
         let (node, holds) = (node.clone(), holds.clone());
         move || hear(&node, &holds, &wallet)
@@ -136,6 +139,26 @@ fn serve(settings: &Settings, end: &Sender<End>, ended: &Receiver<End>) -> End {
         }
     };
     why.and(node.stop().map_err(refused))
+}
+
+fn builder(settings: &Settings, login: &str) -> Result<Builder, LightningError> {
+    let mut builder = Builder::new();
+    builder
+        .set_network(settings.network)
+        .set_storage_dir_path(settings.folder.display().to_string());
+    settings.source.set(&mut builder, login)?;
+    if let Some(listen) = settings.listen {
+        builder
+            .set_listening_addresses(vec![listen.into()])
+            .map_err(refused)?;
+    }
+    if let Some(url) = &settings.gossip_url {
+        builder.set_gossip_source_rgs(url.trim().trim_end_matches('/').to_owned());
+    }
+    if let Some(provider) = &settings.provider {
+        provider.set(&mut builder)?;
+    }
+    Ok(builder)
 }
 
 fn accept(listener: &UnixListener, holds: &Arc<Holds>, wallet: &Arc<Wallet>) -> End {
@@ -184,20 +207,6 @@ fn redial(node: &Node) {
         } else {
             (pause + TICK).min(REDIAL_MAX)
         };
-    }
-}
-
-/// Into the node's log, one level quieter: it logs each step of a payment.
-struct Log;
-
-impl LogWriter for Log {
-    fn log(&self, record: LogRecord<'_>) {
-        match record.level {
-            LogLevel::Error => tracing::warn!(target: "ldk", "{}", record.args),
-            LogLevel::Warn => tracing::info!(target: "ldk", "{}", record.args),
-            LogLevel::Info => tracing::debug!(target: "ldk", "{}", record.args),
-            _ => tracing::trace!(target: "ldk", "{}", record.args),
-        }
     }
 }
 

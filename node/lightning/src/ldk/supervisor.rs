@@ -18,6 +18,11 @@ const PAUSE_MAX: Duration = Duration::from_secs(15);
 /// One that has run for so long has not failed at its start.
 const STARTED: Duration = Duration::from_secs(3);
 
+/// The alert about a process that has ended.
+pub(super) fn ended(why: &dyn std::fmt::Display) -> String {
+    format!("Lightning has ended, and is started again: {why}")
+}
+
 /// Returns when it has ended after a stop. `news` is called when a payment has changed.
 pub(crate) fn supervise(settings: &Settings, stop: &Stop, health: &Health, news: &dyn Fn()) {
     let input = Arc::new(Mutex::new(None));
@@ -49,21 +54,19 @@ pub(crate) fn supervise(settings: &Settings, stop: &Stop, health: &Health, news:
                 health.clear("process");
                 news();
             } else {
+                health.raise("process", line.clone());
                 why = Some(line);
             }
         }
         let status = child.wait()?;
-        Ok(why.unwrap_or_else(|| status.to_string()))
+        Ok(why.unwrap_or_else(|| ended(&status)))
     };
     let mut pause = PAUSE;
     while !stop.is_set() {
         let since = Instant::now();
-        let why = once().unwrap_or_else(|error| error.to_string());
+        let why = once().unwrap_or_else(|error| ended(&error));
         if !stop.is_set() {
-            health.raise(
-                "process",
-                format!("Lightning has ended, and is started again: {why}"),
-            );
+            health.raise("process", why);
         }
         pause = if since.elapsed() > STARTED {
             PAUSE

@@ -20,6 +20,7 @@ use ldk_node::{
 
 use super::{
     folder,
+    orders::Orders,
     typed::{invoice_of, peer_of},
 };
 use crate::{
@@ -37,14 +38,16 @@ const POLL_INTERVAL: Duration = Duration::from_millis(20);
 pub(super) struct Wallet {
     node: Arc<Node>,
     folder: PathBuf,
+    pub(super) orders: Orders,
     /// The channel that was closed last, and why.
     closed: Mutex<(u128, String)>,
 }
 
 impl Wallet {
-    pub(super) fn new(node: Arc<Node>, folder: &Path) -> Self {
+    pub(super) fn new(node: Arc<Node>, folder: &Path, orders: Orders) -> Self {
         Self {
             node,
+            orders,
             folder: folder.to_owned(),
             closed: Mutex::default(),
         }
@@ -128,6 +131,13 @@ impl Wallet {
                 let (key, endpoint) = peer_of(&peer)?;
                 self.node.connect(key, endpoint, true).map_err(refused)?;
                 Done::Connected(key.to_string())
+            }
+            Command::Buy { sats, days } => Done::Order(Some(self.orders.buy(sats, days)?)),
+            Command::Order => Done::Order(self.orders.newest()),
+            Command::PayOrder { id } => {
+                Done::Order(Some(self.orders.pay(id.as_deref(), |price| {
+                    self.withdraw(&price.to, Some(price.sats))
+                })?))
             }
             Command::Open { peer, sats } => Done::Opening(self.open(&peer, sats)?),
             Command::Close { channel, force } => Done::Closing(self.close(&channel, force)?),

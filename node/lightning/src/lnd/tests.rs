@@ -94,12 +94,13 @@ fn an_invoice_is_made_settled_and_cancelled_by_its_hash() {
         hash: HASH,
         sats: Sats(1500),
         memo: "Hall".into(),
+        description_hash: Some(HASH),
         expiry_s: 600,
     };
     assert_eq!(lnd.invoice(&wanted).unwrap(), "lnbc1");
     lnd.claim(&HASH).unwrap();
     lnd.fail(&HASH).unwrap();
-    let hold = json!({"hash": HASH_BASE64, "value": "1500", "memo": "Hall", "expiry": "600", "cltv_expiry": "80", "private": true});
+    let hold = json!({"hash": HASH_BASE64, "value": "1500", "memo": "Hall", "description_hash": HASH_BASE64, "expiry": "600", "cltv_expiry": "80", "private": true});
     for (line, expected) in [
         ("GET /v1/channels ", Value::Null),
         ("POST /v2/invoices/hodl ", hold),

@@ -38,7 +38,7 @@ fn groups(admin: &Admin) -> [(String, Vec<Entry>); 6] {
             &[],
         ),
     ];
-    let money: [Entry; 6] = [
+    let money: [Entry; 7] = [
         ("/desk/dues", t!("menu-dues"), has_club && reads, &[]),
         (
             "/desk/bank",
@@ -63,6 +63,12 @@ fn groups(admin: &Admin) -> [(String, Vec<Entry>); 6] {
             t!("menu-bitcoin"),
             is_officer && admin.site().has_wallet(),
             &["/desk/wallet"],
+        ),
+        (
+            "/desk/lightning",
+            t!("cover-lightning"),
+            admin.owns_server() && admin.site().has_wallet(),
+            &[],
         ),
         (
             "/desk/reports",

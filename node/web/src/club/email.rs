@@ -48,11 +48,15 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
         (state)
         div class="columns" { (editor(&admin, &MailNews::default(), &views)) (wording(&admin, &reply)) }
     };
-    Ok(admin.show(&t!("menu-email"), &html! {}, &content))
+    Ok(admin.show(
+        &t!("menu-email"),
+        &parts::link(&t!("outbox-title"), super::outbox::PATH),
+        &content,
+    ))
 }
 
 /// Says when email goes out, if the club has its quiet hours now.
-fn quiet_hours(admin: &Admin) -> String {
+pub(super) fn quiet_hours(admin: &Admin) -> String {
     let (club, hour) = (
         admin.club().cloned().unwrap_or_default(),
         admin.zone().local(now_ms()).hour(),
@@ -150,16 +154,9 @@ async fn send_test(
         ..Default::default()
     }
     .check()?;
-    let sent = &admin.app.test_emails;
-    if sent.is_full_for(admin.owner()) {
+    if !admin.app.test_emails.count(admin.owner()) {
         return Err(invalid(t!("email-you-have-sent-many")));
     }
-    sent.put(
-        admin.owner(),
-        &hex::encode(dctrl_auth::fresh_request_id()),
-        0,
-        (),
-    );
     let sender = t!(
         "email-this-is-test-that",
         name = admin.name(),

@@ -19,6 +19,7 @@ mod membership;
 mod moving;
 pub(crate) mod my_dues;
 pub(crate) mod opt_out;
+mod outbox;
 mod papers;
 mod public_page;
 mod reports;
@@ -70,6 +71,7 @@ pub(crate) fn member_routes() -> Router<Arc<AppState>> {
         .route("/desk/move/{upload}", get(moving::review))
         .route("/desk/do/move", composed(moving::run))
         .route("/desk/email", get(email::page).post(email::preview))
+        .route("/desk/email/outbox", get(outbox::page))
         .route("/desk/dues", get(dues::page))
         .route("/desk/bank/{upload}", get(bank::review))
         .route("/desk/reports", get(reports::page))

@@ -16,7 +16,7 @@ use serde_json::json;
 
 use super::membership;
 use crate::{
-    common::{confirm, current_user::CurrentUser, error::ErrorPage},
+    common::{confirm, current_user::CurrentUser, error::ErrorPage, query::QueryParams},
     money::{tab::tab_of, top_up},
 };
 
@@ -45,7 +45,7 @@ pub(crate) async fn summary(user: &CurrentUser) -> Result<Markup, Refusal> {
 }
 
 /// `GET /me/dues`
-pub(crate) async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
+pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Response, ErrorPage> {
     let tab = tab_of(&user).await?;
     let reply = user.membership(&user.member.id, false).await?;
     let (view, its) = (
@@ -64,7 +64,7 @@ pub(crate) async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
         @if let Some(membership) = &view.membership {
             (membership::status(membership))
             @let issuer = user.issuer(&its.site_id).await.unwrap_or_else(|_| Issuer { club: its.clone(), ..Issuer::default() });
-            (bill(&user, &issuer, &view, &tab, user.own_account(&its.site_id).await?.map(|(_, account)| account)))
+            (bill(&user, &issuer, &view, &tab, user.own_account(&its.site_id).await?.map(|(_, account)| account), &params))
             (membership::terms(&its, membership, &reply))
             @if its.can_debit(&issuer.invoicing) && membership.standing().runs() {
                 p { a href={"/me/papers/mandate/" (user.member.id)} download { (t!("my-dues-to-pay-by-direct")) } }
@@ -98,6 +98,7 @@ fn bill(
     view: &MembershipView,
     tab: &TabReply,
     account: Option<SiteAccount>,
+    params: &QueryParams,
 ) -> Markup {
     let club = &issuer.club;
     let newest = view
@@ -137,7 +138,7 @@ fn bill(
             @if by_bank && sats == Sats::ZERO && club.bank_account.is_empty() { p { (t!("my-dues-please-pay-treasurer")) } }
             @if membership.coming_sats > Sats::ZERO { p id="coming" { (t!("my-dues-are-on-their-way", sats = money::sats(membership.coming_sats))) } }
             @if let Some(invoice) = offered {
-                (top_up::bill(invoice, &newest.address))
+                (top_up::bill(invoice, &newest.address, "/me/dues", params))
                 @if !user.has_own_key() { a class="act third" href="/me/dues" { (t!("admin-fobs-look-again")) } }
             } @else if sats > Sats::ZERO {
                 @if !club.currency.is_empty() || membership.coming_sats > Sats::ZERO { p { (t!("my-dues-in-bitcoin-are-open", sats = money::sats(sats))) } }

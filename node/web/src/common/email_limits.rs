@@ -32,16 +32,11 @@ impl Default for EmailLimits {
 }
 
 fn take(memory: &Memory<()>, name: &str) -> Result<(), Refusal> {
-    if memory.is_full_for(owner(name)) {
+    if !memory.count(owner(name)) {
         let message = t!("email-limits-too-many-emails-have");
         return Err(Refusal::rule(RefusalCode::Exhausted, "form.rate", message));
     }
-    memory.put(
-        owner(name),
-        &hex::encode(dctrl_auth::fresh_request_id()),
-        0,
-        (),
-    );
+
     Ok(())
 }
 

@@ -49,6 +49,15 @@ impl ErrorPage {
         error
     }
 
+    /// An error from another program, which may have moved money all the same.
+    pub(crate) fn unsure(refusal: Refusal, back: impl Into<String>) -> Self {
+        Self {
+            refusal,
+            back: back.into(),
+            money: t!("error-check-before-trying-again"),
+        }
+    }
+
     /// An error about a purchase that may have been paid.
     pub(crate) fn after_purchase(refusal: Refusal, back: impl Into<String>) -> Self {
         Self {

@@ -102,6 +102,17 @@ impl<T> Memory<T> {
     }
 }
 
+impl Memory<()> {
+    /// Counts one more use by an owner in this hour. False if they have had all of theirs.
+    pub(crate) fn count(&self, owner: [u8; 32]) -> bool {
+        let has_room = !self.is_full_for(owner);
+        if has_room {
+            self.put(owner, &hex::encode(dctrl_auth::fresh_request_id()), 0, ());
+        }
+        has_room
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -2,7 +2,7 @@
 
 use dctrl_proto::v1::{
     DecisionApprove, DecisionPropose, DecisionWithdraw, FederationPart, FederationPause,
-    FederationPaused, OpenDecision, decision::Kind,
+    FederationPaused, LightningNode, OpenDecision, decision::Kind,
 };
 use dctrl_ui::features::{decisions, names::Names};
 use maud::{Markup, html};
@@ -24,9 +24,44 @@ pub(crate) const PROPOSAL_DAYS: u64 = 7;
 
 /// The button that proposes a decision of one kind, such as `release`.
 pub(crate) fn propose(admin: &Admin, kind: &str, title: &str, choices: &Choices) -> Markup {
-    let form = admin.form::<DecisionPropose>(
-        json!({"decision": {"expires_at_ms": time::in_days(PROPOSAL_DAYS)}}),
-    );
+    propose_with(admin, kind, &json!({}), title, choices)
+}
+
+/// The same for the terms on which a node takes Lightning payments, with the present ones filled in.
+pub(crate) fn propose_lightning(admin: &Admin, node: &str, now: Option<&LightningNode>) -> Markup {
+    let sites = Some(&admin.site_id).filter(|id| !id.is_empty());
+    let terms = match now {
+        Some(it) => {
+            json!({"node": node, "operator_id": it.operator_id, "sites": it.sites, "debt_sats_max": it.debt_sats_max})
+        }
+        None => {
+            json!({"node": node, "operator_id": admin.member.id, "sites": Vec::from_iter(sites)})
+        }
+    };
+    let choices = Choices {
+        nodes: vec![(node.to_owned(), node.to_owned())],
+        members: vec![(admin.member.id.to_string(), admin.name().to_string())],
+        ..admin.choices()
+    };
+    propose_with(
+        admin,
+        "lightning",
+        &json!({"kind": {"lightning": terms}}),
+        &t!("lightning-propose-limit"),
+        &choices,
+    )
+}
+
+fn propose_with(
+    admin: &Admin,
+    kind: &str,
+    decision: &serde_json::Value,
+    title: &str,
+    choices: &Choices,
+) -> Markup {
+    let mut body = json!({"decision": decision});
+    body["decision"]["expires_at_ms"] = json!(time::in_days(PROPOSAL_DAYS));
+    let form = admin.form::<DecisionPropose>(body);
     let form = form.note(t!("decisions-it-takes-effect-when"));
     form.fields(
         &[&format!("decision.kind.{kind}."), "decision.reason"],

@@ -60,12 +60,12 @@ pub(crate) async fn section(
                     }))
                 }
             }
-            @if !is_guest { (top_up::section(&reply, !user.has_own_key())) }
+            @if !is_guest { (top_up::section(user, &reply, params)) }
             @if !address.address.is_empty() && !address.address_used {
                 details open[params.text("show") == "address"] {
                     summary { (t!("tab-top-up-on-chain")) }
                     @let uri = format!("bitcoin:{}", address.address);
-                    (qr::code(&uri.to_uppercase(), &t!("tab-your-address-as-qr")))
+                    (qr::code(&money::scanned(&uri), &t!("tab-your-address-as-qr")))
                     p { a class="act second" href=(uri) { (t!("my-dues-open-wallet")) } }
                     code class="code" id="address" { (address.address) }
                     p class="quiet" { (t!("tab-payment-to-this-address")) }

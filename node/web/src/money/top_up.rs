@@ -4,7 +4,8 @@ use dctrl_host::clock::now_ms;
 use dctrl_proto::v1::{InvoiceState, LightningInvoice, Sats, TabReply};
 use dctrl_ui::{
     components::{
-        checkout, form, qr,
+        checkout::PaymentRequest,
+        form, qr,
         stage::{Stage, Step},
     },
     format::{money, number},
@@ -13,9 +14,15 @@ use dctrl_ui::{
 use maud::{Markup, html};
 use serde_json::json;
 
-/// Shows the latest top-up and a form for a new one. `is_static` is true if no script updates the
-/// page.
-pub(crate) fn section(reply: &TabReply, is_static: bool) -> Markup {
+use crate::{
+    common::{current_user::CurrentUser, query::QueryParams},
+    vending::lnurl,
+};
+
+/// Shows the latest top-up, a form for a new one, and the member's Lightning address.
+pub(crate) fn section(user: &CurrentUser, reply: &TabReply, params: &QueryParams) -> Markup {
+    // No script updates the page then.
+    let is_static = !user.has_own_key();
     let tab = reply.tab.as_ref().and_then(|view| view.tab.as_ref());
     html! {
         @if let Some(invoice) = reply.invoice.as_ref().filter(|it| !it.for_dues) {
@@ -23,7 +30,7 @@ pub(crate) fn section(reply: &TabReply, is_static: bool) -> Markup {
             div id="top-up" {
                 (stage.mark())
                 p { (stage.sentence) }
-                @if stage.step == Step::Pay { (bill(invoice, tab.map_or("", |tab| &tab.address))) }
+                @if stage.step == Step::Pay { (bill(invoice, tab.map_or("", |tab| &tab.address), "/me", params)) }
                 @if is_static && !stage.step.is_end() { a class="act third" href="/me" { (t!("admin-fobs-look-again")) } }
             }
         }
@@ -34,6 +41,37 @@ pub(crate) fn section(reply: &TabReply, is_static: bool) -> Markup {
                     (form::number(&t!("top-up-how-many-sats-up", most = number::grouped(reply.lightning_sats_max.0)), "sats"))
                     div class="acts" { button class="act second" id="ask-invoice" { (t!("top-up-show-invoice")) } }
                 }))
+            }
+        }
+        @let has_address = tab.is_some_and(|tab| tab.has_lightning_address);
+        @if has_address || (reply.lightning_sats_max > Sats::ZERO && user.site().is_public()) { (address(user, has_address, params)) }
+    }
+}
+
+fn address(user: &CurrentUser, is_on: bool, params: &QueryParams) -> Markup {
+    let switch = |words: String| {
+        form::signed_then(
+            "lightning.address",
+            &json!({"enabled": !is_on}),
+            "/me?show=lightning",
+            &html! {
+                div class="acts" { button class="act second" { (words) } }
+            },
+        )
+    };
+    let (name, link) = lnurl::of_member(user.site(), &user.member.id);
+    html! {
+        details open[params.text("show") == "lightning"] {
+            summary { (t!("top-up-my-lightning-address")) }
+            @if is_on {
+                p { (t!("top-up-address-explained")) }
+                @if let Some(name) = name { code class="code" id="lightning-address" { (name) } }
+                (qr::code(&money::scanned(&link), &t!("tab-your-address-as-qr")))
+                p { a class="act second" id="lnurl" href=(link) { (t!("my-dues-open-wallet")) } }
+                (switch(t!("top-up-switch-address-off")))
+            } @else {
+                p { (t!("top-up-address-offered", id = user.member.id)) }
+                (switch(t!("top-up-switch-address-on")))
             }
         }
     }
@@ -76,12 +114,36 @@ fn stage(invoice: &LightningInvoice) -> Stage {
     }
 }
 
-/// Shows an invoice together with the member's address, for wallets without Lightning.
-pub(crate) fn bill(invoice: &LightningInvoice, address: &str) -> Markup {
-    let uri = money::unified(address, invoice.sats, Some(&invoice.bolt11));
+/// Whether the payer has asked for the address instead of the invoice.
+pub(crate) fn wants_chain(params: &QueryParams) -> bool {
+    params.text("way") == "chain"
+}
+
+/// The link on the page `path` that switches between the two.
+pub(crate) fn other_way(request: &PaymentRequest, path: &str, params: &QueryParams) -> Markup {
+    let query = params.with(&[("way", if request.on_chain { "" } else { "chain" })]);
+    html! { @if let Some(words) = request.other_way() { a class="act second" id="way" href={(path) "?" (query)} { (words) } } }
+}
+
+/// Shows an invoice on the page `path`. `address` is for wallets without Lightning.
+pub(crate) fn bill(
+    invoice: &LightningInvoice,
+    address: &str,
+    path: &str,
+    params: &QueryParams,
+) -> Markup {
+    let request = PaymentRequest {
+        address: address.to_owned(),
+        sats: invoice.sats,
+        invoice: Some(invoice.bolt11.clone()),
+        on_chain: wants_chain(params),
+    };
     html! {
-        (qr::code(&money::scanned(&uri), &t!("top-up-invoice-as-qr-code")))
-        p { a class="act second" id="wallet" href=(uri) { (t!("my-dues-open-wallet")) } }
-        (checkout::invoice(&invoice.bolt11))
+        (request.code())
+        div class="acts" {
+            a class="act" id="wallet" href=(request.uri()) { (t!("my-dues-open-wallet")) }
+            (other_way(&request, path, params))
+        }
+        (request.invoice_text())
     }
 }

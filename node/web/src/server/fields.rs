@@ -43,6 +43,8 @@ pub(super) fn email(email: &EmailSettings, password_hint: &str) -> Markup {
         (line(&t!("fields-user-name"), "", "user", &email.user))
         (password(password_hint))
         (line(&t!("fields-sender"), &t!("fields-address-that-members-get"), "from", &email.from))
+        (line(&t!("fields-daily-limit"), &t!("fields-daily-limit-hint"), "daily_limit", &email.daily_limit))
+        p class="quiet" { (t!("fields-dkim-and-microsoft")) }
     }
 }
 
@@ -54,6 +56,7 @@ pub(super) fn read_email(posted: &PostedForm) -> EmailSettings {
         user: text("user"),
         password: posted.secret("password"),
         from: text("from"),
+        daily_limit: text("daily_limit"),
         operator: text("operator"),
     }
 }

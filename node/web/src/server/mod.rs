@@ -4,6 +4,7 @@
 //! traits [`Server`] and [`wizard::Installer`].
 
 mod fields;
+mod lightning;
 mod page;
 pub mod wizard;
 
@@ -15,6 +16,10 @@ use axum::{
     http::request::Parts,
     response::{IntoResponse, Response},
     routing::{get, post},
+};
+use dctrl_lightning::{
+    ldk::Provider,
+    manage::{Command, Done},
 };
 use dctrl_proto::v1::{Node, NodeOperator, Refusal, RefusalCode};
 use dctrl_ui::text::Language;
@@ -56,6 +61,30 @@ pub struct EmailSettings {
     pub from: String,
     /// Who is told about incidents.
     pub operator: String,
+    /// How many emails the provider accepts in a day, as it was typed. May be empty.
+    pub daily_limit: String,
+}
+
+/// How much of its daily limit for email a server has used.
+#[derive(Clone, Copy, Debug)]
+pub struct EmailUsage {
+    /// Emails in the last 24 hours.
+    pub used: u32,
+    /// News waits from so many on.
+    pub news_limit: u32,
+    /// What the provider accepts.
+    pub limit: u32,
+}
+
+/// Which Lightning node a server has.
+#[derive(Clone, Debug)]
+pub enum LightningSetup {
+    /// None.
+    Off,
+    /// The built-in one, which may have a provider of channels.
+    BuiltIn(Option<Provider>),
+    /// The operator's own LND.
+    Lnd,
 }
 
 /// Where a server learns about bitcoin.
@@ -134,6 +163,8 @@ pub enum Change {
     Email(EmailSettings),
     /// Keeps the settings if the backend answers.
     Bitcoin(BitcoinSettings),
+    /// Switches the built-in Lightning node on. An empty address means no provider.
+    Lightning(Provider),
     /// Also tells the other nodes.
     Address(Address),
     /// Makes a backup now, and from now on in this folder if one is named.
@@ -175,6 +206,15 @@ pub trait Server: Send + Sync {
     fn is_self_signed(&self) -> bool;
     /// The settings, and what can be done now.
     fn view(&self) -> ServerView;
+    /// Nothing if it sends no email, or has no daily limit.
+    fn email_usage(&self) -> Option<EmailUsage>;
+    /// Which Lightning node it has.
+    fn lightning(&self) -> LightningSetup;
+    /// Has that node do something, and blocks until it is done.
+    ///
+    /// # Errors
+    /// What has gone wrong, for the operator.
+    fn manage_lightning(&self, command: Command) -> Result<Done, String>;
     /// The newest backup.
     fn last_backup(&self) -> Option<BackupFile>;
     /// A new invitation for a server, below this address of the pages.
@@ -259,6 +299,8 @@ async fn blocking<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) 
 pub(crate) fn member_routes() -> Router<Arc<AppState>> {
     Router::new()
         .route(page::PATH, get(page::show))
+        .route(lightning::PATH, get(lightning::show))
+        .route("/desk/lightning/{what}", post(lightning::change))
         .route("/desk/server/backup", get(page::download))
         .route("/desk/server/change/{what}", post(page::change))
 }

@@ -58,25 +58,31 @@ pub(crate) async fn choose(
         error(Refusal::rule(code, rule, t!("buy-no-claim-code-can")))
     })?;
     let quote = VendQuote {
-        machine_id: machine_id.clone(),
+        machine_id,
         slot,
         claim_key: key.public(),
         ..VendQuote::default()
     };
-    let mut quoted = app.site.submit_as_node(&quote).await;
-    if quoted.as_ref().is_err_and(|refusal| refusal.rule == FULL)
-        && let Some(vend_id) = app.open_quotes.take_abandoned(&machine_id, Instant::now())
-    {
-        // If that guest still pays, their claim code gets the money back.
-        let _ = app.site.submit_as_node(&VendCancel { vend_id }).await;
-        quoted = app.site.submit_as_node(&quote).await;
-    }
-    let vend = quoted.map_err(error)?;
-    app.open_quotes.add(&vend, &machine_id);
+    let vend = quote_for_guest(&app, &quote).await.map_err(error)?;
     Ok(response::redirect(&format!(
         "/pay/{vend}?code={}",
         hex::encode(secret)
     )))
+}
+
+/// Asks for a quote with the node's key, and returns the vend's id.
+pub(super) async fn quote_for_guest(app: &AppState, quote: &VendQuote) -> Result<String, Refusal> {
+    let mut quoted = app.site.submit_as_node(quote).await;
+    if quoted.as_ref().is_err_and(|refusal| refusal.rule == FULL)
+        && let Some(vend_id) = app
+            .open_quotes
+            .take_abandoned(&quote.machine_id, Instant::now())
+    {
+        // If that guest still pays, their claim code gets the money back.
+        let _ = app.site.submit_as_node(&VendCancel { vend_id }).await;
+        quoted = app.site.submit_as_node(quote).await;
+    }
+    quoted.inspect(|vend_id| app.open_quotes.add(vend_id, &quote.machine_id))
 }
 
 /// Cancels a vend, so that others can buy the product at once. The checkout page stays available in

@@ -12,11 +12,7 @@ use dctrl_proto::{
     v1::{Sats, Vend},
 };
 use dctrl_ui::{
-    components::{
-        checkout::{self, Checkout},
-        page::Page,
-        stage::Step,
-    },
+    components::{checkout::Checkout, page::Page, stage::Step},
     features::vend,
     format::money,
 };
@@ -25,7 +21,12 @@ use maud::{Markup, html};
 use super::{buy::purchase, live};
 use crate::{
     AppState,
-    common::{error::ErrorPage, query::field, response},
+    common::{
+        error::ErrorPage,
+        query::{QueryParams, field},
+        response,
+    },
+    money::top_up,
 };
 
 /// The seconds after which a browser without scripts reloads: during a purchase, and afterwards,
@@ -70,6 +71,8 @@ pub(crate) async fn page(
         .unwrap_or_default();
     let stage = vend::stage(&vend);
     let code = code_of(query.as_deref(), &vend);
+    let params = QueryParams::parse(query.as_deref().unwrap_or_default());
+    let checkout = Checkout::new(&vend, &product, now_ms(), top_up::wants_chain(&params));
     let query = query.map(|query| format!("?{query}")).unwrap_or_default();
     let others = site.others.iter();
     let others = others.map(|other| format!("{}/pay/{id}{query}", other.trim_end_matches('/')));
@@ -87,11 +90,10 @@ pub(crate) async fn page(
     let main = html! {
         (stage.mark())
         h1 { (product.name) }
-        p { (stage.sentence) }
+        p { @if checkout.request.hides_invoice() { (t!("vend-scan-code-with-bitcoin")) } @else { (stage.sentence) } }
         @if stage.step == Step::Pay {
-            @let checkout = Checkout::new(&vend, &product, now_ms());
-            (checkout.render(&actions(&checkout, &vend, site.play_money.is_some(), &query)))
-            @if let Some(invoice) = &checkout.invoice { (checkout::invoice(invoice)) }
+            (checkout.render(&actions(&checkout, &vend, site.play_money.is_some(), &query, &params)))
+            (checkout.request.invoice_text())
         }
         @if let Some((code, worth)) = code.as_ref().zip(vend::claim_code_note(&vend)) { (claim(code, &worth)) }
         @if ended {
@@ -106,7 +108,13 @@ pub(crate) async fn page(
 }
 
 /// The buttons next to the QR code.
-fn actions(checkout: &Checkout, vend: &Vend, plays: bool, query: &str) -> Markup {
+fn actions(
+    checkout: &Checkout,
+    vend: &Vend,
+    plays: bool,
+    query: &str,
+    params: &QueryParams,
+) -> Markup {
     let at = format!("/pay/{}", vend.id);
     html! {
         div class="acts" {
@@ -114,10 +122,11 @@ fn actions(checkout: &Checkout, vend: &Vend, plays: bool, query: &str) -> Markup
                 form method="post" action={(at) "/play" (query)} {
                     button class="act" id="play" { (t!("checkout-pay-with-play-money")) }
                 }
-                a class="act second" id="wallet" href=(checkout.uri()) { (t!("my-dues-open-wallet")) }
+                a class="act second" id="wallet" href=(checkout.request.uri()) { (t!("my-dues-open-wallet")) }
             } @else {
-                a class="act" id="wallet" href=(checkout.uri()) { (t!("my-dues-open-wallet")) }
+                a class="act" id="wallet" href=(checkout.request.uri()) { (t!("my-dues-open-wallet")) }
             }
+            (top_up::other_way(&checkout.request, &at, params))
             @if vend.received_sats == Sats::ZERO {
                 form method="post" action={(at) "/cancel" (query)} {
                     button class="act third" id="cancel" { (t!("common-cancel")) }

@@ -51,7 +51,13 @@ pub(super) async fn page(mut admin: Admin, Path(id): Path<String>) -> Result<Res
     let (tone, word) = status_tag(&view);
     let subtitle =
         html! { (parts::tag(tone, &word)) " " (dctrl_ui::text::recorded(&view.not_sellable)) };
+    let takes_lightning = !admin
+        .records_with_sites(&["lightning.node"])
+        .await?
+        .lightning
+        .is_empty();
     let buttons = html! {
+        @if takes_lightning && !view.slots.is_empty() { (parts::link(&t!("stickers-title"), &format!("/desk/machines/{id}/codes"))) }
         @if may(SlotRestock::ACTION) && !view.slots.is_empty() { a class="act" href={"/desk/stock/" (id)} { (t!("common-count-and-fill")) } }
     };
     let content = html! {

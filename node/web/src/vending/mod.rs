@@ -6,6 +6,7 @@ mod buy_on_tab;
 mod checkout;
 mod fridge;
 mod live;
+pub(crate) mod lnurl;
 mod machine;
 pub(crate) mod machines;
 pub(crate) mod open_quotes;
@@ -17,6 +18,7 @@ mod products;
 pub(crate) mod purchases;
 mod restock;
 pub(crate) mod shop;
+mod stickers;
 
 use std::sync::Arc;
 
@@ -35,6 +37,8 @@ pub(crate) fn public_routes() -> Router<Arc<AppState>> {
         .route("/m/{machine}/photos", get(photos::of_machine))
         .route(dctrl_auth::machine_pairing::PATH, post(pairing::announce))
         .route("/m/{machine}/buy", post(buy::choose))
+        .route("/m/{machine}/{slot}/lnurl", get(lnurl::slot))
+        .route("/.well-known/lnurlp/{member}", get(lnurl::address))
         .route("/pay/{vend}", get(checkout::page))
         .route("/pay/{vend}/live", get(live::changes))
         .route("/pay/{vend}/cancel", post(buy::cancel))
@@ -56,6 +60,7 @@ pub(crate) fn member_routes() -> Router<Arc<AppState>> {
         .route("/desk/products/{product}", get(products::one))
         .route("/desk/machines", get(machines::page))
         .route("/desk/machines/{machine}", get(machine::page))
+        .route("/desk/machines/{machine}/codes", get(stickers::page))
         .route("/desk/pair", get(pairing::page))
         .route("/desk/stock", get(pick_list::page))
         .route("/desk/stock/{machine}", get(restock::page))

@@ -24,6 +24,8 @@ struct Quote {
     viewed_at: Instant,
     /// How many pages are showing it.
     open: usize,
+    /// The slot whose printed code was scanned, until a wallet has fetched the invoice.
+    scanned: Option<String>,
 }
 
 /// An open page.
@@ -45,6 +47,7 @@ impl OpenQuotes {
             machine: machine.to_owned(),
             viewed_at: now,
             open: 0,
+            scanned: None,
         };
         all.insert(vend.to_owned(), quote);
     }
@@ -54,6 +57,30 @@ impl OpenQuotes {
         if let Some(quote) = self.lock().get_mut(vend) {
             quote.viewed_at = Instant::now();
         }
+    }
+
+    /// Notes that a quote was made because a wallet has scanned the code of this slot.
+    pub(crate) fn mark_scanned(&self, vend: &str, slot: &str) {
+        if let Some(quote) = self.lock().get_mut(vend) {
+            quote.scanned = Some(slot.to_owned());
+        }
+    }
+
+    /// A quote of this slot whose invoice no wallet has fetched yet.
+    pub(crate) fn scanned(&self, machine: &str, slot: &str) -> Option<String> {
+        let all = self.lock();
+        let found = all
+            .iter()
+            .find(|(_, quote)| quote.machine == machine && quote.scanned.as_deref() == Some(slot));
+        found.map(|(vend, _)| vend.clone())
+    }
+
+    /// True for the one caller who may hand out the invoice of such a quote, or cancel it.
+    pub(crate) fn take_scanned(&self, vend: &str) -> bool {
+        self.lock().get_mut(vend).is_some_and(|quote| {
+            quote.viewed_at = Instant::now();
+            quote.scanned.take().is_some()
+        })
     }
 
     /// Counts a vend as being viewed until the result is dropped.
@@ -95,6 +122,21 @@ impl Drop for OpenPage {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_invoice_of_a_scanned_code_goes_to_one_wallet() {
+        let open_quotes = OpenQuotes::default();
+        open_quotes.add("v1", "m1");
+        open_quotes.mark_scanned("v1", "A1");
+        let found = [("m1", "A1"), ("m1", "A2"), ("m2", "A1")]
+            .map(|(machine, slot)| open_quotes.scanned(machine, slot));
+        assert_eq!(found, [Some("v1".to_owned()), None, None]);
+        assert_eq!(
+            [(); 2].map(|()| open_quotes.take_scanned("v1")),
+            [true, false]
+        );
+        assert_eq!(open_quotes.scanned("m1", "A1"), None);
+    }
 
     #[test]
     fn only_a_quote_that_nobody_is_viewing_counts_as_abandoned() {

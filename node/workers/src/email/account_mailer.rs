@@ -1,19 +1,21 @@
 //! Sends the emails about signing in, urgent ones first.
 //!
 //! An email that the server does not accept now is tried again, with growing waits; one that it
-//! rejects is dropped. Both raise an alert until an email goes out again. Nothing is written to
-//! disk, because these emails contain codes and are only useful for minutes.
+//! rejects for good is dropped. Both raise an alert until an email goes out again. Nothing is
+//! written to disk, because these emails contain codes and links that sign people in.
 
 use std::sync::mpsc::{self, Receiver, SyncSender};
 use std::time::Instant;
 
 use dctrl_client::worker::{Context, Error, Health, Next, Running, StartError, Waker, Worker};
+use dctrl_host::clock::now_s;
+use dctrl_proto::{email_template::Lane, v1::MailState};
 use dctrl_vault::{Secret, sign_in::AccountEmail};
-use lettre::Transport;
 
-use super::account;
+use super::allowance::LIMIT_POLL;
 use super::queue::{QUEUE_MAX, Queue};
 use super::server::{Mail, Ready, Server};
+use super::{Unsent, account, failure};
 
 const ALERT: &str = "account email";
 
@@ -44,6 +46,8 @@ impl AccountMailer {
         let waker = running.start(Sender {
             incoming,
             queue: Queue::new(),
+            server: server.clone(),
+            refusals: 0,
         })?;
         Ok(Self {
             server,
@@ -80,6 +84,9 @@ fn alert(health: &Health, why: &str) {
 struct Sender {
     incoming: Receiver<(Ready, bool)>,
     queue: Queue<Ready>,
+    server: Server,
+    /// How often in a row the server has refused the whole account.
+    refusals: u32,
 }
 
 impl Worker for Sender {
@@ -89,13 +96,25 @@ impl Worker for Sender {
                 alert(context.health(), "too many wait");
             }
         }
+        let allowance = &self.server.allowance;
+        if allowance.used(now_s()) >= allowance.share(Lane::Usual) {
+            self.queue.hold(Instant::now() + LIMIT_POLL);
+        }
         if let Some(waiting) = self.queue.take(Instant::now()) {
-            let (transport, message) = &waiting.mail;
-            match transport.send(message) {
-                Ok(_) => context.health().clear(ALERT),
+            match self.server.hand_in(&waiting.mail) {
+                Ok(()) => {
+                    context.health().clear(ALERT);
+                    self.refusals = 0;
+                }
                 Err(error) => {
-                    alert(context.health(), &error.to_string());
-                    if !error.is_permanent() {
+                    let unsent = Unsent::from(&error);
+                    alert(context.health(), &unsent.why);
+                    if unsent.stops_all() {
+                        self.refusals += 1;
+                        self.queue
+                            .hold(Instant::now() + failure::pause(self.refusals));
+                    }
+                    if unsent.state() == MailState::Waiting {
                         self.queue.again(waiting, Instant::now());
                     }
                 }

@@ -2,18 +2,16 @@
 
 use std::time::Duration;
 
-use dctrl_proto::{email_template::is_dead_address, v1::MailState};
+use dctrl_proto::v1::MailCause;
+use lettre::Message;
 use lettre::message::header::{ContentType, HeaderName, HeaderValue};
 use lettre::message::{Attachment, Mailbox, MultiPart};
-use lettre::{Message, Transport};
 
-use super::Server;
 use super::server::address;
+use super::{Server, Unsent};
 
 /// For each step. Who gives up on a server that is still scanning an email sends it twice.
 const TIMEOUT: Duration = Duration::from_secs(120);
-/// Answers to the node's own signing in: they say nothing about the email.
-const NOT_SIGNED_IN: [u32; 4] = [530, 534, 535, 538];
 
 /// An email in text and HTML.
 #[derive(Clone, Debug, Default)]
@@ -34,17 +32,6 @@ pub(super) struct Email {
     pub(super) opt_out: Option<String>,
     /// PDF and CSV files by name.
     pub(super) attachments: Vec<(String, Vec<u8>)>,
-}
-
-/// Why an email has not gone out.
-#[derive(Clone, Debug)]
-pub(super) struct Unsent {
-    /// WAITING if another try may do.
-    pub(super) state: MailState,
-    /// Of SMTP; 0 for none.
-    pub(super) code: u32,
-    /// For the operator. Never the server's words, which may hold the address.
-    pub(super) why: String,
 }
 
 impl Server {
@@ -92,39 +79,21 @@ impl Server {
     /// # Errors
     /// If it has not.
     pub(super) fn deliver(&self, mail: Email, password: Option<&str>) -> Result<(), Unsent> {
-        let unsent = |state, code, why| Unsent { state, code, why };
         let needs_utf8 = address(&mail.to).is_some_and(|to| !to.user().is_ascii());
         let message = self
             .message(mail)
-            .ok_or_else(|| unsent(MailState::Bounced, 0, "its address is none".to_owned()))?;
+            .ok_or_else(|| Unsent::new(MailCause::Address, "its address is none"))?;
         let connection = self.connection(password).timeout(Some(TIMEOUT));
-        let Err(error) = connection.build().send(&message) else {
-            return Ok(());
-        };
-        if needs_utf8 && error.is_client() {
-            let why = "the server takes only ASCII before the @ of an address".to_owned();
-            return Err(unsent(MailState::Failed, 0, why));
-        }
-        let Some(code) = error.status().map(|code| u32::from(u16::from(code))) else {
-            return Err(unsent(MailState::Waiting, 0, error.to_string()));
-        };
-        let (state, what) = if NOT_SIGNED_IN.contains(&code) {
-            (
-                MailState::Waiting,
-                "`mail.user` or the vault's `mail/password`",
-            )
-        } else if !error.is_permanent() {
-            (MailState::Waiting, "it for now")
-        } else if error.to_string().split_whitespace().any(is_dead_address) {
-            (MailState::Bounced, "the address")
-        } else {
-            (MailState::Failed, "it")
-        };
-        Err(unsent(
-            state,
-            code,
-            format!("the server refuses {what} ({code})"),
-        ))
+        self.hand_in(&(connection.build(), message))
+            .map_err(|error| {
+                if needs_utf8 && error.is_client() {
+                    return Unsent::new(
+                        MailCause::Message,
+                        "the server takes only ASCII before the @ of an address",
+                    );
+                }
+                Unsent::from(&error)
+            })
     }
 }
 

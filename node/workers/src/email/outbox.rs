@@ -11,12 +11,13 @@ use dctrl_client::worker::{Context, Error, Next, Worker};
 use dctrl_host::clock::now_ms;
 use dctrl_ledger::query;
 use dctrl_proto::email_template::LEASE_MS;
-use dctrl_proto::v1::{MailReport, MailState, MailTake, Refusal};
+use dctrl_proto::v1::{MailCause, MailReport, MailState, MailTake, MemberMail, Refusal};
 use dctrl_vault::{Secret, VaultHandle, sign_in::MAIL_PASSWORD_PATH};
 use tokio::time::sleep;
 
+use super::allowance::LIMIT_POLL;
 use super::compose::{self, Links};
-use super::{Server, delivery::Unsent};
+use super::{Server, Unsent, failure};
 use crate::{STOP_GRACE, secrets};
 
 const ALERT: &str = "email delivery";
@@ -24,19 +25,19 @@ const ALERT: &str = "email delivery";
 const RETRY: Duration = Duration::from_secs(1);
 /// How long this node leaves the emails to the others when its own server has failed.
 const SERVER_FAILED_PAUSE: Duration = Duration::from_secs(10);
+
 /// A turn is taken this much later than the own clock allows, so that consensus time has come too.
 const CLOCK_MARGIN_MS: u64 = 250;
 
 /// The worker for the ledger's outbox. New blocks wake it.
 pub struct OutboxSender {
-    /// Reads the outbox and reports to the ledger.
-    pub client: NodeClient,
+    client: NodeClient,
     /// Has the server's password, and decrypts addresses.
-    pub vault: VaultHandle,
-    /// Where emails are handed in.
-    pub server: Server,
-    /// How they link to this node's pages.
-    pub links: Links,
+    vault: VaultHandle,
+    server: Server,
+    links: Links,
+    /// How often in a row the server has refused the whole account.
+    refusals: u32,
 }
 
 impl Worker for OutboxSender {
@@ -48,54 +49,95 @@ impl Worker for OutboxSender {
 }
 
 impl OutboxSender {
-    async fn send_due(&self, context: &Context) -> Result<Next, Error> {
+    /// A sender that hands emails in at `server`.
+    #[must_use]
+    pub fn new(client: NodeClient, vault: VaultHandle, server: Server, links: Links) -> Self {
+        Self {
+            client,
+            vault,
+            server,
+            links,
+            refusals: 0,
+        }
+    }
+
+    async fn send_due(&mut self, context: &Context) -> Result<Next, Error> {
         let now = now_ms();
         let due = self.client.read(move |state, node| {
-            let ids = query::emails_due(state, node, now);
-            let next_ms = ids
+            let emails = query::emails_due(state, node, now);
+            let next_ms = emails
                 .is_empty()
                 .then(|| query::next_email_ms(state, node, now));
-            (ids, next_ms.flatten())
+            (emails, next_ms.flatten())
         });
-        let (mail_ids, next_ms) = due.await;
-        if mail_ids.is_empty() {
+        let (emails, next_ms) = due.await;
+        if emails.is_empty() {
             return Ok(Next::at(next_ms.map(|at| at + CLOCK_MARGIN_MS), now));
         }
+        match self.allowed(&emails, now) {
+            mail_ids if mail_ids.is_empty() => Ok(Next::After(LIMIT_POLL)),
+            mail_ids => self.send_all(context, mail_ids).await,
+        }
+    }
+
+    /// Those for which the daily limit has room. While the server refuses the account, one is enough
+    /// to find out whether that is over.
+    fn allowed(&self, emails: &[MemberMail], now_ms: u64) -> Vec<u64> {
+        let allowance = &self.server.allowance;
+        let counted = (allowance.used(now_ms / 1000)..).zip(emails);
+        let within =
+            counted.take_while(|(used, email)| *used < allowance.share(email.kind().lane()));
+        let most = if self.refusals > 0 { 1 } else { usize::MAX };
+        within.map(|(_, email)| email.id).take(most).collect()
+    }
+
+    async fn send_all(&mut self, context: &Context, mail_ids: Vec<u64>) -> Result<Next, Error> {
         let password = secrets::optional(&self.vault, MAIL_PASSWORD_PATH).await?;
         let (take, asked) = (MailTake { mail_ids }, Instant::now());
         self.client.act(&take).await?;
-        let (mut sent, mut waiting) = (0, 0);
+        let (mut sent, mut waiting, mut stopped) = (0, 0, None::<Unsent>);
         for mail_id in take.mail_ids {
             // An email that is begun has half of the lease to get through.
             if !context.keep_going() || asked.elapsed() >= Duration::from_millis(LEASE_MS / 2) {
                 break;
             }
-            let Some(outcome) = self.send(mail_id, password.clone()).await? else {
-                continue;
+            let outcome = match &stopped {
+                Some(unsent) => Some(Err(unsent.clone())),
+                None => self.send(mail_id, password.clone()).await?,
             };
-            let (state, code) = match outcome {
-                Ok(()) => {
+            let (state, code, cause) = match outcome {
+                None => continue,
+                Some(Ok(())) => {
                     context.health().clear(ALERT);
-                    sent += 1;
-                    (MailState::Sent, 250)
+                    (sent, self.refusals) = (sent + 1, 0);
+                    (MailState::Sent, 250, MailCause::Unspecified)
                 }
-                Err(Unsent { state, code, why }) => {
+                Some(Err(unsent)) => {
+                    let result = (unsent.state(), unsent.code, unsent.cause);
                     // A bad address is shown to the club instead.
-                    if state != MailState::Bounced {
-                        let sentence = format!("A mail to a member did not go out: {why}.");
-                        context.health().raise(ALERT, sentence);
+                    if unsent.state() != MailState::Bounced {
+                        context.health().raise(
+                            ALERT,
+                            format!("A mail to a member did not go out: {unsent}."),
+                        );
                     }
-                    waiting += u32::from(state == MailState::Waiting);
-                    (state, code)
+                    waiting += u32::from(unsent.state() == MailState::Waiting);
+                    stopped = Some(unsent).filter(Unsent::stops_all);
+                    result
                 }
             };
-            let state = state.into();
+            let (state, cause) = (state.into(), cause.into());
             self.report(&MailReport {
                 mail_id,
                 state,
                 code,
+                cause,
             })
             .await;
+        }
+        if stopped.is_some() {
+            self.refusals += 1;
+            return Ok(Next::Pause(failure::pause(self.refusals)));
         }
         Ok(match (sent, waiting) {
             (0, 2..) => Next::Pause(SERVER_FAILED_PAUSE),
@@ -122,12 +164,10 @@ impl OutboxSender {
             .ask(move |kept, now| kept.vault.unsealed()?.details("mail", &[person], now))
             .await?;
         let Some(details) = opened.pop().flatten() else {
-            let why = "this node cannot open the address".to_owned();
-            return Ok(Some(Err(Unsent {
-                state: MailState::Waiting,
-                code: 0,
-                why,
-            })));
+            return Ok(Some(Err(Unsent::new(
+                MailCause::NoKey,
+                "this node cannot open the address",
+            ))));
         };
         let gateway = self.client.service.gateway().clone();
         let draft = self

@@ -5,8 +5,11 @@ use std::time::{Duration, Instant};
 
 /// Emails that wait in one queue.
 pub(super) const QUEUE_MAX: usize = 10_000;
-/// After so many tries, in some 17 minutes, an email is given up.
-const TRIES_MAX: u32 = 10;
+/// After so many tries an email is given up: an urgent one in some 17 minutes, because its code has
+/// expired by then, and another in two days, which outlasts a provider's daily quota.
+const TRIES_MAX: [u32; 2] = [10, 340];
+/// The wait doubles with each try, up to 2 to this power in seconds.
+const DOUBLINGS_MAX: u32 = 9;
 
 pub(super) struct Waiting<M> {
     pub(super) mail: M,
@@ -19,6 +22,8 @@ pub(super) struct Queue<M> {
     /// The urgent one first; in each by when they are due, then as they came.
     queues: [BTreeMap<(Instant, u64), Waiting<M>>; 2],
     count: u64,
+    /// Until then only urgent emails are taken.
+    held_until: Option<Instant>,
 }
 
 impl<M> Queue<M> {
@@ -26,6 +31,7 @@ impl<M> Queue<M> {
         Self {
             queues: Default::default(),
             count: 0,
+            held_until: None,
         }
     }
 
@@ -48,8 +54,19 @@ impl<M> Queue<M> {
         has_room
     }
 
+    /// Keeps back all but the urgent ones.
+    pub(super) fn hold(&mut self, until: Instant) {
+        self.held_until = self.held_until.max(Some(until));
+    }
+
     pub(super) fn take(&mut self, now: Instant) -> Option<Waiting<M>> {
-        let mut firsts = self.queues.iter_mut().filter_map(BTreeMap::first_entry);
+        self.held_until.take_if(|until| *until <= now);
+        let open = if self.held_until.is_some() { 1 } else { 2 };
+        let mut firsts = self
+            .queues
+            .iter_mut()
+            .take(open)
+            .filter_map(BTreeMap::first_entry);
         firsts
             .find(|first| first.key().0 <= now)
             .map(|first| first.remove())
@@ -57,20 +74,24 @@ impl<M> Queue<M> {
 
     pub(super) fn again(&mut self, mut waiting: Waiting<M>, now: Instant) {
         waiting.tries += 1;
-        if waiting.tries < TRIES_MAX {
-            let due = now + Duration::from_secs(1 << waiting.tries);
+        if waiting.tries < TRIES_MAX[waiting.priority] {
+            let due = now + Duration::from_secs(1 << waiting.tries.min(DOUBLINGS_MAX));
             self.queues[waiting.priority].insert((due, waiting.number), waiting);
         }
     }
 
     /// Until the next one is due.
     pub(super) fn wait(&self, now: Instant) -> Duration {
-        let first = self
+        let [urgent, other] = self
             .queues
-            .iter()
-            .filter_map(|queue| queue.keys().next())
-            .min();
-        first.map_or(Duration::MAX, |(due, _)| due.saturating_duration_since(now))
+            .each_ref()
+            .map(|queue| queue.keys().next().map(|(due, _)| *due));
+        let other = other.map(|due| due.max(self.held_until.unwrap_or(due)));
+        urgent
+            .into_iter()
+            .chain(other)
+            .min()
+            .map_or(Duration::MAX, |due| due.saturating_duration_since(now))
     }
 }
 
@@ -94,18 +115,29 @@ mod tests {
     }
 
     #[test]
-    fn a_mail_that_always_fails_is_given_up() {
-        let (mut queue, begun) = (Queue::new(), Instant::now());
-        let mut now = begun;
-        queue.add((), true, now);
-        for _ in 0..TRIES_MAX {
-            now += queue.wait(now);
-            let waiting = queue.take(now).unwrap();
-            queue.again(waiting, now);
-        }
-        assert_eq!(
-            ((now - begun).as_secs(), queue.wait(now)),
-            (1022, Duration::MAX)
-        );
+    fn a_hold_keeps_back_all_but_urgent_emails() {
+        let (mut queue, now, pause) = (Queue::new(), Instant::now(), Duration::from_secs(10));
+        queue.add("invitation", false, now);
+        queue.hold(now + pause);
+        queue.add("code", true, now);
+        assert_eq!(queue.take(now).unwrap().mail, "code");
+        assert_eq!((queue.take(now).is_none(), queue.wait(now)), (true, pause));
+        assert_eq!(queue.take(now + pause).unwrap().mail, "invitation");
+    }
+
+    #[test]
+    fn a_code_is_given_up_after_minutes_and_an_invitation_after_days() {
+        let minutes = [true, false].map(|is_urgent| {
+            let (mut queue, begun) = (Queue::new(), Instant::now());
+            let mut now = begun;
+            queue.add((), is_urgent, now);
+            while queue.wait(now) != Duration::MAX {
+                now += queue.wait(now);
+                let waiting = queue.take(now).unwrap();
+                queue.again(waiting, now);
+            }
+            (now - begun).as_secs() / 60
+        });
+        assert_eq!((minutes[0], minutes[1] / 60), (17, 47));
     }
 }

@@ -5,14 +5,18 @@ use std::net::IpAddr;
 use std::path::PathBuf;
 use std::time::Duration;
 
-use dctrl_proto::v1::SiteId;
+use dctrl_host::clock::now_s;
+use dctrl_proto::v1::{MailCause, SiteId};
 use lettre::message::{Mailbox, header::ContentType};
 use lettre::transport::smtp::authentication::Credentials;
 use lettre::transport::smtp::client::{Certificate, Tls, TlsParameters};
+use lettre::transport::smtp::extension::ClientId;
 use lettre::transport::smtp::{self, SmtpTransportBuilder};
 use lettre::{Address, Message, SmtpTransport};
 use serde::Deserialize;
 use thiserror::Error;
+
+use super::{Allowance, Unsent};
 
 /// How long the server may take for each step.
 const TIMEOUT: Duration = Duration::from_secs(15);
@@ -48,6 +52,14 @@ pub struct MailConfig {
     pub from: String,
     /// The only clubs whose email is sent; none for all.
     pub sites: Vec<SiteId>,
+    /// How many emails the provider accepts in 24 hours; 0 for any number.
+    pub daily_limit: Option<u32>,
+    /// The host of this node's pages, by which it greets the server.
+    #[serde(skip)]
+    pub own_host: String,
+    /// Where emails are counted towards the daily limit.
+    #[serde(skip)]
+    pub sent_file: PathBuf,
 }
 
 /// Why no email can be sent with these settings.
@@ -76,6 +88,9 @@ pub enum SendError {
     /// The credentials.
     #[error("the mail server does not accept the user name and password")]
     Login,
+    /// Passwords as such.
+    #[error("the mail server accepts no passwords")]
+    NoPasswords,
     /// Anything else.
     #[error(transparent)]
     Other(smtp::Error),
@@ -102,6 +117,8 @@ pub struct Server {
     transport: SmtpTransportBuilder,
     user: Option<String>,
     pub(super) from: Mailbox,
+    /// Its daily limit.
+    pub allowance: Allowance,
 }
 
 impl Server {
@@ -125,10 +142,12 @@ impl Server {
         };
         let transport = SmtpTransport::builder_dangerous(host)
             .tls(tls)
+            .hello_name(greeting(&config.own_host))
             .timeout(Some(TIMEOUT));
         Ok(Self {
             transport: transport.port(config.port.unwrap_or(port)),
             user: config.user.clone(),
+            allowance: Allowance::new(host, config.daily_limit, config.sent_file.clone()),
             from: sender(&config.from).ok_or_else(|| MailError::From(config.from.clone()))?,
         })
     }
@@ -144,7 +163,7 @@ impl Server {
         text: &str,
         password: Option<&str>,
     ) -> Result<(), SendError> {
-        let (transport, message) = self
+        let ready = self
             .prepare(&Mail {
                 to,
                 subject,
@@ -152,17 +171,19 @@ impl Server {
                 password,
             })
             .ok_or(SendError::Address)?;
-        match lettre::Transport::send(&transport, &message) {
-            Ok(_) => Ok(()),
-            Err(error)
-                if error
-                    .status()
-                    .is_some_and(|code| [530, 534, 535].contains(&u16::from(code))) =>
-            {
-                Err(SendError::Login)
-            }
-            Err(error) => Err(SendError::Other(error)),
-        }
+        self.hand_in(&ready)
+            .map_err(|error| match Unsent::from(&error).cause {
+                MailCause::SignIn => SendError::Login,
+                MailCause::NoPasswords => SendError::NoPasswords,
+                _ => SendError::Other(error),
+            })
+    }
+
+    /// Every email goes out here, so that each is counted.
+    pub(super) fn hand_in(&self, (transport, message): &Ready) -> Result<(), smtp::Error> {
+        lettre::Transport::send(transport, message)?;
+        self.allowance.count(now_s());
+        Ok(())
     }
 
     pub(super) fn connection(&self, password: Option<&str>) -> SmtpTransportBuilder {
@@ -189,6 +210,16 @@ impl Server {
             .header(ContentType::TEXT_PLAIN)
             .body(mail.text.to_owned());
         Some((self.connection(mail.password).build(), message.ok()?))
+    }
+}
+
+/// Google Workspace's relay refuses the usual greeting, `[127.0.0.1]`.
+fn greeting(own_host: &str) -> ClientId {
+    match own_host.trim_matches(['[', ']']).parse() {
+        Ok(IpAddr::V4(address)) => ClientId::Ipv4(address),
+        Ok(IpAddr::V6(address)) => ClientId::Ipv6(address),
+        Err(_) if own_host.is_empty() => ClientId::default(),
+        Err(_) => ClientId::Domain(own_host.to_owned()),
     }
 }
 
@@ -230,7 +261,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_is_said_to_a_server_that_offers_no_tls() {
+    fn a_server_that_offers_no_tls_hears_only_the_greeting_with_our_own_name() {
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
         let port = Some(listener.local_addr().unwrap().port());
         let heard = std::thread::spawn(move || {
@@ -249,10 +280,14 @@ mod tests {
             text: "t",
             password: None,
         };
-        let (transport, message) = Server::new(&MailConfig { port, ..config() })
-            .unwrap()
-            .prepare(&mail)
-            .unwrap();
+        let (transport, message) = Server::new(&MailConfig {
+            port,
+            own_host: "club.example.net".into(),
+            ..config()
+        })
+        .unwrap()
+        .prepare(&mail)
+        .unwrap();
         assert!(
             transport
                 .send(&message)
@@ -262,7 +297,7 @@ mod tests {
         );
         let heard = heard.join().unwrap();
         assert!(
-            heard.starts_with("EHLO") && !heard.contains("example.org"),
+            heard.starts_with("EHLO club.example.net") && !heard.contains("example.org"),
             "{heard}"
         );
     }

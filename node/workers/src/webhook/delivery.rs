@@ -228,6 +228,7 @@ impl Delivery {
         let Some(secret) = Secret::unwrapped(&self.hook, &self.client.identity) else {
             return Ok(failed("the secret cannot be unwrapped"));
         };
+        let previous = Secret::previous(&self.hook, &self.client.identity, now_ms());
         let (http, url, message) = (
             self.http.clone(),
             self.hook.url.clone(),
@@ -235,7 +236,9 @@ impl Delivery {
         );
         let posted = outside(move || {
             http.post(&url, &message, |time_s| {
-                secret.sign(&message.id, time_s, &message.body)
+                let secrets = [secret].into_iter().chain(previous);
+                Vec::from_iter(secrets.map(|it| it.sign(&message.id, time_s, &message.body)))
+                    .join(" ")
             })
         });
         Ok(match posted.await? {

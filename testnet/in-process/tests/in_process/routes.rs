@@ -11,8 +11,10 @@ use dctrl_proto::action::{ACTIONS, Description};
 use regex_lite::Regex;
 
 /// GET routes that need no snapshot with the status 200.
-const EXCEPTIONS: [&str; 13] = [
+const EXCEPTIONS: [&str; 15] = [
     // Not pages of their own.
+    "/.well-known/lnurlp/{member}",
+    "/m/{machine}/{slot}/lnurl",
     "/chain/find",
     "/desk/bitcoin/{payout}/psbt",
     "/desk/export",

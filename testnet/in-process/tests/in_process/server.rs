@@ -6,7 +6,7 @@ use regex_lite::Regex;
 
 use crate::club::start_club;
 
-fn with_owner() -> Federation {
+pub(crate) fn with_owner() -> Federation {
     Federation::start_with(&Options {
         settings: "[operator]\nkey = '../keys/operator.key'\n".to_owned(),
         ..Options::default()
@@ -14,7 +14,7 @@ fn with_owner() -> Federation {
 }
 
 /// The cookie that a browser's script signs for this one node.
-fn pass(federation: &Federation, member_id: &str) -> (String, String) {
+pub(crate) fn pass(federation: &Federation, member_id: &str) -> (String, String) {
     let node = hex::encode(
         Identity::load(&federation.path("node-1/node.key"))
             .unwrap()

@@ -120,7 +120,8 @@ impl Club {
         )?;
         let mut mail_server = JoinSet::new();
         mail_server.spawn(mail_sink::serve(listener, move |to, raw| {
-            append(&emails, to, raw)
+            append(&emails, to, raw);
+            mail_sink::ACCEPTED
         }));
 
         let door = federation.machine_dir("front-door");

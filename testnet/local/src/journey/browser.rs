@@ -340,7 +340,15 @@ impl Browser<'_> {
 
     /// What a camera reads from the QR code that is on the page.
     pub(super) async fn scan(&self) -> Result<String> {
-        let code = self.client.find(Locator::Css("svg.qr")).await?;
+        self.scan_in("body").await
+    }
+
+    /// The same for the code in one part of the page.
+    pub(super) async fn scan_in(&self, css: &str) -> Result<String> {
+        let code = self
+            .client
+            .find(Locator::Css(&format!("{css} svg.qr")))
+            .await?;
         read_code(&code.screenshot().await?)
     }
 

@@ -26,7 +26,7 @@ struct Bill {
 
 /// Reads what a wallet reads.
 fn bill(uri: &str) -> Result<Bill> {
-    let rest = uri.strip_prefix("BITCOIN:").context("no payment")?;
+    let rest = uri.strip_prefix("bitcoin:").context("no payment")?;
     let (address, amount) = rest.split_once("?amount=").context("no amount")?;
     let (whole, part) = amount.split_once('.').context("no bitcoin")?;
     Ok(Bill {

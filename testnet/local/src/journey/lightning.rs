@@ -1,6 +1,9 @@
 //! Somebody pays the machine's QR code from a real Lightning node, and takes the can; a member
-//! tops up, and the operator settles. What goes wrong is in [`twins`].
+//! tops up, and the operator settles. What goes wrong is in [`twins`], and [`newcomer`] has the same
+//! with an independent wallet.
 
+mod electrum;
+mod newcomer;
 mod twins;
 
 use std::time::Duration;
@@ -35,6 +38,7 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
         story,
     } = stage;
     let lightning = &Lightning::prepare(federation)?;
+    newcomer::prepare(federation)?;
     federation.start().await?;
     story.step("Without a channel there is no invoice, and the operator is told");
     Lightning::allow(federation, 1_000_000).await?;
@@ -52,6 +56,7 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     screen.read(&slot()).await?;
     let tap_to_qr_ms = screen.touch_until(&slot(), "svg.qr").await?;
     screen.check_page("lightning-pay").await?;
+    lightning_first(&screen, "lightning-pay-on-chain").await?;
     let paid = lightning
         .wallet
         .run(&["pay", &screen.scan().await?])
@@ -66,6 +71,7 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     phone.read("#wallet").await?;
     let link = phone.link("#wallet").await?;
     phone.check_page("lightning-phone").await?;
+    lightning_first(&phone, "lightning-phone-on-chain").await?;
     lightning.wallet.run(&["pay", &link]).await?;
     phone.read(".mark.take").await?;
     phone.close().await?;
@@ -92,11 +98,30 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     let basket_sats = basket(federation, lightning, studio).await?;
     story.step("The operator closes the channel, and takes the coins out");
     close(federation, lightning, basket_sats).await?;
+    let electrum = newcomer::go(federation, studio, story).await?;
     Ok(json!({
         "payment_to_pin_p50_ms": times[TIMED / 2], "payment_to_pin_ms": times, "tap_to_qr_ms": tap_to_qr_ms,
         "paid_sats": paid["payment"]["sats"], "returned_after_jam_sats": returned_sats, "owed_sats": owed_sats,
-        "basket_sats": basket_sats,
+        "basket_sats": basket_sats, "electrum": electrum,
     }))
+}
+
+/// The code is for Lightning alone, and the chain is one tap away. This machine has no drop sensor.
+async fn lightning_first(browser: &Browser<'_>, picture: &str) -> Result<()> {
+    let (code, shown) = (browser.scan().await?, browser.text().await?);
+    ensure!(
+        code.starts_with("lightning:LNBCRT") && !shown.contains("only if"),
+        "{code}\n{shown}"
+    );
+    browser.touch_until("#way", "#address").await?;
+    browser.check_page(picture).await?;
+    let code = browser.scan().await?;
+    ensure!(
+        code.starts_with("bitcoin:BCRT1") && !code.contains("lightning"),
+        "{code}"
+    );
+    browser.touch("#way").await?;
+    browser.shows("Pay with a Lightning wallet").await
 }
 
 /// Returns what the guest has paid.

@@ -19,6 +19,7 @@ mod hosting;
 mod image;
 mod in_python;
 mod insiders;
+mod lightning_start;
 mod main_job;
 mod malformed;
 mod membership;

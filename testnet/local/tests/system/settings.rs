@@ -50,6 +50,8 @@ async fn settings_of_lightning_that_do_not_fit_together_are_named() -> Result<()
         ("folder = 'data/ln'", "outside of data"),
         ("folder = 'ln'\nlnd = 'https://127.0.0.1:1'", "not both"),
         ("macaroon = 'm'", "all three"),
+        ("folder = 'ln'\nprovider = 'example.org'", "KEY@HOST:PORT"),
+        ("gossip_url = 'https://example.org'", "set lightning.folder"),
         (
             "lnd = '127.0.0.1:1'\nmacaroon = 'm'\ncertificate = 'c'",
             "https://",

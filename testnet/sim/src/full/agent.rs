@@ -78,6 +78,7 @@ impl Agent {
             id: machine_id(number).into(),
             settings: MachineSettings {
                 is_fridge: false,
+                has_drop_sensor: false,
                 cluster: founding.cluster,
                 machine_id: machine_id(number),
                 slots,

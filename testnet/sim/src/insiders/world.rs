@@ -102,7 +102,7 @@ impl World {
     /// The actions to choose from. Some faults of protocol version 1 are found by only a few seeds, so
     /// its list stays as it is when actions are added: name each new one here.
     pub(super) fn actions(&self) -> Vec<&'static Description> {
-        const ADDED: [&str; 11] = [
+        const ADDED: [&str; 14] = [
             "bank.book",
             "bank.columns",
             "bank.undo",
@@ -111,6 +111,9 @@ impl World {
             "debit.cancel",
             "debit.start",
             "door.hours",
+            "lightning.address",
+            "lightning.receive",
+            "mail.resend",
             "door.unlock",
             "membership.import",
             "node.ready",

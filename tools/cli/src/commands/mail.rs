@@ -9,7 +9,8 @@ use std::path::{Path, PathBuf};
 use clap::{Args, Subcommand};
 use dctrl_email_templates as templates;
 use dctrl_proto::v1::{
-    ClubReply, MailChoose, MailKind, MailNews, MailTemplate, MailTemplateSet, MemberId, SiteId,
+    ClubReply, MailChoose, MailKind, MailNews, MailResend, MailTemplate, MailTemplateSet, MemberId,
+    SiteId,
 };
 
 use crate::context::Context;
@@ -53,6 +54,14 @@ pub enum MailCommand {
     Bounce {
         /// The whole mail, or - for standard input
         file: PathBuf,
+        /// How to submit.
+        #[command(flatten)]
+        submit: SubmitArgs,
+    },
+    /// Try again now to send a club's emails that have failed or were put off
+    Resend {
+        /// The club's site
+        site_id: SiteId,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
@@ -117,35 +126,7 @@ pub(crate) async fn run(context: &mut Context, command: MailCommand) -> Result<(
             file,
             reset,
             how,
-        } => {
-            let (_, reply) = clubs::club(context, &site_id, &[]).await?;
-            let new = file.map(|file| read(&file, kind)).transpose()?;
-            if !how.preview && (reset || new.is_some()) {
-                let template = new.or(Some(MailTemplate {
-                    kind: kind.into(),
-                    ..MailTemplate::default()
-                }));
-                return submit_and_show(
-                    context,
-                    &how.submit,
-                    &MailTemplateSet { site_id, template },
-                )
-                .await;
-            }
-            let own = reply
-                .templates
-                .iter()
-                .find(|one| one.kind() == kind && !reset)
-                .cloned();
-            let template = new.or(own).unwrap_or_else(|| templates::standard(kind));
-            if how.preview {
-                return preview(context, reply, &template, how.html);
-            }
-            eprintln!("it may name {{{}}}", kind.placeholders().join("}, {"));
-            context.out.show(&template, |it| {
-                format!("Subject: {}\n\n{}\n", it.subject, it.text)
-            })
-        }
+        } => template(context, site_id, kind, file, reset, how).await,
         MailCommand::News {
             site_id,
             file,
@@ -162,6 +143,17 @@ pub(crate) async fn run(context: &mut Context, command: MailCommand) -> Result<(
             .await
         }
         MailCommand::Bounce { file, submit } => bounce::run(context, &file, &submit).await,
+        MailCommand::Resend { site_id, submit } => {
+            submit_and_show(
+                context,
+                &submit,
+                &MailResend {
+                    site_id,
+                    mail_id: 0,
+                },
+            )
+            .await
+        }
         MailCommand::OptOut {
             member_id,
             undo,
@@ -175,6 +167,38 @@ pub(crate) async fn run(context: &mut Context, command: MailCommand) -> Result<(
             submit_and_show(context, &submit, &action).await
         }
     }
+}
+
+async fn template(
+    context: &mut Context,
+    site_id: SiteId,
+    kind: MailKind,
+    file: Option<PathBuf>,
+    reset: bool,
+    how: How,
+) -> Result<(), Failure> {
+    let (_, reply) = clubs::club(context, &site_id, &[]).await?;
+    let new = file.map(|file| read(&file, kind)).transpose()?;
+    if !how.preview && (reset || new.is_some()) {
+        let template = new.or(Some(MailTemplate {
+            kind: kind.into(),
+            ..MailTemplate::default()
+        }));
+        return submit_and_show(context, &how.submit, &MailTemplateSet { site_id, template }).await;
+    }
+    let own = reply
+        .templates
+        .iter()
+        .find(|one| one.kind() == kind && !reset)
+        .cloned();
+    let template = new.or(own).unwrap_or_else(|| templates::standard(kind));
+    if how.preview {
+        return preview(context, reply, &template, how.html);
+    }
+    eprintln!("it may name {{{}}}", kind.placeholders().join("}, {"));
+    context.out.show(&template, |it| {
+        format!("Subject: {}\n\n{}\n", it.subject, it.text)
+    })
 }
 
 async fn news(

@@ -70,7 +70,7 @@ pub struct SetArgs {
     /// Only these nodes send it and know its secret, which is then a new one
     #[arg(long, value_name = "NODE", value_delimiter = ',')]
     sender: Vec<String>,
-    /// Make a new secret; the old one signs nothing more
+    /// Make a new secret; the old one also signs for 24 hours
     #[arg(long)]
     new_secret: bool,
 }

@@ -91,6 +91,17 @@ pub(crate) fn install(project: &Project) -> Result<Bitcoind> {
     Ok(found)
 }
 
+/// Downloads packages of the unstable suite into a folder, without what they depend on.
+pub(super) fn download_unstable(packages: &[&str], into: &Path) -> Result<()> {
+    let apt = PrivateApt::new(&into.join("apt"))?;
+    apt.run("update", &["--quiet"])
+        .context("cannot read the package lists of the mirror")?;
+    apt.download(
+        &Vec::from_iter(packages.iter().map(ToString::to_string)),
+        into,
+    )
+}
+
 /// An apt that reads and writes nothing of the machine's but its keyring.
 struct PrivateApt {
     home: PathBuf,
@@ -189,7 +200,7 @@ impl PrivateApt {
                 .current_dir(into)
                 .stdout(std::process::Stdio::null()),
         )
-        .context("cannot download the packages of bitcoind")
+        .with_context(|| format!("cannot download packages of Debian {SUITE}"))
     }
 }
 

@@ -1,4 +1,4 @@
-//! Fetch Electrum, as a signer of payouts that shares no line with ours.
+//! Fetch Electrum, as a signer of payouts and a Lightning wallet that shares no line with ours.
 //!
 //! Debian's packages are downloaded with the machine's own apt, which checks
 //! their signatures, and unpacked into one folder; what Electrum imports comes
@@ -13,27 +13,65 @@ use std::{
 
 use anyhow::{Context, Result, ensure};
 
-use super::{bitcoind::unpack, python, stamped};
+use super::{
+    bitcoind::{download_unstable, unpack},
+    python, stamped,
+};
 use crate::{
     command::{execute, exists, say},
     project::Project,
 };
 
-/// Electrum and the curve that it signs with.
-const PACKAGES: [&str; 2] = ["python3-electrum", "libsecp256k1-1"];
+/// One version of Electrum.
+struct Version {
+    /// Its folder below the cache.
+    name: &'static str,
+    /// Packages of Debian 12.
+    stable: &'static [&'static str],
+    /// Packages of Debian's unstable suite, which have only Python in them.
+    unstable: &'static [&'static str],
+    /// What it imports, as pip names it.
+    imports: &'static [&'static str],
+}
 
-/// What Electrum 4.3 imports; it does not run with newer ones of two of them.
-const IMPORTS: [&str; 9] = [
-    "aiorpcx<0.23",
-    "aiohttp",
-    "aiohttp_socks",
-    "attrs",
-    "bitstring",
-    "certifi",
-    "dnspython",
-    "protobuf<4",
-    "cryptography",
-];
+/// Electrum 4.3. It does not run with newer versions of two of its imports.
+const SIGNER: Version = Version {
+    name: "electrum",
+    stable: &["python3-electrum", "libsecp256k1-1"],
+    unstable: &[],
+    imports: &[
+        "aiorpcx<0.23",
+        "aiohttp",
+        "aiohttp_socks",
+        "attrs",
+        "bitstring",
+        "certifi",
+        "dnspython",
+        "protobuf<4",
+        "cryptography",
+    ],
+};
+
+/// The current Electrum, which opens channels with anchors as ldk-node does.
+const WALLET: Version = Version {
+    name: "electrum-lightning",
+    stable: &["libsecp256k1-1"],
+    unstable: &[
+        "python3-electrum",
+        "python3-electrum-ecc",
+        "python3-electrum-aionostr",
+    ],
+    imports: &[
+        "aiorpcx>=0.25,<0.26",
+        "aiohttp",
+        "aiohttp_socks",
+        "attrs",
+        "certifi",
+        "dnspython",
+        "jsonpatch",
+        "cryptography",
+    ],
+};
 
 /// Raise it when the way of unpacking changes: an older folder is made anew.
 const STAMP: &str = "dctrl electrum 1\n";
@@ -43,7 +81,19 @@ const STAMP: &str = "dctrl electrum 1\n";
 /// # Errors
 /// If the machine is no Debian with Python, or is offline.
 pub(crate) fn install(project: &Project) -> Result<PathBuf> {
-    let home = project.cache.join("electrum");
+    fetch(project, &SIGNER)
+}
+
+/// The same for the version that pays by Lightning.
+///
+/// # Errors
+/// If the machine is no Debian with Python, or is offline.
+pub(crate) fn install_wallet(project: &Project) -> Result<PathBuf> {
+    fetch(project, &WALLET)
+}
+
+fn fetch(project: &Project, version: &Version) -> Result<PathBuf> {
+    let home = project.cache.join(version.name);
     let stamp = home.join("stamp");
     let program = home.join("python");
     if stamped(&stamp, STAMP) {
@@ -52,7 +102,7 @@ pub(crate) fn install(project: &Project) -> Result<PathBuf> {
     for needed in ["apt-get", "dpkg", "python3"] {
         ensure!(exists(needed), "{needed} is not here");
     }
-    say("Fetching Electrum, an independent signer");
+    say("Fetching Electrum, an independent wallet");
     // A folder that a stopped run left half made is made anew.
     if home.exists() {
         fs::remove_dir_all(&home).with_context(|| format!("cannot clear {}", home.display()))?;
@@ -62,15 +112,18 @@ pub(crate) fn install(project: &Project) -> Result<PathBuf> {
     execute(
         Command::new("apt-get")
             .args(["download", "--quiet"])
-            .args(PACKAGES)
+            .args(version.stable)
             .current_dir(&downloads)
             .stdout(Stdio::null())
             .stderr(Stdio::null()),
     )
     .context("cannot download Electrum's packages: is this Debian 12, and online?")?;
+    if !version.unstable.is_empty() {
+        download_unstable(version.unstable, &downloads)?;
+    }
     unpack(&downloads, &files)?;
     let environment = home.join("environment");
-    python::environment(&environment, &IMPORTS)?;
+    python::environment(&environment, version.imports)?;
     wrapper(&files, &environment, &program)?;
     execute(
         Command::new(&program)

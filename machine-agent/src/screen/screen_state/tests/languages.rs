@@ -42,6 +42,7 @@ fn sale(state: VendState, received_sats: u64) -> Scene {
         product: Product::default(),
         code: "00ff".to_owned(),
         time_ms: 0,
+        on_chain: false,
     }))
 }
 

@@ -2,8 +2,8 @@
 
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::{
-    Club, ClubReply, DuesInvoice, DuesPlan, DuesState, FiatPrice, MemberMail, Membership, Sats,
-    Standing,
+    Club, ClubReply, DuesInvoice, DuesPlan, DuesState, FiatPrice, MailCause, MemberMail,
+    Membership, Sats, Standing,
 };
 
 use crate::{
@@ -155,14 +155,33 @@ pub fn unsent(mail: &MemberMail) -> String {
         text::name_of("mail-kind", &mail.kind().word()),
         &mail.member_id,
     );
+    t!(
+        "dues-email-to-was-not-sent",
+        kind = kind,
+        who = who,
+        why = mail_cause(mail)
+    )
+}
+
+/// Explains why the last try to send an email has failed, and what helps.
+#[must_use]
+pub fn mail_cause(mail: &MemberMail) -> String {
+    let cause = match mail.cause() {
+        MailCause::Unspecified if mail.code == 0 => t!("mail-cause-no-sender"),
+        MailCause::Unreachable => t!("mail-cause-unreachable"),
+        MailCause::SignIn => t!("mail-cause-sign-in"),
+        MailCause::NoPasswords => t!("mail-cause-no-passwords"),
+        MailCause::Quota => t!("mail-cause-quota"),
+        MailCause::Account => t!("mail-cause-account"),
+        MailCause::Later => t!("mail-cause-later"),
+        MailCause::Unspecified | MailCause::Message | MailCause::Address => {
+            t!("mail-cause-refused")
+        }
+        MailCause::NoKey => t!("mail-cause-no-key"),
+    };
     match mail.code {
-        0 => t!("dues-email-to-could-not", kind = kind, who = who),
-        code => t!(
-            "dues-email-to-was-refused",
-            kind = kind,
-            who = who,
-            code = code
-        ),
+        0 => cause,
+        code => format!("{cause} (SMTP {code})"),
     }
 }
 

@@ -33,14 +33,18 @@ fn by_lightning(vend: &Vend) -> Option<Stage> {
         Reserved if vend.bolt11().is_some() => (
             Step::Pay,
             t!("cover-pay"),
-            t!("vend-scan-code-with-lightning"),
+            if invoice.has_drop_sensor {
+                t!("vend-scan-code-with-lightning")
+            } else {
+                t!("vend-scan-code-with-wallet")
+            },
         ),
         Reserved if invoice.was_held() => (
             Step::Pay,
             t!("vend-lightning-did-not-work"),
             [back, t!("vend-pay-on-chain-or")].join(" "),
         ),
-        Authorised | Dispatched | Accepted if is_paid => (
+        Authorised | Dispatched | Accepted if is_paid && invoice.has_drop_sensor => (
             Step::Coming,
             t!("vend-it-is-coming"),
             t!("vend-your-payment-is-held"),
@@ -248,6 +252,27 @@ mod tests {
                 && !vend(VendState::Dispensed, Sats::ZERO, b"k")
         );
         assert!(!vend(VendState::Credited, Sats(5), b""), "there is no code");
+    }
+
+    #[test]
+    fn only_a_machine_with_a_drop_sensor_promises_no_payment_without_a_can() {
+        for (state, paid) in [(VendState::Reserved, 0), (VendState::Dispatched, 1_000)] {
+            for has_drop_sensor in [false, true] {
+                let stage = with(state, |vend| {
+                    (vend.received_sats, vend.lightning_sats) = (Sats(paid), Sats(paid));
+                    vend.lightning = Some(dctrl_proto::v1::LightningInvoice {
+                        bolt11: "lnbc1x".to_owned(),
+                        has_drop_sensor,
+                        ..Default::default()
+                    });
+                });
+                assert_eq!(
+                    stage.sentence.contains("only if it comes out"),
+                    has_drop_sensor,
+                    "{stage:?}"
+                );
+            }
+        }
     }
 
     #[test]

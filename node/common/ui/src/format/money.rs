@@ -137,23 +137,22 @@ pub fn unified(address: &str, amount: Sats, invoice: Option<&str>) -> String {
     uri(address, amount) + &invoice.unwrap_or_default()
 }
 
-/// The same for a QR code: upper case takes a smaller one, and wallets read it as well.
+/// The same for a QR code, which is smaller in upper case. The scheme stays in lower case, because
+/// Android hands no other to a wallet.
 #[must_use]
 pub fn scanned(uri: &str) -> String {
     if let Some((on_chain, invoice)) = uri.split_once(LIGHTNING) {
         return format!("{}{LIGHTNING}{}", scanned(on_chain), invoice.to_uppercase());
     }
-    let parts = uri
-        .strip_prefix("bitcoin:")
-        .and_then(|rest| rest.split_once('?'));
-    match parts {
+    let (target, query) = uri.split_at(uri.find('?').unwrap_or(uri.len()));
+    match target.split_once(':') {
         // The letters of an older address mean something else in upper case.
-        Some((address, amount))
-            if ["bc1", "tb1", "bcrt1"]
+        Some((scheme, payee))
+            if ["bc1", "tb1", "bcrt1", "ln"]
                 .iter()
-                .any(|one| address.starts_with(one)) =>
+                .any(|one| payee.starts_with(one)) =>
         {
-            format!("BITCOIN:{}?{amount}", address.to_uppercase())
+            format!("{scheme}:{}{query}", payee.to_uppercase())
         }
         _ => uri.to_owned(),
     }
@@ -212,9 +211,11 @@ mod tests {
         );
         assert_eq!(
             scanned(&uri("bcrt1qx", Sats(1500))),
-            "BITCOIN:BCRT1QX?amount=0.00001500"
+            "bitcoin:BCRT1QX?amount=0.00001500"
         );
         assert_eq!(scanned("bitcoin:1BoAt?amount=1"), "bitcoin:1BoAt?amount=1");
+        assert_eq!(scanned("bitcoin:bc1qx"), "bitcoin:BC1QX");
+        assert_eq!(scanned("lightning:lnbc15u1x"), "lightning:LNBC15U1X");
     }
 
     #[test]
@@ -223,7 +224,7 @@ mod tests {
         assert_eq!(link, "bitcoin:bc1qx?amount=0.00001500&lightning=lnbc15u1x");
         assert_eq!(
             scanned(&link),
-            "BITCOIN:BC1QX?amount=0.00001500&lightning=LNBC15U1X"
+            "bitcoin:BC1QX?amount=0.00001500&lightning=LNBC15U1X"
         );
     }
 }

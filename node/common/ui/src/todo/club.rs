@@ -25,15 +25,7 @@ pub(super) async fn list<S: Source>(
         let Some(reply) = source.club(&site_id).await? else {
             continue;
         };
-        let needs = reply
-            .needs
-            .iter()
-            .map(|need| (&need.member_id, need.what.clone()));
-        let failed = reply
-            .mails_failed
-            .iter()
-            .map(|mail| (&mail.member_id, dues::unsent(mail)));
-        let entries: Vec<(&MemberId, String)> = needs.chain(failed).collect();
+        let entries = Vec::from_iter(reply.needs.iter().map(|need| (&need.member_id, &need.what)));
         let names = source
             .names(entries.iter().map(|(id, _)| (*id).clone()).collect())
             .await?;
@@ -44,7 +36,18 @@ pub(super) async fn list<S: Source>(
             } else {
                 format!("/desk/members/{id}")
             };
-            all.push(need(id, &what, &names).at(path, t!("to-do-review")));
+            all.push(need(id, what, &names).at(path, t!("to-do-review")));
+        }
+        if let Some(newest) = reply.mails_failed.first() {
+            let title = t!("to-do-emails-have-failed", count = reply.mails_failed.len());
+            all.push(
+                Todo::new(title, dues::mail_cause(newest))
+                    .at(
+                        format!("/desk/email/outbox?site={site_id}"),
+                        t!("to-do-review"),
+                    )
+                    .by(format!("dctrl mail resend {site_id}")),
+            );
         }
         let troubles = dues::troubles(&reply).into_iter();
         all.extend(troubles.map(|what| Todo::new(what, "").at(&settings, t!("common-settings"))));

@@ -76,6 +76,7 @@ pub fn club(
         site_id,
         transfers,
         invoicing_version,
+        with_outbox,
     } = request;
     ensure(transfers.len() <= page::PAGE_ROWS_MAX, || {
         invalid("club.transfers", "transfers", "Ask about 1000 at most.")
@@ -100,6 +101,9 @@ pub fn club(
     };
     if require_site_reader(state, reader, site_id).is_ok() {
         email::query::fill_in(state, site_id, &mut reply);
+        if *with_outbox {
+            reply.mails_next = email::query::next_of_club(state, site_id);
+        }
         reply.needs = needs(state, site_id);
         reply.recorded_for = transfers
             .iter()

@@ -9,11 +9,12 @@ use crate::core::keys::text;
 use crate::core::tables;
 use crate::identity::persons;
 
-const FAILED_MAX: usize = 100;
+/// How many emails of one list a club is shown.
+const SHOWN_MAX: usize = 100;
 
-/// The ids of the next emails that a node may take, queue by queue.
+/// The next emails that a node may take, queue by queue.
 #[must_use]
-pub fn emails_due(state: &dyn StateRead, node: &str, now_ms: u64) -> Vec<u64> {
+pub fn emails_due(state: &dyn StateRead, node: &str, now_ms: u64) -> Vec<MemberMail> {
     let all = persons::custodians::of_club(state, None);
     let lanes = [Lane::Urgent, Lane::Usual, Lane::Bulk].map(keys::lane);
     let due = lanes.iter().flat_map(|lane| {
@@ -24,7 +25,7 @@ pub fn emails_due(state: &dyn StateRead, node: &str, now_ms: u64) -> Vec<u64> {
     let own = due.filter(|email| {
         turn::from_ms(state, &all, email, node).is_some_and(|from_ms| from_ms <= now_ms)
     });
-    own.map(|email| email.id).take(TAKEN_MAX).collect()
+    own.take(TAKEN_MAX).collect()
 }
 
 /// The earliest time at which [`emails_due`] can name an email without a new block, if it names none
@@ -53,9 +54,19 @@ pub(crate) fn fill_in(state: &dyn StateRead, site_id: &SiteId, reply: &mut ClubR
         .sum();
     let failed = keys::failed(site_id);
     let failed = tables::rows(state, &failed)
-        .take(FAILED_MAX)
+        .take(SHOWN_MAX)
         .map(|id| tables::must(find(state, id)));
     reply.mails_failed = failed.collect();
+}
+
+/// A club's emails that wait, in the order in which they go out.
+pub(crate) fn next_of_club(state: &dyn StateRead, site_id: &SiteId) -> Vec<MemberMail> {
+    let lanes = [Lane::Urgent, Lane::Usual, Lane::Bulk].map(keys::lane);
+    let ids = lanes.iter().flat_map(|lane| tables::rows(state, lane));
+    let all = ids.map(|id| tables::must(find(state, id)));
+    all.filter(|email| email.site_id == *site_id)
+        .take(SHOWN_MAX)
+        .collect()
 }
 
 /// The club's own text for an email, if it has one.

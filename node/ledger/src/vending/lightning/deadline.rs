@@ -1,7 +1,9 @@
 //! What consensus time alone does to invoices.
 
 use dctrl_proto::lightning::ANSWER_MS;
-use dctrl_proto::v1::InvoiceState::{AwaitsMachine, AwaitsNode, Claiming, Held, Open, Returning};
+use dctrl_proto::v1::InvoiceState::{
+    AwaitsMachine, AwaitsNode, Claimed, Claiming, Held, Open, Returning,
+};
 use dctrl_proto::v1::{LightningInvoice, Sats};
 
 use super::{invoices, keys, sale, takers};
@@ -21,6 +23,19 @@ pub(super) static QUEUE: Queue = Queue {
     table: keys::DEADLINES,
     times: Some(keys::DUE),
     fire,
+};
+
+/// Anybody can ask a Lightning address for invoices, so those that were not paid are not kept for
+/// ever. Until then, a payment that the node has denied can be proved. The id is the hash in hex.
+pub(super) static UNPAID_HASHES: Queue = Queue {
+    table: keys::UNPAID_HASHES,
+    times: None,
+    fire: |scope, id| {
+        let key = keys::hash(&hex::decode(id).expect("a hash in hexadecimal"));
+        if tables::read::<LightningInvoice>(scope, &key).is_some_and(|it| it.state() != Claimed) {
+            scope.delete(key);
+        }
+    },
 };
 
 /// Brings the deadline in line with the state that the invoice has just come to.
@@ -54,6 +69,16 @@ fn fire(scope: &mut Scope<'_>, id: &str) {
         }
         Held => sale::let_go(scope, id, "The machine was not free in time."),
         Claiming | Returning => invoices::end(scope, invoice, false),
-        _ => invoices::remove(scope, invoice),
+        state => {
+            let is_from_stranger = invoice.is_top_up() && !invoice.description_hash.is_empty();
+            if is_from_stranger && state != Claimed && !invoice.payment_hash.is_empty() {
+                let at_ms = (scope.time_ms() + REPORT_MS).next_multiple_of(DAY_MS);
+                scope.put_bytes(
+                    UNPAID_HASHES.key(at_ms, &hex::encode(&invoice.payment_hash)),
+                    &[],
+                );
+            }
+            invoices::remove(scope, invoice);
+        }
     }
 }

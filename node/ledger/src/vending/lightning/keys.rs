@@ -12,9 +12,22 @@ const HASHES: &[u8] = b"lightning-hash/";
 const LAST: &[u8] = b"lightning-last/";
 const ASKED: &[u8] = b"lightning-asked/";
 const DOUBTS: &[u8] = b"lightning-doubts/";
+const RECEIVED: &[u8] = b"lightning-received/";
+pub(super) const UNPAID_HASHES: &[u8] = b"lightning-unpaid/";
 
 /// Where all of its rows are.
-pub(super) const TABLES: &[&[u8]] = &[NODES, INVOICES, DEADLINES, DUE, HASHES, LAST, ASKED, DOUBTS];
+pub(super) const TABLES: &[&[u8]] = &[
+    NODES,
+    INVOICES,
+    DEADLINES,
+    DUE,
+    HASHES,
+    LAST,
+    ASKED,
+    DOUBTS,
+    RECEIVED,
+    UNPAID_HASHES,
+];
 
 pub(super) fn node(name: &str) -> Vec<u8> {
     text(NODES, name)
@@ -25,7 +38,7 @@ pub(super) fn invoice(id: &str) -> Vec<u8> {
     text(INVOICES, id)
 }
 
-/// A payment hash that is used, for ever. Of a top-up the row is the invoice, else it is empty.
+/// A payment hash that is used. Of a top-up the row is the invoice, else it is empty.
 pub(super) fn hash(hash: &[u8]) -> Vec<u8> {
     [HASHES, hash].concat()
 }
@@ -43,4 +56,9 @@ pub(super) fn asked(member_id: &MemberId) -> Vec<u8> {
 /// What went back lately for uncertain vends of a machine.
 pub(super) fn doubts(machine_id: &MachineId) -> Vec<u8> {
     text(DOUBTS, machine_id)
+}
+
+/// How many invoices a node has asked for lately, for one member's address or for all.
+pub(super) fn received(seat: u32, member_id: &str) -> Vec<u8> {
+    text(RECEIVED, &format!("{seat}/{member_id}"))
 }

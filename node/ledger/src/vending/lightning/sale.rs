@@ -28,7 +28,7 @@ fn doubts(scope: &Scope<'_>) -> Cap {
 }
 
 /// A price was quoted: asks the machine for a hash, if a node can take the payment.
-pub(crate) fn offer(scope: &mut Scope<'_>, vend: &mut Vend) {
+pub(crate) fn offer(scope: &mut Scope<'_>, vend: &mut Vend, description_hash: Vec<u8>) {
     let site = tables::must(machine_records::find(scope, &vend.machine_id)).site;
     let sats = vend.price_sats;
     let serving = takers::all(scope).filter(|node| takers::serves(scope, node, &site));
@@ -56,6 +56,7 @@ pub(crate) fn offer(scope: &mut Scope<'_>, vend: &mut Vend) {
         sats,
         expires_at_ms: vend.expires_at_ms,
         state: AwaitsMachine.into(),
+        description_hash,
         ..LightningInvoice::default()
     });
     invoices::keep(scope, invoice);

@@ -1,14 +1,85 @@
 //! Invoices whose payment is credited to a tab, or pays dues.
 
-use dctrl_proto::v1::InvoiceState::Claiming;
-use dctrl_proto::v1::{LightningInvoice, MemberId, Sats};
+use dctrl_proto::v1::InvoiceState::{AwaitsNode, Claiming};
+use dctrl_proto::v1::{LightningInvoice, MemberId, Refusal, Sats};
 
 use super::{debt, invoices, keys, takers};
 use crate::StateRead;
+use crate::core::caller::Caller;
 use crate::core::feature;
-use crate::core::scope::Scope;
-use crate::money::books;
+use crate::core::refuse::precond;
+use crate::core::scope::{Scope, View};
+use crate::core::spent::Cap;
+use crate::identity::members::{self, suspension};
+use crate::identity::sites::people;
 use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
+use crate::money::{books, tabs};
+
+const HOUR_MS: u64 = 60 * 60 * 1000;
+/// How long a top-up can be paid, from protocol version 2 on. It reserves nothing, and Muun refuses
+/// larger invoices that have less than an hour left.
+const LIFE_MS: u64 = 2 * HOUR_MS;
+const LONG_LIFE_SINCE: u32 = 2;
+
+/// A limit that counts invoices, not satoshi.
+pub(super) const fn invoices_per_hour(count: u64) -> Cap {
+    Cap {
+        period_ms: HOUR_MS,
+        before: 0,
+        sats_max: Sats(count),
+    }
+}
+
+/// Whether anybody can top up this member's tab through a Lightning address.
+#[must_use]
+pub fn has_address(state: &dyn StateRead, member_id: &MemberId) -> bool {
+    tabs::tab(state, member_id).has_lightning_address
+        && members::find(state, member_id).is_some_and(|member| suspension::may_act(state, &member))
+}
+
+/// An invoice that is still being made, or has not been forgotten yet.
+#[must_use]
+pub fn lightning_invoice(state: &dyn StateRead, id: &str) -> Option<LightningInvoice> {
+    invoices::find(state, id).ok()
+}
+
+/// A new top-up, at a node that can take it. The node of the member's site is preferred.
+pub(super) fn plan(
+    view: &View<'_>,
+    caller: &Caller,
+    member_id: &MemberId,
+    sats: Sats,
+) -> Result<LightningInvoice, Refusal> {
+    let state = view.state;
+    let home = people::home(state, member_id);
+    let able = takers::all(state).filter(|node| takers::hindrance(view, node, sats).is_none());
+    let node = able
+        .min_by_key(|node| !takers::serves(state, node, &home))
+        .ok_or_else(|| {
+            let message = match top_up_sats_max(state) {
+                Sats::ZERO => "No node takes Lightning now: top up on the chain.".to_owned(),
+                most => format!(
+                    "Lightning takes {most} sats at most now: top up less, or on the chain."
+                ),
+            };
+            precond("lightning.room", message)
+        })?;
+    let life_ms = match u64::from(view.policy().quote_ms) {
+        quote_ms if view.protocol_version >= LONG_LIFE_SINCE => quote_ms.max(LIFE_MS),
+        quote_ms => quote_ms,
+    };
+    Ok(LightningInvoice {
+        // So long that nobody finds two requests with one id.
+        id: format!("t{}", hex::encode(&caller.action_id[..15])),
+        member_id: member_id.to_owned(),
+        seat: node.seat,
+        operator_id: node.operator_id,
+        sats,
+        expires_at_ms: view.time_ms + life_ms,
+        state: AwaitsNode.into(),
+        ..LightningInvoice::default()
+    })
+}
 
 /// The largest top-up that a node takes now.
 #[must_use]

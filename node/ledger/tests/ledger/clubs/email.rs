@@ -51,7 +51,13 @@ fn a_node_knows_when_it_has_to_check_the_outbox_again() {
     let mut club = club();
     let next_ms = |club: &Federation, node| query::next_email_ms(&club.state, node, club.now_ms);
     let turn_ms = next_ms(&club, "node-0").unwrap();
-    let due = |at_ms| query::emails_due(&club.state, "node-0", at_ms);
+    let due = |at_ms| {
+        Vec::from_iter(
+            query::emails_due(&club.state, "node-0", at_ms)
+                .iter()
+                .map(|it| it.id),
+        )
+    };
     assert_eq!((due(turn_ms - 1), due(turn_ms)), (vec![], vec![1]));
     assert_eq!(next_ms(&club, "node-3"), None, "it sends no mail");
     race(&mut club);
@@ -240,4 +246,78 @@ fn what_one_server_refuses_the_next_data_custodian_tries() {
         assert_eq!(email(&club, 1).state(), then);
         club.wait(15_000);
     }
+}
+
+/// Both data custodians' servers refuse the first email for good.
+fn fail(club: &mut Federation) {
+    for node in [1, 0] {
+        race(club);
+        club.does(
+            NODES[node],
+            "mail.report",
+            json!({"mail_id": 1, "state": "Failed", "code": 552, "cause": "Message"}),
+        );
+        club.wait(60_000);
+    }
+    assert_eq!(email(club, 1).state(), MailState::Failed);
+}
+
+#[test]
+fn only_the_clubs_own_staff_send_a_failed_email_again_and_never_a_sent_one() {
+    let mut club = club();
+    let again = |site_id| json!({"site_id": site_id, "mail_id": 1});
+    assert_eq!(
+        club.says(OPERATOR, "mail.resend", &again("hall")),
+        "mail.resend"
+    );
+    fail(&mut club);
+    assert_eq!(email(&club, 1).cause(), dctrl_proto::v1::MailCause::Message);
+    assert_ne!(
+        club.says(crate::sites::OTTO, "mail.resend", &again("hall")),
+        ""
+    );
+    assert_eq!(
+        club.says(crate::sites::OTTO, "mail.resend", &again("cellar")),
+        "mail.resend"
+    );
+    assert_eq!(
+        club.makes(OPERATOR, "mail.resend", json!({"site_id": "hall"})),
+        "1"
+    );
+    assert_eq!(race(&mut club), "node-1");
+    club.does(
+        NODES[1],
+        "mail.report",
+        json!({"mail_id": 1, "state": "Sent"}),
+    );
+    assert_eq!(
+        club.says(OPERATOR, "mail.resend", &again("hall")),
+        "mail.resend"
+    );
+}
+
+#[test]
+fn a_failed_email_about_an_invoice_is_not_sent_again_once_that_is_disputed() {
+    let mut club = club();
+    fail(&mut club);
+    club.does(
+        ALICE,
+        "dues.dispute",
+        json!({"invoice_id": email(&club, 1).about}),
+    );
+    assert_eq!(
+        club.says(OPERATOR, "mail.resend", &json!({"site_id": "hall"})),
+        "mail.resend"
+    );
+}
+
+#[test]
+fn news_waits_longer_than_other_email() {
+    let mut club = club();
+    club.does(OPERATOR, "mail.news", news());
+    (0..14).for_each(|_| club.wait(12 * HOUR));
+    assert_eq!(
+        [1, 2].map(|id| email(&club, id).state()),
+        [MailState::Failed, MailState::Waiting]
+    );
 }

@@ -10,6 +10,10 @@ use crate::{
     wait::until,
 };
 
+/// Settings of the agent.
+pub(super) const JAM: (&str, &str) = ("DCTRL_AGENT__ACTUATOR__PHYSICS", "jam");
+pub(super) const SENSOR: (&str, &str) = ("DCTRL_AGENT__ACTUATOR__FAKE_SENSOR", "true");
+
 async fn doctor_says(federation: &Federation, words: &str) -> Result<()> {
     until(
         LIMIT,
@@ -34,7 +38,10 @@ pub(super) async fn no_invoice(federation: &Federation, why: &str) -> Result<()>
 }
 
 /// Starts the agent anew, and waits for its heartbeat.
-async fn restart_agent(federation: &mut Federation, settings: &[(&str, &str)]) -> Result<()> {
+pub(super) async fn restart_agent(
+    federation: &mut Federation,
+    settings: &[(&str, &str)],
+) -> Result<()> {
     federation.kill_agent();
     let client = federation.client()?;
     let heard = async || {
@@ -85,11 +92,8 @@ pub(super) async fn jam(
 ) -> Result<u64> {
     federation.kill_agent();
     no_invoice(federation, "Machine m1 did not answer").await?;
-    let jams = [
-        ("DCTRL_AGENT__ACTUATOR__PHYSICS", "jam"),
-        ("DCTRL_AGENT__ACTUATOR__FAKE_SENSOR", "true"),
-    ];
-    restart_agent(federation, &jams).await?;
+
+    restart_agent(federation, &[JAM, SENSOR]).await?;
     screen.open(&federation.screen_url()).await?;
     screen.touch(&slot()).await?;
     screen.read("svg.qr").await?;

@@ -49,17 +49,8 @@ pub(super) async fn all(
     post("e").await?;
     hook_is("paused", |hook| hook["paused"] == true).await?;
     post("f").await?;
-    let token = testbed.token(&testbed.operator);
-    let (_, admin) = web::stream(
-        "GET",
-        &format!("{}desk", testbed.stage.pages_url(0)),
-        &[("authorization", &token)],
-        "",
-    )?;
-    ensure!(
-        std::io::read_to_string(admin)?.contains("Paused (the receiver answers 410)"),
-        "the desk does not tell"
-    );
+    overview_says(testbed, "Paused (the receiver answers 410)")?;
+    let replaced = cli.line("webhooks set alpha books --new-secret").await?;
     cli.line("webhooks resume alpha books").await?;
     hook_is("through", |hook| hook["delivered"] == 6).await?;
 
@@ -81,9 +72,27 @@ pub(super) async fn all(
 
     let posts = receiver.posts().all.clone();
     assess(&posts)?;
-    examples
-        .verifies(&json!({"secret": made["secret"], "posts": posts}))
-        .await
+    // The secret was replaced after six posts. From then on the receiver may have either.
+    for (set, from) in [(made, 0), (replaced, 6)] {
+        let heard = json!({"secret": set["secret"], "posts": posts[from..]});
+        examples.verifies(&heard).await?;
+    }
+    Ok(())
+}
+
+fn overview_says(testbed: &Testbed, words: &str) -> Result<()> {
+    let token = testbed.token(&testbed.operator);
+    let (_, admin) = web::stream(
+        "GET",
+        &format!("{}desk", testbed.stage.pages_url(0)),
+        &[("authorization", &token)],
+        "",
+    )?;
+    ensure!(
+        std::io::read_to_string(admin)?.contains(words),
+        "the overview does not say {words:?}"
+    );
+    Ok(())
 }
 
 /// Each is taken once and in order, and has one id, whoever sends it and how often.

@@ -41,6 +41,25 @@ pub enum OwnCommand {
         #[command(flatten)]
         at: At,
     },
+    /// Ask your provider what a channel costs through which buyers can pay
+    Buy {
+        /// How much can come in through it
+        #[arg(long, value_parser = parse::sats)]
+        sats: Sats,
+        /// For how long the provider keeps it open at least
+        #[arg(long, default_value_t = 90)]
+        days: u32,
+        #[command(flatten)]
+        at: At,
+    },
+    /// Show the newest order for a channel, or pay it
+    Order {
+        /// Pay it from your Lightning node's wallet
+        #[arg(long)]
+        pay: bool,
+        #[command(flatten)]
+        at: At,
+    },
     /// Open a channel with your own coins
     Open {
         /// KEY@HOST:PORT
@@ -100,6 +119,9 @@ fn request(command: OwnCommand) -> Result<(At, Value), Failure> {
         OwnCommand::Fund(at) => (at, json!("fund")),
         OwnCommand::Backup(at) => (at, json!("backup")),
         OwnCommand::Connect { peer, at } => (at, json!({"connect": {"peer": peer}})),
+        OwnCommand::Buy { sats, days, at } => (at, json!({"buy": {"sats": sats, "days": days}})),
+        OwnCommand::Order { pay: false, at } => (at, json!("order")),
+        OwnCommand::Order { pay: true, at } => (at, json!({"pay_order": {}})),
         OwnCommand::Open { peer, sats, at } => (at, json!({"open": {"peer": peer, "sats": sats}})),
         OwnCommand::Close { channel, force, at } => {
             (at, json!({"close": {"channel": channel, "force": force}}))

@@ -9,6 +9,7 @@ use dctrl_proto::v1::{Refusal, Webhook, WebhookSet};
 use dctrl_proto::webhook::check_url;
 
 use crate::core::caller::Caller;
+use crate::core::money::DAY_MS;
 use crate::core::refuse::{ensure, exhausted, invalid, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
@@ -21,6 +22,10 @@ use crate::identity::sites::rights;
 const AT_A_SITE_MAX: usize = 10;
 
 const WRAPPED_BYTES: usize = 80;
+
+/// From this protocol version on, a replaced secret also signs for a day, so that the receiver can
+/// switch without losing events.
+const OVERLAP_SINCE: u32 = 2;
 
 impl Action for WebhookSet {
     type Plan = Option<Webhook>;
@@ -102,10 +107,18 @@ impl Action for WebhookSet {
             fresh.turn = scope.height() << 20;
             fresh
         });
-        (hook.url, hook.topics) = (self.url, self.topics);
-        if !self.senders.is_empty() {
-            hook.senders = self.senders;
+        if !self.senders.is_empty() && self.senders != hook.senders {
+            let replaced = std::mem::replace(&mut hook.senders, self.senders);
+            if scope.protocol_version() >= OVERLAP_SINCE {
+                (hook.previous_senders, hook.previous_until_ms) =
+                    (replaced, scope.time_ms() + DAY_MS);
+            }
         }
+        // Another receiver must not get signatures that the old one would accept.
+        if hook.url != self.url {
+            (hook.previous_senders, hook.previous_until_ms) = (Vec::new(), 0);
+        }
+        (hook.url, hook.topics) = (self.url, self.topics);
         webhooks::renew(&mut hook);
         webhooks::save(scope, hook)
     }

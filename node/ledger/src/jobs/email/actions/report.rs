@@ -40,7 +40,7 @@ impl Action for MailReport {
     }
 
     fn execute(self, mut one: Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
-        one.code = self.code;
+        (one.code, one.cause) = (self.code, self.cause);
         one.tries = one.tries.saturating_add(1);
         // What one data custodian's server refuses, another's may take.
         let custodians = persons::person(scope, &one.member_id)

@@ -27,6 +27,7 @@ impl Action for LightningHash {
     fn execute(self, mut invoice: Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
         scope.put_bytes(keys::hash(&self.payment_hash), &[]);
         invoice.payment_hash = self.payment_hash;
+        invoice.has_drop_sensor = self.has_drop_sensor;
         invoice.set_state(InvoiceState::AwaitsNode);
         invoices::save(scope, invoice);
         self.invoice_id

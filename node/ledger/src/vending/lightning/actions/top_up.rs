@@ -1,23 +1,19 @@
 //! `lightning.top_up`: a member asks for an invoice, and gets an address as well.
 
-use dctrl_proto::v1::{InvoiceState, LightningInvoice, LightningTopUp, Refusal, Sats, TabTopUp};
+use dctrl_proto::v1::{LightningInvoice, LightningTopUp, Refusal, Sats, TabTopUp};
 
 use crate::core::caller::Caller;
-use crate::core::refuse::{ensure, exhausted, precond};
+use crate::core::refuse::{ensure, exhausted};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::spent::Cap;
 use crate::identity::club_records;
-use crate::identity::sites::people;
+
 use crate::money::tabs;
-use crate::vending::lightning::{invoices, keys, takers, top_up};
+use crate::vending::lightning::{invoices, keys, top_up};
 
 /// Invoices, not satoshi, of one member within an hour: each is kept for ever.
-const ASKED: Cap = Cap {
-    period_ms: 60 * 60 * 1000,
-    before: 0,
-    sats_max: Sats(20),
-};
+const ASKED: Cap = top_up::invoices_per_hour(20);
 
 impl Action for LightningTopUp {
     type Plan = (LightningInvoice, <TabTopUp as Action>::Plan);
@@ -42,31 +38,9 @@ impl Action for LightningTopUp {
                 exhausted("lightning.asked", message)
             },
         )?;
-        let home = people::home(state, member_id);
-        let able =
-            takers::all(state).filter(|node| takers::hindrance(view, node, self.sats).is_none());
-        let node = able
-            .min_by_key(|node| !takers::serves(state, node, &home))
-            .ok_or_else(|| {
-                let message = match top_up::top_up_sats_max(state) {
-                    Sats::ZERO => "No node takes Lightning now: top up on the chain.".to_owned(),
-                    most => format!(
-                        "Lightning takes {most} sats at most now: top up less, or on the chain."
-                    ),
-                };
-                precond("lightning.room", message)
-            })?;
         let invoice = LightningInvoice {
-            // So long that nobody finds two requests with one id.
-            id: format!("t{}", hex::encode(&caller.action_id[..15])),
-            member_id: member_id.to_owned(),
-            seat: node.seat,
-            operator_id: node.operator_id,
-            sats: self.sats,
             for_dues: self.for_dues,
-            expires_at_ms: view.time_ms + u64::from(view.policy().quote_ms),
-            state: InvoiceState::AwaitsNode.into(),
-            ..LightningInvoice::default()
+            ..top_up::plan(view, caller, member_id, self.sats)?
         };
         Ok((invoice, TabTopUp {}.guard(view, caller)?))
     }

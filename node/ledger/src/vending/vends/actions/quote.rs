@@ -142,6 +142,9 @@ impl Action for VendQuote {
         if !self.basket.is_empty() {
             baskets::check("basket", &self.basket)?;
         }
+        if !self.description_hash.is_empty() {
+            ids::bytes32("description_hash", &self.description_hash)?;
+        }
         let ways = [self.from_tab, self.from_account, !self.basket.is_empty()];
         ensure(ways.iter().filter(|way| **way).count() <= 1, || {
             invalid(
@@ -268,7 +271,7 @@ impl Action for VendQuote {
         }
         plan.promoted.note(scope, &vend);
         if takes_bitcoin {
-            lightning::sale::offer(scope, &mut vend);
+            lightning::sale::offer(scope, &mut vend, self.description_hash);
         }
         vends::step(scope, &mut vend, Reserved, "One unit is held.");
         if let Some(charge) = charge {

@@ -1,0 +1,219 @@
+//! The admin page of this server's Lightning node. It leads from nothing to receiving payments, and
+//! then shows capacity, fees and debt.
+
+mod channels;
+mod steps;
+
+use std::sync::Arc;
+
+use axum::{extract::Path, response::Response};
+use dctrl_lightning::{
+    Liquidity,
+    ldk::Provider,
+    manage::{Command, Done, Payment},
+    order::Order,
+};
+use dctrl_proto::v1::{LightningNode, Sats};
+use dctrl_ui::{components::qr, features::lightning, format::money, parse, text::recorded};
+use maud::{Markup, html};
+
+use super::{Change, LightningSetup, Owner, blocking, page::only_owner};
+use crate::{
+    admin::{Admin, parts},
+    common::{
+        error::{ErrorPage, invalid, not_found},
+        posted_form::PostedForm,
+        response::redirect,
+    },
+    forms,
+};
+
+pub(super) const PATH: &str = "/desk/lightning";
+
+/// What the page knows of a Lightning node that runs.
+struct Running {
+    liquidity: Liquidity,
+    order: Option<Order>,
+}
+
+async fn ask(admin: &Admin, command: Command) -> Result<Done, String> {
+    let server = Arc::clone(&admin.site().server);
+    blocking(move || server.manage_lightning(command)).await
+}
+
+async fn running(admin: &Admin) -> Option<Running> {
+    let Ok(Done::Status(liquidity)) = ask(admin, Command::Status).await else {
+        return None;
+    };
+    let order = match ask(admin, Command::Order).await {
+        Ok(Done::Order(order)) => order,
+        _ => None,
+    };
+    Some(Running { liquidity, order })
+}
+
+/// A form that is posted to [`change`].
+fn form(what: &str, inside: &Markup, buttons: &Markup) -> Markup {
+    html! { form method="post" action={(PATH) "/" (what)} { (inside) div class="acts" { (buttons) } } }
+}
+
+/// The same in a dialog, which a button with its title opens.
+fn dialog(title: &str, what: &str, inside: &Markup, button: &str) -> Markup {
+    forms::dialog(
+        title,
+        "second",
+        title,
+        &[what, &inside.0].concat(),
+        |cancel| {
+            form(
+                what,
+                inside,
+                &html! { (cancel) button class="act" { (button) } },
+            )
+        },
+    )
+}
+
+/// `GET /desk/lightning`
+pub(super) async fn show(admin: Admin) -> Result<Response, ErrorPage> {
+    let (title, status) = (t!("cover-lightning"), admin.own_status().await?);
+    let nodes = admin.records_with_sites(&["lightning."]).await?.lightning;
+    if !admin.owns_server() {
+        let content = html! { section { @for node in &nodes { p { (lightning::node(node)) } } p class="quiet" { (only_owner()) } } };
+        return Ok(admin.show(&title, &html! {}, &content));
+    }
+    let setup = admin.site().server.lightning();
+    if matches!(setup, LightningSetup::Off) {
+        return Ok(admin.show(&title, &html! {}, &steps::switch_on()));
+    }
+    let terms = nodes.iter().find(|node| node.id == status.node);
+    let running = running(&admin).await;
+    let alerts = Vec::from_iter(
+        status
+            .alerts
+            .iter()
+            .filter(|alert| alert.starts_with("Lightning")),
+    );
+    let content = html! {
+        @match &running {
+            None => (parts::card(&t!("lightning-not-running"), &html! {}, &html! {
+                @for alert in &alerts { p class="fault" { (recorded(alert)) } }
+                @if alerts.is_empty() { p { (t!("lightning-is-starting")) } }
+            })),
+            Some(it) => {
+                (figures(&it.liquidity, terms))
+                // Until there is a channel, the steps say the same more usefully.
+                @if !alerts.is_empty() && !it.liquidity.channels.is_empty() {
+                    (parts::card(&t!("overview-needs-you"), &html! {}, &html! { @for alert in &alerts { p { (recorded(alert)) } } }))
+                }
+                (steps::all(&admin, &setup, it, terms, &status.node))
+                (channels::card(&it.liquidity, matches!(setup, LightningSetup::BuiltIn(_))))
+            }
+        }
+    };
+    Ok(admin.show_below(
+        &title,
+        &html! { (status.node) },
+        &parts::link(&t!("lightning-refresh"), PATH),
+        &content,
+    ))
+}
+
+fn figures(it: &Liquidity, terms: Option<&LightningNode>) -> Markup {
+    let figure = |name: String, sats, remark: String| {
+        parts::figure(&name, &money::sats(sats), &html! { (remark) })
+    };
+    let (debt, limit) = terms.map_or_else(Default::default, |it| (it.debt_sats, it.debt_sats_max));
+    let closing = Some(it.closing_sats).filter(|sats| *sats > Sats::ZERO);
+    html! {
+        div class="figures wide" {
+            (figure(t!("lightning-can-receive"), it.inbound_sats(), t!("lightning-at-once", sats = money::sats(it.payment_sats_max()))))
+            (figure(t!("lightning-yours-in-channels"), it.channels.iter().map(|one| one.own_sats).sum(), closing.map(|sats| t!("lightning-coming-back", sats = money::sats(sats))).unwrap_or_default()))
+            (figure(t!("lightning-in-wallet"), it.chain_sats, t!("lightning-reserved", sats = money::sats(it.reserve_sats))))
+            (figure(t!("lightning-you-owe"), debt, t!("lightning-of-limit", sats = money::sats(limit))))
+        }
+    }
+}
+
+fn command(what: &str, posted: &PostedForm) -> Result<Option<Command>, String> {
+    let text = |name| posted.text(name).trim().to_owned();
+    Ok(Some(match what {
+        "words" => Command::Backup,
+        "fund" => Command::Fund,
+        "buy" => Command::Buy {
+            sats: parse::sats(&text("sats"))?,
+            days: text("days")
+                .parse()
+                .map_err(|_| t!("lightning-days-unreadable"))?,
+        },
+        "pay-order" => Command::PayOrder {
+            id: Some(text("id")),
+        },
+        "pay" => Command::Pay {
+            invoice: text("invoice"),
+            wait: true,
+        },
+        "close" => Command::Close {
+            channel: text("channel"),
+            force: !text("force").is_empty(),
+        },
+        "withdraw" => {
+            let payee = parse::payee(&text("address"))?;
+            let typed = Some(text("sats")).filter(|it| !it.is_empty());
+            let sats = typed.map(|it| parse::sats(&it)).transpose()?.or(payee.sats);
+            Command::Withdraw {
+                address: payee.address,
+                sats,
+            }
+        }
+        _ => return Ok(None),
+    }))
+}
+
+/// `POST /desk/lightning/{what}`
+pub(super) async fn change(
+    owner: Owner,
+    Path(what): Path<String>,
+    posted: PostedForm,
+) -> Result<Response, ErrorPage> {
+    if what == "provider" {
+        let address = posted.text("provider").split_whitespace().collect();
+        let token = Some(posted.text("token").trim().to_owned()).filter(|it| !it.is_empty());
+        return owner
+            .change(Change::Lightning(Provider { address, token }), PATH)
+            .await;
+    }
+    let command =
+        command(&what, &posted).map_err(|why| ErrorPage::before_payment(invalid(why), PATH))?;
+    let command = command.ok_or_else(|| not_found(t!("src-there-is-no-page", path = what)))?;
+    let done = ask(&owner, command).await;
+    let done = done.map_err(|why| ErrorPage::unsure(invalid(recorded(&why)), PATH))?;
+    let back = parts::link(&t!("common-continue"), PATH);
+    let notice = match done {
+        // These two are shown at once, because a link that carried them could be forged.
+        Done::Words(words) => {
+            let content = html! { section { p { (t!("lightning-words-explained")) } code class="code" id="words" { (words) } div class="acts" { (back) } } };
+            return Ok(owner.show(&t!("lightning-recovery-words"), &html! {}, &content));
+        }
+        Done::Address(address) => {
+            let code = qr::code(
+                &money::scanned(&format!("bitcoin:{address}")),
+                &t!("tab-your-address-as-qr"),
+            );
+            let content = html! { section { p { (t!("lightning-address-explained")) } (code) code class="code" id="address" { (address) } div class="acts" { (back) } } };
+            return Ok(owner.show(&t!("lightning-add-funds"), &html! {}, &content));
+        }
+        Done::Order(_) if what == "buy" => t!("lightning-offer-made"),
+        Done::Order(_) => t!("lightning-order-paid"),
+        Done::Closing(_) => t!("lightning-channel-closes"),
+        Done::Txid(txid) => t!("lightning-sent", txid = txid),
+        Done::Payment(Payment::Paid { sats, fee_sats, .. }) => t!(
+            "lightning-invoice-paid",
+            sats = money::sats(sats),
+            fee = money::sats(fee_sats)
+        ),
+        _ => t!("lightning-payment-pending"),
+    };
+    crate::signing::say(&owner, notice);
+    Ok(redirect(PATH))
+}
