@@ -111,6 +111,9 @@ pub struct Liquidity {
     pub height: u32,
     /// Whether it follows the chain. Without that it knows no deadline.
     pub synced: bool,
+    /// A channel could carry payments that are worth nothing, because its funding is not confirmed.
+    /// Which channel a payment takes cannot be chosen, so none is accepted meanwhile.
+    pub awaits_confirmations: bool,
     /// What its own wallet can spend.
     pub chain_sats: Sats,
     /// What that keeps back to close channels with.
@@ -123,9 +126,9 @@ pub struct Liquidity {
 
 impl Liquidity {
     fn usable(&self) -> impl Iterator<Item = &Channel> {
-        self.channels
-            .iter()
-            .filter(|one| self.synced && one.state == ChannelState::Usable)
+        self.channels.iter().filter(|one| {
+            self.synced && !self.awaits_confirmations && one.state == ChannelState::Usable
+        })
     }
 
     /// What can come in now, in all.

@@ -163,6 +163,7 @@ impl Backend for Lnd {
             node_id: text(&info["identity_pubkey"]),
             height: u32::try_from(number(&info["block_height"])).map_err(refused)?,
             synced: info["synced_to_chain"] == true,
+            awaits_confirmations: false,
             chain_sats: amount(&coins["confirmed_balance"]).saturating_sub(reserve_sats),
             reserve_sats,
             // Its closed channels are its operator's own business.

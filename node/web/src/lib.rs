@@ -128,6 +128,8 @@ struct AppState {
     email_limits: EmailLimits,
     /// One entry for each invoice that a network address has asked a Lightning address for.
     address_invoices: Memory<()>,
+    /// The same for the codes of slots. A whole club may share one network address.
+    scans: Memory<()>,
     /// Keys with which staff sign members in.
     handovers: Memory<sign_in::by_staff::Handover>,
     machine_pairings: vending::pairing::Pairings,
@@ -154,6 +156,7 @@ pub fn router(site: Site) -> Router {
         test_emails: Memory::new(10, 16 << 20),
         email_limits: EmailLimits::default(),
         address_invoices: Memory::new(15, 16 << 20),
+        scans: Memory::new(120, 16 << 20),
         handovers: Memory::new(1, 16 << 20),
         machine_pairings: vending::pairing::Pairings::default(),
         site,

@@ -46,7 +46,7 @@ def in_days(days: int) -> str:
     return (datetime.now(UTC) + timedelta(days)).strftime("%Y-%m-%dT%H:%M:%S.000Z")
 
 
-def bitcoins(sats: int | str) -> Decimal:
+def bitcoins(sats: int) -> Decimal:
     return Decimal(sats) / 100_000_000
 
 
@@ -91,13 +91,15 @@ class Provider:
             balance = await self.commands.getaddressbalance(payment["address"])
             if Decimal(balance["confirmed"]) == bitcoins(FEE_SATS):
                 payment["state"] = "PAID"
-        outpoint = await self.commands.open_channel(
-            peer.pubkey.hex(), bitcoins(order["lsp_balance_sat"])
+        # As a provider may, it offers the channel for use before it is confirmed.
+        channel, funding = await peer.lnworker.open_channel_with_peer(
+            peer, int(order["lsp_balance_sat"]), zeroconf=True
         )
+        await self.commands.broadcast(funding.serialize())
         order["order_state"] = "COMPLETED"
         order["channel"] = {
             "funded_at": in_days(0),
-            "funding_outpoint": outpoint,
+            "funding_outpoint": channel.funding_outpoint.to_str(),
             "expires_at": in_days(order["channel_expiry_blocks"] // 144),
         }
 

@@ -109,13 +109,18 @@ impl Service {
     }
 }
 
-/// What the pages need to answer wallets that pay a Lightning address. No visitor is signed in there.
+/// What the pages need to answer Lightning wallets. No visitor is signed in there.
 impl Service {
-    /// The largest payment that a member's address takes now; nothing if there is no such address.
+    /// Whether anybody can top up this member's tab.
     #[must_use]
-    pub fn lightning_address_max(&self, member_id: &MemberId) -> Option<Sats> {
-        let state = self.gateway().store.snapshot();
-        query::has_lightning_address(&state, member_id).then(|| query::top_up_sats_max(&state))
+    pub fn has_lightning_address(&self, member_id: &MemberId) -> bool {
+        query::has_lightning_address(&self.gateway().store.snapshot(), member_id)
+    }
+
+    /// The largest payment that any node takes now.
+    #[must_use]
+    pub fn lightning_sats_max(&self) -> Sats {
+        query::top_up_sats_max(&self.gateway().store.snapshot())
     }
 
     /// An invoice that this node has asked for.

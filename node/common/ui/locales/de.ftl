@@ -3722,6 +3722,7 @@ custodians-node-whose-address-your = Knoten { $node }, dessen Adresse dir dein V
 ## Email limits
 
 email-limits-too-many-emails-have = Es wurden zu viele E-Mails angefordert. Schau in deinen Spam-Ordner oder versuch es in einer Stunde noch einmal.
+email-limits-daily = Dieser Server kann heute keine E-Mails mehr senden. Versuch es morgen noch einmal.
 
 ## Language
 
@@ -6083,6 +6084,7 @@ recorded-lightning-opening = Ein Kanal wird geöffnet. Nach einigen Blöcken kan
 recorded-lightning-needs-funds = Das Wallet des Knotens hat { $has } und braucht dafür { $needs }. Zahl etwas ein und warte auf einen Block.
 recorded-lightning-last-order = Die letzte Bestellung ist bezahlt, und ihr Kanal ist noch nicht offen. Warte erst darauf.
 recorded-lightning-order-over = Diese Bestellung ist schon bezahlt oder abgelaufen.
+recorded-lightning-order-unsure = Der Anbieter bestätigt nicht, dass diese Bestellung noch unbezahlt ist, daher wurde nichts gesendet. Schau in einer Minute noch einmal nach.
 
 ## Recorded: notes in the place of personal texts
 

@@ -3705,6 +3705,7 @@ custodians-node-whose-address-your = the node { $node }, whose address your club
 ## Email limits
 
 email-limits-too-many-emails-have = Too many emails have been asked for. Look in your spam folder, or try again in an hour.
+email-limits-daily = This server cannot send more email today. Try again tomorrow.
 
 ## Language
 
@@ -4384,6 +4385,7 @@ recorded-lightning-opening = a channel is being opened. Buyers can pay through i
 recorded-lightning-needs-funds = The node's wallet has { $has } and needs { $needs } for this. Add funds, and wait for a block.
 recorded-lightning-last-order = The last order is paid, and its channel is not open yet. Wait for that first.
 recorded-lightning-order-over = This order is paid already, or has expired.
+recorded-lightning-order-unsure = The provider does not confirm that this order is still unpaid, so nothing was sent. Look again in a minute.
 
 ## Recorded: notes in the place of personal texts
 

@@ -11,7 +11,7 @@ use bitcoin::hashes::{Hash as _, sha256};
 use dctrl_host::clock::now_s;
 use dctrl_proto::lightning::payment_hash;
 use ldk_node::{
-    Event, Node,
+    ChannelDetails, Event, Node,
     lightning::ln::channelmanager::PaymentId,
     lightning_invoice::{Bolt11InvoiceDescription, Description, Sha256},
     lightning_types::payment::{PaymentHash, PaymentPreimage},
@@ -19,7 +19,7 @@ use ldk_node::{
 };
 use serde::{Deserialize, Serialize};
 
-use super::folder::PRIVATE;
+use super::{folder::PRIVATE, wallet::is_confirmed};
 use crate::{Hash, Hold, LightningError, Wanted, backend::refused};
 
 const FILE: &str = "held.json";
@@ -78,12 +78,13 @@ impl Holds {
         (payment.direction == PaymentDirection::Inbound).then_some(payment.status)
     }
 
-    fn channels(&self) -> Vec<String> {
+    /// Those that can carry payments, and meet the condition.
+    fn channels(&self, condition: fn(&ChannelDetails) -> bool) -> Vec<String> {
         let all = self
             .node
             .list_channels()
             .into_iter()
-            .filter(|one| one.is_channel_ready);
+            .filter(|one| one.is_channel_ready && condition(one));
         all.map(|one| one.channel_id.to_string()).collect()
     }
 
@@ -119,7 +120,7 @@ impl Holds {
             hash: *hash,
             msat: *claimable_amount_msat,
             deadline_height: claim_deadline.unwrap_or(PAST),
-            channels: self.channels(),
+            channels: self.channels(|_| true),
             overdue: false,
         });
         PRIVATE
@@ -176,8 +177,8 @@ impl Holds {
             (Some(PaymentStatus::Failed) | None, _) => Hold::Returned,
             (Some(PaymentStatus::Pending), None) => Hold::Unpaid,
             (Some(PaymentStatus::Pending), Some(held)) => {
-                // Nothing is sold on what would have to be fetched from the chain.
-                let open = self.channels();
+                // Nothing is sold on what would have to be fetched from the chain, or is not there yet.
+                let open = self.channels(is_confirmed);
                 let is_sure =
                     !held.channels.is_empty() && held.channels.iter().all(|id| open.contains(id));
                 Hold::Held {

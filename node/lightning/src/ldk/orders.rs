@@ -32,6 +32,10 @@ const FILE: &str = "order.json";
 const BLOCKS_PER_DAY: u32 = 144;
 /// Pause between two questions about an open order.
 const POLL: Duration = Duration::from_secs(5);
+/// The same after a question that got no answer. It leaves the provider time to open the channel.
+const RECONNECT_AFTER: Duration = Duration::from_secs(60);
+/// An offer counts for so long at most, so that no provider's order stays open for ever.
+const OFFER_S_MAX: u64 = 24 * 60 * 60;
 /// How long after the end of its offer a paid order is waited for.
 const DELIVERY_S: u64 = 3 * 24 * 60 * 60;
 /// Left in the wallet for the miners' fee of paying an order.
@@ -169,6 +173,12 @@ impl Orders {
             refused("This provider takes only Lightning. Pay its invoice from another wallet.")
         })?;
         self.require_funds(price.sats.saturating_add(FEE_MARGIN_SATS))?;
+        // Its invoice may have been paid from another wallet a moment ago.
+        if self.ask_state(&order.id) != Some(OrderState::Unpaid) {
+            return Err(refused(
+                "The provider does not confirm that this order is still unpaid, so nothing was sent. Look again in a minute.",
+            ));
+        }
         // Noted first, so that no crash makes it payable twice.
         let paid = self.save(
             &mut newest,
@@ -184,6 +194,27 @@ impl Orders {
         Ok(paid)
     }
 
+    fn ask_state(&self, id: &str) -> Option<OrderState> {
+        let status = self
+            .node
+            .lsps1_liquidity()
+            .check_order_status(LSPS1OrderId(id.to_owned()));
+        status.ok().as_ref().map(state_of)
+    }
+
+    /// ldk-node cannot read the state `HOLD` of a paid invoice. After an answer that it cannot read,
+    /// it ignores the provider until the connection is made anew.
+    fn reconnect(&self) {
+        if let Some((key, address)) = self
+            .provider
+            .as_ref()
+            .and_then(|it| peer_of(&it.address).ok())
+        {
+            let _ = self.node.disconnect(key);
+            let _ = self.node.connect(key, address, true);
+        }
+    }
+
     /// Asks the provider about the newest order while that is open. It never returns.
     pub(super) fn follow(&self) {
         loop {
@@ -191,14 +222,12 @@ impl Orders {
             let Some(id) = self.newest().filter(is_open).map(|order| order.id) else {
                 continue;
             };
-            let Ok(status) = self
-                .node
-                .lsps1_liquidity()
-                .check_order_status(LSPS1OrderId(id.clone()))
-            else {
+            let Some(state) = self.ask_state(&id) else {
+                thread::sleep(RECONNECT_AFTER);
+                self.reconnect();
                 continue;
             };
-            let (state, mut newest) = (state_of(&status), self.lock());
+            let mut newest = self.lock();
             // The provider sees our payment later than we do.
             let is_news = |order: &Order| {
                 order.id == id && state != order.state && state != OrderState::Unpaid
@@ -259,7 +288,10 @@ fn offer(status: &LSPS1OrderStatus, days: u32) -> Order {
         sats: Sats(status.order_params.lsp_balance_sat),
         days,
         state: OrderState::Unpaid,
-        expires_s: end.and_then(|it| it.try_into().ok()).unwrap_or_default(),
+        expires_s: end
+            .and_then(|it| u64::try_from(it).ok())
+            .unwrap_or_default()
+            .min(now_s() + OFFER_S_MAX),
         on_chain: on_chain.map(|it| Price {
             sats: Sats(it.order_total_sat),
             to: it.address.to_string(),

@@ -31,6 +31,8 @@ use crate::{
 
 /// The chain is read every 30 seconds or more often.
 const SYNCED_S: u64 = 5 * 60;
+/// How deep the funding of a channel must be, if a peer has opened it.
+const CONFIRMATIONS: u32 = 3;
 /// Longest wait for a peer or a payee, and the pause between two polls.
 const WAIT: Duration = Duration::from_secs(90);
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
@@ -107,6 +109,9 @@ impl Wallet {
             synced: status
                 .latest_lightning_wallet_sync_timestamp
                 .is_some_and(|at_s| now_s() < at_s + SYNCED_S),
+            awaits_confirmations: open
+                .iter()
+                .any(|one| one.is_channel_ready && !is_confirmed(one)),
             chain_sats: Sats(balances.spendable_onchain_balance_sats),
             reserve_sats: Sats(balances.total_anchor_channels_reserve_sats),
             closing_sats: Sats(closed.chain(swept).sum()),
@@ -310,6 +315,11 @@ fn wait_for<T>(poll: impl Fn() -> Option<T>) -> Option<T> {
     }
 }
 
+/// ldk-node lets a provider use a channel at once, whose funding that could still take back.
+pub(super) fn is_confirmed(one: &ChannelDetails) -> bool {
+    one.is_outbound || one.confirmations >= Some(CONFIRMATIONS)
+}
+
 fn channel(one: &ChannelDetails, claims: &[LightningBalance]) -> Channel {
     let at_close = claims.iter().find_map(|claim| match claim {
         LightningBalance::ClaimableOnChannelClose {
@@ -329,7 +339,10 @@ fn channel(one: &ChannelDetails, claims: &[LightningBalance]) -> Channel {
         id: one.channel_id.to_string(),
         peer: one.counterparty_node_id.to_string(),
         // Before the peer has named its fee, an invoice cannot show the way to this node.
-        state: match (one.is_channel_ready && base.is_some(), one.is_usable) {
+        state: match (
+            one.is_channel_ready && is_confirmed(one) && base.is_some(),
+            one.is_usable,
+        ) {
             (false, _) => ChannelState::Opening,
             (true, true) => ChannelState::Usable,
             (true, false) => ChannelState::Offline,

@@ -166,7 +166,7 @@ pub(super) async fn send(
     let (site, club) = (&app.site, app.site.public_club(site_id).await?);
     let checked = read(&club, &posted).and_then(|it| {
         app.email_limits
-            .take_for_applicant(client, &it.details.mail)
+            .take_for_applicant(app.site.server.email_usage(), client, &it.details.mail)
             .map(|()| it)
     });
     let application = match checked {

@@ -4,6 +4,7 @@ use dctrl_http::Client;
 use dctrl_proto::v1::{Refusal, RefusalCode};
 
 use super::memory::{Memory, owner};
+use crate::server::EmailUsage;
 
 /// In an hour: from one network address, which a whole club may share; to one email address; and
 /// to applicants in all.
@@ -52,9 +53,17 @@ impl EmailLimits {
     /// The same for an email that goes to whatever address was typed.
     pub(crate) fn take_for_applicant(
         &self,
+        usage: Option<EmailUsage>,
         client: Client,
         recipient: &str,
     ) -> Result<(), Refusal> {
+        if usage.is_some_and(|it| !it.has_room_for_strangers()) {
+            return Err(Refusal::rule(
+                RefusalCode::Exhausted,
+                "form.rate",
+                t!("email-limits-daily"),
+            ));
+        }
         self.take(client, recipient)?;
         take(&self.applicants, "")
     }
@@ -85,9 +94,24 @@ mod tests {
             )),
             PER_RECIPIENT_MAX
         );
+        let usage = |used| {
+            Some(EmailUsage {
+                used,
+                news_limit: 60,
+                limit: 100,
+            })
+        };
         assert_eq!(
-            taken(&|it, number| it.take_for_applicant(from(number), &to(number))),
+            taken(&|it, number| it.take_for_applicant(None, from(number), &to(number))),
             TO_APPLICANTS_MAX
+        );
+        assert_eq!(
+            taken(&|it, number| it.take_for_applicant(
+                usage(number.into()),
+                from(number),
+                &to(number)
+            )),
+            75
         );
     }
 }

@@ -76,6 +76,13 @@ pub struct EmailUsage {
     pub limit: u32,
 }
 
+impl EmailUsage {
+    /// Whether there is room for an email that anybody can cause. Invoices and codes come first.
+    pub(crate) fn has_room_for_strangers(self) -> bool {
+        self.used < self.limit - self.limit / 4
+    }
+}
+
 /// Which Lightning node a server has.
 #[derive(Clone, Debug)]
 pub enum LightningSetup {

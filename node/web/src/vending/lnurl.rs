@@ -6,7 +6,10 @@
 //!
 //! No answer has a `successAction`, because Electrum refuses to pay when there is one.
 
-use std::{sync::Arc, time::Duration};
+use std::{
+    sync::Arc,
+    time::{Duration, Instant},
+};
 
 use axum::{
     Extension, Json,
@@ -29,7 +32,7 @@ use crate::{
     AppState, Site,
     common::{
         error::{invalid, not_found},
-        memory::owner,
+        memory::{Memory, owner},
         query::QueryParams,
         response::origin,
     },
@@ -98,6 +101,16 @@ fn amount(params: &QueryParams) -> Result<Option<Sats>, Refusal> {
     }
 }
 
+/// Counts an invoice towards the hourly limit of the wallet's network address.
+fn count(limit: &Memory<()>, client: Client) -> Result<(), Refusal> {
+    match client.0 {
+        Some(address) if !limit.count(owner(&address.to_string())) => {
+            Err(invalid(t!("lnurl-too-many")))
+        }
+        _ => Ok(()),
+    }
+}
+
 fn hash(metadata: &str) -> Vec<u8> {
     digest(&SHA256, metadata.as_bytes()).as_ref().to_vec()
 }
@@ -107,14 +120,22 @@ pub(super) async fn slot(
     State(app): State<Arc<AppState>>,
     Path((machine_id, slot)): Path<(MachineId, String)>,
     params: QueryParams,
+    client: Option<Extension<Client>>,
     headers: HeaderMap,
 ) -> Response {
     let url = slot_url(&origin(&app.site, &headers), &machine_id, &slot);
     // A task of its own, so that a wallet which hangs up leaves nothing reserved.
-    let sold = tokio::spawn(
-        text::Language::current()
-            .scope(async move { sell(&app, machine_id, slot, &url, amount(&params)?).await }),
-    );
+    let sold = tokio::spawn(text::Language::current().scope(async move {
+        sell(
+            &app,
+            machine_id,
+            slot,
+            &url,
+            amount(&params)?,
+            client.map(|it| it.0).unwrap_or_default(),
+        )
+        .await
+    }));
     answer(
         sold.await
             .unwrap_or_else(|error| std::panic::resume_unwind(error.into_panic())),
@@ -127,6 +148,7 @@ async fn sell(
     slot: String,
     url: &str,
     amount: Option<Sats>,
+    client: Client,
 ) -> Result<Value, Refusal> {
     let metadata = slot_metadata(&app.site, &machine_id, &slot).await?;
     let quote = VendQuote {
@@ -135,7 +157,7 @@ async fn sell(
         description_hash: hash(&metadata),
         ..VendQuote::default()
     };
-    let mut vend = reserve(app, &quote).await?;
+    let mut vend = reserve(app, &quote, client).await?;
     let Some(amount) = amount else {
         return Ok(pay_request(
             url,
@@ -146,7 +168,7 @@ async fn sell(
     };
     // Another wallet may be quicker, and two must not get the same invoice.
     while vend.price_sats == amount && !app.open_quotes.take_scanned(&vend.id) {
-        vend = reserve(app, &quote).await?;
+        vend = reserve(app, &quote, client).await?;
     }
     if vend.price_sats != amount {
         return Err(invalid(t!(
@@ -180,7 +202,7 @@ async fn slot_metadata(site: &Site, machine_id: &MachineId, slot: &str) -> Resul
 }
 
 /// A vend with an open invoice that no wallet has yet. Scanning again reserves no second product.
-async fn reserve(app: &Arc<AppState>, quote: &VendQuote) -> Result<Vend, Refusal> {
+async fn reserve(app: &Arc<AppState>, quote: &VendQuote, client: Client) -> Result<Vend, Refusal> {
     let site = &app.site;
     if let Some(id) = app.open_quotes.scanned(&quote.machine_id, &quote.slot) {
         let vend = site.vend(&id).await?;
@@ -192,13 +214,31 @@ async fn reserve(app: &Arc<AppState>, quote: &VendQuote) -> Result<Vend, Refusal
         }
         release(app, id).await;
     }
+    let unable = || invalid(t!("lnurl-machine-takes-none"));
+    if site.service.lightning_sats_max() == Sats::ZERO {
+        return Err(unable());
+    }
+    count(&app.scans, client)?;
+    // Somebody whose payment has failed scans again, and must find the last can.
+    for vend_id in app
+        .open_quotes
+        .take_stale_scans(&quote.machine_id, &quote.slot, Instant::now())
+    {
+        if site
+            .vend(&vend_id)
+            .await
+            .is_ok_and(|vend| vend.bolt11().is_some())
+        {
+            let _ = site.submit_as_node(&VendCancel { vend_id }).await;
+        }
+    }
     let vend_id = quote_for_guest(app, quote).await?;
     let vend = site
         .with_invoice(|| site.vend(&vend_id), Vend::awaits_invoice)
         .await?;
     if vend.bolt11().is_none() {
         let _ = site.submit_as_node(&VendCancel { vend_id }).await;
-        return Err(invalid(t!("lnurl-machine-takes-none")));
+        return Err(unable());
     }
     app.open_quotes.mark_scanned(&vend_id, &quote.slot);
     // It must not keep a stopping node's store open.
@@ -229,10 +269,10 @@ pub(super) async fn address(
 ) -> Response {
     let (site, member_id) = (&app.site, MemberId::from(name.to_lowercase()));
     let top_up = async {
-        let most = site
-            .service
-            .lightning_address_max(&member_id)
-            .ok_or_else(|| not_found(t!("lnurl-no-such-address")))?;
+        if !site.service.has_lightning_address(&member_id) {
+            return Err(not_found(t!("lnurl-no-such-address")));
+        }
+        let most = site.service.lightning_sats_max();
         let origin = origin(site, &headers);
         let identifier = format!(
             "{member_id}@{}",
@@ -256,10 +296,10 @@ pub(super) async fn address(
             }
             Some(sats) => sats,
         };
-        let client = client.and_then(|Extension(Client(address))| address);
-        if client.is_some_and(|address| !app.address_invoices.count(owner(&address.to_string()))) {
-            return Err(invalid(t!("lnurl-too-many")));
-        }
+        count(
+            &app.address_invoices,
+            client.map(|it| it.0).unwrap_or_default(),
+        )?;
         let id = site
             .submit_as_node(&LightningReceive {
                 member_id: member_id.clone(),

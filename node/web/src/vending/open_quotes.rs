@@ -12,6 +12,8 @@ use std::{
 /// A quote that nobody has viewed for this long may be cancelled. It allows for a guest who has
 /// switched to their wallet.
 const ABANDONED_AFTER: Duration = Duration::from_secs(120);
+/// A wallet that has fetched an invoice pays it within this time, or has failed.
+const PAID_WITHIN: Duration = Duration::from_secs(30);
 /// Longer than any quote is valid.
 const FORGOTTEN_AFTER: Duration = Duration::from_secs(60 * 60);
 
@@ -24,8 +26,16 @@ struct Quote {
     viewed_at: Instant,
     /// How many pages are showing it.
     open: usize,
-    /// The slot whose printed code was scanned, until a wallet has fetched the invoice.
+    /// The slot whose printed code was scanned, if that is how the quote came about.
     scanned: Option<String>,
+    /// A wallet has fetched its invoice, or it is being cancelled.
+    is_taken: bool,
+}
+
+impl Quote {
+    fn is_scan_of(&self, machine: &str, slot: &str) -> bool {
+        self.machine == machine && self.scanned.as_deref() == Some(slot)
+    }
 }
 
 /// An open page.
@@ -48,6 +58,7 @@ impl OpenQuotes {
             viewed_at: now,
             open: 0,
             scanned: None,
+            is_taken: false,
         };
         all.insert(vend.to_owned(), quote);
     }
@@ -71,7 +82,7 @@ impl OpenQuotes {
         let all = self.lock();
         let found = all
             .iter()
-            .find(|(_, quote)| quote.machine == machine && quote.scanned.as_deref() == Some(slot));
+            .find(|(_, quote)| quote.is_scan_of(machine, slot) && !quote.is_taken);
         found.map(|(vend, _)| vend.clone())
     }
 
@@ -79,8 +90,21 @@ impl OpenQuotes {
     pub(crate) fn take_scanned(&self, vend: &str) -> bool {
         self.lock().get_mut(vend).is_some_and(|quote| {
             quote.viewed_at = Instant::now();
-            quote.scanned.take().is_some()
+            !std::mem::replace(&mut quote.is_taken, true)
         })
+    }
+
+    /// Removes and returns this slot's quotes whose invoice a wallet has had time to pay.
+    pub(crate) fn take_stale_scans(&self, machine: &str, slot: &str, now: Instant) -> Vec<String> {
+        let is_stale = |_: &String, quote: &mut Quote| {
+            quote.is_scan_of(machine, slot)
+                && quote.is_taken
+                && now.saturating_duration_since(quote.viewed_at) >= PAID_WITHIN
+        };
+        self.lock()
+            .extract_if(is_stale)
+            .map(|(vend, _)| vend)
+            .collect()
     }
 
     /// Counts a vend as being viewed until the result is dropped.
@@ -136,6 +160,12 @@ mod tests {
             [true, false]
         );
         assert_eq!(open_quotes.scanned("m1", "A1"), None);
+        let stale = [Duration::ZERO, PAID_WITHIN].map(|later| {
+            open_quotes
+                .take_stale_scans("m1", "A1", Instant::now() + later)
+                .len()
+        });
+        assert_eq!(stale, [0, 1]);
     }
 
     #[test]

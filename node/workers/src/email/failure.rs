@@ -101,9 +101,13 @@ fn cause(code: u32, answer: &str) -> MailCause {
         .split_once('.')
         .and_then(|(_, rest)| rest.split_once('.'))
         .unwrap_or_default();
-    let says = |words: &[&str]| words.iter().any(|word| answer.contains(word));
+    // The answer may repeat the recipient's address, which can have any word in it.
+    let text =
+        Vec::from_iter(answer.split_whitespace().filter(|word| !word.contains('@'))).join(" ");
+    let says = |words: &[&str]| words.iter().any(|word| text.contains(word));
     // Microsoft reports the sender's own limits with statuses that mean the recipient elsewhere.
-    let is_about_recipient = subject == "2" && !says(&["submission"]);
+    let is_about_recipient =
+        (subject == "2" || says(&["mailbox"])) && !says(&["submission", "relay"]);
     let is_about_content = code == 552 || subject == "6" || (subject, detail) == ("3", "4");
     if status == "5.7.30" || says(&["basic authentication"]) {
         MailCause::NoPasswords
@@ -188,6 +192,8 @@ mod tests {
                 "5.7.0 This message was blocked because of its content",
                 Message,
             ),
+            (550, "Mailbox quota exceeded", Message),
+            (450, "4.1.2 <quota@example.org>: Domain not found", Later),
             (554, "Transaction failed", Message),
         ] {
             assert_eq!(

@@ -45,7 +45,6 @@ fn a_wallet_is_told_why_it_cannot_pay_and_nothing_stays_reserved() {
     };
     for (path, words) in [
         ("/m/m1/A1/lnurl", "cannot take Lightning now"),
-        ("/m/m1/A3/lnurl", "empty"),
         ("/m/m1/Z9/lnurl", "no such slot"),
         ("/m/m1/A1/lnurl?amount=1500", "whole number of sats"),
         ("/.well-known/lnurlp/alice", "no such Lightning address"),

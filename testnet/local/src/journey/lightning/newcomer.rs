@@ -203,6 +203,10 @@ async fn buy_channel(federation: &Federation, board: &Browser<'_>, page: &str) -
     board.check_page("lightning-order").await?;
     board.press("Pay from the node's wallet").await?;
     board.shows("The order is paid.").await?;
+    await_channel(federation, board).await
+}
+
+async fn await_channel(federation: &Federation, board: &Browser<'_>) -> Result<()> {
     let settings = federation
         .node_dir(NODE.into())
         .join("node.toml")
@@ -220,6 +224,20 @@ async fn buy_channel(federation: &Federation, board: &Browser<'_>, page: &str) -
     );
     // The fee, and then the provider's channel.
     confirm(federation, 1).await?;
+    until(
+        LIMIT,
+        "a channel that is not believed before it is confirmed",
+        async || {
+            let status = own("status").await?["status"].take();
+            ensure!(
+                status["awaits_confirmations"] == true
+                    && status["channels"][0]["state"] == "opening",
+                "{status}"
+            );
+            Ok(Some(()))
+        },
+    )
+    .await?;
     confirm(federation, 6).await?;
     let terms = [
         ("Sites whose machines it serves", NODE_NAMES[0]),

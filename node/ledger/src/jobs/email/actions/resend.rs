@@ -60,7 +60,6 @@ impl Action for MailResend {
         for mut one in all {
             one.tries = 0;
             if one.state() == MailState::Waiting {
-                // It keeps its end, because a lock for unpaid dues may be waiting for that.
                 one.due_ms = turn::after_quiet(scope, &one, scope.time_ms());
                 email::save(scope, &one);
                 continue;
