@@ -24,7 +24,7 @@ fn send_news(federation: &Federation) {
 fn every_email_arrives_after_gmails_quota_has_reset() {
     let federation = start_club();
     let mailbox = federation.mailbox();
-    mailbox.take("carla@example.org", "nvoice");
+    mailbox.take("carla@example.org", "your dues");
     mailbox.refuse_with(Some(GMAIL_OVER_QUOTA));
     send_news(&federation);
     let mut admin = federation.operator().browser();
@@ -43,7 +43,7 @@ fn every_email_arrives_after_gmails_quota_has_reset() {
     admin.open(OUTBOX).assert_shows("No email has failed");
     assert_eq!(mailbox.count(), 0);
     mailbox.refuse_with(None);
-    for (to, subject) in [("carla", "Assembly"), ("dora", "nvoice"), ("dora", "Party")] {
+    for (to, subject) in [("carla", "Assembly"), ("dora", "your dues"), ("dora", "Party")] {
         mailbox.take(&format!("{to}@example.org"), subject);
     }
     admin.open(OUTBOX).wait_for("No email is waiting");
@@ -54,7 +54,7 @@ fn every_email_arrives_after_gmails_quota_has_reset() {
 fn a_failed_email_is_listed_with_its_reason_and_can_be_sent_again() {
     let federation = start_club();
     let mailbox = federation.mailbox();
-    mailbox.take("carla@example.org", "nvoice");
+    mailbox.take("carla@example.org", "your dues");
     mailbox.refuse_with(Some("552 5.2.2 Mailbox is full"));
     send_news(&federation);
     let mut admin = federation.operator().browser();
@@ -75,7 +75,7 @@ fn news_stops_before_the_daily_limit_and_an_invoice_still_goes_out() {
     }));
     enrol(&federation, "dora");
     for to in ["carla@example.org", "dora@example.org"] {
-        federation.mailbox().take(to, "nvoice");
+        federation.mailbox().take(to, "your dues");
     }
     send_news(&federation);
     federation.mailbox().take("carla@example.org", "Assembly");
@@ -86,7 +86,7 @@ fn news_stops_before_the_daily_limit_and_an_invoice_still_goes_out() {
         .wait_for("3 of at most 5");
     federation.restart_node(0);
     enrol(&federation, "emil");
-    federation.mailbox().take("emil@example.org", "nvoice");
+    federation.mailbox().take("emil@example.org", "your dues");
     let mut admin = federation.operator().browser();
     admin
         .open(OUTBOX)
