@@ -297,7 +297,7 @@ fn news_is_previewed_and_tested_before_it_is_sent() {
         "admin_email",
         admin
             .open("/desk/email")
-            .wait_for("# Email\n\n## Write news")
+            .wait_for("(/desk/email/outbox)\n\n## Write news")
     );
     admin
         .submit(

@@ -43,7 +43,11 @@ fn every_email_arrives_after_gmails_quota_has_reset() {
     admin.open(OUTBOX).assert_shows("No email has failed");
     assert_eq!(mailbox.count(), 0);
     mailbox.refuse_with(None);
-    for (to, subject) in [("carla", "Assembly"), ("dora", "your dues"), ("dora", "Party")] {
+    for (to, subject) in [
+        ("carla", "Assembly"),
+        ("dora", "your dues"),
+        ("dora", "Party"),
+    ] {
         mailbox.take(&format!("{to}@example.org"), subject);
     }
     admin.open(OUTBOX).wait_for("No email is waiting");

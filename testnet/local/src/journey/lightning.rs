@@ -56,7 +56,10 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     screen.read(&slot()).await?;
     let tap_to_qr_ms = screen.touch_until(&slot(), "svg.qr").await?;
     screen.check_page("lightning-pay").await?;
-    lightning_first(&screen, "lightning-pay-on-chain").await?;
+    lightning_first(&screen, "lightning-pay-on-chain", async || {
+        screen.scan().await
+    })
+    .await?;
     let paid = lightning
         .wallet
         .run(&["pay", &screen.scan().await?])
@@ -71,7 +74,10 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     phone.read("#wallet").await?;
     let link = phone.link("#wallet").await?;
     phone.check_page("lightning-phone").await?;
-    lightning_first(&phone, "lightning-phone-on-chain").await?;
+    lightning_first(&phone, "lightning-phone-on-chain", async || {
+        phone.link("#wallet").await
+    })
+    .await?;
     lightning.wallet.run(&["pay", &link]).await?;
     phone.read(".mark.take").await?;
     phone.close().await?;
@@ -107,17 +113,21 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
 }
 
 /// The code is for Lightning alone, and the chain is one tap away. This machine has no drop sensor.
-async fn lightning_first(browser: &Browser<'_>, picture: &str) -> Result<()> {
-    let (code, shown) = (browser.scan().await?, browser.text().await?);
+async fn lightning_first(
+    browser: &Browser<'_>,
+    picture: &str,
+    read: impl AsyncFn() -> Result<String>,
+) -> Result<()> {
+    let (code, shown) = (read().await?.to_lowercase(), browser.text().await?);
     ensure!(
-        code.starts_with("lightning:LNBCRT") && !shown.contains("only if"),
+        code.starts_with("lightning:lnbcrt") && !shown.contains("only if"),
         "{code}\n{shown}"
     );
     browser.touch_until("#way", "#address").await?;
     browser.check_page(picture).await?;
-    let code = browser.scan().await?;
+    let code = read().await?.to_lowercase();
     ensure!(
-        code.starts_with("bitcoin:BCRT1") && !code.contains("lightning"),
+        code.starts_with("bitcoin:bcrt1") && !code.contains("lightning"),
         "{code}"
     );
     browser.touch("#way").await?;
