@@ -3450,6 +3450,7 @@ mail-cause-quota = Das Sendekontingent beim Anbieter ist aufgebraucht. Es wird m
 mail-cause-account = Der Anbieter lässt dieses Konto sie nicht senden. Prüfe die Absenderadresse oder frag den Anbieter.
 mail-cause-later = Der Mailserver bittet um einen späteren Versuch.
 mail-cause-refused = Der Mailserver hat diese E-Mail abgelehnt. Prüfe die Adresse des Mitglieds.
+mail-cause-with-code = { $cause } (Fehler { $code })
 
 ## More columns and rows of reports
 

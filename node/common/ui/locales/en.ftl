@@ -3436,6 +3436,7 @@ mail-cause-quota = The provider's sending quota is used up. It usually resets wi
 mail-cause-account = The provider does not let this account send it. Check the sender's address, or ask the provider.
 mail-cause-later = The mail server has asked to try again later.
 mail-cause-refused = The mail server has refused this email. Check the member's address.
+mail-cause-with-code = { $cause } (Error { $code })
 
 ## More columns and rows of reports
 

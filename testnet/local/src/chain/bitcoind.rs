@@ -85,6 +85,19 @@ impl Bitcoind {
         Ok(started)
     }
 
+    /// Has the bitcoind that is going to start in `dir` index all transactions, as ElectrumX needs.
+    ///
+    /// # Errors
+    /// If its folder cannot be written.
+    pub fn index_transactions(dir: &Path) -> Result<()> {
+        let folder = data_folder(dir).join("regtest");
+        fs::create_dir_all(&folder)?;
+        Ok(fs::write(
+            folder.join("settings.json"),
+            r#"{"txindex": true}"#,
+        )?)
+    }
+
     async fn launch(programs: &Path, dir: &Path, base_port: u16) -> Result<Self> {
         let data = data_folder(dir);
         fs::create_dir_all(&data)?;

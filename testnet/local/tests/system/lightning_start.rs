@@ -119,6 +119,7 @@ async fn serve(routes: Router) -> Result<String> {
 async fn lightning_follows_a_channel_through_electrumx_with_a_pinned_certificate() -> Result<()> {
     let (folder, ports) = (tempfile::tempdir()?, free_ports()?);
     let (dir, base) = (folder.path(), ports.base());
+    Bitcoind::index_transactions(dir)?;
     let chain = Bitcoind::start(&bitcoind()?, dir, base).await?;
     let miner = chain.run(&["getnewaddress"]).await?;
     let mine = async |blocks| chain.run(&["generatetoaddress", blocks, &miner]).await;

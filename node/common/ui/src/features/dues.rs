@@ -181,7 +181,7 @@ pub fn mail_cause(mail: &MemberMail) -> String {
     };
     match mail.code {
         0 => cause,
-        code => format!("{cause} (SMTP {code})"),
+        code => t!("mail-cause-with-code", cause = cause, code = code),
     }
 }
 

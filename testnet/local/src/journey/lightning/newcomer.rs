@@ -35,6 +35,7 @@ const CAN_SATS: u64 = 1_500;
 
 /// Gives the node an owner and a public address, before it starts.
 pub(super) fn prepare(federation: &Federation) -> Result<()> {
+    crate::Bitcoind::index_transactions(federation.dir())?;
     let file = federation.node_dir(NODE.into()).join("node.toml");
     let url = format!(
         "[web]\nurl = 'https://localhost:{}'",
