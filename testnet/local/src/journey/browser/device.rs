@@ -26,6 +26,15 @@ impl Browser<'_> {
             .map(drop)
     }
 
+    /// Has it accept the certificate that a journey has made for its own proxy.
+    pub(in crate::journey) async fn accept_own_certificates(&self) -> Result<()> {
+        let command = Cdp(
+            "Security.setIgnoreCertificateErrors",
+            json!({"ignore": true}),
+        );
+        Ok(self.client.issue_cmd(command).await.map(drop)?)
+    }
+
     /// Gives the device an authenticator with copies of these passkeys.
     pub(in crate::journey) async fn authenticator(
         &self,

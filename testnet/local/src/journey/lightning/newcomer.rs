@@ -33,14 +33,15 @@ const PROVIDER_PORT: u16 = 52;
 const BUYER_PORT: u16 = 54;
 const CAN_SATS: u64 = 1_500;
 
+fn public_url(federation: &Federation) -> String {
+    format!("https://localhost:{}/", federation.base_port() + PROXY_PORT)
+}
+
 /// Gives the node an owner and a public address, before it starts.
 pub(super) fn prepare(federation: &Federation) -> Result<()> {
     crate::Bitcoind::index_transactions(federation.dir())?;
     let file = federation.node_dir(NODE.into()).join("node.toml");
-    let url = format!(
-        "[web]\nurl = 'https://localhost:{}'",
-        federation.base_port() + PROXY_PORT
-    );
+    let url = format!("[web]\nurl = '{}'", public_url(federation));
     fs::write(&file, fs::read_to_string(&file)?.replace("[web]", &url))?;
     federation.add_settings(NODE, "[operator]\nkey = '../keys/operator.key'")
 }
@@ -66,6 +67,7 @@ pub(super) async fn go(
         "Another operator switches Lightning on, funds it and buys a channel, in her browser",
     );
     let board = studio.browser(LAPTOP).await?;
+    board.accept_own_certificates().await?;
     set_up(federation, &board, &provider).await?;
 
     story.step("The buyer pays for a can over two hops");
@@ -95,7 +97,7 @@ pub(super) async fn go(
     let returned_sats = jam(federation, &buyer, &in_sats).await?;
 
     board
-        .open(&format!("{}desk/lightning", federation.pages_url(NODE)))
+        .open(&format!("{}desk/lightning", public_url(federation)))
         .await?;
     board.shows("Working").await?;
     board.check_page("lightning-receiving").await?;
@@ -144,16 +146,9 @@ async fn connect(federation: &Federation, buyer: &Electrum, provider: &Electrum)
 }
 
 async fn set_up(federation: &Federation, board: &Browser<'_>, provider: &Electrum) -> Result<()> {
-    let (pages, link) = (
-        federation.pages_url(NODE),
-        federation.sign_in_link(NODE.into(), "operator").await?,
-    );
-    // The browser does not trust the proxy.
+    let pages = public_url(federation);
     board
-        .open(&format!(
-            "{pages}{}",
-            link.splitn(4, '/').last().unwrap_or_default()
-        ))
+        .open(&federation.sign_in_link(NODE.into(), "operator").await?)
         .await?;
     board.press("Sign in").await?;
     board.shows("Needs you").await?;
@@ -267,7 +262,7 @@ async fn printed_codes(federation: &Federation, board: &Browser<'_>) -> Result<(
     board
         .open(&format!(
             "{}desk/machines/{MACHINE}",
-            federation.pages_url(NODE)
+            public_url(federation)
         ))
         .await?;
     board.press("Lightning codes").await?;
@@ -317,7 +312,7 @@ async fn top_up(federation: &Federation, board: &Browser<'_>, buyer: &Electrum) 
     };
     let before = balance().await?.unwrap_or_default();
     board
-        .open(&format!("{}me?show=lightning", federation.pages_url(NODE)))
+        .open(&format!("{}me?show=lightning", public_url(federation)))
         .await?;
     board.press("Switch my address on").await?;
     board.read("#lnurl").await?;
