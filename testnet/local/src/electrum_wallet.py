@@ -175,6 +175,7 @@ def main(folder: str, server: str, port: str, peers: str, certificate: str) -> N
             "use_gossip": True,
             "lightning_listen": f"127.0.0.1:{peers}",
             "lightning_forward_payments": True,
+            "open_zeroconf_channels": True,
             "test_disable_automatic_fee_eta_update": True,
         }
     )

@@ -28,7 +28,11 @@ pub(crate) fn propose(admin: &Admin, kind: &str, title: &str, choices: &Choices)
 }
 
 /// The same for the terms on which a node takes Lightning payments, with the present ones filled in.
-pub(crate) fn propose_lightning(admin: &Admin, node: &str, now: Option<&LightningNode>) -> Markup {
+pub(crate) async fn propose_lightning(
+    admin: &Admin,
+    node: &str,
+    now: Option<&LightningNode>,
+) -> Result<Markup, Refusal> {
     let sites = Some(&admin.site_id).filter(|id| !id.is_empty());
     let terms = match now {
         Some(it) => {
@@ -38,18 +42,32 @@ pub(crate) fn propose_lightning(admin: &Admin, node: &str, now: Option<&Lightnin
             json!({"node": node, "operator_id": admin.member.id, "sites": Vec::from_iter(sites)})
         }
     };
-    let choices = Choices {
+    let mut choices = Choices {
         nodes: vec![(node.to_owned(), node.to_owned())],
         members: vec![(admin.member.id.to_string(), admin.name().to_string())],
         ..admin.choices()
     };
-    propose_with(
+    // A machine may stand at a site that has no record, and the present terms may name anybody's.
+    let machines = admin
+        .machines("")
+        .await?
+        .into_iter()
+        .filter_map(|view| view.machine);
+    let present = now.into_iter().flat_map(|it| it.sites.clone());
+    for id in machines.map(|machine| machine.site).chain(present) {
+        if choices.sites.iter().all(|(known, _)| known != id.as_str()) {
+            choices
+                .sites
+                .push((id.to_string(), admin.own.name_of(&id).to_string()));
+        }
+    }
+    Ok(propose_with(
         admin,
         "lightning",
         &json!({"kind": {"lightning": terms}}),
         &t!("lightning-propose-limit"),
         &choices,
-    )
+    ))
 }
 
 fn propose_with(

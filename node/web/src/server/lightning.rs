@@ -25,6 +25,7 @@ use crate::{
         posted_form::PostedForm,
         response::redirect,
     },
+    federation::decisions,
     forms,
 };
 
@@ -88,6 +89,7 @@ pub(super) async fn show(admin: Admin) -> Result<Response, ErrorPage> {
     }
     let terms = nodes.iter().find(|node| node.id == status.node);
     let running = running(&admin).await;
+    let propose = html! { @if admin.is("operator") { (decisions::propose_lightning(&admin, &status.node, terms).await?) } };
     let alerts = Vec::from_iter(
         status
             .alerts
@@ -106,7 +108,7 @@ pub(super) async fn show(admin: Admin) -> Result<Response, ErrorPage> {
                 @if !alerts.is_empty() && !it.liquidity.channels.is_empty() {
                     (parts::card(&t!("overview-needs-you"), &html! {}, &html! { @for alert in &alerts { p { (recorded(alert)) } } }))
                 }
-                (steps::all(&admin, &setup, it, terms, &status.node))
+                (steps::all(&setup, it, terms, &propose))
                 (channels::card(&it.liquidity, matches!(setup, LightningSetup::BuiltIn(_))))
             }
         }
@@ -124,13 +126,19 @@ fn figures(it: &Liquidity, terms: Option<&LightningNode>) -> Markup {
         parts::figure(&name, &money::sats(sats), &html! { (remark) })
     };
     let (debt, limit) = terms.map_or_else(Default::default, |it| (it.debt_sats, it.debt_sats_max));
-    let closing = Some(it.closing_sats).filter(|sats| *sats > Sats::ZERO);
+    let remark = |sats, words: fn(String) -> String| {
+        if sats > Sats::ZERO {
+            words(money::sats(sats))
+        } else {
+            String::new()
+        }
+    };
     html! {
         div class="figures wide" {
-            (figure(t!("lightning-can-receive"), it.inbound_sats(), t!("lightning-at-once", sats = money::sats(it.payment_sats_max()))))
-            (figure(t!("lightning-yours-in-channels"), it.channels.iter().map(|one| one.own_sats).sum(), closing.map(|sats| t!("lightning-coming-back", sats = money::sats(sats))).unwrap_or_default()))
-            (figure(t!("lightning-in-wallet"), it.chain_sats, t!("lightning-reserved", sats = money::sats(it.reserve_sats))))
-            (figure(t!("lightning-you-owe"), debt, t!("lightning-of-limit", sats = money::sats(limit))))
+            (figure(t!("lightning-can-receive"), it.inbound_sats(), remark(it.payment_sats_max(), |sats| t!("lightning-at-once", sats = sats))))
+            (figure(t!("lightning-yours-in-channels"), it.channels.iter().map(|one| one.own_sats).sum(), remark(it.closing_sats, |sats| t!("lightning-coming-back", sats = sats))))
+            (figure(t!("lightning-in-wallet"), it.chain_sats, remark(it.reserve_sats, |sats| t!("lightning-reserved", sats = sats))))
+            (figure(t!("lightning-you-owe"), debt, remark(limit, |sats| t!("lightning-of-limit", sats = sats))))
         }
     }
 }

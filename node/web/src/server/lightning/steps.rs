@@ -13,11 +13,7 @@ use maud::{Markup, html};
 
 use super::{Running, dialog, form};
 use crate::{
-    admin::{
-        Admin,
-        parts::{self, Tone},
-    },
-    federation::decisions,
+    admin::parts::{self, Tone},
     server::{LightningSetup, fields},
 };
 
@@ -53,19 +49,18 @@ fn button(what: &str, words: &str) -> Markup {
     )
 }
 
-/// `node` is this server's name in the federation.
+/// `propose` is the button that proposes a limit.
 pub(super) fn all(
-    admin: &Admin,
     setup: &LightningSetup,
     it: &Running,
     terms: Option<&LightningNode>,
-    node: &str,
+    propose: &Markup,
 ) -> Markup {
     let has_channel = !it.liquidity.channels.is_empty();
     let is_allowed = terms.is_some_and(|it| it.debt_sats_max > Sats::ZERO);
     let debt = html! {
         @if terms.is_some_and(|it| it.debt_sats > Sats::ZERO) { (parts::link(&t!("cover-pay-what-you-owe"), "/desk/bitcoin")) }
-        @if admin.is("operator") { (decisions::propose_lightning(admin, node, terms)) }
+        (propose)
     };
     let list = html! {
         div class="list" {

@@ -236,7 +236,7 @@ async fn await_channel(federation: &Federation, board: &Browser<'_>) -> Result<(
     .await?;
     confirm(federation, 6).await?;
     let terms = [
-        ("Sites whose machines it serves", NODE_NAMES[0]),
+        (NODE_NAMES[0], ""),
         ("Most that the operator may owe", "500000"),
     ];
     board.dialog("Propose a limit", &terms, "Propose").await?;
