@@ -102,6 +102,10 @@ class Provider:
             "funding_outpoint": channel.funding_outpoint.to_str(),
             "expires_at": in_days(order["channel_expiry_blocks"] // 144),
         }
+        # Electrum names its fee only for a channel that was confirmed when it opened.
+        while not channel.short_channel_id:
+            await asyncio.sleep(0.5)
+        peer.send_channel_update(channel)
 
     def listen(self) -> None:
         """Takes the messages of LSPS, which Electrum would ignore."""
