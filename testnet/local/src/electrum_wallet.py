@@ -71,7 +71,7 @@ class Provider:
             "payment": {
                 "onchain": {
                     "state": "EXPECT_PAYMENT",
-                    "expires_at": in_days(1),
+                    "expires_at": in_days(3_650),
                     "fee_total_sat": str(FEE_SATS),
                     "order_total_sat": str(FEE_SATS),
                     "address": await self.commands.createnewaddress(),

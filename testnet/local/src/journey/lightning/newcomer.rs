@@ -218,6 +218,11 @@ async fn await_channel(federation: &Federation, board: &Browser<'_>) -> Result<(
         own("order --pay").await.is_err(),
         "the order was paid twice"
     );
+    let end_s = own("order").await?["order"]["expires_s"].as_u64();
+    ensure!(
+        end_s <= Some(crate::now_ms() / 1000 + 24 * 60 * 60),
+        "the provider can keep an order open for years"
+    );
     // The fee, and then the provider's channel.
     confirm(federation, 1).await?;
     until(
@@ -308,7 +313,9 @@ async fn buy_by_code(federation: &Federation, buyer: &Electrum, link: &str) -> R
 async fn top_up(federation: &Federation, board: &Browser<'_>, buyer: &Electrum) -> Result<u64> {
     const SATS: u64 = 200_000;
     let balance = async || {
-        anyhow::Ok(federation.cli().line("tab show").await?["tab"]["balance_sats"].as_u64())
+        anyhow::Ok(
+            federation.cli().line("tab show operator").await?["tab"]["balance_sats"].as_u64(),
+        )
     };
     let before = balance().await?.unwrap_or_default();
     board
