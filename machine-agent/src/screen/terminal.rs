@@ -379,7 +379,7 @@ mod tests {
     fn a_display_that_is_too_small_for_the_invoice_shows_a_whole_code_without_it() {
         use dctrl_proto::v1::{LightningInvoice, Product, Vend};
         let lightning = Some(LightningInvoice {
-            bolt11: "q".repeat(450),
+            bolt11: format!("lnbc{}", "q".repeat(446)),
             ..LightningInvoice::default()
         });
         let vend = Vend {

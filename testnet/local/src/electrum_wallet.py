@@ -63,7 +63,7 @@ class Provider:
             return OPTIONS
         if method == "lsps1.get_order":
             return self.orders[params["order_id"]]
-        order = params | {
+        order: Json = params | {
             "order_id": str(len(self.orders)),
             "created_at": in_days(0),
             "order_state": "CREATED",

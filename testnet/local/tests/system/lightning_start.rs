@@ -116,6 +116,7 @@ async fn serve(routes: Router) -> Result<String> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "starts processes; run by cargo xtask test"]
 async fn lightning_follows_a_channel_through_electrumx_with_a_pinned_certificate() -> Result<()> {
     let (folder, ports) = (tempfile::tempdir()?, free_ports()?);
     let (dir, base) = (folder.path(), ports.base());
@@ -188,6 +189,7 @@ fn with_estimates(url: String, has_estimates: Arc<AtomicBool>) -> Router {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "starts processes; run by cargo xtask test"]
 async fn on_mainnet_lightning_says_that_a_new_bitcoind_has_no_fee_estimates_and_starts_later()
 -> Result<()> {
     let (folder, ports) = (tempfile::tempdir()?, free_ports()?);
@@ -232,6 +234,7 @@ async fn on_mainnet_lightning_says_that_a_new_bitcoind_has_no_fee_estimates_and_
 
 /// No Esplora server can be installed here, so this one answers only what a start needs.
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "starts processes; run by cargo xtask test"]
 async fn lightning_starts_with_esplora_and_asks_its_gossip_server() -> Result<()> {
     let (folder, asked) = (tempfile::tempdir()?, Arc::new(Mutex::new(Vec::new())));
     let (estimates, heard) = (Arc::new(Mutex::new("{}")), asked.clone());

@@ -277,7 +277,7 @@ fn only_the_clubs_own_staff_send_a_failed_email_again_and_never_a_sent_one() {
         ""
     );
     assert_eq!(
-        club.says(crate::sites::OTTO, "mail.resend", &again("cellar")),
+        club.says(crate::sites::OTTO, "mail.resend", &again("yard")),
         "mail.resend"
     );
     assert_eq!(
@@ -301,7 +301,7 @@ fn a_failed_email_about_an_invoice_is_not_sent_again_once_that_is_disputed() {
     let mut club = club();
     fail(&mut club);
     club.does(
-        ALICE,
+        BOB,
         "dues.dispute",
         json!({"invoice_id": email(&club, 1).about}),
     );
