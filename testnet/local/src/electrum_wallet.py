@@ -28,6 +28,8 @@ Json = dict[str, Any]
 
 LSPS_MESSAGE = (37913).to_bytes(2, "big")
 FEE_SATS = 8_000
+# An order of this size counts as paid from another wallet as soon as it is made.
+HELD_SATS = "2000000"
 OPTIONS: Json = {
     "min_required_channel_confirmations": 1,
     "min_funding_confirms_within_blocks": 6,
@@ -62,7 +64,10 @@ class Provider:
         if method == "lsps1.get_info":
             return OPTIONS
         if method == "lsps1.get_order":
-            return self.orders[params["order_id"]]
+            known = self.orders[params["order_id"]]
+            if known["lsp_balance_sat"] == HELD_SATS:
+                known["payment"]["onchain"]["state"] = "HOLD"
+            return known
         order: Json = params | {
             "order_id": str(len(self.orders)),
             "created_at": in_days(0),

@@ -5,7 +5,7 @@ mod assisting;
 pub(crate) mod bank;
 mod debits;
 mod dunning;
-mod email;
+pub(crate) mod email;
 pub(crate) mod import;
 mod invoicing;
 mod mistakes;

@@ -52,6 +52,7 @@ pub(crate) fn supervise(settings: &Settings, stop: &Stop, health: &Health, news:
         for line in lines.map_while(Result::ok) {
             if line.is_empty() {
                 health.clear("process");
+                why = None;
                 news();
             } else {
                 health.raise("process", line.clone());

@@ -68,19 +68,7 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     go_back(&screen).await?;
 
     story.step("Somebody pays with an old phone, without scripts");
-    let phone = studio.browser(PLAIN).await?;
-    phone.open(&sticker(federation).await?).await?;
-    phone.touch(&slot()).await?;
-    phone.read("#wallet").await?;
-    let link = phone.link("#wallet").await?;
-    phone.check_page("lightning-phone").await?;
-    lightning_first(&phone, "lightning-phone-on-chain", async || {
-        phone.link("#wallet").await
-    })
-    .await?;
-    lightning.wallet.run(&["pay", &link]).await?;
-    phone.read(".mark.take").await?;
-    phone.close().await?;
+    old_phone(federation, lightning, studio).await?;
     let cans = federation.trace().pulses()?.len();
     ensure!(cans == TIMED + 2, "{cans} pulses");
 
@@ -110,6 +98,26 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
         "paid_sats": paid["payment"]["sats"], "returned_after_jam_sats": returned_sats, "owed_sats": owed_sats,
         "basket_sats": basket_sats, "electrum": electrum,
     }))
+}
+
+async fn old_phone(
+    federation: &Federation,
+    lightning: &Lightning,
+    studio: &super::Studio,
+) -> Result<()> {
+    let phone = studio.browser(PLAIN).await?;
+    phone.open(&sticker(federation).await?).await?;
+    phone.touch(&slot()).await?;
+    phone.read("#wallet").await?;
+    let link = phone.link("#wallet").await?;
+    phone.check_page("lightning-phone").await?;
+    lightning_first(&phone, "lightning-phone-on-chain", async || {
+        phone.link("#wallet").await
+    })
+    .await?;
+    lightning.wallet.run(&["pay", &link]).await?;
+    phone.read(".mark.take").await?;
+    phone.close().await
 }
 
 /// The code is for Lightning alone, and the chain is one tap away. This machine has no drop sensor.

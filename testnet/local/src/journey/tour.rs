@@ -11,12 +11,13 @@ use super::{
 use crate::{demo::club::Club, story::Story};
 
 /// Each page by its name, the links that lead there from the page before, and some of its words.
-const PAGES: [(&str, &[&str], &str); 28] = [
+const PAGES: [(&str, &[&str], &str); 29] = [
     ("overview", &[], "Income"),
     ("members", &["Members"], "Ben Okafor"),
     ("member", &["Alice Adeyemi"], "Signing in"),
     ("import", &["Members", "Import"], "Member list"),
     ("email", &["Email"], "Write news"),
+    ("outbox", &["Outbox"], "No email has failed"),
     ("dues", &["Dues"], "Student"),
     ("bank", &["Bank"], "are booked"),
     ("bitcoin", &["Bitcoin"], "In the wallet"),

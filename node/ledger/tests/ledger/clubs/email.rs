@@ -262,6 +262,14 @@ fn fail(club: &mut Federation) {
     assert_eq!(email(club, 1).state(), MailState::Failed);
 }
 
+/// A state with a failed email, and the action that sends it again.
+pub(crate) fn resend_action() -> (Federation, [dctrl_proto::v1::SignedAction; 1]) {
+    let mut club = club();
+    fail(&mut club);
+    let action = club.written(OPERATOR, "mail.resend", &json!({"site_id": "hall"}));
+    (club, [action])
+}
+
 #[test]
 fn only_the_clubs_own_staff_send_a_failed_email_again_and_never_a_sent_one() {
     let mut club = club();

@@ -102,6 +102,8 @@ pub(super) async fn go(
     board.shows("Working").await?;
     board.check_page("lightning-receiving").await?;
     board.close().await?;
+    story.step("An order whose payment the provider already holds is not paid again");
+    held_order(federation).await?;
     Ok(
         json!({"can_sats": CAN_SATS, "routing_fee_sats": fee_sats, "lnurl_sats": lnurl_sats, "topped_up_sats": topped_up_sats, "returned_after_jam_sats": returned_sats}),
     )
@@ -186,7 +188,7 @@ async fn buy_channel(federation: &Federation, board: &Browser<'_>, page: &str) -
     board.press("Add funds").await?;
     federation
         .chain()?
-        .pay(&board.read("#address").await?, 60_000)
+        .pay(&board.read("#address").await?, 100_000)
         .await?;
     board.check_page("lightning-fund").await?;
     confirm(federation, 1).await?;
@@ -202,18 +204,26 @@ async fn buy_channel(federation: &Federation, board: &Browser<'_>, page: &str) -
     await_channel(federation, board).await
 }
 
+/// Runs `dctrl lightning` on the node's own computer.
+async fn own(federation: &Federation, words: &str) -> Result<Value> {
+    let settings = federation.node_dir(NODE.into()).join("node.toml");
+    let line = format!("lightning {words} --node-config {}", settings.display());
+    federation.cli().line(&line).await
+}
+
+/// The provider calls such an order `HOLD`, a state that ldk-node cannot read.
+async fn held_order(federation: &Federation) -> Result<()> {
+    own(federation, "buy --sats 2000000 --days 30").await?;
+    let paid = own(federation, "order --pay").await;
+    ensure!(
+        format!("{paid:?}").contains("so nothing was sent"),
+        "{paid:?}"
+    );
+    Ok(())
+}
+
 async fn await_channel(federation: &Federation, board: &Browser<'_>) -> Result<()> {
-    let settings = federation
-        .node_dir(NODE.into())
-        .join("node.toml")
-        .display()
-        .to_string();
-    let own = async |words: &str| {
-        federation
-            .cli()
-            .line(&format!("lightning {words} --node-config {settings}"))
-            .await
-    };
+    let own = async |words| own(federation, words).await;
     ensure!(
         own("order --pay").await.is_err(),
         "the order was paid twice"

@@ -42,6 +42,8 @@ const MAY_ADD: &[(&str, &str)] = &[
     ("message.post", "message"),
     ("door.open", "passage"),
     ("list.set", "list-by"),
+    // A node counts the invoices that it has asked for itself, for each member's address.
+    ("lightning.receive", "lightning-received"),
 ];
 
 const SITE_ACCOUNTS: &str = "site-account site-account-of site-balance";
