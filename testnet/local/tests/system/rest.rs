@@ -15,7 +15,18 @@ const RUN_LIMIT: Duration = Duration::from_secs(480);
 
 #[tokio::test]
 #[ignore = "starts processes; run by cargo xtask test"]
-async fn schemathesis_finds_no_fault_and_no_undocumented_answer() -> Result<()> {
+async fn schemathesis_finds_no_fault_and_no_undocumented_answer_at_the_boundaries() -> Result<()> {
+    run_phases("examples,coverage").await
+}
+
+#[tokio::test]
+#[ignore = "starts processes; run by cargo xtask test"]
+async fn schemathesis_finds_no_fault_and_no_undocumented_answer_by_chance() -> Result<()> {
+    run_phases("fuzzing,stateful").await
+}
+
+/// Making up the requests keeps one core busy, and all phases together take too long for one test.
+async fn run_phases(phases: &str) -> Result<()> {
     let stage = Stage::start(Options::default()).await?;
     let token = stage.cli().run(&["key", "token"]).await?.ok()?;
     let missing = || format!("{PROGRAM} names no program: run `cargo xtask setup schemathesis`");
@@ -38,7 +49,7 @@ async fn schemathesis_finds_no_fault_and_no_undocumented_answer() -> Result<()> 
             "--request-timeout",
             "15",
         ])
-        .args(["--continue-on-failure", "--no-color"])
+        .args(["--phases", phases, "--continue-on-failure", "--no-color"])
         .current_dir(stage.dir())
         .stdin(Stdio::null())
         .kill_on_drop(true);
@@ -48,5 +59,6 @@ async fn schemathesis_finds_no_fault_and_no_undocumented_answer() -> Result<()> 
     let said = said.await?;
     let text = String::from_utf8_lossy(&said.stdout).into_owned();
     ensure!(said.status.success(), "{text}");
+    println!("{text}");
     stage.end().await
 }
