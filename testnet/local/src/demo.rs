@@ -105,7 +105,7 @@ async fn stay(
         federation.cli_config().display()
     ));
     story.say(steps::next_commands(federation));
-    story.say(steps::lightning_commands(federation, lightning));
+    story.say(steps::lightning_commands(federation, lightning).await);
     story.step("Meanwhile a club is founded, and lives through a year");
     let (programs, dir) = (federation.programs().clone(), federation.dir().join("club"));
     let opened = async {

@@ -32,6 +32,10 @@ pub(super) async fn play(
         .lightning
         .then(|| Lightning::prepare(federation))
         .transpose()?;
+    if lightning.is_some() {
+        // The Lightning page is for the person who runs the server.
+        federation.add_settings(0, "[operator]\nkey = '../keys/operator.key'")?;
+    }
     start(federation, story).await?;
     if let Some(lightning) = &lightning {
         story.step(
@@ -281,7 +285,7 @@ pub(super) fn next_commands(federation: &Federation) -> String {
 }
 
 /// What to try with Lightning, or how to get it.
-pub(super) fn lightning_commands(federation: &Federation, has_it: bool) -> String {
+pub(super) async fn lightning_commands(federation: &Federation, has_it: bool) -> String {
     if !has_it {
         return "To pay by Lightning, stop this and run `cargo xtask demo lightning`.".to_owned();
     }
@@ -292,12 +296,15 @@ pub(super) fn lightning_commands(federation: &Federation, has_it: bool) -> Strin
             .display()
             .to_string()
     };
+    let link = federation.sign_in_link(lightning::SITE, "operator").await;
     format!(
         "dctrl lightning pay '<uri or invoice>' --node-config {}    # the customer\n\
          dctrl lightning status --node-config {}    # the site\n\
-         dctrl lightning list                  # who owes what",
+         dctrl lightning list                  # who owes what\n\n\
+         Or sign in as the site's operator, and open Lightning in the menu:\n{}",
         of(federation.len() - 1),
         of(lightning::SITE),
+        link.unwrap_or_else(|error| format!("{error:#}")),
     )
 }
 
