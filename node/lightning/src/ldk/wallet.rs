@@ -153,7 +153,7 @@ impl Wallet {
     }
 
     /// Says how much there is, if that is the cause.
-    fn unable(&self, error: NodeError) -> LightningError {
+    fn unable(&self, error: NodeError, advice: &str) -> LightningError {
         match error {
             NodeError::InsufficientFunds => {}
             NodeError::ChannelCreationFailed => {
@@ -167,8 +167,7 @@ impl Wallet {
             self.node.list_balances().spendable_onchain_balance_sats,
         ));
         refused(format!(
-            "the node can spend {has} on the chain. That has to cover the miners' fee, too, and \
-             for a new channel a reserve of 25,000 sats: `dctrl lightning fund`"
+            "the node can spend {has} on the chain. That has to cover the miners' fee, too{advice}"
         ))
     }
 
@@ -178,7 +177,12 @@ impl Wallet {
         let id = self
             .node
             .open_channel(key, endpoint, sats.0, None, None)
-            .map_err(|error| self.unable(error))?;
+            .map_err(|error| {
+                self.unable(
+                    error,
+                    ", and a reserve of 25,000 sats: `dctrl lightning fund`",
+                )
+            })?;
         let ended = wait_for(|| {
             let (closed, why) = self
                 .closed
@@ -227,12 +231,15 @@ impl Wallet {
         let checked = address
             .parse::<Address<NetworkUnchecked>>()
             .and_then(|it| it.require_network(network));
-        let address =
-            checked.map_err(|_| refused(format!("{address:?} is no address of {network}")))?;
+        let address = checked.map_err(|_| {
+            refused(format!(
+                "{address:?} is not an address of this node's bitcoin network ({network})"
+            ))
+        })?;
         let least = Sats(address.script_pubkey().minimal_non_dust().to_sat());
         if sats.is_some_and(|sats| sats < least) {
             return Err(refused(format!(
-                "the chain carries no less than {least} sats to this address"
+                "the smallest amount that can be sent to this address is {least} sats"
             )));
         }
         let coins = self.node.onchain_payment();
@@ -240,7 +247,7 @@ impl Wallet {
             Some(sats) => coins.send_to_address(&address, sats.0, None),
             None => coins.send_all_to_address(&address, true, None),
         };
-        Ok(sent.map_err(|error| self.unable(error))?.to_string())
+        Ok(sent.map_err(|error| self.unable(error, ""))?.to_string())
     }
 
     /// What is on its way or paid is not paid again.

@@ -49,6 +49,7 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     };
     let content = html! {
         @for trouble in dues::troubles(&reply) { p class="fault" { (trouble) } }
+        @if failed.is_empty() && reply.mails_waiting == 0 { p { (t!("outbox-all-sent")) } }
         @if let Some(it) = admin.site().server.email_usage() { (usage(it)) }
         (parts::card(&t!("outbox-failed"), &html! {}, &parts::table_or(&table(&admin, failed, &names), &t!("outbox-nothing-failed"))))
         (parts::card(&t!("outbox-waiting"), &html! {}, &waits))

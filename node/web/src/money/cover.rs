@@ -36,7 +36,8 @@ pub(super) async fn cards(
     })
 }
 
-fn settle(admin: &Admin, form: Form) -> Markup {
+/// The button and the dialog with which an operator pays a debt.
+pub(crate) fn settle(admin: &Admin, form: Form) -> Markup {
     let form = form.note(t!("cover-it-is-paid-from"));
     form.fields(&["sats"], &admin.choices()).dialog(
         &t!("cover-pay-what-you-owe"),

@@ -3,7 +3,7 @@
 pub(crate) mod accounts;
 mod bitcoin;
 mod claim;
-mod cover;
+pub(crate) mod cover;
 pub(crate) mod my_balance;
 mod payout;
 mod psbt;

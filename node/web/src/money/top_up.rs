@@ -44,7 +44,7 @@ pub(crate) fn section(user: &CurrentUser, reply: &TabReply, params: &QueryParams
             }
         }
         @let has_address = tab.is_some_and(|tab| tab.has_lightning_address);
-        @if has_address || (reply.lightning_sats_max > Sats::ZERO && user.site().is_public()) { (address(user, has_address, params)) }
+        @if has_address || reply.lightning_sats_max > Sats::ZERO { (address(user, has_address, params)) }
     }
 }
 
@@ -69,6 +69,8 @@ fn address(user: &CurrentUser, is_on: bool, params: &QueryParams) -> Markup {
                 (qr::code(&money::scanned(&link), &t!("tab-your-address-as-qr")))
                 p { a class="act second" id="lnurl" href=(link) { (t!("my-dues-open-wallet")) } }
                 (switch(t!("top-up-switch-address-off")))
+            } @else if !user.site().is_public() {
+                p { (t!("top-up-address-needs-domain")) }
             } @else {
                 p { (t!("top-up-address-offered", id = user.member.id)) }
                 (switch(t!("top-up-switch-address-on")))

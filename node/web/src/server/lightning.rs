@@ -13,9 +13,10 @@ use dctrl_lightning::{
     manage::{Command, Done, Payment},
     order::Order,
 };
-use dctrl_proto::v1::{LightningNode, Sats};
+use dctrl_proto::v1::{LightningNode, LightningSettle, Sats};
 use dctrl_ui::{components::qr, features::lightning, format::money, parse, text::recorded};
 use maud::{Markup, html};
+use serde_json::json;
 
 use super::{Change, LightningSetup, Owner, blocking, page::only_owner};
 use crate::{
@@ -27,6 +28,7 @@ use crate::{
     },
     federation::decisions,
     forms,
+    money::cover,
 };
 
 pub(super) const PATH: &str = "/desk/lightning";
@@ -108,6 +110,7 @@ pub(super) async fn show(admin: Admin) -> Result<Response, ErrorPage> {
                 @if !alerts.is_empty() && !it.liquidity.channels.is_empty() {
                     (parts::card(&t!("overview-needs-you"), &html! {}, &html! { @for alert in &alerts { p { (recorded(alert)) } } }))
                 }
+                @if terms.is_some_and(|it| it.debt_sats > Sats::ZERO && it.operator_id == admin.member.id) { (debt(&admin)) }
                 (steps::all(&setup, it, terms, &propose))
                 (channels::card(&it.liquidity, matches!(setup, LightningSetup::BuiltIn(_))))
             }
@@ -119,6 +122,12 @@ pub(super) async fn show(admin: Admin) -> Result<Response, ErrorPage> {
         &parts::link(&t!("lightning-refresh"), PATH),
         &content,
     ))
+}
+
+fn debt(admin: &Admin) -> Markup {
+    let button = cover::settle(admin, admin.form::<LightningSettle>(json!({})));
+    let content = html! { p { (t!("lightning-debt-explained")) } };
+    parts::card(&t!("lightning-your-debt"), &button, &content)
 }
 
 fn figures(it: &Liquidity, terms: Option<&LightningNode>) -> Markup {
@@ -133,9 +142,18 @@ fn figures(it: &Liquidity, terms: Option<&LightningNode>) -> Markup {
             String::new()
         }
     };
+    let held = terms.map(|it| it.held_sats).unwrap_or_default();
+    let room = limit.saturating_sub(debt).saturating_sub(held);
+    let at_once = if room < it.payment_sats_max() {
+        t!("lightning-limit-allows", sats = money::sats(room))
+    } else {
+        remark(it.payment_sats_max(), |sats| {
+            t!("lightning-at-once", sats = sats)
+        })
+    };
     html! {
         div class="figures wide" {
-            (figure(t!("lightning-can-receive"), it.inbound_sats(), remark(it.payment_sats_max(), |sats| t!("lightning-at-once", sats = sats))))
+            (figure(t!("lightning-can-receive"), it.inbound_sats(), at_once))
             (figure(t!("lightning-yours-in-channels"), it.channels.iter().map(|one| one.own_sats).sum(), remark(it.closing_sats, |sats| t!("lightning-coming-back", sats = sats))))
             (figure(t!("lightning-in-wallet"), it.chain_sats, remark(it.reserve_sats, |sats| t!("lightning-reserved", sats = sats))))
             (figure(t!("lightning-you-owe"), debt, remark(limit, |sats| t!("lightning-of-limit", sats = sats))))
@@ -194,8 +212,18 @@ pub(super) async fn change(
     let command =
         command(&what, &posted).map_err(|why| ErrorPage::before_payment(invalid(why), PATH))?;
     let command = command.ok_or_else(|| not_found(t!("src-there-is-no-page", path = what)))?;
+    let error = match command {
+        Command::Pay { .. } | Command::PayOrder { .. } | Command::Withdraw { .. } => {
+            ErrorPage::unsure
+        }
+        _ => ErrorPage::before_payment,
+    };
+    let withdrawn = match &command {
+        Command::Withdraw { sats, .. } => *sats,
+        _ => None,
+    };
     let done = ask(&owner, command).await;
-    let done = done.map_err(|why| ErrorPage::unsure(invalid(recorded(&why)), PATH))?;
+    let done = done.map_err(|why| error(invalid(recorded(&why)), PATH))?;
     let back = parts::link(&t!("common-continue"), PATH);
     let notice = match done {
         // These two are shown at once, because a link that carried them could be forged.
@@ -214,7 +242,10 @@ pub(super) async fn change(
         Done::Order(_) if what == "buy" => t!("lightning-offer-made"),
         Done::Order(_) => t!("lightning-order-paid"),
         Done::Closing(_) => t!("lightning-channel-closes"),
-        Done::Txid(txid) => t!("lightning-sent", txid = txid),
+        Done::Txid(txid) => match withdrawn {
+            Some(sats) => t!("lightning-sent", sats = money::sats(sats), txid = txid),
+            None => t!("lightning-sent-all", txid = txid),
+        },
         Done::Payment(Payment::Paid { sats, fee_sats, .. }) => t!(
             "lightning-invoice-paid",
             sats = money::sats(sats),

@@ -40,7 +40,10 @@ fn every_email_arrives_after_gmails_quota_has_reset() {
             .to_string()
             .contains("A mail did not go out")
     });
-    admin.open(OUTBOX).assert_shows("No email has failed");
+    admin
+        .open(OUTBOX)
+        .assert_shows("No email has failed")
+        .assert_lacks("Everything has gone out");
     assert_eq!(mailbox.count(), 0);
     mailbox.refuse_with(None);
     for (to, subject) in [
@@ -50,7 +53,7 @@ fn every_email_arrives_after_gmails_quota_has_reset() {
     ] {
         mailbox.take(&format!("{to}@example.org"), subject);
     }
-    admin.open(OUTBOX).wait_for("No email is waiting");
+    admin.open(OUTBOX).wait_for("Everything has gone out");
     assert_eq!(mailbox.count(), 0);
 }
 

@@ -239,6 +239,10 @@ async fn settle(
     admin_browser.shows("Topped up").await?;
     let balance = admin_browser.read("#balance").await?;
     ensure!(balance.starts_with("900"), "the tab has {balance}");
+    admin_browser
+        .open(&format!("{home}me?show=lightning"))
+        .await?;
+    admin_browser.shows("it has no public domain").await?;
     admin_browser.open(&format!("{home}desk/bitcoin")).await?;
     admin_browser.press("Pay what you owe").await?;
     admin_browser.enter(&[("Amount", "900")]).await?;

@@ -1,6 +1,7 @@
 //! The channels of this server's Lightning node with their fees, and the ways to take money out.
 
 use dctrl_lightning::{Channel, ChannelState, Liquidity, manage::FEE_EXAMPLE_SATS};
+use dctrl_proto::v1::Sats;
 use dctrl_ui::{
     components::form,
     format::money::sats,
@@ -38,11 +39,12 @@ pub(super) fn card(it: &Liquidity, is_built_in: bool) -> Markup {
             }),
             sats(one.own_sats).into(),
             one.fee_for(FEE_EXAMPLE_SATS).map(sats).unwrap_or_default().into(),
-            parts::buttons_cell(&html! { @if is_built_in { (close(one)) } }),
+            parts::buttons_cell(&html! { @if is_built_in { (close(one, it.channels.len() == 1)) } }),
         ]);
     }
     let content = html! {
         (parts::table_or(&table, &t!("lightning-no-channel-yet")))
+        p class="quiet" { (t!("lightning-where-codes-are")) }
         p class="quiet" { (t!("lightning-node-key")) " " code { (it.node_id) } }
     };
     parts::card(
@@ -52,9 +54,13 @@ pub(super) fn card(it: &Liquidity, is_built_in: bool) -> Markup {
     )
 }
 
-fn close(channel: &Channel) -> Markup {
+fn close(channel: &Channel, is_last: bool) -> Markup {
     let inside = html! {
-        p { (t!("lightning-close-explained", sats = sats(channel.own_sats), fee = sats(channel.closing_fee_sats))) }
+        p {
+            (t!("lightning-close-explained", sats = sats(channel.own_sats)))
+            @if channel.closing_fee_sats > Sats::ZERO { " " (t!("lightning-close-costs", fee = sats(channel.closing_fee_sats))) }
+        }
+        @if is_last { p class="fault" { (t!("lightning-close-last")) } }
         (form::hidden("channel", &channel.id))
         @if channel.state != ChannelState::Usable { (form::switch(&t!("lightning-close-by-force"), "force", false)) }
     };

@@ -22,6 +22,7 @@ fn provider_fields(now: Option<&Provider>) -> Markup {
     html! {
         (fields::line(&t!("lightning-provider"), &t!("lightning-provider-hint"), "provider", address))
         (fields::line(&t!("lightning-token"), &t!("lightning-token-hint"), "token", token.unwrap_or_default()))
+        p class="quiet" { (t!("lightning-server-restarts")) }
     }
 }
 
@@ -58,10 +59,7 @@ pub(super) fn all(
 ) -> Markup {
     let has_channel = !it.liquidity.channels.is_empty();
     let is_allowed = terms.is_some_and(|it| it.debt_sats_max > Sats::ZERO);
-    let debt = html! {
-        @if terms.is_some_and(|it| it.debt_sats > Sats::ZERO) { (parts::link(&t!("cover-pay-what-you-owe"), "/desk/bitcoin")) }
-        (propose)
-    };
+
     let list = html! {
         div class="list" {
             @if let LightningSetup::BuiltIn(provider) = setup {
@@ -71,7 +69,7 @@ pub(super) fn all(
             } @else {
                 p class="quiet" { (t!("lightning-lnd-is-yours")) }
             }
-            (step(&t!("lightning-step-allow"), &t!("lightning-step-allow-detail"), is_allowed, &debt))
+            (step(&t!("lightning-step-allow"), &t!("lightning-step-allow-detail"), is_allowed, propose))
         }
     };
     let order = it

@@ -96,17 +96,38 @@ pub(super) async fn go(
     story.step("The motor jams after a scan: the money is back in Electrum");
     let returned_sats = jam(federation, &buyer, &in_sats).await?;
 
-    board
-        .open(&format!("{}desk/lightning", public_url(federation)))
-        .await?;
-    board.shows("Working").await?;
-    board.check_page("lightning-receiving").await?;
+    story.step("The operator pays a part of her debt, and withdraws from the node's wallet");
+    look_after(federation, &board, &buyer).await?;
     board.close().await?;
     story.step("An order whose payment the provider already holds is not paid again");
     held_order(federation).await?;
     Ok(
         json!({"can_sats": CAN_SATS, "routing_fee_sats": fee_sats, "lnurl_sats": lnurl_sats, "topped_up_sats": topped_up_sats, "returned_after_jam_sats": returned_sats}),
     )
+}
+
+async fn look_after(federation: &Federation, board: &Browser<'_>, wallet: &Electrum) -> Result<()> {
+    board
+        .open(&format!("{}desk/lightning", public_url(federation)))
+        .await?;
+    board.shows("Working").await?;
+    board.shows("but your limit allows only").await?;
+    board.check_page("lightning-receiving").await?;
+    board
+        .dialog("Pay what you owe", &[("Amount", "900")], "Pay")
+        .await?;
+    board.shows("of what you owe for Lightning").await?;
+    let address = wallet.ask(json!(["getunusedaddress"])).await?;
+    let link = format!(" bitcoin:{}?amount=0.000007 ", text(&address)?);
+    board
+        .dialog(
+            "Withdraw from the wallet",
+            &[("Bitcoin address", &link)],
+            "Send",
+        )
+        .await?;
+    board.shows("Sent 700").await?;
+    confirm(federation, 1).await
 }
 
 /// Waits for a transaction, and confirms it.
