@@ -18,7 +18,7 @@ use dctrl_proto::v1::{
 use serde_json::{Value, json};
 
 use crate::common::payouts::{stranger, with_payouts};
-use crate::common::{Federation, Key, OPERATOR, payment};
+use crate::common::{Federation, Key, NODES, OPERATOR, payment};
 use crate::sites::{BOB, OTTO, owner};
 
 const MALLORY: u8 = 70;
@@ -96,14 +96,25 @@ fn founded(change: impl FnOnce(&mut Genesis)) -> Federation {
     all
 }
 
-/// A state, and one of each action about debts and offers that it would accept.
-pub(crate) fn debt_and_offer_actions() -> (Federation, [SignedAction; 3]) {
+/// A state, and one of each action about debts, offers and Lightning addresses that it would accept.
+pub(crate) fn debt_and_offer_actions() -> (Federation, [SignedAction; 5]) {
     let mut all = federation();
     all.does(MALLORY, "tab.cash", cash("bob", 1_000));
     all.deposit(MALLORY, 2_000);
     let offer = all.offers(MALLORY, "site.grant", roles("south", "bob", &["staff"]));
+    let terms = json!({"node": "node-0", "operator_id": "olga", "sites": ["hall"], "debt_sats_max": 10_000});
+    all.overrule(json!({"lightning": terms}));
+    all.does(
+        NODES[0],
+        "lightning.liquidity",
+        json!({"inbound_sats": 10_000}),
+    );
+    all.does(BOB, "lightning.address", json!({"enabled": true}));
+    let receive = json!({"member_id": "bob", "sats": 1_000, "description_hash": "07".repeat(32)});
     let actions = [
         all.written(MALLORY, "debt.settle", &json!({"sats": 1_000})),
+        all.written(BOB, "lightning.address", &json!({"enabled": false})),
+        all.written(NODES[0], "lightning.receive", &receive),
         all.written(BOB, "offer.accept", &offer),
         all.written(BOB, "offer.decline", &offer),
     ];

@@ -1,6 +1,6 @@
 //! Payments by Lightning. Node 0 takes them, and Olga owes them.
 
-pub(crate) mod addresses;
+mod addresses;
 mod any_order;
 mod bad_invoices;
 mod debt;

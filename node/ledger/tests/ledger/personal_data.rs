@@ -137,9 +137,10 @@ fn replacing(found: &query::ClearText, key_id: &str, text: &str) -> TextEncrypt 
 }
 
 /// A state, and one of each action that it would accept about encrypted texts, standbys, imports
-/// a club's bank account and opening hours.
-pub(crate) fn text_actions() -> (Federation, [SignedAction; 14]) {
+/// a club's bank account, opening hours and the outbox.
+pub(crate) fn text_actions() -> (Federation, [SignedAction; 15]) {
     let mut all = busy_club();
+    let resend = crate::clubs::email::resend_action(&mut all);
     let [ready, sight] = crate::standbys::standby_actions(&mut all);
     let id = all.makes(NODES[0], "text_key.add", key("hall", 1, &[0]));
     all.does(BOB, "message.post", post("hall", "Hello"));
@@ -162,6 +163,7 @@ pub(crate) fn text_actions() -> (Federation, [SignedAction; 14]) {
         invoicing,
         hours,
         unlock,
+        resend,
     ];
     (all, actions)
 }

@@ -4,6 +4,7 @@ use dctrl_ledger::query;
 use dctrl_proto::email_template::LEASE_MS;
 use dctrl_proto::v1::{
     DuesTransfer, GetClubRequest, MailKind, MailNews, MailState, MailTake, MemberMail, Outcome,
+    SignedAction,
 };
 use serde_json::{Value, json};
 
@@ -262,12 +263,10 @@ fn fail(club: &mut Federation) {
     assert_eq!(email(club, 1).state(), MailState::Failed);
 }
 
-/// A state with a failed email, and the action that sends it again.
-pub(crate) fn resend_action() -> (Federation, [dctrl_proto::v1::SignedAction; 1]) {
-    let mut club = club();
-    fail(&mut club);
-    let action = club.written(OPERATOR, "mail.resend", &json!({"site_id": "hall"}));
-    (club, [action])
+/// Lets the first email fail, and returns the action that sends it again.
+pub(crate) fn resend_action(club: &mut Federation) -> SignedAction {
+    fail(club);
+    club.written(OPERATOR, "mail.resend", &json!({"site_id": "hall"}))
 }
 
 #[test]

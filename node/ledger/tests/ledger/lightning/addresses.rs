@@ -1,7 +1,5 @@
 //! LNURL-pay: members' Lightning addresses, and the printed codes of slots.
 
-use dctrl_proto::v1::SignedAction;
-
 use super::*;
 
 const TAB: &str = "liability:tab:alice";
@@ -15,16 +13,6 @@ fn with_address() -> Federation {
 
 fn request(member_id: &str) -> serde_json::Value {
     json!({"member_id": member_id, "sats": PRICE, "description_hash": "07".repeat(32)})
-}
-
-/// A state, and one of each action about Lightning addresses that it would accept.
-pub(crate) fn address_actions() -> (Federation, [SignedAction; 2]) {
-    let mut all = with_address();
-    let actions = [
-        all.written(ALICE, "lightning.address", &json!({"enabled": false})),
-        all.written(SITE, "lightning.receive", &request("alice")),
-    ];
-    (all, actions)
 }
 
 /// Another node's pages have asked for it.

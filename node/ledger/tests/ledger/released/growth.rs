@@ -17,11 +17,10 @@ use serde_json::{Value, json};
 use super::coverage::DEADLINES;
 use super::format::{Record, Step, Transaction, path};
 use super::player::Player;
-use crate::clubs::{email::resend_action, sealed};
+use crate::clubs::sealed;
 use crate::common::{Federation, OPERATOR, STAFF};
 use crate::fob_keys::fob_key_actions;
 use crate::insiders::debt_and_offer_actions;
-use crate::lightning::addresses::address_actions;
 use crate::limits::{key_of, member};
 use crate::personal_data::text_actions;
 
@@ -288,8 +287,6 @@ fn no_action_and_no_deadline_reads_more_next_to_a_larger_club() {
     compared.extend(compare_newer_actions(debt_and_offer_actions()));
     compared.extend(compare_newer_actions(fob_key_actions()));
     compared.extend(compare_newer_actions(text_actions()));
-    compared.extend(compare_newer_actions(address_actions()));
-    compared.extend(compare_newer_actions(resend_action()));
     assert!(grown.is_empty(), "{grown:#?}");
     let actions = ACTIONS.iter().map(|action| action.name);
     // The queues of version 2 fire in the very block that fills them, and are compared with it.
