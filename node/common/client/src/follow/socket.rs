@@ -76,8 +76,10 @@ pub(crate) fn connect(
     socket.set_reconnect_ivl(RECONNECT_MS)?;
     socket.set_reconnect_ivl_max(RECONNECT_MS_MAX)?;
     socket.set_linger(0)?;
-    // A request to a node that is not there must fail now, not wait in a queue.
-    socket.set_immediate(true)?;
+    // A request to a node that is not there must fail now, not wait in a queue. A subscriber must not
+    // have this: polling reads the first part of a message, and libzmq ends the process (`!_more`)
+    // if a lost connection then takes the other parts with it.
+    socket.set_immediate(kind != SocketType::SUB)?;
     socket.set_curve_serverkey(server_public)?;
     socket.set_curve_publickey(&curve_public_of(curve_secret))?;
     socket.set_curve_secretkey(curve_secret)?;
@@ -97,5 +99,37 @@ pub(crate) fn send_request(socket: &Socket, request: &[u8], in_parts: bool) -> z
         socket.send_multipart([request, &[]], DONTWAIT)
     } else {
         socket.send(request, DONTWAIT)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_subscriber_reads_a_whole_message_although_its_connection_is_lost_after_polling() {
+        let (context, server) = (Context::new(), zmq::CurveKeyPair::new().unwrap());
+        let bus = context.socket(zmq::XPUB).unwrap();
+        bus.set_curve_server(true).unwrap();
+        bus.set_curve_secretkey(&server.secret_key).unwrap();
+        bus.bind("tcp://127.0.0.1:*").unwrap();
+        let endpoint = bus.get_last_endpoint().unwrap().unwrap();
+        let socket = connect(&context, zmq::SUB, &endpoint, &server.public_key, &[7; 32]).unwrap();
+        let lost = zmq::SocketEvent::CONNECT_RETRIED as i32;
+        socket.monitor("inproc://lost", lost).unwrap();
+        let monitor = context.socket(zmq::PAIR).unwrap();
+        monitor.connect("inproc://lost").unwrap();
+        socket.set_subscribe(b"").unwrap();
+        // A socket takes up a new connection only while it is used.
+        while bus.poll(zmq::POLLIN, 10).unwrap() == 0 {
+            socket.get_events().unwrap();
+        }
+        bus.send_multipart(["topic", "body"], 0).unwrap();
+        assert_eq!(socket.poll(zmq::POLLIN, 60_000), Ok(1));
+
+        drop(bus);
+        monitor.recv_multipart(0).unwrap();
+        socket.get_events().unwrap();
+        assert_eq!(socket.recv_multipart(0).unwrap(), [&b"topic"[..], b"body"]);
     }
 }
