@@ -50,13 +50,14 @@ impl Cell {
         }
     }
 
-    fn compare(&self, other: &Self) -> Ordering {
+    /// `keys` are the [`sort_key`]s of both texts.
+    fn compare(&self, other: &Self, keys: (&str, &str)) -> Ordering {
         match (&self.value, &other.value) {
             (Field::Number(own), Field::Number(other)) => own.cmp(other),
             (Field::Decimal(own, _), Field::Decimal(other, _)) => own.cmp(other),
             (Field::Time(own), Field::Time(other)) => own.cmp(other),
             (Field::Day(own), Field::Day(other)) => own.cmp(other),
-            _ => sort_key(&self.text).cmp(&sort_key(&other.text)),
+            _ => keys.0.cmp(keys.1),
         }
     }
 }
@@ -83,6 +84,9 @@ pub fn sort_key(text: &str) -> String {
 /// Lower case, without accents.
 fn plain(text: &str) -> String {
     use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
+    if text.is_ascii() {
+        return text.to_ascii_lowercase();
+    }
     let letters = text.nfkd().filter(|letter| !is_combining_mark(*letter));
     let text: String = letters.flat_map(char::to_lowercase).collect();
     text.replace('ß', "ss").replace('ø', "o").replace('ł', "l")
@@ -142,19 +146,28 @@ impl Table {
     /// Sorts the rows by a column. One that does not exist changes nothing.
     pub fn sort(&mut self, column: usize, is_descending: bool) {
         if column < self.headings.len() {
-            self.rows.sort_by(|one, other| {
-                let order = one[column].compare(&other[column]);
+            let mut rows = Vec::from_iter(
+                self.rows
+                    .drain(..)
+                    .map(|row| (sort_key(&row[column].text), row)),
+            );
+            rows.sort_by(|(key, one), (other_key, other)| {
+                let order = one[column].compare(&other[column], (key, other_key));
                 if is_descending {
                     order.reverse()
                 } else {
                     order
                 }
             });
+            self.rows.extend(rows.into_iter().map(|(_, row)| row));
         }
     }
 
     /// Keeps the rows that contain each word of `query`.
     pub fn search(&mut self, query: &str) {
+        if query.is_empty() {
+            return;
+        }
         self.rows.retain(|row| {
             let texts: Vec<&str> = row.iter().map(|cell| cell.text.as_str()).collect();
             matches(&texts.join(" "), query)
