@@ -19,7 +19,7 @@ use serde_json::json;
 
 use crate::context::Context;
 use crate::failure::Failure;
-use crate::submit::{SubmitArgs, submit};
+use crate::submit::rows::{RowAction, submit_rows};
 
 /// A file with rows, and how to read it.
 #[derive(Args, Debug)]
@@ -181,16 +181,5 @@ pub(crate) async fn submit_row(
     outcome: &mut Outcome,
     action: &impl dctrl_proto::action::Payload,
 ) -> Result<(), Failure> {
-    match submit(context, &SubmitArgs::usual(), action).await {
-        Err(Failure::Refused(refusal)) if refusal.code() != RefusalCode::Unavailable => {
-            (outcome.effect, outcome.description) = (Effect::Cannot, refusal.message)
-        }
-        done => drop(done.inspect_err(|_| {
-            eprintln!(
-                "stopped at line {}; run it again, and no row counts twice",
-                outcome.line
-            )
-        })?),
-    }
-    Ok(())
+    submit_rows(context, &mut [outcome], &[RowAction::new(0, action)]).await
 }

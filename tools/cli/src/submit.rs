@@ -6,6 +6,8 @@
 //! bits), and the expiry is counted from there: the same id and the same
 //! arguments always make the same action.
 
+pub(crate) mod rows;
+
 use std::cell::Cell;
 use std::time::Duration;
 
@@ -196,13 +198,25 @@ pub(crate) async fn submit_as(
     action: &Description,
     payload: Vec<u8>,
 ) -> Result<Answered<Outcome>, Failure> {
-    let cluster = cluster_id(context.genesis()?);
     let request = args
         .request_id
         .unwrap_or_else(|| RequestId::fresh(now_ms()));
-
-    let expires_at_ms = request.expires_at_ms();
     let fields = action.payload_to_json(&payload);
+    let signed = sign(identity, context, request, action, payload).await?;
+    let mut outcome = hand_in(context, args, request, signed).await?;
+    outcome.reply.sentence = sentence(action, &fields, &outcome.reply.reply);
+    Ok(outcome)
+}
+
+/// Has an action's personal texts encrypted, and signs it.
+async fn sign(
+    identity: &Identity,
+    context: &Context,
+    request: RequestId,
+    action: &Description,
+    payload: Vec<u8>,
+) -> Result<SignedAction, Failure> {
+    let (cluster, expires_at_ms) = (cluster_id(context.genesis()?), request.expires_at_ms());
     let body = ActionBody {
         cluster: cluster.to_vec(),
         name: action.name.to_owned(),
@@ -211,10 +225,7 @@ pub(crate) async fn submit_as(
         payload,
     };
     let payload = texts::encrypt(context, identity, action, body).await?;
-    let signed = identity.sign_encoded(&cluster, request.0, expires_at_ms, action, payload);
-    let mut outcome = hand_in(context, args, request, signed).await?;
-    outcome.reply.sentence = sentence(action, &fields, &outcome.reply.reply);
-    Ok(outcome)
+    Ok(identity.sign_encoded(&cluster, request.0, expires_at_ms, action, payload))
 }
 
 /// What an action has done, and the id of anything that it has created.
@@ -280,6 +291,16 @@ async fn hand_in(
                 _ => {}
             }
         })?;
+    checked(context, request, id, answered).await
+}
+
+/// What a node says of an action, once its proof is checked.
+async fn checked(
+    context: &Context,
+    request: RequestId,
+    id: [u8; 32],
+    answered: Answered<SubmitReply>,
+) -> Result<Answered<Outcome>, Failure> {
     let mut reply = answered.reply;
     if reply.action_id != id {
         return Err(Failure::Unverified {
@@ -298,7 +319,7 @@ async fn hand_in(
     Ok(Answered {
         reply: Outcome {
             reply,
-            request_id,
+            request_id: hex::encode(request.0),
             signatures,
             sentence: String::new(),
             is_verbose: context.out.is_verbose(),

@@ -212,15 +212,44 @@ impl Site {
             wait_for: Stage::Final.into(),
             ..SubmitRequest::default()
         };
-        let receipt = reply_or_refusal(self.service.submit(Request::new(request)).await)?.receipt;
-        let receipt = receipt.ok_or_else(|| {
-            let message = "The nodes did not get to it in time.";
-            Refusal::rule(RefusalCode::Precond, "action.expired", message)
-        })?;
-        match receipt.refusal {
-            Some(refusal) => Err(refusal),
-            None => Ok(receipt.subject),
+        subject(reply_or_refusal(
+            self.service.submit(Request::new(request)).await,
+        )?)
+    }
+
+    /// Submits a signed action without waiting for its block. Returns whether the node has taken it.
+    pub(crate) async fn send(&self, action: SignedAction) -> bool {
+        let request = SubmitRequest {
+            action: Some(action),
+            wait_for: Stage::Received.into(),
+            ..SubmitRequest::default()
+        };
+        self.service.submit(Request::new(request)).await.is_ok()
+    }
+
+    /// Like [`Self::submit`], for an action that [`Self::send`] has submitted already.
+    pub(crate) async fn wait_for(&self, action: SignedAction) -> Result<String, Refusal> {
+        let request = dctrl_proto::v1::GetActionRequest {
+            action_id: dctrl_proto::action::action_id(&action).to_vec(),
+            wait_for: Stage::Final.into(),
+            ..Default::default()
+        };
+        match self.service.get_action(Request::new(request)).await {
+            Ok(reply) => subject(reply.into_inner()),
+            Err(_) => self.submit(action).await,
         }
+    }
+}
+
+/// The id of what an action that has ended was about.
+fn subject(reply: dctrl_proto::v1::SubmitReply) -> Result<String, Refusal> {
+    let receipt = reply.receipt.ok_or_else(|| {
+        let message = "The nodes did not get to it in time.";
+        Refusal::rule(RefusalCode::Precond, "action.expired", message)
+    })?;
+    match receipt.refusal {
+        Some(refusal) => Err(refusal),
+        None => Ok(receipt.subject),
     }
 }
 

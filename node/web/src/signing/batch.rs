@@ -27,6 +27,9 @@ use crate::{
     },
 };
 
+/// Actions of a long batch that are on their way at once.
+const WINDOW: usize = 64;
+
 pub(crate) struct Batch {
     pub(super) plan: Plan,
     /// One for each step, with personal texts encrypted.
@@ -195,9 +198,23 @@ impl Batch {
         }
     }
 
+    /// Submits the steps from this one on without waiting for their blocks, and returns how far it got.
+    /// One that is refused may need what an earlier one makes, so it is tried again in its turn.
+    async fn send_ahead(&self, user: &CurrentUser, signed: &[SignedAction], from: usize) -> usize {
+        let mut end = from;
+        for (step, signed) in self.plan.steps.iter().zip(signed).skip(from).take(WINDOW) {
+            if step.needs_all || !user.site().send(signed.clone()).await {
+                break;
+            }
+            end += 1;
+        }
+        end
+    }
+
     async fn submit_all(self: Arc<Self>, user: CurrentUser, signed: Vec<SignedAction>) {
         let (mut has_failed, mut last) = (false, None::<(&Step, String)>);
-        for (step, signed) in self.plan.steps.iter().zip(signed) {
+        let mut sent = 0;
+        for (at, (step, action)) in self.plan.steps.iter().zip(&signed).enumerate() {
             // A step that has only made an offer or a proposal has not happened yet, either.
             let is_pending = last
                 .as_ref()
@@ -205,7 +222,10 @@ impl Batch {
             if step.needs_all && (has_failed || is_pending) {
                 break;
             }
-            let outcome = submit(&user, step, signed).await;
+            if self.plan.progress.is_some() && at >= sent {
+                sent = self.send_ahead(&user, &signed, at).await;
+            }
+            let outcome = submit(&user, step, action.clone(), at < sent).await;
             let code = outcome.as_ref().err().map(Refusal::code);
             last = outcome.as_ref().ok().map(|subject| (step, subject.clone()));
             has_failed |= code.is_some();
@@ -232,15 +252,21 @@ impl Batch {
     }
 }
 
-async fn submit(user: &CurrentUser, step: &Step, signed: SignedAction) -> Result<String, Refusal> {
-    let subject = user
-        .site()
-        .submit(signed)
-        .await
-        .map_err(|refusal| match refusal.code() {
-            RefusalCode::Aborted => changed_meanwhile(),
-            _ => refusal,
-        })?;
+async fn submit(
+    user: &CurrentUser,
+    step: &Step,
+    signed: SignedAction,
+    is_sent: bool,
+) -> Result<String, Refusal> {
+    let ended = if is_sent {
+        user.site().wait_for(signed).await
+    } else {
+        user.site().submit(signed).await
+    };
+    let subject = ended.map_err(|refusal| match refusal.code() {
+        RefusalCode::Aborted => changed_meanwhile(),
+        _ => refusal,
+    })?;
     if let Some(email) = step.email.clone() {
         user.site().send_email(email).await?;
     }

@@ -15,6 +15,7 @@ use serde_json::json;
 use crate::context::Context;
 use crate::failure::Failure;
 use crate::sheets::SheetArgs;
+use crate::submit::rows::{RowAction, submit_rows};
 use crate::submit::{SubmitArgs, submit};
 use crate::{clubs, sheets};
 
@@ -162,18 +163,20 @@ pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), F
 }
 
 async fn book(context: &Context, review: &mut Review) -> Result<(), Failure> {
-    for row in &mut review.rows {
-        match &row.step {
-            Some(Step::Book(action)) => {
-                sheets::submit_row(context, &mut row.outcome, action).await?
-            }
-            Some(Step::Record(action)) => {
-                sheets::submit_row(context, &mut row.outcome, action).await?
-            }
-            None => {}
-        }
-    }
-    Ok(())
+    let action = |(at, step): (usize, &Option<Step>)| match step.as_ref()? {
+        Step::Book(action) => Some(RowAction::new(at, action)),
+        Step::Record(action) => Some(RowAction::new(at, action)),
+    };
+    let actions = Vec::from_iter(
+        review
+            .rows
+            .iter()
+            .map(|row| &row.step)
+            .enumerate()
+            .filter_map(action),
+    );
+    let mut outcomes = Vec::from_iter(review.rows.iter_mut().map(|row| &mut row.outcome));
+    submit_rows(context, &mut outcomes, &actions).await
 }
 
 fn completeness(review: &Review, until: Option<&str>) -> Vec<String> {

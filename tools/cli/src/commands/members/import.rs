@@ -7,7 +7,7 @@ use dctrl_auth::{Identity, sealed};
 use dctrl_host::clock::now_ms;
 use dctrl_import::{
     matching::{
-        Effect, Outcome,
+        Effect,
         balances::Balances,
         fobs::{Fobs, find_format},
         members::{Extras, Importer, PlannedAction, can_be_enrolled, unknown_ids},
@@ -15,7 +15,7 @@ use dctrl_import::{
     },
     members::List,
 };
-use dctrl_proto::action::Payload;
+
 use dctrl_proto::v1::{Club, MachineId, MembershipView, RefusalCode, SiteId};
 use dctrl_ui::parse::{Digits, FobFormat};
 
@@ -25,6 +25,7 @@ use crate::{
     context::{Context, load_identity},
     failure::Failure,
     sheets::{self, SheetArgs},
+    submit::rows::{RowAction, submit_rows},
 };
 
 /// Which list, for which club.
@@ -79,26 +80,32 @@ pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), F
         billed_from: args.billed_from,
         import_ms: if can_undo { now_ms() } else { 0 },
     };
-    let (mut outcomes, mut has_changed) = (Vec::new(), false);
-    for (mut outcome, actions) in importer.plan(&list.rows, &present, extras) {
-        if !args.sheet.dry_run {
-            if let Some(PlannedAction { mut set, details }) = actions.member {
-                set.details = details
-                    .map(|it| sealed::seal(&set.member_id, it, &reply.keepers))
-                    .transpose()
-                    .map_err(Failure::Refused)?;
-                submit(context, &mut outcome, &set).await?;
-                has_changed |= outcome.effect != Effect::Cannot;
-            }
-            for add in &actions.fobs {
-                submit(context, &mut outcome, add).await?;
-            }
-            if let Some(open) = &actions.balance {
-                submit(context, &mut outcome, open).await?;
-            }
+    let (mut outcomes, planned): (Vec<_>, Vec<_>) = importer
+        .plan(&list.rows, &present, extras)
+        .into_iter()
+        .unzip();
+    let (mut members, mut others) = (Vec::new(), Vec::new());
+    for (row, actions) in planned
+        .into_iter()
+        .enumerate()
+        .filter(|_| !args.sheet.dry_run)
+    {
+        if let Some(PlannedAction { mut set, details }) = actions.member {
+            set.details = details
+                .map(|it| sealed::seal(&set.member_id, it, &reply.keepers))
+                .transpose()
+                .map_err(Failure::Refused)?;
+            members.push(RowAction::new(row, &set));
         }
-        outcomes.push(outcome);
+        others.extend(actions.fobs.iter().map(|add| RowAction::new(row, add)));
+        others.extend(actions.balance.map(|open| RowAction::new(row, &open)));
     }
+    let mut rows = Vec::from_iter(&mut outcomes);
+    submit_rows(context, &mut rows, &members).await?;
+    let has_changed = members
+        .iter()
+        .any(|one| rows[one.row].effect != Effect::Cannot);
+    submit_rows(context, &mut rows, &others).await?;
     let mut notes = list.notes;
     if !list.ignored.is_empty() {
         let ignored = list.ignored.join(", ");
@@ -126,18 +133,6 @@ pub(super) async fn present(
         return Err(Failure::usage("person.withheld", message));
     }
     Ok(present)
-}
-
-/// Submits one of a member's actions, unless an earlier one was refused.
-pub(super) async fn submit(
-    context: &Context,
-    outcome: &mut Outcome,
-    action: &impl Payload,
-) -> Result<(), Failure> {
-    if outcome.effect == Effect::Cannot {
-        return Ok(());
-    }
-    sheets::submit_row(context, outcome, action).await
 }
 
 async fn read_balances(

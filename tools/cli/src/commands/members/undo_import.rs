@@ -11,7 +11,7 @@ use dctrl_proto::v1::{DataKeeper, Refusal, RefusalCode, SiteId};
 use dctrl_ui::{format::date, table::Table, terminal::text::or_dash};
 use serde_json::json;
 
-use super::import::{present, submit};
+use super::import::present;
 use crate::{
     clubs,
     commands::{accounts, fobs},
@@ -91,21 +91,21 @@ async fn reverse(
     custodians: &[DataKeeper],
 ) -> Result<(), Failure> {
     for revoke in &reversal.fobs {
-        submit(context, outcome, revoke).await?;
+        crate::sheets::submit_row(context, outcome, revoke).await?;
     }
     if let Some(open) = &reversal.balance {
-        submit(context, outcome, open).await?;
+        crate::sheets::submit_row(context, outcome, open).await?;
     }
     if let Some(PlannedAction { mut set, details }) = reversal.restore {
         set.details = details
             .map(|it| sealed::seal(&set.member_id, it, custodians))
             .transpose()
             .map_err(Failure::Refused)?;
-        submit(context, outcome, &set).await?;
+        crate::sheets::submit_row(context, outcome, &set).await?;
     }
     if let Some((end, erase)) = &reversal.strike {
-        submit(context, outcome, end).await?;
-        submit(context, outcome, erase).await?;
+        crate::sheets::submit_row(context, outcome, end).await?;
+        crate::sheets::submit_row(context, outcome, erase).await?;
     }
     Ok(())
 }
