@@ -9,11 +9,10 @@ use std::{
 use dctrl_client::follow::RpcClient;
 use dctrl_client::subscriber::{
     Clock, Common,
-    frames::Update,
     outbox::{Ended, Outbox, Submitter},
 };
 use dctrl_client::worker::{Context, Error, Health, Next, Running, Waker, Worker};
-use dctrl_proto::v1::{PriceObserve, bus_body::Event};
+use dctrl_proto::v1::PriceObserve;
 
 use super::{
     agree::{Answers, Limits, Quote, within},
@@ -28,6 +27,8 @@ const SOURCES_MAX: usize = 64;
 const CHECK_INTERVAL: Duration = Duration::from_secs(5);
 /// A smaller move than this is not news, basis points.
 const MOVE_BPS: u32 = 10;
+/// How soon a price that was refused is said again.
+const REFUSED_PAUSE_MS: u64 = 60_000;
 /// Turns without a reachable RPC socket after which that is reported.
 const RPC_FAILURES: u32 = 3;
 
@@ -49,7 +50,7 @@ pub struct PriceNotifierConfig {
 /// Starts the notifier.
 ///
 /// # Errors
-/// The configuration contradicts itself, or the bus cannot be followed.
+/// The configuration contradicts itself, or the system refuses a thread.
 pub fn start(common: Common, config: PriceNotifierConfig) -> Result<Running, StartError> {
     check(&config)?;
     let mut running = Running::new("price-notifier", Health::default());
@@ -64,7 +65,7 @@ pub fn start(common: Common, config: PriceNotifierConfig) -> Result<Running, Sta
             Said::new(),
         ),
     };
-    let reporter = running.start_on_bus(&common, &["price."], reporter)?;
+    let reporter = running.start(reporter)?;
     if !config.sources.is_empty() {
         running.start(Poller {
             clock: common.clock,
@@ -142,7 +143,7 @@ impl Worker for Poller {
     }
 }
 
-/// Connects the [`Speaker`] to the bus, the poller and the node.
+/// Connects the [`Speaker`] to the poller and the node.
 struct Reporter {
     rpc: RpcClient,
     polled: Polled,
@@ -150,10 +151,6 @@ struct Reporter {
 }
 
 impl Worker for Reporter {
-    fn update(&mut self, update: Update) {
-        self.speaker.agreed(update.body().event.as_ref());
-    }
-
     fn step(&mut self, _: &Context) -> Result<Next, Error> {
         let polled =
             std::mem::take(&mut *self.polled.lock().unwrap_or_else(PoisonError::into_inner));
@@ -232,31 +229,12 @@ impl Prices {
     }
 }
 
-/// What was said and agreed of one currency.
-#[derive(Clone, Copy, Debug, Default)]
+/// What was last said of a currency.
+#[derive(Clone, Copy, Debug)]
 struct Spoken {
-    own: Option<(u64, u64)>,
-    agreed: Option<(u64, u64)>,
-}
-
-impl Spoken {
-    /// Whether `price` is worth saying at `now_ms`.
-    fn is_news(&self, price: u64, now_ms: u64, agreed_age_ms_max: u64) -> bool {
-        let half_ms = agreed_age_ms_max / 2;
-        let Some((own, said_ms)) = self.own else {
-            return true;
-        };
-        if !within(price, own, MOVE_BPS) {
-            return true;
-        }
-        let own_ms = now_ms.saturating_sub(said_ms);
-        // Agreed in time by the others, but our own vote would soon be void;
-        // or not agreed in time, and our vote is not of just now either.
-        let agreed_in_time = self
-            .agreed
-            .is_some_and(|(_, agreed_ms)| now_ms.saturating_sub(agreed_ms) < half_ms);
-        own_ms >= half_ms || (!agreed_in_time && own_ms >= half_ms / 2)
-    }
+    price: u64,
+    /// When it is said again although it has not moved.
+    again_at_ms: u64,
 }
 
 type Said = BTreeMap<String, Spoken>;
@@ -290,27 +268,27 @@ impl Speaker {
     /// How long nothing needs to be said unless something happens.
     fn rest(&self) -> Duration {
         let now_ms = (self.common.clock)();
-        let due_ms = self.outbox.due_ms();
+        let again_ms = self.said.values().map(|one| one.again_at_ms);
+        let due_ms = again_ms
+            .filter(|at_ms| *at_ms > now_ms)
+            .chain(self.outbox.due_ms())
+            .min();
         due_ms.map_or(CHECK_INTERVAL, |due_ms| {
             CHECK_INTERVAL.min(Duration::from_millis(due_ms.saturating_sub(now_ms)))
         })
     }
 
-    fn agreed(&mut self, event: Option<&Event>) {
-        if let Some(Event::Rate(agreed)) = event
-            && let Some(rate) = &agreed.rate
-        {
-            let spoken = self.said.entry(rate.currency.clone()).or_default();
-            spoken.agreed = Some((rate.minor_per_bitcoin, rate.agreed_at_ms));
-        }
-    }
-
     /// Says what is news and hands it in.
     fn turn(&mut self, submitter: &dyn Submitter) {
         let now_ms = (self.common.clock)();
+        // All nodes repeat themselves at the same times, so that their actions share a block.
+        let every_ms = (self.config.agreed_age_ms_max / 2).max(1);
         for (currency, (price, sources)) in &self.prices {
-            let spoken = self.said.entry(currency.clone()).or_default();
-            if !spoken.is_news(*price, now_ms, self.config.agreed_age_ms_max) {
+            let stands = |it: &Spoken| {
+                within(*price, it.price, MOVE_BPS)
+                    && (now_ms + 1..=now_ms + every_ms).contains(&it.again_at_ms)
+            };
+            if self.said.get(currency).is_some_and(stands) {
                 continue;
             }
             let observation = PriceObserve {
@@ -322,7 +300,14 @@ impl Speaker {
                 .outbox
                 .put(&self.common, currency.clone(), &observation)
             {
-                spoken.own = Some((*price, now_ms));
+                let again_at_ms = (now_ms + 1).next_multiple_of(every_ms);
+                self.said.insert(
+                    currency.clone(),
+                    Spoken {
+                        price: *price,
+                        again_at_ms,
+                    },
+                );
             }
         }
         for (currency, ended) in self.outbox.work(now_ms, submitter) {
@@ -330,8 +315,12 @@ impl Speaker {
                 Ended::Applied => {}
                 Ended::Refused(refusal) => {
                     tracing::warn!(currency, %refusal, "a price was refused");
+                    // A node that is joining has no seat yet.
+                    if let Some(spoken) = self.said.get_mut(&currency) {
+                        spoken.again_at_ms = spoken.again_at_ms.min(now_ms + REFUSED_PAUSE_MS);
+                    }
                 }
-                Ended::Expired => self.said.entry(currency).or_default().own = None,
+                Ended::Expired => drop(self.said.remove(&currency)),
             }
         }
         if self.outbox.failures() >= RPC_FAILURES {

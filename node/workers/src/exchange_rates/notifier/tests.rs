@@ -7,7 +7,7 @@ use std::{
 };
 
 use dctrl_client::follow::RpcError;
-use dctrl_proto::v1::{ActionBody, Rate, RateAgreed, Receipt, SignedAction};
+use dctrl_proto::v1::{ActionBody, Receipt, SignedAction};
 use prost::Message;
 
 use super::*;
@@ -74,29 +74,20 @@ impl Scene {
         }
         self.ledger.0.borrow().len()
     }
-
-    fn agree(&mut self, minor_per_bitcoin: u64) {
-        let rate = Rate {
-            currency: "EUR".to_owned(),
-            minor_per_bitcoin,
-            height: 1,
-            agreed_at_ms: self.now_ms.load(Ordering::SeqCst),
-        };
-        let event = Event::Rate(RateAgreed { rate: Some(rate) });
-        self.speaker.agreed(Some(&event));
-    }
 }
 
 #[test]
-fn a_fixed_rate_is_said_at_once_and_then_only_at_half_of_the_age() {
-    let mut scene = Scene::new(&["EUR=6000000"]);
-    assert_eq!(scene.said_until(1_000), 1);
-    scene.agree(6_000_000);
-    assert_eq!(scene.said_until(5 * MINUTE_MS), 1, "quiet");
-    assert_eq!(scene.said_until(5 * MINUTE_MS + 2_000), 2);
-    scene.agree(6_000_000);
-    assert_eq!(scene.said_until(10 * MINUTE_MS), 2);
-    assert_eq!(scene.ledger.0.borrow()[1], ("EUR".to_owned(), 6_000_000));
+fn a_fixed_rate_is_said_at_once_and_then_by_all_nodes_together_twice_in_its_life() {
+    for start_ms in [0, 7_000, 4 * MINUTE_MS] {
+        let mut scene = Scene::new(&["EUR=6000000"]);
+        scene.now_ms.store(start_ms, Ordering::SeqCst);
+        assert_eq!(scene.said_until(start_ms + 1_000), 1);
+        assert_eq!(scene.said_until(5 * MINUTE_MS - 1_000), 1);
+        assert_eq!(scene.speaker.rest(), Duration::from_secs(1));
+        assert_eq!(scene.said_until(5 * MINUTE_MS), 2);
+        assert_eq!(scene.said_until(20 * MINUTE_MS), 5);
+        assert_eq!(scene.ledger.0.borrow()[1], ("EUR".to_owned(), 6_000_000));
+    }
 }
 
 #[test]
@@ -107,7 +98,7 @@ fn a_price_that_moves_more_than_a_thousandth_is_said_and_a_smaller_move_is_not()
         .prices
         .insert("EUR".to_owned(), (6_000_000, 3));
     assert_eq!(scene.said_until(1_000), 1);
-    scene.agree(6_000_000);
+
     scene
         .speaker
         .prices
@@ -118,12 +109,6 @@ fn a_price_that_moves_more_than_a_thousandth_is_said_and_a_smaller_move_is_not()
         .prices
         .insert("EUR".to_owned(), (6_006_001, 3));
     assert_eq!(scene.said_until(3_000), 2);
-}
-
-#[test]
-fn a_price_that_the_others_do_not_agree_on_is_not_repeated_every_second() {
-    let mut scene = Scene::new(&["EUR=6000000"]);
-    assert!(scene.said_until(10 * MINUTE_MS) <= 5);
 }
 
 /// An answer that does not say of when it is.
