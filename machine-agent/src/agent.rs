@@ -285,6 +285,9 @@ impl Agent {
             // An interlock holds before the next order is checked.
             self.self_test()?;
             self.sell()?;
+            let is_stalled = self.screen.iter().any(|it| it.screen_state.is_stalled());
+            let is_silent = self.entrance.iter().any(|it| it.doorkeeper.is_silent());
+            self.machine.awaits_frame(is_stalled || is_silent);
             self.perform(input)?;
             self.offer_cash();
             self.watch_choice();

@@ -50,6 +50,8 @@ pub struct Config {
     pub dial: Detours,
     /// Pause between heartbeats, seconds.
     pub heartbeat_s: u64,
+    /// Heartbeats that change nothing need no block.
+    pub heartbeat_lease: bool,
     /// Least pause between two pulses, milliseconds.
     pub spacing_ms: u64,
     /// How long a sensor is not listened to after a change, milliseconds.

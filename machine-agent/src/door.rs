@@ -217,6 +217,12 @@ impl Doorkeeper {
         (self.is_to_be_unlocked.replace(wanted) != Some(wanted)).then_some(Effect::Unlocked(wanted))
     }
 
+    /// Whether nothing was heard since an access request went unanswered.
+    #[must_use]
+    pub fn is_silent(&self) -> bool {
+        self.is_silent
+    }
+
     fn on_fob(&mut self, now_ms: u64, time_ms: Option<u64>, fob_id: Vec<u8>) -> Option<Effect> {
         if self.is_silent && self.by_list(&fob_id, time_ms) == Verdict::Open {
             return Some(self.pass(now_ms, Verdict::Open, fob_id, true));

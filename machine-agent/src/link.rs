@@ -129,6 +129,10 @@ pub(crate) fn submit(
                     continue;
                 }
             }
+            let is_noted = |beat| rpc.sign_of_life(beat).is_ok_and(|is_noted| is_noted);
+            if sending.sign_of_life.clone().is_some_and(is_noted) {
+                continue;
+            }
             if sending.another {
                 rpc.prefer_next();
             }

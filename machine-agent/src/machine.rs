@@ -69,6 +69,8 @@ pub struct MachineSettings {
     pub spacing_ms: u64,
     /// Pause between heartbeats, milliseconds.
     pub heartbeat_ms: u64,
+    /// Heartbeats that change nothing need no block.
+    pub asks_for_lease: bool,
     /// Unpredictable bytes of this run, from which nonces are made.
     pub nonce_seed: [u8; 32],
 }
@@ -159,6 +161,8 @@ pub struct Sending {
     /// What was said before had no effect yet: the node that took it may not
     /// have passed it on, so another one is asked.
     pub another: bool,
+    /// What a heartbeat says, if it may be enough to tell that to every node.
+    pub sign_of_life: Option<v1::MachineHeartbeat>,
 }
 
 /// The agent's decisions and what they rest on.
@@ -269,7 +273,7 @@ impl Machine {
     pub fn step(&mut self, now: Now, input: Input) -> Vec<Effect> {
         let mut out = Vec::new();
         match input {
-            Input::Frame(frame) => self.on_frame(*frame, &mut out),
+            Input::Frame(frame) => self.on_frame(now, *frame, &mut out),
             Input::CaughtUp(position) => self.caught_up = Some(position),
             Input::Skipped(to) => self.on_skipped(to, &mut out),
             Input::Ready(result) => self.on_ready(result),
@@ -315,7 +319,11 @@ impl Machine {
         self.readiness = result;
     }
 
-    fn on_frame(&mut self, frame: Verified, out: &mut Vec<Effect>) {
+    fn on_frame(&mut self, now: Now, frame: Verified, out: &mut Vec<Effect>) {
+        // The nodes' clocks were set forward, so the last beacon no longer tells the time.
+        if self.time_ms(now).is_some_and(|ms| ms < frame.body.time_ms) {
+            self.beat.renew_at_ms = 0;
+        }
         self.floor_ms = self.floor_ms.max(frame.body.time_ms);
         match frame.body.event {
             Some(Event::Order(order)) => {
@@ -326,7 +334,7 @@ impl Machine {
                 };
                 self.on_order(held, frame.roster, out);
             }
-            Some(Event::Beacon(beacon)) => self.on_beacon(&beacon, out),
+            Some(Event::Beacon(beacon)) => self.on_beacon(now, &beacon, out),
             Some(Event::Rules(changed)) => {
                 let changes = changed
                     .rules

@@ -49,6 +49,7 @@ pub(super) fn machine_settings(
         has_drop_sensor: config.has_drop_sensor(),
         spacing_ms: config.spacing_ms,
         heartbeat_ms: config.heartbeat_s * 1000,
+        asks_for_lease: config.heartbeat_lease,
         nonce_seed,
     })
 }

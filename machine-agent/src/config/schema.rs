@@ -95,6 +95,12 @@ pub const SCHEMA: &[Key] = &[
         "Pause between heartbeats, seconds.",
     ),
     Key::with_default(
+        "heartbeat_lease",
+        Kind::Bool,
+        "true",
+        "Heartbeats that change nothing go to every node, and need no block.",
+    ),
+    Key::with_default(
         "spacing_ms",
         Kind::Integer {
             min: 0,

@@ -40,7 +40,13 @@ const RETRY_MS_MAX: u64 = 30_000;
 #[derive(Debug, Default)]
 pub(super) struct Beat {
     last_ms: Option<u64>,
+    /// The last one that was meant to be ordered.
+    submitted_ms: Option<u64>,
     wanted: bool,
+    /// The door or the screen doubts that the federation works, until a certified frame comes.
+    awaits_frame: bool,
+    /// Until then, signs of life are enough.
+    pub(super) renew_at_ms: u64,
 }
 
 impl Beat {
@@ -151,7 +157,13 @@ impl Machine {
             name,
             action,
             another,
+            sign_of_life: None,
         }));
+    }
+
+    /// While this is set, every heartbeat is submitted, so that a certified frame answers it.
+    pub fn awaits_frame(&mut self, awaits: bool) {
+        self.beat.awaits_frame = awaits;
     }
 
     /// Says that the machine lives, and asks for the time.
@@ -165,15 +177,17 @@ impl Machine {
         if !self.beat.due(now, self.settings.heartbeat_ms) {
             return;
         }
-        // The beat before this one brought no beacon.
-        let another = self.beat.last_ms.is_some_and(|last| {
+        // The last one that was submitted brought no beacon.
+        let another = self.beat.submitted_ms.is_some_and(|last| {
             let answered = |time: TimeBase| time.sent_boot_ms >= last;
             !self.time.is_some_and(answered)
         });
-        self.beat = Beat {
-            last_ms: Some(now.boot_ms),
-            wanted: false,
-        };
+        let is_sign_of_life =
+            !self.beat.wanted && !self.beat.awaits_frame && now.boot_ms < self.beat.renew_at_ms;
+        (self.beat.last_ms, self.beat.wanted) = (Some(now.boot_ms), false);
+        if !is_sign_of_life {
+            self.beat.submitted_ms = Some(now.boot_ms);
+        }
         let nonce = self.fresh_nonce(now);
         let not_ready = self.not_ready();
         let heartbeat = MachineHeartbeat {
@@ -186,9 +200,18 @@ impl Machine {
             is_fridge: self.settings.is_fridge,
             wallet_changes: self.wallet_changes,
             allowance_ms: self.allowance_ms,
+            pause_ms: u32::try_from(self.settings.heartbeat_ms)
+                .ok()
+                .filter(|_| self.settings.asks_for_lease)
+                .unwrap_or(0),
         };
         let (action, _) = self.sign(now, HEARTBEAT_LIFE_MS, &heartbeat);
-        self.send_by("machine.heartbeat", action, another, out);
+        out.push(Effect::Send(Sending {
+            name: MachineHeartbeat::NAME,
+            action,
+            another,
+            sign_of_life: is_sign_of_life.then_some(heartbeat),
+        }));
     }
 
     /// A door's question about a fob.
@@ -203,6 +226,7 @@ impl Machine {
             name: DoorKnock::NAME,
             action: self.sign(now, HEARTBEAT_LIFE_MS, &access_request).0,
             another,
+            sign_of_life: None,
         }
     }
 

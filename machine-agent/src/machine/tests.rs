@@ -48,6 +48,7 @@ impl Bench {
             pulse_ms: 200,
         };
         let settings = MachineSettings {
+            asks_for_lease: true,
             cluster: CLUSTER,
             machine_id: "m1".into(),
             slots: [("A1".to_owned(), slot)].into(),
@@ -164,6 +165,10 @@ impl Bench {
 
     /// Answers the last heartbeat.
     fn beacon(&mut self, time_ms: u64) {
+        self.beacon_with_lease(time_ms, 0);
+    }
+
+    fn beacon_with_lease(&mut self, time_ms: u64, lease_ms: u32) {
         let heartbeat: MachineHeartbeat = self.last("machine.heartbeat").unwrap();
         self.event(
             "beacon",
@@ -172,6 +177,7 @@ impl Bench {
                 incarnation: heartbeat.incarnation,
                 nonce: heartbeat.nonce,
                 time_ms,
+                lease_ms,
             }),
         );
     }

@@ -14,6 +14,10 @@ use crate::clock::Now;
 /// How wrong the machine's oscillator may be, parts per million.
 const DRIFT_PPM: u64 = 500;
 
+/// The time of a beacon that took longer is too far ahead to be used until the lease is renewed. A
+/// dishonest node could hold a heartbeat back for that.
+const PROMPT_MS: u64 = 2_000;
+
 /// Nonces that still may be answered.
 pub(super) const NONCES_MAX: usize = 8;
 
@@ -43,7 +47,7 @@ impl TimeBase {
 }
 
 impl Machine {
-    pub(super) fn on_beacon(&mut self, beacon: &Beacon, out: &mut Vec<Effect>) {
+    pub(super) fn on_beacon(&mut self, now: Now, beacon: &Beacon, out: &mut Vec<Effect>) {
         let ours = beacon.machine_id == self.settings.machine_id
             && self
                 .durable
@@ -66,6 +70,9 @@ impl Machine {
             .is_none_or(|old| old.sent_boot_ms <= base.sent_boot_ms)
         {
             self.time = Some(base);
+            let is_prompt = now.boot_ms <= base.sent_boot_ms + PROMPT_MS;
+            let rest_ms = if is_prompt { beacon.lease_ms / 2 } else { 0 };
+            self.beat.renew_at_ms = base.sent_boot_ms + u64::from(rest_ms);
         }
         self.run_since_ms.get_or_insert(beacon.time_ms);
         // The network is there: what waits need not wait for its next turn.

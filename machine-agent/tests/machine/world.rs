@@ -200,6 +200,7 @@ impl Ledger {
                 let heartbeat = MachineHeartbeat::decode(payload).unwrap();
                 self.heartbeats.push(heartbeat.clone());
                 let beacon = Event::Beacon(Beacon {
+                    lease_ms: 0,
                     machine_id: heartbeat.machine_id,
                     incarnation: heartbeat.incarnation,
                     nonce: heartbeat.nonce,

@@ -122,7 +122,7 @@ impl Asker {
                 "The token was revoked.",
             ));
         }
-        Ok(audience::reader(state, key))
+        Ok(audience::reader_at(state, key, dctrl_host::clock::now_ms()))
     }
 
     /// Decrypts personal texts as far as they may read them.

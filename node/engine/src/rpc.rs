@@ -16,8 +16,8 @@ use dctrl_net::{
 use dctrl_proto::topic;
 use dctrl_proto::v1::{
     DoorReply, DoorRequest, FactsReply, GetActionRequest, GetFacts, GetPiece, GetReceipt, Hello,
-    HelloReply, Piece, Refusal, RefusalCode, Replay, ReplayReply, RosterChain, Stage, SubmitReply,
-    door_reply::Reply, door_request::Request,
+    HelloReply, MachineHeartbeat, Piece, Refusal, RefusalCode, Replay, ReplayReply, RosterChain,
+    Stage, SubmitReply, Submitted, door_reply::Reply, door_request::Request,
 };
 use dctrl_store::{Store, StoreError};
 use tokio::{runtime::Handle, sync::watch};
@@ -78,6 +78,9 @@ impl RpcHandler {
         let reply = match request.request {
             Some(Request::Replay(replay)) => self.replay(caller, &replay).map(Reply::Replay),
             Some(Request::Submit(action)) => self.admission.submit(action).map(Reply::Submitted),
+            Some(Request::SignOfLife(beat)) => {
+                self.sign_of_life(caller, &beat).map(Reply::Submitted)
+            }
             Some(Request::GetReceipt(wanted)) => self.receipt(&wanted),
             Some(Request::GetAction(wanted)) => self.action(&wanted).map(Reply::Action),
             Some(Request::GetFacts(wanted)) => self.facts(caller, &wanted).map(Reply::Facts),
@@ -98,6 +101,22 @@ impl RpcHandler {
             id: request.id,
             reply: Some(reply.unwrap_or_else(Reply::Refusal)),
         }
+    }
+
+    fn sign_of_life(
+        &self,
+        caller: &[u8; 32],
+        beat: &MachineHeartbeat,
+    ) -> Result<Submitted, Refusal> {
+        let is_noted =
+            query::note_sign_of_life(&self.store.snapshot(), clock::now_ms(), caller, beat);
+        is_noted.then(Submitted::default).ok_or_else(|| {
+            Refusal::rule(
+                RefusalCode::Precond,
+                "machine.heartbeat",
+                "This heartbeat has to be submitted.",
+            )
+        })
     }
 
     fn replay(&self, caller: &[u8; 32], replay: &Replay) -> Result<ReplayReply, Refusal> {

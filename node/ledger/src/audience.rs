@@ -3,5 +3,5 @@
 pub use crate::core::audience::{
     Reader, described, require_known, require_officer, require_self, require_some, topics,
 };
-pub use crate::identity::visibility::reader::reader;
+pub use crate::identity::visibility::reader::{reader, reader_at};
 pub use crate::identity::visibility::{finds, sees};

@@ -12,7 +12,7 @@ pub use crate::club::contracts::query::*;
 pub use crate::club::doors::access_log::access_log;
 pub use crate::club::dues::invoices::{invoice_to_bill, invoices_to_bill};
 pub use crate::club::fobs::query::fobs;
-pub use crate::club::reports::report;
+pub use crate::club::reports::{opening::prepare_reports, report};
 pub use crate::community::equipment::query::*;
 pub use crate::community::messages::query::*;
 pub use crate::community::presence::present;
@@ -44,6 +44,7 @@ pub use crate::vending::catalogue::query::*;
 pub use crate::vending::lightning::top_up::{
     has_address as has_lightning_address, last_top_up, lightning_invoice, top_up_sats_max,
 };
+pub use crate::vending::machines::lease::{doubts, note_sign_of_life};
 pub use crate::vending::machines::query::*;
 pub use crate::vending::prices::query::*;
 pub use crate::vending::programs::query::*;

@@ -14,8 +14,10 @@ use dctrl_workers::{
     biller::BillingWorker,
     clear_texts::ClearTextWorker,
     custody::CustodyWorker,
+    doubts::DoubtWorker,
     email::{Links, OutboxSender},
     partners,
+    reports::ReportWorker,
     webhook::WebhookSender,
 };
 use tokio::sync::watch;
@@ -62,6 +64,8 @@ impl Starter<'_> {
             all.push(self.start("webhooks", WebhookSender::new(self.client(), http()))?);
             all.push(self.start("programs", ProgramWorker::new(self.client(), http()))?);
         }
+        all.push(self.start("doubts", DoubtWorker(self.client()))?);
+        all.push(self.start("reports", ReportWorker(self.client()))?);
         let files = ReplicationWorker::new(self.client(), hosting.clone());
         let addons = AddonWorker::new(self.client(), hosting.clone(), config.addons.sites.clone());
         all.extend([self.start("files", files)?, self.start("addons", addons)?]);

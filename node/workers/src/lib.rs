@@ -9,6 +9,7 @@ pub mod biller;
 pub mod clear_texts;
 pub mod custody;
 pub mod deadlines;
+pub mod doubts;
 pub mod email;
 pub mod event_logger;
 pub mod exchange_rates;
@@ -16,6 +17,7 @@ pub mod incidents;
 pub mod machine;
 pub mod partners;
 pub mod readiness;
+pub mod reports;
 pub mod webhook;
 
 mod crash;

@@ -97,6 +97,7 @@ fn a_bus_frame_keeps_its_bytes() {
         incarnation: 1,
         nonce: vec![5; 16],
         time_ms: 1_700_000_000_000,
+        lease_ms: 0,
     });
     check("bus_body_beacon", &frame_body(beacon).encode_to_vec());
     let block = Event::Block(BlockApplied {

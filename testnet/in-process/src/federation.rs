@@ -36,6 +36,8 @@ pub struct Options {
     pub protocol_version: u32,
     /// Without bitcoin there are no copayers, and `A1` costs 1.50 euros.
     pub has_bitcoin: bool,
+    /// How long a machine may be silent, if not as long as usual.
+    pub heartbeat_ms_max: Option<u32>,
 }
 
 impl Default for Options {
@@ -45,6 +47,7 @@ impl Default for Options {
             settings: String::new(),
             protocol_version: NEWEST,
             has_bitcoin: true,
+            heartbeat_ms_max: None,
         }
     }
 }
@@ -335,6 +338,8 @@ fn create_files(folder: &Path, options: &Options, base_port: u16) -> [u8; 32] {
     let file = folder.join("genesis.json");
     let mut genesis: Genesis = read_genesis(&file).expect("the genesis");
     genesis.rules = options.protocol_version;
+    let policy = genesis.policy.get_or_insert_default();
+    policy.heartbeat_ms_max = options.heartbeat_ms_max.unwrap_or(policy.heartbeat_ms_max);
     let json = serde_json::to_vec(&genesis).expect("a genesis has JSON");
     fs::write(&file, json).expect("the genesis is written");
     cluster_id(&genesis)

@@ -17,6 +17,7 @@ fn without_a_beacon_of_this_boot_nothing_fires() {
     );
     // A beacon for another nonce, machine or incarnation is none.
     let good = Beacon {
+        lease_ms: 0,
         machine_id: "m1".into(),
         incarnation: 1,
         nonce: heartbeats[0].nonce.clone(),

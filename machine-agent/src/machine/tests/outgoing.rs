@@ -165,3 +165,42 @@ fn an_order_without_a_sequence_counts_neither_late_nor_after_a_restart() {
     bench.beacon(order.body.time_ms);
     assert!(!counts(&bench));
 }
+
+#[test]
+fn with_a_lease_heartbeats_are_signs_of_life_until_it_is_half_over_or_something_changes() {
+    let mut bench = Bench::ready();
+    let next = |bench: &mut Bench, ms| {
+        bench.sent.clear();
+        bench.pass(ms);
+        let sent = bench.sent.last().unwrap();
+        (sent.sign_of_life.is_some(), sent.another)
+    };
+    assert!(!next(&mut bench, 30_000).0, "there is no lease yet");
+    assert_eq!(
+        bench
+            .last::<MachineHeartbeat>("machine.heartbeat")
+            .unwrap()
+            .pause_ms,
+        30_000
+    );
+    bench.beacon_with_lease(2_000_000, 150_000);
+    let beats = [(); 4].map(|()| next(&mut bench, 30_000));
+    // The last one goes to another node, because the renewal before it was not answered.
+    assert_eq!(
+        beats,
+        [(true, false), (true, false), (false, false), (false, true)]
+    );
+    bench.beacon_with_lease(2_120_000, 150_000);
+    bench.input(Input::Ready(Err("the door is open".to_owned())));
+    assert_eq!(next(&mut bench, 1_000), (false, false));
+    bench.beacon_with_lease(2_121_000, 150_000);
+    bench.machine.awaits_frame(true);
+    assert!(!next(&mut bench, 30_000).0, "the screen waits for a frame");
+    bench.machine.awaits_frame(false);
+    bench.pass(20_000);
+    bench.beacon_with_lease(2_171_000, 150_000);
+    assert!(
+        !next(&mut bench, 10_000).0,
+        "a node held the heartbeat back"
+    );
+}

@@ -321,6 +321,10 @@ impl ScreenState {
         });
     }
 
+    pub(crate) fn is_stalled(&self) -> bool {
+        self.lock().shop.is_stalled
+    }
+
     pub(crate) fn take_requests(&self) -> Vec<Request> {
         std::mem::take(&mut self.lock().shop.requests)
     }

@@ -34,7 +34,9 @@ impl Who {
         Self {
             key,
             session: String::new(),
-            reader: key.map_or(Reader::Anybody, |key| audience::reader(state, &key)),
+            reader: key.map_or(Reader::Anybody, |key| {
+                audience::reader_at(state, &key, dctrl_host::clock::now_ms())
+            }),
             caller: key
                 .and_then(|key| query::caller(state, &key).ok())
                 .unwrap_or_default(),

@@ -63,6 +63,10 @@ pub(crate) static FEATURE: Feature = Feature {
     conclude: lists::conclude,
     audit: lists::audit,
     access_reported: access_log::reported,
+    awaits_heartbeat: |view, machine, _| {
+        let door = machine_records::door(view.state, &machine.id);
+        door.is_some_and(|door| lists::is_old(&door, view.time_ms))
+    },
     watched: &[machine_records::DOORS],
     ..Feature::NONE
 };

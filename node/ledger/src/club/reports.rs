@@ -6,6 +6,7 @@ mod counts;
 mod currencies;
 pub(crate) mod log;
 mod money;
+pub(crate) mod opening;
 mod past;
 
 use std::collections::BTreeMap;
@@ -124,7 +125,7 @@ impl<const N: usize> Table<N> {
     }
 }
 
-/// A report. It reads the journal from its beginning.
+/// A report. It reads what has happened since its first month began.
 ///
 /// # Errors
 /// INVALID for a height that is not reached, or months that are none; NOTFOUND for a site or group.
@@ -167,7 +168,7 @@ pub fn report(state: &dyn StateRead, request: GetReportRequest) -> Result<Report
     };
     let past = past?;
     let mut made = make(&past);
-    let in_currency: Option<fn(&Past<'_>, &str) -> Report> = match kind {
+    let in_currency: Option<fn(&Past<'_>) -> currencies::Reports> = match kind {
         ReportKind::Income => Some(currencies::income),
         ReportKind::Balances if !is_whole || !past.has_bitcoin => Some(currencies::balances),
         ReportKind::Aging => Some(currencies::aging),
@@ -178,7 +179,7 @@ pub fn report(state: &dyn StateRead, request: GetReportRequest) -> Result<Report
     };
     if let Some(in_currency) = in_currency {
         let width = made.numbers.len();
-        currencies::extend(&past, &mut made, in_currency);
+        currencies::extend(&past, &mut made, in_currency(&past));
         if !past.has_bitcoin && width > 0 {
             // The first column of groups counts members.
             currencies::without_sats(&mut made, usize::from(kind == ReportKind::Groups), width);

@@ -36,6 +36,7 @@ pub(crate) static FEATURE: Feature = Feature {
     ],
     deadlines: &[&allowances::QUEUE],
     conclude: allowances::conclude,
+    awaits_heartbeat: allowances::needs_list,
     machine_heard: allowances::heard,
     sale_reported: offline::reported,
     ..Feature::NONE

@@ -39,7 +39,8 @@ pub trait Allowance {
 }
 
 /// Whether `action` would be carried out on `state`. `now_ms` is the node's
-/// own clock and serves for the expiry only, if consensus time is not later.
+/// own clock, which counts if consensus time is not later: for the expiry, and from protocol version 2
+/// on for everything.
 ///
 /// # Errors
 /// The refusal that the action would end with.
@@ -75,6 +76,10 @@ pub fn admit_within(
     allowance: Option<&dyn Allowance>,
 ) -> Vec<Result<Admitted, Refusal>> {
     let mut scope = Scope::present(state);
+    // With leases, the last block can be half an hour old.
+    if scope.is_bounded() {
+        scope = Scope::open(state, scope.height(), now_ms);
+    }
     let actions: Vec<_> = actions.iter().cloned().map(Rc::new).collect();
     open(&scope, &actions, signatures)
         .into_iter()

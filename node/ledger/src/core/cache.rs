@@ -11,7 +11,7 @@
 mod changes;
 mod groups;
 
-use std::any::Any;
+use std::any::{Any, TypeId};
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
@@ -31,6 +31,8 @@ pub struct Cache {
     changes: Mutex<Changes>,
     /// By watched table, of which each has at most one index.
     slots: BTreeMap<&'static [u8], Slot>,
+    /// What features keep apart from indexes, by its type.
+    others: Mutex<BTreeMap<TypeId, Arc<dyn Any + Send + Sync>>>,
 }
 
 /// An index, with the height of the state that it describes.
@@ -40,6 +42,7 @@ impl Default for Cache {
     fn default() -> Self {
         Self {
             changes: Mutex::default(),
+            others: Mutex::default(),
             slots: watched().map(|table| (table, Slot::default())).collect(),
         }
     }
@@ -69,6 +72,19 @@ impl Cache {
                 *lock(slot) = None;
             }
         }
+    }
+
+    /// Works on the one value of this type, which each type has a lock of its own for.
+    pub(crate) fn with<T: Default + Send + 'static, R>(&self, work: impl FnOnce(&mut T) -> R) -> R {
+        let new = || Arc::new(Mutex::new(T::default())) as Arc<dyn Any + Send + Sync>;
+        let value = Arc::clone(
+            lock(&self.others)
+                .entry(TypeId::of::<T>())
+                .or_insert_with(new),
+        );
+        work(&mut lock(
+            value.downcast_ref().expect("a value has its type"),
+        ))
     }
 
     /// The keys of a watched table whose rows may differ between two heights, if that is known.

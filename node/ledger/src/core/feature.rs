@@ -82,6 +82,8 @@ pub(crate) struct Feature {
     pub(crate) owed_to_partners_sats: fn(&dyn StateRead) -> SignedSats,
     /// The members who have to agree before a machine moves to a site.
     pub(crate) machine_move_parties: fn(&View<'_>, &Machine, &SiteId) -> Vec<MemberId>,
+    /// Whether a heartbeat would make it do something, so that it has to be ordered. For nodes only.
+    pub(crate) awaits_heartbeat: fn(&View<'_>, &Machine, &MachineHeartbeat) -> bool,
     /// Proposes a decision in place of an action that needs one. Exactly one feature has this.
     pub(crate) proposer: Option<Proposer>,
 
@@ -196,6 +198,7 @@ impl Feature {
         check_invariants: |_, _| {},
         audit: |_, _| {},
         watched: &[],
+        awaits_heartbeat: |_, _, _| false,
         blocks_action: |_, _, _| Ok(()),
         grants_permission: |_, _, _| false,
         blocks_member_leaving: |_, _| Ok(()),

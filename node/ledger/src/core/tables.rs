@@ -30,13 +30,20 @@ pub(crate) fn walk<'s>(
     state: &'s dyn StateRead,
     prefix: &'s [u8],
 ) -> impl Iterator<Item = (Vec<u8>, Vec<u8>)> + 's {
-    let mut after: Option<Vec<u8>> = None;
+    walk_after(state, prefix, None)
+}
+
+fn walk_after<'s>(
+    state: &'s dyn StateRead,
+    prefix: impl AsRef<[u8]> + 's,
+    mut after: Option<Vec<u8>>,
+) -> impl Iterator<Item = (Vec<u8>, Vec<u8>)> + 's {
     let mut done = false;
     std::iter::from_fn(move || {
         if done {
             return None;
         }
-        let page = state.scan(prefix, after.as_deref(), WALK_ROWS);
+        let page = state.scan(prefix.as_ref(), after.as_deref(), WALK_ROWS);
         done = page.len() < WALK_ROWS;
         after = page.last().map(|(key, _)| key.clone());
         Some(page)
@@ -50,6 +57,15 @@ pub(crate) fn rows<'s, M: Message + Default>(
     prefix: &'s [u8],
 ) -> impl Iterator<Item = M> + 's {
     walk(state, prefix).map(|(key, value)| decode(&key, &value))
+}
+
+/// The rows under `prefix` whose keys are greater than `after`, ascending.
+pub(crate) fn rows_after<M: Message + Default>(
+    state: &dyn StateRead,
+    prefix: Vec<u8>,
+    after: Vec<u8>,
+) -> impl Iterator<Item = M> {
+    walk_after(state, prefix, Some(after)).map(|(key, value)| decode(&key, &value))
 }
 
 pub(crate) fn meta(state: &dyn StateRead) -> LedgerMeta {

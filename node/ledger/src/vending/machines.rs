@@ -2,6 +2,7 @@
 
 mod actions {
     pub(super) mod accept;
+    pub(super) mod doubt;
     pub(super) mod heartbeat;
     pub(super) mod receipt;
     pub(super) mod report;
@@ -9,6 +10,7 @@ mod actions {
     pub(super) mod set;
 }
 pub(crate) mod keys;
+pub(crate) mod lease;
 pub(crate) mod moves;
 pub(crate) mod query;
 pub(crate) mod records;
@@ -16,8 +18,8 @@ pub(crate) mod sellable;
 
 use dctrl_proto::order::NO_RECEIPT;
 use dctrl_proto::v1::{
-    Genesis, Machine, MachineAccept, MachineHeartbeat, MachineReceipt, MachineReport, MachineReset,
-    MachineSet, Refusal,
+    Genesis, Machine, MachineAccept, MachineDoubt, MachineHeartbeat, MachineReceipt, MachineReport,
+    MachineReset, MachineSet, Refusal,
 };
 
 use crate::core::caller::{Principal, hold_key};
@@ -35,6 +37,7 @@ pub(crate) static FEATURE: Feature = Feature {
     tables: &[keys::TABLES],
     actions: &[
         action::<MachineAccept>(),
+        action::<MachineDoubt>(),
         action::<MachineHeartbeat>(),
         action::<MachineReceipt>(),
         action::<MachineReport>(),

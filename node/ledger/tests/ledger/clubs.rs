@@ -9,6 +9,7 @@ pub(crate) mod email;
 pub(crate) mod import;
 mod invoicing;
 mod mistakes;
+mod old_reports;
 mod paying;
 mod records;
 mod reports;

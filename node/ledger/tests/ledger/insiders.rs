@@ -96,8 +96,9 @@ fn founded(change: impl FnOnce(&mut Genesis)) -> Federation {
     all
 }
 
-/// A state, and one of each action about debts, offers and Lightning addresses that it would accept.
-pub(crate) fn debt_and_offer_actions() -> (Federation, [SignedAction; 5]) {
+/// A state, and one of each action about debts, offers, Lightning addresses and doubts that it
+/// would accept.
+pub(crate) fn debt_and_offer_actions() -> (Federation, [SignedAction; 6]) {
     let mut all = federation();
     all.does(MALLORY, "tab.cash", cash("bob", 1_000));
     all.deposit(MALLORY, 2_000);
@@ -117,6 +118,7 @@ pub(crate) fn debt_and_offer_actions() -> (Federation, [SignedAction; 5]) {
         all.written(NODES[0], "lightning.receive", &receive),
         all.written(BOB, "offer.accept", &offer),
         all.written(BOB, "offer.decline", &offer),
+        all.written(NODES[0], "machine.doubt", &json!({"machine_ids": ["m1"]})),
     ];
     (all, actions)
 }

@@ -31,6 +31,7 @@ mod inbox;
 mod insiders;
 mod inventory;
 mod invitations;
+mod leases;
 mod lightning;
 mod limits;
 mod machine;

@@ -92,7 +92,7 @@ impl View {
                 });
             };
             let silent_ms = now_ms.saturating_sub(known.heard_ms);
-            if silent_ms > heartbeat_ms_max {
+            if silent_ms > heartbeat_ms_max.max(known.machine.lease_ms.into()) {
                 raise(AlertKind::Silent);
             } else if !known.machine.ready {
                 raise(AlertKind::NotReady(known.machine.detail.clone()));
@@ -252,6 +252,18 @@ mod tests {
         assert_eq!(alerts(heard, 35_001), silent);
         let reported = vec![(1_000, machine(|_| {})), (6_000, report("temperature", 4))];
         assert!(alerts(reported, 36_000).is_empty());
+    }
+
+    #[test]
+    fn a_machine_with_a_lease_is_silent_only_after_the_nodes_have_ended_it() {
+        let leased = (1_000, machine(|it| it.lease_ms = 900_000));
+        assert!(alerts(vec![leased.clone()], 800_000).is_empty());
+        let doubted = vec![
+            leased,
+            (515_000, machine(|it| it.heartbeat_at_ms = 500_000)),
+        ];
+        assert!(alerts(doubted.clone(), 530_000).is_empty());
+        assert_eq!(alerts(doubted, 530_001), ["m1 is silent"]);
     }
 
     #[test]

@@ -21,6 +21,7 @@ mod hosting;
 mod hosting_access;
 mod join;
 mod languages;
+mod leases;
 mod lightning;
 mod members;
 mod operators;

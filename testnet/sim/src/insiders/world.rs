@@ -102,7 +102,7 @@ impl World {
     /// The actions to choose from. Some faults of protocol version 1 are found by only a few seeds, so
     /// its list stays as it is when actions are added: name each new one here.
     pub(super) fn actions(&self) -> Vec<&'static Description> {
-        const ADDED: [&str; 14] = [
+        const ADDED: [&str; 15] = [
             "bank.book",
             "bank.columns",
             "bank.undo",
@@ -113,6 +113,7 @@ impl World {
             "door.hours",
             "lightning.address",
             "lightning.receive",
+            "machine.doubt",
             "mail.resend",
             "door.unlock",
             "membership.import",

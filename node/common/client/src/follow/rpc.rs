@@ -9,9 +9,9 @@ use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use dctrl_proto::v1::{
-    DoorReply, DoorRequest, FactsReply, GetActionRequest, GetFacts, GetPiece, GetReceipt, Receipt,
-    Refusal, RefusalCode, Replay, ReplayReply, SignedAction, SubmitReply, Submitted, door_reply,
-    door_request,
+    DoorReply, DoorRequest, FactsReply, GetActionRequest, GetFacts, GetPiece, GetReceipt,
+    MachineHeartbeat, Receipt, Refusal, RefusalCode, Replay, ReplayReply, SignedAction,
+    SubmitReply, Submitted, door_reply, door_request,
 };
 use prost::Message;
 use zmq::{Context, DONTWAIT, POLLIN, POLLOUT, Socket, SocketType};
@@ -27,6 +27,9 @@ const LONG_REPLY_TIMES: u32 = 10;
 
 /// A node that is not connected after this is passed over.
 const CONNECT_TIMEOUT: Duration = Duration::from_millis(700);
+
+/// How long nodes that are all asked at once have to answer.
+const ALL_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// Why a call brought no answer.
 #[derive(Debug, thiserror::Error)]
@@ -136,6 +139,18 @@ impl RpcClient {
             door_reply::Reply::Submitted(submitted) => Ok(submitted),
             other => Err(refusal_or(other, timeout)),
         }
+    }
+
+    /// Sends a machine's heartbeat, unsigned, to every node that is connected. Returns whether that is
+    /// enough: a node has noted it, and none wants it to be submitted.
+    ///
+    /// # Errors
+    /// If a socket cannot be opened.
+    pub fn sign_of_life(&self, heartbeat: MachineHeartbeat) -> Result<bool, RpcError> {
+        let mut links = self.links.lock().unwrap_or_else(PoisonError::into_inner);
+        let replies = links.ask_all(door_request::Request::SignOfLife(heartbeat))?;
+        let is_noted = |reply| matches!(reply, &door_reply::Reply::Submitted(_));
+        Ok(!replies.is_empty() && replies.iter().all(is_noted))
     }
 
     /// The receipt of an action, or nothing if the node knows none.
@@ -313,6 +328,68 @@ impl Links {
         }
     }
 
+    fn encode(&mut self, request: door_request::Request) -> (u64, Vec<u8>) {
+        let (id, request) = (self.next_id, Some(request));
+        self.next_id += 1;
+        (id, DoorRequest { id, request }.encode_to_vec())
+    }
+
+    fn open(&self, node: usize) -> zmq::Result<Socket> {
+        let NodeEndpoint {
+            rpc, curve_public, ..
+        } = &self.links[node].endpoint;
+        connect(
+            &self.context,
+            SocketType::DEALER,
+            rpc,
+            curve_public,
+            &self.curve_secret,
+        )
+    }
+
+    /// The replies that come in time. It waits only for connections that have never been tried, so a
+    /// node that is down delays nothing.
+    fn ask_all(
+        &mut self,
+        request: door_request::Request,
+    ) -> Result<Vec<door_reply::Reply>, RpcError> {
+        self.move_on();
+        let ((id, bytes), count) = (self.encode(request), self.links.len());
+        let mut deadline = Instant::now();
+        for node in 0..count {
+            if self.links[node].socket.is_none() {
+                self.links[node].socket = Some(self.open(node)?);
+                deadline = Instant::now() + CONNECT_TIMEOUT;
+            }
+        }
+        let mut asked = Vec::new();
+        for node in (0..count).map(|step| (self.preferred % count + step) % count) {
+            let link = &mut self.links[node];
+            let Some(socket) = &link.socket else { continue };
+
+            let left = deadline.saturating_duration_since(Instant::now());
+            if poll(socket, POLLOUT, left)? && send_request(socket, &bytes, false).is_ok() {
+                link.useless.over();
+                asked.push(node);
+            } else if link.useless.is_lost(Instant::now(), self.lost_after) {
+                self.links[node].socket = Some(self.open(node)?);
+            }
+        }
+        let (deadline, mut replies) = (Instant::now() + ALL_TIMEOUT, Vec::new());
+        for node in asked {
+            let Some(socket) = &self.links[node].socket else {
+                continue;
+            };
+            if let Some(reply) = receive(socket, id, deadline)? {
+                if replies.is_empty() {
+                    self.preferred = node;
+                }
+                replies.push(reply);
+            }
+        }
+        Ok(replies)
+    }
+
     fn call(
         &mut self,
         request: door_request::Request,
@@ -324,12 +401,7 @@ impl Links {
             return Err(RpcError::NoNode);
         }
         let deadline = Instant::now() + timeout;
-        let request = DoorRequest {
-            id: self.next_id,
-            request: Some(request),
-        };
-        self.next_id += 1;
-        let bytes = request.encode_to_vec();
+        let (id, bytes) = self.encode(request);
         let count = self.links.len();
         let first = self.preferred;
         let mut unavailable = None;
@@ -337,7 +409,7 @@ impl Links {
             let node = first.wrapping_add(step) % count;
             let left = deadline.saturating_duration_since(Instant::now());
             let share = left / u32::try_from(count - step).unwrap_or(u32::MAX);
-            match self.ask(node, request.id, &bytes, in_parts, share)? {
+            match self.ask(node, id, &bytes, in_parts, share)? {
                 Some(door_reply::Reply::Refusal(refusal))
                     if refusal.code() == RefusalCode::Unavailable =>
                 {
@@ -369,17 +441,11 @@ impl Links {
         share: Duration,
     ) -> Result<Option<door_reply::Reply>, RpcError> {
         let deadline = Instant::now() + share;
-        let link = &mut self.links[node];
-        let socket = match link.socket.take() {
+        let socket = match self.links[node].socket.take() {
             Some(socket) => socket,
-            None => connect(
-                &self.context,
-                SocketType::DEALER,
-                &link.endpoint.rpc,
-                &link.endpoint.curve_public,
-                &self.curve_secret,
-            )?,
+            None => self.open(node)?,
         };
+        let link = &mut self.links[node];
         let socket = link.socket.insert(socket);
         if !poll(socket, POLLOUT, share.min(CONNECT_TIMEOUT))?
             || send_request(socket, bytes, in_parts).is_err()
@@ -390,22 +456,31 @@ impl Links {
             return Ok(None);
         }
         link.useless.over();
-        loop {
-            let left = deadline.saturating_duration_since(Instant::now());
-            if !poll(socket, POLLIN, left)? {
-                return Ok(None);
-            }
-            let parts = match socket.recv_multipart(DONTWAIT) {
-                Ok(parts) => parts,
-                Err(zmq::Error::EAGAIN | zmq::Error::EINTR) => continue,
-                Err(error) => return Err(error.into()),
-            };
-            // Late answers to earlier requests are passed over.
-            if let Ok(reply) = DoorReply::decode(parts.concat().as_slice())
-                && reply.id == id
-            {
-                return Ok(reply.reply);
-            }
+        receive(socket, id, deadline)
+    }
+}
+
+/// The reply to a request, if it comes in time.
+fn receive(
+    socket: &Socket,
+    id: u64,
+    deadline: Instant,
+) -> Result<Option<door_reply::Reply>, RpcError> {
+    loop {
+        let left = deadline.saturating_duration_since(Instant::now());
+        if !poll(socket, POLLIN, left)? {
+            return Ok(None);
+        }
+        let parts = match socket.recv_multipart(DONTWAIT) {
+            Ok(parts) => parts,
+            Err(zmq::Error::EAGAIN | zmq::Error::EINTR) => continue,
+            Err(error) => return Err(error.into()),
+        };
+        // Late answers to earlier requests are passed over.
+        if let Ok(reply) = DoorReply::decode(parts.concat().as_slice())
+            && reply.id == id
+        {
+            return Ok(reply.reply);
         }
     }
 }

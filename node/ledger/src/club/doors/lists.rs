@@ -309,13 +309,15 @@ pub(super) fn due_for_renewal(scope: &Scope<'_>) -> Vec<Door> {
     let heard = changed(scope, machine_records::MACHINES, |one: &Machine| {
         one.heartbeat_at_ms
     });
-    let is_due = |door: &Door| {
-        door.offline_hours > 0 && scope.time_ms() >= door.listed_ms + life_ms(door) / RENEWALS
-    };
+
     let doors = heard
         .iter()
         .filter_map(|one| machine_records::door(scope, &one.id));
-    doors.filter(is_due).collect()
+    doors.filter(|door| is_old(door, scope.time_ms())).collect()
+}
+
+pub(super) fn is_old(door: &Door, now_ms: u64) -> bool {
+    door.offline_hours > 0 && now_ms >= door.listed_ms + life_ms(door) / RENEWALS
 }
 
 pub(super) fn conclude(scope: &mut Scope<'_>) {

@@ -15,7 +15,7 @@ fn status_changes(past: &Past<'_>) -> Vec<(u64, MemberId, Standing)> {
     let (mut changes, mut joined) = (Vec::new(), BTreeSet::new());
     let (mut dated, mut struck) = (BTreeSet::new(), BTreeMap::new());
     let mut absent = BTreeSet::new();
-    for row in log::rows(past.state, past.request.height) {
+    for row in past.whole_log() {
         let Some(Event::Membership(one)) = row.event else {
             continue;
         };

@@ -3,102 +3,141 @@
 //! Such a column is named like `sales_EUR`. Nothing is converted, except that bitcoin which has paid
 //! an invoice counts at that invoice's rate.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use dctrl_proto::account::books;
 use dctrl_proto::currency::decimals;
-use dctrl_proto::v1::{DuesInvoice, Report, ReportRow, SitePosting};
+use dctrl_proto::v1::{DuesInvoice, Report, ReportRow, SiteEntry, SitePosting};
 
-use super::money::{age, dues_of, in_groups};
+use super::money::{AGES, age, dues_of, in_groups};
 use super::{Past, Table};
 use crate::club::dues;
 use crate::core::tables;
 use crate::money::books::DUES_KEPT;
 
+/// By currency.
+pub(super) type Reports = BTreeMap<String, Report>;
+
 /// What has happened to an invoice at one time, in its currency.
-struct Movement {
+struct Movement<'i> {
     time_ms: u64,
-    invoice: DuesInvoice,
+    invoice: &'i DuesInvoice,
     billed: i64,
     paid: i64,
     /// The part of `paid` that came in the currency itself.
     paid_to_the_club: i64,
 }
 
-/// What an invoice with sats has so far is rounded, so that its parts add up to it; upwards, since
-/// the satoshi of a transfer were rounded down.
-fn movements(past: &Past<'_>, currency: &str) -> Vec<Movement> {
-    let (mut all, mut so_far) = (Vec::new(), BTreeMap::new());
-    let find = |id: &str| tables::must(dues::invoices::find(past.state, id));
+fn invoice(past: &Past<'_>, id: &str) -> DuesInvoice {
+    tables::must(dues::invoices::find(past.state, id))
+}
+
+/// What the federation's journal says of invoices with sats. What one has so far is rounded, so that
+/// its parts add up to it; upwards, since the satoshi of a transfer were rounded down.
+fn movements_in_sats(past: &Past<'_>, mut visit: impl FnMut(Movement<'_>)) {
+    let mut unsettled = BTreeMap::new();
     for entry in past
         .journal()
         .filter(|one| dues_of(one) != (0, 0) && past.concerns(one))
     {
-        let (invoice, moved) = (find(&entry.reference), dues_of(&entry));
+        let (invoice, moved) = (invoice(past, &entry.reference), dues_of(&entry));
         let (amount, whole) = (i128::from(invoice.amount), i128::from(invoice.sats));
         let worth = |sats: i64| {
             i64::try_from((i128::from(sats) * amount + whole - 1) / whole).unwrap_or_default()
         };
-        let before = so_far.get(&invoice.id).copied().unwrap_or((0, 0));
+        let settled = (invoice.sats.0.cast_signed(), invoice.sats.0.cast_signed());
+        let is_issued_now = moved.0 > 0;
+        let before =
+            unsettled
+                .remove(&invoice.id)
+                .unwrap_or(if is_issued_now { (0, 0) } else { settled });
         let after = (before.0 + moved.0, before.1 + moved.1);
-        so_far.insert(invoice.id.clone(), after);
-        let (billed, paid) = (
-            worth(after.0) - worth(before.0),
-            worth(after.1) - worth(before.1),
-        );
+        if after != settled {
+            unsettled.insert(entry.reference, after);
+        }
+        let paid = worth(after.1) - worth(before.1);
         let is_kept = entry.postings.iter().any(|it| it.account == DUES_KEPT);
-        let paid_to_the_club = if is_kept { paid } else { 0 };
-        all.push(Movement {
+        visit(Movement {
             time_ms: entry.time_ms,
-            invoice,
-            billed,
+            invoice: &invoice,
+            billed: worth(after.0) - worth(before.0),
             paid,
-            paid_to_the_club,
+            paid_to_the_club: if is_kept { paid } else { 0 },
         });
     }
-    for entry in past
-        .entries(currency)
-        .filter(|one| one.debit(books::DUES_OWED) != 0)
-    {
+}
+
+/// What an entry of a site's books says of an invoice.
+fn movements_of(past: &Past<'_>, entry: &SiteEntry, mut visit: impl FnMut(Movement<'_>)) {
+    let (counted_ms, mut moves) = (past.time_of(entry), Vec::new());
+    if entry.debit(books::DUES_OWED) != 0 {
         let billed = -entry.debit(books::DUES) - entry.debit(books::FEES);
-        let paid = billed - entry.debit(books::DUES_OWED);
-        all.push(Movement {
-            time_ms: past.time_of(entry),
-            invoice: find(&entry.reference),
-            billed,
-            paid,
-            paid_to_the_club: paid,
-        });
+        moves.push((counted_ms, billed, billed - entry.debit(books::DUES_OWED)));
     }
     // The federation's journal knows only when a transfer was booked here, and not the bank's day.
-    for entry in past
-        .entries(currency)
-        .filter(|one| past.time_of(one) < one.time_ms)
-    {
-        let paid = -entry.debit(books::DUES);
-        let moves = [(past.time_of(entry), paid), (entry.time_ms, -paid)].into_iter();
-        for (time_ms, paid) in moves.filter(|(at_ms, paid)| *paid != 0 && *at_ms < past.span_ms.end)
-        {
-            all.push(Movement {
+    let paid = -entry.debit(books::DUES);
+    if counted_ms < entry.time_ms && paid != 0 {
+        moves.extend([(counted_ms, 0, paid), (entry.time_ms, 0, -paid)]);
+    }
+    for (time_ms, billed, paid) in moves.into_iter().filter(|one| one.0 < past.span_ms.end) {
+        let invoice = &invoice(past, &entry.reference);
+        if invoice.currency == entry.currency {
+            visit(Movement {
                 time_ms,
-                invoice: find(&entry.reference),
-                billed: 0,
+                invoice,
+                billed,
                 paid,
                 paid_to_the_club: paid,
             });
         }
     }
-    all.retain(|one| one.invoice.currency == currency);
-    all
 }
 
-/// Adds what `make` finds for each currency to a report, as further columns.
-pub(super) fn extend(past: &Past<'_>, report: &mut Report, make: fn(&Past<'_>, &str) -> Report) {
+/// What a report adds to its table for an entry, or for a movement.
+type OfEntry<'f, const N: usize> = &'f dyn Fn(&mut Table<N>, &SiteEntry);
+type OfMovement<'f, const N: usize> = &'f dyn Fn(&mut Table<N>, &Movement<'_>);
+
+/// A table for the club's currency and for each one that has entries, from one pass over the books.
+fn by_currency<const N: usize>(
+    past: &Past<'_>,
+    of_entry: OfEntry<'_, N>,
+    of_movement: Option<OfMovement<'_, N>>,
+) -> impl Iterator<Item = (String, Table<N>)> + use<N> {
     let club = past.club.as_ref().filter(|club| !club.currency.is_empty());
-    let booked = past.site_entries.iter().map(|entry| &entry.currency);
-    let currencies: BTreeSet<&String> = booked.chain(club.map(|club| &club.currency)).collect();
-    for currency in currencies {
-        let (more, width) = (make(past, currency), report.numbers.len());
+    let mut tables = BTreeMap::from_iter(club.map(|club| (club.currency.clone(), Table::new())));
+    for entry in past.site_entries() {
+        let table = tables
+            .entry(entry.currency.clone())
+            .or_insert_with(Table::new);
+        of_entry(table, &entry);
+        if let Some(of_movement) = of_movement {
+            movements_of(past, &entry, |it| of_movement(table, &it));
+        }
+    }
+    if let Some(of_movement) = of_movement.filter(|_| !tables.is_empty()) {
+        movements_in_sats(past, |it| {
+            if let Some(table) = tables.get_mut(&it.invoice.currency) {
+                of_movement(table, &it);
+            }
+        });
+    }
+    tables.into_iter()
+}
+
+fn reports<const N: usize>(
+    tables: impl Iterator<Item = (String, Table<N>)>,
+    numbers: [&str; N],
+) -> Reports {
+    tables
+        .map(|(currency, table)| (currency, table.without_zeros().report(&[], numbers, "")))
+        .collect()
+}
+
+/// Adds what was found for each currency to a report, as further columns.
+pub(super) fn extend(past: &Past<'_>, report: &mut Report, found: Reports) {
+    let club = past.club.as_ref().filter(|club| !club.currency.is_empty());
+    for (currency, more) in found {
+        let width = report.numbers.len();
         let mut rows: BTreeMap<_, _> = report
             .rows
             .drain(..)
@@ -115,10 +154,10 @@ pub(super) fn extend(past: &Past<'_>, report: &mut Report, make: fn(&Past<'_>, &
         report
             .numbers
             .extend(more.numbers.iter().map(|name| format!("{name}_{currency}")));
-        let own = club.filter(|club| club.currency == *currency);
+        let own = club.filter(|club| club.currency == currency);
         report.decimals.resize(
             report.numbers.len(),
-            own.map_or(decimals(currency), |club| club.decimals),
+            own.map_or(decimals(&currency), |club| club.decimals),
         );
         report
             .rows
@@ -141,30 +180,28 @@ pub(super) fn without_sats(report: &mut Report, kept: usize, width: usize) {
     }
 }
 
-pub(super) fn income(past: &Past<'_>, currency: &str) -> Report {
-    let mut table = Table::new();
-    let mut add = |time_ms, more: [i64; 5]| {
+pub(super) fn income(past: &Past<'_>) -> Reports {
+    let add = |table: &mut Table<5>, time_ms, more| {
         if past.span_ms.contains(&time_ms) {
             table.add(&[&past.zone.day(time_ms).month()], more);
         }
     };
-    for it in movements(past, currency) {
-        add(it.time_ms, [it.billed, it.paid, it.paid_to_the_club, 0, 0]);
-    }
-    for entry in past.entries(currency) {
-        add(
-            past.time_of(entry),
-            [
-                0,
-                0,
-                0,
-                -entry.debit(books::SALES),
-                entry.debit(books::SHARED),
-            ],
-        );
-    }
-    table.report(
-        &[],
+    let tables = by_currency(
+        past,
+        &|table, entry| {
+            let (sales, shares) = (-entry.debit(books::SALES), entry.debit(books::SHARED));
+            add(table, past.time_of(entry), [0, 0, 0, sales, shares]);
+        },
+        Some(&|table, it| {
+            add(
+                table,
+                it.time_ms,
+                [it.billed, it.paid, it.paid_to_the_club, 0, 0],
+            )
+        }),
+    );
+    reports(
+        tables,
         [
             "dues_billed",
             "dues_paid",
@@ -172,47 +209,42 @@ pub(super) fn income(past: &Past<'_>, currency: &str) -> Report {
             "sales",
             "shares",
         ],
-        "",
     )
 }
 
-pub(super) fn balances(past: &Past<'_>, currency: &str) -> Report {
-    let mut table = Table::new();
-    let mut add = |member_id: &str, more: [i64; 3]| {
+pub(super) fn balances(past: &Past<'_>) -> Reports {
+    let add = |table: &mut Table<3>, member_id: &str, more| {
         let standing = past
             .memberships
             .get(member_id)
             .map(|one| one.standing().word());
         table.add(&[member_id, &standing.unwrap_or_default()], more);
     };
-    for entry in past
-        .entries(currency)
-        .filter(|entry| !entry.member_id.is_empty())
-    {
-        add(
-            &entry.member_id,
-            [entry.change(), -entry.debit(books::DUES_CREDIT), 0],
-        );
-    }
-    for it in movements(past, currency) {
-        add(&it.invoice.member_id, [0, 0, it.billed - it.paid]);
-    }
-    table
-        .without_zeros()
-        .report(&[], ["balance", "dues_in_advance", "dues_open"], "")
+    let tables = by_currency(
+        past,
+        &|table, entry| {
+            if !entry.member_id.is_empty() {
+                add(
+                    table,
+                    &entry.member_id,
+                    [entry.change(), -entry.debit(books::DUES_CREDIT), 0],
+                );
+            }
+        },
+        Some(&|table, it| add(table, &it.invoice.member_id, [0, 0, it.billed - it.paid])),
+    );
+    reports(tables, ["balance", "dues_in_advance", "dues_open"])
 }
 
-pub(super) fn aging(past: &Past<'_>, currency: &str) -> Report {
-    let mut table = Table::new();
-    for it in movements(past, currency) {
-        table.row(&[&it.invoice.member_id])[age(past, &it.invoice)] += it.billed - it.paid;
-    }
-    table.without_zeros().report(&[], super::money::AGES, "")
+pub(super) fn aging(past: &Past<'_>) -> Reports {
+    let open = |table: &mut Table<5>, it: &Movement<'_>| {
+        table.row(&[&it.invoice.member_id])[age(past, it.invoice)] += it.billed - it.paid;
+    };
+    reports(by_currency(past, &|_, _| {}, Some(&open)), AGES)
 }
 
-pub(super) fn groups(past: &Past<'_>, currency: &str) -> Report {
-    let mut table = Table::new();
-    for it in movements(past, currency) {
+pub(super) fn groups(past: &Past<'_>) -> Reports {
+    let count = |table: &mut Table<3>, it: &Movement<'_>| {
         let within = i64::from(past.span_ms.contains(&it.time_ms));
         for labels in past
             .member(&it.invoice.member_id)
@@ -224,38 +256,38 @@ pub(super) fn groups(past: &Past<'_>, currency: &str) -> Report {
                 [it.billed * within, it.paid * within, it.billed - it.paid],
             );
         }
-    }
-    table
-        .without_zeros()
-        .report(&[], ["dues_billed", "dues_paid", "dues_open"], "")
+    };
+    reports(
+        by_currency(past, &|_, _| {}, Some(&count)),
+        ["dues_billed", "dues_paid", "dues_open"],
+    )
 }
 
-pub(super) fn settlement(past: &Past<'_>, currency: &str) -> Report {
-    let mut table = Table::new();
-    for SitePosting { account, amount } in past.entries(currency).flat_map(|entry| &entry.postings)
-    {
-        if let Some(member_id) = account.strip_prefix(books::SHARES) {
-            table.add(&[member_id], [-amount]);
+pub(super) fn settlement(past: &Past<'_>) -> Reports {
+    let shares = |table: &mut Table<1>, entry: &SiteEntry| {
+        for SitePosting { account, amount } in &entry.postings {
+            if let Some(member_id) = account.strip_prefix(books::SHARES) {
+                table.add(&[member_id], [-amount]);
+            }
         }
-    }
-    table.without_zeros().report(&[], ["owed_by_sites"], "")
+    };
+    reports(by_currency(past, &shares, None), ["owed_by_sites"])
 }
 
 /// The accounts of the sites' own books.
-pub(super) fn books(past: &Past<'_>, currency: &str) -> Report {
-    let mut table = Table::new();
-    for entry in past.entries(currency) {
+pub(super) fn books(past: &Past<'_>) -> Reports {
+    let post = |table: &mut Table<3>, entry: &SiteEntry| {
+        let within = i64::from(past.span_ms.contains(&past.time_of(entry)));
         for SitePosting { account, amount } in &entry.postings {
             let kind: Vec<&str> = account.split(':').take(2).collect();
-            let change = if past.span_ms.contains(&past.time_of(entry)) {
-                *amount
-            } else {
-                0
-            };
-            table.add(&[&kind.join(":")], [amount - change, change, *amount]);
+            table.add(
+                &[&kind.join(":")],
+                [amount - amount * within, amount * within, *amount],
+            );
         }
-    }
-    table
-        .without_zeros()
-        .report(&[], ["opening", "change", "closing"], "")
+    };
+    reports(
+        by_currency(past, &post, None),
+        ["opening", "change", "closing"],
+    )
 }

@@ -2,6 +2,8 @@
 //! where machines stood, and once a day the time. A row is a `BusBody` with only that much of its
 //! event.
 
+mod summary;
+
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
@@ -9,6 +11,7 @@ use dctrl_proto::v1::{
 };
 use prost::Message;
 
+use super::past::last_time_ms;
 use crate::StateRead;
 use crate::club::clubs::{self, personal};
 use crate::core::money::DAY_MS;
@@ -18,6 +21,8 @@ use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::machine_records;
 use crate::vending::catalogue;
+
+pub(super) use summary::{Places, Summary};
 
 const LOG: &[u8] = b"report-log/";
 /// The number of the last row.
@@ -56,6 +61,17 @@ pub(crate) fn rows(state: &dyn StateRead, height: u64) -> impl Iterator<Item = B
     tables::rows(state, LOG).take_while(move |row: &BusBody| row.height <= height)
 }
 
+fn key(number: u64) -> Vec<u8> {
+    [LOG, &number.to_be_bytes()].concat()
+}
+
+/// The time of the last row up to a height.
+pub(super) fn time_ms(state: &dyn StateRead, height: u64) -> u64 {
+    last_time_ms(tables::read(state, LAST).unwrap_or(0), height, |number| {
+        tables::read(state, &key(number)).map(|row: BusBody| (row.height, row.time_ms))
+    })
+}
+
 /// The day of joining for a row of a membership. Rows from before protocol version 2 lack it. It never
 /// changes, so reports as of a later height take it from the membership, and earlier ones stay as
 /// they were.
@@ -77,7 +93,7 @@ fn add(scope: &mut Scope<'_>, event: Option<Event>) {
         ..BusBody::default()
     };
     scope.put(LAST.to_vec(), &number);
-    scope.put([LOG, &number.to_be_bytes()].concat(), &row);
+    scope.put(key(number), &row);
 }
 
 fn add_change<T>(scope: &mut Scope<'_>, before: Option<&T>, now: &T, kept: impl Fn(&T) -> Event) {

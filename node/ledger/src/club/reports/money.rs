@@ -68,7 +68,7 @@ fn months<const N: usize>(past: &Past<'_>) -> Table<N> {
 
 pub(super) fn accounts(past: &Past<'_>) -> Report {
     let mut table = Table::new();
-    for entry in past.journal() {
+    for entry in past.whole_journal() {
         for Posting {
             account,
             amount_sats,
@@ -94,7 +94,7 @@ pub(super) fn balances(past: &Past<'_>) -> Report {
         (books::DUES_CREDIT, 1, -1),
         (books::DUES_OWED, 2, 1),
     ];
-    for posting in past.journal().flat_map(|entry| entry.postings) {
+    for posting in past.whole_journal().flat_map(|entry| entry.postings) {
         for (accounts, column, sign) in columns {
             if let Some(one) = posting
                 .account
@@ -199,7 +199,7 @@ pub(super) fn groups(past: &Past<'_>) -> Report {
 
 pub(super) fn settlement(past: &Past<'_>) -> Report {
     let mut table = Table::new();
-    for entry in past.journal() {
+    for entry in past.whole_journal() {
         let accrues =
             i64::from(past.span_ms.contains(&entry.time_ms) && debit(&entry, books::SHARED) != 0);
         for Posting {

@@ -1,21 +1,24 @@
 //! What a report is asked for, and how things were up to its height.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use dctrl_proto::calendar::{Day, Zone};
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
     BusBody, Club, GetReportRequest, JournalEntry, MachineChanged, MachineId, MemberId, Membership,
-    Refusal, SiteEntry, SiteId,
+    Refusal, SiteEntry,
 };
 
-use super::log;
+use super::log::{self, Places};
+use super::opening::Opening;
 use crate::StateRead;
 use crate::club::dues;
+use crate::core::money::DAY_MS;
 use crate::core::refuse::{ensure, invalid, not_found};
 use crate::core::tables;
 use crate::identity::sites;
-use crate::money::{accounts, books, vend_records, wallet};
+use crate::money::{books, vend_records, wallet};
 
 /// Of one report: a hundred years.
 const MONTHS_MAX: i64 = 1_200;
@@ -37,10 +40,8 @@ pub(super) struct Past<'s> {
     pub(super) memberships: BTreeMap<MemberId, Membership>,
     /// False if the federation was founded without bitcoin, and had booked none by then.
     pub(super) has_bitcoin: bool,
-    /// The entries of the sites' own books that concern the site and group, up to the last month's end.
-    pub(super) site_entries: Vec<SiteEntry>,
-    /// By machine: from which height on it stood at which site.
-    places: BTreeMap<MachineId, Vec<(u64, SiteId)>>,
+    opening: Arc<Opening>,
+    places: Places,
 }
 
 fn month(field: &str, typed: &str, otherwise: Day) -> Result<Day, Refusal> {
@@ -65,17 +66,37 @@ fn span(request: &GetReportRequest, today: Day) -> Result<(Day, Day), Refusal> {
     Ok((from, to))
 }
 
-/// The time of the journal's last entry up to a height, by halving.
-fn booked_ms(state: &dyn StateRead, height: u64) -> u64 {
-    let (mut low, mut high, mut found_ms) = (1, tables::meta(state).next_journal_number, 0);
+/// The time of the last of `count` numbered rows up to a height, by halving. `read` gives a row's
+/// height and time.
+pub(super) fn last_time_ms(
+    count: u64,
+    height: u64,
+    read: impl Fn(u64) -> Option<(u64, u64)>,
+) -> u64 {
+    let (mut low, mut high, mut found_ms) = (1, count + 1, 0);
     while low < high {
         let middle = u64::midpoint(low, high);
-        match tables::read::<JournalEntry>(state, &books::keys::journal(middle)) {
-            Some(entry) if entry.height <= height => (low, found_ms) = (middle + 1, entry.time_ms),
+        match read(middle) {
+            Some((at, time_ms)) if at <= height => (low, found_ms) = (middle + 1, time_ms),
             _ => high = middle,
         }
     }
     found_ms
+}
+
+/// The time of the journal's last entry up to a height.
+fn booked_ms(state: &dyn StateRead, height: u64) -> u64 {
+    let count = tables::meta(state).next_journal_number.saturating_sub(1);
+    last_time_ms(count, height, |number| {
+        let entry: JournalEntry = tables::read(state, &books::keys::journal(number))?;
+        Some((entry.height, entry.time_ms))
+    })
+}
+
+/// A month that has begun and is not after the report's first one, in whatever zone that is.
+fn earliest_month(request: &GetReportRequest, known_ms: u64) -> Day {
+    let today = Zone::default().day(known_ms.saturating_sub(2 * DAY_MS));
+    span(request, today).map_or(today.first(-11), |(from, _)| from.min(today.first(0)))
 }
 
 impl<'s> Past<'s> {
@@ -94,22 +115,27 @@ impl<'s> Past<'s> {
         if request.height == 0 {
             request.height = newest;
         }
-        let mut known_ms =
-            booked_ms(state, request.height).max(tables::genesis(state).created_at_ms);
-        let (mut club, mut changes, mut places) = (None, Vec::new(), BTreeMap::<_, Vec<_>>::new());
-        for row in log::rows(state, request.height) {
-            known_ms = known_ms.max(row.time_ms);
+        let height = request.height;
+        let known_ms = (booked_ms(state, height).max(log::time_ms(state, height)))
+            .max(tables::genesis(state).created_at_ms);
+        let opening = Opening::of(state, earliest_month(&request, known_ms));
+        let (mut club, mut changes, mut places) = (None, Vec::new(), Places::default());
+        for row in opening
+            .log
+            .rows(state)
+            .take_while(|row| row.height <= height)
+        {
             match row.event {
                 Some(Event::Club(it)) if it.site_id == request.site_id => club = Some(it),
                 Some(Event::Membership(it)) => changes.push((row.time_ms, it)),
                 Some(Event::Machine(MachineChanged { machine: Some(it) })) => {
-                    places.entry(it.id).or_default().push((row.height, it.site))
+                    places.add(row.height, it);
                 }
                 _ => {}
             }
         }
         let site_id = &request.site_id;
-        let has_machines = places.values().flatten().any(|(_, site)| site == site_id);
+        let has_machines = places.has_site(site_id);
         ensure(
             site_id.is_empty() || has_machines || sites::find(state, site_id).is_some(),
             || not_found("site", "There is no such site."),
@@ -127,9 +153,9 @@ impl<'s> Past<'s> {
             .into_iter()
             .take_while(|(at_ms, _)| *at_ms < span_ms.end);
         let has_bitcoin = !wallet::is_optional(state) || booked_ms(state, request.height) > 0;
-        let mut past = Self {
+        Ok(Self {
             has_bitcoin,
-            site_entries: Vec::new(),
+            opening,
             state,
             request,
             club,
@@ -144,11 +170,7 @@ impl<'s> Past<'s> {
             zone,
             span_ms,
             places,
-        };
-        past.site_entries = tables::rows(state, accounts::keys::ENTRIES)
-            .filter(|entry| past.has_entry(entry))
-            .collect();
-        Ok(past)
+        })
     }
 
     /// When an entry counts: on the bank's day, if that was before it was booked here.
@@ -174,23 +196,39 @@ impl<'s> Past<'s> {
             && (group.is_empty() || self.member(&entry.member_id).is_some())
     }
 
-    /// Those of [`Self::site_entries`] that are in one currency.
-    pub(super) fn entries(&self, currency: &str) -> impl Iterator<Item = &SiteEntry> {
-        self.site_entries
-            .iter()
-            .filter(move |entry| entry.currency == currency)
+    /// The entries of the sites' own books that concern the site and group, up to the last month's end.
+    /// Before the first month, sums stand for most of them.
+    pub(super) fn site_entries(&self) -> impl Iterator<Item = SiteEntry> {
+        self.opening
+            .site_entries(self.state)
+            .filter(|entry| self.has_entry(entry))
     }
 
-    /// The journal up to the height, and to the last month's end.
+    /// The journal up to the height, and to the last month's end. Before the first month, it may have
+    /// only the entries of unsettled invoices.
     pub(super) fn journal(&self) -> impl Iterator<Item = JournalEntry> {
-        tables::rows(self.state, books::keys::JOURNAL).take_while(|one: &JournalEntry| {
-            one.height <= self.request.height && one.time_ms < self.span_ms.end
-        })
+        self.opening
+            .journal(self.state)
+            .take_while(|one| one.height <= self.request.height && one.time_ms < self.span_ms.end)
     }
 
-    /// The same of the log.
+    /// [`Self::journal`] after one entry with the sums of what that leaves out.
+    pub(super) fn whole_journal(&self) -> impl Iterator<Item = JournalEntry> {
+        std::iter::once(self.opening.carried_over()).chain(self.journal())
+    }
+
+    /// The log up to the height. Before the first month, it may have only the rows that still matter.
+    pub(super) fn whole_log(&self) -> impl Iterator<Item = BusBody> {
+        self.opening
+            .log
+            .rows(self.state)
+            .take_while(|row| row.height <= self.request.height)
+    }
+
+    /// The same up to the last month's end.
     pub(super) fn log(&self) -> impl Iterator<Item = BusBody> {
-        log::rows(self.state, self.request.height).take_while(|row| row.time_ms < self.span_ms.end)
+        self.whole_log()
+            .take_while(|row| row.time_ms < self.span_ms.end)
     }
 
     /// A member of the site and group that are asked for.
@@ -200,15 +238,10 @@ impl<'s> Past<'s> {
             .filter(|one| is_meant(&self.request, one))
     }
 
-    /// Whether a machine stood at the site then. Before the log, it stood where that first saw it.
+    /// Whether a machine stood at the site then.
     pub(super) fn has_machine(&self, id: &MachineId, height: u64) -> bool {
-        let places = self.places.get(id).map_or(&[][..], Vec::as_slice);
-        let place = places
-            .iter()
-            .rfind(|(since, _)| *since <= height)
-            .or(places.first());
-        self.request.site_id.is_empty()
-            || place.is_some_and(|(_, site)| *site == self.request.site_id)
+        let site_id = &self.request.site_id;
+        site_id.is_empty() || self.places.site_of(id, height) == Some(site_id)
     }
 
     /// Whether an entry rests on an invoice or vend of the site and group. It asks only for what

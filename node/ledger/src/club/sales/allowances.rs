@@ -58,21 +58,26 @@ fn life_ms(terms: &AccountTerms) -> u64 {
     u64::from(terms.offline_hours) * HOUR_MS
 }
 
-/// Orders a list for an agent whose own is missing, outdated or getting old.
-pub(super) fn heard(scope: &mut Scope<'_>, machine: &Machine, heartbeat: &MachineHeartbeat) {
-    let Some(issued_ms) = heartbeat.allowance_ms else {
-        return;
+/// Whether an agent's list is missing, outdated or getting old, and no new one is ordered yet.
+pub(super) fn needs_list(view: &View<'_>, machine: &Machine, heartbeat: &MachineHeartbeat) -> bool {
+    let (state, Some(issued_ms)) = (view.state, heartbeat.allowance_ms) else {
+        return false;
     };
-    let terms = accounts::terms_at(scope, &machine.site);
+    let terms = accounts::terms_at(state, &machine.site);
     if terms.is_none() && issued_ms == 0 {
-        return;
+        return false;
     }
-    let changed_ms = time(scope, CHANGED, &top(scope, &machine.site)).max(time(scope, CHANGED, ""));
+    let changed_ms = time(state, CHANGED, &top(state, &machine.site)).max(time(state, CHANGED, ""));
     let is_old = terms.is_some_and(|it| {
         it.offline_allowance > 0
-            && scope.time_ms().saturating_sub(issued_ms) >= life_ms(&it) / RENEWALS
+            && view.time_ms.saturating_sub(issued_ms) >= life_ms(&it) / RENEWALS
     });
-    if (issued_ms <= changed_ms || is_old) && QUEUE.due_ms(scope, &machine.id).is_none() {
+    (issued_ms <= changed_ms || is_old) && QUEUE.due_ms(state, &machine.id).is_none()
+}
+
+/// Orders a list for an agent that needs one.
+pub(super) fn heard(scope: &mut Scope<'_>, machine: &Machine, heartbeat: &MachineHeartbeat) {
+    if needs_list(&scope.view(), machine, heartbeat) {
         let due_ms = time(scope, NEXT, &machine.id).max(scope.time_ms() + 1);
         QUEUE.set(scope, &machine.id, Some(due_ms));
     }

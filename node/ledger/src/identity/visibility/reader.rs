@@ -19,6 +19,12 @@ fn holds_office(state: &dyn StateRead, member: &Member, key: &[u8]) -> bool {
 /// Who the owner of `key` is. A right that has ended leaves a member what is their own.
 #[must_use]
 pub fn reader(state: &dyn StateRead, key: &[u8]) -> Reader {
+    reader_at(state, key, 0)
+}
+
+/// [`reader`] for a node, whose clock may be well ahead of the last block.
+#[must_use]
+pub fn reader_at(state: &dyn StateRead, key: &[u8], now_ms: u64) -> Reader {
     match Principal::find(state, key) {
         Some(Principal::Node(_)) => Reader::Officer,
         Some(Principal::Machine(id)) => match machine_records::find(state, &id) {
@@ -28,7 +34,7 @@ pub fn reader(state: &dyn StateRead, key: &[u8]) -> Reader {
         Some(Principal::Member(id)) => {
             let member = tables::must(members::require(state, &id));
             if limits(&member, key)
-                .is_some_and(|limits| is_over(&limits, tables::meta(state).time_ms))
+                .is_some_and(|limits| is_over(&limits, tables::meta(state).time_ms.max(now_ms)))
             {
                 Reader::Anybody
             } else if !holds_office(state, &member, key) {

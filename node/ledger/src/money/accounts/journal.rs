@@ -28,6 +28,21 @@ pub(crate) fn entry(state: &dyn StateRead, site_id: &SiteId, number: u64) -> Sit
     tables::read(state, &keys::entry(site_id, number)).expect("an entry is never removed")
 }
 
+/// The sites that have entries.
+pub(crate) fn sites(state: &dyn StateRead) -> impl Iterator<Item = SiteId> {
+    let id = |key: &[u8]| String::from_utf8_lossy(&key[keys::LAST.len()..]).into_owned();
+    tables::walk(state, keys::LAST).map(move |(key, _)| id(&key).into())
+}
+
+/// A site's entries after the one with this number.
+pub(crate) fn entries_after<'s>(
+    state: &'s dyn StateRead,
+    site_id: &SiteId,
+    number: u64,
+) -> impl Iterator<Item = SiteEntry> + use<'s> {
+    tables::rows_after(state, keys::entries(site_id), keys::entry(site_id, number))
+}
+
 /// An entry about a member's account, still without postings.
 pub(crate) fn draft(terms: &AccountTerms, member_id: &MemberId, kind: EntryKind) -> SiteEntry {
     SiteEntry {

@@ -10,7 +10,7 @@ pub(crate) const ENTRIES: &[u8] = b"site-entry/";
 pub(super) const BALANCES: &[u8] = b"site-balance/";
 const OF_MEMBERS: &[u8] = b"site-account-of/";
 const STATEMENTS: &[u8] = b"site-statement/";
-const LAST: &[u8] = b"site-entry-last/";
+pub(super) const LAST: &[u8] = b"site-entry-last/";
 
 pub(super) const TABLES: &[&[u8]] = &[
     TERMS, ACCOUNTS, ENTRIES, BALANCES, OF_MEMBERS, STATEMENTS, LAST,
@@ -34,12 +34,12 @@ pub(super) fn balance(site_id: &SiteId, currency: &str, name: &str) -> Vec<u8> {
     text(BALANCES, &format!("{site_id}/{currency}/{name}"))
 }
 
+pub(super) fn entries(site_id: &SiteId) -> Vec<u8> {
+    text(ENTRIES, &format!("{site_id}/"))
+}
+
 pub(super) fn entry(site_id: &SiteId, number: u64) -> Vec<u8> {
-    [
-        text(ENTRIES, &format!("{site_id}/")),
-        number.to_be_bytes().into(),
-    ]
-    .concat()
+    [entries(site_id), number.to_be_bytes().into()].concat()
 }
 
 /// The number of a site's last entry.

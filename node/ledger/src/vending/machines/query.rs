@@ -11,7 +11,7 @@ use crate::identity::sites::{self, rights};
 use crate::identity::{machine_records, visibility};
 use crate::vending::catalogue::query::slots;
 use crate::vending::conditions;
-use crate::vending::machines::{records, sellable};
+use crate::vending::machines::{lease, records, sellable};
 
 /// Machines by id, each with its slots and why it cannot be sold from; only `machine_id`
 /// unless it is empty. What a machine is busy with is shown to whoever may follow it.
@@ -105,6 +105,7 @@ fn views(
             Err(refusal) => refusal.message,
         };
         let follows = visibility::shows(state, reader, || records::machine(machine.clone()));
+        machine.heartbeat_at_ms = lease::heard_ms(state, &machine);
         if !follows {
             machine.outstanding_vend.clear();
             machine.queue.clear();

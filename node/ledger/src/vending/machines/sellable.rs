@@ -6,6 +6,7 @@ use crate::core::decided;
 use crate::core::refuse::{ensure, exhausted, precond};
 use crate::core::scope::View;
 use crate::money::vend_records;
+use crate::vending::machines::lease;
 
 /// Slots that a refusal names at most: it is kept in a receipt.
 const NAMED_MAX: usize = 12;
@@ -43,9 +44,8 @@ pub(crate) fn require_alive(view: &View<'_>, machine: &Machine) -> Result<(), Re
         let message = format!("Machine {id} has not reported yet.");
         precond("machine.heartbeat", message)
     })?;
-    let silent_ms = view.time_ms.saturating_sub(machine.heartbeat_at_ms);
-    let silent_ms_max = u64::from(view.policy().heartbeat_ms_max);
-    ensure(silent_ms <= silent_ms_max, || {
+    ensure(!lease::is_silent(view, machine), || {
+        let silent_ms = view.time_ms.saturating_sub(machine.heartbeat_at_ms);
         let message = format!("Machine {id} has been silent for {silent_ms} ms.");
         precond("machine.heartbeat", message)
     })?;

@@ -78,12 +78,11 @@ pub(crate) fn dispatch_next(scope: &mut Scope<'_>, machine_id: &MachineId) {
 /// would let the order run out, and nobody could say what it did. The vend
 /// waits for the next heartbeat instead, and is credited if none comes.
 fn is_free(scope: &Scope<'_>, machine: &Machine) -> bool {
-    let silent_ms = scope.time_ms().saturating_sub(machine.heartbeat_at_ms);
     machine.outstanding_vend.is_empty()
         && !machine.quarantined
         && machine.ready
         && machine.heartbeat_at_ms > 0
-        && silent_ms <= u64::from(scope.policy().heartbeat_ms_max)
+        && !machines::lease::is_silent(&scope.view(), machine)
 }
 
 /// Issues the order for `vend`, which is the first of its queue, if the

@@ -1,6 +1,7 @@
 //! A federation of four nodes in memory: keys, a genesis, one block at a
 //! time, and a full audit after each.
 
+pub(crate) mod cached;
 pub(crate) mod certified;
 pub(crate) mod genesis;
 pub(crate) mod nodes;

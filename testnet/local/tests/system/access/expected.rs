@@ -131,6 +131,7 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("list.leave", &[MEMBERS]),
     ("list.set", &[MEMBERS]),
     ("machine.accept", &[&[Machine]]),
+    ("machine.doubt", &[&[Node]]),
     ("machine.heartbeat", &[&[Machine]]),
     ("machine.receipt", &[&[Machine]]),
     ("machine.report", &[&[Machine]]),

@@ -16,7 +16,7 @@ use crate::core::scope::{Scope, View};
 use crate::core::{decided, feature, ids};
 use crate::identity::machine_records;
 use crate::vending::catalogue::SLOTS_PER_MACHINE_MAX;
-use crate::vending::machines::{self, same_incarnation};
+use crate::vending::machines::{self, lease, same_incarnation};
 use crate::vending::vends;
 
 /// Shortest nonce, bytes: nobody guesses 64 bits in time.
@@ -50,27 +50,20 @@ impl Action for MachineHeartbeat {
             for feature in feature::all() {
                 (feature.machine_heard)(scope, &machine, &self);
             }
-            let changes = scope
-                .view()
-                .decided
-                .wallets
-                .as_ref()
-                .map_or(0, |it| it.retired.len());
-            if (self.wallet_changes as usize) < changes {
+            if has_old_wallet(&scope.view(), &self) {
                 decided::send(scope, &machine.id);
             }
         }
-        let served = self.served.map(in_order);
-        let unchanged = machine.ready == self.ready
-            && machine.detail == self.detail
-            && machine.served == served
-            && machine.is_fridge == self.is_fridge;
+        let lease_ms = lease::granted_ms(&scope.view(), self.pause_ms);
+        let unchanged = says_the_same(&machine, &self, lease_ms) && machine.doubted_by.is_empty();
         let first = machine.heartbeat_at_ms == 0;
         let paid_for = !machine.queue.is_empty();
         machine.heartbeat_at_ms = scope.time_ms();
         machine.ready = self.ready;
         machine.detail = self.detail;
-        machine.served = served;
+        machine.served = self.served.as_ref().map(in_order);
+        machine.lease_ms = lease_ms;
+        machine.doubted_by.clear();
         machine.is_fridge = self.is_fridge;
         if first || !unchanged {
             machines::save(scope, machine);
@@ -82,6 +75,7 @@ impl Action for MachineHeartbeat {
             incarnation: self.incarnation,
             nonce: self.nonce,
             time_ms: scope.time_ms(),
+            lease_ms,
         };
         let topic = format!("machine.{}.beacon", self.machine_id);
         scope.emit(&topic, Event::Beacon(beacon));
@@ -90,6 +84,32 @@ impl Action for MachineHeartbeat {
         }
         self.machine_id.into()
     }
+}
+
+fn says_the_same(machine: &Machine, beat: &MachineHeartbeat, lease_ms: u32) -> bool {
+    machine.ready == beat.ready
+        && machine.detail == beat.detail
+        && machine.served == beat.served.as_ref().map(in_order)
+        && machine.is_fridge == beat.is_fridge
+        && machine.lease_ms == lease_ms
+}
+
+fn has_old_wallet(view: &View<'_>, beat: &MachineHeartbeat) -> bool {
+    let wallets = view.decided.wallets.as_ref();
+    (beat.wallet_changes as usize) < wallets.map_or(0, |it| it.retired.len())
+}
+
+/// Whether ordering this heartbeat would only renew the machine's lease.
+pub(in crate::vending::machines) fn changes_nothing(
+    view: &View<'_>,
+    machine: &Machine,
+    beat: &MachineHeartbeat,
+) -> bool {
+    machine.incarnation == beat.incarnation
+        && says_the_same(machine, beat, lease::granted_ms(view, beat.pause_ms))
+        && machine.queue.is_empty()
+        && !has_old_wallet(view, beat)
+        && !feature::all().any(|feature| (feature.awaits_heartbeat)(view, machine, beat))
 }
 
 /// At most as many slots as a machine may have, each by a name that one can have.
@@ -103,8 +123,8 @@ fn check_served(served: &ServedSlots) -> Result<(), Refusal> {
 }
 
 /// The same slots in another order are no change.
-fn in_order(served: ServedSlots) -> ServedSlots {
-    let slots: BTreeSet<String> = served.slots.into_iter().collect();
+fn in_order(served: &ServedSlots) -> ServedSlots {
+    let slots: BTreeSet<String> = served.slots.iter().cloned().collect();
     ServedSlots {
         slots: slots.into_iter().collect(),
     }

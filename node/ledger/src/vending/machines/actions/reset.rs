@@ -94,6 +94,8 @@ fn reset(scope: &mut Scope<'_>, mut machine: Machine, new_key: Option<Vec<u8>>, 
     // queue goes on, too.
     machine.ready = false;
     machine.heartbeat_at_ms = 0;
+    machine.lease_ms = 0;
+    machine.doubted_by.clear();
     // Another agent may have other slots, and says so itself.
     machine.served = None;
     "reset".clone_into(&mut machine.detail);

@@ -1,0 +1,305 @@
+//! The history before a report's first month, added up once and kept in the node's memory.
+//!
+//! A report reads its [`Opening`] and the rows that came after it, so it takes no longer in an old
+//! federation than in a young one. What cannot be added up, such as the entries of an invoice that
+//! is still open, is remembered by its number and read again.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use dctrl_proto::account::books::DUES_OWED;
+use dctrl_proto::calendar::{Day, Zone};
+use dctrl_proto::v1::{JournalEntry, MemberId, Posting, SignedSats, SiteEntry, SiteId};
+use prost::Message;
+
+use super::log::Summary;
+use super::money::dues_of;
+use crate::StateRead;
+use crate::core::tables;
+use crate::money::{accounts, books};
+
+/// An opening ends this many days before a month begins in UTC, and so before it does anywhere.
+const MARGIN_DAYS: i64 = 2;
+
+/// Everything that happened before a time.
+#[derive(Clone, Default)]
+pub(super) struct Opening {
+    until_ms: u64,
+    pub(super) log: Summary,
+    journal: Journal,
+    sites: SiteBooks,
+}
+
+/// The federation's journal.
+#[derive(Clone, Default)]
+struct Journal {
+    /// The number of the last entry that is taken in.
+    last: u64,
+    sums: BTreeMap<String, i64>,
+    /// By invoice: the entries that are not in the sums.
+    open: BTreeMap<String, Vec<u64>>,
+}
+
+/// The sites' own books.
+#[derive(Clone, Default)]
+struct SiteBooks {
+    /// By site: the number of the last entry that is taken in.
+    last: BTreeMap<SiteId, u64>,
+    /// One encoded entry for all that no report tells apart.
+    sums: BTreeMap<Alike, Vec<u8>>,
+    /// By invoice: the entries that are not in the sums.
+    open: BTreeMap<(Alike, String), Vec<u64>>,
+}
+
+/// An entry's site, currency and member, and the site at which its machine stood.
+type Alike = (SiteId, String, MemberId, Option<SiteId>);
+
+/// The openings that a node keeps.
+#[derive(Default)]
+struct Kept {
+    /// For reports that begin with last year or later. [`prepare_reports`] builds it.
+    base: Arc<Opening>,
+    /// The one that was used last.
+    recent: Arc<Opening>,
+}
+
+fn before_ms(month: Day) -> u64 {
+    Zone::default().at_ms(month.plus(-MARGIN_DAYS), 0)
+}
+
+/// The end of the base opening.
+fn base_ms(state: &dyn StateRead) -> u64 {
+    let today = Zone::default().day(tables::meta(state).time_ms);
+    let january = (0..12)
+        .map(|back| today.first(-back))
+        .find(|one| one.month().ends_with("-01"));
+    before_ms(january.unwrap_or(today).first(-12))
+}
+
+/// Adds up one more month of what precedes last year, and returns whether more is left.
+pub fn prepare_reports(state: &dyn StateRead) -> bool {
+    let Some((cache, _)) = state.cache() else {
+        return false;
+    };
+    cache.with(|kept: &mut Kept| {
+        let (from_ms, end_ms) = (
+            kept.base.until_ms.max(tables::genesis(state).created_at_ms),
+            base_ms(state),
+        );
+        let until_ms = before_ms(Zone::default().day(from_ms).plus(MARGIN_DAYS).first(1));
+        kept.base = kept.base.extended(state, until_ms.min(end_ms));
+        kept.base.until_ms < end_ms
+    })
+}
+
+impl Opening {
+    /// The opening for a report that begins with this month, which must have begun in `state`.
+    pub(super) fn of(state: &dyn StateRead, month: Day) -> Arc<Self> {
+        let until_ms = before_ms(month);
+        let Some((cache, _)) = state.cache() else {
+            return Arc::<Self>::default().extended(state, until_ms);
+        };
+        cache.with(|kept: &mut Kept| {
+            kept.base = kept.base.extended(state, until_ms.min(base_ms(state)));
+            let earlier = [&kept.base, &kept.recent]
+                .into_iter()
+                .filter(|one| one.until_ms <= until_ms);
+            let nearest = earlier
+                .max_by_key(|one| one.until_ms)
+                .cloned()
+                .unwrap_or_default();
+            kept.recent = nearest.extended(state, until_ms);
+            Arc::clone(&kept.recent)
+        })
+    }
+
+    /// This one, taken further if it ends before `until_ms`.
+    fn extended(self: &Arc<Self>, state: &dyn StateRead, until_ms: u64) -> Arc<Self> {
+        if until_ms <= self.until_ms {
+            return Arc::clone(self);
+        }
+        let mut next = Self {
+            until_ms,
+            ..Self::clone(self)
+        };
+        next.log.extend(state, until_ms);
+        for entry in self
+            .journal
+            .later(state)
+            .take_while(|one| one.time_ms < until_ms)
+        {
+            next.journal.take(state, entry);
+        }
+        for site_id in accounts::journal::sites(state) {
+            for entry in self
+                .sites
+                .later(state, &site_id)
+                .take_while(|one| one.time_ms < until_ms)
+            {
+                let place = next
+                    .log
+                    .places
+                    .site_of(&entry.machine_id, entry.height)
+                    .cloned();
+                next.sites.take(state, entry, place);
+            }
+        }
+        Arc::new(next)
+    }
+
+    /// One entry with the sums of all that [`Self::journal`] leaves out.
+    pub(super) fn carried_over(&self) -> JournalEntry {
+        let posting = |(account, sats): (&String, &i64)| Posting {
+            account: account.clone(),
+            amount_sats: SignedSats(*sats),
+        };
+        JournalEntry {
+            postings: self.journal.sums.iter().map(posting).collect(),
+            ..JournalEntry::default()
+        }
+    }
+
+    /// The earlier entries of the invoices that are not settled, and then all later entries.
+    pub(super) fn journal<'a>(
+        &'a self,
+        state: &'a dyn StateRead,
+    ) -> impl Iterator<Item = JournalEntry> {
+        let open: BTreeSet<u64> = self.journal.open.values().flatten().copied().collect();
+        let open = open.into_iter().map(|number| journal_entry(state, number));
+        open.chain(self.journal.later(state))
+    }
+
+    /// The entries of all sites' books in no order, with sums in the place of most earlier ones.
+    pub(super) fn site_entries<'a>(
+        &'a self,
+        state: &'a dyn StateRead,
+    ) -> impl Iterator<Item = SiteEntry> {
+        let SiteBooks { sums, open, .. } = &self.sites;
+        let open = open.iter().flat_map(move |(((site_id, ..), _), numbers)| {
+            numbers
+                .iter()
+                .map(move |number| accounts::journal::entry(state, site_id, *number))
+        });
+        let later = accounts::journal::sites(state)
+            .flat_map(move |site_id| self.sites.later(state, &site_id));
+        sums.values()
+            .map(|sum| decode(sum))
+            .chain(open)
+            .chain(later)
+    }
+}
+
+fn journal_entry(state: &dyn StateRead, number: u64) -> JournalEntry {
+    tables::read(state, &books::keys::journal(number)).expect("an entry is never removed")
+}
+
+fn decode(sum: &[u8]) -> SiteEntry {
+    SiteEntry::decode(sum).expect("a sum was encoded here")
+}
+
+impl Journal {
+    fn later<'s>(&self, state: &'s dyn StateRead) -> impl Iterator<Item = JournalEntry> + use<'s> {
+        tables::rows_after(
+            state,
+            books::keys::JOURNAL.to_vec(),
+            books::keys::journal(self.last),
+        )
+    }
+
+    fn take(&mut self, state: &dyn StateRead, entry: JournalEntry) {
+        self.last = entry.number;
+        if dues_of(&entry) == (0, 0) {
+            return self.add(entry);
+        }
+        let mut numbers = self.open.remove(&entry.reference).unwrap_or_default();
+        let mut all = Vec::from_iter(numbers.iter().map(|number| journal_entry(state, *number)));
+        let reference = entry.reference.clone();
+        numbers.push(entry.number);
+        all.push(entry);
+        let (billed, paid) = all
+            .iter()
+            .map(dues_of)
+            .fold((0, 0), |sum, one| (sum.0 + one.0, sum.1 + one.1));
+        // If a payment is undone later, its worth is rounded by how much of the invoice was waived.
+        let is_partly_waived = billed != 0 && all.iter().any(|one| dues_of(one).0 < 0);
+        if billed == paid && !is_partly_waived {
+            all.into_iter().for_each(|one| self.add(one));
+        } else {
+            self.open.insert(reference, numbers);
+        }
+    }
+
+    fn add(&mut self, entry: JournalEntry) {
+        for Posting {
+            account,
+            amount_sats,
+        } in entry.postings
+        {
+            let sum = self.sums.remove(&account).unwrap_or(0) + amount_sats.0;
+            self.sums.extend((sum != 0).then_some((account, sum)));
+        }
+    }
+}
+
+impl SiteBooks {
+    fn later<'s>(
+        &self,
+        state: &'s dyn StateRead,
+        site_id: &SiteId,
+    ) -> impl Iterator<Item = SiteEntry> + use<'s> {
+        accounts::journal::entries_after(
+            state,
+            site_id,
+            self.last.get(site_id).copied().unwrap_or(0),
+        )
+    }
+
+    fn take(&mut self, state: &dyn StateRead, entry: SiteEntry, place: Option<SiteId>) {
+        self.last.insert(entry.site_id.clone(), entry.number);
+        let alike = (
+            entry.site_id.clone(),
+            entry.currency.clone(),
+            entry.member_id.clone(),
+            place,
+        );
+        if entry.debit(DUES_OWED) == 0 {
+            return self.add(alike, vec![entry]);
+        }
+        let key = (alike, entry.reference.clone());
+        let mut numbers = self.open.remove(&key).unwrap_or_default();
+        let read = |number: &u64| accounts::journal::entry(state, &entry.site_id, *number);
+        let mut all = Vec::from_iter(numbers.iter().map(read));
+        numbers.push(entry.number);
+        all.push(entry);
+        if all.iter().map(|one| one.debit(DUES_OWED)).sum::<i64>() == 0 {
+            self.add(key.0, all);
+        } else {
+            self.open.insert(key, numbers);
+        }
+    }
+
+    /// The first entry's machine and height stand for the place.
+    fn add(&mut self, alike: Alike, entries: Vec<SiteEntry>) {
+        let first = &entries[0];
+        let empty = || SiteEntry {
+            site_id: first.site_id.clone(),
+            currency: first.currency.clone(),
+            member_id: first.member_id.clone(),
+            machine_id: first.machine_id.clone(),
+            height: first.height,
+            ..SiteEntry::default()
+        };
+        let mut sum = self.sums.get(&alike).map_or_else(empty, |sum| decode(sum));
+        for posting in entries.into_iter().flat_map(|entry| entry.postings) {
+            match sum
+                .postings
+                .iter_mut()
+                .find(|one| one.account == posting.account)
+            {
+                Some(one) => one.amount = one.amount.saturating_add(posting.amount),
+                None => sum.postings.push(posting),
+            }
+        }
+        self.sums.insert(alike, sum.encode_to_vec());
+    }
+}

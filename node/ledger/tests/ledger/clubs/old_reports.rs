@@ -1,0 +1,151 @@
+//! Reports of a club with years of history, most of which the node has added up in advance.
+
+use dctrl_ledger::{Cache, StateRead, query};
+use dctrl_proto::calendar::Day;
+use dctrl_proto::v1::{Outcome, Report};
+use serde_json::json;
+
+use super::{club_with, merged};
+use crate::common::cached::Cached;
+use crate::common::{Federation, OPERATOR};
+
+const KINDS: [&str; 9] = [
+    "income",
+    "members",
+    "balances",
+    "aging",
+    "groups",
+    "stock",
+    "chores",
+    "settlement",
+    "books",
+];
+
+fn month(number: u32) -> Day {
+    Day::parse("2027-01-01").unwrap().first(number)
+}
+
+/// Bob pays late, in parts, and sometimes has a payment returned or the rest of an invoice waived.
+/// Every month he buys something. A price that is not round makes the invoices' parts round.
+fn club_after(months: u32) -> Federation {
+    let changes = json!({"currency": "EUR", "decimals": 2});
+    let mut club = club_with(changes, json!({"plan_id": "month", "groups": ["wood"]}));
+    club.set_terms(json!({}));
+    for number in 1..=months {
+        club.sleep_to(&month(number).plus(24).to_string(), 9);
+        club.prices();
+        club.wait(super::HOUR / 60);
+        match number % 6 {
+            0 => club.transfer(1_001, true),
+            1 => club.transfer(4_100, false),
+            2 => club.transfer(777, false),
+            3 => {
+                if let Some(id) = club.record("bob").open.first() {
+                    club.does(
+                        OPERATOR,
+                        "dues.decide",
+                        json!({"invoice_id": id, "waive": true}),
+                    );
+                }
+            }
+            _ => {
+                let open = club
+                    .file("bob")
+                    .invoices
+                    .iter()
+                    .map(|one| one.open_amount())
+                    .sum();
+                club.transfer(u64::max(open, 1), false);
+            }
+        }
+        if number % 6 == 5 {
+            club.pay_in(500);
+            club.does(
+                OPERATOR,
+                "slot.restock",
+                json!({"machine_id": "m1", "slot": "A2", "added": 1}),
+            );
+            club.buy_bar(Outcome::Dispensed);
+        }
+    }
+    club
+}
+
+fn report(state: &dyn StateRead, kind: &str, site: &str, from: Day, to: Day) -> Report {
+    let request = merged(
+        json!({"kind": kind, "site_id": site}),
+        json!({"from": from.month(), "to": to.month()}),
+    );
+    query::report(state, serde_json::from_value(request).unwrap()).unwrap()
+}
+
+/// What does not depend on a report's first month: the rows of one month, or what stands at the end.
+fn lasting(report: &Report, last: Day) -> Vec<(Vec<String>, Vec<i64>)> {
+    let of_span = [
+        "opening",
+        "change",
+        "shares_earned",
+        "put_in",
+        "sold",
+        "missing",
+        "dues_billed",
+        "dues_paid",
+    ];
+    let is_monthly = report.labels[0] == "month";
+    let lasts = |name: &String| is_monthly || !of_span.iter().any(|one| name.starts_with(one));
+    let rows = report
+        .rows
+        .iter()
+        .filter(|row| !is_monthly || row.labels[0] == last.month());
+    rows.map(|row| {
+        let numbers = row
+            .numbers
+            .iter()
+            .zip(&report.numbers)
+            .filter(|(_, name)| lasts(name));
+        (
+            row.labels.clone(),
+            Vec::from_iter(numbers.map(|(number, _)| *number)),
+        )
+    })
+    .filter(|(_, numbers)| numbers.iter().any(|number| *number != 0))
+    .collect()
+}
+
+#[test]
+fn a_report_of_one_month_agrees_with_one_that_reads_the_whole_history() {
+    let (club, cache) = (club_after(20), Cache::default());
+    let cached = Cached::new(&club.state, &cache);
+    // Out of order, so that what was added up is sometimes too new.
+    for last in (0..20).map(|step| month(step * 7 % 20 + 1)) {
+        for (kind, site) in KINDS.iter().flat_map(|kind| [(kind, ""), (kind, "hall")]) {
+            if (*kind, site) == ("settlement", "hall") {
+                continue;
+            }
+            let whole = report(&club.state, kind, site, month(0).first(-1), last);
+            let short = report(&cached, kind, site, last, last);
+            assert_eq!(
+                lasting(&short, last),
+                lasting(&whole, last),
+                "{kind} {site} {last}"
+            );
+            assert_eq!(short, report(&club.state, kind, site, last, last));
+        }
+    }
+}
+
+#[test]
+fn a_report_reads_hardly_more_after_five_years_than_after_two() {
+    let [young, old] = [24, 60].map(|months| {
+        let (club, cache) = (club_after(months), Cache::default());
+        let cached = Cached::new(&club.state, &cache);
+        while query::prepare_reports(&cached) {}
+        cached.rows.set(0);
+        for kind in KINDS {
+            report(&cached, kind, "", month(months - 11), month(months));
+        }
+        cached.rows.get()
+    });
+    // Invoices that were waived in part are read again.
+    assert!(old < young * 3 / 2, "{young} rows, then {old}");
+}
