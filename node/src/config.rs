@@ -188,12 +188,25 @@ pub struct Check {
 pub struct Store {
     /// The last final blocks that are kept; 0 for all.
     pub keep_blocks: u64,
+    /// Older blocks are not kept; 0 for any age.
+    pub keep_days: u64,
     /// Seconds of consensus time between states kept for peers.
     pub state_every_s: u64,
     /// Blocks behind which this node takes over a state.
     pub snapshot_gap: u64,
     /// MiB below which no new work is taken.
     pub reserve_mib: u64,
+}
+
+impl Store {
+    /// Which blocks are kept.
+    #[must_use]
+    pub fn retention(&self) -> dctrl_store::Retention {
+        dctrl_store::Retention {
+            blocks: self.keep_blocks,
+            days: self.keep_days,
+        }
+    }
 }
 
 /// Every key of the file, in the order of the documentation.
@@ -383,6 +396,15 @@ pub const SCHEMA: &[Key] = &[
         },
         "1000000",
         "Last blocks that are kept once peers can take over the state behind the others; 0 for all.",
+    ),
+    Key::with_default(
+        "store.keep_days",
+        Kind::Integer {
+            min: 0,
+            max: 36_500,
+        },
+        "0",
+        "Days after which blocks are deleted, even if they are among the last `keep_blocks`; 0 for never.",
     ),
     Key::with_default(
         "store.state_every_s",

@@ -314,7 +314,7 @@ impl Node {
         self.config.chains.run.then(|| Founder {
             listen: self.config.gossip.listen.clone(),
             detours: self.config.net.dial.clone(),
-            keep_blocks: self.config.store.keep_blocks,
+            keep_blocks: self.config.store.retention(),
             state_every_s: self.config.store.state_every_s,
             core: self.core_config(),
             identity: self.identity.clone(),
@@ -345,7 +345,7 @@ impl Node {
     fn keeping(&self) -> Result<Keeping, BootError> {
         let every_ms = self.config.store.state_every_s.saturating_mul(1000);
         Ok(Keeping {
-            blocks: self.config.store.keep_blocks,
+            blocks: self.config.store.retention(),
             worth: Some(Worth::since(&self.store, every_ms)?),
         })
     }

@@ -148,9 +148,10 @@ fn start(config: &OpaqueConfig) -> Result<(dctrl_engine::engine::Engine, Ingress
     let engine = Idle::restore(store.clone(), core, Box::new(signer))?;
     let listen = SocketAddr::from(([127, 0, 0, 1], port(config, config.index) + 1));
     let signatures = ActionSignatures::default();
-    let ledger = genesis.map(|_| signatures.clone());
+    let admission = Admission::new(store.clone(), engine.handle(), signatures.clone());
+    let ledger = genesis.map(|_| (signatures, admission));
     let destination = match &ledger {
-        Some(_) => Destination::Ledger(Admission::new(store.clone(), engine.handle(), signatures)),
+        Some((_, admission)) => Destination::Ledger(admission.clone()),
         None => Destination::Opaque(engine.handle()),
     };
     let (ingress, reports) = Ingress::start(listen, destination, meters.clone())?;

@@ -16,7 +16,7 @@ use std::{
 
 use bytes::Bytes;
 use dctrl_host::clock;
-use dctrl_ledger::{Admitted, Allowance, admit, admit_within, query};
+use dctrl_ledger::{Admitted, Allowance, StateRead, admit, admit_within, query};
 use dctrl_proto::action::{Payload, action_id};
 use dctrl_proto::v1::{
     ActionBody, Receipt, Refusal, RefusalCode, SaleTake, SignedAction, Submitted, VendQuote,
@@ -24,7 +24,11 @@ use dctrl_proto::v1::{
 use dctrl_store::Store;
 use prost::Message;
 
-use crate::{pipeline::PipelineHandle, signatures::ActionSignatures, unordered_actions::Waiting};
+use crate::{
+    pipeline::{PipelineHandle, pool_full},
+    signatures::ActionSignatures,
+    unordered_actions::Waiting,
+};
 use combine::Combiner;
 use throttle::Throttle;
 
@@ -96,34 +100,54 @@ impl Admission {
         let state = self.store.snapshot();
         // In a flood, checking what cannot be taken would starve what was. Who has an answer gets it.
         let bytes: usize = actions.iter().map(Message::encoded_len).sum();
-        if let Err(refusal) = self.pipeline.has_room(bytes.min(ROOM_BYTES_MAX)) {
-            let alone = |action| match query::receipt(&state, &action_id(action)) {
-                Some(_) => {
-                    let admitted = admit(&state, clock::now_ms(), action)?;
-                    self.hand_on(action, admitted, source)
-                }
-                None => Err(self.closed.get().unwrap_or(&refusal).clone()),
+        let has_room = match self.pipeline.has_room(bytes.min(ROOM_BYTES_MAX)) {
+            true => self
+                .waiting
+                .have_room(actions.iter().map(|one| &one.key[..]), Instant::now()),
+            false => vec![false; actions.len()],
+        };
+        let both = || actions.iter().zip(&has_room);
+        let taken = Vec::from_iter(
+            both()
+                .filter(|(_, has_room)| **has_room)
+                .map(|(one, _)| one.clone()),
+        );
+        let mut checked = self.check(&state, &taken, source).into_iter();
+        let outcome = |(action, has_room): (&SignedAction, &bool)| {
+            let admitted = if *has_room {
+                checked.next().expect("each action has a verdict")?
+            } else if query::receipt(&state, &action_id(action)).is_some() {
+                admit(&state, clock::now_ms(), action)?
+            } else {
+                return Err(self.closed.get().cloned().unwrap_or_else(pool_full));
             };
-            return actions.iter().map(alone).collect();
+            self.hand_on(action, admitted, source)
+        };
+        both().map(outcome).collect()
+    }
+
+    fn check(
+        &self,
+        state: &dyn StateRead,
+        actions: &[SignedAction],
+        source: Source,
+    ) -> Vec<Result<Admitted, Refusal>> {
+        if actions.is_empty() {
+            return Vec::new();
         }
         let throttle = self.throttle.at(Instant::now());
         let allowance = matches!(source, Source::Client).then_some(&throttle as &dyn Allowance);
-        let admitted = admit_within(
-            &state,
-            clock::now_ms(),
-            actions,
-            &self.signatures,
-            allowance,
-        );
-        drop(state);
-        let both = actions.iter().zip(admitted);
+        let admitted = admit_within(state, clock::now_ms(), actions, &self.signatures, allowance);
+
         // With a wrong clock every action looks expired, which says nothing about the cause.
         let explain = |refusal: Refusal| {
             self.halt()
                 .filter(|_| refusal.rule == "action.expired")
                 .unwrap_or(refusal)
         };
-        both.map(|(action, admitted)| self.hand_on(action, admitted.map_err(explain)?, source))
+        admitted
+            .into_iter()
+            .map(|one| one.map_err(explain))
             .collect()
     }
 
@@ -159,7 +183,7 @@ impl Admission {
     }
 
     /// A block at this consensus time is durable, with these receipts.
-    pub(crate) fn ordered(&self, receipts: &[Receipt], now_ms: u64) {
+    pub fn ordered(&self, receipts: &[Receipt], now_ms: u64) {
         let ids = receipts.iter().map(|receipt| receipt.action_id.as_slice());
         self.waiting.ordered(ids, now_ms);
     }
@@ -178,7 +202,9 @@ impl Admission {
             {
                 return Err(refusal);
             }
-            let is_new = self.waiting.add(admitted.id, body.expires_at_ms);
+            let is_new = self
+                .waiting
+                .add(admitted.id, &action.key, body.expires_at_ms);
             let bytes = Bytes::from(action.encode_to_vec());
             let taken = match source {
                 Source::Client => self.charge(&admitted, bytes.len()),

@@ -17,6 +17,7 @@ use dctrl_net::{
     zap::Zap,
 };
 use dctrl_pipeline::{Restored, Rules};
+use dctrl_store::Retention;
 use dctrl_store::Store;
 use thiserror::Error;
 use tokio::sync::oneshot;
@@ -72,8 +73,8 @@ pub struct Network {
 /// What is kept of the past, for this node's readers and for peers.
 #[derive(Debug, Clone, Copy)]
 pub struct Keeping {
-    /// The last blocks; 0 for all.
-    pub blocks: u64,
+    /// Which blocks.
+    pub blocks: Retention,
     /// States behind seals; `None` for none.
     pub worth: Option<Worth>,
 }
@@ -82,7 +83,7 @@ impl Keeping {
     /// All blocks, and no states.
     pub fn everything() -> Self {
         Self {
-            blocks: 0,
+            blocks: Retention::default(),
             worth: None,
         }
     }

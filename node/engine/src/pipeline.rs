@@ -42,8 +42,8 @@ use thiserror::Error;
 
 pub(crate) use around::{Around, Views};
 pub(crate) use batch_writer::BatchWriter;
-pub(crate) use command::Command;
 pub use command::{COMMANDS_MAX, PipelineHandle};
+pub(crate) use command::{Command, pool_full};
 pub(crate) use driver::Driver;
 pub use execute::{LedgerApplication, applied};
 pub use meter::{Meter, Meters};

@@ -259,6 +259,26 @@ impl Journal {
         Ok(())
     }
 
+    /// Deletes the segments before `first` whose records are all up to `pruned`. RocksDB's files must
+    /// hold their batches. None becomes a spare, which would keep its bytes.
+    pub(crate) fn delete_before(&mut self, first: u64, pruned: u64) -> io::Result<()> {
+        while let Some(oldest) = self.closed.front()
+            && oldest.segment < first
+            && oldest.last_record <= pruned
+        {
+            std::fs::remove_file(segment::path(&self.folder, oldest.segment))?;
+            self.closed.pop_front();
+        }
+        Ok(())
+    }
+
+    /// The first segment that is there.
+    pub(crate) fn oldest(&self) -> u64 {
+        self.closed
+            .front()
+            .map_or(self.current.number, |it| it.segment)
+    }
+
     /// How many closed segments there are from this one on.
     #[must_use]
     pub(crate) fn closed_since(&self, segment: u64) -> usize {

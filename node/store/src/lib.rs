@@ -72,4 +72,4 @@ pub use options::Options;
 pub use scrub::{Scrub, Scrubbed};
 pub use snapshot::{RosterSteps, Snapshot};
 
-pub use store::Store;
+pub use store::{Retention, Store};

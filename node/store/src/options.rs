@@ -63,6 +63,8 @@ pub(crate) fn database(options: &Options) -> RocksOptions {
     rocks.set_db_write_buffer_size(options.write_buffer_bytes);
     rocks.set_max_open_files(limits::OPEN_FILES_MAX);
     rocks.set_max_background_jobs(2);
+    // Otherwise even a node at rest writes pages of statistics every ten minutes.
+    rocks.set_stats_dump_period_sec(0);
     rocks.set_max_log_file_size(limits::INFO_LOG_BYTES_MAX);
     rocks.set_keep_log_file_num(limits::INFO_LOG_FILES_MAX);
     rocks

@@ -1,5 +1,7 @@
 //! Open a node's folder, and write to it.
 
+mod prune;
+
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, AtomicU64, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, RwLock};
@@ -23,6 +25,8 @@ use crate::open::{
 };
 use crate::options::{self, Options};
 use crate::snapshot::Snapshot;
+
+pub use prune::Retention;
 
 /// Bytes of one row that a commit adds itself: key, value and their lengths.
 const ROW_BYTES_MAX: usize = 64;
@@ -187,46 +191,6 @@ impl Store {
         self.tidy(&mut writer)
     }
 
-    /// Forgets headers, outputs and certificates below this height, and where
-    /// their blocks are. Subscribers that lack them then get them elsewhere.
-    /// Heights from the last final one on stay.
-    ///
-    /// # Errors
-    /// If the disk fails: then nothing more is written until a restart.
-    pub fn prune_blocks(&self, below: u64) -> Result<(), StoreError> {
-        let mut writer = self.writer();
-        if writer.tip.failed {
-            return Err(StoreError::Failed);
-        }
-        let below = below.min(writer.tip.certificate);
-        if below <= writer.tip.first_block {
-            return Ok(());
-        }
-        let mut parts = Parts::default();
-        let from = writer.tip.first_block.saturating_sub(1);
-        self.forget_blocks(&mut parts.changes, from, below);
-        let (meta, first) = (self.family(columns::META), number_key(below));
-        parts.changes.put_cf(meta, columns::FIRST_BLOCK_KEY, first);
-        dctrl_host::crash::point("store.prune.before");
-        self.write(&mut writer, parts)?;
-        dctrl_host::crash::point("store.prune.after");
-        writer.tip.first_block = below;
-        Ok(())
-    }
-
-    /// Removes everything of the heights from `from` to before `to`.
-    pub(crate) fn forget_blocks(&self, changes: &mut WriteBatch, from: u64, to: u64) {
-        let (from, to) = (number_key(from), number_key(to));
-        for name in [
-            columns::BLOCKS,
-            columns::HEADERS,
-            columns::OUTPUTS,
-            columns::CERTIFICATES,
-        ] {
-            changes.delete_range_cf(self.family(name), from, to);
-        }
-    }
-
     /// Makes the other state the present one, together with `changes`, the
     /// record behind the last one, and the tip that `next` makes, in one synced
     /// write.
@@ -351,7 +315,7 @@ impl Store {
         let flushed = self.flush_now();
         dctrl_host::crash::point("store.flush.after");
         match flushed {
-            Ok(()) => self.0.flushed.store(segment, Ordering::SeqCst),
+            Ok(()) => drop(self.0.flushed.fetch_max(segment, Ordering::SeqCst)),
             // Nobody knows what the disk holds, so nothing is tried again.
             Err(error) => {
                 tracing::error!(%error, "the database cannot write its files");

@@ -6,6 +6,7 @@ use std::sync::mpsc::SyncSender;
 use bytes::Bytes;
 use dctrl_consensus::{Block, Digest, NodeIndex, Origin, crypto::sha256};
 use dctrl_engine::{
+    admission::Admission,
     boot::BootError,
     pipeline::{PipelineError, applied},
     signatures::ActionSignatures,
@@ -14,7 +15,7 @@ use dctrl_host::clock::now_ns;
 use dctrl_ledger::{ChangeSet, StateRead};
 use dctrl_net::gossip::Peer;
 use dctrl_pipeline::{Application, Execution};
-use dctrl_proto::v1::Genesis;
+use dctrl_proto::v1::{Genesis, Receipt};
 use dctrl_store::{Store, StoreError};
 
 use super::report::Report;
@@ -44,8 +45,8 @@ pub(super) fn prepare(store: &Store, genesis: Option<&Genesis>) -> Result<(), Bo
 /// The application; reports to the load process what has become durable.
 pub(super) struct Opaque {
     me: NodeIndex,
-    /// What checks actions; `None` if the bytes mean nothing.
-    ledger: Option<ActionSignatures>,
+    /// What checks and admits actions; `None` if the bytes mean nothing.
+    ledger: Option<(ActionSignatures, Admission)>,
     /// Where in a transaction its label is.
     label_at: usize,
     digest: Digest,
@@ -57,13 +58,15 @@ pub(super) struct Notice {
     digest: Digest,
     transactions: u32,
     labels: Vec<u8>,
+    time_ms: u64,
+    receipts: Vec<Receipt>,
 }
 
 impl Opaque {
     pub(super) fn new(
         store: &Store,
         me: NodeIndex,
-        ledger: Option<ActionSignatures>,
+        ledger: Option<(ActionSignatures, Admission)>,
         label_at: usize,
         reports: SyncSender<Report>,
     ) -> Result<Self, StoreError> {
@@ -78,7 +81,13 @@ impl Opaque {
         })
     }
 
-    fn notice(&self, block: &Block, digest: Digest, taken: usize) -> Notice {
+    fn notice(
+        &self,
+        block: &Block,
+        digest: Digest,
+        taken: usize,
+        receipts: Vec<Receipt>,
+    ) -> Notice {
         let is_own = |origin: Origin| origin.creator == self.me;
         let own = block.transactions.iter();
         let own = own.filter(|transaction| transaction.origin.is_some_and(is_own));
@@ -92,6 +101,8 @@ impl Opaque {
             digest,
             transactions: u32::try_from(taken).unwrap_or(u32::MAX),
             labels: own.filter_map(|own| label(&own.bytes)).flatten().collect(),
+            time_ms: block.time.as_millis(),
+            receipts,
         }
     }
 
@@ -107,7 +118,7 @@ impl Application for Opaque {
     type Error = PipelineError;
 
     fn execute(&mut self, block: &Block, state: &dyn StateRead) -> Execution<Notice> {
-        if let Some(signatures) = &self.ledger {
+        if let Some((signatures, _)) = &self.ledger {
             let done = applied(block, state, signatures);
             let taken = done.notice.receipts.iter();
             let taken = taken.filter(|receipt| receipt.refusal.is_none()).count();
@@ -117,7 +128,7 @@ impl Application for Opaque {
                 state_digest: done.state_digest,
                 next_roster: done.next_roster,
                 deferred: done.deferred,
-                notice: self.notice(block, done.state_digest, taken),
+                notice: self.notice(block, done.state_digest, taken, done.notice.receipts),
             };
         }
         let parts: [&[u8]; 3] = [
@@ -133,11 +144,14 @@ impl Application for Opaque {
             state_digest: self.digest,
             next_roster: None,
             deferred: Vec::new(),
-            notice: self.notice(block, self.digest, block.transactions.len()),
+            notice: self.notice(block, self.digest, block.transactions.len(), Vec::new()),
         }
     }
 
     fn durable(&mut self, height: u64, notice: Notice) {
+        if let Some((_, admission)) = &self.ledger {
+            admission.ordered(&notice.receipts, notice.time_ms);
+        }
         self.send_report(Report::Durable {
             height,
             at_ns: now_ns(),

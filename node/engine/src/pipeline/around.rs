@@ -277,7 +277,7 @@ mod tests {
         let mut around = Around::new(
             store.clone(),
             BatchWriter::start(store.clone(), handle.clone(), Arc::default()).unwrap(),
-            States::start(store, &handle, 0, None).unwrap(),
+            States::start(store, &handle, Default::default(), None).unwrap(),
             Gossip::open(config, handle.waker(), wake_end).unwrap(),
             checker::Rules::new(start(0), limits),
             views,

@@ -143,15 +143,8 @@ impl PipelineHandle {
     }
 
     /// Whether the pool has room for so many bytes.
-    ///
-    /// # Errors
-    /// EXHAUSTED if it has none.
-    pub(crate) fn has_room(&self, bytes: usize) -> Result<(), Refusal> {
-        if self.gate.is_full(bytes) {
-            Err(pool_full())
-        } else {
-            Ok(())
-        }
+    pub(crate) fn has_room(&self, bytes: usize) -> bool {
+        !self.gate.is_full(bytes)
     }
 
     /// Asks another node to submit an action, for a node that makes no events.
@@ -211,7 +204,7 @@ impl PipelineHandle {
     }
 }
 
-fn pool_full() -> Refusal {
+pub(crate) fn pool_full() -> Refusal {
     Refusal::rule(
         RefusalCode::Exhausted,
         "node.pool",

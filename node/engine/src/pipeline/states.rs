@@ -25,7 +25,9 @@ use dctrl_consensus::{
     },
 };
 use dctrl_pipeline::{BlockServer, Question, Unusable};
-use dctrl_store::{CheckedState, InstallError, Seal, StateExport, StateInstall, Store, StoreError};
+use dctrl_store::{
+    CheckedState, InstallError, Retention, Seal, StateExport, StateInstall, Store, StoreError,
+};
 
 use super::{Past, PipelineHandle};
 
@@ -77,12 +79,11 @@ pub(crate) struct States {
 }
 
 impl States {
-    /// Blocks below the last `keep_blocks` are forgotten if a state behind
-    /// them is offered; 0 keeps them all.
+    /// Blocks that are not to be kept are deleted once a state after them is offered.
     pub(crate) fn start(
         store: &Store,
         handle: &PipelineHandle,
-        keep_blocks: u64,
+        keep_blocks: Retention,
         worth: Option<Worth>,
     ) -> std::io::Result<Self> {
         let offers = Offers::default();
@@ -276,7 +277,7 @@ struct Worker {
     handle: PipelineHandle,
     report: SyncSender<Progress>,
     offers: Offers,
-    keep_blocks: u64,
+    keep_blocks: Retention,
     install: Option<(Digest, StateInstall)>,
 }
 
@@ -339,10 +340,10 @@ impl Worker {
             [oldest, _, ..] => Some(oldest.export.manifest().height),
             _ => None,
         });
-        if let Some(oldest) = oldest.filter(|_| self.keep_blocks > 0) {
+        if let Some(oldest) = oldest {
             // The seal's own certificate is what it is offered with.
-            self.store
-                .prune_blocks(oldest.min(final_height.saturating_sub(self.keep_blocks)))?;
+            let first = self.store.first_to_keep(self.keep_blocks, final_height)?;
+            self.store.prune_blocks(oldest.min(first))?;
         }
         Ok(())
     }

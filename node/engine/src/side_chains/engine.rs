@@ -29,8 +29,8 @@ pub struct Founder {
     pub listen: String,
     /// Other ways to reach some peers.
     pub detours: Detours,
-    /// How many blocks are kept.
-    pub keep_blocks: u64,
+    /// Which blocks are kept.
+    pub keep_blocks: dctrl_store::Retention,
     /// How often a state is kept for peers to take over.
     pub state_every_s: u64,
     /// The main chain's consensus settings.

@@ -91,6 +91,14 @@ impl BlockRow {
         }
     }
 
+    /// The first segment that holds a part of the block.
+    pub(crate) fn first_segment(&self) -> Option<u64> {
+        match self {
+            Self::Own(location) => Some(location.segment),
+            Self::OfRecords(parts) => parts.iter().map(|(location, _)| location.segment).min(),
+        }
+    }
+
     /// Bytes of the row of a block of so many records.
     pub(crate) fn bytes_of_records(records: usize) -> usize {
         1 + records * PART_BYTES
