@@ -8,6 +8,8 @@
 pub mod consensus;
 pub mod crowd;
 pub mod idle;
+pub mod import;
+pub mod large;
 pub mod lockstep;
 pub mod pages;
 pub mod recording;

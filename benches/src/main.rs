@@ -4,7 +4,7 @@
 use std::{path::PathBuf, process::ExitCode};
 
 use clap::{Parser, Subcommand};
-use dctrl_benches::{consensus, crowd, idle, pages, restart, vend};
+use dctrl_benches::{consensus, crowd, idle, import, large, pages, restart, vend};
 use dctrl_testnet::Programs;
 
 /// Measure a federation of processes on this machine.
@@ -32,6 +32,10 @@ enum Command {
     Pages(pages::Arguments),
     /// What idle connections and malformed frames cost honest callers
     Crowd(crowd::Arguments),
+    /// How pages, reports and long jobs grow with a federation's size and age
+    Large(large::Arguments),
+    /// How long the import of a member list takes
+    Import(import::Arguments),
 }
 
 #[tokio::main(flavor = "current_thread")]
@@ -56,6 +60,8 @@ async fn run(arguments: Arguments) -> anyhow::Result<ExitCode> {
         Command::Idle(bench) => idle::run(bench, programs).await,
         Command::Restart(bench) => restart::run(bench, programs).await,
         Command::Crowd(bench) => crowd::run(bench, programs).await,
+        Command::Large(bench) => large::run(bench, programs).await,
+        Command::Import(bench) => import::run(bench, programs).await,
         Command::Pages(bench) => pages::run(bench, programs).await,
     }
 }

@@ -6,7 +6,7 @@
 
 mod bulk;
 
-pub use bulk::{NodeFiles, fill_bulk};
+pub use bulk::{Filling, NodeFiles, fill_bulk};
 
 use std::path::PathBuf;
 

@@ -16,14 +16,49 @@ pub(super) struct Usage {
     pub(super) wakes: u64,
     /// Bytes handed to TCP for other processes; `None` if there is no `ss`.
     pub(super) sent: Option<u64>,
+    /// Bytes that it has made the disk write.
+    pub(super) written: u64,
 }
 
 /// Reads it.
 pub(super) fn of(id: u32) -> Result<Usage> {
-    let mut usage = Usage {
+    let io = fs::read_to_string(format!("/proc/{id}/io"))?;
+    Ok(Usage {
         sent: sent_bytes(id),
-        ..Usage::default()
-    };
+        written: number(
+            io.lines()
+                .find_map(|line| line.strip_prefix("write_bytes:")),
+        )?,
+        ..of_threads(id)?
+    })
+}
+
+/// The time that a process has had on a processor, in nanoseconds.
+pub(crate) fn cpu_ns(id: u32) -> Result<u64> {
+    Ok(of_threads(id)?.cpu_ns)
+}
+
+/// The bytes of all files in a folder, without the zeros at their ends that only reserve room.
+pub(super) fn kept_bytes(folder: &Path) -> Result<u64> {
+    let mut bytes = 0;
+    for entry in fs::read_dir(folder)? {
+        let path = entry?.path();
+        bytes += if path.is_dir() {
+            kept_bytes(&path)?
+        } else {
+            // It may be a socket, or have gone meanwhile.
+            let content = fs::read(path).unwrap_or_default();
+            content
+                .iter()
+                .rposition(|byte| *byte != 0)
+                .map_or(0, |last| last as u64 + 1)
+        };
+    }
+    Ok(bytes)
+}
+
+fn of_threads(id: u32) -> Result<Usage> {
+    let mut usage = Usage::default();
     let tasks = format!("/proc/{id}/task");
     for task in fs::read_dir(&tasks).with_context(|| format!("cannot read {tasks}"))? {
         let task = task?.path();

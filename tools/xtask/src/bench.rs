@@ -17,43 +17,20 @@ use crate::{
 pub(crate) enum Bench {
     /// From a payment on the simulated chain to the machine's pin, over many vends.
     Vend(Vend),
-    /// Throughput and latency of consensus over processes; arguments are its
-    /// own (try `--help`).
-    #[command(disable_help_flag = true)]
-    Consensus {
-        /// Arguments for the benchmark.
-        #[arg(trailing_var_arg = true, allow_hyphen_values = true)]
-        arguments: Vec<String>,
-    },
-    /// What a federation at rest costs; arguments are its own (try `--help`).
-    #[command(disable_help_flag = true)]
-    Idle {
-        /// Arguments for the benchmark.
-        #[arg(trailing_var_arg = true, allow_hyphen_values = true)]
-        arguments: Vec<String>,
-    },
-    /// How long a node is away after `kill -9`, by the length of its history;
-    /// arguments are its own (try `--help`).
-    #[command(disable_help_flag = true)]
-    Restart {
-        /// Arguments for the benchmark.
-        #[arg(trailing_var_arg = true, allow_hyphen_values = true)]
-        arguments: Vec<String>,
-    },
-    /// How long the first answer of each page takes, and how long it is; arguments are its own.
-    #[command(disable_help_flag = true)]
-    Pages {
-        /// Arguments for the benchmark.
-        #[arg(trailing_var_arg = true, allow_hyphen_values = true)]
-        arguments: Vec<String>,
-    },
-    /// What idle connections and malformed frames cost honest callers; arguments are its own.
-    #[command(disable_help_flag = true)]
-    Crowd {
-        /// Arguments for the benchmark.
-        #[arg(trailing_var_arg = true, allow_hyphen_values = true)]
-        arguments: Vec<String>,
-    },
+    /// Throughput and latency of consensus over processes.
+    Consensus(Own),
+    /// What a federation at rest costs.
+    Idle(Own),
+    /// How long a node is away after `kill -9`, by the length of its history.
+    Restart(Own),
+    /// How long the first answer of each page takes, and how long it is.
+    Pages(Own),
+    /// What idle connections and malformed frames cost honest callers.
+    Crowd(Own),
+    /// How pages, reports and long jobs grow with the size and age of a federation.
+    Large(Own),
+    /// How long the import of a member list takes.
+    Import(Own),
     /// The criterion benches of consensus and ledger.
     Core {
         /// Arguments for criterion, such as a name to filter by.
@@ -62,22 +39,32 @@ pub(crate) enum Bench {
     },
 }
 
+/// Arguments that the benchmark reads itself, `--help` too.
+#[derive(Debug, Args)]
+#[command(disable_help_flag = true)]
+pub(crate) struct Own {
+    #[arg(trailing_var_arg = true, allow_hyphen_values = true)]
+    arguments: Vec<String>,
+}
+
 impl Bench {
     /// Prepares, builds and becomes the benchmark.
     ///
     /// # Errors
     /// If a preparation fails.
     pub(crate) fn run(&self, project: &Project) -> Result<()> {
-        let (name, arguments) = match self {
+        let (name, own) = match self {
             Self::Vend(vend) => return vend.run(project),
             Self::Core { arguments } => return build::core_benches(project, arguments),
-            Self::Consensus { arguments } => ("consensus", arguments),
-            Self::Idle { arguments } => ("idle", arguments),
-            Self::Restart { arguments } => ("restart", arguments),
-            Self::Crowd { arguments } => ("crowd", arguments),
-            Self::Pages { arguments } => ("pages", arguments),
+            Self::Consensus(own) => ("consensus", own),
+            Self::Idle(own) => ("idle", own),
+            Self::Restart(own) => ("restart", own),
+            Self::Crowd(own) => ("crowd", own),
+            Self::Pages(own) => ("pages", own),
+            Self::Large(own) => ("large", own),
+            Self::Import(own) => ("import", own),
         };
-        become_program(driver(project)?.arg(name).args(arguments))
+        become_program(driver(project)?.arg(name).args(&own.arguments))
     }
 }
 

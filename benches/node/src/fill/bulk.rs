@@ -27,7 +27,7 @@ use dctrl_net::{
     zap::{AllowList, Zap},
 };
 use dctrl_pipeline::{Application, Execution};
-use dctrl_proto::v1::RefusalCode;
+use dctrl_proto::v1::{Receipt, RefusalCode, SignedAction};
 use dctrl_store::{Options, Store};
 use prost::Message;
 use tokio::{runtime::Handle, sync::watch};
@@ -65,20 +65,26 @@ pub struct NodeFiles {
 pub fn fill_bulk(node: &NodeFiles, order: &Fill) -> Result<u64> {
     let mut filling = Filling::open(node)?;
     let filled = filling.fill(order);
-    filling.engine.stop()?;
+    filling.stop()?;
     filled
 }
 
 /// An engine at work, and what it is fed with.
-struct Filling {
+pub struct Filling {
     engine: Engine,
-    store: Store,
+    /// What it has written so far.
+    pub store: Store,
+    handed_in: u64,
     handle: PipelineHandle,
     done: watch::Receiver<Done>,
 }
 
 impl Filling {
-    fn open(config: &NodeFiles) -> Result<Self> {
+    /// Starts the engine of a node that is the only one of its federation.
+    ///
+    /// # Errors
+    /// As [`fill_bulk`].
+    pub fn open(config: &NodeFiles) -> Result<Self> {
         let identity = Arc::new(Identity::load(&config.key)?);
         let membership = Membership::load(&config.genesis, &identity, config.join)?;
         if membership.genesis.nodes.len() != 1 {
@@ -117,6 +123,7 @@ impl Filling {
         Ok(Self {
             engine,
             store,
+            handed_in: 0,
             handle,
             done,
         })
@@ -131,14 +138,41 @@ impl Filling {
         for _ in 0..order.actions {
             let expires_at_ms = clock::now_ms() + LIFE_MS;
             let action = member.sign_action(&cluster, fresh_request_id(), expires_at_ms, &payload);
-            self.hand_in(&Bytes::from(action.encode_to_vec()))?;
+            self.hand_in(&action)?;
         }
-        let all = |done: &Done| done.actions >= order.actions && done.is_final();
-        let done = Handle::current().block_on(self.done.wait_for(all));
-        done.map(|done| done.final_height).map_err(ended)
+        self.wait()
     }
 
-    fn hand_in(&mut self, action: &Bytes) -> Result<()> {
+    /// Waits until all that was handed in is final, and returns the height.
+    ///
+    /// # Errors
+    /// If an action was refused.
+    pub fn wait(&mut self) -> Result<u64> {
+        let all = |done: &Done| done.actions >= self.handed_in && done.is_final();
+        let done = Handle::current()
+            .block_on(self.done.wait_for(all))
+            .map_err(ended)?;
+        match &done.refused {
+            Some(refused) => bail!("{refused}"),
+            None => Ok(done.final_height),
+        }
+    }
+
+    /// Stops the engine.
+    ///
+    /// # Errors
+    /// If it has failed.
+    pub fn stop(self) -> Result<()> {
+        Ok(self.engine.stop()?)
+    }
+
+    /// Hands in an action, and waits for room if there is none.
+    ///
+    /// # Errors
+    /// If the engine has ended.
+    pub fn hand_in(&mut self, action: &SignedAction) -> Result<()> {
+        let action = Bytes::from(action.encode_to_vec());
+        self.handed_in += 1;
         loop {
             self.done.borrow_and_update();
             match self.handle.submit(action.clone()) {
@@ -159,8 +193,10 @@ fn ended(_: watch::error::RecvError) -> anyhow::Error {
 }
 
 /// How far the filling is.
-#[derive(Debug, Clone, Copy, Default)]
+#[derive(Debug, Default)]
 struct Done {
+    /// The first action that was refused, and why.
+    refused: Option<String>,
     /// Actions in durable blocks.
     actions: u64,
     applied_height: u64,
@@ -180,11 +216,11 @@ struct Alone {
 }
 
 impl Application for Alone {
-    type Notice = u64;
+    type Notice = Vec<Receipt>;
     type Peer = Peer;
     type Error = PipelineError;
 
-    fn execute(&mut self, block: &Block, state: &dyn StateRead) -> Execution<u64> {
+    fn execute(&mut self, block: &Block, state: &dyn StateRead) -> Execution<Vec<Receipt>> {
         let execution = applied(block, state, &OwnWork);
         Execution {
             changes: execution.changes,
@@ -192,13 +228,15 @@ impl Application for Alone {
             state_digest: execution.state_digest,
             next_roster: execution.next_roster,
             deferred: execution.deferred,
-            notice: execution.notice.receipts.len() as u64,
+            notice: execution.notice.receipts,
         }
     }
 
-    fn durable(&mut self, height: u64, actions: u64) {
+    fn durable(&mut self, height: u64, receipts: Vec<Receipt>) {
+        let refused = |one: &Receipt| Some(format!("{}: {}", one.name, one.refusal.as_ref()?));
         self.done.send_modify(|done| {
-            done.actions += actions;
+            done.refused = done.refused.take().or(receipts.iter().find_map(refused));
+            done.actions += receipts.len() as u64;
             done.applied_height = height;
         });
     }

@@ -3,7 +3,15 @@
 //! The wall clock can jump in both directions, so use `std::time::Instant` to measure how long
 //! something takes. A clock that is set before 1970 reads as 0.
 
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
+
+static BEHIND_S: AtomicU64 = AtomicU64::new(0);
+
+/// Lets this process live in the past. For benchmarks, which write years of history in minutes.
+pub fn set_behind(by: Duration) {
+    BEHIND_S.store(by.as_secs(), Ordering::Relaxed);
+}
 
 /// The current time.
 #[must_use]
@@ -12,7 +20,7 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
     reason = "this is the one place that reads the clock"
 )]
 pub fn now() -> SystemTime {
-    SystemTime::now()
+    SystemTime::now() - Duration::from_secs(BEHIND_S.load(Ordering::Relaxed))
 }
 
 /// Seconds since the Unix epoch.

@@ -1,0 +1,236 @@
+//! One of the two federations, and the jobs that are timed in it.
+
+use std::{
+    cell::Cell,
+    fs,
+    path::{Path, PathBuf},
+    time::{Duration, Instant},
+};
+
+use anyhow::{Context, Result, ensure};
+use dctrl_auth::{Identity, fresh_request_id};
+use dctrl_proto::v1::{GetMembershipRequest, Stage, SubmitRequest, VendQuote, VendState};
+use dctrl_testnet::{Federation, MACHINE, Options, Programs, SLOT_SATS, now_ms, until};
+use tokio::{process::Command, task::spawn_blocking};
+
+use super::{Size, history, pages::Browser, verdict::Times};
+use crate::import;
+
+/// The fewest purchases that are timed beside a job. A short job is repeated meanwhile.
+const PURCHASES_MIN: usize = 15;
+const JOB_LIMIT: Duration = Duration::from_secs(900);
+const NO_SPACING: (&str, &str) = ("DCTRL_AGENT__SPACING_MS", "0");
+
+pub(super) struct Club {
+    pub(super) federation: Federation,
+    size: Size,
+    cluster: [u8; 32],
+    buyer: Identity,
+    pub(super) operator: Browser,
+    pub(super) member: Browser,
+}
+
+/// Work that covers all members.
+#[derive(Clone, Copy)]
+pub(super) enum Job {
+    /// Of everybody's name and address.
+    Import,
+    /// The next month's invoices, which a longer notice makes due at once.
+    Billing,
+    Backup,
+}
+
+impl Club {
+    /// Makes it and writes its history, but starts nothing.
+    pub(super) async fn make(programs: Programs, dir: PathBuf, size: Size) -> Result<Self> {
+        let federation = Federation::init(
+            Options {
+                nodes: 1,
+                ..Options::default()
+            },
+            programs,
+            &dir,
+        )
+        .await?;
+        let key = |name: &str| Identity::load(&dir.join(format!("keys/{name}.key")));
+        let (buyer, operator) = (key("alice")?, key("operator")?);
+        let cluster = spawn_blocking(move || history::write(&dir, size)).await??;
+        let browser = |user| Browser::new(&federation.pages_url(0), user, cluster);
+        Ok(Self {
+            operator: browser(operator),
+            member: browser(history::member_key(0)),
+            federation,
+            size,
+            cluster,
+            buyer,
+        })
+    }
+
+    /// Starts it, and waits until the node has read its history and rests.
+    pub(super) async fn start(&mut self) -> Result<()> {
+        self.federation.start_with(&[NO_SPACING]).await?;
+        self.rest().await
+    }
+
+    /// Waits for a second in which the node uses less than a twentieth of a core.
+    pub(super) async fn rest(&mut self) -> Result<()> {
+        let id = self.federation.node(0).context("the node runs")?.id();
+        until(JOB_LIMIT, "the node to rest", async || {
+            let before = crate::idle::cpu_ns(id)?;
+            tokio::time::sleep(Duration::from_secs(1)).await;
+            Ok((crate::idle::cpu_ns(id)?.saturating_sub(before) < 50_000_000).then_some(()))
+        })
+        .await
+    }
+
+    /// The most memory that the node has had since its start.
+    pub(super) fn peak_mb(&mut self) -> Result<f64> {
+        let id = self.federation.node(0).context("the node runs")?.id();
+        let status = fs::read_to_string(format!("/proc/{id}/status"))?;
+        let line = status.lines().find_map(|line| line.strip_prefix("VmHWM:"));
+        let kb = line.and_then(|line| line.split_whitespace().next());
+        Ok(kb.context("the kernel does not tell")?.parse::<f64>()? / 1000.0)
+    }
+
+    /// From `kill -9` until the node has ordered a purchase.
+    pub(super) async fn restart(&mut self) -> Result<Duration> {
+        self.federation.kill_node(0);
+        let begun = Instant::now();
+        self.federation.start_node(0)?;
+        until(JOB_LIMIT, "a purchase", async || {
+            self.order().await.map(Some)
+        })
+        .await?;
+        Ok(begun.elapsed())
+    }
+
+    /// Buys from a tab. Returns the vend's id, and how long it took until the order was final.
+    async fn order(&self) -> Result<(String, Duration)> {
+        let quote = VendQuote {
+            machine_id: MACHINE.into(),
+            slot: SLOT_SATS.into(),
+            member_id: "alice".into(),
+            from_tab: true,
+            ..VendQuote::default()
+        };
+        let request = SubmitRequest {
+            action: Some(self.buyer.sign_action(
+                &self.cluster,
+                fresh_request_id(),
+                now_ms() + 60_000,
+                &quote,
+            )),
+            wait_for: Stage::Final.into(),
+            ..SubmitRequest::default()
+        };
+        let begun = Instant::now();
+        let reply = self.federation.client()?.grpc().submit(request).await?;
+        let (took, receipt) = (
+            begun.elapsed(),
+            reply.into_inner().receipt.context("no receipt")?,
+        );
+        receipt
+            .refusal
+            .map_or(Ok((receipt.subject, took)), |refusal| Err(refusal.into()))
+    }
+
+    /// Times purchases, one after the other, until there are enough and `has_ended` is set.
+    async fn buy(&self, count: &Cell<usize>, has_ended: &Cell<bool>) -> Result<Times> {
+        let (client, mut times) = (self.federation.client()?, Times::default());
+        while !has_ended.get() {
+            let (id, took) = self.order().await?;
+            times.0.push(took);
+            count.set(times.0.len());
+            until(JOB_LIMIT, "the can", async || {
+                Ok((client.vend(&id).await?.state() == VendState::Dispensed).then_some(()))
+            })
+            .await?;
+        }
+        Ok(times)
+    }
+
+    /// Times `work`, and the purchases meanwhile. With `repeats`, it runs until there are enough.
+    pub(super) async fn beside(
+        &self,
+        repeats: bool,
+        work: impl AsyncFn() -> Result<Duration>,
+    ) -> Result<(Times, Times)> {
+        let (count, has_ended) = (Cell::new(0), Cell::new(false));
+        let work = async {
+            let mut times = Times(vec![work().await?]);
+            while repeats && count.get() < PURCHASES_MIN {
+                times.0.push(work().await?);
+            }
+            has_ended.set(true);
+            Ok(times)
+        };
+        tokio::try_join!(work, self.buy(&count, &has_ended))
+    }
+
+    pub(super) async fn run(&self, job: Job) -> Result<Duration> {
+        let dir = self.federation.dir();
+        match job {
+            Job::Import => {
+                import::import(
+                    &self.federation,
+                    &import::write_list(dir, self.size.members)?,
+                    &[],
+                )
+                .await
+            }
+            Job::Billing => self.bill().await,
+            Job::Backup => self.back_up(&dir.join("copy")).await,
+        }
+    }
+
+    async fn bill(&self) -> Result<Duration> {
+        let invoices = async || -> Result<u32> {
+            let member_id = import::member_id(self.size.members - 1).into();
+            let request = GetMembershipRequest {
+                member_id,
+                ..GetMembershipRequest::default()
+            };
+            let reply = self
+                .federation
+                .client()?
+                .grpc()
+                .get_membership(request)
+                .await?
+                .into_inner();
+            Ok(reply
+                .view
+                .and_then(|it| it.membership)
+                .context("no membership")?
+                .invoices)
+        };
+        let (before, begun) = (invoices().await?, Instant::now());
+        let today = dctrl_proto::calendar::Zone::default().day(now_ms());
+        // With a notice of one day, the month that begins tomorrow is billed already.
+        let notice_days = u32::try_from(today.until(today.plus(1).first(1)))?;
+        import::submit(&self.federation, "club.set", &import::club(notice_days)).await?;
+        until(JOB_LIMIT, "the last invoice", async || {
+            Ok((invoices().await? > before).then_some(()))
+        })
+        .await?;
+        Ok(begun.elapsed())
+    }
+
+    async fn back_up(&self, copy: &Path) -> Result<Duration> {
+        let mut command = Command::new(self.federation.programs().node());
+        command
+            .arg("backup")
+            .arg(copy)
+            .arg("--config")
+            .arg(self.federation.node_dir(0).join("node.toml"));
+        let begun = Instant::now();
+        let said = command.kill_on_drop(true).output().await?;
+        let took = begun.elapsed();
+        ensure!(
+            said.status.success(),
+            "the backup failed: {}",
+            String::from_utf8_lossy(&said.stderr)
+        );
+        tokio::fs::remove_dir_all(copy).await?;
+        Ok(took)
+    }
+}
