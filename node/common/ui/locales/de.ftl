@@ -5122,6 +5122,7 @@ refusal-log-lines = Das sind zu viele Zeilen für eine Anfrage.
 refusal-lot-count = In diesem Fach liegen schon zu viele Chargen.
 refusal-lot-date = Das Haltbarkeitsdatum ist schon vorbei.
 refusal-machine = Diesen Automaten gibt es nicht, oder du bist nicht für ihn zuständig.
+refusal-machine-doubt = Nenne 1 bis 100 Automaten.
 refusal-machine-enabled = Dieses Gerät ist ausgeschaltet. Wende dich an das Team.
 refusal-machine-fridge = Dieser Automat verkauft immer nur einen Artikel auf einmal.
 refusal-machine-heartbeat = Dieser Automat oder diese Tür ist gerade nicht erreichbar. Versuch es gleich noch einmal oder sag dem Team Bescheid.
