@@ -119,7 +119,7 @@ pub(crate) fn submit(
     stop: Arc<AtomicBool>,
 ) -> JoinHandle<()> {
     thread::spawn(move || {
-        let mut farewell = None;
+        let (mut farewell, mut was_submitted) = (None, false);
         for sending in actions {
             let mut timeout = SUBMIT_TIMEOUT;
             if stop.load(Ordering::Relaxed) {
@@ -129,11 +129,16 @@ pub(crate) fn submit(
                     continue;
                 }
             }
-            let is_noted = |beat| rpc.sign_of_life(beat).is_ok_and(|is_noted| is_noted);
-            if sending.sign_of_life.clone().is_some_and(is_noted) {
-                continue;
+            let mut another = sending.another;
+            if let Some(beat) = sending.sign_of_life.clone() {
+                let is_noted = rpc.sign_of_life(beat).unwrap_or(false);
+                // If the one before had to be submitted too, its node may not have passed it on.
+                another |= std::mem::replace(&mut was_submitted, !is_noted);
+                if is_noted {
+                    continue;
+                }
             }
-            if sending.another {
+            if another {
                 rpc.prefer_next();
             }
             hand_in(&rpc, &sending, timeout);
