@@ -330,11 +330,18 @@ impl Federation {
     /// # Errors
     /// If a process ends or the time is up.
     pub async fn sells(&mut self) -> Result<()> {
-        let client = self.client()?;
+        let (client, screen) = (
+            self.client()?,
+            ("127.0.0.1", self.ports.base() + SCREEN_PORT),
+        );
         let mut last = String::new();
         let found = until(READY_LIMIT, "the machine to be sellable", async || {
             if let Some(agent) = self.agent.as_mut() {
                 agent.must_live()?;
+                // The nodes still trust the heartbeat of an agent that was just killed.
+                tokio::net::TcpStream::connect(screen)
+                    .await
+                    .context("the agent's screen does not answer")?;
             }
             let view = client.machine(MACHINE).await?;
             last = view.not_sellable;

@@ -159,11 +159,12 @@ impl Stage {
     /// Starts a node and waits until it has what happened up to the end of a
     /// vend that it missed.
     pub(crate) async fn comes_back(&mut self, node: usize, missed: &Vend) -> Result<()> {
+        let earlier = std::fs::read(self.node_log(node))?.len();
         self.start_node(node)?;
         self.nodes_ready().await?;
         // On another disk it catches up before it votes again, and until then no other node may fail.
         until(STEP_LIMIT, "the node to have its seat", async || {
-            let log = std::fs::read_to_string(self.node_log(node))?;
+            let log = std::fs::read_to_string(self.node_log(node))?.split_off(earlier);
             Ok((log.rfind("the roster names this node's disk")
                 > log.rfind("the roster names another disk"))
             .then_some(()))
