@@ -111,6 +111,33 @@ pub(crate) fn follow(
     })
 }
 
+/// Where a heartbeat is submitted after it was sent as a sign of life.
+#[derive(Debug, PartialEq, Eq)]
+enum Route {
+    Nowhere,
+    SameNode,
+    NextNode,
+}
+
+#[derive(Default)]
+struct Heartbeats {
+    was_submitted: bool,
+}
+
+impl Heartbeats {
+    /// If the one before had to be submitted too, its node may not have passed it on.
+    fn next(&mut self, is_noted: bool) -> Route {
+        match (
+            is_noted,
+            std::mem::replace(&mut self.was_submitted, !is_noted),
+        ) {
+            (true, _) => Route::Nowhere,
+            (false, false) => Route::SameNode,
+            (false, true) => Route::NextNode,
+        }
+    }
+}
+
 /// Submits actions to an RPC socket until nobody can send any more. Behind a stop only
 /// what the last vend had to say goes out, and not for long.
 pub(crate) fn submit(
@@ -119,7 +146,7 @@ pub(crate) fn submit(
     stop: Arc<AtomicBool>,
 ) -> JoinHandle<()> {
     thread::spawn(move || {
-        let (mut farewell, mut was_submitted) = (None, false);
+        let (mut farewell, mut heartbeats) = (None, Heartbeats::default());
         for sending in actions {
             let mut timeout = SUBMIT_TIMEOUT;
             if stop.load(Ordering::Relaxed) {
@@ -131,11 +158,10 @@ pub(crate) fn submit(
             }
             let mut another = sending.another;
             if let Some(beat) = sending.sign_of_life.clone() {
-                let is_noted = rpc.sign_of_life(beat).unwrap_or(false);
-                // If the one before had to be submitted too, its node may not have passed it on.
-                another |= std::mem::replace(&mut was_submitted, !is_noted);
-                if is_noted {
-                    continue;
+                match heartbeats.next(rpc.sign_of_life(beat).unwrap_or(false)) {
+                    Route::Nowhere => continue,
+                    Route::SameNode => {}
+                    Route::NextNode => another = true,
                 }
             }
             if another {
@@ -179,5 +205,21 @@ fn hand_in(rpc: &RpcClient, sending: &Sending, timeout: Duration) {
                 return;
             }
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Heartbeats, Route::*};
+
+    #[test]
+    fn a_node_that_drops_heartbeats_is_left_and_one_that_orders_them_is_kept() {
+        let mut heartbeats = Heartbeats::default();
+        let routes =
+            [false, false, false, true, false, true].map(|is_noted| heartbeats.next(is_noted));
+        assert_eq!(
+            routes,
+            [SameNode, NextNode, NextNode, Nowhere, SameNode, Nowhere]
+        );
     }
 }

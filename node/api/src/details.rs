@@ -32,12 +32,12 @@ impl Wish {
         })
     }
 
-    /// Puts it into each view, or why this node cannot.
-    pub(crate) fn grant(
+    /// Puts it into each view, or why this node cannot. Returns false if the vault has refused.
+    pub(crate) fn grant<'v>(
         &self,
         state: &dyn StateRead,
-        views: &mut [MembershipView],
-    ) -> Result<(), Refusal> {
+        views: impl IntoIterator<Item = &'v mut MembershipView>,
+    ) -> Result<bool, Refusal> {
         // Refuses a token that is revoked.
         self.asker.reader(state)?;
         let caller = self.asker.caller(state)?;
@@ -86,11 +86,14 @@ impl Wish {
                     (view.details, view.withheld) = (details, String::new());
                 }
             }
-            Some(Err(refusal)) => wanted
-                .into_iter()
-                .for_each(|view| view.withheld.clone_from(&refusal.message)),
+            Some(Err(refusal)) => {
+                for view in wanted {
+                    view.withheld.clone_from(&refusal.message);
+                }
+                return Ok(false);
+            }
             None => {}
         }
-        Ok(())
+        Ok(true)
     }
 }

@@ -42,6 +42,7 @@ mod watched;
 
 pub use acknowledge::{ActionId, Question, acknowledge};
 pub use asker::vouch_for;
+pub use dctrl_ledger::query::DirectoryEntry;
 pub use decrypt::Decryptor;
 pub use gateway::{
     Details, Expire, Gateway, Live, LiveStatus, NodeIdentity, Progress, ShowWindow, Submit,
@@ -52,4 +53,4 @@ pub use node_client::NodeClient;
 pub use presence::Presence;
 pub use read::ReadError;
 pub use serve::{Api, ApiConfig, ServeError, TlsFiles, serve, serve_with};
-pub use service::{Service, Who};
+pub use service::{DirectoryChanges, DirectoryRequest, Service, Who};

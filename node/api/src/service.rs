@@ -3,6 +3,7 @@
 mod actions;
 mod agreements;
 mod clubs;
+mod directory;
 mod inboxes;
 mod pages;
 mod proofs;
@@ -10,6 +11,7 @@ mod reading;
 mod texts;
 mod who;
 
+pub use directory::{DirectoryChanges, DirectoryRequest};
 pub use who::Who;
 
 use std::{pin::Pin, sync::Arc};

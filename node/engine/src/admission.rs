@@ -9,6 +9,7 @@ mod combine;
 mod throttle;
 
 use std::{
+    borrow::Cow,
     panic::{AssertUnwindSafe, catch_unwind},
     sync::{Arc, Mutex, OnceLock, PoisonError},
     time::Instant,
@@ -107,11 +108,13 @@ impl Admission {
             false => vec![false; actions.len()],
         };
         let both = || actions.iter().zip(&has_room);
-        let taken = Vec::from_iter(
-            both()
+        let taken: Cow<'_, [SignedAction]> = match has_room.contains(&false) {
+            true => both()
                 .filter(|(_, has_room)| **has_room)
-                .map(|(one, _)| one.clone()),
-        );
+                .map(|(one, _)| one.clone())
+                .collect(),
+            false => actions.into(),
+        };
         let mut checked = self.check(&state, &taken, source).into_iter();
         let outcome = |(action, has_room): (&SignedAction, &bool)| {
             let admitted = if *has_room {

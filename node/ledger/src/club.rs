@@ -4,6 +4,7 @@ pub(crate) mod bank;
 pub(crate) mod bookkeeping;
 pub(crate) mod clubs;
 pub(crate) mod contracts;
+pub(crate) mod directory;
 pub(crate) mod doors;
 pub(crate) mod dues;
 pub(crate) mod fobs;

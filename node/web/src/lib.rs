@@ -133,6 +133,7 @@ struct AppState {
     /// Keys with which staff sign members in.
     handovers: Memory<sign_in::by_staff::Handover>,
     machine_pairings: vending::pairing::Pairings,
+    directories: admin::directory::Directories,
 }
 
 /// Builds the router for all pages and the REST API.
@@ -159,6 +160,7 @@ pub fn router(site: Site) -> Router {
         scans: Memory::new(120, 16 << 20),
         handovers: Memory::new(1, 16 << 20),
         machine_pairings: vending::pairing::Pairings::default(),
+        directories: admin::directory::Directories::default(),
         site,
     });
     let member_routes = Router::new()

@@ -34,7 +34,7 @@ impl Service {
         let (asker, wish) = self.asker_with(request.get_ref().details, &request)?;
         self.read_texts(asker, move |snapshot, reader, _| {
             let mut reply = query::membership(snapshot, reader, &request.get_ref().member_id)?;
-            wish.map_or(Ok(()), |wish| {
+            wish.map_or(Ok(true), |wish| {
                 wish.grant(snapshot, reply.view.as_mut_slice())
             })?;
             Ok(reply)
@@ -49,7 +49,7 @@ impl Service {
         let (asker, wish) = self.asker_with(request.get_ref().details, &request)?;
         self.read_texts(asker, move |snapshot, reader, _| {
             let mut list = query::memberships(snapshot, reader, request.get_ref())?;
-            wish.map_or(Ok(()), |wish| wish.grant(snapshot, &mut list.views))?;
+            wish.map_or(Ok(true), |wish| wish.grant(snapshot, &mut list.views))?;
             Ok(list)
         })
         .await

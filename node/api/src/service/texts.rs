@@ -20,7 +20,7 @@ use super::{Answer, EVERYTHING, Service};
 use crate::asker::Asker;
 use crate::details::{self, Wish};
 use crate::encrypt::{Encryptor, NOT_YET};
-use crate::{Gateway, refusal};
+use crate::{Decryptor, Gateway, refusal};
 
 /// How often encrypting is tried while keys are being added, announced or replaced.
 const ATTEMPTS: usize = 8;
@@ -28,6 +28,22 @@ const ATTEMPTS: usize = 8;
 const ATTEMPT_WAIT: Duration = Duration::from_millis(500);
 /// New keys that are submitted at once.
 const KEYS_AT_ONCE: usize = 32;
+
+/// A member's name, if the reader may know it.
+pub(super) fn readable_name(
+    decryptor: &Decryptor<'_>,
+    reader: &audience::Reader,
+    id: &MemberId,
+) -> Option<String> {
+    let stored = query::stored_name(decryptor.state, id);
+    let is_shown = || {
+        !records::with_ids(decryptor.state, reader, "member", &[id.to_string()].into()).is_empty()
+    };
+    match Encrypted::parse(&stored) {
+        Some(encrypted) => Some(decryptor.content(&encrypted).ok()?.text),
+        None => Some(stored).filter(|name| text::is_clear(name) && is_shown()),
+    }
+}
 const TEXTS_MAX: usize = 1_000;
 
 /// The other data custodians of a site's club, if this node cannot decrypt its texts.
@@ -194,18 +210,8 @@ impl Service {
         let (asker, gateway) = (self.asker_for("member", &ids)?, self.gateway.clone());
         self.read_for(asker.clone(), move |snapshot, reader| {
             let decryptor = asker.decryptor(snapshot, &gateway);
-            let name_of = |id: MemberId| {
-                let stored = query::stored_name(snapshot, &id);
-                let is_shown = || {
-                    !records::with_ids(snapshot, reader, "member", &[id.to_string()].into())
-                        .is_empty()
-                };
-                let name = match Encrypted::parse(&stored) {
-                    Some(encrypted) => decryptor.content(&encrypted).ok()?.text,
-                    None => Some(stored).filter(|name| text::is_clear(name) && is_shown())?,
-                };
-                Some((id, name))
-            };
+            let name_of =
+                |id: MemberId| readable_name(&decryptor, reader, &id).map(|name| (id, name));
             Ok(ids.into_inner().into_iter().filter_map(name_of).collect())
         })
         .await

@@ -145,6 +145,36 @@ function scan(event) {
   renew(() => fetch("/scan", { method: "POST", body: new URLSearchParams({ code }) }));
 }
 
+/**
+ * A picker with very many members gets them when its dialog opens or somebody turns to it.
+ * @param {Event} event
+ */
+async function fillPickers({ target }) {
+  if (!(target instanceof Element)) return;
+  const near = target.closest("form") ?? target.closest("[popover]");
+  const short = /** @type {HTMLSelectElement[]} */ ([
+    ...(near?.querySelectorAll("select[data-rest]:not([aria-busy])") ?? []),
+  ]);
+  if (!short[0]) return;
+  for (const picker of short) picker.ariaBusy = "true";
+  const asked = fetch(short[0].dataset.rest ?? "", { headers: { accept: "text/html" } });
+  const text = await asked.then((answer) => answer.text()).catch(() => "");
+  const whole = [...new DOMParser().parseFromString(text, "text/html").querySelectorAll("select")];
+  for (const picker of short) {
+    const { name, value, dataset } = picker;
+    const same = whole.find((one) => one.name === name && one.dataset.except === dataset.except);
+    picker.ariaBusy = null;
+    if (!same) continue;
+    
+    const more = [...same.options].filter((one) => one.value && one.value !== value);
+    picker.append(...more.map((one) => new Option(one.text, one.value)));
+    delete dataset.rest;
+  }
+}
+
+document.addEventListener("toggle", fillPickers, true);
+document.addEventListener("focusin", fillPickers);
+
 /** A page that waits for something says after how many milliseconds it wants to be fetched anew. */
 async function keepWaiting() {
   const waiting = () => /** @type {HTMLElement | null} */ (main.querySelector("[data-waiting]"));

@@ -6534,3 +6534,5 @@ stickers-explained = Druck diese Seite und kleb jeden Code an sein Fach. Ein Cod
 stickers-need-public-address = Wallets lehnen diese Codes ab, weil dieser Server keine öffentliche Adresse mit Zertifikat hat. Richte das vor dem Drucken auf der Seite „Dieser Server“ ein.
 stickers-code-of = Der Lightning-Code von Fach { $slot }
 stickers-scan = Zum Kaufen mit einem Lightning-Wallet scannen
+inputs-show-all-members = Alle Mitglieder zur Auswahl anzeigen
+undo-check = Prüfen, was ein Rückgängigmachen bewirkt

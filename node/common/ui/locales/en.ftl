@@ -4823,3 +4823,5 @@ stickers-explained = Print this page, and stick each code on its slot. A code bu
 stickers-need-public-address = Wallets will refuse these codes, because this server has no public address with a certificate. Set that up on the page “This server” before you print.
 stickers-code-of = The Lightning code of slot { $slot }
 stickers-scan = Scan with a Lightning wallet to buy
+inputs-show-all-members = Show all members to choose from
+undo-check = Check what an undo would do

@@ -82,7 +82,8 @@ pub fn sort_key(text: &str) -> String {
 }
 
 /// Lower case, without accents.
-fn plain(text: &str) -> String {
+#[must_use]
+pub fn plain(text: &str) -> String {
     use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
     if text.is_ascii() {
         return text.to_ascii_lowercase();

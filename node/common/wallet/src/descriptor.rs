@@ -5,11 +5,12 @@
 
 use std::fmt;
 use std::str::FromStr;
-use std::sync::LazyLock;
+use std::sync::{LazyLock, OnceLock};
 
 use bitcoin::bip32::{ChildNumber, DerivationPath, Fingerprint, Xpub};
 use bitcoin::secp256k1::{Secp256k1, VerifyOnly};
 use bitcoin::{Address, Network, NetworkKind, PublicKey, ScriptBuf};
+use miniscript::ForEachKey;
 use miniscript::descriptor::{
     DefiniteDescriptorKey, Descriptor, DescriptorPublicKey, DescriptorXKey, Wildcard, WshInner,
 };
@@ -31,6 +32,10 @@ pub enum Chain {
 }
 
 impl Chain {
+    const fn position(self) -> usize {
+        self.step() as usize
+    }
+
     /// The step in the path.
     const fn step(self) -> u32 {
         match self {
@@ -95,6 +100,8 @@ impl fmt::Display for Key {
 pub struct Wallet {
     /// By [`Chain::step`]; without change if keys do not end in `/0/*`.
     chains: [Option<Descriptor<DescriptorPublicKey>>; 2],
+    /// For each chain, the keys with the steps before the index derived. That halves the work for an address.
+    branches: [OnceLock<Vec<Xpub>>; 2],
     network: Network,
     threshold: usize,
     keys: Vec<Key>,
@@ -131,6 +138,7 @@ impl Wallet {
             .and_then(|keys| Descriptor::new_wsh_sortedmulti(threshold, keys).ok());
         Ok(Self {
             chains: [Some(descriptor), change],
+            branches: Default::default(),
             network,
             threshold,
             keys,
@@ -211,17 +219,27 @@ impl Wallet {
     /// The descriptor of one address with its keys, each derived once, however
     /// often sorting compares them.
     fn derived(&self, chain: Chain, index: u32) -> Descriptor<PublicKey> {
-        self.at(chain, index)
-            .derived_descriptor(&CURVE)
-            .expect("no step of an address is hardened")
+        let step = ChildNumber::from_normal_idx(index).expect("an index below 2^31 can be derived");
+        let branches = self.branches[chain.position()].get_or_init(|| branches(self.chain(chain)));
+        let key = |branch: &Xpub| {
+            let child = branch
+                .ckd_pub(&CURVE, step)
+                .expect("the step is not hardened");
+            PublicKey::new(child.public_key)
+        };
+        Descriptor::new_wsh_sortedmulti(self.threshold, branches.iter().map(key).collect())
+            .expect("the wallet has as many keys")
+    }
+
+    fn chain(&self, chain: Chain) -> &Descriptor<DescriptorPublicKey> {
+        self.chains[chain.position()]
+            .as_ref()
+            .expect("whoever asks for change has looked whether there is any")
     }
 
     /// The descriptor of one address.
     pub(crate) fn at(&self, chain: Chain, index: u32) -> Descriptor<DefiniteDescriptorKey> {
-        let position = usize::try_from(chain.step()).expect("there are two chains");
-        self.chains[position]
-            .as_ref()
-            .expect("whoever asks for change has looked whether there is any")
+        self.chain(chain)
             .at_derivation_index(index)
             .expect("an index below 2^31 can be derived")
     }
@@ -266,6 +284,19 @@ fn problems(keys: &[DescriptorPublicKey], kind: NetworkKind) -> Vec<WalletError>
         problems.extend(faults.map(|fault| WalletError::Key { number, fault }));
     }
     problems
+}
+
+/// The keys of a descriptor, derived up to the step that is the index.
+fn branches(descriptor: &Descriptor<DescriptorPublicKey>) -> Vec<Xpub> {
+    let mut all = Vec::new();
+    descriptor.for_each_key(|key| {
+        if let DescriptorPublicKey::XPub(key) = key {
+            let branch = key.xkey.derive_pub(&CURVE, &key.derivation_path);
+            all.push(branch.expect("no step of an address is hardened"));
+        }
+        true
+    });
+    all
 }
 
 fn has_hardened_step(key: &DescriptorXKey<Xpub>) -> bool {

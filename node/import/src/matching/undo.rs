@@ -72,10 +72,10 @@ pub struct Import {
 
 /// A club's imports, the newest first.
 #[must_use]
-pub fn imports(present: &[MembershipView]) -> Vec<Import> {
+pub fn imports<'v>(present: impl IntoIterator<Item = &'v MembershipView>) -> Vec<Import> {
     let mut all = BTreeMap::<u64, Import>::new();
     for mark in present
-        .iter()
+        .into_iter()
         .filter_map(mark)
         .filter(|mark| mark.import_ms > UNDONE_MS)
     {

@@ -13,6 +13,7 @@ mod actions {
 pub(crate) mod contracted;
 pub(crate) mod email;
 pub(crate) mod invoicing;
+mod needs;
 pub(crate) mod personal;
 pub(crate) mod query;
 mod records;
@@ -90,7 +91,7 @@ pub(crate) static FEATURE: Feature = Feature {
         "the records of its club",
         |state, id| club_records::find(state, id).is_some(),
     )],
-    watched: &[club_records::MEMBERSHIPS],
+    watched: super::directory::WATCHED,
     // Members of lost blocks still have their references for bank transfers.
     recovered: |scope, _| {
         let last: u32 = tables::read(scope, NUMBER).unwrap_or(0);

@@ -17,7 +17,7 @@ mod dunning;
 pub(crate) mod in_currency;
 pub(crate) mod invoices;
 pub(crate) mod issue;
-mod keys;
+pub(crate) mod keys;
 pub(crate) mod money;
 pub(crate) mod status;
 
@@ -92,6 +92,9 @@ pub(crate) struct File {
     pub(crate) is_undoing: bool,
     /// The invoice whose payment that transfer takes back, if it names one.
     pub(crate) returned_invoice_id: String,
+    /// The address of the invoice that was issued last while the file was open. A payment goes to the
+    /// member's oldest invoice wherever it arrives, so those that are issued together share one.
+    address: String,
     zone: Zone,
     /// When time alone may change something.
     next_ms: Option<u64>,
@@ -111,6 +114,7 @@ impl File {
             in_cash: false,
             is_undoing: false,
             returned_invoice_id: String::new(),
+            address: String::new(),
             next_ms: None,
         }
     }

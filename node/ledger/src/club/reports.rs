@@ -8,6 +8,7 @@ pub(crate) mod log;
 mod money;
 pub(crate) mod opening;
 mod past;
+mod running;
 
 use std::collections::BTreeMap;
 
@@ -130,19 +131,25 @@ impl<const N: usize> Table<N> {
 /// # Errors
 /// INVALID for a height that is not reached, or months that are none; NOTFOUND for a site or group.
 pub fn report(state: &dyn StateRead, request: GetReportRequest) -> Result<Report, Refusal> {
-    let (kind, has_group, is_whole) = (
-        request.kind(),
-        !request.group.is_empty(),
-        request.site_id.is_empty() && request.group.is_empty(),
-    );
+    if running::is_kept(state, &request) {
+        return running::report(state, request);
+    }
+    // What is wrong with the kind is said first.
+    in_sats(&request, true)?;
+    make(&Past::read(state, request, None)?)
+}
+
+/// What makes the columns of a report that are in sats, or are counts.
+fn in_sats(
+    request: &GetReportRequest,
+    has_bitcoin: bool,
+) -> Result<fn(&Past<'_>) -> Report, Refusal> {
+    let (has_group, is_whole) = (!request.group.is_empty(), is_whole(request));
     let refuse = |message| Err(invalid("report.kind", "kind", message));
-    let past = Past::read(state, request);
-    let make: fn(&Past<'_>) -> Report = match kind {
+    Ok(match request.kind() {
         ReportKind::Income => money::income,
         ReportKind::Members => counts::members,
-        ReportKind::Balances if is_whole && past.as_ref().is_ok_and(|it| it.has_bitcoin) => {
-            money::accounts
-        }
+        ReportKind::Balances if is_whole && has_bitcoin => money::accounts,
         ReportKind::Balances => money::balances,
         ReportKind::Aging => money::aging,
         ReportKind::Groups => money::groups,
@@ -165,9 +172,16 @@ pub fn report(state: &dyn StateRead, request: GetReportRequest) -> Result<Report
                 "Name income, members, balances, aging, groups, stock, cash, chores or settlement.",
             );
         }
-    };
-    let past = past?;
-    let mut made = make(&past);
+    })
+}
+
+fn is_whole(request: &GetReportRequest) -> bool {
+    request.site_id.is_empty() && request.group.is_empty()
+}
+
+fn make(past: &Past<'_>) -> Result<Report, Refusal> {
+    let (kind, is_whole) = (past.request.kind(), is_whole(&past.request));
+    let mut made = in_sats(&past.request, past.has_bitcoin)?(past);
     let in_currency: Option<fn(&Past<'_>) -> currencies::Reports> = match kind {
         ReportKind::Income => Some(currencies::income),
         ReportKind::Balances if !is_whole || !past.has_bitcoin => Some(currencies::balances),
@@ -179,7 +193,7 @@ pub fn report(state: &dyn StateRead, request: GetReportRequest) -> Result<Report
     };
     if let Some(in_currency) = in_currency {
         let width = made.numbers.len();
-        currencies::extend(&past, &mut made, in_currency(&past));
+        currencies::extend(past, &mut made, in_currency(past));
         if !past.has_bitcoin && width > 0 {
             // The first column of groups counts members.
             currencies::without_sats(&mut made, usize::from(kind == ReportKind::Groups), width);
@@ -187,8 +201,12 @@ pub fn report(state: &dyn StateRead, request: GetReportRequest) -> Result<Report
         }
     }
     Ok(Report {
-        request: Some(past.request),
-        zone: past.club.map_or_else(|| "UTC".to_owned(), |club| club.zone),
+        request: Some(past.request.clone()),
+        zone: past
+            .club
+            .as_ref()
+            .map_or("UTC", |club| &club.zone)
+            .to_owned(),
         ..made
     })
 }

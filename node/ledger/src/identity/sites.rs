@@ -14,7 +14,7 @@ pub(crate) mod groups;
 pub(crate) mod keys;
 pub(crate) mod people;
 pub(crate) mod query;
-mod records;
+pub(crate) mod records;
 pub(crate) mod rights;
 
 use dctrl_proto::v1::{

@@ -37,7 +37,7 @@ pub(crate) const KEYS: &[u8] = b"text-key/";
 const OWNERS: &[u8] = b"text-key-owner/";
 
 /// The height of the last block in which a club named other custodians, or keys were destroyed.
-const CHANGED: &[u8] = b"text-custody-changed";
+pub(crate) const CHANGED: &[u8] = b"text-custody-changed";
 
 pub(crate) static FEATURE: Feature = Feature {
     name: "texts",

@@ -52,6 +52,7 @@ pub(crate) static FEATURE: Feature = Feature {
     ],
     migrations: &[&OLD_NEWS],
     deadlines: &[&ENDS, &NEWS_ENDS],
+    watched: &[keys::WAITING],
     ..Feature::NONE
 };
 

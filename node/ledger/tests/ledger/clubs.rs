@@ -4,6 +4,7 @@ mod any_order;
 mod assisting;
 pub(crate) mod bank;
 mod debits;
+mod directory;
 mod dunning;
 pub(crate) mod email;
 pub(crate) mod import;

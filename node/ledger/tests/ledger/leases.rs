@@ -170,3 +170,17 @@ fn between_blocks_a_node_judges_actions_and_readers_by_its_own_clock() {
         Reader::Anybody
     );
 }
+
+#[test]
+fn a_heartbeat_is_ordered_if_the_agent_lacks_its_list_of_offline_allowances() {
+    let (mut all, cache) = (crate::clubs::club(), Cache::default());
+    all.set_terms(json!({"offline_allowance": 500, "offline_hours": 72}));
+    all.submit(MACHINE, &beat()).unwrap();
+    all.wait(60_000);
+    let with_list_of = |issued_ms| MachineHeartbeat {
+        allowance_ms: Some(issued_ms),
+        ..beat()
+    };
+    assert!(is_noted(&all, &cache, &with_list_of(all.now_ms)));
+    assert!(!is_noted(&all, &cache, &with_list_of(0)));
+}

@@ -1,7 +1,13 @@
 //! A table with filters, search, sorting, paging and export, all driven by the query string.
 
+use std::{cell::RefCell, collections::BTreeMap};
+
 use axum::response::Response;
-use dctrl_ui::{components::form, csv::Dialect, table::Table};
+use dctrl_ui::{
+    components::form,
+    csv::Dialect,
+    table::{Cell, Table, plain},
+};
 use maud::{Markup, html};
 
 use super::{Admin, parts};
@@ -12,24 +18,119 @@ const PAGE_ROWS: usize = 50;
 /// A list on a page.
 pub(crate) struct Listing<'a> {
     admin: &'a Admin,
+    /// The rows of this page, or all rows for a file.
     table: Table,
+    /// How many rows there are on all pages.
+    total: usize,
     /// The column that it is sorted by, and whether that is descending.
     order: (usize, bool),
+}
+
+/// What a row of a long list is sorted by.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum SortKey<'k> {
+    Number(i64),
+    Text(&'k str),
+}
+
+/// Searches texts that many rows share, such as the name of a status, and makes each only once.
+pub(crate) struct Labels<K>(RefCell<BTreeMap<K, String>>);
+
+impl<K: Ord> Labels<K> {
+    pub(crate) fn new() -> Self {
+        Self(RefCell::default())
+    }
+
+    pub(crate) fn contains(&self, key: K, word: &str, label: impl FnOnce() -> String) -> bool {
+        let mut all = self.0.borrow_mut();
+        all.entry(key)
+            .or_insert_with(|| plain(&label()))
+            .contains(word)
+    }
+}
+
+/// The order that the query asks for, or else `usual`.
+fn asked_order(admin: &Admin, usual: (usize, bool)) -> (usize, bool) {
+    let asked = admin.params.text("sort");
+    let column = asked.trim_start_matches('-').parse();
+    column.map_or(usual, |column| (column, asked.starts_with('-')))
+}
+
+/// The number of the page that the query asks for, and the number of pages.
+fn asked_page(admin: &Admin, total: usize) -> (usize, usize) {
+    let pages = total.div_ceil(PAGE_ROWS).max(1);
+    (
+        admin
+            .params
+            .text("page")
+            .parse()
+            .unwrap_or(1)
+            .clamp(1, pages),
+        pages,
+    )
+}
+
+/// How many rows to skip, and how many to take.
+fn asked_rows(admin: &Admin, total: usize) -> (usize, usize) {
+    match admin.params.text("format") {
+        "csv" => (0, total),
+        _ => ((asked_page(admin, total).0 - 1) * PAGE_ROWS, PAGE_ROWS),
+    }
 }
 
 impl<'a> Listing<'a> {
     /// Searches and sorts the rows as the query asks, or else by `order`.
     pub(crate) fn new(admin: &'a Admin, mut table: Table, order: (usize, bool)) -> Self {
         table.search(admin.params.text("find"));
-        let asked = admin.params.text("sort");
-        let order = asked
-            .trim_start_matches('-')
-            .parse()
-            .map_or(order, |column| (column, asked.starts_with('-')));
+        let (order, total) = (asked_order(admin, order), table.count());
         table.sort(order.0, order.1);
+        let (skipped, count) = asked_rows(admin, total);
+        table.keep(skipped, count);
         Self {
             admin,
             table,
+            total,
+            order,
+        }
+    }
+
+    /// The same for a list that grows with the club: only the rows that are shown are made.
+    /// `has_word` gets each word of a search in lower case and without accents.
+    pub(crate) fn long<'k, T, const N: usize>(
+        admin: &'a Admin,
+        (headings, order): ([String; N], (usize, bool)),
+        items: impl Iterator<Item = T>,
+        has_word: impl Fn(&T, &str) -> bool,
+        sort_key: impl Fn(&T, usize) -> SortKey<'k>,
+        row: impl Fn(&T) -> [Cell; N],
+    ) -> Self {
+        let (query, order) = (plain(admin.params.text("find")), asked_order(admin, order));
+        let words = Vec::from_iter(query.split_whitespace());
+        let found = items.filter(|item| words.iter().all(|word| has_word(item, word)));
+        let mut rows = Vec::from_iter(
+            found
+                .enumerate()
+                .map(|(at, item)| (sort_key(&item, order.0), at, item)),
+        );
+        let compare = |one: &(SortKey<'k>, usize, T), other: &(SortKey<'k>, usize, T)| {
+            let by_key = one.0.cmp(&other.0);
+            (if order.1 { by_key.reverse() } else { by_key }).then(one.1.cmp(&other.1))
+        };
+        let total = rows.len();
+        let (skipped, count) = asked_rows(admin, total);
+        if skipped + count < total {
+            rows.select_nth_unstable_by(skipped + count, compare);
+            rows.truncate(skipped + count);
+        }
+        rows.sort_unstable_by(compare);
+        let mut table = Table::new(&headings);
+        rows[skipped..]
+            .iter()
+            .for_each(|(.., item)| table.row(row(item)));
+        Self {
+            admin,
+            table,
+            total,
             order,
         }
     }
@@ -69,17 +170,10 @@ impl<'a> Listing<'a> {
     }
 
     /// One page of the table.
-    pub(crate) fn render(mut self) -> Markup {
-        let (admin, total, (column, is_descending)) = (self.admin, self.table.count(), self.order);
-        let pages = total.div_ceil(PAGE_ROWS).max(1);
-        let page = admin
-            .params
-            .text("page")
-            .parse()
-            .unwrap_or(1)
-            .clamp(1, pages);
+    pub(crate) fn render(self) -> Markup {
+        let (admin, total, (column, is_descending)) = (self.admin, self.total, self.order);
+        let (page, pages) = asked_page(admin, total);
         let skipped = (page - 1) * PAGE_ROWS;
-        self.table.keep(skipped, PAGE_ROWS);
         let heading = |at: usize, text: &str| {
             let sort = format!(
                 "{}{at}",

@@ -2,6 +2,7 @@
 //!
 //! Admin pages are for operators, copayers and staff. Their paths start with `/desk`.
 
+pub(crate) mod directory;
 pub(crate) mod listing;
 pub(crate) mod menu;
 pub(crate) mod overview;

@@ -4,10 +4,7 @@ use axum::response::Response;
 use dctrl_host::clock::now_ms;
 use dctrl_proto::{
     site::Permission,
-    v1::{
-        GetReportRequest, MembershipView, Refusal, ReportKind, Standing, Status,
-        dctrl_server::Dctrl,
-    },
+    v1::{GetReportRequest, Refusal, ReportKind, Standing, Status, dctrl_server::Dctrl},
 };
 use dctrl_ui::{features::names, format::date, todo};
 use maud::{Markup, html};
@@ -15,6 +12,7 @@ use maud::{Markup, html};
 use super::{
     Admin,
     parts::{self, Tone},
+    people::People,
 };
 use crate::{
     club::settings,
@@ -48,8 +46,8 @@ pub(crate) async fn start(user: CurrentUser) -> Response {
 pub(crate) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let todos = todo::list::<CurrentUser>(&admin, Some(&admin.caller), now_ms()).await?;
     let status = admin.own_status().await?;
-    let (views, months) = (
-        admin.memberships(false).await?,
+    let (people, months) = (
+        admin.unnamed_people().await?,
         income(&admin, &status).await?,
     );
     let entry = |one: &todo::Todo| {
@@ -74,8 +72,8 @@ pub(crate) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
         }
     };
     let content = html! {
-        (first_steps(&admin, views.len()).await?)
-        @if let Some(month) = months.last().filter(|_| admin.club().is_some()) { (figures(&admin, &views, month)) }
+        (first_steps(&admin, people.views().count()).await?)
+        @if let Some(month) = months.last().filter(|_| admin.club().is_some()) { (figures(&admin, &people, month)) }
         div class="columns" {
             (parts::card(&t!("overview-needs-you"), &html! {}, &needs))
             div class="stack" { (chart(&admin, &months)) (services(&admin, &status).await?) }
@@ -154,18 +152,19 @@ async fn income(admin: &Admin, status: &Status) -> Result<Vec<Month>, Refusal> {
     Ok(months.collect())
 }
 
-fn figures(admin: &Admin, views: &[MembershipView], month: &Month) -> Markup {
+fn figures(admin: &Admin, people: &People, month: &Month) -> Markup {
     let running = || {
-        views
-            .iter()
+        people
+            .views()
             .filter_map(|view| view.membership.as_ref())
             .filter(|one| one.standing().runs())
     };
+    let this_month = admin.today().month();
     let joined = running()
-        .filter(|one| one.joined_on.starts_with(&admin.today().month()))
+        .filter(|one| one.joined_on.starts_with(&this_month))
         .count();
     let today = admin.today().to_string();
-    let overdue = views.iter().filter(|view| {
+    let overdue = people.views().filter(|view| {
         view.membership
             .iter()
             .all(|one| one.standing() != Standing::Applied)

@@ -1,17 +1,15 @@
-//! Loads the people of a site with their names, for lists and pickers.
+//! The people of a site with their names, for lists and pickers.
 
-use std::collections::BTreeMap;
+use std::{collections::BTreeSet, sync::Arc};
 
-use dctrl_proto::{
-    site::Permission,
-    v1::{
-        DuesInvoice, ListMembershipsRequest, ListNodesRequest, MemberId, MembershipView, Refusal,
-        Standing, dctrl_server::Dctrl,
-    },
+use dctrl_api::{DirectoryChanges, DirectoryEntry};
+use dctrl_proto::v1::{
+    DuesInvoice, Fob, ListNodesRequest, MemberId, MembershipView, Refusal, SignedSats, SiteAccount,
+    Standing, dctrl_server::Dctrl,
 };
 use dctrl_ui::{
     features::names::Names,
-    table::{Cell, sort_key},
+    table::{Cell, plain, sort_key},
     text,
 };
 
@@ -19,12 +17,15 @@ use super::{
     Admin,
     parts::{self, Tone},
 };
-use crate::common::{
-    current_user::CurrentUser,
-    service::{all_pages, or_empty},
+use crate::{
+    common::{current_user::CurrentUser, service::or_empty},
+    forms::Members,
 };
 
-/// Somebody who has a membership or a role at the site.
+/// A picker with more people gets them when it is opened.
+const PICKER_MAX: usize = 200;
+
+/// Somebody who has a membership, a role, a fob or an account at the site.
 #[derive(Clone, Default)]
 pub(crate) struct Person {
     pub(crate) id: MemberId,
@@ -32,9 +33,50 @@ pub(crate) struct Person {
     /// Has no membership if they only have a role.
     pub(crate) view: MembershipView,
     pub(crate) roles: Vec<String>,
+    pub(crate) fobs: Vec<Fob>,
+    pub(crate) account: SiteAccount,
+    pub(crate) tab_sats: SignedSats,
+    /// What their name is sorted by.
+    pub(crate) sort_key: String,
+    /// What a search finds them by, in lower case and without accents.
+    pub(crate) words: String,
 }
 
 impl Person {
+    fn new(entry: DirectoryEntry, name: Option<String>) -> Self {
+        let mut view = entry.view.unwrap_or_default();
+        view.has_key |= view.membership.is_none();
+        let full_name = view.details.as_ref().map(|it| it.name.clone());
+        let name = full_name.filter(|name| !name.is_empty()).or(name);
+        let name = name.unwrap_or_else(|| entry.id.to_string());
+        let mut words = vec![name.clone(), entry.id.to_string()];
+        words.extend(
+            view.details
+                .iter()
+                .flat_map(|it| [it.mail.clone(), it.number.clone()]),
+        );
+        words.extend(
+            view.membership
+                .iter()
+                .flat_map(|it| [it.reference(), it.groups().join(" ")]),
+        );
+        Self {
+            sort_key: sort_key(&name),
+            words: plain(&words.join(" ")),
+            id: entry.id,
+            name,
+            view,
+            roles: entry.roles.unwrap_or_default(),
+            fobs: entry.fobs,
+            account: entry.account.unwrap_or_default(),
+            tab_sats: entry.tab_sats,
+        }
+    }
+
+    pub(crate) fn cell(&self) -> Cell {
+        parts::link_cell(&self.name, &self.path())
+    }
+
     pub(crate) fn status(&self) -> Standing {
         self.view
             .membership
@@ -80,31 +122,104 @@ impl Person {
 }
 
 /// People in the order of their names.
+#[derive(Clone, Default)]
 pub(crate) struct People {
-    pub(crate) all: Vec<Person>,
+    listed: Vec<Arc<Person>>,
+    /// Those who only have a fob or an account, and those of whom an undone import has left nothing.
+    others: Vec<Arc<Person>>,
     pub(crate) names: Names,
 }
 
 impl People {
-    fn new(mut all: Vec<Person>) -> Self {
-        all.sort_by_cached_key(|person| sort_key(&person.name));
-        let names = all
-            .iter()
-            .map(|person| (person.id.clone(), person.name.clone()));
-        Self {
-            names: Names(names.collect()),
-            all,
+    /// Takes in changes. It copies the list only if a page still uses it.
+    pub(super) fn update(people: &mut Arc<Self>, mut changes: DirectoryChanges) {
+        match &changes.replaced {
+            Some(ids) if ids.is_empty() => return,
+            Some(ids) => Arc::make_mut(people).remove(ids),
+            None => *people = Arc::default(),
         }
+        let Self {
+            listed,
+            others,
+            names,
+        } = Arc::make_mut(people);
+        for entry in changes.entries {
+            let is_listed = entry.roles.is_some() || entry.view.is_some();
+            let name = changes.names.remove(&entry.id);
+            let person = Person::new(entry, name);
+
+            names.0.insert(person.id.clone(), person.name.clone());
+            let list = if is_listed && !person.view.is_blank() {
+                &mut *listed
+            } else {
+                &mut *others
+            };
+            let at = list
+                .partition_point(|one| (&one.sort_key, &one.id) < (&person.sort_key, &person.id));
+            list.insert(at, Arc::new(person));
+        }
+    }
+
+    fn remove(&mut self, ids: &BTreeSet<MemberId>) {
+        for id in ids {
+            let Some(key) = self.names.0.remove(id).map(|name| sort_key(&name)) else {
+                continue;
+            };
+            for list in [&mut self.listed, &mut self.others] {
+                if let Ok(at) =
+                    list.binary_search_by(|one| (&one.sort_key, &one.id).cmp(&(&key, id)))
+                {
+                    list.remove(at);
+                }
+            }
+        }
+    }
+
+    /// Those who have a membership or a role.
+    pub(crate) fn all(&self) -> impl DoubleEndedIterator<Item = &Person> + Clone {
+        self.listed.iter().map(Arc::as_ref)
+    }
+
+    /// The same, and then those who only have a fob or an account.
+    pub(crate) fn everybody(&self) -> impl Iterator<Item = &Person> + Clone {
+        let has_something =
+            |one: &&Person| !one.fobs.is_empty() || !one.account.member_id.is_empty();
+        self.all()
+            .chain(self.others.iter().map(Arc::as_ref).filter(has_something))
+    }
+
+    pub(crate) fn is_empty(&self) -> bool {
+        self.listed.is_empty()
+    }
+
+    /// Those of the club's members.
+    pub(crate) fn views(&self) -> impl Iterator<Item = &MembershipView> + Clone {
+        let all = self.listed.iter().chain(&self.others);
+        all.map(|one| &one.view)
+            .filter(|view| view.membership.is_some())
+    }
+
+    /// Copies of them, in the order of their ids.
+    pub(crate) fn copy_views(&self) -> Vec<MembershipView> {
+        let mut all = Vec::from_iter(self.views());
+        all.sort_by_key(|view| view.membership.as_ref().map(|one| &one.member_id));
+        all.into_iter().cloned().collect()
+    }
+
+    pub(super) fn size(&self) -> usize {
+        self.names.0.len()
+    }
+
+    /// The names of the club's groups.
+    pub(crate) fn groups(&self) -> BTreeSet<&String> {
+        let memberships = self.views().flat_map(|view| &view.membership);
+        memberships.flat_map(|one| one.groups()).collect()
     }
 
     /// A picker's options: everybody whose membership has not ended. Namesakes get their email
     /// address or id added.
     pub(crate) fn options(&self) -> Vec<(String, String)> {
-        let present: Vec<&Person> = self
-            .all
-            .iter()
-            .filter(|one| !one.status().has_ended())
-            .collect();
+        let present: Vec<&Person> = self.all().filter(|one| !one.status().has_ended()).collect();
         let namesakes = present.chunk_by(|one, next| one.name == next.name);
         let option = |one: &Person, is_unique| match (is_unique, one.email()) {
             (true, _) => (one.id.to_string(), one.name.clone()),
@@ -126,83 +241,24 @@ impl People {
 }
 
 impl Admin {
-    /// The memberships of the current club, with personal details if `details` is set.
-    pub(crate) async fn memberships(&self, details: bool) -> Result<Vec<MembershipView>, Refusal> {
-        let mut request = ListMembershipsRequest {
-            site_id: self.site_id.clone(),
-            details,
-            ..ListMembershipsRequest::default()
+    /// What this page's pickers offer. In a long list these are only the `chosen` people, and the
+    /// browser asks for the page with `pick=all` when it needs the rest.
+    pub(crate) fn picker(&self, people: &People, chosen: &[&str]) -> Members {
+        if people.listed.len() <= PICKER_MAX || self.params.text("pick") == "all" {
+            return people.options().into();
+        }
+        let option = |id: &&str| {
+            people
+                .names
+                .0
+                .get(*id)
+                .map(|name| ((*id).to_owned(), name.clone()))
         };
-        let mut all = Vec::new();
-        while self.club().is_some() && self.can(Permission::Read) {
-            let page = self
-                .call(request.clone(), |api, it| api.list_memberships(it))
-                .await?;
-            all.extend(page.views);
-            if page.next.is_empty() {
-                break;
-            }
-            request.after = page.next;
+        Members {
+            options: chosen.iter().filter_map(option).collect(),
+            rest: self.link(&[("pick", "all")]),
+            ..Members::default()
         }
-        Ok(all)
-    }
-
-    /// The people of the current site, or of the whole federation if the user has no site.
-    pub(crate) async fn people(&self) -> Result<People, Refusal> {
-        if self.site_id.is_empty() {
-            return self.federation_people().await;
-        }
-        let mut all = BTreeMap::<MemberId, Person>::new();
-        for view in self.memberships(true).await? {
-            let id = view.membership.as_ref().map(|one| one.member_id.clone());
-            all.entry(id.unwrap_or_default()).or_default().view = view;
-        }
-        for row in self
-            .records_by_id("role", [format!("{}/", self.site_id)].into())
-            .await?
-            .roles
-        {
-            all.entry(row.member_id).or_default().roles = row.roles;
-        }
-        all.retain(|_, person| !person.view.is_blank());
-        let names = self.names(all.keys()).await?;
-        let named = all.into_iter().map(|(id, person)| {
-            let full_name = person.view.details.as_ref().map(|it| it.name.as_str());
-            let name = full_name
-                .filter(|name| !name.is_empty())
-                .unwrap_or(names.of(&id))
-                .to_owned();
-            let has_key = person.view.has_key || person.view.membership.is_none();
-            Person {
-                id,
-                name,
-                view: MembershipView {
-                    has_key,
-                    ..person.view
-                },
-                roles: person.roles,
-            }
-        });
-        Ok(People::new(named.collect()))
-    }
-
-    /// The members of the federation who can sign, with their roles in it.
-    pub(crate) async fn federation_people(&self) -> Result<People, Refusal> {
-        let mut members = all_pages!(self, list_members, members);
-        members.retain(|member| !member.key.is_empty());
-        let names = self
-            .names(members.iter().map(|member| &member.id).collect::<Vec<_>>())
-            .await?;
-        let people = members.into_iter().map(|member| Person {
-            name: names.of(&member.id).to_owned(),
-            id: member.id,
-            view: MembershipView {
-                has_key: true,
-                ..MembershipView::default()
-            },
-            roles: member.roles,
-        });
-        Ok(People::new(people.collect()))
     }
 }
 

@@ -1,6 +1,6 @@
 //! The admin page for handing out and blocking key fobs.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use axum::response::Response;
 use dctrl_proto::{
@@ -11,7 +11,7 @@ use dctrl_proto::{
 use dctrl_ui::{
     components::form,
     parse::Digits,
-    table::{Cell, Table},
+    table::{Cell, plain},
 };
 use maud::{Markup, html};
 use serde_json::json;
@@ -20,9 +20,9 @@ use super::{doors, fob_key, import_fobs};
 use crate::{
     admin::{
         Admin,
-        listing::{Listing, chips},
+        listing::{Labels, Listing, SortKey, chips},
         parts::{self, Tone},
-        people::People,
+        people::{People, Person},
     },
     common::{
         error::{ErrorPage, invalid},
@@ -80,29 +80,22 @@ pub(super) fn block(admin: &Admin, fob: &Fob, owner: &str) -> Markup {
 
 /// `GET /desk/fobs`. The query can name a `member` who is to get one.
 pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
-    let (people, fobs) = (admin.people().await?, issued(&admin).await?);
-    let shows_blocked = admin.params.text("show") == "blocked";
-    let mut table = Table::new(&[
-        t!("common-member"),
-        t!("admin-fobs-fob-label"),
-        t!("common-status"),
-        t!("admin-fobs-given-out"),
-        t!("admin-fobs-last-used"),
-        String::new(),
-    ]);
-    for fob in fobs.iter().filter(|fob| fob.revoked || !shows_blocked) {
-        table.row([
-            people.cell(&fob.member_id),
-            name(fob).into(),
-            parts::tag_cell(status_tag(fob)),
-            Cell::day(&admin.zone().day(fob.added_ms).to_string()),
-            fob.last
-                .as_ref()
-                .map_or(Cell::from(""), |last| admin.time_cell(last.time_ms)),
-            parts::buttons_cell(&block(&admin, fob, people.names.of(&fob.member_id))),
-        ]);
+    if !admin.caller.is_officer() {
+        admin.require(Permission::Read)?;
     }
-    let listing = Listing::new(&admin, table, (0, false));
+    let people = admin.people().await?;
+    let fobs = Vec::from_iter(
+        people
+            .everybody()
+            .flat_map(|person| person.fobs.iter().map(move |fob| (person, fob))),
+    );
+    let shows_blocked = admin.params.text("show") == "blocked";
+    let listing = listing(
+        &admin,
+        fobs.iter()
+            .copied()
+            .filter(|(_, fob)| fob.revoked || !shows_blocked),
+    );
     if let Some(file) = listing.export("fobs") {
         return Ok(file);
     }
@@ -111,7 +104,7 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
         (
             "blocked",
             t!("admin-fobs-blocked"),
-            fobs.iter().filter(|fob| fob.revoked).count(),
+            fobs.iter().filter(|(_, fob)| fob.revoked).count(),
         ),
     ];
     let buttons = html! { @if !fobs.is_empty() { (listing.export_button()) } };
@@ -122,19 +115,74 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     Ok(admin.show(&t!("menu-fobs"), &buttons, &content))
 }
 
-async fn give(admin: &Admin, people: &People, fobs: &[Fob]) -> Result<Markup, Refusal> {
-    let mut taken: BTreeSet<Vec<u8>> = fobs
-        .iter()
-        .filter(|fob| !fob.revoked)
-        .map(|fob| fob.id.clone())
-        .collect();
+type Held<'p> = (&'p Person, &'p Fob);
+
+fn listing<'a, 'p>(admin: &'a Admin, fobs: impl Iterator<Item = Held<'p>>) -> Listing<'a> {
+    let headings = [
+        t!("common-member"),
+        t!("admin-fobs-fob-label"),
+        t!("common-status"),
+        t!("admin-fobs-given-out"),
+        t!("admin-fobs-last-used"),
+        String::new(),
+    ];
+    let (statuses, unnamed) = (Labels::new(), plain(&t!("admin-fobs-fob", id = "")));
+    let has_word = |&(person, fob): &Held<'p>, word: &str| {
+        let is_in_name = || match fob.label.as_str() {
+            "" => unnamed.contains(word) || plain(&short(&fob.id)).contains(word),
+            label => plain(label).contains(word),
+        };
+        person.words.contains(word)
+            || is_in_name()
+            || statuses.contains(fob.revoked, word, || status_tag(fob).1)
+    };
+    let sort_key = |&(person, fob): &Held<'p>, column| match column {
+        1 => SortKey::Text(&fob.label),
+        2 => SortKey::Number((!fob.revoked).into()),
+        3 => SortKey::Number(fob.added_ms.cast_signed()),
+        4 => SortKey::Number(
+            fob.last
+                .as_ref()
+                .map_or(0, |last| last.time_ms.cast_signed()),
+        ),
+        _ => SortKey::Text(&person.sort_key),
+    };
+    Listing::long(
+        admin,
+        (headings, (0, false)),
+        fobs,
+        has_word,
+        sort_key,
+        |(person, fob)| {
+            [
+                person.cell(),
+                name(fob).into(),
+                parts::tag_cell(status_tag(fob)),
+                Cell::day(&admin.zone().day(fob.added_ms).to_string()),
+                fob.last
+                    .as_ref()
+                    .map_or(Cell::from(""), |last| admin.time_cell(last.time_ms)),
+                parts::buttons_cell(&block(admin, fob, &person.name)),
+            ]
+        },
+    )
+}
+
+async fn give(admin: &Admin, people: &People, fobs: &[Held<'_>]) -> Result<Markup, Refusal> {
     let mut unknown = doors::log(admin, &admin.site_machines().await?).await?;
+    let mut seen = BTreeSet::new();
     unknown.retain(|(_, one)| {
         matches!(one.verdict(), Verdict::Unknown | Verdict::Revoked)
-            && taken.insert(one.fob_id.clone())
+            && seen.insert(one.fob_id.clone())
     });
+    let issued = BTreeMap::from_iter(
+        fobs.iter()
+            .filter(|(_, fob)| seen.contains(&fob.id))
+            .map(|(_, fob)| (&fob.id, *fob)),
+    );
+    unknown.retain(|(_, one)| issued.get(&one.fob_id).is_none_or(|fob| fob.revoked));
     let choices = forms::Choices {
-        members: people.options(),
+        members: admin.picker(people, &[admin.params.text("member")]),
         ..admin.choices()
     };
     let (member, title) = (admin.params.text("member"), t!("common-give-out-fob"));
@@ -156,7 +204,7 @@ async fn give(admin: &Admin, people: &People, fobs: &[Fob]) -> Result<Markup, Re
             @let time = admin.time(entry.time_ms);
             @let form = admin.form::<FobAdd>(json!({"site_id": admin.site_id, "member_id": member, "fob_id": hex::encode(&entry.fob_id)}));
             @let form = form.note(t!("admin-fobs-go-on-only-if", time = time)).fields(&[""], &choices).main();
-            @let blocked = fobs.iter().find(|fob| fob.id == entry.fob_id);
+            @let blocked = issued.get(&entry.fob_id);
                 @let what = blocked.map_or_else(|| t!("admin-fobs-new-fob"), |fob| t!("admin-fobs-blocked-fob-of", name = people.names.of(&fob.member_id)));
                 (parts::row(&what,  &format!("{reader}, {time}"), &form.dialog(&t!("admin-fobs-give-it-to-member"), &title, &t!("admin-fobs-give"))))
         } }

@@ -48,7 +48,7 @@ const FORMATS: &str =
 
 /// A statement, matched to the club's members.
 struct Matched {
-    people: People,
+    people: std::sync::Arc<People>,
     /// What each open invoice is for, by its id.
     periods: BTreeMap<String, String>,
     statement: Statement,
@@ -138,7 +138,7 @@ fn remembered(admin: &Admin, all: &[BankColumns]) -> Markup {
 
 /// `POST /desk/do/undo-statement`
 pub(super) async fn undo(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
-    let (reader, names): (&CurrentUser, _) = (&admin, admin.people().await?.names);
+    let (reader, people): (&CurrentUser, _) = (&admin, admin.people().await?);
     let imports = admin.bank_overview(admin.site_id.clone()).await?.imports;
     let import = imports
         .into_iter()
@@ -154,7 +154,7 @@ pub(super) async fn undo(admin: Admin, posted: PostedForm) -> Result<Plan, Refus
         let name = it
             .parts
             .first()
-            .map_or("", |part| names.of(&part.member_id));
+            .map_or("", |part| people.names.of(&part.member_id));
         plan.add(&action).label = format!("{name}, {}", admin.money(it.total()));
     }
     plan.progress = Some(t!("bank-undoing-bookings"));
@@ -188,7 +188,7 @@ async fn matched(
         bank::read(bytes, club.decimals, options).map_err(|error| upload::explain(&error))?;
     let matcher = Matcher {
         club,
-        members: people.all.iter().map(|one| one.view.clone()).collect(),
+        members: people.all().map(|one| one.view.clone()).collect(),
         has_accounts: admin
             .terms
             .iter()
@@ -208,7 +208,7 @@ async fn matched(
         protocol_version,
         ..
     } = matcher;
-    let open = people.all.iter().flat_map(|one| &one.view.open);
+    let open = people.all().flat_map(|one| &one.view.open);
     Ok(Matched {
         periods: open.map(|it| (it.id.clone(), dues::period(it))).collect(),
         people,

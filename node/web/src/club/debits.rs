@@ -34,8 +34,11 @@ use crate::{
 pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     admin.require(Permission::Cash)?;
     let issuer = admin.issuer(&admin.require_club()?.site_id).await?;
-    let members = admin.memberships(true).await?;
     let debits = admin.bank_overview(admin.site_id.clone()).await?.debits;
+    let members = match debits.is_empty() && !issuer.club.can_debit(&issuer.invoicing) {
+        true => Vec::new(),
+        false => admin.people().await?.copy_views(),
+    };
     if let Ok(number) = admin.params.text("file").parse::<u32>() {
         let debit = debits
             .iter()

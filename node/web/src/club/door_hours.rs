@@ -20,8 +20,7 @@ use crate::{
 pub(super) fn groups(people: &People) -> Vec<(String, String)> {
     let mut roles = ROLES.map(|(role, _)| role);
     roles.sort_by_key(|role| *role != "member");
-    let memberships = people.all.iter().flat_map(|one| &one.view.membership);
-    let groups = memberships.flat_map(|one| one.groups()).map(String::as_str);
+    let groups = people.groups().into_iter().map(String::as_str);
     let groups = BTreeSet::from_iter(groups.filter(|group| !roles.contains(group)));
     let all = roles.into_iter().chain(groups);
     all.map(|name| (name.to_owned(), door::group(name)))

@@ -15,9 +15,9 @@ use serde_json::json;
 use crate::{
     admin::{
         Admin, fresh_id,
-        listing::{Listing, chips},
+        listing::{Labels, Listing, SortKey, chips},
         parts::{self, Tone},
-        people::People,
+        people::{People, Person},
     },
     common::{
         error::{ErrorPage, changed_meanwhile},
@@ -61,32 +61,21 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
         admin.people().await?,
         admin.today().to_string(),
     );
-    let open: Vec<&DuesInvoice> = people.all.iter().flat_map(|one| &one.view.open).collect();
+    let details = super::papers::details_form(&admin).await?;
+    let open = people
+        .all()
+        .flat_map(|person| person.view.open.iter().map(move |one| (person, one)));
+    let has_open = open.clone().next().is_some();
     let is_in = |filter: &str, one: &DuesInvoice| match filter {
         "late" => one.pay_by < today,
         "disputed" => one.state() == DuesState::Disputed,
         _ => true,
     };
-    let mut table = Table::new(&[
-        t!("common-member"),
-        t!("common-period"),
-        t!("common-due"),
-        t!("common-status"),
-        parts::right(&t!("dues-still-open")),
-    ]);
-    for one in open
-        .iter()
-        .filter(|one| is_in(admin.params.text("show"), one))
-    {
-        table.row([
-            people.cell(&one.member_id),
-            dues::period(one).into(),
-            Cell::day(&one.pay_by),
-            parts::tag_cell(invoice_tag(one)),
-            admin.money_cell(one.open_amount()),
-        ]);
-    }
-    let listing = Listing::new(&admin, table, (2, false));
+    let listing = listing(
+        &admin,
+        open.clone()
+            .filter(|(_, one)| is_in(admin.params.text("show"), one)),
+    );
     if let Some(file) = listing.export("open-invoices") {
         return Ok(file);
     }
@@ -99,14 +88,14 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
         (
             filter,
             name,
-            open.iter().filter(|one| is_in(filter, one)).count(),
+            open.clone().filter(|(_, one)| is_in(filter, one)).count(),
         )
     });
-    let details = super::papers::details_form(&admin).await?;
-    let buttons = html! { (details) @if !open.is_empty() { (listing.export_button()) } };
+
+    let buttons = html! { (details) @if has_open { (listing.export_button()) } };
     let content = html! {
         (plans(&admin, club, &people))
-        @if open.is_empty() {
+        @if !has_open {
             p class="quiet" { (t!("dues-no-invoice-is-open")) }
         } @else {
             (listing.bar(&chips(&admin, &filters), &t!("dues-name-or-period")))
@@ -114,6 +103,51 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
         }
     };
     Ok(admin.show(&t!("menu-dues"), &buttons, &content))
+}
+
+type Open<'p> = (&'p Person, &'p DuesInvoice);
+
+fn listing<'a, 'p>(admin: &'a Admin, open: impl Iterator<Item = Open<'p>>) -> Listing<'a> {
+    let headings = [
+        t!("common-member"),
+        t!("common-period"),
+        t!("common-due"),
+        t!("common-status"),
+        parts::right(&t!("dues-still-open")),
+    ];
+    let labels = Labels::new();
+    let has_word = |&(person, one): &Open<'p>, word: &str| {
+        let label = || format!("{} {}", dues::period(one), invoice_tag(one).1);
+        person.words.contains(word)
+            || labels.contains(
+                (&one.from_on, &one.to_on, one.is_fee(), one.state),
+                word,
+                label,
+            )
+    };
+    let sort_key = |&(person, one): &Open<'p>, column| match column {
+        1 => SortKey::Text(&one.from_on),
+        2 => SortKey::Text(&one.pay_by),
+        3 => SortKey::Number(one.state.into()),
+        4 => SortKey::Number(one.open_amount().cast_signed()),
+        _ => SortKey::Text(&person.sort_key),
+    };
+    Listing::long(
+        admin,
+        (headings, (2, false)),
+        open,
+        has_word,
+        sort_key,
+        |(person, one)| {
+            [
+                person.cell(),
+                dues::period(one).into(),
+                Cell::day(&one.pay_by),
+                parts::tag_cell(invoice_tag(one)),
+                admin.money_cell(one.open_amount()),
+            ]
+        },
+    )
 }
 
 fn plans(admin: &Admin, club: &Club, people: &People) -> Markup {
@@ -135,8 +169,7 @@ fn plans(admin: &Admin, club: &Club, people: &People) -> Markup {
     ]);
     for plan in &club.plans {
         let on_it = people
-            .all
-            .iter()
+            .all()
             .filter(|one| one.status().runs())
             .filter_map(|one| one.view.membership.as_ref());
         let (name, count) = (

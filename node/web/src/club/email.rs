@@ -1,7 +1,5 @@
 //! Sends news to the members after a preview, and changes the wording of the club's other emails.
 
-use std::collections::BTreeSet;
-
 use axum::response::Response;
 use dctrl_email_templates as templates;
 use dctrl_host::clock::now_ms;
@@ -15,7 +13,7 @@ use maud::{Markup, html};
 use serde_json::json;
 
 use crate::{
-    admin::{Admin, parts},
+    admin::{Admin, parts, people::People},
     common::{
         error::{ErrorPage, invalid},
         posted_form::PostedForm,
@@ -36,9 +34,9 @@ const KINDS: [MailKind; 6] = [
 /// `GET /desk/email`
 pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     admin.require(Permission::People)?;
-    let (reply, views) = (
+    let (reply, people) = (
         admin.club_reply(&admin.site_id).await?,
-        admin.memberships(false).await?,
+        admin.unnamed_people().await?,
     );
     let state = html! {
         @for trouble in dues::troubles(&reply) { p class="fault" { (trouble) } }
@@ -46,7 +44,7 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     };
     let content = html! {
         (state)
-        div class="columns" { (editor(&admin, &MailNews::default(), &views)) (wording(&admin, &reply)) }
+        div class="columns" { (editor(&admin, &MailNews::default(), &people)) (wording(&admin, &reply)) }
     };
     Ok(admin.show(
         &t!("menu-email"),
@@ -68,13 +66,9 @@ pub(super) fn quiet_hours(admin: &Admin) -> String {
     t!("email-club-has-quiet-hours", hour = club.quiet_until)
 }
 
-fn editor(admin: &Admin, news: &MailNews, views: &[MembershipView]) -> Markup {
-    let groups: BTreeSet<&String> = views
-        .iter()
-        .flat_map(|view| &view.membership)
-        .flat_map(|one| one.groups())
-        .collect();
-    let groups = groups
+fn editor(admin: &Admin, news: &MailNews, people: &People) -> Markup {
+    let groups = people
+        .groups()
         .into_iter()
         .map(|group| (group.clone(), t!("email-group", group = group)));
     let groups: Vec<_> = [(String::new(), t!("common-all-members"))]
@@ -94,9 +88,9 @@ fn editor(admin: &Admin, news: &MailNews, views: &[MembershipView]) -> Markup {
 /// `POST /desk/email`. It sends a test email if the form has `test_to`.
 pub(super) async fn preview(admin: Admin, posted: PostedForm) -> Result<Response, ErrorPage> {
     admin.require(Permission::People)?;
-    let (reply, views) = (
+    let (reply, people) = (
         admin.club_reply(&admin.site_id).await?,
-        admin.memberships(false).await?,
+        admin.unnamed_people().await?,
     );
     let empty = MailNews {
         site_id: admin.site_id.clone(),
@@ -120,10 +114,10 @@ pub(super) async fn preview(admin: Admin, posted: PostedForm) -> Result<Response
                 "" => None,
                 address => Some(send_test(&admin, address, &email).await),
             };
-            shown(&admin, &news, &email, &views, tested).await?
+            shown(&admin, &news, &email, &people, tested).await?
         }
     };
-    let content = html! { div class="columns" { (right) (editor(&admin, &news, &views)) } };
+    let content = html! { div class="columns" { (right) (editor(&admin, &news, &people)) } };
     Ok(admin.show(
         &t!("email-check-news"),
         &parts::link(&t!("common-cancel"), PATH),
@@ -140,8 +134,7 @@ async fn send_test(
     let is_member = admin
         .people()
         .await?
-        .all
-        .iter()
+        .all()
         .any(|one| one.email().eq_ignore_ascii_case(address));
     if !is_member
         && !own_address(admin).await.eq_ignore_ascii_case(address)
@@ -190,7 +183,7 @@ async fn shown(
     admin: &Admin,
     news: &MailNews,
     email: &templates::Rendered,
-    views: &[MembershipView],
+    people: &People,
     tested: Option<Result<String, Refusal>>,
 ) -> Result<Markup, Refusal> {
     let is_meant = |view: &&MembershipView| {
@@ -198,7 +191,7 @@ async fn shown(
             one.standing().runs() && (news.group.is_empty() || one.groups().contains(&news.group))
         })
     };
-    let meant = views.iter().filter(is_meant);
+    let meant = people.views().filter(is_meant);
     let count = meant
         .clone()
         .filter(|view| view.person.iter().any(|one| one.gets(MailKind::News)))

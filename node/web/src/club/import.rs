@@ -71,7 +71,7 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
 
 /// All of the club, with their details.
 pub(super) async fn present(admin: &Admin) -> Result<Vec<MembershipView>, Refusal> {
-    let present = admin.memberships(true).await?;
+    let present = admin.people().await?.copy_views();
     if let Some(view) = present.iter().find(|view| !view.withheld.is_empty()) {
         return Err(invalid(dctrl_ui::text::recorded(&view.withheld)));
     }

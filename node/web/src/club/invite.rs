@@ -8,7 +8,10 @@ use maud::{Markup, html};
 use serde_json::json;
 
 use crate::{
-    admin::{Admin, people::Person},
+    admin::{
+        Admin,
+        people::{People, Person},
+    },
     common::{error::invalid, posted_form::PostedForm, time},
     forms::Form,
     signing::Plan,
@@ -30,10 +33,10 @@ pub(super) fn form(admin: &Admin, people: &[&Person]) -> Form {
 }
 
 /// The button that invites everybody who has never signed in.
-pub(super) fn all(admin: &Admin, people: &[Person]) -> Markup {
-    let count = people.iter().filter(|one| can_be_invited(one)).count();
+pub(super) fn all(admin: &Admin, people: &People) -> Markup {
+    let count = people.all().filter(|one| can_be_invited(one)).count();
     let without = people
-        .iter()
+        .all()
         .filter(|one| one.status().runs() && !one.view.has_key)
         .count()
         - count;
@@ -73,8 +76,7 @@ pub(super) async fn send(admin: Admin, posted: PostedForm) -> Result<Plan, Refus
     let (people, chosen) = (admin.people().await?, posted.all("member"));
     let is_chosen = |one: &&Person| chosen.is_empty() || chosen.contains(&one.id.as_str());
     let invited: Vec<&Person> = people
-        .all
-        .iter()
+        .all()
         .filter(is_chosen)
         .filter(|one| can_be_invited(one))
         .collect();

@@ -1,18 +1,13 @@
 //! The list of a site's members, and adding one.
 
-use std::collections::BTreeMap;
-
 use axum::response::Response;
 use dctrl_auth::sealed;
 use dctrl_proto::{
     member_key::opaque_member_id,
     site::Permission,
-    v1::{MemberId, MembershipSet, PersonalDetails, Rate, Refusal, Standing, dctrl_server::Dctrl},
+    v1::{MembershipSet, PersonalDetails, Rate, Refusal, Standing},
 };
-use dctrl_ui::{
-    components::form,
-    table::{Cell, Table},
-};
+use dctrl_ui::{components::form, table::Cell};
 use maud::{Markup, html};
 use serde_json::json;
 
@@ -20,15 +15,14 @@ use super::invite;
 use crate::{
     admin::{
         Admin,
-        listing::{Listing, chips},
+        listing::{Labels, Listing, SortKey, chips},
         parts::{self, Tone},
-        people::Person,
+        people::{People, Person},
     },
     common::{
         error::{ErrorPage, invalid},
         posted_form::PostedForm,
         response::download,
-        service::all_pages,
     },
     forms,
     signing::Plan,
@@ -65,7 +59,7 @@ fn filters() -> [Filter; 8] {
 /// `GET /desk/members`
 pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let (people, rates) = (admin.people().await?, admin.own_status().await?.rates);
-    let balances = balances(&admin).await?;
+
     let mut filters = Vec::from(filters());
     filters.truncate(if admin.club().is_some() {
         filters.len()
@@ -78,31 +72,14 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let is_shown = chosen.unwrap_or(&filters[0]).2;
     let manages = admin.club().is_some() && admin.can(Permission::People);
     if admin.params.text("format") == "import" {
-        return Ok(full_export(people.all));
+        return Ok(full_export(&people));
     }
-    let (owes, balance) = (
-        parts::right(&t!("members-owes")),
-        if admin.terms.is_some() || admin.site().has_wallet() {
-            parts::right(&t!("common-balance"))
-        } else {
-            String::new()
-        },
+    let listing = listing(
+        &admin,
+        people.all().filter(|one| is_shown(one)),
+        manages,
+        &rates,
     );
-    let mut table = Table::new(&[
-        String::new(),
-        t!("common-name"),
-        t!("members-email-address"),
-        t!("common-plan"),
-        t!("common-status"),
-        t!("common-member-since"),
-        owes,
-        balance,
-    ]);
-    for one in people.all.iter().filter(|one| is_shown(one)) {
-        let balance = balances.get(&one.id).copied().unwrap_or_default();
-        table.row(row(&admin, one, manages, balance, &rates));
-    }
-    let listing = Listing::new(&admin, table, (1, false));
     if let Some(file) = listing.export("members") {
         return Ok(file);
     }
@@ -110,18 +87,18 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
         (
             *value,
             name.clone(),
-            people.all.iter().filter(|one| is_shown(one)).count(),
+            people.all().filter(|one| is_shown(one)).count(),
         )
     });
     let buttons = html! {
-        @if manages { (invite::all(&admin, &people.all)) (parts::link(&t!("common-roles"), "/desk/people"))
+        @if manages { (invite::all(&admin, &people)) (parts::link(&t!("common-roles"), "/desk/people"))
             (parts::link(&t!("members-import"), "/desk/import")) }
         (listing.export_button())
         @if manages { (add_form(&admin)) } @else if admin.is("operator") { (parts::link(&t!("members-add-member"), "/desk/people")) }
     };
     let content = html! {
-        @if let Some(one) = people.all.iter().find(|one| !one.view.withheld.is_empty()) { p class="note" role="status" { (dctrl_ui::text::recorded(&one.view.withheld)) } }
-        @if people.all.is_empty() {
+        @if let Some(one) = people.all().find(|one| !one.view.withheld.is_empty()) { p class="note" role="status" { (dctrl_ui::text::recorded(&one.view.withheld)) } }
+        @if people.is_empty() {
             (parts::empty(&t!("members-there-are-no-members"), &html! { @if manages { (parts::link(&t!("common-import-members"), "/desk/import")) } }))
         } @else {
             (listing.bar(&chips(&admin, &Vec::from_iter(counts)), &t!("members-name-email-or-plan")))
@@ -146,31 +123,88 @@ fn selection(admin: &Admin) -> Markup {
     }
 }
 
-/// Those of the site's accounts, or of the tabs in sats if it keeps none.
-async fn balances(admin: &Admin) -> Result<BTreeMap<MemberId, i64>, Refusal> {
-    if admin.terms.is_some() {
-        let accounts = admin
-            .accounts(&admin.site_id, &MemberId::NONE)
-            .await?
-            .accounts
-            .into_iter();
-        return Ok(accounts.map(|it| (it.member_id, it.balance)).collect());
-    }
-    let tabs = all_pages!(admin, list_tabs, tabs).into_iter();
-    Ok(tabs
-        .filter_map(|it| Some((it.tab?.member_id, it.balance_sats.0)))
-        .collect())
+fn listing<'a, 'p>(
+    admin: &'a Admin,
+    people: impl Iterator<Item = &'p Person>,
+    manages: bool,
+    rates: &[Rate],
+) -> Listing<'a> {
+    let has_balances = admin.terms.is_some() || admin.site().has_wallet();
+    let headings = [
+        String::new(),
+        t!("common-name"),
+        t!("members-email-address"),
+        t!("common-plan"),
+        t!("common-status"),
+        t!("common-member-since"),
+        parts::right(&t!("members-owes")),
+        if has_balances {
+            parts::right(&t!("common-balance"))
+        } else {
+            String::new()
+        },
+    ];
+    let (plans, statuses, roles) = (Labels::new(), Labels::new(), Labels::new());
+    let has_word = |one: &&'p Person, word: &str| {
+        let (one, membership) = (*one, one.view.membership.as_ref());
+        one.words.contains(word)
+            || plans.contains(
+                membership.map(|it| (it.plan_id(), it.payer_id().is_empty())),
+                word,
+                || plan(admin, one),
+            )
+            || statuses.contains(one.status(), word, || one.status_tag().1)
+            || roles.contains(&one.roles, word, || one.offices().join(" "))
+    };
+    let sort_key = |one: &&'p Person, column| {
+        let (one, membership) = (*one, one.view.membership.as_ref());
+        match column {
+            2 => SortKey::Text(one.email()),
+            3 => SortKey::Text(membership.map_or("", |it| it.plan_id())),
+            4 => SortKey::Number(one.status() as i64),
+            5 => SortKey::Text(membership.map_or("", |it| &it.joined_on)),
+            6 => SortKey::Number(one.owes().cast_signed()),
+            7 => SortKey::Number(balance(admin, one)),
+            _ => SortKey::Text(&one.sort_key),
+        }
+    };
+    Listing::long(
+        admin,
+        (headings, (1, false)),
+        people,
+        has_word,
+        sort_key,
+        |one| row(admin, one, manages, rates),
+    )
 }
 
-fn row(admin: &Admin, one: &Person, manages: bool, balance: i64, rates: &[Rate]) -> [Cell; 8] {
-    let membership = one.view.membership.clone().unwrap_or_default();
-    let plan = admin
+/// That of the site's account, or of the tab in sats if the site keeps no accounts.
+fn balance(admin: &Admin, one: &Person) -> i64 {
+    match admin.terms {
+        Some(_) => one.account.balance,
+        None => one.tab_sats.0,
+    }
+}
+
+fn plan(admin: &Admin, one: &Person) -> String {
+    let Some(membership) = &one.view.membership else {
+        return String::new();
+    };
+    match admin
         .club()
         .and_then(|club| club.plan(membership.plan_id()))
-        .map(|plan| plan.name.clone());
-    let plan = plan
-        .or((!membership.payer_id().is_empty()).then(|| t!("members-family")))
-        .unwrap_or_default();
+    {
+        Some(plan) => plan.name.clone(),
+        None if membership.payer_id().is_empty() => String::new(),
+        None => t!("members-family"),
+    }
+}
+
+fn row(admin: &Admin, one: &Person, manages: bool, rates: &[Rate]) -> [Cell; 8] {
+    let (membership, balance) = (
+        one.view.membership.clone().unwrap_or_default(),
+        balance(admin, one),
+    );
     let (status, offices) = (admin.club().map(|_| one.status_tag()), one.offices());
     let words = status
         .iter()
@@ -187,18 +221,11 @@ fn row(admin: &Admin, one: &Person, manages: bool, balance: i64, rates: &[Rate])
             input type="checkbox" name="member" value=(one.id) aria-label=(t!("members-select", name = one.name));
         }
     };
-    // The search also finds what the table does not show.
-    let number = one
-        .view
-        .details
-        .as_ref()
-        .map_or("", |details| &details.number);
-    let hidden = format!("{} {number} {}", one.id, membership.reference());
     [
-        Cell::from(hidden).with_html(select),
-        parts::link_cell(&one.name, &one.path()),
+        Cell::from("").with_html(select),
+        one.cell(),
         one.email().into(),
-        plan.into(),
+        plan(admin, one).into(),
         Cell::from(words.collect::<Vec<_>>().join(", ")).with_html(html! { span { (tags) } }),
         Cell::day(&membership.joined_on),
         match one.owes() {
@@ -253,12 +280,14 @@ pub(super) async fn add(admin: Admin, posted: PostedForm) -> Result<Plan, Refusa
 }
 
 /// All members with their details, as a file that can be imported again.
-fn full_export(people: Vec<Person>) -> Response {
-    let views: Vec<_> = people
-        .into_iter()
-        .map(|one| one.view)
-        .filter(|it| it.membership.is_some())
-        .collect();
+fn full_export(people: &People) -> Response {
+    let views = Vec::from_iter(
+        people
+            .all()
+            .map(|one| &one.view)
+            .filter(|it| it.membership.is_some())
+            .cloned(),
+    );
     let file = dctrl_import::members::export(&views, b',');
     download("members.csv", "text/csv; charset=utf-8", file)
 }

@@ -32,26 +32,22 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     };
     let reply = admin.call(request, |api, it| api.get_club(it)).await?;
     let (failed, waiting) = (&reply.mails_failed, &reply.mails_next);
-    let names = admin
-        .full_names(
-            failed
-                .iter()
-                .chain(waiting)
-                .map(|one| one.member_id.clone())
-                .collect(),
-        )
-        .await?;
+    let people = match failed.is_empty() && waiting.is_empty() {
+        true => Default::default(),
+        false => admin.people().await?,
+    };
+    let names = &people.names;
     let more = (reply.mails_waiting as usize).saturating_sub(waiting.len());
     let waits = html! {
         @if !waiting.is_empty() { p class="quiet" { (t!("outbox-tried-by-themselves")) " " (super::email::quiet_hours(&admin)) } }
-        (parts::table_or(&table(&admin, waiting, &names), &t!("outbox-nothing-waits")))
+        (parts::table_or(&table(&admin, waiting, names), &t!("outbox-nothing-waits")))
         @if more > 0 { p class="quiet" { (t!("outbox-and-more", count = more)) } }
     };
     let content = html! {
         @for trouble in dues::troubles(&reply) { p class="fault" { (trouble) } }
         @if failed.is_empty() && reply.mails_waiting == 0 { p { (t!("outbox-all-sent")) } }
         @if let Some(it) = admin.site().server.email_usage() { (usage(it)) }
-        (parts::card(&t!("outbox-failed"), &html! {}, &parts::table_or(&table(&admin, failed, &names), &t!("outbox-nothing-failed"))))
+        (parts::card(&t!("outbox-failed"), &html! {}, &parts::table_or(&table(&admin, failed, names), &t!("outbox-nothing-failed"))))
         (parts::card(&t!("outbox-waiting"), &html! {}, &waits))
     };
     let buttons = html! {

@@ -152,15 +152,15 @@ pub(super) async fn of_year(admin: Admin) -> Result<Response, ErrorPage> {
         .parse()
         .ok()
         .filter(|year| (2000..3000).contains(year));
-    let (year, names) = (
+    let (year, people) = (
         year.unwrap_or(admin.today().0.year()),
-        admin.people().await?.names,
+        admin.people().await?,
     );
     let separator = match admin.params.text("format") {
         "csv" => b',',
         "csv-semicolon" => b';',
         "journal" => {
-            let text = Year::read(reader, club, year).await?.journal(&names);
+            let text = Year::read(reader, club, year).await?.journal(&people.names);
             return Ok(download(
                 &format!("books-{year}.journal"),
                 "text/plain; charset=utf-8",
@@ -173,7 +173,7 @@ pub(super) async fn of_year(admin: Admin) -> Result<Response, ErrorPage> {
             let products = products.into_iter().map(|(id, it)| (id, it.name)).collect();
             let pdf = report.pdf(
                 &admin.issuer(&club.site_id).await?,
-                &names,
+                &people.names,
                 &products,
                 admin.today(),
             );
@@ -185,7 +185,7 @@ pub(super) async fn of_year(admin: Admin) -> Result<Response, ErrorPage> {
         }
     };
     let text = Year::read(reader, club, year).await?.csv(
-        &names,
+        &people.names,
         Dialect {
             spreadsheet: true,
             separator,

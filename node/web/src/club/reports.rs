@@ -94,8 +94,8 @@ async fn put_names(admin: &Admin, report: &mut Report) -> Result<(), Refusal> {
             .filter_map(|row| row.labels.get_mut(column));
         match label.as_str() {
             "member" | "operator" => {
-                let names = admin.people().await?.names;
-                cells.for_each(|id| *id = names.of(&id.as_str().into()).to_owned());
+                let people = admin.people().await?;
+                cells.for_each(|id| *id = people.names.of(&id.as_str().into()).to_owned());
             }
             "product" => {
                 let cells: Vec<&mut String> = cells.collect();

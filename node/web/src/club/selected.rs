@@ -21,7 +21,7 @@ const LIST: &str = "/desk/members";
 pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let (people, what) = (admin.people().await?, admin.params.text("do"));
     let is_selected = |one: &&Person| admin.params.pairs().any(|pair| pair == ("member", &one.id));
-    let selected = people.all.iter().filter(is_selected);
+    let selected = people.all().filter(is_selected);
     let (chosen, skipped): (Vec<&Person>, Vec<&Person>) =
         selected.partition(|one| what != "invite" || invite::can_be_invited(one));
     let target = |name| format!("/desk/do/{name}?site={}", admin.site_id);
@@ -68,11 +68,7 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
 /// `POST /desk/do/selected`
 pub(super) async fn change(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
     let (people, chosen, mut plan) = (admin.people().await?, posted.all("member"), Plan::default());
-    for one in people
-        .all
-        .iter()
-        .filter(|one| chosen.contains(&one.id.as_str()))
-    {
+    for one in people.all().filter(|one| chosen.contains(&one.id.as_str())) {
         let mut terms = one
             .view
             .membership

@@ -20,6 +20,9 @@ use crate::{
     signing::Plan,
 };
 
+/// What undoing a larger import would do is worked out only on request.
+const CHECKED_MAX: usize = 200;
+
 async fn rows(
     admin: &Admin,
     present: &[MembershipView],
@@ -49,20 +52,28 @@ async fn rows(
 /// The last import, with those whom an undo would leave alone. Empty if there is none.
 pub(super) async fn card(admin: &Admin) -> Result<Markup, Refusal> {
     admin.require(Permission::People)?;
-    let present = present(admin).await?;
-    let Some(import) = undo::imports(&present).first().copied() else {
+    let Some(import) = undo::imports(admin.people().await?.views())
+        .first()
+        .copied()
+    else {
         return Ok(html! {});
     };
-    let rows = rows(admin, &present, import.import_ms).await?;
+    let is_checked =
+        import.added + import.changed <= CHECKED_MAX || admin.params.text("undo") == "check";
+    let rows = match is_checked {
+        true => rows(admin, &present(admin).await?, import.import_ms).await?,
+        false => Vec::new(),
+    };
     let form = admin
         .composed::<MembershipSet>("undo-import", json!({}))
         .hidden("import", import.import_ms)
         .grave(t!("undo-consequences"));
     let button = html! {
-        @if rows.iter().any(|(_, reversal)| reversal.is_some()) {
-            (form.dialog(&t!("undo-button"), &t!("undo-question"), &t!("undo-button")))
-        }
-    };
+    @if !is_checked { (parts::link(&t!("undo-check"), &admin.link(&[("undo", "check")]))) }
+           @if rows.iter().any(|(_, reversal)| reversal.is_some()) {
+               (form.dialog(&t!("undo-button"), &t!("undo-question"), &t!("undo-button")))
+           }
+       };
     let summary = t!(
         "undo-summary",
         time = admin.time(import.import_ms),

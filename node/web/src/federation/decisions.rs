@@ -44,7 +44,7 @@ pub(crate) async fn propose_lightning(
     };
     let mut choices = Choices {
         nodes: vec![(node.to_owned(), node.to_owned())],
-        members: vec![(admin.member.id.to_string(), admin.name().to_string())],
+        members: vec![(admin.member.id.to_string(), admin.name().to_string())].into(),
         ..admin.choices()
     };
     // A machine may stand at a site that has no record, and the present terms may name anybody's.
@@ -137,7 +137,7 @@ fn role_form(admin: &Admin, choices: &Choices) -> Markup {
         ("take".to_owned(), t!("decisions-take-this-role-away")),
     ];
     let fields = html! {
-        label { (t!("common-member")) (forms::select("member", &choices.members, "", true, true)) }
+        label { (t!("common-member")) (choices.members.select("member", "", true, true)) }
         label { (t!("common-role")) (forms::select("role", &roles, "", true, true)) }
         label { (t!("decisions-kind-of-change")) small { (t!("decisions-their-other-roles-stay")) } (forms::select("change", &changes, "", false, true)) }
         (forms::inputs("Decision", &["reason"], &json!({}), choices))
@@ -155,19 +155,21 @@ fn role_form(admin: &Admin, choices: &Choices) -> Markup {
 /// `POST /desk/do/federation-role`. It proposes to give or take one role, and keeps the others.
 pub(super) async fn change_role(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
     let (people, role) = (admin.federation_people().await?, posted.text("role"));
-    let person = people
-        .all
-        .into_iter()
-        .find(|one| one.id == *posted.text("member"));
+    let person = people.all().find(|one| one.id == *posted.text("member"));
     let person = person.ok_or_else(|| invalid(t!("roles-choose-member")))?;
-    let mut roles: Vec<String> = person.roles.into_iter().filter(|it| it != role).collect();
+    let mut roles: Vec<String> = person
+        .roles
+        .iter()
+        .filter(|it| *it != role)
+        .cloned()
+        .collect();
     match posted.text("change") {
         "give" => roles.push(role.to_owned()),
         _ if roles.is_empty() => roles.push("member".to_owned()),
         _ => {}
     }
     let change = MemberChange {
-        member_id: person.id,
+        member_id: person.id.clone(),
         roles,
         ..MemberChange::default()
     };

@@ -21,7 +21,7 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     );
     let (people, is_operator) = (admin.federation_people().await?, admin.is("operator"));
     let choices = Choices {
-        members: people.options(),
+        members: admin.picker(&people, &[]),
         sites: records
             .sites
             .iter()
@@ -31,7 +31,7 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
         ..Choices::default()
     };
     let officers = html! { div class="list" {
-        @for one in people.all.iter().filter(|one| !one.offices().is_empty()) {
+        @for one in people.all().filter(|one| !one.offices().is_empty()) {
             (parts::row(&one.name, "", &html! { @for office in one.offices() { (parts::tag(Tone::Plain, &office)) } }))
         }
     } };

@@ -143,7 +143,7 @@ fn row(status: &Status, list: &NodeList, node: &RosterNode) -> Markup {
 /// An operator who never turns up would hold up every decision, so this waits for their server.
 fn make_operator(admin: &Admin, list: &NodeList, node: &RosterNode, people: &People) -> Markup {
     let is_new =
-        |it: &&dctrl_proto::v1::NodeOperator| people.all.iter().all(|one| one.id != it.member_id);
+        |it: &&dctrl_proto::v1::NodeOperator| people.all().all(|one| one.id != it.member_id);
     let Some(operator) = node
         .operator
         .as_ref()

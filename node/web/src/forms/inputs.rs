@@ -10,10 +10,57 @@ use super::{CURRENCY, SHOWN};
 /// Pairs of an id and what people call it.
 type Options = Vec<(String, String)>;
 
+/// The people that a picker offers.
+#[derive(Clone, Default)]
+pub(crate) struct Members {
+    pub(crate) options: Options,
+    /// The address of the same page with all options, if some are left out here.
+    pub(crate) rest: String,
+    /// Who is not on offer. It tells pickers of the same name apart.
+    pub(crate) except: String,
+}
+
+impl From<Options> for Members {
+    fn from(options: Options) -> Self {
+        Self {
+            options,
+            ..Self::default()
+        }
+    }
+}
+
+impl Members {
+    pub(crate) fn without(&self, id: &str) -> Self {
+        let options = self.options.iter().filter(|(other, _)| other != id);
+        Self {
+            options: options.cloned().collect(),
+            rest: self.rest.clone(),
+            except: id.to_owned(),
+        }
+    }
+
+    /// Like [`select`]. The page's script adds the options that are left out.
+    pub(crate) fn select(
+        &self,
+        name: &str,
+        chosen: &str,
+        may_be_empty: bool,
+        is_required: bool,
+    ) -> Markup {
+        let some = |text| Some(text).filter(|text: &&String| !text.is_empty());
+        html! {
+            select name=(name) required[is_required] data-rest=[some(&self.rest)] data-except=[some(&self.except)] {
+                (option_list(&self.options, chosen, may_be_empty, is_required))
+            }
+            @if !self.rest.is_empty() { noscript { a href=(self.rest) { (t!("inputs-show-all-members")) } } }
+        }
+    }
+}
+
 /// What the pickers of a form offer. Where a list is empty, the id is typed instead.
 #[derive(Clone, Default)]
 pub(crate) struct Choices {
-    pub(crate) members: Options,
+    pub(crate) members: Members,
     pub(crate) sites: Options,
     pub(crate) machines: Options,
     pub(crate) products: Options,
@@ -66,7 +113,9 @@ fn values(field: &Field, present: &Value, choices: &Choices) -> Vec<String> {
 
 fn options(field: &Field, choices: &Choices) -> Options {
     match field.kind {
-        Kind::Member => choices.members.clone(),
+        // Several of a long list are typed.
+        Kind::Member if field.is_list && !choices.members.rest.is_empty() => Vec::new(),
+        Kind::Member => choices.members.options.clone(),
         Kind::Site => choices.sites.clone(),
         Kind::Machine => choices.machines.clone(),
         Kind::Product => choices.products.clone(),
@@ -112,7 +161,8 @@ fn input(field: &Field, values: &[String], choices: &Choices) -> Markup {
         Kind::Sats | Kind::Number if !field.is_list => ("text", Some("numeric")),
         _ => ("text", None),
     };
-    if !options.is_empty() {
+    let is_long = field.kind == Kind::Member && !field.is_list && !choices.members.rest.is_empty();
+    if is_long || !options.is_empty() {
         options.extend(unknown);
     }
     html! {
@@ -125,9 +175,12 @@ fn input(field: &Field, values: &[String], choices: &Choices) -> Markup {
                     label class="tick" { input type="checkbox" name=(name) value=(id) checked[values.contains(id)]; (words) }
                 }
             }
-        } @else if !options.is_empty() {
-            @let may_be_empty = if field.is_required { value.is_empty() && options.len() > 1 } else { field.choices.is_empty() };
-            label { (label) (select(name, &options, &value, may_be_empty, field.is_required)) }
+        } @else if is_long || !options.is_empty() {
+            @let may_be_empty = if field.is_required { value.is_empty() && (is_long || options.len() > 1) } else { field.choices.is_empty() };
+            label { (label) @match field.kind {
+                Kind::Member => (Members { options, ..choices.members.clone() }.select(name, &value, may_be_empty, field.is_required)),
+                _ => (select(name, &options, &value, may_be_empty, field.is_required)),
+            } }
         } @else if matches!(field.kind, Kind::LongText | Kind::Json) {
             label { (label) textarea name=(name) rows="8" required[field.is_required] { (value) } }
         } @else {
@@ -148,10 +201,17 @@ pub(crate) fn select(
     may_be_empty: bool,
     is_required: bool,
 ) -> Markup {
+    html! { select name=(name) required[is_required] { (option_list(options, chosen, may_be_empty, is_required)) } }
+}
+
+fn option_list(
+    options: &[(String, String)],
+    chosen: &str,
+    may_be_empty: bool,
+    is_required: bool,
+) -> Markup {
     html! {
-        select name=(name) required[is_required] {
-            @if may_be_empty { option value="" { @if is_required { (t!("inputs-choose")) } @else { (t!("common-none")) } } }
-            @for (id, words) in options { option value=(id) selected[id == chosen] { (words) } }
-        }
+        @if may_be_empty { option value="" { @if is_required { (t!("inputs-choose")) } @else { (t!("common-none")) } } }
+        @for (id, words) in options { option value=(id) selected[id == chosen] { (words) } }
     }
 }

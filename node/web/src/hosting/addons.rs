@@ -31,7 +31,7 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
         cards.push(card(&admin, addon, link, &records));
     }
     let choices = Choices {
-        members: admin.federation_people().await?.options(),
+        members: admin.picker(&*admin.federation_people().await?, &[]),
         nodes: admin.node_choices().await?,
         ..admin.choices()
     };

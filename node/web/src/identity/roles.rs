@@ -30,12 +30,12 @@ pub(crate) fn explanation() -> String {
 pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let people = admin.people().await?;
     let choices = Choices {
-        members: people.options(),
+        members: admin.picker(&people, &[]),
         ..admin.choices()
     };
     let grants = admin.can(Permission::People);
     let mut table = Table::new(&[t!("common-name"), t!("common-roles"), String::new()]);
-    for one in people.all.iter().filter(|one| !one.offices().is_empty()) {
+    for one in people.all().filter(|one| !one.offices().is_empty()) {
         let change = admin.form::<SiteGrant>(
             json!({"site_id": admin.site_id, "member_id": one.id, "roles": one.roles}),
         );
@@ -45,15 +45,10 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
             .iter()
             .filter(|role| is_admin_role(role))
             .map(|role| (role.clone(), text::name_of("choice", role)));
-        let others: Vec<_> = choices
-            .members
-            .iter()
-            .filter(|(id, _)| one.id != **id)
-            .cloned()
-            .collect();
+        let others = choices.members.without(&one.id);
         let fields = html! {
             label { (t!("common-role")) (forms::select("role", &Vec::from_iter(offices), "", false, true)) }
-            label { (t!("roles-hand-it-to")) (forms::select("to", &others, "", true, true)) }
+            label { (t!("roles-hand-it-to")) (others.select("to", "", true, true)) }
         };
         let name = &one.name;
         let hand_over = admin
@@ -79,7 +74,7 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
         .filter(|(role, _)| is_admin_role(role))
         .map(|(role, _)| ((*role).to_owned(), text::name_of("choice", role)));
     let fields = html! {
-        label { (t!("common-member")) (forms::select("to", &choices.members, "", true, true)) }
+        label { (t!("common-member")) (choices.members.select("to", "", true, true)) }
         label { (t!("common-role")) (forms::select("role", &Vec::from_iter(offices), "treasurer", false, true)) }
     };
     let give = admin
@@ -99,7 +94,7 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
 /// form names one.
 pub(super) async fn hand_over(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
     let (people, role) = (admin.people().await?, posted.text("role").to_owned());
-    let find = |field| people.all.iter().find(|one| one.id == *posted.text(field));
+    let find = |field| people.all().find(|one| one.id == *posted.text(field));
     let to = find("to").ok_or_else(|| invalid(t!("roles-choose-member")))?;
     let grant = |member_id: &MemberId, roles: &[String], keeps: bool| {
         let mut roles: Vec<String> = roles.iter().filter(|it| **it != role).cloned().collect();

@@ -1,7 +1,5 @@
 //! The admin pages for balances in the site's own currency: all accounts, and one statement.
 
-use std::collections::BTreeMap;
-
 use axum::{extract::Path, response::Response};
 use dctrl_proto::{
     account::books,
@@ -23,9 +21,9 @@ use super::statement::{Statement, can_be_undone};
 use crate::{
     admin::{
         Admin,
-        listing::{Listing, chips},
+        listing::{Listing, SortKey, chips},
         parts,
-        people::People,
+        people::{People, Person},
     },
     common::{
         error::{ErrorPage, invalid, not_found},
@@ -43,44 +41,33 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
         return Ok(admin.show(&title, &html! {}, &parts::empty(&text, &settings(&admin))));
     };
     let (list, people) = (
-        admin.accounts(&admin.site_id, &MemberId::NONE).await?,
+        admin
+            .account_page(&admin.site_id, &MemberId::NONE, 1, String::new())
+            .await?,
         admin.people().await?,
     );
-    let mut balances: BTreeMap<&MemberId, i64> =
-        people.all.iter().map(|one| (&one.id, 0)).collect();
-    balances.extend(list.accounts.iter().map(|it| (&it.member_id, it.balance)));
-    let mut table = Table::new(&[
-        t!("common-member"),
-        parts::right(&t!("common-balance")),
-        String::new(),
-    ]);
-    let owing = balances.values().filter(|balance| **balance < 0).count();
-    for (id, balance) in balances
-        .iter()
-        .filter(|(_, balance)| admin.params.text("show") != "owing" || **balance < 0)
-    {
-        table.row([
-            people.cell(id),
-            admin.money_cell(*balance),
-            parts::buttons_cell(&parts::link(
-                &t!("accounts-statement"),
-                &format!("/desk/balances/{id}"),
-            )),
-        ]);
-    }
-    let listing = Listing::new(&admin, table, (0, false));
+    let owes = |one: &&Person| one.account.balance < 0;
+    let shows_all = admin.params.text("show") != "owing";
+    let listing = listing(
+        &admin,
+        people.everybody().filter(|one| shows_all || owes(one)),
+    );
     if let Some(file) = listing.export("balances") {
         return Ok(file);
     }
     let filters = chips(
         &admin,
         &[
-            ("", t!("common-all"), balances.len()),
-            ("owing", t!("accounts-below-zero"), owing),
+            ("", t!("common-all"), people.everybody().count()),
+            (
+                "owing",
+                t!("accounts-below-zero"),
+                people.everybody().filter(owes).count(),
+            ),
         ],
     );
     let choices = Choices {
-        members: people.options(),
+        members: admin.picker(&people, &[]),
         ..admin.choices()
     };
     let deposit = admin.form::<AccountDeposit>(json!({"site_id": terms.site_id}));
@@ -92,19 +79,49 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
         }
     };
     let content = html! {
-        (figures(&admin, &list))
+        (figures(&admin, &list, &people))
         (listing.bar(&filters, &t!("overview-find-member")))
         (listing.render())
-        (shares(&admin, terms, &list.accounts).await?)
+        (shares(&admin, terms, &people))
     };
     Ok(admin.show(&title, &buttons, &content))
 }
 
-fn figures(admin: &Admin, list: &AccountList) -> Markup {
+fn listing<'a, 'p>(admin: &'a Admin, people: impl Iterator<Item = &'p Person>) -> Listing<'a> {
+    let headings = [
+        t!("common-member"),
+        parts::right(&t!("common-balance")),
+        String::new(),
+    ];
+    let sort_key = |one: &&'p Person, column| match column {
+        1 => SortKey::Number(one.account.balance),
+        _ => SortKey::Text(&one.sort_key),
+    };
+    Listing::long(
+        admin,
+        (headings, (0, false)),
+        people,
+        |one, word| one.words.contains(word),
+        sort_key,
+        |one| {
+            let statement = parts::link(
+                &t!("accounts-statement"),
+                &format!("/desk/balances/{}", one.id),
+            );
+            [
+                one.cell(),
+                admin.money_cell(one.account.balance),
+                parts::buttons_cell(&statement),
+            ]
+        },
+    )
+}
+
+fn figures(admin: &Admin, list: &AccountList, people: &People) -> Markup {
     let sum = |keep: fn(&i64) -> bool| {
-        list.accounts
-            .iter()
-            .map(|it| it.balance)
+        people
+            .everybody()
+            .map(|one| one.account.balance)
             .filter(keep)
             .sum::<i64>()
     };
@@ -127,26 +144,22 @@ fn figures(admin: &Admin, list: &AccountList) -> Markup {
 }
 
 /// What contracts give others of the site's sales.
-async fn shares(
-    admin: &Admin,
-    terms: &AccountTerms,
-    accounts: &[SiteAccount],
-) -> Result<Markup, Refusal> {
-    let owed: Vec<&SiteAccount> = accounts.iter().filter(|it| it.shares != 0).collect();
-    let names = admin
-        .names(owed.iter().map(|it| &it.member_id).collect::<Vec<_>>())
-        .await?;
+fn shares(admin: &Admin, terms: &AccountTerms, people: &People) -> Markup {
+    let owed = Vec::from_iter(
+        people
+            .everybody()
+            .map(|one| &one.account)
+            .filter(|it| it.shares != 0),
+    );
     let rows = html! {
         @for it in &owed {
             @let paid = admin.form::<AccountPayShare>(json!({"site_id": it.site_id, "member_id": it.member_id, "amount": it.shares.max(0)}));
-            (parts::row(names.of(&it.member_id), &admin.money(it.shares), &html! {
+            (parts::row(people.names.of(&it.member_id), &admin.money(it.shares), &html! {
                 @if admin.has(Permission::Cash, &terms.site_id) { (paid.fields(&["amount", "by_bank"], &admin.choices()).titled()) }
             }))
         }
     };
-    Ok(
-        html! { @if !owed.is_empty() { (parts::card(&t!("accounts-shares-of-sales-that"), &html! {}, &rows)) } },
-    )
+    html! { @if !owed.is_empty() { (parts::card(&t!("accounts-shares-of-sales-that"), &html! {}, &rows)) } }
 }
 
 const OFFLINE_HOURS: u32 = 72;

@@ -66,7 +66,8 @@ fn debts(admin: &Admin, it: &Cover, people: &People) -> Markup {
     let choices = Choices {
         members: debtors
             .map(|debt| (debt.operator_id.to_string(), name(&debt.operator_id)))
-            .collect(),
+            .collect::<Vec<_>>()
+            .into(),
         ..Choices::default()
     };
     let owes = it

@@ -31,10 +31,8 @@ pub(super) async fn load(admin: &Admin, id: &str) -> Result<Payout, Refusal> {
 
 /// `GET /desk/bitcoin/{payout}`
 pub(super) async fn page(admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorPage> {
-    let (payout, names) = (
-        load(&admin, &id).await?,
-        admin.federation_people().await?.names,
-    );
+    let (payout, people) = (load(&admin, &id).await?, admin.federation_people().await?);
+    let names = &people.names;
     let (tone, word) = bitcoin::state_tag(&payout);
     let subtitle = html! {
         (parts::tag(tone, &word)) " "
@@ -57,10 +55,10 @@ pub(super) async fn page(admin: Admin, Path(id): Path<String>) -> Result<Respons
                 @if let Some(address) = dctrl_ui::features::wallet::swept_to(&payout) {
                     p class="note" id="sweep" { (t!("payout-this-moves-coins-into", address = address)) }
                 }
-                (review(&admin, &payout, &names).await?)
+                (review(&admin, &payout, names).await?)
                 @if needs_signatures && (admin.is("copayer") || admin.is("operator")) { (psbt::card(&admin, &payout).await?) }
             }
-            div class="stack" { (consent(&admin, &payout, &names)) (parts::card(&t!("common-history"), &html! {}, &parts::table_or(&history, ""))) }
+            div class="stack" { (consent(&admin, &payout, names)) (parts::card(&t!("common-history"), &html! {}, &parts::table_or(&history, ""))) }
         }
     };
     Ok(admin.show_below(

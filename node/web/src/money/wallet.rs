@@ -166,7 +166,7 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
                 (t!("wallet-first-address"), wallet::first_address(it)),
             ])))
         }
-        @if admin.is("operator") { @if current.is_some() { p { (t!("wallet-to-change-copayers-or")) } } (keys(&admin, &draft, &admin.federation_people().await?, "")) }
+        @if admin.is("operator") { @if current.is_some() { p { (t!("wallet-to-change-copayers-or")) } } (keys(&admin, &draft, &*admin.federation_people().await?, "")) }
     };
     Ok(admin.show(&title(&admin), &html! {}, &content))
 }
@@ -178,7 +178,11 @@ fn keys(admin: &Admin, draft: &Draft, people: &People, fault: &str) -> Markup {
         ("testnet4", t!("wallet-testnet4-for-testing")),
         ("regtest", t!("wallet-regtest-on-your-own")),
     ];
-    let (members, empty) = (people.options(), (String::new(), String::new()));
+    let chosen = Vec::from_iter(draft.rows.iter().map(|(id, _)| id.as_str()));
+    let (members, empty) = (
+        admin.picker(people, &chosen),
+        (String::new(), String::new()),
+    );
     let rows = draft
         .rows
         .iter()
@@ -192,7 +196,7 @@ fn keys(admin: &Admin, draft: &Draft, people: &People, fault: &str) -> Markup {
             @if admin.site().has_wallet() { (form::hidden("network", &draft.network)) }
             @else { label { (t!("wallet-network")) (forms::select("network", &networks.map(|(id, name)| (id.to_owned(), name)), &draft.network, false, true)) } }
             @for (at, (member_id, key)) in rows.enumerate() {
-                label { (t!("wallet-copayer", number = at + 1)) (forms::select(&format!("member-{at}"), &members, member_id, true, false)) }
+                label { (t!("wallet-copayer", number = at + 1)) (members.select(&format!("member-{at}"), member_id, true, false)) }
                 (form::lines(&t!("wallet-public-key-of-copayer", number = at + 1), &format!("key-{at}"), key, 2))
             }
             (form::line(&t!("wallet-signatures-that-payout-needs"), "threshold", &draft.threshold))

@@ -21,6 +21,7 @@ mod hosting;
 mod hosting_access;
 mod join;
 mod languages;
+mod large_club;
 mod leases;
 mod lightning;
 mod members;

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use dctrl_proto::v1::MemberId;
 
 /// The names that one reader may know.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub struct Names(pub BTreeMap<MemberId, String>);
 
 /// What people call a machine: a door's name, or else its id as words.

@@ -2,9 +2,9 @@
 
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
-    CallerReply, Club, ClubNeed, ClubReply, DuesInvoice, DuesState, GetClubRequest,
-    ListMembershipsRequest, MemberId, Membership, MembershipList, MembershipReply, MembershipSet,
-    MembershipView, Refusal, Sats, SealedDetails, SiteId, SiteMember, Standing, WrappedKey,
+    CallerReply, Club, ClubReply, DuesInvoice, GetClubRequest, ListMembershipsRequest, MemberId,
+    MembershipList, MembershipReply, MembershipSet, MembershipView, Refusal, SealedDetails, SiteId,
+    SiteMember,
 };
 
 use super::records;
@@ -16,7 +16,7 @@ use crate::core::registry::Action;
 use crate::core::{page, tables};
 use crate::identity::persons::{self, custodians};
 use crate::identity::sites::{self, rights};
-use crate::identity::{club_records, members, texts, visibility};
+use crate::identity::{club_records, members, visibility};
 use crate::jobs::email;
 
 /// Members of one page: each may have a dozen invoices and 4 KiB of personal data.
@@ -104,95 +104,13 @@ pub fn club(
         if *with_outbox {
             reply.mails_next = email::query::next_of_club(state, site_id);
         }
-        reply.needs = needs(state, site_id);
+        reply.needs = super::needs::of(state, site_id);
         reply.recorded_for = transfers
             .iter()
             .map(|id| dues::recorded_transfer(state, site_id, id).unwrap_or_default())
             .collect();
     }
     Ok(reply)
-}
-
-/// Says so if none of the club's data custodians can decrypt the data of some members.
-fn custody_need(
-    state: &dyn StateRead,
-    site_id: &SiteId,
-    memberships: &[Membership],
-) -> Option<String> {
-    let named = custodians::of_club(state, club_records::find(state, site_id).as_ref());
-    let is_out_of_reach = |wraps: &[WrappedKey]| {
-        !wraps.is_empty() && !named.iter().any(|one| custodians::holds(one, wraps))
-    };
-    let lacks_key = |one: &&Membership| {
-        let mut keys = texts::of(state, &one.member_id).into_iter();
-        is_out_of_reach(custodians::wraps(&persons::person(state, &one.member_id)))
-            || keys.any(|key| {
-                texts::site_of_key(state, &key) == site_id && is_out_of_reach(&key.wraps)
-            })
-    };
-    let count = memberships
-        .iter()
-        .filter(|one| !one.released)
-        .filter(lacks_key)
-        .count();
-    (count > 0).then(|| {
-        format!("No data custodian has the keys to the personal data of {count} of the members. A former one hands them over while it runs with its vault unsealed.")
-    })
-}
-
-fn needs(state: &dyn StateRead, site_id: &SiteId) -> Vec<ClubNeed> {
-    let memberships = club_records::memberships(state, site_id);
-    let custody = custody_need(state, site_id, &memberships);
-    let mut all = Vec::from_iter(custody.map(|what| {
-        (
-            0,
-            ClubNeed {
-                what,
-                ..ClubNeed::default()
-            },
-        )
-    }));
-    for one in memberships {
-        let id = &one.member_id;
-        let mut add = |rank: u8, what| {
-            all.push((
-                rank,
-                ClubNeed {
-                    member_id: id.clone(),
-                    what,
-                },
-            ))
-        };
-        if one.standing() == Standing::Applied {
-            add(0, format!("{id} applies."));
-        }
-        if one.standing().runs() && persons::person(state, id).bounced {
-            add(
-                1,
-                format!(
-                    "Mail to {id} has come back: they get none until their details are saved again."
-                ),
-            );
-        }
-        for invoice in dues::invoices::open(state, &one) {
-            match (invoice.state(), invoice.history.last()) {
-                (DuesState::Disputed, _) => add(1, format!("Invoice {} is disputed.", invoice.id)),
-                (DuesState::Paused, Some(last)) if one.coming_sats == Sats::ZERO => add(
-                    2,
-                    format!("Invoice {} is paused. {}", invoice.id, last.cause),
-                ),
-                _ => {}
-            }
-        }
-        if !one.paused.is_empty() {
-            add(3, format!("The next invoice of {id} waits. {}", one.paused));
-        }
-    }
-    all.sort_by_key(|(rank, _)| *rank);
-    all.into_iter()
-        .take(PAGE_MAX as usize)
-        .map(|(_, need)| need)
-        .collect()
 }
 
 pub(crate) fn view(state: &dyn StateRead, member_id: &MemberId) -> MembershipView {

@@ -111,14 +111,16 @@ fn price_sats(view: &View<'_>, invoice: &DuesInvoice) -> Result<Sats, String> {
         .ok_or_else(|| "An invoice is for one bitcoin at most.".to_owned())
 }
 
-/// Books what an invoice asks for, and gives it an address if it takes bitcoin.
+/// Books what an invoice asks for. One that takes bitcoin gets a fresh address, unless it has one.
 fn bill(scope: &mut Scope<'_>, invoice: &mut DuesInvoice) {
     if !invoice.takes_bitcoin() {
         return in_currency::billed(scope, invoice, invoice.amount.cast_signed());
     }
-    let address = tabs::address(scope, &invoice.member_id, true);
-    invoice.address.clone_from(&address.address);
-    scope.emit_record(tabs::records::top_up(address));
+    if invoice.address.is_empty() {
+        let address = tabs::address(scope, &invoice.member_id, true);
+        invoice.address.clone_from(&address.address);
+        scope.emit_record(tabs::records::top_up(address));
+    }
     books::transfer(
         scope,
         &invoice.id,
@@ -187,7 +189,11 @@ fn send(scope: &mut Scope<'_>, file: &mut File, mut invoice: DuesInvoice) {
     invoice.due_on = file.today.plus(file.club.notice_days).to_string();
     invoice.pay_by.clone_from(&invoice.due_on);
     clubs::invoicing::stamp(scope, &mut invoice, file.today);
+    if invoice.takes_bitcoin() && scope.protocol_version() >= 2 {
+        invoice.address.clone_from(&file.address);
+    }
     bill(scope, &mut invoice);
+    file.address.clone_from(&invoice.address);
     invoices::write(scope, &mut invoice, MailKind::Invoice, file.today);
     invoices::step(scope, &mut invoice, DuesState::Issued, "It was issued.");
     file.membership.invoices = invoices::next_count(scope, &file.membership);

@@ -1,6 +1,6 @@
 //! Keys of dues.
 
-pub(super) const INVOICES: &[u8] = b"dues/";
+pub(crate) const INVOICES: &[u8] = b"dues/";
 pub(super) const REVIEWS: &[u8] = b"dues-review/";
 pub(super) const REVIEW_TIMES: &[u8] = b"dues-review-at/";
 /// By invoice: its id, while a biller is to be asked.

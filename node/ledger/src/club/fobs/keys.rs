@@ -3,7 +3,7 @@
 use dctrl_proto::v1::{MemberId, SiteId};
 
 pub(crate) const FOBS: &[u8] = b"fob/";
-const OF_MEMBERS: &[u8] = b"fob-member/";
+pub(crate) const OF_MEMBERS: &[u8] = b"fob-member/";
 const OF_SITES: &[u8] = b"fob-site/";
 const PINS: &[u8] = b"fob-pin/";
 const SPENT: &[u8] = b"fob-spent/";

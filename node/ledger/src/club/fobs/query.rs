@@ -1,6 +1,6 @@
 //! Reads of fobs.
 
-use dctrl_proto::v1::{Door, FobList, ListFobsRequest, MachineId, MemberId, Refusal, SiteId};
+use dctrl_proto::v1::{Door, Fob, FobList, ListFobsRequest, MachineId, MemberId, Refusal, SiteId};
 
 use crate::StateRead;
 use crate::club::clubs::query::require_site_reader;
@@ -34,11 +34,7 @@ pub fn fobs(
         invalid("fob.whose", "member_id", "Name either a member or a site.")
     })?;
     let is_own = reader.member_id() == Some(member_id);
-    let shows = |machine_id: &MachineId| {
-        is_own
-            || machine_records::find(state, machine_id)
-                .is_ok_and(|one| require_site_reader(state, reader, &one.site).is_ok())
-    };
+    let shows = |machine_id: &MachineId| is_own || reads_at(state, reader, machine_id);
     let mut list = FobList {
         height: tables::meta(state).height,
         ..FobList::default()
@@ -89,6 +85,27 @@ pub fn fobs(
         fob.last.take_if(|last| !shows(&last.machine_id));
     }
     Ok(list)
+}
+
+fn reads_at(state: &dyn StateRead, reader: &Reader, machine_id: &MachineId) -> bool {
+    machine_records::find(state, machine_id)
+        .is_ok_and(|one| require_site_reader(state, reader, &one.site).is_ok())
+}
+
+/// The fobs that a site has given to a member, for somebody who may read at that site.
+pub(crate) fn given_to(
+    state: &dyn StateRead,
+    reader: &Reader,
+    site_id: &SiteId,
+    member_id: &MemberId,
+) -> Vec<Fob> {
+    let mut all = fobs::of(state, member_id);
+    all.retain(|fob| fob.site_id == site_id);
+    for fob in &mut all {
+        fob.last
+            .take_if(|last| !reads_at(state, reader, &last.machine_id));
+    }
+    all
 }
 
 /// The doors at the sites where a member has a role: no other door opens for them.

@@ -3,7 +3,7 @@
 //! Such a column is named like `sales_EUR`. Nothing is converted, except that bitcoin which has paid
 //! an invoice counts at that invoice's rate.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use dctrl_proto::account::books;
 use dctrl_proto::currency::decimals;
@@ -17,6 +17,14 @@ use crate::money::books::DUES_KEPT;
 
 /// By currency.
 pub(super) type Reports = BTreeMap<String, Report>;
+
+/// What a report has learnt from the entries so far, and needs for those that follow.
+#[derive(Clone, Default)]
+pub(super) struct Carried {
+    currencies: BTreeSet<String>,
+    /// By invoice: the sats that are billed and paid, unless both are the whole invoice.
+    unsettled: BTreeMap<String, (i64, i64)>,
+}
 
 /// What has happened to an invoice at one time, in its currency.
 struct Movement<'i> {
@@ -35,7 +43,7 @@ fn invoice(past: &Past<'_>, id: &str) -> DuesInvoice {
 /// What the federation's journal says of invoices with sats. What one has so far is rounded, so that
 /// its parts add up to it; upwards, since the satoshi of a transfer were rounded down.
 fn movements_in_sats(past: &Past<'_>, mut visit: impl FnMut(Movement<'_>)) {
-    let mut unsettled = BTreeMap::new();
+    let unsettled = &mut past.carried.borrow_mut().unsettled;
     for entry in past
         .journal()
         .filter(|one| dues_of(one) != (0, 0) && past.concerns(one))
@@ -104,7 +112,10 @@ fn by_currency<const N: usize>(
     of_movement: Option<OfMovement<'_, N>>,
 ) -> impl Iterator<Item = (String, Table<N>)> + use<N> {
     let club = past.club.as_ref().filter(|club| !club.currency.is_empty());
-    let mut tables = BTreeMap::from_iter(club.map(|club| (club.currency.clone(), Table::new())));
+    let mut known = past.carried.borrow().currencies.clone();
+    known.extend(club.map(|club| club.currency.clone()));
+    let mut tables =
+        BTreeMap::from_iter(known.into_iter().map(|currency| (currency, Table::new())));
     for entry in past.site_entries() {
         let table = tables
             .entry(entry.currency.clone())
@@ -121,6 +132,7 @@ fn by_currency<const N: usize>(
             }
         });
     }
+    past.carried.borrow_mut().currencies = tables.keys().cloned().collect();
     tables.into_iter()
 }
 

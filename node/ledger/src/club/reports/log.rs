@@ -61,6 +61,10 @@ pub(crate) fn rows(state: &dyn StateRead, height: u64) -> impl Iterator<Item = B
     tables::rows(state, LOG).take_while(move |row: &BusBody| row.height <= height)
 }
 
+pub(super) fn has_begun(state: &dyn StateRead) -> bool {
+    state.get(DAY).is_some()
+}
+
 fn key(number: u64) -> Vec<u8> {
     [LOG, &number.to_be_bytes()].concat()
 }

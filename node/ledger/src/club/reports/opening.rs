@@ -12,6 +12,7 @@ use dctrl_proto::calendar::{Day, Zone};
 use dctrl_proto::v1::{JournalEntry, MemberId, Posting, SignedSats, SiteEntry, SiteId};
 use prost::Message;
 
+use super::currencies::Carried;
 use super::log::Summary;
 use super::money::dues_of;
 use crate::StateRead;
@@ -28,6 +29,7 @@ pub(super) struct Opening {
     pub(super) log: Summary,
     journal: Journal,
     sites: SiteBooks,
+    pub(super) carried: Carried,
 }
 
 /// The federation's journal.
@@ -145,6 +147,24 @@ impl Opening {
             }
         }
         Arc::new(next)
+    }
+
+    /// One that ends with `state` and has no sums, so a report from it shows only what comes later.
+    pub(super) fn closed(&self, state: &dyn StateRead, carried: Carried) -> Self {
+        let last = |site_id: SiteId| (site_id.clone(), accounts::journal::last(state, &site_id));
+        Self {
+            until_ms: tables::meta(state).time_ms,
+            log: self.log.clubs_and_machines(state),
+            journal: Journal {
+                last: tables::meta(state).next_journal_number.saturating_sub(1),
+                ..Journal::default()
+            },
+            sites: SiteBooks {
+                last: accounts::journal::sites(state).map(last).collect(),
+                ..SiteBooks::default()
+            },
+            carried,
+        }
     }
 
     /// One entry with the sums of all that [`Self::journal`] leaves out.

@@ -1,5 +1,6 @@
 //! What a report is asked for, and how things were up to its height.
 
+use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -10,6 +11,7 @@ use dctrl_proto::v1::{
     Refusal, SiteEntry,
 };
 
+use super::currencies::Carried;
 use super::log::{self, Places};
 use super::opening::Opening;
 use crate::StateRead;
@@ -40,6 +42,8 @@ pub(super) struct Past<'s> {
     pub(super) memberships: BTreeMap<MemberId, Membership>,
     /// False if the federation was founded without bitcoin, and had booked none by then.
     pub(super) has_bitcoin: bool,
+    /// What the columns in a currency go on with. Making them brings it up to date.
+    pub(super) carried: RefCell<Carried>,
     opening: Arc<Opening>,
     places: Places,
 }
@@ -100,9 +104,11 @@ fn earliest_month(request: &GetReportRequest, known_ms: u64) -> Day {
 }
 
 impl<'s> Past<'s> {
+    /// With an `opening`, only what has come after that.
     pub(super) fn read(
         state: &'s dyn StateRead,
         mut request: GetReportRequest,
+        opening: Option<Arc<Opening>>,
     ) -> Result<Self, Refusal> {
         let newest = tables::meta(state).height;
         ensure(request.height <= newest, || {
@@ -118,7 +124,8 @@ impl<'s> Past<'s> {
         let height = request.height;
         let known_ms = (booked_ms(state, height).max(log::time_ms(state, height)))
             .max(tables::genesis(state).created_at_ms);
-        let opening = Opening::of(state, earliest_month(&request, known_ms));
+        let opening =
+            opening.unwrap_or_else(|| Opening::of(state, earliest_month(&request, known_ms)));
         let (mut club, mut changes, mut places) = (None, Vec::new(), Places::default());
         for row in opening
             .log
@@ -155,6 +162,7 @@ impl<'s> Past<'s> {
         let has_bitcoin = !wallet::is_optional(state) || booked_ms(state, request.height) > 0;
         Ok(Self {
             has_bitcoin,
+            carried: RefCell::new(opening.carried.clone()),
             opening,
             state,
             request,
@@ -171,6 +179,11 @@ impl<'s> Past<'s> {
             span_ms,
             places,
         })
+    }
+
+    /// The opening for an income report of only what comes later. The height must be the newest.
+    pub(super) fn into_closing(self) -> Opening {
+        self.opening.closed(self.state, self.carried.into_inner())
     }
 
     /// When an entry counts: on the bank's day, if that was before it was booked here.

@@ -6,7 +6,7 @@ pub(crate) use crate::core::keys::{MEMBERS, member};
 use crate::core::keys::{SUSPENDED_BY, text};
 
 const SPENT: &[u8] = b"key-spent/";
-const SIGN_INS: &[u8] = b"sign-in/";
+pub(crate) const SIGN_INS: &[u8] = b"sign-in/";
 const COUNTED: &[u8] = b"member-counted/";
 const RECOVERING: &[u8] = b"recovering/";
 const SUSPENSIONS_DECIDED: &[u8] = b"suspension-decided/";

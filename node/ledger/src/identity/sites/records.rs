@@ -44,7 +44,7 @@ pub(super) fn site(site: Site, removed: bool) -> RecordEvent {
     RecordEvent::new("site", Event::Site(SiteChanged { site, removed }))
 }
 
-pub(super) fn roles(member: SiteMember) -> RecordEvent {
+pub(crate) fn roles(member: SiteMember) -> RecordEvent {
     let member = Some(member);
     RecordEvent::new("role", Event::Role(SiteMemberChanged { member }))
 }

@@ -7,7 +7,7 @@ use crate::core::keys::text;
 
 pub(super) const EMAILS: &[u8] = b"mail/";
 const LANES: &[u8] = b"mail-lane/";
-const WAITING: &[u8] = b"mail-waiting/";
+pub(super) const WAITING: &[u8] = b"mail-waiting/";
 const FAILED: &[u8] = b"mail-failed/";
 const TEMPLATES: &[u8] = b"mail-template/";
 /// By id: a `MailTemplate`.

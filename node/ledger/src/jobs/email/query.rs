@@ -1,10 +1,14 @@
 //! What a sender asks, and what a club sees of its email.
 
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
 use dctrl_proto::email_template::{Lane, TAKEN_MAX};
 use dctrl_proto::v1::{ClubReply, MailKind, MailTemplate, MemberMail, SiteId};
 
 use super::{find, keys, turn};
 use crate::StateRead;
+use crate::core::cache::Cached;
 use crate::core::keys::text;
 use crate::core::tables;
 use crate::identity::persons;
@@ -47,11 +51,38 @@ pub fn next_email_ms(state: &dyn StateRead, node: &str, now_ms: u64) -> Option<u
     times_ms.into_iter().min()
 }
 
+/// The keys of all emails that wait. After a billing run, there is one for each member.
+#[derive(Clone)]
+struct Waiting(BTreeSet<Vec<u8>>);
+
+impl Cached for Waiting {
+    const TABLE: &'static [u8] = keys::WAITING;
+
+    fn build(state: &dyn StateRead) -> Self {
+        Self(
+            tables::walk(state, Self::TABLE)
+                .map(|(key, _)| key)
+                .collect(),
+        )
+    }
+
+    fn update(index: &mut Arc<Self>, state: &dyn StateRead, key: &[u8]) {
+        let keys = &mut Arc::make_mut(index).0;
+        match state.get(key) {
+            Some(_) => keys.insert(key.to_vec()),
+            None => keys.remove(key),
+        };
+    }
+}
+
 pub(crate) fn fill_in(state: &dyn StateRead, site_id: &SiteId, reply: &mut ClubReply) {
     reply.templates = tables::rows(state, &keys::template(site_id, "")).collect();
-    reply.mails_waiting = tables::walk(state, &keys::waiting(site_id))
-        .map(|_| 1)
-        .sum();
+    let (all, own) = (Waiting::of(state), keys::waiting(site_id));
+    let waiting = all
+        .0
+        .range(own.clone()..)
+        .take_while(|key| key.starts_with(&own));
+    reply.mails_waiting = waiting.map(|_| 1).sum();
     let failed = keys::failed(site_id);
     let failed = tables::rows(state, &failed)
         .take(SHOWN_MAX)

@@ -34,6 +34,11 @@ pub(crate) fn sites(state: &dyn StateRead) -> impl Iterator<Item = SiteId> {
     tables::walk(state, keys::LAST).map(move |(key, _)| id(&key).into())
 }
 
+/// The number of a site's last entry.
+pub(crate) fn last(state: &dyn StateRead, site_id: &SiteId) -> u64 {
+    tables::read(state, &keys::last(site_id)).unwrap_or(0)
+}
+
 /// A site's entries after the one with this number.
 pub(crate) fn entries_after<'s>(
     state: &'s dyn StateRead,

@@ -20,7 +20,7 @@ pub(super) fn terms(site_id: &SiteId) -> Vec<u8> {
     text(TERMS, site_id)
 }
 
-pub(super) fn account(site_id: &SiteId, member_id: &MemberId) -> Vec<u8> {
+pub(crate) fn account(site_id: &SiteId, member_id: &MemberId) -> Vec<u8> {
     text(ACCOUNTS, &format!("{site_id}/{member_id}"))
 }
 

@@ -143,7 +143,7 @@ fn entries(
         "" => 0,
         number => number.parse().map_err(|_| bad_cursor())?,
     };
-    let last = tables::read(state, &keys::last(&request.site_id)).unwrap_or(0);
+    let last = journal::last(state, &request.site_id);
     let numbers = (after..last).take(page_rows(request.limit as usize));
     let rows =
         Vec::from_iter(numbers.map(|before| journal::entry(state, &request.site_id, before + 1)));

@@ -110,3 +110,14 @@ fn details_that_no_invoice_can_carry_are_refused() {
         );
     }
 }
+
+#[test]
+fn invoices_that_are_issued_together_share_an_address_and_the_next_one_has_its_own() {
+    let mut club = super::club();
+    club.enrol("zoe", json!({"terms": {"plan_id": "month"}, "joined_on": "2026-01-01", "billed_from": "2026-11-01"}));
+    club.sleep_to("2027-01-25", 9);
+    let addresses = Vec::from_iter(club.file("zoe").invoices.into_iter().map(|one| one.address));
+    let runs = Vec::from_iter(addresses.chunk_by(|one, next| one == next).map(<[_]>::len));
+    assert_eq!(runs, [1, 3], "{addresses:?}");
+    assert_ne!(club.file("bob").invoices[0].address, addresses[3]);
+}

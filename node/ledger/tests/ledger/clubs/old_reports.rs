@@ -27,7 +27,7 @@ fn month(number: u32) -> Day {
 
 /// Bob pays late, in parts, and sometimes has a payment returned or the rest of an invoice waived.
 /// Every month he buys something. A price that is not round makes the invoices' parts round.
-fn club_after(months: u32) -> Federation {
+pub(super) fn club_after(months: u32) -> Federation {
     let changes = json!({"currency": "EUR", "decimals": 2});
     let mut club = club_with(changes, json!({"plan_id": "month", "groups": ["wood"]}));
     club.set_terms(json!({}));

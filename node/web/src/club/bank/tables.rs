@@ -115,10 +115,7 @@ fn options(admin: &Admin, matched: &Matched) -> Vec<(String, String)> {
             );
             (format!("debit:{}", it.number), words)
         });
-    let members = people
-        .all
-        .iter()
-        .filter(|one| one.view.membership.is_some());
+    let members = people.all().filter(|one| one.view.membership.is_some());
     let ids = std::collections::BTreeSet::from_iter(members.clone().map(|one| one.id.as_str()));
     let present = people
         .options()

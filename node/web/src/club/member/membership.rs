@@ -83,8 +83,10 @@ pub(super) async fn card(admin: &Admin, profile: &Profile) -> Result<Markup, Ref
 
 async fn terms_form(admin: &Admin, profile: &Profile, one: &Membership) -> Result<Markup, Refusal> {
     let mut choices = admin.choices();
-    choices.members = admin.people().await?.options();
-    choices.members.retain(|(id, _)| profile.person.id != **id);
+    let payer_id = one.payer_id();
+    choices.members = admin
+        .picker(&*admin.people().await?, &[payer_id])
+        .without(&profile.person.id);
     let form = admin.composed::<MembershipSet>("terms", json!({"terms": one.terms}));
     let form = form
         .hidden("member", &profile.person.id)

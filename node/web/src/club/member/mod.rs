@@ -95,6 +95,7 @@ impl Profile {
                     has_key: view.has_key || (has_role && view.membership.is_none()),
                     ..view
                 },
+                ..Person::default()
             },
             reply,
             member: member.unwrap_or_default(),

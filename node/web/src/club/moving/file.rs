@@ -61,7 +61,7 @@ impl ClubFile {
     pub(super) async fn of(admin: &Admin) -> Result<Self, Refusal> {
         admin.require(Permission::Manage)?;
         let mut people = BTreeMap::<MemberId, Person>::new();
-        for one in admin.people().await?.all {
+        for one in Vec::from_iter(admin.people().await?.all().cloned()) {
             if !one.view.withheld.is_empty() {
                 return Err(invalid(dctrl_ui::text::recorded(&one.view.withheld)));
             }

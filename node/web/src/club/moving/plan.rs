@@ -136,7 +136,7 @@ impl Target {
             .into_iter()
             .map(|member| member.id)
             .collect();
-        let present = admin.people().await?.all;
+        let present = Vec::from_iter(admin.people().await?.all().cloned());
         let number = |view: &dctrl_proto::v1::MembershipView| {
             view.membership
                 .as_ref()

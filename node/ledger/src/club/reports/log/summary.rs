@@ -69,6 +69,24 @@ impl Summary {
         kept.chain(self.later(state))
     }
 
+    /// One that has taken in the whole log, and keeps only the rows of clubs and machines.
+    pub(crate) fn clubs_and_machines(&self, state: &dyn StateRead) -> Self {
+        let numbers = self.kept.iter().chain(self.newest.values());
+        let kept =
+            numbers.filter_map(|number| Some((*number, tables::read(state, &key(*number))?)));
+        let mut next = Self {
+            last: self.last,
+            ..Self::default()
+        };
+        for (number, row) in kept.chain((self.last + 1..).zip(self.later(state))) {
+            next.last = next.last.max(number);
+            if matches!(row.event, Some(Event::Club(_) | Event::Machine(_))) {
+                next.kept.insert(number);
+            }
+        }
+        next
+    }
+
     /// Takes in the rows before this time.
     pub(crate) fn extend(&mut self, state: &dyn StateRead, until_ms: u64) {
         for row in self.later(state).take_while(|row| row.time_ms < until_ms) {

@@ -1,0 +1,122 @@
+//! The admin pages of a club with more members than a list or a picker shows at once.
+
+use std::fmt::Write;
+
+use dctrl_in_process::{Browser, Federation};
+
+use crate::club::start_club;
+
+/// Carla, and 210 members from `Member 1` on, whose email addresses sort the other way round.
+fn start_large_club() -> (Federation, Browser) {
+    let federation = start_club();
+    let mut list = "Name,Email,Plan\n".to_owned();
+    for number in 1..=210 {
+        writeln!(
+            list,
+            "Member {number},m{:03}@example.org,Full",
+            211 - number
+        )
+        .unwrap();
+    }
+    let mut admin = federation.operator().browser();
+    admin
+        .open("/desk/import")
+        .upload("Upload and check", &[], "list.csv", list)
+        .submit("Import 210 members", &[])
+        .wait_for("Imported 210 members.");
+    (federation, admin)
+}
+
+#[test]
+fn long_lists_are_paged_sorted_searched_and_follow_each_change() {
+    let (federation, mut admin) = start_large_club();
+    admin
+        .open("/desk/members")
+        .assert_shows("[Member 49]")
+        .assert_lacks("[Member 50]");
+    admin
+        .follow("Next")
+        .assert_shows("[Member 50]")
+        .assert_lacks("[Member 49]");
+    admin
+        .open("/desk/members?sort=-2&find=full+MEMBER")
+        .assert_shows("[Member 1]")
+        .assert_lacks("[Member 51]");
+    admin
+        .open("/desk/members?find=weiss")
+        .assert_shows("[Carla Weiß]")
+        .assert_lacks("[Member");
+    admin
+        .open("/desk/dues?find=m001@")
+        .assert_shows("[Member 210]")
+        .assert_lacks("[Member 21]");
+    let export = federation
+        .operator()
+        .rest()
+        .get("/desk/members?format=csv&find=member+full")
+        .body;
+    assert_eq!(export.lines().count(), 211);
+
+    federation
+        .operator()
+        .cli("members details carla --name 'Zora Weiß'");
+    admin
+        .open("/desk/members")
+        .assert_shows("[Member 50]")
+        .assert_lacks("Weiß");
+    admin
+        .open("/desk/members?page=5")
+        .assert_shows("[Zora Weiß]");
+
+    admin
+        .open("/desk/import")
+        .assert_lacks("[[Undo")
+        .follow("Check what an undo would do")
+        .assert_shows("[[Undo");
+
+    let options =
+        |admin: &mut Browser, path| admin.open(path).response().body.matches(">Member ").count();
+    assert_eq!(options(&mut admin, "/desk/people"), 0);
+    assert!(
+        admin
+            .response()
+            .body
+            .contains("data-rest=\"/desk/people?pick=all\"")
+    );
+    assert!(options(&mut admin, "/desk/people?pick=all") >= 210);
+}
+
+#[test]
+fn personal_details_are_opened_once_for_each_reader_and_never_for_the_start_page() {
+    let federation = start_club();
+    let reads = || {
+        let log = std::fs::read_to_string(federation.path("node-1/vault.audit")).unwrap();
+        log.lines()
+            .filter(|line| {
+                line.contains("member/operator") && line.contains("read details of carla")
+            })
+            .count()
+    };
+    let (mut admin, before) = (federation.operator().browser(), reads());
+    admin.open("/desk").open("/desk/email");
+    assert_eq!(reads(), before);
+    admin
+        .open("/desk/members")
+        .assert_shows("carla@example.org");
+    assert!(reads() > before);
+
+    // Alice is shown nothing of what the node has kept for the operator, or for her as the treasurer.
+    let mut alice = federation.user("alice").browser();
+    federation
+        .operator()
+        .cli("sites grant alpha alice --role treasurer");
+    alice
+        .open("/desk/members")
+        .assert_shows("carla@example.org");
+    federation
+        .operator()
+        .cli("sites grant alpha alice --role restocker");
+    alice
+        .open("/desk/members")
+        .assert_lacks("carla@example.org");
+}
