@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use dctrl_ledger::audience;
 use dctrl_ledger::query::{self, DirectoryEntry};
 use dctrl_proto::v1::{MemberId, SiteId};
 use tonic::Request;
@@ -51,6 +52,7 @@ impl Service {
             Wish::new(&asker, request.metadata(), &gateway).map_err(|it| refusal::status(&it))?;
         let request = request.into_inner();
         self.read_for(asker.clone(), move |snapshot, reader| {
+            audience::require_known(reader)?;
             let replaced = request
                 .since
                 .and_then(|since| query::members_changed(snapshot, since));

@@ -16,7 +16,7 @@ use dctrl_proto::{
     v1::{Refusal, SiteId, SiteMember},
 };
 use dctrl_vault::VaultHandle;
-use tokio::sync::watch;
+use tokio::{sync::watch, task::AbortHandle};
 
 use super::{Admin, people::People};
 
@@ -53,6 +53,14 @@ struct Slot {
     directory: Shared,
 
     size: usize,
+    /// The task that forgets it in time.
+    timer: AbortHandle,
+}
+
+impl Drop for Slot {
+    fn drop(&mut self) {
+        self.timer.abort();
+    }
 }
 
 /// The directories of all admins. The one that was used last comes last.
@@ -72,20 +80,24 @@ impl Directories {
             Some(at) => slots.remove(at),
             None => {
                 let directory = Shared::default();
-                self.forget_later(&directory, vault.filter(|_| owner.is_unsealed));
+                let timer = self.forget_later(&directory, vault.filter(|_| owner.is_unsealed));
                 Slot {
                     owner,
                     directory,
                     size: 0,
+                    timer,
                 }
             }
         };
         let directory = Arc::clone(&slot.directory);
         slots.push(slot);
+        if slots.len() > DIRECTORIES_MAX {
+            slots.remove(0);
+        }
         directory
     }
 
-    fn forget_later(&self, directory: &Shared, vault: VaultState) {
+    fn forget_later(&self, directory: &Shared, vault: VaultState) -> AbortHandle {
         let (all, directory) = (Arc::downgrade(&self.0), Arc::downgrade(directory));
         tokio::spawn(async move {
             match vault {
@@ -98,7 +110,8 @@ impl Directories {
                 all.lock()
                     .retain(|slot| Arc::as_ptr(&slot.directory) != directory.as_ptr());
             }
-        });
+        })
+        .abort_handle()
     }
 
     /// Notes a directory's size, and forgets older ones if all together are too large.
@@ -110,9 +123,7 @@ impl Directories {
         {
             slot.size = size;
         }
-        while slots.len() > DIRECTORIES_MAX
-            || (slots.len() > 1 && slots.iter().map(|slot| slot.size).sum::<usize>() > PEOPLE_MAX)
-        {
+        while slots.len() > 1 && slots.iter().map(|slot| slot.size).sum::<usize>() > PEOPLE_MAX {
             slots.remove(0);
         }
     }

@@ -30,7 +30,10 @@ pub(crate) struct Listing<'a> {
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum SortKey<'k> {
     Number(i64),
+    /// A text that sorts as it is.
     Text(&'k str),
+    /// A text that had to be prepared for sorting. A column has only one of the kinds.
+    Prepared(String),
 }
 
 /// Searches texts that many rows share, such as the name of a status, and makes each only once.

@@ -256,7 +256,7 @@ impl Admin {
         };
         Members {
             options: chosen.iter().filter_map(option).collect(),
-            rest: self.link(&[("pick", "all")]),
+            rest: self.link(&[("site", self.site_id.as_str()), ("pick", "all")]),
             ..Members::default()
         }
     }

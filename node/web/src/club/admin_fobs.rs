@@ -11,7 +11,7 @@ use dctrl_proto::{
 use dctrl_ui::{
     components::form,
     parse::Digits,
-    table::{Cell, plain},
+    table::{self, Cell, plain},
 };
 use maud::{Markup, html};
 use serde_json::json;
@@ -137,7 +137,7 @@ fn listing<'a, 'p>(admin: &'a Admin, fobs: impl Iterator<Item = Held<'p>>) -> Li
             || statuses.contains(fob.revoked, word, || status_tag(fob).1)
     };
     let sort_key = |&(person, fob): &Held<'p>, column| match column {
-        1 => SortKey::Text(&fob.label),
+        1 => SortKey::Prepared(table::sort_key(&fob.label)),
         2 => SortKey::Number((!fob.revoked).into()),
         3 => SortKey::Number(fob.added_ms.cast_signed()),
         4 => SortKey::Number(

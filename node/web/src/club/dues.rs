@@ -7,6 +7,7 @@ use dctrl_proto::{
 };
 use dctrl_ui::{
     features::dues,
+    format::date,
     table::{Cell, Table},
 };
 use maud::{Markup, html};
@@ -117,13 +118,25 @@ fn listing<'a, 'p>(admin: &'a Admin, open: impl Iterator<Item = Open<'p>>) -> Li
     ];
     let labels = Labels::new();
     let has_word = |&(person, one): &Open<'p>, word: &str| {
-        let label = || format!("{} {}", dues::period(one), invoice_tag(one).1);
-        person.words.contains(word)
-            || labels.contains(
-                (&one.from_on, &one.to_on, one.is_fee(), one.state),
-                word,
-                label,
-            )
+        let (due, amount) = (&one.pay_by, one.open_amount());
+        let label = || {
+            [
+                dues::period(one),
+                date::day(due),
+                invoice_tag(one).1,
+                admin.money(amount),
+            ]
+            .join(" ")
+        };
+        let alike = (
+            &one.from_on,
+            &one.to_on,
+            one.is_fee(),
+            due,
+            one.state,
+            amount,
+        );
+        person.words.contains(word) || labels.contains(alike, word, label)
     };
     let sort_key = |&(person, one): &Open<'p>, column| match column {
         1 => SortKey::Text(&one.from_on),

@@ -1,5 +1,7 @@
 //! The list of a site's members, and adding one.
 
+use std::collections::BTreeMap;
+
 use axum::response::Response;
 use dctrl_auth::sealed;
 use dctrl_proto::{
@@ -7,7 +9,10 @@ use dctrl_proto::{
     site::Permission,
     v1::{MembershipSet, PersonalDetails, Rate, Refusal, Standing},
 };
-use dctrl_ui::{components::form, table::Cell};
+use dctrl_ui::{
+    components::form,
+    table::{self, Cell},
+};
 use maud::{Markup, html};
 use serde_json::json;
 
@@ -148,6 +153,7 @@ fn listing<'a, 'p>(
     let has_word = |one: &&'p Person, word: &str| {
         let (one, membership) = (*one, one.view.membership.as_ref());
         one.words.contains(word)
+            || membership.is_some_and(|it| it.joined_on.contains(word))
             || plans.contains(
                 membership.map(|it| (it.plan_id(), it.payer_id().is_empty())),
                 word,
@@ -156,11 +162,19 @@ fn listing<'a, 'p>(
             || statuses.contains(one.status(), word, || one.status_tag().1)
             || roles.contains(&one.roles, word, || one.offices().join(" "))
     };
+    let mut by_name = Vec::from_iter(admin.club().iter().flat_map(|club| &club.plans));
+    by_name.sort_by_cached_key(|plan| table::sort_key(&plan.name));
+    let ranks = BTreeMap::from_iter(by_name.into_iter().map(|plan| plan.id.as_str()).zip(0..));
     let sort_key = |one: &&'p Person, column| {
         let (one, membership) = (*one, one.view.membership.as_ref());
         match column {
-            2 => SortKey::Text(one.email()),
-            3 => SortKey::Text(membership.map_or("", |it| it.plan_id())),
+            2 => SortKey::Prepared(one.email().to_lowercase()),
+            3 => SortKey::Number(
+                membership
+                    .and_then(|it| ranks.get(it.plan_id()))
+                    .copied()
+                    .unwrap_or(-1),
+            ),
             4 => SortKey::Number(one.status() as i64),
             5 => SortKey::Text(membership.map_or("", |it| &it.joined_on)),
             6 => SortKey::Number(one.owes().cast_signed()),

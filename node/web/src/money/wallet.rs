@@ -192,7 +192,8 @@ fn keys(admin: &Admin, draft: &Draft, people: &People, fault: &str) -> Markup {
         @if !fault.is_empty() { p class="fault" role="alert" { (fault) } }
         p { (t!("wallet-each-copayer-makes-multisignature")) }
         @if !admin.site().has_wallet() { p { (t!("wallet-before-you-propose-wallet")) " " a href="/desk/server?bitcoin=1" { (t!("wallet-set-up-this-servers")) } } }
-        form method="post" action=(PATH) {
+        // The form that comes back has more rows than this page, so it needs all members at once.
+        form method="post" action={(PATH) "?pick=all"} {
             @if admin.site().has_wallet() { (form::hidden("network", &draft.network)) }
             @else { label { (t!("wallet-network")) (forms::select("network", &networks.map(|(id, name)| (id.to_owned(), name)), &draft.network, false, true)) } }
             @for (at, (member_id, key)) in rows.enumerate() {

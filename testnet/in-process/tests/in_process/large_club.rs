@@ -81,7 +81,7 @@ fn long_lists_are_paged_sorted_searched_and_follow_each_change() {
         admin
             .response()
             .body
-            .contains("data-rest=\"/desk/people?pick=all\"")
+            .contains("data-rest=\"/desk/people?site=alpha&amp;pick=all\"")
     );
     assert!(options(&mut admin, "/desk/people?pick=all") >= 210);
 }

@@ -1,6 +1,7 @@
 //! What a club's staff have to look into. A node keeps it in memory, and follows the changes.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Arc, Mutex, PoisonError};
 
 use dctrl_proto::v1::{
     ClubNeed, DataKeeper, DuesState, MemberId, Membership, Sats, SiteId, Standing, WrappedKey,
@@ -24,29 +25,32 @@ struct Needs {
     by_member: BTreeMap<MemberId, Vec<(u8, String)>>,
 }
 
+type Kept = Arc<Mutex<Option<Needs>>>;
+
 /// The most urgent ones.
 pub(super) fn of(state: &dyn StateRead, site_id: &SiteId) -> Vec<ClubNeed> {
     let custodians = custodians::of_club(state, club_records::find(state, site_id).as_ref());
     let Some((cache, height)) = state.cache() else {
         return Needs::read(state, site_id, custodians).list();
     };
-    cache.with(|all: &mut BTreeMap<SiteId, Needs>| {
-        let known = all.remove(site_id).filter(|it| it.custodians == custodians);
-        let updated = known.and_then(|mut needs| {
-            for id in directory::members_changed(state, needs.height)? {
-                needs.out_of_reach.remove(&id);
-                needs.by_member.remove(&id);
-                if state.get(&club_records::listed(site_id, &id)).is_some() {
-                    needs.add(state, site_id, &club_records::membership(state, &id).ok()?);
-                }
+    // Each club has its own lock, so that none waits while another one is read.
+    let kept = cache.with(|all: &mut BTreeMap<SiteId, Kept>| {
+        Arc::clone(all.entry(site_id.clone()).or_default())
+    });
+    let mut kept = kept.lock().unwrap_or_else(PoisonError::into_inner);
+    let known = kept.take().filter(|it| it.custodians == custodians);
+    let updated = known.and_then(|mut needs| {
+        for id in directory::members_changed(state, needs.height)? {
+            needs.out_of_reach.remove(&id);
+            needs.by_member.remove(&id);
+            if state.get(&club_records::listed(site_id, &id)).is_some() {
+                needs.add(state, site_id, &club_records::membership(state, &id).ok()?);
             }
-            Some(needs)
-        });
-        let needs = updated.unwrap_or_else(|| Needs::read(state, site_id, custodians));
-        let list = needs.list();
-        all.insert(site_id.clone(), Needs { height, ..needs });
-        list
-    })
+        }
+        Some(needs)
+    });
+    let needs = updated.unwrap_or_else(|| Needs::read(state, site_id, custodians));
+    kept.insert(Needs { height, ..needs }).list()
 }
 
 impl Needs {
