@@ -25,6 +25,14 @@ fn month(number: u32) -> Day {
     Day::parse("2027-01-01").unwrap().first(number)
 }
 
+/// Issues what is due by this day. An invoice that lacks a fresh price is tried again each full hour.
+pub(super) fn bill(club: &mut Federation, day: &str) {
+    club.sleep_to(day, 9);
+    club.wait(super::HOUR - 10_000);
+    club.prices();
+    club.wait(20_000);
+}
+
 /// Bob pays late, in parts, and sometimes has a payment returned or the rest of an invoice waived.
 /// Every month he buys something. A price that is not round makes the invoices' parts round.
 pub(super) fn club_after(months: u32) -> Federation {
@@ -32,9 +40,7 @@ pub(super) fn club_after(months: u32) -> Federation {
     let mut club = club_with(changes, json!({"plan_id": "month", "groups": ["wood"]}));
     club.set_terms(json!({}));
     for number in 1..=months {
-        club.sleep_to(&month(number).plus(24).to_string(), 9);
-        club.prices();
-        club.wait(super::HOUR / 60);
+        bill(&mut club, &month(number).plus(24).to_string());
         match number % 6 {
             0 => club.transfer(1_001, true),
             1 => club.transfer(4_100, false),
@@ -68,6 +74,7 @@ pub(super) fn club_after(months: u32) -> Federation {
             club.buy_bar(Outcome::Dispensed);
         }
     }
+    assert!(club.record("bob").invoices > months);
     club
 }
 
