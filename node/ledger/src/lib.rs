@@ -42,6 +42,7 @@ pub use club::contracts::verify::verify_contract;
 pub use core::admit::{Admitted, Allowance, admit, admit_all, admit_within};
 pub use core::block::{Applied, BlockInput};
 pub use core::cache::Cache;
+pub use core::deadlines::queue_tables;
 pub use core::digest::StateDigest;
 pub use core::envelope::EXPIRY_AHEAD_MS_MAX;
 pub use core::execute::{apply, apply_with};

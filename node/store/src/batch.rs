@@ -8,6 +8,7 @@ use crate::error::StoreError;
 use crate::journal::{Long, entry_bytes};
 use crate::limits::CURSOR_NAME_BYTES_MAX;
 use crate::outputs;
+use crate::queue_heads::{self, Added};
 use crate::store::{Store, Tip};
 
 /// Changes that become durable together, by [`Store::commit`]. Dropping a
@@ -29,6 +30,7 @@ pub struct Batch {
     generation: u64,
     /// The changed keys that the cache has to hear of.
     pub(crate) watched: Vec<Vec<u8>>,
+    queued: Added,
 }
 
 impl Batch {
@@ -49,6 +51,7 @@ impl Batch {
             rosters: Vec::new(),
             longest_cursor_name: 0,
             watched: Vec::new(),
+            queued: Added::new(),
         }
     }
 
@@ -77,6 +80,7 @@ impl Batch {
     /// Carries out changes of the ledger's state.
     pub fn state(&mut self, changes: &ChangeSet) -> &mut Self {
         self.watched.extend(Cache::watched(changes));
+        self.queued.extend(queue_heads::added(changes));
         let family = self.store.family(self.state);
         for (key, value) in changes {
             match value {
@@ -205,6 +209,7 @@ impl Batch {
             blocks: self.blocks,
             blocks_of_records: self.blocks_of_records,
             pruned: self.pruned,
+            queued: Some(self.queued),
         }
     }
 }
@@ -228,6 +233,8 @@ pub(crate) struct Parts {
     pub(crate) blocks: Vec<Long>,
     pub(crate) blocks_of_records: Vec<(u64, Vec<Part>)>,
     pub(crate) pruned: Option<u64>,
+    /// What it adds to the ledger's queues. `None` if it replaces the state.
+    pub(crate) queued: Option<Added>,
 }
 
 impl Parts {

@@ -53,6 +53,7 @@ mod migrate;
 mod open;
 mod options;
 mod outputs;
+mod queue_heads;
 mod records;
 mod scrub;
 mod snapshot;

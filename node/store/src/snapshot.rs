@@ -34,6 +34,8 @@ pub struct Snapshot<'s> {
     one: ReadOptions,
     /// The column family of the state.
     state: &'static str,
+    /// That of the queues' heads, before it was taken.
+    version: u64,
 }
 
 impl<'s> Snapshot<'s> {
@@ -41,6 +43,7 @@ impl<'s> Snapshot<'s> {
         store: &'s Store,
         snapshot: rocksdb::Snapshot<'s>,
         state: &'static str,
+        version: u64,
     ) -> Self {
         // RocksDB counts each step of a read unless the thread says otherwise.
         set_perf_stats(PerfStatsLevel::Disable);
@@ -51,6 +54,7 @@ impl<'s> Snapshot<'s> {
             snapshot,
             one,
             state,
+            version,
         }
     }
 
@@ -239,13 +243,40 @@ impl StateRead for Snapshot<'_> {
     }
 
     fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> Vec<(Vec<u8>, Vec<u8>)> {
-        let start = after.filter(|after| *after >= prefix).unwrap_or(prefix);
-        self.entries(self.state, start, end_of(prefix))
-            .map(|entry| entry.unwrap_or_else(|error| end_process(&error)))
-            .map(|(key, value)| (key.into_vec(), value.into_vec()))
-            .skip_while(|(key, _)| after == Some(key.as_slice()))
-            .take(limit)
-            .collect()
+        let heads = self.store.queue_heads();
+        let Some(head) = heads.start(prefix, self.version).filter(|_| limit > 0) else {
+            return Vec::new();
+        };
+        let mut options = ReadOptions::default();
+        if let Some(end) = end_of(prefix) {
+            options.set_iterate_upper_bound(end);
+        }
+        let mut cursor = self
+            .snapshot
+            .raw_iterator_cf_opt(self.store.family(self.state), options);
+        cursor.seek(after.map_or(head.as_slice(), |after| after.max(&head)));
+        let mut rows = Vec::new();
+        while let Some((key, value)) = cursor.item() {
+            if after != Some(key) {
+                rows.push((key.to_vec(), value.to_vec()));
+            }
+            // One more step could lead over many deleted rows.
+            if rows.len() == limit {
+                break;
+            }
+            cursor.next();
+        }
+        if let Err(source) = cursor.status() {
+            end_process(&read_error(self.state)(source));
+        }
+        if after.is_none() {
+            heads.found(
+                prefix,
+                self.version,
+                rows.first().map(|(key, _)| key.as_slice()),
+            );
+        }
+        rows
     }
 }
 

@@ -24,6 +24,7 @@ use crate::open::{
     refuse_foreign, refuse_headless, replay,
 };
 use crate::options::{self, Options};
+use crate::queue_heads::QueueHeads;
 use crate::snapshot::Snapshot;
 
 pub use prune::Retention;
@@ -43,6 +44,7 @@ struct Inner {
     folder: PathBuf,
     writer: Mutex<Writer>,
     cache: Cache,
+    queue_heads: QueueHeads,
     /// Written only while a state that was taken over becomes the present one.
     live: RwLock<Live>,
     /// Batches in segments below this one are in RocksDB's files.
@@ -136,6 +138,7 @@ impl Store {
             db,
             home: folder.to_owned(),
             cache: Cache::default(),
+            queue_heads: QueueHeads::default(),
             live: RwLock::new(live),
             folder: journal_folder,
             writer: Mutex::new(Writer {
@@ -286,7 +289,8 @@ impl Store {
         let changes = parts.changes.data();
         let written = writer.journal.write(&parts.records, &parts.blocks, changes);
         written.map_err(error())?;
-        let rocks = self.0.db.write_opt(parts.changes, &options::journalled());
+        let write = || self.0.db.write_opt(parts.changes, &options::journalled());
+        let rocks = self.queue_heads().around(parts.queued, write);
         rocks.map_err(StoreError::Write)?;
         dctrl_host::crash::point("store.commit.applied");
         Ok(())
@@ -362,11 +366,16 @@ impl Store {
     pub fn snapshot(&self) -> Snapshot<'_> {
         // Held so that the state does not change its name in between.
         let live = self.0.live.read().unwrap_or_else(PoisonError::into_inner);
-        Snapshot::new(self, self.0.db.snapshot(), live.state)
+        let version = self.queue_heads().version();
+        Snapshot::new(self, self.0.db.snapshot(), live.state, version)
     }
 
     pub(crate) fn live(&self) -> Live {
         *self.0.live.read().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    pub(crate) fn queue_heads(&self) -> &QueueHeads {
+        &self.0.queue_heads
     }
 
     pub(crate) fn cache(&self) -> &Cache {

@@ -161,6 +161,13 @@ fn queues() -> impl Iterator<Item = &'static Queue> {
     queues.copied()
 }
 
+/// The tables whose first row every block reads, and whose rows are deleted from the front.
+pub fn queue_tables() -> impl Iterator<Item = &'static [u8]> {
+    queues()
+        .map(|queue| queue.table)
+        .chain([super::keys::FORGOTTEN])
+}
+
 /// Fires what is due by the block's time, feature by feature.
 pub(crate) fn fire_due(scope: &mut Scope<'_>) {
     queues().for_each(|queue| queue.fire_due(scope));

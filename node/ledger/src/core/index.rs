@@ -190,7 +190,9 @@ pub(crate) fn follow(scope: &mut Scope<'_>, key: &[u8], value: Option<&[u8]>) {
         let progress = scope.get(&text(INDEX_PROGRESS, derived.name()));
         if progress.is_some_and(|last| last == COMPLETE || key <= last.as_slice()) {
             let before = scope.get(key);
-            derived.update(scope, key, before.as_deref(), value);
+            if before.as_deref() != value {
+                derived.update(scope, key, before.as_deref(), value);
+            }
         }
     }
 }

@@ -25,6 +25,8 @@ mod points;
 #[cfg(test)]
 mod prune;
 #[cfg(test)]
+mod queues;
+#[cfg(test)]
 mod rosters;
 #[cfg(test)]
 mod scrub;
