@@ -156,6 +156,16 @@ async fn measure(
         result.memory(&format!("after {name}"), &mut clubs)?;
     }
     result.story.step("The operator's pages");
+    // It reads all members, and the pages after it only what has changed.
+    let browsers = clubs.each_ref().map(|club| club.operator.clone());
+    let [small, large] =
+        spawn_blocking(move || browsers.map(|one| one.time("/desk/members"))).await?;
+    let first = [Times(vec![small?]), Times(vec![large?])];
+    result.add(Row::growth(
+        "the first list of a visit",
+        &first,
+        FACTOR.into(),
+    ));
     browse(&mut clubs, |club| &club.operator, &at_rest[1], result).await?;
     result.story.step("A member's pages");
     browse(&mut clubs, |club| &club.member, &at_rest[1], result).await?;

@@ -30,6 +30,8 @@ const REPORT_KINDS: [&str; 8] = [
     "chores",
     "settlement",
 ];
+/// Pages that are reports in all but name.
+const COVER_ALL: [&str; 2] = ["/desk/import?undo=check", "/me/data"];
 /// Measured as a job of its own.
 const BACKUP: &str = "/desk/server/backup";
 const ANSWER_LIMIT: Duration = Duration::from_secs(300);
@@ -114,7 +116,8 @@ impl Browser {
                 .filter(|text| text.starts_with("<!"));
             let links = link.captures_iter(html.unwrap_or_default());
             waiting.extend(links.map(|one| one[1].replace("&amp;", "&")));
-            let covers_all = html.is_none() || path.starts_with(REPORTS);
+            let covers_all =
+                html.is_none() || path.starts_with(REPORTS) || COVER_ALL.contains(&path.as_str());
             found.insert(kind, (status == 200).then_some(Page { path, covers_all }));
         }
         Ok(found

@@ -1,7 +1,9 @@
 //! Personal data in answers. It takes a key's token, even if everybody may read all else.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use dctrl_ledger::{StateRead, query};
-use dctrl_proto::v1::{MemberId, MembershipView, Refusal};
+use dctrl_proto::v1::{MemberId, MembershipView, Person, Refusal};
 use tonic::metadata::MetadataMap;
 
 use crate::{Details, Gateway, asker::Asker};
@@ -30,6 +32,31 @@ impl Wish {
             asker,
             open: gateway.details.clone(),
         })
+    }
+
+    /// The names in the details of those members whom the asker may read about.
+    pub(crate) fn names(
+        &self,
+        state: &dyn StateRead,
+        ids: BTreeSet<MemberId>,
+    ) -> Result<BTreeMap<MemberId, String>, Refusal> {
+        let caller = self.asker.caller(state)?;
+        let readable = ids
+            .into_iter()
+            .filter(|id| query::require_details(state, &caller, id).is_ok());
+        let view = |member_id| MembershipView {
+            person: Some(Person {
+                member_id,
+                ..Person::default()
+            }),
+            ..MembershipView::default()
+        };
+        let mut views = Vec::from_iter(readable.map(view));
+        self.grant(state, &mut views)?;
+        let named = views
+            .into_iter()
+            .filter_map(|view| Some((view.person?.member_id, view.details?.name)));
+        Ok(named.filter(|(_, name)| !name.is_empty()).collect())
     }
 
     /// Puts it into each view, or why this node cannot. Returns false if the vault has refused.

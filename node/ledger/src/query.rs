@@ -10,7 +10,7 @@ pub use crate::club::clubs::email::*;
 pub use crate::club::clubs::query::*;
 pub use crate::club::contracts::query::*;
 pub use crate::club::directory::{DirectoryEntry, directory, members_changed};
-pub use crate::club::doors::access_log::access_log;
+pub use crate::club::doors::access_log::{access_log, fob_readers_at};
 pub use crate::club::dues::invoices::{invoice_to_bill, invoices_to_bill};
 pub use crate::club::fobs::query::fobs;
 pub use crate::club::reports::{opening::prepare_reports, report};

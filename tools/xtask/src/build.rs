@@ -120,7 +120,13 @@ fn build(project: &Project, profile: Profile, targets: &[&str]) -> Result<()> {
 /// with those of a part, cargo would compile the heavy dependencies a second time.
 pub(crate) fn command(project: &Project, profile: Profile, targets: &[&str]) -> Command {
     if !has_rocksdb(&programs(project, profile)) {
-        say("Building; the first build takes about 25 minutes on two cores");
+        let minutes = match profile {
+            Profile::Development => 25,
+            Profile::Release => 35,
+        };
+        say(&format!(
+            "Building; the first build takes about {minutes} minutes on two cores"
+        ));
     } else {
         say("Building");
     }

@@ -42,6 +42,21 @@ pub struct DirectoryChanges {
 }
 
 impl Service {
+    /// The full names in these members' personal details, as far as the caller may read them here.
+    ///
+    /// # Errors
+    /// A token that is invalid or lacks a scope.
+    pub async fn full_names(
+        &self,
+        ids: Request<BTreeSet<MemberId>>,
+    ) -> Answer<BTreeMap<MemberId, String>> {
+        let asker = self.asker_for("membership", &ids)?;
+        let wish =
+            Wish::new(&asker, ids.metadata(), &self.gateway).map_err(|it| refusal::status(&it))?;
+        self.read(move |snapshot| Ok(wish.names(snapshot, ids.into_inner())?))
+            .await
+    }
+
     /// The people of a site, as far as the caller may see them: [`query::directory`].
     ///
     /// # Errors

@@ -72,7 +72,17 @@ impl Service {
             .map(|bodies| bodies.into_iter().filter_map(|body| body.event).collect()))
     }
 
-    /// The machines at these sites that the caller may know of: [`query::machines_at`].
+    /// Whether a stranger can find any machine that is not a door.
+    ///
+    /// # Errors
+    /// The store cannot be read.
+    pub async fn has_public_machine(&self) -> Result<bool, Refusal> {
+        self.read_state(|state| Ok(query::has_public_machine(state)))
+            .await
+    }
+
+    /// The machines at these sites that the caller may know of: [`query::machines_at`], or with
+    /// `only_fob_readers` [`query::fob_readers_at`].
     ///
     /// # Errors
     /// A token that is invalid or lacks the scope.
@@ -80,17 +90,17 @@ impl Service {
         &self,
         site_ids: Request<Vec<SiteId>>,
         with_unowned: bool,
+        only_fob_readers: bool,
     ) -> Answer<Vec<MachineView>> {
         let asker = self.asker_for("machine.*.status", &site_ids)?;
         let site_ids = site_ids.into_inner();
         self.read_texts(asker, move |snapshot, reader, _| {
-            Ok(query::machines_at(
-                snapshot,
-                reader,
-                site_ids,
-                with_unowned,
-                now_ms(),
-            ))
+            let find = if only_fob_readers {
+                query::fob_readers_at
+            } else {
+                query::machines_at
+            };
+            Ok(find(snapshot, reader, site_ids, with_unowned, now_ms()))
         })
         .await
     }

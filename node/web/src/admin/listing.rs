@@ -36,6 +36,14 @@ pub(crate) enum SortKey<'k> {
     Prepared(String),
 }
 
+impl SortKey<'_> {
+    /// For a day that is written like `2027-01-31`, or none. Numbers compare faster than texts.
+    pub(crate) fn day(written: &str) -> Self {
+        let digits = written.bytes().filter(u8::is_ascii_digit).take(8);
+        Self::Number(digits.fold(0, |number, digit| number * 10 + i64::from(digit - b'0')))
+    }
+}
+
 /// Searches texts that many rows share, such as the name of a status, and makes each only once.
 pub(crate) struct Labels<K>(RefCell<BTreeMap<K, String>>);
 

@@ -241,16 +241,28 @@ impl Admin {
     /// The machines and doors of the current site and its parts, by name. Officers also get those
     /// that belong to no site.
     pub(crate) async fn site_machines(&self) -> Result<Vec<MachineView>, Refusal> {
+        self.machines_here(false).await
+    }
+
+    /// Those of them that are doors, or to which a fob was held.
+    pub(crate) async fn fob_readers(&self) -> Result<Vec<MachineView>, Refusal> {
+        self.machines_here(true).await
+    }
+
+    async fn machines_here(&self, only_fob_readers: bool) -> Result<Vec<MachineView>, Refusal> {
         let is_here = |id: &SiteId| {
             let find = |id: &SiteId| self.own.sites.iter().find(|site| site.id == id);
             let mut lineage = std::iter::successors(find(id), |site| find(&site.parent)).peekable();
             lineage.peek().is_none() || lineage.any(|site| site.id == self.site_id)
         };
+        let ids = self
+            .sites(Permission::Read)
+            .chain(self.sites(Permission::Stock));
+        let (ids, with_unowned) = (Vec::from_iter(ids.cloned()), self.caller.is_officer());
         let mut all = self
-            .own_machines(
-                &[Permission::Read, Permission::Stock],
-                self.caller.is_officer(),
-            )
+            .call(ids, |api, it| {
+                api.machines_at(it, with_unowned, only_fob_readers)
+            })
             .await?;
         all.retain(|view| view.machine.iter().any(|machine| is_here(&machine.site)));
         all.sort_by_cached_key(|view| sort_key(&names::machine(view)));

@@ -175,6 +175,15 @@ impl People {
         }
     }
 
+    /// One of [`Self::all`].
+    pub(crate) fn get(&self, id: &MemberId) -> Option<&Person> {
+        let key = sort_key(self.names.0.get(id)?);
+        let at = self
+            .listed
+            .binary_search_by(|one| (&one.sort_key, &one.id).cmp(&(&key, id)));
+        Some(&self.listed[at.ok()?])
+    }
+
     /// Those who have a membership or a role.
     pub(crate) fn all(&self) -> impl DoubleEndedIterator<Item = &Person> + Clone {
         self.listed.iter().map(Arc::as_ref)

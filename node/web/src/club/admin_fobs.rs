@@ -169,7 +169,7 @@ fn listing<'a, 'p>(admin: &'a Admin, fobs: impl Iterator<Item = Held<'p>>) -> Li
 }
 
 async fn give(admin: &Admin, people: &People, fobs: &[Held<'_>]) -> Result<Markup, Refusal> {
-    let mut unknown = doors::log(admin, &admin.site_machines().await?).await?;
+    let mut unknown = doors::log(admin, &admin.fob_readers().await?).await?;
     let mut seen = BTreeSet::new();
     unknown.retain(|(_, one)| {
         matches!(one.verdict(), Verdict::Unknown | Verdict::Revoked)

@@ -62,7 +62,7 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
         return Ok(redirect(&format!("/desk/fobs?{}", admin.params.with(&[]))));
     }
     let (mut doors, people, zone, today) = (
-        admin.site_machines().await?,
+        admin.fob_readers().await?,
         admin.people().await?,
         admin.zone(),
         admin.today(),

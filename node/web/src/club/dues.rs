@@ -139,8 +139,8 @@ fn listing<'a, 'p>(admin: &'a Admin, open: impl Iterator<Item = Open<'p>>) -> Li
         person.words.contains(word) || labels.contains(alike, word, label)
     };
     let sort_key = |&(person, one): &Open<'p>, column| match column {
-        1 => SortKey::Text(&one.from_on),
-        2 => SortKey::Text(&one.pay_by),
+        1 => SortKey::day(&one.from_on),
+        2 => SortKey::day(&one.pay_by),
         3 => SortKey::Number(one.state.into()),
         4 => SortKey::Number(one.open_amount().cast_signed()),
         _ => SortKey::Text(&person.sort_key),

@@ -176,7 +176,7 @@ fn listing<'a, 'p>(
                     .unwrap_or(-1),
             ),
             4 => SortKey::Number(one.status() as i64),
-            5 => SortKey::Text(membership.map_or("", |it| &it.joined_on)),
+            5 => SortKey::day(membership.map_or("", |it| &it.joined_on)),
             6 => SortKey::Number(one.owes().cast_signed()),
             7 => SortKey::Number(balance(admin, one)),
             _ => SortKey::Text(&one.sort_key),

@@ -95,11 +95,7 @@ pub(super) async fn page(
 }
 
 async fn buttons(site: &Site) -> Result<Markup, Refusal> {
-    let sells = site
-        .machines("")
-        .await?
-        .iter()
-        .any(|view| view.door.is_none());
+    let sells = site.service.has_public_machine().await?;
     Ok(html! {
         a class="act second" href="/me" { (t!("common-sign-in")) }
         @if sells { a class="act third" href="/shop" { (t!("my-balance-buy-something")) } }

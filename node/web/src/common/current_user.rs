@@ -222,19 +222,11 @@ impl CurrentUser {
         }
     }
 
-    /// Like [`Self::names`], but prefers the full names in the members' personal details. Each is a
-    /// read of its own, so this is for a few.
+    /// Like [`Self::names`], but prefers the full names in the members' personal details.
     pub(crate) async fn full_names(&self, ids: BTreeSet<MemberId>) -> Result<Names, Refusal> {
         let mut names = self.names(&ids).await?;
-        for id in ids.into_iter().filter(|id| !id.is_empty()) {
-            let reply = self.membership(&id, true).await.ok();
-            let details = reply.and_then(|reply| reply.view?.details);
-            names.0.extend(
-                details
-                    .filter(|it| !it.name.is_empty())
-                    .map(|it| (id, it.name)),
-            );
-        }
+        let full = self.call(ids, |api, it| api.full_names(it)).await;
+        names.0.extend(full.unwrap_or_default());
         Ok(names)
     }
 
@@ -370,7 +362,7 @@ impl CurrentUser {
         let ids: Vec<SiteId> = (permissions.iter().flat_map(|one| self.sites(*one)))
             .cloned()
             .collect();
-        self.call(ids, |api, it| api.machines_at(it, with_unowned))
+        self.call(ids, |api, it| api.machines_at(it, with_unowned, false))
             .await
     }
 

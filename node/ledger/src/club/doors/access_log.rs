@@ -1,7 +1,8 @@
 //! Who came to a door, and whether it opened.
 
 use dctrl_proto::v1::{
-    Fob, ListPassagesRequest, MachineId, MemberId, Passage, PassageList, Refusal, SiteId, Verdict,
+    Fob, ListPassagesRequest, MachineId, MachineView, MemberId, Passage, PassageList, Refusal,
+    SiteId, Verdict,
 };
 
 use crate::StateRead;
@@ -79,6 +80,28 @@ pub(crate) fn reported(scope: &mut Scope<'_>, machine_id: &MachineId, said: &Pas
             },
         );
     }
+}
+
+/// The doors at these sites, and the other machines there to which a fob was held.
+#[must_use]
+pub fn fob_readers_at(
+    state: &dyn StateRead,
+    reader: &Reader,
+    site_ids: Vec<SiteId>,
+    with_unowned: bool,
+    now_ms: u64,
+) -> Vec<MachineView> {
+    let is_wanted = |id: &MachineId| {
+        machine_records::door(state, id).is_some()
+            || !LOG.newest::<Passage>(state, id, 1).is_empty()
+    };
+    crate::vending::machines::query::machines_where(
+        state,
+        reader,
+        (site_ids, with_unowned),
+        &is_wanted,
+        now_ms,
+    )
 }
 
 /// The last ones at a machine.

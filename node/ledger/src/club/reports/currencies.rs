@@ -4,14 +4,16 @@
 //! an invoice counts at that invoice's rate.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
 use dctrl_proto::account::books;
 use dctrl_proto::currency::decimals;
-use dctrl_proto::v1::{DuesInvoice, Report, ReportRow, SiteEntry, SitePosting};
+use dctrl_proto::v1::{Report, ReportRow, SiteEntry, SitePosting};
 
 use super::money::{AGES, age, dues_of, in_groups};
+use super::past::Invoice;
 use super::{Past, Table};
-use crate::club::dues;
+
 use crate::core::tables;
 use crate::money::books::DUES_KEPT;
 
@@ -29,15 +31,15 @@ pub(super) struct Carried {
 /// What has happened to an invoice at one time, in its currency.
 struct Movement<'i> {
     time_ms: u64,
-    invoice: &'i DuesInvoice,
+    invoice: &'i Invoice,
     billed: i64,
     paid: i64,
     /// The part of `paid` that came in the currency itself.
     paid_to_the_club: i64,
 }
 
-fn invoice(past: &Past<'_>, id: &str) -> DuesInvoice {
-    tables::must(dues::invoices::find(past.state, id))
+fn invoice(past: &Past<'_>, id: &str) -> Rc<Invoice> {
+    tables::must(past.invoice(id))
 }
 
 /// What the federation's journal says of invoices with sats. What one has so far is rounded, so that
@@ -55,10 +57,9 @@ fn movements_in_sats(past: &Past<'_>, mut visit: impl FnMut(Movement<'_>)) {
         };
         let settled = (invoice.sats.0.cast_signed(), invoice.sats.0.cast_signed());
         let is_issued_now = moved.0 > 0;
-        let before =
-            unsettled
-                .remove(&invoice.id)
-                .unwrap_or(if is_issued_now { (0, 0) } else { settled });
+        let before = unsettled
+            .remove(&entry.reference)
+            .unwrap_or(if is_issued_now { (0, 0) } else { settled });
         let after = (before.0 + moved.0, before.1 + moved.1);
         if after != settled {
             unsettled.insert(entry.reference, after);
@@ -88,7 +89,7 @@ fn movements_of(past: &Past<'_>, entry: &SiteEntry, mut visit: impl FnMut(Moveme
         moves.extend([(counted_ms, 0, paid), (entry.time_ms, 0, -paid)]);
     }
     for (time_ms, billed, paid) in moves.into_iter().filter(|one| one.0 < past.span_ms.end) {
-        let invoice = &invoice(past, &entry.reference);
+        let invoice = &*invoice(past, &entry.reference);
         if invoice.currency == entry.currency {
             visit(Movement {
                 time_ms,

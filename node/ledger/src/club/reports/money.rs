@@ -3,11 +3,12 @@
 use std::collections::BTreeMap;
 
 use dctrl_proto::v1::{
-    DuesInvoice, GetReportRequest, JournalEntry, MemberId, Membership, Posting, Report, SignedSats,
+    GetReportRequest, JournalEntry, MemberId, Membership, Posting, Report, SignedSats,
 };
 
+use super::past::Invoice;
 use super::{Past, Table};
-use crate::club::dues;
+
 use crate::core::tables;
 use crate::money::books;
 use crate::money::tabs::prepaid_balance::PrepaidBalance;
@@ -124,8 +125,8 @@ pub(super) const AGES: [&str; 5] = [
 ];
 
 /// An invoice's position in [`AGES`].
-pub(super) fn age(past: &Past<'_>, invoice: &DuesInvoice) -> usize {
-    let late = dues::day(&invoice.due_on).until(past.last);
+pub(super) fn age(past: &Past<'_>, invoice: &Invoice) -> usize {
+    let late = invoice.due_on.until(past.last);
     [0, 30, 60, 90].partition_point(|most| *most < late)
 }
 
@@ -149,7 +150,7 @@ pub(super) fn aging(past: &Past<'_>) -> Report {
     }
     let mut table = Table::new();
     for (id, sats) in open.into_iter().filter(|(_, sats)| *sats != 0) {
-        let invoice = tables::must(dues::invoices::find(past.state, &id));
+        let invoice = tables::must(past.invoice(&id));
         if past.member(&invoice.member_id).is_some() {
             table.row(&[&invoice.member_id])[age(past, &invoice)] += sats;
         }

@@ -2,13 +2,14 @@
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
+use std::rc::Rc;
 use std::sync::Arc;
 
 use dctrl_proto::calendar::{Day, Zone};
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
     BusBody, Club, GetReportRequest, JournalEntry, MachineChanged, MachineId, MemberId, Membership,
-    Refusal, SiteEntry,
+    Refusal, Sats, SiteEntry, SiteId,
 };
 
 use super::currencies::Carried;
@@ -24,6 +25,19 @@ use crate::money::{books, vend_records, wallet};
 
 /// Of one report: a hundred years.
 const MONTHS_MAX: i64 = 1_200;
+
+/// How many invoices a report remembers: about 10 MB.
+const INVOICES_MAX: usize = 30_000;
+
+/// What never changes of an invoice.
+pub(super) struct Invoice {
+    site_id: SiteId,
+    pub(super) member_id: MemberId,
+    pub(super) currency: String,
+    pub(super) amount: u64,
+    pub(super) sats: Sats,
+    pub(super) due_on: Day,
+}
 
 pub(super) struct Past<'s> {
     pub(super) state: &'s dyn StateRead,
@@ -46,6 +60,8 @@ pub(super) struct Past<'s> {
     pub(super) carried: RefCell<Carried>,
     opening: Arc<Opening>,
     places: Places,
+    /// Each is needed for several entries, and reading it again would be most of the work.
+    invoices: RefCell<BTreeMap<String, Rc<Invoice>>>,
 }
 
 fn month(field: &str, typed: &str, otherwise: Day) -> Result<Day, Refusal> {
@@ -178,12 +194,33 @@ impl<'s> Past<'s> {
             zone,
             span_ms,
             places,
+            invoices: RefCell::default(),
         })
     }
 
     /// The opening for an income report of only what comes later. The height must be the newest.
     pub(super) fn into_closing(self) -> Opening {
         self.opening.closed(self.state, self.carried.into_inner())
+    }
+
+    pub(super) fn invoice(&self, id: &str) -> Result<Rc<Invoice>, Refusal> {
+        let mut known = self.invoices.borrow_mut();
+        if let Some(invoice) = known.get(id) {
+            return Ok(Rc::clone(invoice));
+        }
+        let it = dues::invoices::find(self.state, id)?;
+        if known.len() >= INVOICES_MAX {
+            known.clear();
+        }
+        let invoice = Invoice {
+            due_on: dues::day(&it.due_on),
+            site_id: it.site_id,
+            member_id: it.member_id,
+            currency: it.currency,
+            amount: it.amount,
+            sats: it.sats,
+        };
+        Ok(Rc::clone(known.entry(it.id).or_insert(Rc::new(invoice))))
     }
 
     /// When an entry counts: on the bank's day, if that was before it was booked here.
@@ -264,7 +301,7 @@ impl<'s> Past<'s> {
         let in_group = |id: &str| group.is_empty() || self.member(id).is_some();
         if site_id.is_empty() && group.is_empty() {
             true
-        } else if let Ok(invoice) = dues::invoices::find(self.state, &entry.reference) {
+        } else if let Ok(invoice) = self.invoice(&entry.reference) {
             (site_id.is_empty() || *site_id == invoice.site_id) && in_group(&invoice.member_id)
         } else {
             vend_records::find(self.state, &entry.reference).is_ok_and(|vend| {

@@ -55,8 +55,19 @@ pub fn machines(
 pub fn machines_at(
     state: &dyn StateRead,
     reader: &Reader,
-    mut site_ids: Vec<SiteId>,
+    site_ids: Vec<SiteId>,
     with_unowned: bool,
+    now_ms: u64,
+) -> Vec<MachineView> {
+    machines_where(state, reader, (site_ids, with_unowned), &|_| true, now_ms)
+}
+
+/// Those of [`machines_at`] whose id passes a test. It reads nothing more of the others.
+pub(crate) fn machines_where(
+    state: &dyn StateRead,
+    reader: &Reader,
+    (mut site_ids, with_unowned): (Vec<SiteId>, bool),
+    is_wanted: &dyn Fn(&MachineId) -> bool,
     now_ms: u64,
 ) -> Vec<MachineView> {
     if with_unowned {
@@ -65,9 +76,18 @@ pub fn machines_at(
     let ids = sites::query::machine_ids(state, &site_ids);
     let found = ids
         .iter()
+        .filter(|id| is_wanted(id))
         .map(|id| tables::must(machine_records::find(state, id)));
     let known = found.filter(|machine| is_known(state, reader, machine));
     views(state, reader, known.collect(), now_ms)
+}
+
+/// Whether a stranger can find any machine that is not a door.
+#[must_use]
+pub fn has_public_machine(state: &dyn StateRead) -> bool {
+    tables::rows(state, machine_records::MACHINES).any(|one: Machine| {
+        machine_records::door(state, &one.id).is_none() && is_known(state, &Reader::Anybody, &one)
+    })
 }
 
 /// The machines that may follow the bus. A door that is switched off has to hear of that, or it

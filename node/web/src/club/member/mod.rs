@@ -48,21 +48,28 @@ impl Profile {
             .move_to(&club.map(|club| club.site_id.clone()).unwrap_or_default())
             .await?;
 
-        let own = format!("{}/", admin.site_id);
-        let roles = admin.records_by_id("role", [own].into()).await?.roles;
+        // Without a site, the directory would be that of the federation, with its roles.
+        let people = match admin.site_id.is_empty() {
+            true => Default::default(),
+            false => admin.unnamed_people().await?,
+        };
+        let roles = people
+            .get(&id)
+            .map(|one| one.roles.clone())
+            .unwrap_or_default();
         // Somebody who has a role here may belong to another club, which keeps their details.
-        let has_role = roles.iter().any(|row| row.member_id == id);
+        let has_role = !roles.is_empty();
         let reply = if has_role { or_empty(reply)? } else { reply? };
         let view = reply.view.clone().unwrap_or_default();
         let membership = view.membership.clone().unwrap_or_default();
         // Those who may have signed something in the member's history are the site's staff.
-        let staff = roles.iter().filter(|row| {
+        let staff = people.all().filter(|row| {
             row.roles
                 .iter()
                 .any(|role| dctrl_proto::site::is_admin_role(role))
         });
         let named = staff
-            .map(|row| &row.member_id)
+            .map(|row| &row.id)
             .chain(&membership.family)
             .chain([&id, membership.payer_id()]);
         let names = admin.full_names(named.cloned().collect()).await?;
@@ -85,11 +92,7 @@ impl Profile {
         Ok(Self {
             person: Person {
                 name: names.of(&id).to_owned(),
-                roles: roles
-                    .into_iter()
-                    .find(|row| row.member_id == id)
-                    .map(|row| row.roles)
-                    .unwrap_or_default(),
+                roles,
                 id,
                 view: MembershipView {
                     has_key: view.has_key || (has_role && view.membership.is_none()),
