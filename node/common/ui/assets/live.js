@@ -165,7 +165,6 @@ async function fillPickers({ target }) {
     const same = whole.find((one) => one.name === name && one.dataset.except === dataset.except);
     picker.ariaBusy = null;
     if (!same) continue;
-    
     const more = [...same.options].filter((one) => one.value && one.value !== value);
     picker.append(...more.map((one) => new Option(one.text, one.value)));
     delete dataset.rest;
