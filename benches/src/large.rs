@@ -156,15 +156,18 @@ async fn measure(
         result.memory(&format!("after {name}"), &mut clubs)?;
     }
     result.story.step("The operator's pages");
-    // It reads all members, and the pages after it only what has changed.
-    let browsers = clubs.each_ref().map(|club| club.operator.clone());
-    let [small, large] =
-        spawn_blocking(move || browsers.map(|one| one.time("/desk/members"))).await?;
-    let first = [Times(vec![small?]), Times(vec![large?])];
+    // These read everything once, and later pages only what has changed.
+    let list = first(&clubs, |one| one.time("/desk/members")).await?;
     result.add(Row::growth(
         "the first list of a visit",
-        &first,
+        &list,
         FACTOR.into(),
+    ));
+    let index = first(&clubs, Browser::build_index).await?;
+    result.add(Row::growth(
+        "the first search",
+        &index,
+        (FACTOR * arguments.years).into(),
     ));
     browse(&mut clubs, |club| &club.operator, &at_rest[1], result).await?;
     result.story.step("A member's pages");
@@ -177,6 +180,13 @@ async fn measure(
     }
     result.add(Row::growth("a restart", &restarts, FACTOR.into()));
     Ok(())
+}
+
+/// Times something once in each operator's browser.
+async fn first(clubs: &[Club; 2], work: fn(&Browser) -> Result<Duration>) -> Result<[Times; 2]> {
+    let browsers = clubs.each_ref().map(|club| club.operator.clone());
+    let [small, large] = spawn_blocking(move || browsers.each_ref().map(work)).await?;
+    Ok([Times(vec![small?]), Times(vec![large?])])
 }
 
 /// Times `work` and the purchases meanwhile, first in the small federation and then in the large.

@@ -12,13 +12,8 @@ use dctrl_host::clock;
 use regex_lite::Regex;
 
 /// Where browsing starts. Forms are not sent, so searches and reports are named here.
-const STARTS: [&str; 5] = [
-    "/",
-    "/me",
-    "/desk",
-    "/me/search?q=drink",
-    "/desk/members?find=number123",
-];
+const STARTS: [&str; 5] = ["/", "/me", "/desk", SEARCH, "/desk/members?find=number123"];
+const SEARCH: &str = "/me/search?q=drink";
 const REPORTS: &str = "/desk/reports";
 const REPORT_KINDS: [&str; 8] = [
     "members",
@@ -90,6 +85,13 @@ impl Browser {
         let (status, _, took) = self.get(path)?;
         ensure!(status == 200, "{path} answers {status}");
         Ok(took)
+    }
+
+    /// How long it takes until the search has all records in its index. Each search adds for two seconds.
+    pub(super) fn build_index(&self) -> Result<Duration> {
+        let begun = Instant::now();
+        while self.time(SEARCH)? >= Duration::from_secs(2) {}
+        Ok(begun.elapsed())
     }
 
     /// One page of each kind that can be reached, by its path without ids and numbers.

@@ -17,6 +17,9 @@ use serde_json::json;
 use super::shop;
 use crate::common::{current_user::CurrentUser, error::ErrorPage, service::product_ids};
 
+/// With more machines than this, a member first chooses one.
+const MACHINES_MAX: usize = 5;
+
 /// Replaces the public prices with the member's own.
 pub(super) async fn own_prices(
     user: &CurrentUser,
@@ -48,6 +51,14 @@ pub(super) async fn own_prices(
     Ok(())
 }
 
+fn choice(machines: &[MachineView]) -> Markup {
+    html! {
+        ul class="goods" { @for view in machines { @if let Some(machine) = &view.machine {
+            li { a class="good" href={"/me/buy/" (machine.id)} { span class="name" { (dctrl_ui::features::names::machine(view)) } } }
+        } } }
+    }
+}
+
 /// `GET /me/buy` and `GET /me/buy/{machine}`
 pub(crate) async fn page(
     user: CurrentUser,
@@ -56,13 +67,17 @@ pub(crate) async fn page(
     let (site, member) = (user.site(), &user.member);
     let id = machine.map(|Path(id)| id).unwrap_or_default();
     let mut machines = user.machines(&id).await?;
+    let title = t!("my-balance-buy-something");
+    machines.retain(|view| view.door.is_none());
+    if machines.len() > MACHINES_MAX {
+        return Ok(user.page(&title, &html! { h1 { (title) } (choice(&machines)) }));
+    }
     let ids = product_ids(&machines);
     let (status, products) = (site.status().await?, site.products(ids).await?);
     own_prices(&user, &mut machines).await?;
-    let title = t!("my-balance-buy-something");
     let main = html! {
         h1 { (title) }
-        @for view in machines.iter().filter(|view| view.door.is_none()) {
+        @for view in &machines {
             h2 { (dctrl_ui::features::names::machine(view)) }
             @let machine = view.machine.clone().unwrap_or_default();
             @let own = user.own_account(&machine.site).await?;

@@ -122,3 +122,30 @@ fn personal_details_are_opened_once_for_each_reader_and_never_for_the_start_page
         .open("/desk/members")
         .assert_lacks("carla@example.org");
 }
+
+#[test]
+fn among_many_machines_a_member_first_chooses_one() {
+    let federation = Federation::start();
+    let mut alice = federation.user("alice").browser();
+    alice.open("/me/buy").assert_shows("Club-Mate");
+    for number in 2..=6 {
+        let key = dctrl_auth::Identity::from_seed(&[number; 32]);
+        let (key, curve_key) = (
+            hex::encode(key.public_key()),
+            hex::encode(key.curve_public()),
+        );
+        let machine = serde_json::json!({"id": format!("m{number}"), "site": "alpha", "key": key, "curve_key": curve_key});
+        let operator = federation.operator();
+        let answer = operator.rest().act(
+            &operator.identity(),
+            "machine.set",
+            &serde_json::json!({"machine": machine}),
+        );
+        assert_eq!(answer.status, 200, "{}", answer.body);
+    }
+    alice
+        .reload()
+        .assert_lacks("Club-Mate")
+        .follow("M1")
+        .assert_shows("Club-Mate");
+}
