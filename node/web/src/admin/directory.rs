@@ -51,7 +51,6 @@ type VaultState = Option<watch::Receiver<Option<Arc<Keyring>>>>;
 struct Slot {
     owner: Owner,
     directory: Shared,
-
     size: usize,
     /// The task that forgets it in time.
     timer: AbortHandle,
@@ -75,7 +74,6 @@ impl Directories {
     /// The owner's directory, which may be new and empty.
     fn of(&self, owner: Owner, vault: VaultState) -> Shared {
         let mut slots = self.lock();
-
         let slot = match slots.iter().position(|slot| slot.owner == owner) {
             Some(at) => slots.remove(at),
             None => {
