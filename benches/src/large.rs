@@ -7,7 +7,11 @@ mod history;
 mod pages;
 mod verdict;
 
-use std::{path::Path, process::ExitCode, time::Duration};
+use std::{
+    path::{Path, PathBuf},
+    process::ExitCode,
+    time::Duration,
+};
 
 use anyhow::{Context, Result};
 use clap::Args;
@@ -39,6 +43,10 @@ pub struct Arguments {
     /// Years of the large federation; the small one has one
     #[arg(long, default_value_t = 5, value_parser = clap::value_parser!(u32).range(1..=10))]
     pub years: u32,
+    /// Keep the written histories in this folder, and use them again if they are there. They last
+    /// for a day, after which their exchange rate and billing date are too old
+    #[arg(long, value_name = "FOLDER")]
+    pub histories: Option<PathBuf>,
     /// Keep the nodes' folders and logs
     #[arg(long)]
     pub keep: bool,
@@ -104,28 +112,41 @@ impl Results {
     }
 }
 
-async fn measure(
+async fn make_both(
     arguments: &Arguments,
     programs: &Programs,
     folder: &Path,
-    result: &mut Results,
-) -> Result<()> {
+    story: &mut Story,
+) -> Result<[Club; 2]> {
     let mut make = async |name: &str, members: u32, years| {
         let size = Size {
             members,
             machines: members / 50,
             years,
         };
-        result.story.step(format!(
+        story.step(format!(
             "Writing {years} years of {members} members and {} machines",
             size.machines
         ));
-        Club::make(programs.clone(), folder.join(name), size).await
+        let kept = arguments
+            .histories
+            .as_ref()
+            .map(|all| all.join(format!("{members}-{years}")));
+        Club::make(programs.clone(), &folder.join(name), size, kept).await
     };
-    let mut clubs = [
+    Ok([
         make("small", arguments.members, 1).await?,
         make("large", arguments.members * FACTOR, arguments.years).await?,
-    ];
+    ])
+}
+
+async fn measure(
+    arguments: &Arguments,
+    programs: &Programs,
+    folder: &Path,
+    result: &mut Results,
+) -> Result<()> {
+    let mut clubs = make_both(arguments, programs, folder, &mut result.story).await?;
     result
         .story
         .step("Starting both. Each line has the small one, the large one, and their ratio");

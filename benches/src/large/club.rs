@@ -9,6 +9,7 @@ use std::{
 
 use anyhow::{Context, Result, ensure};
 use dctrl_auth::{Identity, fresh_request_id};
+use dctrl_proto::genesis::cluster_id;
 use dctrl_proto::v1::{GetMembershipRequest, Stage, SubmitRequest, VendQuote, VendState};
 use dctrl_testnet::{Federation, MACHINE, Options, Programs, SLOT_SATS, now_ms, until};
 use tokio::{process::Command, task::spawn_blocking};
@@ -18,7 +19,7 @@ use crate::import;
 
 /// The fewest purchases that are timed beside a job. A short job is repeated meanwhile.
 const PURCHASES_MIN: usize = 15;
-const JOB_LIMIT: Duration = Duration::from_secs(900);
+const JOB_LIMIT: Duration = Duration::from_secs(1800);
 const NO_SPACING: (&str, &str) = ("DCTRL_AGENT__SPACING_MS", "0");
 
 pub(super) struct Club {
@@ -41,20 +42,45 @@ pub(super) enum Job {
 }
 
 impl Club {
-    /// Makes it and writes its history, but starts nothing.
-    pub(super) async fn make(programs: Programs, dir: PathBuf, size: Size) -> Result<Self> {
-        let federation = Federation::init(
-            Options {
-                nodes: 1,
-                ..Options::default()
-            },
-            programs,
-            &dir,
-        )
-        .await?;
+    /// Makes it with its history, and leaves it stopped. If there is a folder `kept`, that is
+    /// copied instead; otherwise it becomes a copy.
+    pub(super) async fn make(
+        programs: Programs,
+        dir: &Path,
+        size: Size,
+        kept: Option<PathBuf>,
+    ) -> Result<Self> {
+        let options = Options {
+            nodes: 1,
+            ..Options::default()
+        };
+        if let Some(kept) = kept.as_ref().filter(|kept| kept.exists()) {
+            copy(kept, dir).await?;
+            return Self::of(Federation::resume(options, programs, dir)?, size);
+        }
+        let (federation, folder) = (
+            Federation::init(options, programs, dir).await?,
+            dir.to_owned(),
+        );
+        spawn_blocking(move || history::write(&folder, size)).await??;
+        // The node writes its event log, which it would have written over the years.
+        let mut club = Self::of(federation, size)?;
+        club.start().await?;
+        club.federation.stop().await;
+        if let Some(kept) = kept {
+            copy(dir, &kept.with_extension("part")).await?;
+            fs::rename(kept.with_extension("part"), kept)?;
+        }
+        Ok(club)
+    }
+
+    fn of(federation: Federation, size: Size) -> Result<Self> {
+        let dir = federation.dir();
         let key = |name: &str| Identity::load(&dir.join(format!("keys/{name}.key")));
         let (buyer, operator) = (key("alice")?, key("operator")?);
-        let cluster = spawn_blocking(move || history::write(&dir, size)).await??;
+        let cluster = cluster_id(&serde_json::from_slice(&fs::read(
+            dir.join("genesis.json"),
+        )?)?);
         let browser = |user| Browser::new(&federation.pages_url(0), user, cluster);
         Ok(Self {
             operator: browser(operator),
@@ -233,4 +259,21 @@ impl Club {
         tokio::fs::remove_dir_all(copy).await?;
         Ok(took)
     }
+}
+
+/// Copies a folder, and waits for the disk so that the copy does not slow down what is measured.
+async fn copy(from: &Path, to: &Path) -> Result<()> {
+    fs::create_dir_all(to.parent().context("no folder")?)?;
+    let copied = Command::new("cp")
+        .arg("-aT")
+        .args([from, to])
+        .status()
+        .await?;
+    let synced = Command::new("sync").arg("-f").arg(to).status().await?;
+    ensure!(
+        copied.success() && synced.success(),
+        "{} was not copied",
+        from.display()
+    );
+    Ok(())
 }

@@ -46,9 +46,9 @@ fn machine_id(number: u32) -> String {
     format!("machine-{number:03}")
 }
 
-/// Writes the history into a folder that `dctrl testnet init` has made, and returns the federation's
-/// id. Call it on a thread that may block, while nothing else in this process needs the clock.
-pub(super) fn write(dir: &Path, size: Size) -> Result<[u8; 32]> {
+/// Writes the history into a folder that `dctrl testnet init` has made. Call it on a thread that
+/// may block, while nothing else in this process needs the clock.
+pub(super) fn write(dir: &Path, size: Size) -> Result<()> {
     let days = 365 * size.years;
     clock::set_behind(DAY * days);
     let genesis = backdate(&dir.join("genesis.json"))?;
@@ -76,8 +76,7 @@ pub(super) fn write(dir: &Path, size: Size) -> Result<[u8; 32]> {
         clock::set_behind(DAY * (days - 1 - day));
         club.live(&mut writer, day)?;
     }
-    writer.filling.stop()?;
-    Ok(writer.cluster)
+    writer.filling.stop()
 }
 
 /// Moves the genesis to the clock's time. One price a day has to be enough, and the purchases that are

@@ -47,7 +47,7 @@ struct State {
     genesis: Option<Hash>,
     /// Positions of the backends whose block 0 was seen to be that.
     confirmed: BTreeSet<usize>,
-    /// All that was passed to [`ChainSource::follow`].
+    /// What was passed to [`ChainSource::follow`], and some backend does not know yet.
     scripts: Vec<Vec<u8>>,
     /// How many of them have been sent to each backend.
     scripts_sent: Vec<usize>,
@@ -203,6 +203,14 @@ impl ChainAdaptor {
         let mut state = self.state();
         if let Some(scripts_sent) = state.scripts_sent.get_mut(index) {
             *scripts_sent += unsent.len();
+        }
+        let known = state.scripts_sent.iter().copied().min().unwrap_or(0);
+        if known > 0 {
+            state.scripts = state.scripts.split_off(known);
+            state
+                .scripts_sent
+                .iter_mut()
+                .for_each(|sent| *sent -= known);
         }
         state.lowest = state.lowest.into_iter().chain(lowest).min();
         Ok(())

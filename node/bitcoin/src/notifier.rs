@@ -305,7 +305,10 @@ impl Notifier {
                 .confirm(&self.adaptor, self.config.genesis_hash)?;
             self.confirmed = true;
         }
-        let fresh = self.staging.sight.watch.fresh();
+        let fresh = match self.checker {
+            Some(_) => self.staging.sight.watch.fresh(),
+            None => Vec::new(),
+        };
         let refreshed = self
             .staging
             .sight

@@ -78,7 +78,7 @@ pub fn free_ports() -> Result<Ports> {
         .context("found no free range of ports")
 }
 
-fn take(base: u16) -> Option<Ports> {
+pub(crate) fn take(base: u16) -> Option<Ports> {
     let held = TcpListener::bind((Ipv4Addr::LOCALHOST, base + HELD)).ok()?;
     all_free(base).then_some(Ports { base, _held: held })
 }

@@ -226,7 +226,11 @@ impl Service {
         let asker = Asker::of(request.metadata(), &self.gateway, "").map_err(refused)?;
         asker.require(EVERYTHING).map_err(refused)?;
         let wish = Wish::new(&asker, request.metadata(), &self.gateway).map_err(refused)?;
-        let (id, shown) = (request.into_inner().member_id, asker.clone());
+        let GetPersonalDataRequest {
+            member_id: id,
+            receipts_from,
+        } = request.into_inner();
+        let shown = asker.clone();
         let own = self.read_for(asker.clone(), move |snapshot, _| {
             let caller = shown.caller(snapshot)?;
             query::require_details(snapshot, &caller, &id)?;
@@ -236,6 +240,14 @@ impl Service {
         let turn = Arc::clone(&self.reports).acquire_owned().await;
         self.read_texts(asker, move |snapshot, reader, decryptor| {
             let _turn = turn;
+            if is_own && !receipts_from.is_empty() {
+                return Ok(personal::signed_by(
+                    snapshot,
+                    &id,
+                    &receipts_from,
+                    personal::RECEIPTS_MAX,
+                )?);
+            }
             let mut data = personal::personal_data(snapshot, reader, &id, is_own)?;
             let mut view = [MembershipView {
                 person: data.person.clone(),

@@ -171,6 +171,25 @@ async function fillPickers({ target }) {
   }
 }
 
+/**
+ * The names that a field suggests come when somebody turns to its form.
+ * @param {Event} event
+ */
+async function fillSuggestions({ target }) {
+  const list = document.querySelector("#members[data-later]");
+  if (!list || !(target instanceof Element)) return;
+  if (!target.closest("form")?.querySelector("[list=members]")) return;
+  list.removeAttribute("data-later");
+  const url = new URL(location.href);
+  url.searchParams.set("pick", "all");
+  const asked = fetch(url, { headers: { accept: "text/html" } });
+  const text = await asked.then((answer) => answer.text()).catch(() => "");
+  const whole = new DOMParser().parseFromString(text, "text/html").getElementById("members");
+  if (whole) list.replaceChildren(...whole.children);
+  else list.setAttribute("data-later", "");
+}
+
+document.addEventListener("focusin", fillSuggestions);
 document.addEventListener("toggle", fillPickers, true);
 document.addEventListener("focusin", fillPickers);
 

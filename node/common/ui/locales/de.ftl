@@ -6536,3 +6536,6 @@ stickers-code-of = Der Lightning-Code von Fach { $slot }
 stickers-scan = Zum Kaufen mit einem Lightning-Wallet scannen
 inputs-show-all-members = Alle Mitglieder zur Auswahl anzeigen
 undo-check = Prüfen, was ein Rückgängigmachen bewirkt
+data-copy-in-parts = Du hast so viele Aktionen signiert, dass ihre Belege auf mehrere Teile verteilt sind. Jeder Teil hat eine eigene Datei.
+data-copy-next-part = Nächster Teil
+equipment-choose-machine = Diesen Automaten wählen

@@ -4825,3 +4825,6 @@ stickers-code-of = The Lightning code of slot { $slot }
 stickers-scan = Scan with a Lightning wallet to buy
 inputs-show-all-members = Show all members to choose from
 undo-check = Check what an undo would do
+data-copy-in-parts = You have signed so many actions that their receipts come in several parts. Each part has its own file.
+data-copy-next-part = Next part
+equipment-choose-machine = Choose this machine

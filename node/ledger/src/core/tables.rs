@@ -33,7 +33,8 @@ pub(crate) fn walk<'s>(
     walk_after(state, prefix, None)
 }
 
-fn walk_after<'s>(
+/// Those of [`walk`] whose keys are greater than `after`.
+pub(crate) fn walk_after<'s>(
     state: &'s dyn StateRead,
     prefix: impl AsRef<[u8]> + 's,
     mut after: Option<Vec<u8>>,

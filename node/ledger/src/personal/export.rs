@@ -1,16 +1,22 @@
 //! Collects everything that the state has about one member.
 
+use std::collections::BTreeSet;
+
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{BusBody, JournalEntry, MemberId, Passage, PersonalData, Receipt, Refusal};
+use dctrl_proto::v1::{BusBody, JournalEntry, MemberId, Passage, PersonalData, Refusal};
 
 use crate::StateRead;
 use crate::club::{clubs, contracts, doors, fobs, reports};
 use crate::core::audience::{Audience, Reader, Whose};
 use crate::core::records::{RecordEvent, Source, sources};
+use crate::core::refuse::invalid;
 use crate::core::{keys, receipts, tables};
 use crate::identity::{machine_records, members, visibility};
 use crate::jobs::email;
 use crate::money::books;
+
+/// An operator signs hundreds of thousands of actions, whose receipts come in parts of this size.
+pub const RECEIPTS_MAX: usize = 2_000;
 
 /// All that is stored about a member except their details, with its texts still encrypted. It reads
 /// whole tables. `is_own` says that the member is asking; others get only what `reader` may see.
@@ -23,7 +29,8 @@ pub fn personal_data(
     member_id: &MemberId,
     is_own: bool,
 ) -> Result<PersonalData, Refusal> {
-    let (member, meta) = (members::require(state, member_id)?, tables::meta(state));
+    members::require(state, member_id)?;
+    let meta = tables::meta(state);
     let may_read =
         |site_id| is_own || clubs::query::require_site_reader(state, reader, &site_id).is_ok();
     let is_shown = |one: &Passage| {
@@ -44,11 +51,10 @@ pub fn personal_data(
     }
     let is_theirs =
         |one: &Passage| one.member_id == member_id || fobs.iter().any(|fob| fob.id == one.fob_id);
-    let signed = members::all_keys(&member)
-        .filter(|_| is_own)
-        .flat_map(|key| receipts_of(state, key));
-    let mut receipts: Vec<Receipt> = signed.collect();
-    receipts.sort_by_key(|one| one.height);
+    let signed = match is_own {
+        true => signed_by(state, member_id, "", RECEIPTS_MAX)?,
+        false => PersonalData::default(),
+    };
     let history = reports::log::rows(state, meta.height).filter(|row| {
         matches!(&row.event, Some(Event::Membership(one)) if one.member_id == member_id && may_read(one.site_id.clone()))
     });
@@ -66,8 +72,7 @@ pub fn personal_data(
         person: clubs::query::view(state, member_id).person,
         records,
         fobs,
-        receipts,
-        ..PersonalData::default()
+        ..signed
     })
 }
 
@@ -120,10 +125,47 @@ fn journal(state: &dyn StateRead, member_id: &MemberId) -> Vec<JournalEntry> {
         .collect()
 }
 
-fn receipts_of(state: &dyn StateRead, key: &[u8]) -> Vec<Receipt> {
-    let prefix = keys::request(key, &[]);
-    let requests = tables::walk(state, &prefix);
-    requests
-        .filter_map(|(_, action_id)| receipts::find(state, &action_id))
-        .collect()
+/// One part of the receipts of what a member's present keys have signed, oldest first. `from` is
+/// empty, or `more_receipts` of the part before. The parts go by request id, not by time.
+///
+/// # Errors
+/// NOTFOUND, or `from` is no cursor.
+pub fn signed_by(
+    state: &dyn StateRead,
+    member_id: &MemberId,
+    from: &str,
+    limit: usize,
+) -> Result<PersonalData, Refusal> {
+    let (member, meta) = (members::require(state, member_id)?, tables::meta(state));
+    let from = hex::decode(from).map_err(|_| {
+        invalid(
+            "page.after",
+            "receipts_from",
+            "The cursor is not from this list.",
+        )
+    })?;
+    let prefixes =
+        BTreeSet::from_iter(members::all_keys(&member).map(|key| keys::request(key, &[])));
+    let mut requests = prefixes.iter().flat_map(|prefix| {
+        tables::walk_after(
+            state,
+            prefix,
+            Some(from.clone()).filter(|from| from >= prefix),
+        )
+    });
+    let part = Vec::from_iter(requests.by_ref().take(limit));
+    let mut receipts = Vec::from_iter(part.iter().filter_map(|(_, id)| receipts::find(state, id)));
+    receipts.sort_by_key(|one| one.height);
+    Ok(PersonalData {
+        height: meta.height,
+        time_ms: meta.time_ms,
+        member_id: member_id.clone(),
+        receipts,
+        more_receipts: requests
+            .next()
+            .and(part.last())
+            .map(|(key, _)| hex::encode(key))
+            .unwrap_or_default(),
+        ..PersonalData::default()
+    })
 }

@@ -52,6 +52,7 @@ pub(crate) static FEATURE: Feature = Feature {
         shown: |_, _, _| Ok(()),
     }],
     derived: &[Derived::Index(&SLOTS_BY_PRODUCT)],
+    watched: &[keys::SLOTS],
     ..Feature::NONE
 };
 

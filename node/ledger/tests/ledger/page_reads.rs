@@ -237,7 +237,10 @@ fn a_members_pages_read_as_much_in_a_large_federation_as_in_a_small_one() {
 fn the_cache_changes_no_answer_in_newer_and_older_states() {
     let mut node = Node::new(2);
     let mut states = vec![node.all.state.clone()];
-    let changes: [&dyn Fn(&mut Node); 6] = [
+    let changes: [&dyn Fn(&mut Node); 7] = [
+        &|node| {
+            node.does(OPERATOR, "slot.set", json!({"machine_id": "m1", "slot": "A0", "product_id": query::slots(&node.all.state, &"m1".into())[0].product_id, "capacity": 5}))
+        },
         &|node| node.site(OPERATOR, "attic", "shop"),
         &|node| node.door(OPERATOR, "hatch", 92, "attic"),
         &|node| node.quote(BOB, "bob"),
@@ -315,4 +318,29 @@ fn a_custodian_reads_everybody_when_a_custodian_has_changed_or_changes_were_miss
     node.all.makes(BOB, "person.set", details);
     let (_, third) = node.reads(|state| query::person_changes(state, Some(second.seen)));
     assert!(!third.is_partial && third.persons.len() == 3);
+}
+
+#[test]
+fn a_list_of_machines_does_not_read_their_slots_again() {
+    let mut node = Node::new(2);
+    let list = |node: &Node| {
+        node.reads(|state| ask(state, "machines"));
+        node.reads(|state| ask(state, "machines")).0
+    };
+    let before = list(&node);
+    let product_id = &query::slots(&node.all.state, &"m1".into())[0].product_id;
+    node.does(
+        OPERATOR,
+        "slot.set",
+        json!({"machine_id": "m1", "slot": "A0", "product_id": product_id, "capacity": 5}),
+    );
+    assert_eq!(list(&node), before);
+    let (_, views) = node
+        .reads(|state| query::machines(state, &Reader::Officer, 9, "", &MachineId::NONE, 0).rows);
+    for view in views {
+        assert_eq!(
+            view.slots,
+            query::slots(&node.all.state, &view.machine.unwrap().id)
+        );
+    }
 }

@@ -1,7 +1,7 @@
 //! Text keys, erasure, the expiry of traces, and the last data custodian.
 
 use dctrl_ledger::audience::Reader;
-use dctrl_ledger::personal::Viewer;
+use dctrl_ledger::personal::{Viewer, signed_by};
 use dctrl_ledger::{StateRead, query};
 use dctrl_proto::action::action_id;
 use dctrl_proto::text::{self, Encrypted};
@@ -437,5 +437,27 @@ fn keys_for_one_operators_sites_leave_room_for_anothers_and_unclaimed_ones_go() 
     assert_eq!(
         [bobs, unclaimed].map(|id| query::text_key(&all.state, &id).is_some()),
         [true, false]
+    );
+}
+
+#[test]
+fn the_parts_of_a_members_receipts_hold_each_of_them_once() {
+    let (club, operator) = (club(), "operator".into());
+    let whole = signed_by(&club.state, &operator, "", usize::MAX).unwrap();
+    assert!(whole.receipts.len() > 3 && whole.more_receipts.is_empty());
+    for limit in [1, 3, whole.receipts.len()] {
+        let (mut all, mut from) = (Vec::new(), String::new());
+        for _ in 0..whole.receipts.len().div_ceil(limit) {
+            let part = signed_by(&club.state, &operator, &from, limit).unwrap();
+            assert!(part.receipts.len() <= limit);
+            all.extend(part.receipts);
+            from = part.more_receipts;
+        }
+        all.sort_by_key(|one| one.height);
+        assert_eq!((&all, from.as_str()), (&whole.receipts, ""));
+    }
+    assert_eq!(
+        signed_by(&club.state, &operator, "xy", 3).unwrap_err().rule,
+        "page.after"
     );
 }

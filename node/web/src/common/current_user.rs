@@ -27,6 +27,7 @@ use tonic::{Request, Status, metadata::MetadataMap};
 
 use super::{
     error::ErrorPage,
+    query::QueryParams,
     records::Records,
     response,
     service::{reply_or_refusal, with_credentials},
@@ -256,14 +257,19 @@ impl CurrentUser {
         self.call(ids, |api, it| api.names(it)).await.map(Names)
     }
 
-    /// Loads the names of everybody who has a role at these sites.
-    pub(crate) async fn members_at(
+    /// Suggests everybody who has a role where the user has this permission, once the browser asks.
+    pub(crate) async fn suggested_members(
         &self,
-        sites: impl Iterator<Item = &SiteId>,
-    ) -> Result<Names, Refusal> {
-        let prefixes = sites.map(|id| format!("{id}/")).collect();
+        permission: Permission,
+        params: &QueryParams,
+    ) -> Result<Markup, Refusal> {
+        if params.text("pick") != "all" {
+            return Ok(form::members(None));
+        }
+        let prefixes = self.sites(permission).map(|id| format!("{id}/")).collect();
         let roles = self.records_by_id("role", prefixes).await?.roles;
-        self.names(roles.iter().map(|row| &row.member_id)).await
+        let names = self.names(roles.iter().map(|row| &row.member_id)).await?;
+        Ok(form::members(Some(&names)))
     }
 
     /// Whether the user has this role in the federation.

@@ -21,6 +21,8 @@ use crate::common::{
 
 pub(crate) const PATH: &str = "/me/things";
 const PAGE_SIZE: u32 = 50;
+/// Of more machines than this, one is chosen before goods are sent from it.
+const MACHINES_MAX: usize = 5;
 
 /// Pairs of site id and name.
 type Sites<'s> = [(&'s str, &'s str)];
@@ -52,19 +54,20 @@ pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Respo
         .filter(|(id, _)| user.has(Permission::Stock, &(*id).into()))
         .collect();
     let machines = user.own_machines(&[Permission::Stock], false).await?;
-    let mut names = user.members_at(user.sites(Permission::Stock)).await?;
+    let members = user.suggested_members(Permission::Stock, &params).await?;
     let borrowers: Vec<_> = all
         .assets
         .iter()
         .flat_map(|it| {
             let reserving = it.reservations.iter().map(|one| &one.member_id);
-            reserving.chain([&it.holder_id])
+            let earlier = it.history.iter().map(|one| &one.member_id);
+            reserving.chain(earlier).chain([&it.holder_id])
         })
         .collect();
-    names.0.extend(user.names(borrowers).await?.0);
+    let names = user.names(borrowers).await?;
     let main = html! {
         h1 data-still { (t!("equipment-things")) }
-        @if manages { (form::members(&names)) }
+        @if manages { (members) }
         (navigation(PATH))
         section {
             h2 { (t!("equipment-to-borrow")) }
@@ -82,7 +85,7 @@ pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Respo
             section id="shipments" {
                 h2 { (t!("equipment-goods-on-their-way")) }
                 ul class="rows" { @for one in &all.shipments { (shipment(&machines, one)) } }
-                @for view in machines.iter().filter(|view| !view.slots.is_empty()) { (send(&sites, view)) }
+                (senders(&sites, &machines, params.text("machine")))
             }
         }
     };
@@ -175,6 +178,25 @@ fn shipment(machines: &[MachineView], it: &Shipment) -> Markup {
                         (action_form(&t!("equipment-put-into-of", slot = slot.slot, machine = slot.machine_id), "stock.receive", &body, &form::count(&t!("equipment-how-many"), "units", fits.into())))
                     }
                 }
+            }
+        }
+    }
+}
+
+fn senders(sites: &Sites<'_>, machines: &[MachineView], chosen: &str) -> Markup {
+    let all = Vec::from_iter(machines.iter().filter(|view| !view.slots.is_empty()));
+    let ids = Vec::from_iter(
+        all.iter()
+            .flat_map(|view| &view.machine)
+            .map(|one| one.id.as_str()),
+    );
+    let has_choice = all.len() > MACHINES_MAX;
+    html! {
+        @for (view, id) in all.iter().zip(&ids) { @if !has_choice || *id == chosen { (send(sites, view)) } }
+        @if has_choice {
+            form action={(PATH) "#shipments"} {
+                label { (t!("machines-machine")) select name="machine" { @for id in &ids { option selected[*id == chosen] { (id) } } } }
+                div class="acts" { button class="act second" { (t!("equipment-choose-machine")) } }
             }
         }
     }

@@ -22,7 +22,7 @@ pub(crate) fn link(user: &CurrentUser, member_id: &MemberId) -> Markup {
     }
 }
 
-/// `GET /me/data`. The query can name another `member`.
+/// `GET /me/data`. The query can name another `member`, or the part to go on `from`.
 pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Response, ErrorPage> {
     let member_id = Some(params.id("member"))
         .filter(|id: &MemberId| !id.is_empty())
@@ -32,10 +32,15 @@ pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Respo
     } else {
         t!("data-copy-all-data-about", member_id = member_id)
     };
+    let receipts_from = params.text("from").to_owned();
     let data = user
-        .call(GetPersonalDataRequest { member_id }, |api, it| {
-            api.get_personal_data(it)
-        })
+        .call(
+            GetPersonalDataRequest {
+                member_id,
+                receipts_from,
+            },
+            |api, it| api.get_personal_data(it),
+        )
         .await?;
     let file = serde_json::to_string_pretty(&data).unwrap_or_default();
     let main = html! {
@@ -44,8 +49,10 @@ pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Respo
         @if data.member_id != user.member.id {
             p class="notice" { (t!("data-copy-texts-that-are-not")) }
         }
+        @if !data.more_receipts.is_empty() { p class="notice" { (t!("data-copy-in-parts")) } }
         div class="acts" {
             a class="act second" id="download" download={(data.member_id) ".json"} href=(data_url("application/json", &file)) { (t!("data-copy-download-as-json")) }
+            @if !data.more_receipts.is_empty() { a class="act third" id="next" href={(PATH) "?from=" (data.more_receipts)} { (t!("data-copy-next-part")) } }
         }
         @for section in sections(&data) {
             section { details open[section.is_main] {

@@ -86,6 +86,16 @@ fn long_lists_are_paged_sorted_searched_and_follow_each_change() {
             .contains("data-rest=\"/desk/people?site=alpha&amp;pick=all\"")
     );
     assert!(options(&mut admin, "/desk/people?pick=all") >= 210);
+    let suggested = |admin: &mut Browser, path| {
+        admin
+            .open(path)
+            .response()
+            .body
+            .matches("label=\"Member ")
+            .count()
+    };
+    assert_eq!(suggested(&mut admin, "/me/things"), 0);
+    assert_eq!(suggested(&mut admin, "/me/things?pick=all"), 210);
 }
 
 #[test]
@@ -142,10 +152,21 @@ fn among_many_machines_a_member_first_chooses_one() {
             &serde_json::json!({"machine": machine}),
         );
         assert_eq!(answer.status, 200, "{}", answer.body);
+        operator.cli(&format!(
+            "slots set --machine m{number} --slot A1 --product club-mate --capacity 5"
+        ));
     }
     alice
         .reload()
         .assert_lacks("Club-Mate")
         .follow("M1")
         .assert_shows("Club-Mate");
+    federation
+        .operator()
+        .browser()
+        .open("/me/things")
+        .assert_lacks("Send goods from")
+        .submit("Choose this machine", &[("Machine", "m3")])
+        .assert_shows("Send goods from m3")
+        .assert_lacks("Send goods from m1");
 }

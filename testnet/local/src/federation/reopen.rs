@@ -1,4 +1,4 @@
-//! A stored federation, run again on ports that are free now.
+//! Runs a stored federation again.
 
 use std::{fs, path::Path};
 
@@ -6,7 +6,7 @@ use anyhow::{Context, Result};
 
 use super::{API_PORT, BUS_PORT, Federation, GOSSIP_PORT, NODE_PORTS, Options, RPC_PORT};
 use crate::{
-    ports::{CHAIN, free_ports},
+    ports::{CHAIN, free_ports, take},
     programs::Programs,
 };
 
@@ -20,9 +20,7 @@ impl Federation {
     pub fn reopen(programs: Programs, dir: &Path) -> Result<Self> {
         let (cli, node) = (dir.join("dctrl.toml"), dir.join("node-1/node.toml"));
         let settings = fs::read_to_string(&cli)?;
-        let (_, api) = settings.split_once("127.0.0.1:").context("no node")?;
-        let (api, _) = api.split_once('"').context("no port")?;
-        let (old, ports) = (api.parse::<u16>()? - API_PORT, free_ports()?);
+        let (old, ports) = (base_port(&settings)?, free_ports()?);
         let addresses = |offset: u16| [old, ports.base()].map(|base| address(base + offset));
         let moved = |text: String| {
             let all = (0..NODE_PORTS).chain([CHAIN]).map(addresses);
@@ -39,6 +37,23 @@ impl Federation {
         };
         Self::of(options, programs, dir, ports)
     }
+
+    /// Takes over a folder that [`Self::init`] made with these options, on the ports that it had.
+    ///
+    /// # Errors
+    /// If the folder is not like that, or one of the ports is in use.
+    pub fn resume(options: Options, programs: Programs, dir: &Path) -> Result<Self> {
+        let base = base_port(&fs::read_to_string(dir.join("dctrl.toml"))?)?;
+        let ports = take(base).with_context(|| format!("the ports from {base} on are in use"))?;
+        Self::of(options, programs, dir, ports)
+    }
+}
+
+/// From the settings of the command line.
+fn base_port(settings: &str) -> Result<u16> {
+    let (_, api) = settings.split_once("127.0.0.1:").context("no node")?;
+    let (api, _) = api.split_once('"').context("no port")?;
+    Ok(api.parse::<u16>()? - API_PORT)
 }
 
 fn address(port: u16) -> String {

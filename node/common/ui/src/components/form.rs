@@ -127,11 +127,14 @@ pub fn member(label: &str, name: &str, value: &str) -> Markup {
     }
 }
 
-/// The members that the page's [`member`] fields suggest.
+/// The members that the page's [`member`] fields suggest. Without `names`, the browser asks for the
+/// page again with `pick=all` when somebody turns to such a field.
 #[must_use]
-pub fn members(names: &Names) -> Markup {
+pub fn members(names: Option<&Names>) -> Markup {
     html! {
-        datalist id="members" { @for id in names.0.keys() { option value=(id) label=(names.with_id(id)) {} } }
+        datalist id="members" data-later[names.is_none()] {
+            @if let Some(names) = names { @for id in names.0.keys() { option value=(id) label=(names.with_id(id)) {} } }
+        }
     }
 }
 

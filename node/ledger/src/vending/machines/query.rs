@@ -4,12 +4,13 @@ use dctrl_proto::v1::{Machine, MachineId, MachineView, Refusal, SiteId};
 
 use crate::StateRead;
 use crate::core::audience::Reader;
+use crate::core::cache::Cached;
 use crate::core::page::{Page, kept_by_id};
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::sites::{self, rights};
 use crate::identity::{machine_records, visibility};
-use crate::vending::catalogue::query::slots;
+use crate::vending::catalogue::query::{AllSlots, slots};
 use crate::vending::conditions;
 use crate::vending::machines::{lease, records, sellable};
 
@@ -114,6 +115,7 @@ fn views(
 ) -> Vec<MachineView> {
     let scope = Scope::open(state, 0, now_ms);
     let view = scope.view();
+    let all_slots = (machines.len() > 1).then(|| AllSlots::of(state));
     let show = |mut machine: Machine| {
         let door = machine_records::door(state, &machine.id);
         let works = match door {
@@ -131,7 +133,9 @@ fn views(
             machine.queue.clear();
         }
         MachineView {
-            slots: slots(state, &machine.id),
+            slots: all_slots
+                .as_ref()
+                .map_or_else(|| slots(state, &machine.id), |all| all.get(&machine.id)),
             not_sellable,
             door: door.map(|door| {
                 if follows {

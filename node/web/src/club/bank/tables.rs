@@ -198,7 +198,7 @@ pub(super) fn render(admin: &Admin, matched: &Matched) -> Markup {
         div class="stack" {
             @if unclear.count() > 0 {
                 (parts::card(&t!("bank-need-decision", count = unclear.count()), &html! {}, &html! {
-                    small { (t!("bank-what-you-skip-is")) } (parts::table_or(&unclear, "")) (form::members(&people.names))
+                    small { (t!("bank-what-you-skip-is")) } (parts::table_or(&unclear, "")) (form::members(Some(&people.names)))
                 }))
             }
             (parts::card(&t!("bank-matched", count = paying.count()), &html! {}, &parts::table_or(&paying, &t!("bank-no-new-transfer-matches"))))

@@ -73,10 +73,10 @@ pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Respo
     }
     let title = heading(terms.kind());
     let records = user.records(&["site", "club"]).await?;
-    let names = user.members_at(user.sites(Permission::Manage)).await?;
+    let members = user.suggested_members(Permission::Manage, &params).await?;
     let main = html! {
         h1 data-still { (title) }
-        (form::members(&names))
+        (members)
         (navigation(contracts::PATH))
         @if has_terms {
             (review(&before, &terms))

@@ -50,6 +50,11 @@ pub(super) async fn go(
         .touch("#asset-broom-1 .asset-lend summary")
         .await?;
     admin_browser.browser.fill("member_id", "bob").await?;
+    // The names have come, now that the field is used.
+    admin_browser
+        .browser
+        .read("#members option[value=bob]")
+        .await?;
     admin_browser
         .browser
         .touch("#asset-broom-1 .asset-lend button")
