@@ -23,6 +23,7 @@ mod https;
 mod join;
 pub mod lightning;
 pub mod log_folder;
+pub mod memory;
 mod operations;
 mod pages;
 mod play_money;

@@ -258,6 +258,7 @@ impl From<EffectName> for dctrl_node::WorkerKind {
 }
 
 fn main() {
+    dctrl_node::memory::share_heaps();
     let arguments = Arguments::parse();
     log_through(
         arguments.log_json,

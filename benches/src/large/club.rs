@@ -2,6 +2,7 @@
 
 use std::{
     cell::Cell,
+    ffi::OsStr,
     fs,
     path::{Path, PathBuf},
     time::{Duration, Instant},
@@ -56,7 +57,10 @@ impl Club {
         };
         if let Some(kept) = kept.as_ref().filter(|kept| kept.exists()) {
             copy(kept, dir).await?;
-            return Self::of(Federation::resume(options, programs, dir)?, size);
+            let club = Self::of(Federation::resume(options, programs, dir)?, size)?;
+            // A node knows that it runs from a copy, and would only follow.
+            club.node_command(&["vouch".as_ref()]).await?;
+            return Ok(club);
         }
         let (federation, folder) = (
             Federation::init(options, programs, dir).await?,
@@ -104,7 +108,9 @@ impl Club {
         until(JOB_LIMIT, "the node to rest", async || {
             let before = crate::idle::cpu_ns(id)?;
             tokio::time::sleep(Duration::from_secs(1)).await;
-            Ok((crate::idle::cpu_ns(id)?.saturating_sub(before) < 50_000_000).then_some(()))
+            // The sum falls when a thread ends.
+            let used = crate::idle::cpu_ns(id)?.checked_sub(before);
+            Ok(used.filter(|ns| *ns < 50_000_000).map(drop))
         })
         .await
     }
@@ -242,22 +248,25 @@ impl Club {
     }
 
     async fn back_up(&self, copy: &Path) -> Result<Duration> {
+        let took = self
+            .node_command(&["backup".as_ref(), copy.as_ref()])
+            .await?;
+        tokio::fs::remove_dir_all(copy).await?;
+        Ok(took)
+    }
+
+    /// Times `dctrl-node` with these arguments.
+    async fn node_command(&self, arguments: &[&OsStr]) -> Result<Duration> {
         let mut command = Command::new(self.federation.programs().node());
         command
-            .arg("backup")
-            .arg(copy)
+            .args(arguments)
             .arg("--config")
             .arg(self.federation.node_dir(0).join("node.toml"));
         let begun = Instant::now();
         let said = command.kill_on_drop(true).output().await?;
-        let took = begun.elapsed();
-        ensure!(
-            said.status.success(),
-            "the backup failed: {}",
-            String::from_utf8_lossy(&said.stderr)
-        );
-        tokio::fs::remove_dir_all(copy).await?;
-        Ok(took)
+        let problem = String::from_utf8_lossy(&said.stderr);
+        ensure!(said.status.success(), "{arguments:?} failed: {problem}");
+        Ok(begun.elapsed())
     }
 }
 

@@ -25,8 +25,13 @@ const REPORT_KINDS: [&str; 8] = [
     "chores",
     "settlement",
 ];
-/// Pages that are reports in all but name.
-const COVER_ALL: [&str; 2] = ["/desk/import?undo=check", "/me/data"];
+/// Pages that go through all members or show all machines, with any query.
+const COVER_ALL: [&str; 4] = [
+    "/desk/import?undo=check",
+    "/desk/stock",
+    "/me/data",
+    "/shop",
+];
 /// Measured as a job of its own.
 const BACKUP: &str = "/desk/server/backup";
 const ANSWER_LIMIT: Duration = Duration::from_secs(300);
@@ -118,8 +123,11 @@ impl Browser {
                 .filter(|text| text.starts_with("<!"));
             let links = link.captures_iter(html.unwrap_or_default());
             waiting.extend(links.map(|one| one[1].replace("&amp;", "&")));
-            let covers_all =
-                html.is_none() || path.starts_with(REPORTS) || COVER_ALL.contains(&path.as_str());
+            let covers_all = html.is_none()
+                || path.starts_with(REPORTS)
+                || COVER_ALL
+                    .iter()
+                    .any(|all| path == *all || path.starts_with(&format!("{all}?")));
             found.insert(kind, (status == 200).then_some(Page { path, covers_all }));
         }
         Ok(found

@@ -139,7 +139,12 @@ impl Bench {
     }
 
     fn event(&mut self, topic: &str, event: Event) {
+        self.event_at(0, topic, event);
+    }
+
+    fn event_at(&mut self, time_ms: u64, topic: &str, event: Event) {
         let body = BusBody {
+            time_ms,
             topic: format!("machine.m1.{topic}"),
             event: Some(event),
             ..BusBody::default()

@@ -13,7 +13,7 @@
 use std::{
     collections::BTreeSet,
     sync::{
-        Mutex, MutexGuard, PoisonError,
+        Arc, Mutex, MutexGuard, PoisonError,
         atomic::{AtomicUsize, Ordering},
     },
 };
@@ -47,8 +47,9 @@ struct State {
     genesis: Option<Hash>,
     /// Positions of the backends whose block 0 was seen to be that.
     confirmed: BTreeSet<usize>,
-    /// What was passed to [`ChainSource::follow`], and some backend does not know yet.
-    scripts: Vec<Vec<u8>>,
+    /// What was passed to [`ChainSource::follow`], and some backend does not know yet. A backend
+    /// that stands by hears of nothing until it is followed.
+    scripts: Arc<Vec<Vec<u8>>>,
     /// How many of them have been sent to each backend.
     scripts_sent: Vec<usize>,
     /// Only the current backend is asked.
@@ -190,23 +191,22 @@ impl ChainAdaptor {
     /// Sends a backend the scripts that it does not know yet, and hears whether blocks
     /// that it has shown lacked something.
     fn send_scripts(&self, index: usize) -> Result<(), ChainError> {
-        let unsent = {
+        let (scripts, scripts_sent) = {
             let state = self.state();
-            let scripts_sent = state.scripts_sent.get(index).copied().unwrap_or(0);
-            state
-                .scripts
-                .get(scripts_sent..)
-                .unwrap_or_default()
-                .to_vec()
+            (
+                Arc::clone(&state.scripts),
+                state.scripts_sent.get(index).copied(),
+            )
         };
-        let lowest = self.ask(index, |client| client.follow(&unsent))?;
+        let unsent = scripts.get(scripts_sent.unwrap_or(0)..).unwrap_or_default();
+        let lowest = self.ask(index, |client| client.follow(unsent))?;
         let mut state = self.state();
         if let Some(scripts_sent) = state.scripts_sent.get_mut(index) {
             *scripts_sent += unsent.len();
         }
         let known = state.scripts_sent.iter().copied().min().unwrap_or(0);
         if known > 0 {
-            state.scripts = state.scripts.split_off(known);
+            state.scripts = Arc::new(state.scripts[known..].to_vec());
             state
                 .scripts_sent
                 .iter_mut()
@@ -353,7 +353,7 @@ impl ChainSource for ChainAdaptor {
         {
             let mut state = self.state();
             let room = SCRIPTS_MAX.saturating_sub(state.scripts.len());
-            state.scripts.extend(scripts.iter().take(room).cloned());
+            Arc::make_mut(&mut state.scripts).extend(scripts.iter().take(room).cloned());
         }
         self.send_scripts(self.current.load(Ordering::Relaxed))?;
         Ok(self.state().lowest.take())

@@ -204,3 +204,23 @@ fn with_a_lease_heartbeats_are_signs_of_life_until_it_is_half_over_or_something_
         "a node held the heartbeat back"
     );
 }
+
+#[test]
+fn a_lease_is_renewed_early_when_the_nodes_clocks_have_jumped_ahead() {
+    for (frame_ms, is_sign_of_life) in [(2_000_000, true), (5_000_000, false)] {
+        let mut bench = Bench::ready();
+        bench.pass(30_000);
+        bench.beacon_with_lease(2_000_000, 150_000);
+        bench.event_at(
+            frame_ms,
+            "report",
+            Event::Report(v1::MachineReported::default()),
+        );
+        bench.sent.clear();
+        bench.pass(30_000);
+        assert_eq!(
+            bench.sent.last().unwrap().sign_of_life.is_some(),
+            is_sign_of_life
+        );
+    }
+}

@@ -22,7 +22,11 @@ const SCHEMA: &str = "
     CREATE INDEX resting ON records (rests_on) WHERE rests_on IS NOT NULL;
     CREATE VIRTUAL TABLE terms USING fts5 (
         words, content = '', contentless_delete = 1, detail = none, tokenize = \"ascii tokenchars '-_'\"
-    );";
+    );
+    CREATE VIRTUAL TABLE uses USING fts5vocab (terms, instance);";
+
+/// If no more words than this begin like one that is asked for, each is asked for by itself.
+const COMPLETIONS_MAX: usize = 8;
 
 /// The records that are searched.
 pub struct Index(Connection);
@@ -147,6 +151,25 @@ impl Index {
         add.execute(params![number, terms.join(" ")]).map(drop)
     }
 
+    /// The parts of a question that find the terms with this beginning. SQLite reads a whole term's
+    /// records from the newest on and can stop early, but for a prefix it first merges all of them.
+    fn beginning_with(&self, begin: &str) -> Result<Vec<String>> {
+        let mut next = self
+            .0
+            .prepare_cached("SELECT term FROM uses WHERE term >= ?1 LIMIT 1")?;
+        let (mut terms, mut from) = (Vec::new(), begin.to_owned());
+        while terms.len() <= COMPLETIONS_MAX {
+            let found: Option<String> = next.query_row([&from], |row| row.get(0)).optional()?;
+            let Some(term) = found.filter(|term| term.starts_with(begin)) else {
+                return Ok(terms);
+            };
+            terms.push(format!("\"{term}\""));
+            // No term has a sign as low as this.
+            from = term + " ";
+        }
+        Ok(vec![format!("\"{begin}\"*")])
+    }
+
     /// The newest records of a kind and of these circles in which each word begins one.
     /// Only those that `keep` accepts count, so that the number says nothing about the others.
     pub(super) fn find(
@@ -157,14 +180,18 @@ impl Index {
         most: usize,
         mut keep: impl FnMut(&mut BusBody) -> bool,
     ) -> Result<Vec<BusBody>> {
-        let in_any = |word: &String| {
-            let terms: Vec<String> = circles
-                .iter()
-                .map(|circle| format!("\"{}\"*", term(circle, kind, word)))
-                .collect();
-            format!("({})", terms.join(" OR "))
-        };
-        let question = words.iter().map(in_any).collect::<Vec<_>>().join(" AND ");
+        let mut parts = Vec::new();
+        for word in words {
+            let mut terms = Vec::new();
+            for circle in circles {
+                terms.extend(self.beginning_with(&term(circle, kind, word).to_ascii_lowercase())?);
+            }
+            if terms.is_empty() {
+                return Ok(Vec::new());
+            }
+            parts.push(format!("({})", terms.join(" OR ")));
+        }
+        let question = parts.join(" AND ");
         let mut found = self.0.prepare_cached(
             "SELECT body FROM terms CROSS JOIN records ON number = terms.rowid
              WHERE terms MATCH ?1 ORDER BY terms.rowid DESC",

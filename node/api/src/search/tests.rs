@@ -352,3 +352,19 @@ fn what_is_edited_is_found_by_its_new_words_and_no_query_is_an_error() {
         assert_eq!(world.search("alice", query).hits, [], "{query:.20}");
     }
 }
+
+#[test]
+fn a_beginning_finds_all_its_words_whether_they_are_few_or_many() {
+    let mut world = World::new();
+    for number in 1..=12 {
+        let name = format!("Zange{number}ö");
+        world.does(
+            "olga",
+            "asset.set",
+            json!({"asset_id": format!("a{number}"), "site_id": "hall", "name": name}),
+        );
+        assert_eq!(world.search("alice", "zang").hits.len(), number);
+    }
+    let hits = |query| world.search("alice", query).hits.len();
+    assert_eq!(["zange1", "zange1o", "zange13"].map(hits), [4, 1, 0]);
+}

@@ -83,7 +83,7 @@ fn a_backend_learns_what_matters_before_it_is_followed() {
     height(&adaptor).unwrap();
     let reported = pair[1].with(|fake| fake.followed_scripts.clone());
     assert_eq!(reported, [vec![1], vec![2], vec![3]]);
-    assert_eq!(adaptor.state().scripts, [vec![3]], "both know the others");
+    assert_eq!(*adaptor.state().scripts, [vec![3]], "both know the others");
     adaptor.follow(&[vec![4]]).unwrap();
     let reported = pair[1].with(|fake| fake.followed_scripts.clone());
     assert_eq!(reported, [vec![1], vec![2], vec![3], vec![4]]);

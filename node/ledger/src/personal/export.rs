@@ -3,7 +3,9 @@
 use std::collections::BTreeSet;
 
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{BusBody, JournalEntry, MemberId, Passage, PersonalData, Refusal};
+use dctrl_proto::v1::{
+    BusBody, JournalEntry, KeyOrigin, MemberId, Passage, PersonalData, Receipt, Refusal,
+};
 
 use crate::StateRead;
 use crate::club::{clubs, contracts, doors, fobs, reports};
@@ -154,7 +156,18 @@ pub fn signed_by(
         )
     });
     let part = Vec::from_iter(requests.by_ref().take(limit));
-    let mut receipts = Vec::from_iter(part.iter().filter_map(|(_, id)| receipts::find(state, id)));
+    // A sign-in names its key without a proof, so somebody else may have signed with it before.
+    let is_earlier = |request: &[u8], receipt: &Receipt| {
+        member.keys.iter().any(|one| {
+            one.origin() != KeyOrigin::Member
+                && receipt.time_ms < one.since_ms
+                && request.starts_with(&keys::request(&one.key, &[]))
+        })
+    };
+    let own = |(request, id): &(Vec<u8>, Vec<u8>)| {
+        receipts::find(state, id).filter(|receipt| !is_earlier(request, receipt))
+    };
+    let mut receipts = Vec::from_iter(part.iter().filter_map(own));
     receipts.sort_by_key(|one| one.height);
     Ok(PersonalData {
         height: meta.height,

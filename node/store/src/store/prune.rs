@@ -78,7 +78,10 @@ impl Store {
         if below <= writer.tip.first_block {
             return Ok(());
         }
-        let mut parts = Parts::default();
+        let mut parts = Parts {
+            queued: Some(Vec::new()),
+            ..Parts::default()
+        };
         let from = writer.tip.first_block.saturating_sub(1);
         self.forget_blocks(&mut parts.changes, from, below);
         let (meta, first) = (self.family(columns::META), number_key(below));

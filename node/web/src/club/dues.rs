@@ -63,19 +63,21 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
         admin.today().to_string(),
     );
     let details = super::papers::details_form(&admin).await?;
-    let open = people
-        .all()
-        .flat_map(|person| person.view.open.iter().map(move |one| (person, one)));
-    let has_open = open.clone().next().is_some();
+    let open = Vec::from_iter(
+        people
+            .all()
+            .flat_map(|person| person.view.open.iter().map(move |one| (person, one))),
+    );
+    let has_open = !open.is_empty();
     let is_in = |filter: &str, one: &DuesInvoice| match filter {
         "late" => one.pay_by < today,
         "disputed" => one.state() == DuesState::Disputed,
         _ => true,
     };
+    let show = admin.params.text("show");
     let listing = listing(
         &admin,
-        open.clone()
-            .filter(|(_, one)| is_in(admin.params.text("show"), one)),
+        open.iter().copied().filter(|(_, one)| is_in(show, one)),
     );
     if let Some(file) = listing.export("open-invoices") {
         return Ok(file);
@@ -89,7 +91,7 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
         (
             filter,
             name,
-            open.clone().filter(|(_, one)| is_in(filter, one)).count(),
+            open.iter().filter(|(_, one)| is_in(filter, one)).count(),
         )
     });
 

@@ -84,7 +84,7 @@ impl Agent {
                 slots,
                 spacing_ms: 200,
                 heartbeat_ms: 20_000,
-                asks_for_lease: false,
+                asks_for_lease: number % 2 == 1,
                 nonce_seed: [0; 32],
             },
             identity: identity(machine_seed(number)),

@@ -207,6 +207,10 @@ impl World {
                 }
                 self.dies(machine, &format!("agent.after_{kind}_sync"));
             }
+            // These nodes never report a silent machine, so that every lease runs to its end.
+            Effect::Send(sending) if sending.sign_of_life.is_some() => {
+                self.seen.hit("signs of life")
+            }
             Effect::Send(sending) => self.hand_in_from(machine, &sending),
             Effect::Pulse(pulse) => self.pulse(machine, &pulse),
             Effect::ReadLatch => {

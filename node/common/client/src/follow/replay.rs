@@ -78,6 +78,9 @@ struct Source {
     not_before: Instant,
     /// It has once sent everything it had.
     completed: bool,
+    /// It is in the middle of a catch-up, which will bring what the gaps lack. To fill one now, it
+    /// would scan the same blocks again and again.
+    has_more: bool,
     /// It keeps no frames of the heights before this one, by its word.
     first: u64,
     /// It has shown certificates of a roster that is not known.
@@ -108,6 +111,7 @@ impl Replays {
             tip: 0,
             not_before: now,
             completed: false,
+            has_more: false,
             first: 0,
             rosters_wanted: false,
         };
@@ -179,7 +183,7 @@ impl Replays {
             let source = &self.sources[node];
             let after = source.covered.max(agreed);
             // The start is a reason to ask: nobody knows what was missed.
-            let behind = !source.completed || source.tip > after.height;
+            let behind = !source.completed || source.has_more || source.tip > after.height;
             let catching = |flight: &&Flight| flight.need == Need::CatchUp;
             let running = self.flights.values().filter(catching);
             if behind
@@ -217,6 +221,7 @@ impl Replays {
         let start = self.turn;
         let node = (0..count)
             .map(|step| (start + step) % count)
+            .filter(|node| !self.sources[*node].has_more)
             .find(|node| self.sources[*node].not_before <= now && !self.waits_for_rosters(*node))?;
         self.turn = (node + 1) % count;
         Some(node)
@@ -321,6 +326,7 @@ impl Replays {
     pub(crate) fn went_on(&mut self, node: usize, position: Position) -> bool {
         let source = &mut self.sources[node];
         let goes_on = position > source.covered;
+        source.has_more = true;
         source.covered = source.covered.max(position);
         goes_on
     }
@@ -331,6 +337,7 @@ impl Replays {
         source.covered = source.covered.max(position);
         source.tip = source.covered.height;
         source.completed = true;
+        source.has_more = false;
     }
 
     /// Nothing is asked for, and nothing needs to be asked for, until a node
@@ -340,6 +347,7 @@ impl Replays {
         self.flights.is_empty()
             && self.sources.iter().all(|source| {
                 source.completed
+                    && !source.has_more
                     && !source.rosters_wanted
                     && source.tip <= source.covered.max(agreed).height
             })

@@ -119,6 +119,49 @@ fn earliest_month(request: &GetReportRequest, known_ms: u64) -> Day {
     span(request, today).map_or(today.first(-11), |(from, _)| from.min(today.first(0)))
 }
 
+/// Each member's last row before a report's end. That is known only to within a day or so until the
+/// log has told the club's time zone.
+struct Memberships {
+    /// The report ends in this time, whatever the zone.
+    end_ms: std::ops::Range<u64>,
+    earlier: BTreeMap<MemberId, Membership>,
+    near_the_end: Vec<(u64, Membership)>,
+}
+
+impl Memberships {
+    fn new(request: &GetReportRequest) -> Self {
+        let midnight = |day: Day| Zone::default().at_ms(day, 0);
+        // Without a last month, it ends after everything that is known.
+        let end = Day::parse(&format!("{}-01", request.to)).map(|to| to.first(1));
+        Self {
+            end_ms: end.map_or(u64::MAX..u64::MAX, |end| {
+                midnight(end.plus(-2))..midnight(end.plus(2))
+            }),
+            earlier: BTreeMap::new(),
+            near_the_end: Vec::new(),
+        }
+    }
+
+    fn add(&mut self, time_ms: u64, membership: Membership) {
+        if time_ms < self.end_ms.start {
+            self.earlier
+                .insert(membership.member_id.clone(), membership);
+        } else if time_ms < self.end_ms.end {
+            self.near_the_end.push((time_ms, membership));
+        }
+    }
+
+    fn before(mut self, end_ms: u64) -> BTreeMap<MemberId, Membership> {
+        let rest = self
+            .near_the_end
+            .into_iter()
+            .take_while(|(at_ms, _)| *at_ms < end_ms);
+        self.earlier
+            .extend(rest.map(|(_, one)| (one.member_id.clone(), one)));
+        self.earlier
+    }
+}
+
 impl<'s> Past<'s> {
     /// With an `opening`, only what has come after that.
     pub(super) fn read(
@@ -142,7 +185,9 @@ impl<'s> Past<'s> {
             .max(tables::genesis(state).created_at_ms);
         let opening =
             opening.unwrap_or_else(|| Opening::of(state, earliest_month(&request, known_ms)));
-        let (mut club, mut changes, mut places) = (None, Vec::new(), Places::default());
+        let (mut club, mut places) = (None, Places::default());
+        let (mut memberships, mut has_group) =
+            (Memberships::new(&request), request.group.is_empty());
         for row in opening
             .log
             .rows(state)
@@ -150,7 +195,10 @@ impl<'s> Past<'s> {
         {
             match row.event {
                 Some(Event::Club(it)) if it.site_id == request.site_id => club = Some(it),
-                Some(Event::Membership(it)) => changes.push((row.time_ms, it)),
+                Some(Event::Membership(it)) => {
+                    has_group |= is_meant(&request, &it);
+                    memberships.add(row.time_ms, it);
+                }
                 Some(Event::Machine(MachineChanged { machine: Some(it) })) => {
                     places.add(row.height, it);
                 }
@@ -163,18 +211,15 @@ impl<'s> Past<'s> {
             site_id.is_empty() || has_machines || sites::find(state, site_id).is_some(),
             || not_found("site", "There is no such site."),
         )?;
-        ensure(
-            request.group.is_empty() || changes.iter().any(|(_, one)| is_meant(&request, one)),
-            || not_found("club.group", "Nobody was ever in this group."),
-        )?;
+        ensure(has_group, || {
+            not_found("club.group", "Nobody was ever in this group.")
+        })?;
 
         let zone = club.as_ref().map(Club::clocks).unwrap_or_default();
         let (from, to) = span(&request, zone.day(known_ms))?;
         (request.from, request.to) = (from.month(), to.month());
         let span_ms = zone.at_ms(from, 0)..zone.at_ms(to.first(1), 0);
-        let changes = changes
-            .into_iter()
-            .take_while(|(at_ms, _)| *at_ms < span_ms.end);
+
         let has_bitcoin = !wallet::is_optional(state) || booked_ms(state, request.height) > 0;
         Ok(Self {
             has_bitcoin,
@@ -188,9 +233,7 @@ impl<'s> Past<'s> {
                 .take_while(|one| *one <= to)
                 .collect(),
             last: zone.day(known_ms).min(to.first(1).plus(-1)),
-            memberships: changes
-                .map(|(_, one)| (one.member_id.clone(), one))
-                .collect(),
+            memberships: memberships.before(span_ms.end),
             zone,
             span_ms,
             places,
@@ -314,4 +357,34 @@ impl<'s> Past<'s> {
 pub(super) fn is_meant(request: &GetReportRequest, one: &Membership) -> bool {
     (request.site_id.is_empty() || one.site_id == request.site_id)
         && (request.group.is_empty() || one.groups().contains(&request.group))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn of_a_members_rows_only_the_last_before_the_end_is_kept() {
+        let request = GetReportRequest {
+            to: "2027-01".to_owned(),
+            ..GetReportRequest::default()
+        };
+        let end_ms = Zone::default().at_ms(Day::parse("2027-02-01").unwrap(), 0);
+        for hours_west in [0, 9] {
+            let mut all = Memberships::new(&request);
+            for invoices in 0..2_000 {
+                let row = Membership {
+                    invoices,
+                    ..Membership::default()
+                };
+                all.add(
+                    end_ms + u64::from(invoices) * 3_600_000 - 1_000 * 3_600_000,
+                    row,
+                );
+            }
+            assert_eq!((all.earlier.len(), all.near_the_end.len()), (1, 96));
+            let last = all.before(end_ms + u64::from(hours_west) * 3_600_000);
+            assert_eq!(last[""].invoices, 999 + hours_west);
+        }
+    }
 }

@@ -11,14 +11,21 @@ use super::lots::{Lots, is_past};
 use super::{ROUTES, VISITS, today};
 use crate::StateRead;
 use crate::core::audience::{self, Reader};
+use crate::core::cache::Cached;
 use crate::core::refuse::not_found;
 use crate::core::tables;
 use crate::identity::{machine_records, members, sites};
-use crate::vending::catalogue;
+use crate::vending::catalogue::{self, query::AllSlots};
 
 const SLOTS_MAX: usize = 5_000;
 
-fn stop(state: &dyn StateRead, machine: Machine, now_ms: u64, is_whole: bool) -> PickStop {
+fn stop(
+    state: &dyn StateRead,
+    slots: &AllSlots,
+    machine: Machine,
+    now_ms: u64,
+    is_whole: bool,
+) -> PickStop {
     let today = today(state, &machine.site, now_ms);
     let pick = |slot: Slot| {
         let lots = Lots::of(state, &slot);
@@ -32,10 +39,7 @@ fn stop(state: &dyn StateRead, machine: Machine, now_ms: u64, is_whole: bool) ->
         }
     };
     PickStop {
-        slots: catalogue::query::slots(state, &machine.id)
-            .into_iter()
-            .map(pick)
-            .collect(),
+        slots: slots.get(&machine.id).into_iter().map(pick).collect(),
         visits: VISITS.newest(state, &machine.id, if is_whole { usize::MAX } else { 0 }),
         machine_id: machine.id,
         site: machine.site,
@@ -94,8 +98,15 @@ pub fn pick_list(
         },
         0,
     );
+    let all_slots = AllSlots::of(state);
     for machine in ids.iter().filter_map(|id| own.remove(id)) {
-        let stop = stop(state, machine, now_ms, !request.machine_id.is_empty());
+        let stop = stop(
+            state,
+            &all_slots,
+            machine,
+            now_ms,
+            !request.machine_id.is_empty(),
+        );
         slots += stop.slots.len();
         list.more = slots > SLOTS_MAX;
         if list.more {

@@ -156,3 +156,16 @@ fn who_follows_one_node_is_notified_by_it_but_not_in_the_federations_name() {
     assert_eq!(replays.agreed(), at(8));
     assert!(!replays.caught_up());
 }
+
+#[test]
+fn a_node_is_asked_to_fill_gaps_only_when_its_catch_up_has_ended() {
+    let (now, gap) = (Instant::now(), || [("a", at(2))].into_iter());
+    let mut replays = Replays::new(1, 1, at(2), now);
+    replays.completed(0, at(2));
+    assert!(replays.went_on(0, at(50)));
+    let asks = replays.due(now, gap());
+    assert_eq!(ids(&asks), [(0, at(50))], "only the catch-up goes on");
+    replays.answered(0, asks[0].id).unwrap();
+    replays.completed(0, at(90));
+    assert_eq!(ids(&replays.due(now, gap())), [(0, at(2))]);
+}
