@@ -64,7 +64,15 @@ struct Size {
 /// # Errors
 /// If a federation does not start, or a page or job fails.
 pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
-    let mut folder = tempfile::Builder::new().prefix("dctrl-large-").tempdir()?;
+    // A copy of a history has to be on the same file system.
+    let parent = arguments
+        .histories
+        .clone()
+        .unwrap_or_else(std::env::temp_dir);
+    std::fs::create_dir_all(&parent)?;
+    let mut folder = tempfile::Builder::new()
+        .prefix("dctrl-large-")
+        .tempdir_in(parent)?;
     let mut result = Results {
         story: Story::new(arguments.json),
         rows: Vec::new(),

@@ -2,7 +2,6 @@
 
 use std::{
     cell::Cell,
-    ffi::OsStr,
     fs,
     path::{Path, PathBuf},
     time::{Duration, Instant},
@@ -57,10 +56,7 @@ impl Club {
         };
         if let Some(kept) = kept.as_ref().filter(|kept| kept.exists()) {
             copy(kept, dir).await?;
-            let club = Self::of(Federation::resume(options, programs, dir)?, size)?;
-            // A node knows that it runs from a copy, and would only follow.
-            club.node_command(&["vouch".as_ref()]).await?;
-            return Ok(club);
+            return Self::of(Federation::resume(options, programs, dir)?, size);
         }
         let (federation, folder) = (
             Federation::init(options, programs, dir).await?,
@@ -248,31 +244,27 @@ impl Club {
     }
 
     async fn back_up(&self, copy: &Path) -> Result<Duration> {
-        let took = self
-            .node_command(&["backup".as_ref(), copy.as_ref()])
-            .await?;
-        tokio::fs::remove_dir_all(copy).await?;
-        Ok(took)
-    }
-
-    /// Times `dctrl-node` with these arguments.
-    async fn node_command(&self, arguments: &[&OsStr]) -> Result<Duration> {
         let mut command = Command::new(self.federation.programs().node());
         command
-            .args(arguments)
+            .arg("backup")
+            .arg(copy)
             .arg("--config")
             .arg(self.federation.node_dir(0).join("node.toml"));
         let begun = Instant::now();
         let said = command.kill_on_drop(true).output().await?;
-        let problem = String::from_utf8_lossy(&said.stderr);
-        ensure!(said.status.success(), "{arguments:?} failed: {problem}");
-        Ok(begun.elapsed())
+        let took = begun.elapsed();
+        ensure!(
+            said.status.success(),
+            "the backup failed: {}",
+            String::from_utf8_lossy(&said.stderr)
+        );
+        tokio::fs::remove_dir_all(copy).await?;
+        Ok(took)
     }
 }
 
 /// Copies a folder, and waits for the disk so that the copy does not slow down what is measured.
 async fn copy(from: &Path, to: &Path) -> Result<()> {
-    fs::create_dir_all(to.parent().context("no folder")?)?;
     let copied = Command::new("cp")
         .arg("-aT")
         .args([from, to])
@@ -284,5 +276,8 @@ async fn copy(from: &Path, to: &Path) -> Result<()> {
         "{} was not copied",
         from.display()
     );
-    Ok(())
+    // A node tells a copy of its folder by this file's inode, and would then only follow.
+    let [original, copied] = [from, to].map(|dir| dir.join("node-1/data/instance"));
+    fs::remove_file(&copied)?;
+    Ok(fs::hard_link(original, copied)?)
 }
