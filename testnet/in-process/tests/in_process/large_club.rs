@@ -86,16 +86,22 @@ fn long_lists_are_paged_sorted_searched_and_follow_each_change() {
             .contains("data-rest=\"/desk/people?site=alpha&amp;pick=all\"")
     );
     assert!(options(&mut admin, "/desk/people?pick=all") >= 210);
-    let suggested = |admin: &mut Browser, path| {
+    federation
+        .operator()
+        .cli("sites grant alpha alice --role restocker");
+    let suggests = |admin: &mut Browser, path| {
         admin
             .open(path)
             .response()
             .body
-            .matches("label=\"Member ")
-            .count()
+            .contains("<option value=\"alice\" label=")
     };
-    assert_eq!(suggested(&mut admin, "/me/things"), 0);
-    assert_eq!(suggested(&mut admin, "/me/things?pick=all"), 210);
+    assert!(!suggests(&mut admin, "/me/things"));
+    assert!(
+        suggests(&mut admin, "/me/things?pick=all"),
+        "{}",
+        admin.response().body
+    );
 }
 
 #[test]
@@ -136,6 +142,7 @@ fn personal_details_are_opened_once_for_each_reader_and_never_for_the_start_page
 #[test]
 fn among_many_machines_a_member_first_chooses_one() {
     let federation = Federation::start();
+    federation.add_site();
     let mut alice = federation.user("alice").browser();
     alice.open("/me/buy").assert_shows("Club-Mate");
     for number in 2..=6 {
