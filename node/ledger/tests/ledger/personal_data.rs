@@ -442,7 +442,10 @@ fn keys_for_one_operators_sites_leave_room_for_anothers_and_unclaimed_ones_go() 
 
 #[test]
 fn the_parts_of_a_members_receipts_hold_each_of_them_once() {
-    let (club, operator) = (club(), "olga".into());
+    let (mut club, operator) = (club(), "olga".into());
+    for role in ["staff", "member", "staff", "member"] {
+        assert_eq!(grant(&mut club, OPERATOR, "hall", "bob", &[role]), "");
+    }
     let whole = signed_by(&club.state, &operator, "", usize::MAX).unwrap();
     assert!(whole.receipts.len() > 3 && whole.more_receipts.is_empty());
     for limit in [1, 3, whole.receipts.len()] {
