@@ -7,7 +7,7 @@
 
 mod distribution;
 
-use std::{process::ExitCode, time::Duration};
+use std::{path::PathBuf, process::ExitCode, time::Duration};
 
 use anyhow::{Context, Result, ensure};
 use clap::Args;
@@ -32,8 +32,8 @@ const NO_SPACING: (&str, &str) = ("DCTRL_AGENT__SPACING_MS", "0");
 /// Vends before the measured ones: connections open, caches fill.
 const WARM_UP: u32 = 5;
 
-/// Progress is printed this often, in vends.
-const PROGRESS: u32 = 20;
+/// After this many vends, progress is printed and the other version has its turn.
+const TURN: u32 = 20;
 
 /// Arguments of `dctrl-bench vend`.
 #[derive(Debug, Clone, Args)]
@@ -47,6 +47,9 @@ pub struct Arguments {
     /// How many nodes
     #[arg(long, default_value_t = 4, value_parser = clap::value_parser!(u16).range(4..=10))]
     pub nodes: u16,
+    /// Measure the programs in this folder too, in turns
+    #[arg(long, value_name = "FOLDER")]
+    pub beside: Option<PathBuf>,
 }
 
 /// Measures and prints the distribution.
@@ -58,58 +61,73 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
     let mut story = Story::new(arguments.json);
     let folder = tempfile::Builder::new().prefix("dctrl-bench-").tempdir()?;
     story.step(format!("Starting {} nodes and a machine", arguments.nodes));
-    let options = Options {
-        has_bitcoin: true,
-        nodes: arguments.nodes,
-        chain: ChainKind::Simulated,
-        zero_conf_sats_max: ZERO_CONF_SATS_MAX,
-        zero_conf_wait_ms: Some(0),
-        bitcoind: None,
-    };
-    let mut federation =
-        Federation::init(options, programs, &folder.path().join("federation")).await?;
-    let measured = measure(&arguments, &mut federation, &mut story).await;
-    federation.stop().await;
-    let distribution = match measured {
-        Ok(distribution) => distribution,
+    let other = arguments.beside.as_deref().map(Programs::new).transpose()?;
+    let mut federations = Vec::new();
+    for (programs, name) in [programs]
+        .into_iter()
+        .chain(other)
+        .zip(["federation", "beside"])
+    {
+        let options = Options {
+            has_bitcoin: true,
+            nodes: arguments.nodes,
+            chain: ChainKind::Simulated,
+            zero_conf_sats_max: ZERO_CONF_SATS_MAX,
+            zero_conf_wait_ms: Some(0),
+            bitcoind: None,
+        };
+        federations.push(Federation::init(options, programs, &folder.path().join(name)).await?);
+    }
+    let measured = measure(arguments.vends, &mut federations, &mut story).await;
+    for federation in &mut federations {
+        federation.stop().await;
+    }
+    let [own, other] = match measured {
+        Ok(distributions) => distributions,
         Err(error) => {
             let kept = folder.keep();
             return Err(error.context(format!("the logs are in {}", kept.display())));
         }
     };
     story.step("Payment in the mempool to pin high");
-    story.say(&distribution);
+    story.say(&own);
+    let mut result = json!({"ok": true, "bench": "vend", "nodes": arguments.nodes});
+    own.into_json(&mut result);
+    if let Some(folder) = &arguments.beside {
+        story.say(format!("{other} with {}", folder.display()));
+        other.into_json(&mut result["beside"]);
+    }
     if arguments.json {
-        let mut result = json!({"ok": true, "bench": "vend", "nodes": arguments.nodes});
-        distribution.into_json(&mut result);
         story.result(&result);
     }
     Ok(ExitCode::SUCCESS)
 }
 
+/// The delays in the first federation, and in the second if there is one.
 async fn measure(
-    arguments: &Arguments,
-    federation: &mut Federation,
+    vends: u32,
+    federations: &mut [Federation],
     story: &mut Story,
-) -> Result<Distribution> {
-    federation.start_with(&[NO_SPACING]).await?;
-    story.step(format!(
-        "Measuring {} vends, one after the other",
-        arguments.vends
-    ));
-    let mut distribution = Distribution::default();
-    for number in 1..=WARM_UP + arguments.vends {
-        let delay_ms = vend(federation)
-            .await
-            .with_context(|| format!("vend {number} failed"))?;
-        if number > WARM_UP {
-            distribution.add(delay_ms);
-        }
-        if number % PROGRESS == 0 {
-            story.say(format!("{number} vends"));
+) -> Result<[Distribution; 2]> {
+    for federation in federations.iter_mut() {
+        federation.start_with(&[NO_SPACING]).await?;
+        for _ in 0..WARM_UP {
+            vend(federation).await.context("a first vend failed")?;
         }
     }
-    Ok(distribution)
+    story.step(format!("Measuring {vends} vends, one after the other"));
+    let mut distributions = <[Distribution; 2]>::default();
+    for first in (1..=vends).step_by(TURN as usize) {
+        let last = vends.min(first + TURN - 1);
+        for (federation, distribution) in federations.iter().zip(&mut distributions) {
+            for number in first..=last {
+                let delay_ms = vend(federation).await;
+                distribution.add(delay_ms.with_context(|| format!("vend {number} failed"))?);
+            }
+        }
+        story.say(format!("{last} vends"));
+    }
+    Ok(distributions)
 }
 
 /// One vend; gives the time from payment to pulse, milliseconds.

@@ -55,6 +55,11 @@ impl Club {
             ..Options::default()
         };
         if let Some(kept) = kept.as_ref().filter(|kept| kept.exists()) {
+            ensure!(
+                is_from_today(kept)?,
+                "The history in {} is from another day. Delete it.",
+                kept.display()
+            );
             copy(kept, dir).await?;
             return Self::of(Federation::resume(options, programs, dir)?, size);
         }
@@ -261,6 +266,14 @@ impl Club {
         tokio::fs::remove_dir_all(copy).await?;
         Ok(took)
     }
+}
+
+fn is_from_today(history: &Path) -> Result<bool> {
+    let age = fs::metadata(history.join("genesis.json"))?
+        .modified()?
+        .elapsed()?;
+    let day = |time_ms| dctrl_proto::calendar::Zone::default().day(time_ms);
+    Ok(day(now_ms() - u64::try_from(age.as_millis())?) == day(now_ms()))
 }
 
 /// Copies a folder, and waits for the disk so that the copy does not slow down what is measured.

@@ -4,7 +4,7 @@
 //! runner gives it a thread and does the rest. It calls `step` once at the start, and again
 //!
 //! - after updates from the bus, if it was started with [`Running::start_on_bus`],
-//! - after a new block, if it was started with [`Running::start_on_blocks`],
+//! - soon after a new block, if it was started with [`Running::start_on_blocks`],
 //! - when its [`Waker`] is used, or one of its [`Jobs`] ends,
 //! - when the time that the last step named has come.
 //!

@@ -56,7 +56,7 @@ impl EventLoggerConfig {
 /// The log is damaged or cannot be opened, or the bus cannot be followed.
 pub fn start(common: Common, config: EventLoggerConfig) -> Result<Running, StartError> {
     let writer = Writer::open(&common, &config)?;
-    let mut running = Running::new("event-logger", Health::default());
+    let mut running = Running::new("event-logger", Health::default()).unhurried();
     running.stop_flag().wakes_follower(&writer.follower);
     running.start(Logger {
         common,

@@ -44,7 +44,7 @@ pub fn start(
         file,
         alerts: alerts.clone(),
     };
-    let mut running = Running::new("machine-notifier", Health::default());
+    let mut running = Running::new("machine-notifier", Health::default()).unhurried();
     running.start_on_bus(&common, &["machine.", "condition.", "vend."], notifier)?;
     Ok((running, alerts))
 }

@@ -209,7 +209,7 @@ impl World {
             }
             // These nodes never report a silent machine, so that every lease runs to its end.
             Effect::Send(sending) if sending.sign_of_life.is_some() => {
-                self.seen.hit("signs of life")
+                self.seen.hit("signs_of_life")
             }
             Effect::Send(sending) => self.hand_in_from(machine, &sending),
             Effect::Pulse(pulse) => self.pulse(machine, &pulse),

@@ -69,6 +69,7 @@ pub(super) const BRANCHES: &[&str] = &[
     "replays",
     "resolved_by_operator",
     "restocked",
+    "signs_of_life",
     "taken_back_later",
     "ticks",
     "topped_up",

@@ -34,7 +34,13 @@ fn one_can_is_quoted_paid_dispensed_and_received() {
 #[test]
 fn every_paid_vend_ends_whatever_goes_wrong_around_it() {
     let total = campaign(0, 3, &[4], Size::Usual, false);
-    for what in ["outcome_dispensed", "frames_lost", "agent_kills", "jams"] {
+    for what in [
+        "outcome_dispensed",
+        "frames_lost",
+        "agent_kills",
+        "jams",
+        "signs_of_life",
+    ] {
         assert!(total.seen(what) > 0, "no {what} in {}", total.json());
     }
 }

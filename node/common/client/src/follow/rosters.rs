@@ -8,11 +8,13 @@
 //! Absent: fetching. [`Follower`](crate::follow::Follower) asks for steps when a
 //! certificate names a roster that the chain does not know.
 
+use std::collections::VecDeque;
 use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
+use dctrl_consensus::crypto::sha256;
 use dctrl_consensus::{
     Certificate, ClusterId, DecodeError, Digest, NodeIndex, PublicKey, RosterChain,
     RosterChainError, RosterStep,
@@ -35,6 +37,8 @@ const REPLACEMENT: Replacement = Replacement::new([
 ]);
 /// Most steps that one answer may hold.
 const STEPS_MAX: usize = 1024;
+/// How many certificates are remembered as checked.
+const CHECKED_MAX: usize = 1024;
 
 /// Why the file of a chain cannot be used.
 #[derive(Debug, thiserror::Error)]
@@ -94,6 +98,9 @@ struct Inner {
     is_unmoving: bool,
     /// The height of the earliest recovery that nobody has dealt with yet.
     recovery: Option<u64>,
+    /// Digests of the certificates that hold under this chain, with their roster's number. The
+    /// newest comes first.
+    checked: VecDeque<(Digest, u64)>,
 }
 
 impl Rosters {
@@ -149,6 +156,7 @@ impl Rosters {
             node_endpoints,
             is_unmoving: false,
             recovery,
+            checked: VecDeque::new(),
         })))
     }
 
@@ -236,13 +244,26 @@ impl Rosters {
     }
 
     /// Checks a certificate under the roster that it names; returns that
-    /// roster's number.
+    /// roster's number. The signatures are checked once for all followers in a process.
     ///
     /// # Errors
     /// See [`RosterChain::verify`].
     pub fn verify(&self, certificate: &Certificate) -> Result<u64, RosterChainError> {
-        let inner = self.lock();
-        inner.chain.verify(certificate).map(|roster| roster.number)
+        // It covers the signatures, because a damaged copy of a good certificate is not good.
+        let digest = sha256(b"dctrl/follow/checked/1\0", &[&certificate.encode()]);
+        let mut inner = self.lock();
+        if let Some((_, roster)) = inner.checked.iter().find(|(one, _)| *one == digest) {
+            return Ok(*roster);
+        }
+        let roster = inner.chain.verify(certificate)?.number;
+        inner.checked.truncate(CHECKED_MAX - 1);
+        inner.checked.push_front((digest, roster));
+        Ok(roster)
+    }
+
+    #[cfg(test)]
+    pub(super) fn checked(&self) -> usize {
+        self.lock().checked.len()
     }
 
     /// Takes encoded steps, oldest first; those that were taken before are
@@ -276,6 +297,8 @@ impl Rosters {
                 write(file, &chain.encode())?;
             }
             (inner.chain, inner.recovery) = (chain, recovery);
+            // Where a roster ends, some of its certificates may be void.
+            inner.checked.clear();
         }
         taken?;
         Ok(usize::try_from(count).unwrap_or(usize::MAX))

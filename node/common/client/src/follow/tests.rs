@@ -320,7 +320,7 @@ fn every_lie_has_its_reason_even_after_the_block_was_checked() {
     let next = block(&fake, &["a"]).remove(0);
     for warm in [false, true] {
         for (number, (lie, expected)) in lies(&fake, &good, &next).into_iter().enumerate() {
-            let mut verifier = Verifier::new(Rosters::of(&fake.federation));
+            let verifier = Verifier::new(Rosters::of(&fake.federation));
             if warm {
                 verifier.verify(good.clone()).unwrap();
             }
@@ -337,8 +337,8 @@ fn a_body_may_hold_its_time_above_the_blocks_but_never_below() {
     let fake = federation();
     let good = &block(&fake, &["a"])[0];
     let body = body_of(good);
-    let mut verifier = Verifier::new(Rosters::of(&fake.federation));
-    let mut check_at = |block_ms| {
+    let verifier = Verifier::new(Rosters::of(&fake.federation));
+    let check_at = |block_ms| {
         let bodies = std::slice::from_ref(&body);
         verifier.verify(fake.seal(body.height, block_ms, bodies, 3).remove(0))
     };
@@ -353,7 +353,7 @@ fn a_body_may_hold_its_time_above_the_blocks_but_never_below() {
 fn a_certificate_of_another_federation_proves_nothing() {
     let (ours, theirs) = (federation(), federation());
     let frame = block(&theirs, &["a"]).remove(0);
-    let mut verifier = Verifier::new(Rosters::of(&ours.federation));
+    let verifier = Verifier::new(Rosters::of(&ours.federation));
     assert!(verifier.verify(frame.clone()).is_err());
     assert!(
         Verifier::new(Rosters::of(&theirs.federation))

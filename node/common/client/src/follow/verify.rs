@@ -1,14 +1,9 @@
 //! Whether a frame is what the federation decided.
 //!
 //! A frame is true if its body is a leaf of the outputs of a block whose
-//! header 2f+1 nodes of its roster have signed. A certificate's signatures are
-//! checked once and its digest remembered; nodes may hold different ones for
-//! the same block, and a damaged copy of a good one is not good.
-
-use std::collections::{BTreeMap, VecDeque};
+//! header 2f+1 nodes of its roster have signed.
 
 use dctrl_consensus::certificate::{BlockHeader, Certificate, CertificateError};
-use dctrl_consensus::crypto::sha256;
 use dctrl_consensus::{Digest, RosterChainError, merkle};
 use dctrl_proto::topic::TOPIC_BYTES_MAX;
 use dctrl_proto::v1::{BusBody, BusFrame};
@@ -16,9 +11,6 @@ use prost::Message;
 
 use crate::follow::position::{Position, Verified};
 use crate::follow::rosters::Rosters;
-
-/// Certificates that are remembered as checked.
-const CERTIFICATES_MAX: usize = 1024;
 
 /// Longest Merkle path: a block has fewer than 2^32 outputs.
 const PATH_MAX: usize = 32;
@@ -54,12 +46,6 @@ pub enum FrameError {
 pub struct Verifier {
     cluster: [u8; 32],
     rosters: Rosters,
-    /// Digests of certificates that hold, with the number of their roster.
-    checked: BTreeMap<Digest, u64>,
-    /// The same digests, oldest first.
-    order: VecDeque<Digest>,
-    /// The newest roster when they were checked.
-    newest: u64,
 }
 
 impl Verifier {
@@ -68,10 +54,7 @@ impl Verifier {
     pub fn new(rosters: Rosters) -> Self {
         Self {
             cluster: rosters.cluster(),
-            newest: rosters.newest(),
             rosters,
-            checked: BTreeMap::new(),
-            order: VecDeque::new(),
         }
     }
 
@@ -85,7 +68,7 @@ impl Verifier {
     ///
     /// # Errors
     /// See [`FrameError`].
-    pub fn decode(&mut self, bytes: &[u8]) -> Result<Verified, FrameError> {
+    pub fn decode(&self, bytes: &[u8]) -> Result<Verified, FrameError> {
         self.verify(BusFrame::decode(bytes)?)
     }
 
@@ -93,7 +76,7 @@ impl Verifier {
     ///
     /// # Errors
     /// See [`FrameError`].
-    pub fn verify(&mut self, frame: BusFrame) -> Result<Verified, FrameError> {
+    pub fn verify(&self, frame: BusFrame) -> Result<Verified, FrameError> {
         let body = BusBody::decode(frame.body.as_slice())?;
         let certificate =
             Certificate::decode(&frame.certificate).map_err(|_| FrameError::CertificateBytes)?;
@@ -102,37 +85,14 @@ impl Verifier {
             return Err(FrameError::Proof);
         }
         // Signatures last: they cost a thousand times the rest.
-        let roster = self.certified(&certificate, &frame.certificate)?;
+        let roster = self.rosters.verify(&certificate).map_err(sort)?;
         Ok(Verified {
             position: Position::of(&body),
             body,
             frame,
             roster,
-            superseded: roster < self.newest,
+            superseded: roster < self.rosters.newest(),
         })
-    }
-
-    fn certified(&mut self, certificate: &Certificate, bytes: &[u8]) -> Result<u64, FrameError> {
-        let newest = self.rosters.newest();
-        if newest != self.newest {
-            // Where a roster ends, some of its certificates may be void.
-            self.checked.clear();
-            self.order.clear();
-            self.newest = newest;
-        }
-        let digest = sha256(b"dctrl/follow/checked/1\0", &[bytes]);
-        if let Some(roster) = self.checked.get(&digest) {
-            return Ok(*roster);
-        }
-        let roster = self.rosters.verify(certificate).map_err(sort)?;
-        if self.order.len() >= CERTIFICATES_MAX
-            && let Some(oldest) = self.order.pop_front()
-        {
-            self.checked.remove(&oldest);
-        }
-        self.checked.insert(digest, roster);
-        self.order.push_back(digest);
-        Ok(roster)
     }
 }
 

@@ -10,14 +10,20 @@ use std::{
 use tokio::{
     runtime::Handle,
     sync::{Notify, watch},
+    time::timeout,
 };
 
 use super::{Context, Health, Waker, Worker, runner};
 use crate::follow::Follower;
 use crate::subscriber::{Common, frames::Feed};
 
-/// Blocks that follow each other faster than this wake a worker once.
-const BLOCK_GAP_MIN: Duration = Duration::from_millis(100);
+/// A purchase takes several blocks in quick succession, and somebody waits for each. So workers are
+/// woken when no block has come for this long, or at the latest after [`WAKE_DELAY_MAX`].
+const LULL: Duration = Duration::from_millis(50);
+const WAKE_DELAY_MAX: Duration = Duration::from_millis(250);
+
+/// With this, a thread still gets a quarter of a core that it shares with a busy one.
+const NICENESS: i32 = 5;
 
 /// What a stop wakes at most.
 const WAKES_MAX: usize = 16;
@@ -39,6 +45,7 @@ pub struct Running {
     stop: Arc<Stop>,
     health: Health,
     threads: Vec<JoinHandle<()>>,
+    is_unhurried: bool,
 }
 
 impl Running {
@@ -77,7 +84,16 @@ impl Running {
             stop: Arc::new(Stop::default()),
             health,
             threads: Vec::new(),
+            is_unhurried: false,
         }
+    }
+
+    /// Gives its threads a lower priority, for work that nobody is waiting for. Threads and
+    /// processes that they start inherit it, so it is not for workers with async steps.
+    #[must_use]
+    pub fn unhurried(mut self) -> Self {
+        self.is_unhurried = true;
+        self
     }
 
     /// What its threads check to know when to end.
@@ -122,8 +138,8 @@ impl Running {
         let (waker, stop) = (self.start(worker)?, self.stop_flag());
         tokio::spawn(async move {
             while blocks.changed().await.is_ok() && !stop.is_set() {
+                lull(&mut blocks, LULL, WAKE_DELAY_MAX).await;
                 waker.wake();
-                tokio::time::sleep(BLOCK_GAP_MIN).await;
             }
         });
         Ok(())
@@ -149,6 +165,14 @@ impl Running {
     /// # Errors
     /// The system gives no thread.
     pub fn spawn(&mut self, work: impl FnOnce() + Send + 'static) -> Result<(), StartError> {
+        let is_unhurried = self.is_unhurried;
+        let work = move || {
+            if is_unhurried {
+                // On Linux, each thread has a priority of its own. Failing to set it does no harm.
+                let _ = rustix::process::nice(NICENESS);
+            }
+            work();
+        };
         let thread = std::thread::Builder::new()
             .name(self.name.to_owned())
             .spawn(work)
@@ -156,6 +180,12 @@ impl Running {
         self.threads.push(thread);
         Ok(())
     }
+}
+
+/// Returns when no block has come for `quiet`, or after `longest`.
+async fn lull<T>(blocks: &mut watch::Receiver<T>, quiet: Duration, longest: Duration) {
+    let is_quiet = async { while let Ok(Ok(())) = timeout(quiet, blocks.changed()).await {} };
+    let _ = timeout(longest, is_quiet).await;
 }
 
 impl Drop for Running {
@@ -273,6 +303,38 @@ mod tests {
             woken.load(std::sync::atomic::Ordering::Relaxed),
             WAKES_MAX + 1
         );
+    }
+
+    #[tokio::test]
+    async fn a_lull_comes_after_the_last_block_or_at_the_limit() {
+        let (short, never) = (Duration::from_millis(20), Duration::from_secs(3_600));
+        let (height, mut blocks) = watch::channel(0);
+        height.send(1).unwrap();
+        lull(&mut blocks, short, never).await;
+        assert!(!blocks.has_changed().unwrap());
+
+        height.send(2).unwrap();
+        assert!(
+            timeout(short, lull(&mut blocks, never, never))
+                .await
+                .is_err()
+        );
+        lull(&mut blocks, never, short).await;
+    }
+
+    #[test]
+    fn only_the_threads_of_an_unhurried_worker_have_a_lower_priority() {
+        let niceness = || rustix::process::getpriority_process(None).unwrap();
+        let inside = |mut running: Running| {
+            let (sender, received) = std::sync::mpsc::channel();
+            running
+                .spawn(move || sender.send(niceness()).unwrap())
+                .unwrap();
+            received.recv().unwrap()
+        };
+        let (own, new) = (niceness(), || Running::new("test", Health::default()));
+        assert_eq!(inside(new().unhurried()), (own + NICENESS).min(19));
+        assert_eq!([inside(new()), niceness()], [own; 2]);
     }
 
     #[test]

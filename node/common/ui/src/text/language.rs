@@ -5,7 +5,7 @@ use std::{
     cell::Cell,
     future::{Future, poll_fn},
     pin::pin,
-    sync::LazyLock,
+    sync::OnceLock,
 };
 
 use fluent_bundle::{FluentResource, concurrent::FluentBundle};
@@ -16,11 +16,8 @@ const PSEUDO_CODE: &str = "en-xa";
 
 type Bundle = FluentBundle<FluentResource>;
 
-static BUNDLES: LazyLock<Vec<Bundle>> = LazyLock::new(|| {
-    let mut pseudo = bundle(FILES[0]);
-    pseudo.set_transform(Some(accented));
-    FILES.iter().copied().map(bundle).chain([pseudo]).collect()
-});
+/// One for each file, and then the pseudo-language. Each is parsed when it is first used.
+static BUNDLES: [OnceLock<Bundle>; FILES.len() + 1] = [const { OnceLock::new() }; FILES.len() + 1];
 
 fn bundle((code, text): (&str, &str)) -> Bundle {
     let resource =
@@ -134,6 +131,13 @@ impl Language {
     }
 
     pub(super) fn bundle(self) -> &'static Bundle {
-        &BUNDLES[self.0]
+        BUNDLES[self.0].get_or_init(|| match FILES.get(self.0) {
+            Some(file) => bundle(*file),
+            None => {
+                let mut pseudo = bundle(FILES[0]);
+                pseudo.set_transform(Some(accented));
+                pseudo
+            }
+        })
     }
 }

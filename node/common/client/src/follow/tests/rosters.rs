@@ -148,7 +148,7 @@ fn removed_members_are_not_heard_after_their_last_block() {
     let step = fake.replace_last_member();
     let second = block(&fake, &["a"]).remove(0);
     let rosters = Rosters::of(&fake.federation);
-    let mut verifier = Verifier::new(rosters.clone());
+    let verifier = Verifier::new(rosters.clone());
     assert!(verifier.verify(first.clone()).is_ok());
     assert!(matches!(
         verifier.verify(second.clone()),
@@ -169,6 +169,25 @@ fn removed_members_are_not_heard_after_their_last_block() {
     );
     assert!(matches!(
         verifier.verify(forged[0].clone()),
+        Err(FrameError::Roster(RosterChainError::Outside { .. }))
+    ));
+}
+
+#[test]
+fn followers_share_what_they_have_checked_until_the_roster_changes() {
+    let fake = federation();
+    let (old, step) = (fake.members(), fake.replace_last_member());
+    let body = BusBody::decode(block(&fake, &["a"])[0].body.as_slice()).unwrap();
+    let (cluster, height, time_ms) = (fake.federation.cluster, body.height, body.time_ms);
+    let forged = FakeFederation::certify(&old, cluster, height, time_ms, &[body], 4).remove(0);
+    let rosters = Rosters::of(&fake.federation);
+    let check = || Verifier::new(rosters.clone()).verify(forged.clone());
+    assert!(check().is_ok() && check().is_ok());
+    assert_eq!(rosters.checked(), 1);
+
+    rosters.take(&[step.encode()]).unwrap();
+    assert!(matches!(
+        check(),
         Err(FrameError::Roster(RosterChainError::Outside { .. }))
     ));
 }
