@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use dctrl_host::clock::now_ms;
 use dctrl_ledger::query::{self, ClearText};
@@ -22,10 +22,12 @@ use crate::details::{self, Wish};
 use crate::encrypt::{Encryptor, NOT_YET};
 use crate::{Decryptor, Gateway, refusal};
 
-/// How often encrypting is tried while keys are being added, announced or replaced.
+/// How often new keys are added for one request, while others are adding or replacing them too.
 const ATTEMPTS: usize = 8;
-/// The longest wait between two attempts.
-const ATTEMPT_WAIT: Duration = Duration::from_millis(500);
+/// How long a request waits for this node to get its keys, however many blocks come meanwhile.
+const KEYS_WAIT: Duration = Duration::from_secs(4);
+/// It looks again after each block, and at the latest after this time.
+const KEYS_POLL: Duration = Duration::from_millis(500);
 /// New keys that are submitted at once.
 const KEYS_AT_ONCE: usize = 32;
 
@@ -78,9 +80,9 @@ impl Service {
         work: impl Fn(&mut Encryptor<'_>) -> Result<T, Refusal> + Send + Sync + 'static,
     ) -> Result<T, Refusal> {
         let (work, mut progress) = (Arc::new(work), self.gateway.progress.clone());
-        let mut last =
-            crate::node_client::unavailable("The keys to personal data keep changing. Try again.");
-        for _ in 0..ATTEMPTS {
+        let (mut attempts, mut waited) = (0, Duration::ZERO);
+        while attempts < ATTEMPTS {
+            let begun = Instant::now();
             progress.mark_unchanged();
             let (work, gateway) = (Arc::clone(&work), self.gateway.clone());
             let attempt = self.read_state(move |state| {
@@ -90,15 +92,20 @@ impl Service {
             });
             match attempt.await {
                 Ok((result, new_keys)) if new_keys.is_empty() => return Ok(result),
-                Ok((_, new_keys)) => self.add_keys(&new_keys).await?,
-                Err(refusal) if refusal.rule == NOT_YET => {
-                    last = refusal;
-                    let _ = tokio::time::timeout(ATTEMPT_WAIT, progress.changed()).await;
+                Ok((_, new_keys)) => {
+                    attempts += 1;
+                    self.add_keys(&new_keys).await?;
+                }
+                Err(refusal) if refusal.rule == NOT_YET && waited < KEYS_WAIT => {
+                    let _ = tokio::time::timeout(KEYS_POLL, progress.changed()).await;
+                    waited += begun.elapsed();
                 }
                 Err(refusal) => return Err(refusal),
             }
         }
-        Err(last)
+        Err(crate::node_client::unavailable(
+            "The keys to personal data keep changing. Try again.",
+        ))
     }
 
     async fn add_keys(&self, keys: &[TextKeyAdd]) -> Result<(), Refusal> {
