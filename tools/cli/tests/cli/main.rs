@@ -10,6 +10,7 @@ mod dag;
 mod decisions;
 mod export;
 mod inbox;
+mod member_data;
 mod nodes;
 mod payout;
 mod support;

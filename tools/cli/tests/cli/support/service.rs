@@ -222,8 +222,29 @@ impl dctrl_server::Dctrl for Script {
     async fn decrypt_texts(&self, _: Request<DecryptTextsRequest>) -> Answer<DecryptTextsReply> {
         unscripted()
     }
-    async fn get_personal_data(&self, _: Request<GetPersonalDataRequest>) -> Answer<PersonalData> {
-        unscripted()
+    /// Three parts with one receipt each, or parts without end for the member `endless`.
+    async fn get_personal_data(
+        &self,
+        request: Request<GetPersonalDataRequest>,
+    ) -> Answer<PersonalData> {
+        let GetPersonalDataRequest {
+            member_id,
+            receipts_from,
+        } = request.into_inner();
+        let height = receipts_from.len() as u64 + 1;
+        let has_more = height < 3 || member_id.as_str() == "endless";
+        Ok(Response::new(PersonalData {
+            receipts: vec![Receipt {
+                height,
+                ..Receipt::default()
+            }],
+            more_receipts: if has_more {
+                receipts_from + "a"
+            } else {
+                String::new()
+            },
+            ..PersonalData::default()
+        }))
     }
     async fn search(&self, _: Request<SearchRequest>) -> Answer<SearchReply> {
         unscripted()
