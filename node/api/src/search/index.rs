@@ -1,6 +1,6 @@
 //! The records and their terms, in SQLite.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use dctrl_ledger::circles;
 use dctrl_proto::v1::BusBody;
@@ -56,6 +56,12 @@ impl Index {
         Ok(Self(connection))
     }
 
+    #[cfg(test)]
+    pub(super) fn segments(&self) -> Result<u32> {
+        let count = "SELECT count(DISTINCT segid) FROM terms_idx";
+        self.0.query_row(count, [], |row| row.get(0))
+    }
+
     pub(super) fn clear(&self) -> Result<()> {
         self.0
             .execute_batch("DELETE FROM records; INSERT INTO terms (terms) VALUES ('delete-all');")
@@ -67,8 +73,9 @@ impl Index {
     /// If its file cannot be written.
     pub fn hear(&self, decryptor: &Decryptor<'_>, bodies: &[BusBody]) -> Result<()> {
         let transaction = self.0.unchecked_transaction()?;
+        let mut unwritten = BTreeMap::new();
         for one in bodies {
-            self.file(decryptor, one)?;
+            self.file(decryptor, one, &mut unwritten)?;
         }
         for what in bodies
             .iter()
@@ -82,13 +89,26 @@ impl Index {
                 .query_map([what], body)?
                 .collect::<Result<Vec<_>>>()?
             {
-                self.file(decryptor, &one)?;
+                self.file(decryptor, &one, &mut unwritten)?;
             }
+        }
+        // SQLite begins a new segment of the index whenever a number is lower than the one before.
+        let mut add = self
+            .0
+            .prepare_cached("INSERT INTO terms (rowid, words) VALUES (?1, ?2)")?;
+        for (number, terms) in unwritten {
+            add.execute(params![number, terms])?;
         }
         transaction.commit()
     }
 
-    fn file(&self, decryptor: &Decryptor<'_>, bus_body: &BusBody) -> Result<()> {
+    /// Writes a record, and adds its terms to `unwritten` by its number.
+    fn file(
+        &self,
+        decryptor: &Decryptor<'_>,
+        bus_body: &BusBody,
+        unwritten: &mut BTreeMap<i64, String>,
+    ) -> Result<()> {
         let mut readable = bus_body.clone();
         decryptor.readable(&mut readable);
         let document = readable.event.as_ref().and_then(Document::of);
@@ -102,6 +122,7 @@ impl Index {
         if let Some(before) = remove
             .query_row([&name], |row| row.get::<_, i64>(0))
             .optional()?
+            && unwritten.remove(&before).is_none()
         {
             self.0
                 .prepare_cached("DELETE FROM terms WHERE rowid = ?1")?
@@ -145,10 +166,8 @@ impl Index {
             .iter()
             .flat_map(|circle| all.iter().map(|word| term(circle, document.kind, word)))
             .collect();
-        let mut add = self
-            .0
-            .prepare_cached("INSERT INTO terms (rowid, words) VALUES (?1, ?2)")?;
-        add.execute(params![number, terms.join(" ")]).map(drop)
+        unwritten.insert(number, terms.join(" "));
+        Ok(())
     }
 
     /// The parts of a question that find the terms with this beginning. SQLite reads a whole term's

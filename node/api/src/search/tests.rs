@@ -368,3 +368,25 @@ fn a_beginning_finds_all_its_words_whether_they_are_few_or_many() {
     let hits = |query| world.search("alice", query).hits.len();
     assert_eq!(["zange1", "zange1o", "zange13"].map(hits), [4, 1, 0]);
 }
+
+#[test]
+fn records_that_come_together_are_written_as_one_segment_and_the_last_version_counts() {
+    let (mut world, mut bodies) = (World::new(), Vec::new());
+    for _ in 0..5 {
+        let message = json!({"site_id": "hall", "text": "Pizza"});
+        bodies.extend(world.apply_unindexed("alice", "message.post", message).1);
+    }
+    bodies.reverse();
+    for name in ["Hammer", "Mallet"] {
+        let asset = json!({"asset_id": "tool", "site_id": "hall", "name": name});
+        bodies.extend(world.apply_unindexed("olga", "asset.set", asset).1);
+    }
+    world.index.clear().unwrap();
+    world
+        .index
+        .hear(&without_keys(&world.state), &bodies)
+        .unwrap();
+    assert_eq!(world.index.segments().unwrap(), 1);
+    let hits = ["pizza", "hammer", "mallet"].map(|word| world.search("alice", word).hits.len());
+    assert_eq!(hits, [5, 0, 1]);
+}
