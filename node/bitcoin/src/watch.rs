@@ -11,6 +11,7 @@ mod strays;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
+use bitcoin::{ScriptHash, hashes::Hash as _};
 use dctrl_proto::v1::{Payment, PaymentDoubts, PaymentObserve, PaymentState};
 
 use super::{Block, Hash, Output, Tip, Transaction, seen::Seen};
@@ -84,7 +85,8 @@ impl Known {
 /// The node's view of the chain, as far as the federation cares.
 #[derive(Debug, Default)]
 pub(super) struct Watch {
-    scripts: BTreeMap<Vec<u8>, u32>,
+    /// Each address's index by the hash of its script, which takes less than half the memory.
+    scripts: BTreeMap<ScriptHash, u32>,
     /// Scripts that have not been sent to any backend.
     fresh: Vec<Vec<u8>>,
     payments: BTreeMap<Key, Known>,
@@ -151,7 +153,11 @@ impl Watch {
     }
 
     pub(super) fn watches(&self, script: &[u8]) -> bool {
-        self.scripts.contains_key(script)
+        self.address_index(script).is_some()
+    }
+
+    fn address_index(&self, script: &[u8]) -> Option<u32> {
+        self.scripts.get(&ScriptHash::hash(script)).copied()
     }
 
     pub(super) fn watches_nothing(&self) -> bool {
@@ -161,7 +167,8 @@ impl Watch {
     /// Watches an address from now on, and finds what has paid it already.
     /// False when there are too many.
     pub(super) fn watch(&mut self, script: Vec<u8>, address_index: u32) -> bool {
-        if self.scripts.contains_key(&script) {
+        let hash = ScriptHash::hash(&script);
+        if self.scripts.contains_key(&hash) {
             return true;
         }
         if self.scripts.len() >= SCRIPTS_MAX {
@@ -180,8 +187,8 @@ impl Watch {
                 location,
             );
         }
-        self.fresh.push(script.clone());
-        self.scripts.insert(script, address_index);
+        self.fresh.push(script);
+        self.scripts.insert(hash, address_index);
         true
     }
 
@@ -400,7 +407,7 @@ impl Watch {
 
     fn matches(&mut self, transaction: &Transaction, location: Location) {
         for output in &transaction.outputs {
-            if let Some(address_index) = self.scripts.get(&output.script).copied() {
+            if let Some(address_index) = self.address_index(&output.script) {
                 let Transaction { txid, coinbase, .. } = *transaction;
                 // It may pass by behind the block that holds it.
                 match self.found(txid, coinbase, output, address_index, location) {

@@ -10,7 +10,7 @@ impl Watch {
     pub(crate) fn fresh(&self) -> Vec<(Vec<u8>, u32)> {
         let fresh = self.fresh.iter();
         fresh
-            .filter_map(|script| Some((script.clone(), *self.scripts.get(script)?)))
+            .filter_map(|script| Some((script.clone(), self.address_index(script)?)))
             .collect()
     }
 
