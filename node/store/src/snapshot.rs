@@ -1,5 +1,7 @@
 //! Read everything at one height.
 
+use std::sync::OnceLock;
+
 use dctrl_ledger::StateRead;
 use rocksdb::perf::{PerfStatsLevel, set_perf_stats};
 use rocksdb::{DBPinnableSlice, Direction, IteratorMode, ReadOptions};
@@ -36,6 +38,8 @@ pub struct Snapshot<'s> {
     state: &'static str,
     /// That of the queues' heads, before it was taken.
     version: u64,
+    /// Its height, once a query has asked for the cache.
+    executed: OnceLock<Option<u64>>,
 }
 
 impl<'s> Snapshot<'s> {
@@ -55,6 +59,7 @@ impl<'s> Snapshot<'s> {
             one,
             state,
             version,
+            executed: OnceLock::new(),
         }
     }
 
@@ -229,7 +234,8 @@ impl StateRead for Snapshot<'_> {
     }
 
     fn cache(&self) -> Option<(&dctrl_ledger::Cache, u64)> {
-        Some((self.store.cache(), self.executed().ok()??))
+        let height = *self.executed.get_or_init(|| self.executed().ok().flatten());
+        Some((self.store.cache(), height?))
     }
 
     fn get_all(&self, keys: &[&[u8]]) -> Vec<Option<Vec<u8>>> {

@@ -4,6 +4,7 @@
 mod cash;
 mod counts;
 mod currencies;
+mod invoices;
 pub(crate) mod log;
 mod money;
 pub(crate) mod opening;

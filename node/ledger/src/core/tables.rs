@@ -60,6 +60,17 @@ pub(crate) fn rows<'s, M: Message + Default>(
     walk(state, prefix).map(|(key, value)| decode(&key, &value))
 }
 
+/// The entries of a table whose value has this text anywhere in it. Looking for it is much faster
+/// than decoding.
+pub(crate) fn mentioning<'s>(
+    state: &'s dyn StateRead,
+    prefix: &'s [u8],
+    text: &'s str,
+) -> impl Iterator<Item = (Vec<u8>, Vec<u8>)> + 's {
+    let finder = memchr::memmem::Finder::new(text);
+    walk(state, prefix).filter(move |(_, value)| finder.find(value).is_some())
+}
+
 /// The rows under `prefix` whose keys are greater than `after`, ascending.
 pub(crate) fn rows_after<M: Message + Default>(
     state: &dyn StateRead,

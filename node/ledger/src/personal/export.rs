@@ -20,6 +20,10 @@ use crate::money::books;
 /// An operator signs hundreds of thousands of actions, whose receipts come in parts of this size.
 pub const RECEIPTS_MAX: usize = 2_000;
 
+/// The topics of the largest tables. Each of their rows has the ids of those whom it belongs to, unlike
+/// a payment, for example, which only names its vend.
+const NAME_THEIR_OWNERS: [&str; 4] = ["vend.", "dues", "topup", "site-entry"];
+
 /// All that is stored about a member except their details, with its texts still encrypted. It reads
 /// whole tables. `is_own` says that the member is asking; others get only what `reader` may see.
 ///
@@ -57,7 +61,7 @@ pub fn personal_data(
         true => signed_by(state, member_id, "", RECEIPTS_MAX)?,
         false => PersonalData::default(),
     };
-    let history = reports::log::rows(state, meta.height).filter(|row| {
+    let history = reports::log::mentioning(state, member_id).filter(|row| {
         matches!(&row.event, Some(Event::Membership(one)) if one.member_id == member_id && may_read(one.site_id.clone()))
     });
     Ok(PersonalData {
@@ -99,7 +103,12 @@ fn records(state: &dyn StateRead, reader: &Reader, member_id: &MemberId) -> Vec<
     let mut all: Vec<&Source> = sources().collect();
     all.sort_by_key(|source| source.number);
     let found = all.into_iter().flat_map(|source| {
-        tables::walk(state, source.table).filter_map(move |(key, value)| {
+        let text = if NAME_THEIR_OWNERS.contains(&source.topic) {
+            member_id.as_str()
+        } else {
+            ""
+        };
+        tables::mentioning(state, source.table, text).filter_map(move |(key, value)| {
             (source.record)(state, &key, &value).filter(|record| is_about(source, &value, record))
         })
     });
@@ -122,8 +131,9 @@ fn journal(state: &dyn StateRead, member_id: &MemberId) -> Vec<JournalEntry> {
     ]
     .map(|kind| format!("{kind}:{member_id}"));
     let is_theirs = |account: &String| accounts.contains(account);
-    let all = tables::rows(state, books::keys::JOURNAL);
-    all.filter(|entry: &JournalEntry| entry.postings.iter().any(|one| is_theirs(&one.account)))
+    let all = tables::mentioning(state, books::keys::JOURNAL, member_id);
+    all.map(|(key, value)| tables::decode(&key, &value))
+        .filter(|entry: &JournalEntry| entry.postings.iter().any(|one| is_theirs(&one.account)))
         .collect()
 }
 

@@ -324,8 +324,10 @@ fn a_custodian_reads_everybody_when_a_custodian_has_changed_or_changes_were_miss
 fn a_list_of_machines_does_not_read_their_slots_again() {
     let mut node = Node::new(2);
     let list = |node: &Node| {
-        node.reads(|state| ask(state, "machines"));
-        node.reads(|state| ask(state, "machines")).0
+        ["machines", "pick list"].map(|question| {
+            node.reads(|state| ask(state, question));
+            node.reads(|state| ask(state, question)).0
+        })
     };
     let before = list(&node);
     let product_id = &query::slots(&node.all.state, &"m1".into())[0].product_id;

@@ -87,6 +87,13 @@ pub(crate) fn find(state: &dyn StateRead, id: &str) -> Result<DuesInvoice, Refus
         .ok_or_else(|| not_found("dues.invoice", format!("There is no invoice {id}.")))
 }
 
+/// Up to `most` of the invoices that follow this one of a member.
+pub(crate) fn after(state: &dyn StateRead, invoice: &DuesInvoice, most: usize) -> Vec<DuesInvoice> {
+    let own = text(keys::INVOICES, &format!("{}.", invoice.member_id));
+    let rows = state.scan(&own, Some(&text(keys::INVOICES, &invoice.id)), most);
+    Vec::from_iter(rows.iter().map(|(key, value)| tables::decode(key, value)))
+}
+
 pub(crate) fn require_open(state: &dyn StateRead, id: &str) -> Result<DuesInvoice, Refusal> {
     let invoice = find(state, id)?;
     ensure(invoice.is_open(), || {

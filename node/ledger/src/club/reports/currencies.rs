@@ -4,14 +4,13 @@
 //! an invoice counts at that invoice's rate.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::rc::Rc;
 
 use dctrl_proto::account::books;
 use dctrl_proto::currency::decimals;
 use dctrl_proto::v1::{Report, ReportRow, SiteEntry, SitePosting};
 
+use super::invoices::Invoice;
 use super::money::{AGES, age, dues_of, in_groups};
-use super::past::Invoice;
 use super::{Past, Table};
 
 use crate::core::tables;
@@ -38,7 +37,7 @@ struct Movement<'i> {
     paid_to_the_club: i64,
 }
 
-fn invoice(past: &Past<'_>, id: &str) -> Rc<Invoice> {
+fn invoice(past: &Past<'_>, id: &str) -> Invoice {
     tables::must(past.invoice(id))
 }
 
@@ -89,8 +88,8 @@ fn movements_of(past: &Past<'_>, entry: &SiteEntry, mut visit: impl FnMut(Moveme
         moves.extend([(counted_ms, 0, paid), (entry.time_ms, 0, -paid)]);
     }
     for (time_ms, billed, paid) in moves.into_iter().filter(|one| one.0 < past.span_ms.end) {
-        let invoice = &*invoice(past, &entry.reference);
-        if invoice.currency == entry.currency {
+        let invoice = &invoice(past, &entry.reference);
+        if invoice.debtor.currency == entry.currency {
             visit(Movement {
                 time_ms,
                 invoice,
@@ -128,7 +127,7 @@ fn by_currency<const N: usize>(
     }
     if let Some(of_movement) = of_movement.filter(|_| !tables.is_empty()) {
         movements_in_sats(past, |it| {
-            if let Some(table) = tables.get_mut(&it.invoice.currency) {
+            if let Some(table) = tables.get_mut(&it.invoice.debtor.currency) {
                 of_movement(table, &it);
             }
         });
@@ -228,7 +227,7 @@ pub(super) fn income(past: &Past<'_>) -> Reports {
 pub(super) fn balances(past: &Past<'_>) -> Reports {
     let add = |table: &mut Table<3>, member_id: &str, more| {
         let standing = past
-            .memberships
+            .memberships()
             .get(member_id)
             .map(|one| one.standing().word());
         table.add(&[member_id, &standing.unwrap_or_default()], more);
@@ -244,14 +243,20 @@ pub(super) fn balances(past: &Past<'_>) -> Reports {
                 );
             }
         },
-        Some(&|table, it| add(table, &it.invoice.member_id, [0, 0, it.billed - it.paid])),
+        Some(&|table, it| {
+            add(
+                table,
+                &it.invoice.debtor.member_id,
+                [0, 0, it.billed - it.paid],
+            )
+        }),
     );
     reports(tables, ["balance", "dues_in_advance", "dues_open"])
 }
 
 pub(super) fn aging(past: &Past<'_>) -> Reports {
     let open = |table: &mut Table<5>, it: &Movement<'_>| {
-        table.row(&[&it.invoice.member_id])[age(past, it.invoice)] += it.billed - it.paid;
+        table.row(&[&it.invoice.debtor.member_id])[age(past, it.invoice)] += it.billed - it.paid;
     };
     reports(by_currency(past, &|_, _| {}, Some(&open)), AGES)
 }
@@ -260,7 +265,7 @@ pub(super) fn groups(past: &Past<'_>) -> Reports {
     let count = |table: &mut Table<3>, it: &Movement<'_>| {
         let within = i64::from(past.span_ms.contains(&it.time_ms));
         for labels in past
-            .member(&it.invoice.member_id)
+            .member(&it.invoice.debtor.member_id)
             .into_iter()
             .flat_map(in_groups)
         {

@@ -2,6 +2,7 @@
 //! where machines stood, and once a day the time. A row is a `BusBody` with only that much of its
 //! event.
 
+mod outline;
 mod summary;
 
 use dctrl_proto::calendar::Day;
@@ -22,6 +23,7 @@ use crate::core::tables;
 use crate::identity::machine_records;
 use crate::vending::catalogue;
 
+pub(super) use outline::{outline, prepare_outline};
 pub(super) use summary::{Places, Summary};
 
 const LOG: &[u8] = b"report-log/";
@@ -56,9 +58,12 @@ fn erase(scope: &mut Scope<'_>, key: &[u8], value: &[u8], erased_at: ErasedAt) {
     }
 }
 
-/// All rows up to a height.
-pub(crate) fn rows(state: &dyn StateRead, height: u64) -> impl Iterator<Item = BusBody> {
-    tables::rows(state, LOG).take_while(move |row: &BusBody| row.height <= height)
+/// The rows that have this text anywhere in them.
+pub(crate) fn mentioning<'s>(
+    state: &'s dyn StateRead,
+    text: &'s str,
+) -> impl Iterator<Item = BusBody> {
+    tables::mentioning(state, LOG, text).map(|(key, value)| tables::decode(&key, &value))
 }
 
 pub(super) fn has_begun(state: &dyn StateRead) -> bool {

@@ -6,7 +6,7 @@ use dctrl_proto::v1::{
     GetReportRequest, JournalEntry, MemberId, Membership, Posting, Report, SignedSats,
 };
 
-use super::past::Invoice;
+use super::invoices::Invoice;
 use super::{Past, Table};
 
 use crate::core::tables;
@@ -145,14 +145,15 @@ pub(super) fn aging(past: &Past<'_>) -> Report {
     for entry in past.journal() {
         let sats = debit(&entry, books::DUES_OWED);
         if sats != 0 {
-            *open.entry(entry.reference).or_default() += sats;
+            let sum = open.remove(&entry.reference).unwrap_or(0) + sats;
+            open.extend((sum != 0).then_some((entry.reference, sum)));
         }
     }
     let mut table = Table::new();
-    for (id, sats) in open.into_iter().filter(|(_, sats)| *sats != 0) {
+    for (id, sats) in open {
         let invoice = tables::must(past.invoice(&id));
-        if past.member(&invoice.member_id).is_some() {
-            table.row(&[&invoice.member_id])[age(past, &invoice)] += sats;
+        if past.member(&invoice.debtor.member_id).is_some() {
+            table.row(&[&invoice.debtor.member_id])[age(past, &invoice)] += sats;
         }
     }
     table.report(
@@ -166,7 +167,7 @@ pub(super) fn groups(past: &Past<'_>) -> Report {
     let mut table = Table::new();
     let mut count =
         |one: &Membership, more| in_groups(one).for_each(|labels| table.add(&labels, more));
-    for one in past.memberships.keys().filter_map(|id| past.member(id)) {
+    for one in past.memberships().keys().filter_map(|id| past.member(id)) {
         count(one, [one.standing().runs().into(), 0, 0, 0]);
     }
     for entry in past.journal() {

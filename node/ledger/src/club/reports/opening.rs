@@ -13,7 +13,7 @@ use dctrl_proto::v1::{JournalEntry, MemberId, Posting, SignedSats, SiteEntry, Si
 use prost::Message;
 
 use super::currencies::Carried;
-use super::log::Summary;
+use super::log::{self, Summary};
 use super::money::dues_of;
 use crate::StateRead;
 use crate::core::tables;
@@ -78,11 +78,14 @@ fn base_ms(state: &dyn StateRead) -> u64 {
     before_ms(january.unwrap_or(today).first(-12))
 }
 
-/// Adds up one more month of what precedes last year, and returns whether more is left.
+/// Does one step of adding up what precedes last year, and returns whether more is left.
 pub fn prepare_reports(state: &dyn StateRead) -> bool {
     let Some((cache, _)) = state.cache() else {
         return false;
     };
+    if log::prepare_outline(state) {
+        return true;
+    }
     cache.with(|kept: &mut Kept| {
         let (from_ms, end_ms) = (
             kept.base.until_ms.max(tables::genesis(state).created_at_ms),
@@ -150,11 +153,11 @@ impl Opening {
     }
 
     /// One that ends with `state` and has no sums, so a report from it shows only what comes later.
-    pub(super) fn closed(&self, state: &dyn StateRead, carried: Carried) -> Self {
+    pub(super) fn closed(state: &dyn StateRead, carried: Carried) -> Self {
         let last = |site_id: SiteId| (site_id.clone(), accounts::journal::last(state, &site_id));
         Self {
             until_ms: tables::meta(state).time_ms,
-            log: self.log.clubs_and_machines(state),
+            log: Summary::closed(state),
             journal: Journal {
                 last: tables::meta(state).next_journal_number.saturating_sub(1),
                 ..Journal::default()

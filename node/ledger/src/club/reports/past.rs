@@ -1,22 +1,21 @@
 //! What a report is asked for, and how things were up to its height.
 
-use std::cell::RefCell;
+use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeMap;
-use std::rc::Rc;
 use std::sync::Arc;
 
 use dctrl_proto::calendar::{Day, Zone};
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
     BusBody, Club, GetReportRequest, JournalEntry, MachineChanged, MachineId, MemberId, Membership,
-    Refusal, Sats, SiteEntry, SiteId,
+    Refusal, SiteEntry,
 };
 
 use super::currencies::Carried;
+use super::invoices::{Invoice, Invoices};
 use super::log::{self, Places};
 use super::opening::Opening;
 use crate::StateRead;
-use crate::club::dues;
 use crate::core::money::DAY_MS;
 use crate::core::refuse::{ensure, invalid, not_found};
 use crate::core::tables;
@@ -25,19 +24,6 @@ use crate::money::{books, vend_records, wallet};
 
 /// Of one report: a hundred years.
 const MONTHS_MAX: i64 = 1_200;
-
-/// How many invoices a report remembers: about 10 MB.
-const INVOICES_MAX: usize = 30_000;
-
-/// What never changes of an invoice.
-pub(super) struct Invoice {
-    site_id: SiteId,
-    pub(super) member_id: MemberId,
-    pub(super) currency: String,
-    pub(super) amount: u64,
-    pub(super) sats: Sats,
-    pub(super) due_on: Day,
-}
 
 pub(super) struct Past<'s> {
     pub(super) state: &'s dyn StateRead,
@@ -52,16 +38,15 @@ pub(super) struct Past<'s> {
     pub(super) span_ms: std::ops::Range<u64>,
     /// The last day of which anything is known, within that.
     pub(super) last: Day,
-    /// As they were at its end.
-    pub(super) memberships: BTreeMap<MemberId, Membership>,
+    /// Read only for the reports that need them.
+    memberships: OnceCell<BTreeMap<MemberId, Membership>>,
     /// False if the federation was founded without bitcoin, and had booked none by then.
     pub(super) has_bitcoin: bool,
     /// What the columns in a currency go on with. Making them brings it up to date.
     pub(super) carried: RefCell<Carried>,
     opening: Arc<Opening>,
     places: Places,
-    /// Each is needed for several entries, and reading it again would be most of the work.
-    invoices: RefCell<BTreeMap<String, Rc<Invoice>>>,
+    invoices: Invoices,
 }
 
 fn month(field: &str, typed: &str, otherwise: Day) -> Result<Day, Refusal> {
@@ -119,49 +104,6 @@ fn earliest_month(request: &GetReportRequest, known_ms: u64) -> Day {
     span(request, today).map_or(today.first(-11), |(from, _)| from.min(today.first(0)))
 }
 
-/// Each member's last row before a report's end. That is known only to within a day or so until the
-/// log has told the club's time zone.
-struct Memberships {
-    /// The report ends in this time, whatever the zone.
-    end_ms: std::ops::Range<u64>,
-    earlier: BTreeMap<MemberId, Membership>,
-    near_the_end: Vec<(u64, Membership)>,
-}
-
-impl Memberships {
-    fn new(request: &GetReportRequest) -> Self {
-        let midnight = |day: Day| Zone::default().at_ms(day, 0);
-        // Without a last month, it ends after everything that is known.
-        let end = Day::parse(&format!("{}-01", request.to)).map(|to| to.first(1));
-        Self {
-            end_ms: end.map_or(u64::MAX..u64::MAX, |end| {
-                midnight(end.plus(-2))..midnight(end.plus(2))
-            }),
-            earlier: BTreeMap::new(),
-            near_the_end: Vec::new(),
-        }
-    }
-
-    fn add(&mut self, time_ms: u64, membership: Membership) {
-        if time_ms < self.end_ms.start {
-            self.earlier
-                .insert(membership.member_id.clone(), membership);
-        } else if time_ms < self.end_ms.end {
-            self.near_the_end.push((time_ms, membership));
-        }
-    }
-
-    fn before(mut self, end_ms: u64) -> BTreeMap<MemberId, Membership> {
-        let rest = self
-            .near_the_end
-            .into_iter()
-            .take_while(|(at_ms, _)| *at_ms < end_ms);
-        self.earlier
-            .extend(rest.map(|(_, one)| (one.member_id.clone(), one)));
-        self.earlier
-    }
-}
-
 impl<'s> Past<'s> {
     /// With an `opening`, only what has come after that.
     pub(super) fn read(
@@ -186,19 +128,9 @@ impl<'s> Past<'s> {
         let opening =
             opening.unwrap_or_else(|| Opening::of(state, earliest_month(&request, known_ms)));
         let (mut club, mut places) = (None, Places::default());
-        let (mut memberships, mut has_group) =
-            (Memberships::new(&request), request.group.is_empty());
-        for row in opening
-            .log
-            .rows(state)
-            .take_while(|row| row.height <= height)
-        {
+        for row in log::outline(state, height) {
             match row.event {
                 Some(Event::Club(it)) if it.site_id == request.site_id => club = Some(it),
-                Some(Event::Membership(it)) => {
-                    has_group |= is_meant(&request, &it);
-                    memberships.add(row.time_ms, it);
-                }
                 Some(Event::Machine(MachineChanged { machine: Some(it) })) => {
                     places.add(row.height, it);
                 }
@@ -211,6 +143,14 @@ impl<'s> Past<'s> {
             site_id.is_empty() || has_machines || sites::find(state, site_id).is_some(),
             || not_found("site", "There is no such site."),
         )?;
+        let has_group = request.group.is_empty() || {
+            let rows = opening
+                .log
+                .rows(state)
+                .take_while(|row| row.height <= height);
+            rows.filter_map(membership)
+                .any(|one| is_meant(&request, &one))
+        };
         ensure(has_group, || {
             not_found("club.group", "Nobody was ever in this group.")
         })?;
@@ -219,6 +159,8 @@ impl<'s> Past<'s> {
         let (from, to) = span(&request, zone.day(known_ms))?;
         (request.from, request.to) = (from.month(), to.month());
         let span_ms = zone.at_ms(from, 0)..zone.at_ms(to.first(1), 0);
+        let months = (0..MONTHS_MAX).map(|count| from.first(count));
+        let months = Vec::from_iter(months.take_while(|one| *one <= to));
 
         let has_bitcoin = !wallet::is_optional(state) || booked_ms(state, request.height) > 0;
         Ok(Self {
@@ -228,42 +170,34 @@ impl<'s> Past<'s> {
             state,
             request,
             club,
-            months: (0..MONTHS_MAX)
-                .map(|count| from.first(count))
-                .take_while(|one| *one <= to)
-                .collect(),
+            invoices: Invoices::new(months.len()),
+            months,
             last: zone.day(known_ms).min(to.first(1).plus(-1)),
-            memberships: memberships.before(span_ms.end),
+            memberships: OnceCell::new(),
             zone,
             span_ms,
             places,
-            invoices: RefCell::default(),
         })
     }
 
     /// The opening for an income report of only what comes later. The height must be the newest.
     pub(super) fn into_closing(self) -> Opening {
-        self.opening.closed(self.state, self.carried.into_inner())
+        Opening::closed(self.state, self.carried.into_inner())
     }
 
-    pub(super) fn invoice(&self, id: &str) -> Result<Rc<Invoice>, Refusal> {
-        let mut known = self.invoices.borrow_mut();
-        if let Some(invoice) = known.get(id) {
-            return Ok(Rc::clone(invoice));
-        }
-        let it = dues::invoices::find(self.state, id)?;
-        if known.len() >= INVOICES_MAX {
-            known.clear();
-        }
-        let invoice = Invoice {
-            due_on: dues::day(&it.due_on),
-            site_id: it.site_id,
-            member_id: it.member_id,
-            currency: it.currency,
-            amount: it.amount,
-            sats: it.sats,
-        };
-        Ok(Rc::clone(known.entry(it.id).or_insert(Rc::new(invoice))))
+    pub(super) fn invoice(&self, id: &str) -> Result<Invoice, Refusal> {
+        self.invoices.find(self.state, id)
+    }
+
+    /// The memberships as they were at the last month's end.
+    pub(super) fn memberships(&self) -> &BTreeMap<MemberId, Membership> {
+        self.memberships.get_or_init(|| {
+            let mut all = BTreeMap::new();
+            for one in self.log().filter_map(membership) {
+                all.insert(one.member_id.clone(), one);
+            }
+            all
+        })
     }
 
     /// When an entry counts: on the bank's day, if that was before it was booked here.
@@ -326,7 +260,7 @@ impl<'s> Past<'s> {
 
     /// A member of the site and group that are asked for.
     pub(super) fn member(&self, id: &str) -> Option<&Membership> {
-        self.memberships
+        self.memberships()
             .get(id)
             .filter(|one| is_meant(&self.request, one))
     }
@@ -345,7 +279,8 @@ impl<'s> Past<'s> {
         if site_id.is_empty() && group.is_empty() {
             true
         } else if let Ok(invoice) = self.invoice(&entry.reference) {
-            (site_id.is_empty() || *site_id == invoice.site_id) && in_group(&invoice.member_id)
+            (site_id.is_empty() || *site_id == invoice.debtor.site_id)
+                && in_group(&invoice.debtor.member_id)
         } else {
             vend_records::find(self.state, &entry.reference).is_ok_and(|vend| {
                 self.has_machine(&vend.machine_id, entry.height) && in_group(&vend.member_id)
@@ -354,37 +289,14 @@ impl<'s> Past<'s> {
     }
 }
 
+fn membership(row: BusBody) -> Option<Membership> {
+    match row.event {
+        Some(Event::Membership(one)) => Some(one),
+        _ => None,
+    }
+}
+
 pub(super) fn is_meant(request: &GetReportRequest, one: &Membership) -> bool {
     (request.site_id.is_empty() || one.site_id == request.site_id)
         && (request.group.is_empty() || one.groups().contains(&request.group))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn of_a_members_rows_only_the_last_before_the_end_is_kept() {
-        let request = GetReportRequest {
-            to: "2027-01".to_owned(),
-            ..GetReportRequest::default()
-        };
-        let end_ms = Zone::default().at_ms(Day::parse("2027-02-01").unwrap(), 0);
-        for hours_west in [0, 9] {
-            let mut all = Memberships::new(&request);
-            for invoices in 0..2_000 {
-                let row = Membership {
-                    invoices,
-                    ..Membership::default()
-                };
-                all.add(
-                    end_ms + u64::from(invoices) * 3_600_000 - 1_000 * 3_600_000,
-                    row,
-                );
-            }
-            assert_eq!((all.earlier.len(), all.near_the_end.len()), (1, 96));
-            let last = all.before(end_ms + u64::from(hours_west) * 3_600_000);
-            assert_eq!(last[""].invoices, 999 + hours_west);
-        }
-    }
 }

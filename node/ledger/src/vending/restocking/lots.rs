@@ -1,8 +1,10 @@
 //! Which lots are in a slot. Goods go in at the back and leave at the front, so that a sale need
 //! not know of lots.
 
+use std::collections::BTreeMap;
+
 use dctrl_proto::calendar::Day;
-use dctrl_proto::v1::{Lot, Slot, SlotLots};
+use dctrl_proto::v1::{Lot, MachineId, Slot, SlotLots};
 
 use crate::StateRead;
 use crate::core::keys::text;
@@ -25,9 +27,25 @@ pub(super) fn is_past(lot: &Lot, today: Day) -> bool {
 }
 
 impl Lots {
-    /// What came in without a visit has no date.
     pub(super) fn of(state: &dyn StateRead, slot: &Slot) -> Self {
-        let kept: SlotLots = tables::read(state, &key(slot)).unwrap_or_default();
+        Self::since(tables::read(state, &key(slot)).unwrap_or_default(), slot)
+    }
+
+    /// Like [`Self::of`] for the slots of one machine, whose rows are read together.
+    pub(super) fn in_machine(
+        state: &dyn StateRead,
+        id: &MachineId,
+    ) -> impl Fn(&Slot) -> Self + use<> {
+        let rows = BTreeMap::from_iter(tables::walk(state, &text(LOTS, &format!("{id}/"))));
+        move |slot| {
+            let row = rows.get_key_value(&key(slot));
+            let kept = row.map(|(key, value)| tables::decode(key, value));
+            Self::since(kept.unwrap_or_default(), slot)
+        }
+    }
+
+    /// What came in without a visit has no date.
+    fn since(kept: SlotLots, slot: &Slot) -> Self {
         let (mut lots, inside) = (Self(kept.lots), slot.stock + slot.held);
         let units = u32::try_from(slot.received - kept.received)
             .unwrap_or(inside)

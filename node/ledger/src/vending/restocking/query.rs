@@ -22,16 +22,21 @@ const SLOTS_MAX: usize = 5_000;
 fn stop(
     state: &dyn StateRead,
     slots: &AllSlots,
+    product_names: &mut BTreeMap<String, String>,
     machine: Machine,
     now_ms: u64,
     is_whole: bool,
 ) -> PickStop {
     let today = today(state, &machine.site, now_ms);
+    let lots_of = Lots::in_machine(state, &machine.id);
     let pick = |slot: Slot| {
-        let lots = Lots::of(state, &slot);
+        let lots = lots_of(&slot);
+        let name = product_names.entry(slot.product_id.clone());
         let expired = lots.units(|lot| is_past(lot, today));
         PickSlot {
-            product_name: catalogue::product_in(state, &slot).name,
+            product_name: name
+                .or_insert_with(|| catalogue::product_in(state, &slot).name)
+                .clone(),
             expired,
             bring: slot.capacity - slot.stock - slot.held + expired,
             lots: if is_whole { lots.0 } else { Vec::new() },
@@ -98,11 +103,12 @@ pub fn pick_list(
         },
         0,
     );
-    let all_slots = AllSlots::of(state);
+    let (all_slots, mut product_names) = (AllSlots::of(state), BTreeMap::new());
     for machine in ids.iter().filter_map(|id| own.remove(id)) {
         let stop = stop(
             state,
             &all_slots,
+            &mut product_names,
             machine,
             now_ms,
             !request.machine_id.is_empty(),

@@ -156,3 +156,36 @@ fn a_report_reads_hardly_more_after_five_years_than_after_two() {
     // Invoices that were waived in part are read again.
     assert!(old < young * 3 / 2, "{young} rows, then {old}");
 }
+
+#[test]
+fn a_report_reads_a_members_invoices_together() {
+    let (club, cache) = (club_after(12), Cache::default());
+    let cached = Cached::new(&club.state, &cache);
+    report(&cached, "aging", "", month(0), month(12));
+    assert!(
+        (1..=3).contains(&cached.invoices.get()),
+        "{:?}",
+        cached.invoices
+    );
+}
+
+#[test]
+fn a_report_without_members_in_it_does_not_read_their_history() {
+    let [before, after] = [0, 20].map(|changes| {
+        let (mut club, cache) = (club_after(1), Cache::default());
+        for number in 0..changes {
+            let terms = json!({"plan_id": "month", "groups": [format!("g{number}")]});
+            club.does(
+                OPERATOR,
+                "membership.set",
+                json!({"member_id": "bob", "site_id": "hall", "terms": terms}),
+            );
+        }
+        let cached = Cached::new(&club.state, &cache);
+        while query::prepare_reports(&cached) {}
+        cached.rows.set(0);
+        report(&cached, "books", "hall", month(0), month(1));
+        cached.rows.get()
+    });
+    assert!(after < before + 10, "{before} rows, then {after}");
+}

@@ -9,6 +9,8 @@ pub(crate) struct Cached<'s> {
     cache: &'s Cache,
     /// How many rows were read.
     pub(crate) rows: Cell<usize>,
+    /// How many of them were invoices that were looked up one by one.
+    pub(crate) invoices: Cell<usize>,
 }
 
 impl<'s> Cached<'s> {
@@ -17,6 +19,7 @@ impl<'s> Cached<'s> {
             state,
             cache,
             rows: Cell::new(0),
+            invoices: Cell::new(0),
         }
     }
 }
@@ -24,6 +27,8 @@ impl<'s> Cached<'s> {
 impl StateRead for Cached<'_> {
     fn get(&self, key: &[u8]) -> Option<Vec<u8>> {
         self.rows.update(|rows| rows + 1);
+        self.invoices
+            .update(|count| count + usize::from(key.starts_with(b"dues/")));
         self.state.get(key)
     }
 

@@ -8,7 +8,7 @@ use dctrl_proto::v1::{
 };
 use prost::Message;
 
-use super::{LOG, key};
+use super::{LAST, LOG, key};
 use crate::StateRead;
 use crate::core::tables;
 
@@ -43,7 +43,7 @@ pub(crate) struct Summary {
     /// The number of the last row that is taken in.
     last: u64,
     kept: BTreeSet<u64>,
-    /// For a club, a slot or a cash box, only the newest row matters.
+    /// For a slot or a cash box, only the newest row matters.
     newest: BTreeMap<[String; 3], u64>,
     /// While a membership runs on the same terms, only its first and last rows matter. These are the
     /// terms, and the last row if it is not the first.
@@ -69,22 +69,12 @@ impl Summary {
         kept.chain(self.later(state))
     }
 
-    /// One that has taken in the whole log, and keeps only the rows of clubs and machines.
-    pub(crate) fn clubs_and_machines(&self, state: &dyn StateRead) -> Self {
-        let numbers = self.kept.iter().chain(self.newest.values());
-        let kept =
-            numbers.filter_map(|number| Some((*number, tables::read(state, &key(*number))?)));
-        let mut next = Self {
-            last: self.last,
+    /// One that keeps nothing of the log so far.
+    pub(crate) fn closed(state: &dyn StateRead) -> Self {
+        Self {
+            last: tables::read(state, LAST).unwrap_or(0),
             ..Self::default()
-        };
-        for (number, row) in kept.chain((self.last + 1..).zip(self.later(state))) {
-            next.last = next.last.max(number);
-            if matches!(row.event, Some(Event::Club(_) | Event::Machine(_))) {
-                next.kept.insert(number);
-            }
         }
-        next
     }
 
     /// Takes in the rows before this time.
@@ -95,7 +85,6 @@ impl Summary {
                 self.newest.insert(about.map(str::to_owned), self.last);
             };
             match row.event {
-                Some(Event::Club(it)) => newest(["club", &it.site_id, ""]),
                 Some(Event::Slot(SlotChanged { slot: Some(it) })) => {
                     newest(["slot", &it.machine_id, &it.slot])
                 }
@@ -105,7 +94,6 @@ impl Summary {
                     }
                 }
                 Some(Event::Machine(MachineChanged { machine: Some(it) })) => {
-                    self.kept.insert(self.last);
                     self.places.add(row.height, it);
                 }
                 Some(Event::Membership(it)) => self.take_membership(it),

@@ -1,0 +1,88 @@
+//! The invoices that one report has read.
+//!
+//! The journal is in the order of time, and invoices are stored by member. So a member's next
+//! invoices are read together with the first one that is asked for.
+
+use std::cell::{Cell, RefCell};
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use dctrl_proto::calendar::Day;
+use dctrl_proto::v1::{DuesInvoice, MemberId, Refusal, Sats, SiteId};
+
+use crate::StateRead;
+use crate::club::dues;
+
+/// How many are remembered: about 13 MB.
+const KNOWN_MAX: usize = 120_000;
+/// How many are read ahead at most.
+const AHEAD_MAX: usize = 13;
+
+/// What never changes of an invoice.
+#[derive(Clone)]
+pub(super) struct Invoice {
+    pub(super) debtor: Rc<Debtor>,
+    pub(super) amount: u64,
+    pub(super) sats: Sats,
+    pub(super) due_on: Day,
+}
+
+/// Who owes which club, in what currency. A member's invoices share it.
+#[derive(Default, PartialEq)]
+pub(super) struct Debtor {
+    pub(super) site_id: SiteId,
+    pub(super) member_id: MemberId,
+    pub(super) currency: String,
+}
+
+pub(super) struct Invoices {
+    ahead: Cell<usize>,
+    known: RefCell<BTreeMap<Box<str>, Invoice>>,
+}
+
+impl Invoices {
+    /// For a report of so many months.
+    pub(super) fn new(months: usize) -> Self {
+        Self {
+            ahead: Cell::new(AHEAD_MAX.min(months + 1)),
+            known: RefCell::default(),
+        }
+    }
+
+    pub(super) fn find(&self, state: &dyn StateRead, id: &str) -> Result<Invoice, Refusal> {
+        let mut known = self.known.borrow_mut();
+        if let Some(invoice) = known.get(id) {
+            return Ok(invoice.clone());
+        }
+        let asked = dues::invoices::find(state, id)?;
+        let later = dues::invoices::after(state, &asked, self.ahead.get());
+        if known.len() >= KNOWN_MAX {
+            // With very many members, what was read ahead would be gone before it is needed.
+            self.ahead.update(|ahead| ahead / 2);
+            known.clear();
+        }
+        let mut last = Rc::<Debtor>::default();
+        let mut remember = |it: DuesInvoice| {
+            let debtor = Debtor {
+                site_id: it.site_id,
+                member_id: it.member_id,
+                currency: it.currency,
+            };
+            if *last != debtor {
+                last = Rc::new(debtor);
+            }
+            let invoice = Invoice {
+                debtor: Rc::clone(&last),
+                amount: it.amount,
+                sats: it.sats,
+                due_on: dues::day(&it.due_on),
+            };
+            known.insert(it.id.into(), invoice.clone());
+            invoice
+        };
+        for one in later {
+            remember(one);
+        }
+        Ok(remember(asked))
+    }
+}
