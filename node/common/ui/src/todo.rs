@@ -160,6 +160,15 @@ fn incident(incident: &dctrl_proto::v1::Incident) -> Todo {
         .by(&incident.command)
 }
 
+/// The parts of a node's alert that are a machine's id, if the alert is about a machine.
+fn subjects(alert: &str) -> impl Iterator<Item = &str> {
+    let before = |mark| Some(alert.split_once(mark)?.0);
+    let of_sale = before(" is uncertain").and_then(|sale| Some(sale.rsplit_once(" on ")?.1));
+    [before(" is "), before(": "), of_sale]
+        .into_iter()
+        .flatten()
+}
+
 /// Says so if the node's clock and the asker's differ by minutes.
 #[must_use]
 pub fn clock_difference(status: &Status, now_ms: u64) -> Option<String> {
@@ -209,20 +218,12 @@ pub async fn list<S: Source>(
     }
     // The node has alerts of its own about machines, which would say the same again.
     let looked_after = views.iter().filter_map(|view| view.machine.as_ref());
-    let looked_after: Vec<_> = looked_after
-        .filter(|it| person.may(SlotRestock::ACTION, it))
-        .collect();
-    let is_about_a_machine = |alert: &str| {
-        looked_after.iter().any(|Machine { id, .. }| {
-            let starts = [format!("{id} is "), format!("{id}: ")];
-            starts.iter().any(|it| alert.starts_with(it))
-                || alert.contains(&format!(" on {id} is uncertain"))
-        })
-    };
+    let looked_after = looked_after.filter(|it| person.may(SlotRestock::ACTION, it));
+    let looked_after = BTreeSet::from_iter(looked_after.map(|it| it.id.as_str()));
     let alerts = status
         .alerts
         .iter()
-        .filter(|alert| !is_about_a_machine(alert))
+        .filter(|alert| !subjects(alert).any(|id| looked_after.contains(id)))
         .filter(|alert| !is_halted || !alert.ends_with(" is silent"))
         .filter(|alert| status.incidents.iter().all(|one| one.text != **alert));
     all.extend(alerts.map(|alert| match Todo::new(recorded(alert), "") {
@@ -230,4 +231,17 @@ pub async fn list<S: Source>(
         todo => todo,
     }));
     Ok(all)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_alert_is_about_the_machine_that_it_names() {
+        let is_about = |alert| subjects(alert).any(|id| id == "m1");
+        assert!(is_about("m1 is not ready: jam") && is_about("m1: it is too warm"));
+        assert!(is_about("vend 7 on m1 is uncertain: no receipt"));
+        assert!(!is_about("m10 is silent") && !is_about("Lightning: m1 is next"));
+    }
 }

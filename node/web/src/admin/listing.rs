@@ -220,6 +220,22 @@ impl<'a> Listing<'a> {
     }
 }
 
+/// How many items pass each of several filters. In a long list, fetching an item from memory takes
+/// longer than testing it, so this goes through the list once.
+pub(crate) fn tally<T: Copy>(
+    items: impl Iterator<Item = T>,
+    filters: usize,
+    passes: impl Fn(T, usize) -> bool,
+) -> Vec<usize> {
+    let mut counts = vec![0; filters];
+    for item in items {
+        for (at, count) in counts.iter_mut().enumerate() {
+            *count += usize::from(passes(item, at));
+        }
+    }
+    counts
+}
+
 /// Filters, each with its value of the parameter `show`, its name and how many rows it has. The
 /// first has the empty value.
 pub(crate) fn chips(admin: &Admin, all: &[(&str, String, usize)]) -> Markup {

@@ -54,6 +54,7 @@ pub(crate) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
         let link = html! { @if !one.path.is_empty() { (parts::link(&one.button, &one.path)) } };
         parts::row(&one.title, &one.detail, &link)
     };
+    let has_members = people.views().next().is_some();
     let (first, rest) = todos.split_at(todos.len().min(SHOWN_MAX));
     let needs = html! {
         @if todos.is_empty() { p class="quiet" id="calm" { (t!("common-nothing-needs-you-now")) } }
@@ -72,7 +73,7 @@ pub(crate) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
         }
     };
     let content = html! {
-        (first_steps(&admin, people.views().count()).await?)
+        (first_steps(&admin, has_members).await?)
         @if let Some(month) = months.last().filter(|_| admin.club().is_some()) { (figures(&admin, &people, month)) }
         div class="columns" {
             (parts::card(&t!("overview-needs-you"), &html! {}, &needs))
@@ -84,7 +85,7 @@ pub(crate) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
 }
 
 /// Leads a founder to the next step, until the club has members.
-async fn first_steps(admin: &Admin, members: usize) -> Result<Markup, Refusal> {
+async fn first_steps(admin: &Admin, has_members: bool) -> Result<Markup, Refusal> {
     let is_new = admin.site_id.is_empty() && admin.is("operator");
     let others = if is_new {
         admin.records(&["site"]).await?.sites
@@ -103,7 +104,7 @@ async fn first_steps(admin: &Admin, members: usize) -> Result<Markup, Refusal> {
             Some(club) if club.plans.is_empty() && admin.can(Permission::Manage) => {
                 (parts::empty(&t!("common-your-club-has-no-plans"), &parts::link(&t!("common-go-to-plans"), "/desk/dues")))
             }
-            Some(_) if members == 0 && admin.can(Permission::People) => {
+            Some(_) if !has_members && admin.can(Permission::People) => {
                 (parts::empty(&t!("overview-your-club-has-no-members"), &parts::link(&t!("common-import-members"), "/desk/import")))
             }
             _ if admin.terms.is_none() && !admin.site().has_wallet() && admin.can(Permission::Manage) && !admin.site_machines().await?.iter().all(|view| view.door.is_some()) => {
@@ -153,33 +154,26 @@ async fn income(admin: &Admin, status: &Status) -> Result<Vec<Month>, Refusal> {
 }
 
 fn figures(admin: &Admin, people: &People, month: &Month) -> Markup {
-    let running = || {
-        people
-            .views()
-            .filter_map(|view| view.membership.as_ref())
-            .filter(|one| one.standing().runs())
-    };
-    let this_month = admin.today().month();
-    let joined = running()
-        .filter(|one| one.joined_on.starts_with(&this_month))
-        .count();
-    let today = admin.today().to_string();
-    let overdue = people.views().filter(|view| {
-        view.membership
-            .iter()
-            .all(|one| one.standing() != Standing::Applied)
-    });
-    let overdue = overdue.map(|view| {
-        view.payable()
-            .filter(|one| one.pay_by < today)
-            .map(|one| one.open_amount())
-            .sum()
-    });
-    let overdue: Vec<u64> = overdue.filter(|sum| *sum > 0).collect();
+    let (this_month, today) = (admin.today().month(), admin.today().to_string());
+    let (mut running, mut joined, mut overdue) = (0_usize, 0, Vec::new());
+    for view in people.views() {
+        let Some(one) = &view.membership else {
+            continue;
+        };
+        if one.standing().runs() {
+            running += 1;
+            joined += usize::from(one.joined_on.starts_with(&this_month));
+        }
+        let late = view.payable().filter(|it| it.pay_by < today);
+        let sum: u64 = late.map(|it| it.open_amount()).sum();
+        if sum > 0 && one.standing() != Standing::Applied {
+            overdue.push(sum);
+        }
+    }
     let late = t!("overview-members", count = overdue.len());
     html! {
         div class="figures" {
-            (parts::figure(&t!("menu-members"), &running().count().to_string(), &html! { (t!("overview-joined-this-month", count = joined)) }))
+            (parts::figure(&t!("menu-members"), &running.to_string(), &html! { (t!("overview-joined-this-month", count = joined)) }))
             (parts::figure(&t!("overview-dues-paid-this-month"), &admin.money(month.dues), &html! { (t!("overview-billed", amount = admin.money(month.billed))) }))
             (parts::figure(&t!("common-overdue"), &admin.money(overdue.iter().sum::<u64>()), &html! { a href="/desk/dues?show=late" { (late) } }))
             (parts::figure(&t!("overview-sales-this-month"), &admin.money(month.sales), &html! { @if month.sales_sats > 0 && !admin.currency().0.is_empty() { (t!("overview-includes-at-todays-rate", sats = dctrl_ui::format::money::local("", 0, month.sales_sats))) } }))

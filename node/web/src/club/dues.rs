@@ -16,7 +16,7 @@ use serde_json::json;
 use crate::{
     admin::{
         Admin, fresh_id,
-        listing::{Labels, Listing, SortKey, chips},
+        listing::{Labels, Listing, SortKey, chips, tally},
         parts::{self, Tone},
         people::{People, Person},
     },
@@ -182,15 +182,13 @@ fn plans(admin: &Admin, club: &Club, people: &People) -> Markup {
         parts::right(&t!("menu-members")),
         String::new(),
     ]);
-    for plan in &club.plans {
-        let on_it = people
-            .all()
-            .filter(|one| one.status().runs())
-            .filter_map(|one| one.view.membership.as_ref());
-        let (name, count) = (
-            &plan.name,
-            on_it.filter(|one| one.plan_id() == plan.id).count(),
-        );
+    let memberships = people.all().flat_map(|one| &one.view.membership);
+    let running = memberships.filter(|one| one.standing().runs());
+    let counts = tally(running, club.plans.len(), |one, at| {
+        one.plan_id() == club.plans[at].id
+    });
+    for (plan, count) in club.plans.iter().zip(counts) {
+        let name = &plan.name;
         let buttons = html! {
             @if manages {
                 (form(Some(plan)).note(t!("common-change-holds-from-next-invoice")).with(&fields(Some(plan))).dialog(&t!("common-change"), name, &t!("common-save")))

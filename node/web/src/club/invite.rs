@@ -34,12 +34,11 @@ pub(super) fn form(admin: &Admin, people: &[&Person]) -> Form {
 
 /// The button that invites everybody who has never signed in.
 pub(super) fn all(admin: &Admin, people: &People) -> Markup {
-    let count = people.all().filter(|one| can_be_invited(one)).count();
-    let without = people
+    let new = people
         .all()
-        .filter(|one| one.status().runs() && !one.view.has_key)
-        .count()
-        - count;
+        .filter(|one| !one.view.has_key && one.status().runs());
+    let (with, without): (Vec<_>, Vec<_>) = new.partition(|one| can_be_invited(one));
+    let (count, without) = (with.len(), without.len());
     let mut note = t!(
         "invite-members-have-never-signed",
         count = count,

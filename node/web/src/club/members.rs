@@ -20,7 +20,7 @@ use super::invite;
 use crate::{
     admin::{
         Admin,
-        listing::{Labels, Listing, SortKey, chips},
+        listing::{Labels, Listing, SortKey, chips, tally},
         parts::{self, Tone},
         people::{People, Person},
     },
@@ -88,13 +88,9 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     if let Some(file) = listing.export("members") {
         return Ok(file);
     }
-    let counts = filters.iter().map(|(value, name, is_shown)| {
-        (
-            *value,
-            name.clone(),
-            people.all().filter(|one| is_shown(one)).count(),
-        )
-    });
+    let counts = tally(people.all(), filters.len(), |one, at| filters[at].2(one));
+    let counts =
+        (filters.iter().zip(counts)).map(|((value, name, _), count)| (*value, name.clone(), count));
     let buttons = html! {
         @if manages { (invite::all(&admin, &people)) (parts::link(&t!("common-roles"), "/desk/people"))
             (parts::link(&t!("members-import"), "/desk/import")) }
