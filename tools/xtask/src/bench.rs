@@ -16,7 +16,7 @@ use crate::{
 #[derive(Debug, Subcommand)]
 pub(crate) enum Bench {
     /// From a payment on the simulated chain to the machine's pin, over many vends.
-    Vend(Vend),
+    Vend(Own),
     /// Throughput and latency of consensus over processes.
     Consensus(Own),
     /// What a federation at rest costs.
@@ -54,7 +54,7 @@ impl Bench {
     /// If a preparation fails.
     pub(crate) fn run(&self, project: &Project) -> Result<()> {
         let (name, own) = match self {
-            Self::Vend(vend) => return vend.run(project),
+            Self::Vend(own) => ("vend", own),
             Self::Core { arguments } => return build::core_benches(project, arguments),
             Self::Consensus(own) => ("consensus", own),
             Self::Idle(own) => ("idle", own),
@@ -65,33 +65,6 @@ impl Bench {
             Self::Import(own) => ("import", own),
         };
         become_program(driver(project)?.arg(name).args(&own.arguments))
-    }
-}
-
-/// Arguments of `cargo xtask bench vend`.
-#[derive(Debug, Args)]
-pub(crate) struct Vend {
-    /// Print the result as one JSON object on the last line.
-    #[arg(long)]
-    json: bool,
-    /// How many vends to measure.
-    #[arg(long, default_value_t = 200, value_parser = clap::value_parser!(u32).range(1..=100_000))]
-    vends: u32,
-    /// How many nodes the federation has.
-    #[arg(long, default_value_t = 4, value_parser = clap::value_parser!(u16).range(4..=10))]
-    nodes: u16,
-}
-
-impl Vend {
-    fn run(&self, project: &Project) -> Result<()> {
-        let mut command = driver(project)?;
-        command.arg("vend");
-        command.args(["--vends", &self.vends.to_string()]);
-        command.args(["--nodes", &self.nodes.to_string()]);
-        if self.json {
-            command.arg("--json");
-        }
-        become_program(&mut command)
     }
 }
 
