@@ -182,7 +182,8 @@ fn a_report_without_members_in_it_does_not_read_their_history() {
             );
         }
         let cached = Cached::new(&club.state, &cache);
-        while query::prepare_reports(&cached) {}
+        // The first one adds up what came before its months.
+        report(&cached, "books", "hall", month(0), month(1));
         cached.rows.set(0);
         report(&cached, "books", "hall", month(0), month(1));
         cached.rows.get()
