@@ -377,8 +377,8 @@ fn records_that_come_together_are_written_as_one_segment_and_the_last_version_co
         bodies.extend(world.apply_unindexed("alice", "message.post", message).1);
     }
     bodies.reverse();
-    for name in ["Hammer", "Mallet"] {
-        let asset = json!({"asset_id": "tool", "site_id": "hall", "name": name});
+    for (version, name) in [(0, "Hammer"), (1, "Mallet")] {
+        let asset = json!({"asset_id": "tool", "site_id": "hall", "name": name, "expected_version": version});
         bodies.extend(world.apply_unindexed("olga", "asset.set", asset).1);
     }
     world.index.clear().unwrap();
