@@ -236,7 +236,7 @@ pub(crate) fn journeying<A: AsRef<OsStr>>(
         .arg("--pictures")
         .arg(project.target.join("journeys"));
     let is = |name: &str| arguments.iter().any(|one| one.as_ref() == name);
-    if is("dues") || is("admin") || is("tour") {
+    if is("dues") || is("admin") || is("tour") || is("join") {
         setup::needed_clock()?;
     }
     if is("setup") {
