@@ -184,7 +184,11 @@ async fn a_restored_lone_node_reuses_no_address_and_its_machine_resumes() -> Res
 async fn without_a_quorum_the_nodes_are_named_and_no_purchase_is_left_waiting() -> Result<()> {
     let mut stage = Stage::start(Options::default()).await?;
     stage.kill_nodes(&[2, 3]);
-    prints(&stage, "doctor", "2 of 4 nodes are off").await?;
+    // Each node notices by itself, and `dctrl` takes a refused purchase to the next one.
+    for left in [0, 1] {
+        let doctor = format!("doctor --node {}", stage.api_url(left));
+        prints(&stage, &doctor, "2 of 4 nodes are off").await?;
+    }
     let doctor = stage.cli().run(&["doctor"]).await?.ok()?;
     ensure!(
         doctor.starts_with("2 of 4 nodes are off") && !doctor.contains("silent"),
