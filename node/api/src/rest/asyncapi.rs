@@ -56,7 +56,7 @@ pub fn document() -> Value {
             "host": "{host}", "protocol": protocol, "variables": {"host": {"description": what}},
         })
     };
-    json!({
+    let mut document = json!({
         "asyncapi": "3.0.0",
         "info": {
             "title": "DCTRL",
@@ -73,8 +73,10 @@ pub fn document() -> Value {
         },
         "channels": parts.channels,
         "operations": parts.operations,
-        "components": {"schemas": reference::schemas()},
-    })
+    });
+    // `json!` would copy them, and they take megabytes.
+    document["components"]["schemas"] = reference::schemas().into();
+    document
 }
 
 impl Parts {

@@ -82,13 +82,14 @@ pub(super) async fn served() -> Response {
 pub fn document() -> Value {
     let mut paths = Map::new();
     let methods = reference::methods();
+    let mut schemas = reference::schemas();
     let described = operations();
     for (read, operation) in READS.iter().zip(&described) {
         let reply = &methods[read.method].reply;
         let get = json!({
             "operationId": read.method,
             "summary": operation.summary,
-            "parameters": query(read.request, read.path),
+            "parameters": query(&schemas, read.request, read.path),
             "responses": responses(&json!({"$ref": format!("#/components/schemas/{reply}")}), true),
         });
         paths.insert(read.path.to_owned(), json!({"get": get}));
@@ -100,7 +101,7 @@ pub fn document() -> Value {
     ] {
         paths.insert(
             path.to_owned(),
-            json!({"get": events(method, &methods[method], opened)}),
+            json!({"get": events(&schemas, method, &methods[method], opened)}),
         );
     }
     for (path, name) in [
@@ -116,10 +117,9 @@ pub fn document() -> Value {
             json!({"post": draft(action)}),
         );
     }
-    let mut schemas = reference::schemas();
     schemas.insert("Problem".to_owned(), problem());
     schemas.insert("Draft".to_owned(), drafted());
-    json!({
+    let mut document = json!({
         "openapi": "3.1.0",
         "info": {
             "title": "DCTRL",
@@ -129,9 +129,15 @@ pub fn document() -> Value {
                 epoch, amounts satoshi. Whoever shows a token sees what concerns them.",
         },
         "servers": [{"url": ROOT}],
-        "paths": paths,
+        "paths": {},
         "components": {
-            "schemas": schemas,
+            "schemas": {},
+            "responses": {"Refused": {
+                "description": "It is refused; `rule` says why.",
+                "content": {"application/problem+json": {
+                    "schema": {"$ref": "#/components/schemas/Problem"},
+                }},
+            }},
             "securitySchemes": {"token": {
                 "type": "http",
                 "scheme": "bearer",
@@ -140,12 +146,15 @@ pub fn document() -> Value {
             }},
         },
         "security": [{}, {"token": []}],
-    })
+    });
+    // `json!` would copy them, and they take megabytes.
+    document["paths"] = paths.into();
+    document["components"]["schemas"] = schemas.into();
+    document
 }
 
 /// The fields of a request as parameters of its path and query.
-fn query(request: &str, path: &str) -> Vec<Value> {
-    let schemas = reference::schemas();
+fn query(schemas: &Map<String, Value>, request: &str, path: &str) -> Vec<Value> {
     let parameter = |field: &Field| {
         let in_path = path.contains(&format!("{{{}}}", field.name));
         let schema = schemas[request]["properties"][&field.name].clone();
@@ -177,15 +186,13 @@ fn responses(schema: &Value, may_be_known: bool) -> Value {
 }
 
 fn refusals(all: &mut Map<String, Value>) {
-    let schema = json!({"$ref": "#/components/schemas/Problem"});
-    let content = json!({"application/problem+json": {"schema": schema}});
     for status in REFUSALS {
-        let refused = json!({"description": "It is refused; `rule` says why.", "content": content});
+        let refused = json!({"$ref": "#/components/responses/Refused"});
         all.insert(status.to_string(), refused);
     }
 }
 
-fn events(name: &str, method: &Method, opened: &str) -> Value {
+fn events(schemas: &Map<String, Value>, name: &str, method: &Method, opened: &str) -> Value {
     let mut all = Map::new();
     let content = json!({"text/event-stream": {"schema": {"type": "string"}}});
     all.insert(
@@ -196,7 +203,7 @@ fn events(name: &str, method: &Method, opened: &str) -> Value {
     json!({
         "operationId": name,
         "summary": format!("{} As server-sent events.", method.doc),
-        "parameters": query(&method.request, ""),
+        "parameters": query(schemas, &method.request, ""),
         "responses": all,
     })
 }
@@ -281,11 +288,11 @@ mod tests {
         let paths = document["paths"].as_object().unwrap();
         assert_eq!(paths.len(), READS.len() + ACTIONS.len() + 5);
         let text = document.to_string();
-        let schemas = document["components"]["schemas"].as_object().unwrap();
-        for part in text.split("#/components/schemas/").skip(1) {
-            let name = part.split('"').next().unwrap();
-            assert!(schemas.contains_key(name), "{name}");
+        for part in text.split("#/components").skip(1) {
+            let target = part.split('"').next().unwrap();
+            assert!(document["components"].pointer(target).is_some(), "{target}");
         }
+        assert_eq!(text.matches("application/problem+json").count(), 1);
         assert!(operations().iter().all(|one| !one.summary.is_empty()));
     }
 }
