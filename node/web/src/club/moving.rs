@@ -43,7 +43,7 @@ pub(super) async fn export(admin: Admin) -> Result<Response, ErrorPage> {
     Ok(download(
         &name,
         "application/json",
-        serde_json::to_string(&ClubFile::of(&admin).await?).unwrap_or_default(),
+        ClubFile::write(&admin).await?,
     ))
 }
 

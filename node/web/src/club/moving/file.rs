@@ -18,7 +18,7 @@ use crate::{
 const FORMAT: &str = "dctrl-club/1";
 
 #[derive(Serialize, Deserialize)]
-pub(super) struct ClubFile {
+pub(super) struct ClubFile<View = MembershipView> {
     format: String,
     pub(super) exported_at_ms: u64,
     pub(super) name: String,
@@ -28,15 +28,15 @@ pub(super) struct ClubFile {
     pub(super) invoicing: Option<Invoicing>,
     /// Readers make a fob's id from its number with this key.
     pub(super) fob_key: Option<String>,
-    pub(super) people: Vec<Person>,
+    pub(super) people: Vec<Person<View>>,
 }
 
-#[derive(Default, Serialize, Deserialize)]
-pub(super) struct Person {
+#[derive(Serialize, Deserialize)]
+pub(super) struct Person<View = MembershipView> {
     pub(super) id: MemberId,
     pub(super) name: String,
     pub(super) roles: Vec<String>,
-    pub(super) view: MembershipView,
+    pub(super) view: View,
     pub(super) account: Option<SiteAccount>,
     /// Blocked ones are left out.
     pub(super) fobs: Vec<Fob>,
@@ -57,28 +57,39 @@ async fn guest(admin: &Admin, id: &MemberId) -> MembershipView {
 }
 
 impl ClubFile {
-    /// The admin's present club.
-    pub(super) async fn of(admin: &Admin) -> Result<Self, Refusal> {
+    /// Writes the admin's present club. It borrows the members' records, which are large.
+    pub(super) async fn write(admin: &Admin) -> Result<String, Refusal> {
         admin.require(Permission::Manage)?;
-        let mut people = BTreeMap::<MemberId, Person>::new();
-        for one in Vec::from_iter(admin.people().await?.all().cloned()) {
+        let listed = admin.people().await?;
+        let listed = Vec::from_iter(listed.all());
+        let mut guests = BTreeMap::new();
+        for one in &listed {
             if !one.view.withheld.is_empty() {
                 return Err(invalid(dctrl_ui::text::recorded(&one.view.withheld)));
             }
             // The club's list has only those with a membership.
-            let view = match one.view.membership {
-                Some(_) => one.view,
-                None => guest(admin, &one.id).await,
+            if one.view.membership.is_none() {
+                guests.insert(&one.id, guest(admin, &one.id).await);
+            }
+        }
+        let no_view = MembershipView::default();
+        let unlisted = |id: &MemberId| Person {
+            id: id.clone(),
+            name: String::new(),
+            roles: Vec::new(),
+            view: &no_view,
+            account: None,
+            fobs: Vec::new(),
+        };
+        let mut people = BTreeMap::new();
+        for one in listed {
+            let person = Person {
+                name: one.name.clone(),
+                roles: one.roles.clone(),
+                view: guests.get(&one.id).unwrap_or(&one.view),
+                ..unlisted(&one.id)
             };
-            people.insert(
-                one.id,
-                Person {
-                    name: one.name,
-                    roles: one.roles,
-                    view,
-                    ..Person::default()
-                },
-            );
+            people.insert(one.id.clone(), person);
         }
         let account_terms = admin
             .terms
@@ -90,8 +101,10 @@ impl ClubFile {
                 .await?
                 .accounts
             {
-                people.entry(account.member_id.clone()).or_default().account =
-                    Some(account.clone());
+                people
+                    .entry(account.member_id.clone())
+                    .or_insert_with_key(unlisted)
+                    .account = Some(account.clone());
             }
         }
         for fob in admin_fobs::issued(admin)
@@ -101,11 +114,11 @@ impl ClubFile {
         {
             people
                 .entry(fob.member_id.clone())
-                .or_default()
+                .or_insert_with_key(unlisted)
                 .fobs
                 .push(Fob { last: None, ..fob });
         }
-        Ok(Self {
+        let file = ClubFile {
             format: FORMAT.to_owned(),
             exported_at_ms: now_ms(),
             name: admin.site_name().to_owned(),
@@ -115,11 +128,9 @@ impl ClubFile {
             fob_key: fob_key::find(admin)
                 .await
                 .map(|key| hex::encode(key.seed())),
-            people: people
-                .into_iter()
-                .map(|(id, person)| Person { id, ..person })
-                .collect(),
-        })
+            people: people.into_values().collect(),
+        };
+        Ok(serde_json::to_string(&file).unwrap_or_default())
     }
 
     pub(super) fn read(bytes: &[u8]) -> Result<Self, Refusal> {
