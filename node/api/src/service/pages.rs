@@ -3,10 +3,13 @@
 use std::collections::BTreeSet;
 
 use dctrl_host::clock::now_ms;
-use dctrl_ledger::{query, records};
+use dctrl_ledger::{
+    audience::{self, Reader},
+    query, records,
+};
 use dctrl_proto::v1::{
-    BusBody, ClubReply, Guest, Invitation, LightningInvoice, MachineView, MemberId, Refusal, Sats,
-    SignInState, SiteId, bus_body::Event,
+    BusBody, ClubReply, Guest, Invitation, LightningInvoice, MachineId, MachineView, MemberId,
+    Refusal, Sats, SignInState, SiteId, Vend, VendChanged, bus_body::Event,
 };
 use tonic::Request;
 
@@ -101,6 +104,26 @@ impl Service {
                 query::machines_at
             };
             Ok(find(snapshot, reader, site_ids, with_unowned, now_ms()))
+        })
+        .await
+    }
+
+    /// Those of a member's recent vends that the caller may see, the newest first.
+    ///
+    /// # Errors
+    /// A token that is invalid or lacks the scope.
+    pub async fn vends_of(&self, member_id: Request<MemberId>, limit: usize) -> Answer<Vec<Vend>> {
+        let asker = self.asker_for("vend.*", &member_id)?;
+        let member = Reader::Member(member_id.into_inner());
+        self.read_texts(asker, move |snapshot, reader, _| {
+            // The member's own list comes from an index, and reads nobody else's vends.
+            let mut vends = query::vends(snapshot, &member, limit, "", &MachineId::default())?.rows;
+            vends.retain(|vend| {
+                let topic = format!("vend.{}", vend.machine_id);
+                let vend = Some(vend.clone());
+                audience::sees(snapshot, reader, &topic, &Event::Vend(VendChanged { vend }))
+            });
+            Ok(vends)
         })
         .await
     }

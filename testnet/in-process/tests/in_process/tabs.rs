@@ -103,3 +103,28 @@ fn people_are_shown_only_to_those_whom_they_concern() {
     stranger.cli("products list");
     assert_eq!(stranger.refusal("members list"), "reader.unknown");
 }
+
+#[test]
+fn a_members_history_has_only_their_purchases_and_only_those_that_the_reader_may_see() {
+    let federation = crate::club::start_club();
+    let (operator, alice) = (federation.operator(), federation.user("alice"));
+    let treasurer = federation.add_member("tom", "Tom");
+    operator.cli("sites grant alpha tom --role treasurer");
+    let top_up = alice.json("tab top-up");
+    federation.pay(top_up["top_up"]["address"].as_str().unwrap(), 10_000);
+    federation.mine(1);
+    wait_for_balance(&federation, "alice", 10_000);
+    let _machine = federation.start_machine();
+    let vend = alice.create("vend buy --machine m1 --slot A1 --tab alice");
+    wait_for_vend(&federation, &vend, "Dispensed");
+
+    let mut admin = operator.browser();
+    admin.open("/desk/members/alice").assert_shows("Bought ");
+    admin.open("/desk/members/carla").assert_lacks("Bought ");
+    // The machine is not the club's.
+    treasurer
+        .browser()
+        .open("/desk/members/alice")
+        .assert_shows("History")
+        .assert_lacks("Bought ");
+}

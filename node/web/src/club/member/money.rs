@@ -2,10 +2,7 @@
 
 use dctrl_proto::{
     site::Permission,
-    v1::{
-        DuesDecide, DuesInvoice, DuesTransfer, Refusal, Sats, TabCash, TabLimit,
-        dctrl_server::Dctrl,
-    },
+    v1::{DuesDecide, DuesInvoice, DuesTransfer, Refusal, Sats, TabCash, TabLimit},
 };
 use dctrl_ui::{
     features::{door, dues, names},
@@ -20,7 +17,7 @@ use super::Profile;
 use crate::{
     admin::{Admin, parts},
     club::dues::invoice_tag,
-    common::service::list_request,
+    common::service::PAGE_ROWS,
     forms,
 };
 
@@ -177,9 +174,10 @@ pub(super) async fn history(
     }: &Profile,
 ) -> Result<Markup, Refusal> {
     let mut vends = admin
-        .call(list_request(), |api, it| api.list_vends(it))
-        .await?
-        .vends;
+        .call(person.id.clone(), |api, it| {
+            api.vends_of(it, PAGE_ROWS as usize)
+        })
+        .await?;
     vends.retain(|vend| {
         vend.member_id == person.id && vend.state() == dctrl_proto::v1::VendState::Dispensed
     });
