@@ -363,6 +363,7 @@ async fn run_node(
     ports: setup::Ports,
     fill: Option<(u64, PathBuf)>,
 ) -> anyhow::Result<()> {
+    dctrl_node::memory::trim_after_large_jobs();
     if config.is_missing() && !setup::serve(config, ports, shutdown()).await? {
         return Ok(());
     }
