@@ -42,6 +42,19 @@ pub(super) struct Person<View = MembershipView> {
     pub(super) fobs: Vec<Fob>,
 }
 
+impl<View> Person<View> {
+    fn new(id: &MemberId, view: View) -> Self {
+        Self {
+            id: id.clone(),
+            name: String::new(),
+            roles: Vec::new(),
+            view,
+            account: None,
+            fobs: Vec::new(),
+        }
+    }
+}
+
 /// The personal data of somebody who has only a role here, if the club may read them.
 async fn guest(admin: &Admin, id: &MemberId) -> MembershipView {
     let view = admin
@@ -73,21 +86,13 @@ impl ClubFile {
             }
         }
         let no_view = MembershipView::default();
-        let unlisted = |id: &MemberId| Person {
-            id: id.clone(),
-            name: String::new(),
-            roles: Vec::new(),
-            view: &no_view,
-            account: None,
-            fobs: Vec::new(),
-        };
+        let unlisted = |id: &MemberId| Person::new(id, &no_view);
         let mut people = BTreeMap::new();
         for one in listed {
             let person = Person {
                 name: one.name.clone(),
                 roles: one.roles.clone(),
-                view: guests.get(&one.id).unwrap_or(&one.view),
-                ..unlisted(&one.id)
+                ..Person::new(&one.id, guests.get(&one.id).unwrap_or(&one.view))
             };
             people.insert(one.id.clone(), person);
         }
