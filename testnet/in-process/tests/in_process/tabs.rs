@@ -109,7 +109,9 @@ fn a_members_history_has_only_their_purchases_and_only_those_that_the_reader_may
     let federation = crate::club::start_club();
     let (operator, alice) = (federation.operator(), federation.user("alice"));
     let treasurer = federation.add_member("tom", "Tom");
-    operator.cli("sites grant alpha tom --role treasurer");
+    operator.cli("decisions propose-site beta --operator operator");
+    operator.cli("sites grant beta tom --role treasurer");
+    operator.cli("sites grant beta alice --role member");
     let top_up = alice.json("tab top-up");
     federation.pay(top_up["top_up"]["address"].as_str().unwrap(), 10_000);
     federation.mine(1);
@@ -121,7 +123,7 @@ fn a_members_history_has_only_their_purchases_and_only_those_that_the_reader_may
     let mut admin = operator.browser();
     admin.open("/desk/members/alice").assert_shows("Bought ");
     admin.open("/desk/members/carla").assert_lacks("Bought ");
-    // The machine is not the club's.
+    // The machine is not at Tom's site.
     treasurer
         .browser()
         .open("/desk/members/alice")
