@@ -121,11 +121,11 @@ fn build(project: &Project, profile: Profile, targets: &[&str]) -> Result<()> {
 pub(crate) fn command(project: &Project, profile: Profile, targets: &[&str]) -> Command {
     if !has_rocksdb(&programs(project, profile)) {
         let minutes = match profile {
-            Profile::Development => 25,
-            Profile::Release => 35,
+            Profile::Development => "25 to 45",
+            Profile::Release => "35 to 65",
         };
         say(&format!(
-            "Building; the first build takes about {minutes} minutes on two cores"
+            "Building; the first build takes {minutes} minutes on two cores"
         ));
     } else {
         say("Building");
