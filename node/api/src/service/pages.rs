@@ -111,11 +111,12 @@ impl Service {
     /// Those of a member's recent vends that the caller may see, the newest first.
     ///
     /// # Errors
-    /// A token that is invalid or lacks the scope.
+    /// The caller is a stranger, or the token is invalid or lacks the scope.
     pub async fn vends_of(&self, member_id: Request<MemberId>, limit: usize) -> Answer<Vec<Vend>> {
         let asker = self.asker_for("vend.*", &member_id)?;
         let member = Reader::Member(member_id.into_inner());
         self.read_texts(asker, move |snapshot, reader, _| {
+            audience::require_known(reader)?;
             // The member's own list comes from an index, and reads nobody else's vends.
             let mut vends = query::vends(snapshot, &member, limit, "", &MachineId::default())?.rows;
             vends.retain(|vend| {
