@@ -147,7 +147,7 @@ impl Pages {
             // A dropped sender asks for the same.
             async move { drop(stopped.wait_for(|stopped| *stopped).await) }
         };
-        let routes = dctrl_web::router(site).merge(socket);
+        let routes = dctrl_web::router(site, dctrl_manual::router()).merge(socket);
         let https = self
             .https
             .zip(certificates)

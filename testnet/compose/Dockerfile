@@ -1,5 +1,5 @@
 # The programs, as `cargo xtask package` packs them. By itself the image runs one node (see
-# node/SERVER.md); compose.yaml makes a whole federation of it.
+# docs/operators/install.md); compose.yaml makes a whole federation of it.
 FROM debian:12-slim
 COPY target/package/dctrl_*.deb /tmp/
 RUN apt-get update && apt-get install --yes --no-install-recommends /tmp/dctrl_*.deb \

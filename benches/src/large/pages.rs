@@ -112,6 +112,10 @@ impl Browser {
                 true => "/me/actions/*".to_owned(),
                 false => id.replace_all(&path, "*").into_owned(),
             };
+            // The manual is the same in a federation of any size.
+            if path.starts_with("/help") {
+                continue;
+            }
             // Lists link to every combination of their filters and orders.
             if found.contains_key(&kind) || path.contains('&') || path.starts_with(BACKUP) {
                 continue;

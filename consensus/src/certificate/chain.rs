@@ -2,8 +2,7 @@
 //!
 //! A block that seals an epoch names the roster of the next one, so a quorum
 //! of each roster vouches for the one after it. Whoever starts from the
-//! genesis and takes every step needs no other trust (consensus.md,
-//! Membership; reliability.md, H23).
+//! genesis and takes every step needs no other trust.
 //!
 //! A roster answers for the blocks from the one after its own step up to the
 //! one that ends it. A certificate of it over any other block proves nothing,

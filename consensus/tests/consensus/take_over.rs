@@ -1,5 +1,5 @@
 //! Claims about the state of a seal: nodes that take it over, and peers that
-//! lie about theirs (reliability.md, H22).
+//! lie about theirs.
 
 use crate::common::states::Lie;
 use crate::common::{Federation, MILLISECOND, config, key};

@@ -1,4 +1,4 @@
-/* The driver's end of the pipes to the agent. README.md has the table of frames. */
+/* The driver's end of the pipes to the agent. docs/developers/drivers.md lists the frames. */
 #ifndef _GNU_SOURCE
 #define _GNU_SOURCE
 #endif

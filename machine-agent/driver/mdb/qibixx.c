@@ -1,5 +1,5 @@
 /* The card reader of a vending machine, through a Qibixx MDB-USB interface or Pi Hat. The adapter
- * keeps MDB's timing and states itself, and talks to us in lines of text. README.md says which of
+ * keeps MDB's timing and states itself, and talks to us in lines of text. The manual says which of
  * these lines are confirmed by its maker's manual. */
 #include <stdio.h>
 #include <string.h>

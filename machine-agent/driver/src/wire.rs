@@ -1,6 +1,6 @@
 //! Frames: four bytes of length, a byte of kind, a body. Numbers are big-endian.
 //!
-//! `include/dctrl_driver.c` is the other end, and the README has the table.
+//! `include/dctrl_driver.c` is the other end, and `docs/developers/drivers.md` has the table.
 
 use std::time::Duration;
 

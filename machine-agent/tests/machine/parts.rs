@@ -92,7 +92,7 @@ fn a_driver_that_dies_in_a_vend_makes_it_uncertain_and_serves_the_next() {
 #[test]
 fn the_manuals_door_loads_and_what_does_not_fit_is_named_at_once() {
     let folder = tempfile::tempdir().unwrap();
-    let (_, rest) = include_str!("../../DOORS.md")
+    let (_, rest) = include_str!("../../../docs/installers/door-wiring.md")
         .split_once("```toml")
         .unwrap();
     let load = |more: &str| {

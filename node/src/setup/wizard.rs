@@ -129,12 +129,13 @@ pub async fn serve(
         .filter(|code| code.len() == 32)
         .unwrap_or_else(|| hex::encode(dctrl_auth::random::<16>()));
     let text = instructions(ports, &code);
-    let routes = wizard::router(Arc::new(Wizard {
+    let installer = Arc::new(Wizard {
         file: file.to_owned(),
         ports,
         code: code.into(),
         turn: Mutex::default(),
-    }));
+    });
+    let routes = wizard::router(installer, dctrl_manual::router());
     let (end, ended) = watch::channel(());
     let over = || {
         let mut ended = ended.clone();

@@ -44,7 +44,7 @@ use axum::{
     Router,
     extract::{Request, State},
     http::{HeaderName, HeaderValue, Uri, header},
-    middleware::{from_fn_with_state, map_request_with_state, map_response_with_state},
+    middleware::{from_fn, from_fn_with_state, map_request_with_state, map_response_with_state},
     response::{IntoResponse, Response},
     routing::get,
 };
@@ -136,8 +136,8 @@ struct AppState {
     directories: admin::directory::Directories,
 }
 
-/// Builds the router for all pages and the REST API.
-pub fn router(site: Site) -> Router {
+/// Builds the router for all pages, the REST API and the routes of the `manual`.
+pub fn router(site: Site, manual: Router) -> Router {
     let style = site.accent.map(Accent::style).unwrap_or_default();
     // Falls back to a plain policy if another node's URL is not valid in a header.
     let policy = HeaderValue::from_str(&page::policy(&site.others))
@@ -189,6 +189,7 @@ pub fn router(site: Site) -> Router {
         .merge(assets::routes())
         .merge(member_routes)
         .fallback(not_found)
+        .layer(from_fn(common::help::choose))
         .layer(from_fn_with_state(
             Arc::clone(&app),
             common::language::choose,
@@ -196,6 +197,7 @@ pub fn router(site: Site) -> Router {
         .layer(map_request_with_state(Arc::clone(&app), name_public_host))
         .with_state(Arc::clone(&app))
         .merge(rest)
+        .merge(manual)
         .layer(map_response_with_state(policy, security_headers))
 }
 

@@ -1,4 +1,4 @@
-//! A node's background work. Each job is a [`Worker`](dctrl_client::worker::Worker); the README
+//! A node's background work. Each job is a [`Worker`](dctrl_client::worker::Worker); the manual
 //! lists them and says how to add one.
 //!
 //! Times are milliseconds since the Unix epoch, and prices are hundredths of the currency for one

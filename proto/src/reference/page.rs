@@ -8,20 +8,20 @@ use crate::action::{ACTIONS, Description, Retention};
 const HEAD: &str = "\
 # Actions
 
-Everything that changes the state is an action that somebody signs. `dctrl submit NAME BODY`
-signs and hands one in, with a body as below; [another program](README.md) does the same.
-In JSON bytes are hexadecimal, enums go by name, and what is left out is 0, empty or missing.
+Every change to the ledger is an action that somebody signs. `dctrl submit NAME BODY` signs and submits one,
+and [your own program](../developers/api.md) can do the same. In the JSON body, bytes are hexadecimal and enums
+are given by name. A field that you leave out is 0, empty or absent.
 
-This page is made from the `.proto` files: `DCTRL_BLESS=1 cargo test --workspace --test proto reference`.
+This page is [generated](../contributors/documentation.md) from the `.proto` files.
 
 ";
 
-/// The page `ACTIONS.md`.
+/// The page `docs/reference/actions.md`.
 #[must_use]
 pub fn actions() -> String {
     let messages = messages();
     let mut page = HEAD.to_owned();
-    page += "| action | signed by | what it does |\n| --- | --- | --- |\n";
+    page += "| Action | Signed by | What it does |\n| --- | --- | --- |\n";
     for action in ACTIONS {
         let anchor = action.name.replace('.', "");
         let (name, signers, summary) = (action.name, action.signed_by(), action.summary);
@@ -30,7 +30,7 @@ pub fn actions() -> String {
     for action in ACTIONS {
         page += &section(action, &messages);
     }
-    page += "\n# Records in them\n";
+    page += "\n# Records that actions contain\n";
     for name in records(&messages) {
         page += &format!("\n## {name}\n\n");
         page += &body(&messages[&name], &messages);
@@ -47,10 +47,12 @@ fn section(action: &Description, messages: &BTreeMap<String, Message>) -> String
     } = action;
     let kept = match action.retention {
         Retention::ForEver => "",
-        Retention::Passing => " Its answer is kept for an hour behind its expiry.",
+        Retention::Passing => " Its receipt is kept for an hour after it expires.",
     };
     let body = body(&messages[action.payload], messages);
-    format!("\n## {name}\n\n{summary}{kept}\n\n{body}\n```\ndctrl submit {name} '{example}'\n```\n")
+    format!(
+        "\n## {name}\n\n{summary}{kept}\n\n{body}\n```sh\ndctrl submit {name} '{example}'\n```\n"
+    )
 }
 
 /// What the files say of a message, and a row for each field.
@@ -62,7 +64,7 @@ fn body(message: &Message, messages: &BTreeMap<String, Message>) -> String {
     if message.fields.is_empty() {
         return text + "It has no fields.\n";
     }
-    text += "| field | type | |\n| --- | --- | --- |\n";
+    text += "| Field | Type | Meaning |\n| --- | --- | --- |\n";
     for field in &message.fields {
         let kind = match record(field).filter(|name| messages.contains_key(*name)) {
             Some(name) => {

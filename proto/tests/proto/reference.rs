@@ -1,6 +1,6 @@
-//! `ACTIONS.md` says what the `.proto` files say.
+//! The manual's list of actions says what the `.proto` files say.
 //!
-//! After a change: `DCTRL_BLESS=1 cargo test --workspace --test proto reference`.
+//! After a change: `DCTRL_BLESS=1 cargo xtask test is_generated`.
 
 #![cfg(feature = "rpc")]
 
@@ -9,9 +9,9 @@ use std::{env, fs, path::Path};
 use dctrl_proto::reference;
 
 #[test]
-fn the_page_of_actions_is_that_of_the_contract() {
+fn the_list_of_actions_is_generated_from_the_proto_files() {
     // Cargo runs the tests of a crate in its folder.
-    let path = Path::new("ACTIONS.md");
+    let path = Path::new("../docs/reference/actions.md");
     let now = reference::actions();
     if env::var_os("DCTRL_BLESS").is_some() {
         fs::write(path, &now).expect("the folder is writable");
@@ -19,7 +19,7 @@ fn the_page_of_actions_is_that_of_the_contract() {
     let page = fs::read_to_string(path).expect("the page was written once");
     assert!(
         now == page,
-        "ACTIONS.md is older than the contract; see above"
+        "the list of actions is older than the .proto files; see above"
     );
 }
 

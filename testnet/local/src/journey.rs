@@ -34,6 +34,7 @@ mod sign_in;
 mod split;
 mod tour;
 mod treasurer;
+mod tutorials;
 mod upgrade;
 
 use std::{path::PathBuf, process::ExitCode};
@@ -103,6 +104,8 @@ pub enum Name {
     Found,
     /// Nodes are upgraded one by one, through each release. Twin: one operator is late
     Upgrade,
+    /// The manual's tutorials, word for word, with the package on clean Debian systems. Needs root
+    Tutorials,
 }
 
 /// Arguments of `dctrl-testnet journey`.
@@ -123,6 +126,12 @@ pub struct Arguments {
     /// The programs of an earlier release; once for each, oldest first
     #[arg(long, value_name = "FOLDER")]
     released: Vec<PathBuf>,
+    /// The process id of a booted system for the tutorials; once for each
+    #[arg(long, value_name = "PID")]
+    system: Vec<u32>,
+    /// The folder of the manual
+    #[arg(long, value_name = "FOLDER", default_value = "docs")]
+    docs: PathBuf,
     /// Folder for a picture of each page
     #[arg(long, value_name = "FOLDER", default_value = "target/journeys")]
     pictures: PathBuf,
@@ -149,6 +158,10 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
         return Ok(end(&story, &arguments, name, gone, json!({})));
     }
     let (studio, founders) = prepare(name, &arguments, &programs)?;
+    if let (Name::Tutorials, Some(studio)) = (name, &studio) {
+        let gone = tutorials::go(&arguments.docs, &arguments.system, studio, &mut story).await;
+        return Ok(end(&story, &arguments, name, gone, studio.seen()));
+    }
     if let (Name::Setup | Name::Grow, Some(studio)) = (name, &studio) {
         let gone = own_server::go(&programs, studio, &mut story, name).await;
         return Ok(end(&story, &arguments, name, gone, studio.seen()));
@@ -159,12 +172,8 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
     let dir = folder.path().join("federation");
     if let (Name::Tour, Some(studio)) = (name, &studio) {
         let gone = async {
-            tour::go(
-                &Club::open(programs, &dir, &story).await?,
-                studio,
-                &mut story,
-            )
-            .await
+            let club = Club::open(programs, &dir, &story).await?;
+            tour::go(&club, studio, &mut story).await
         }
         .await;
         return Ok(end(&story, &arguments, name, gone, studio.seen()));

@@ -7,7 +7,7 @@
 //! written in [`graph`] and [`election`] as the design defines them, with every
 //! threshold a parameter ([`rules`]), so that errors can be planted.
 //!
-//! What is claimed and what is not is in the README of this crate.
+//! What is claimed and what is not is in `docs/contributors/model-checking.md`.
 //!
 //! Deliberately absent: the order of events, blocks, payloads, signatures,
 //! time, and everything about when a node makes an event.

@@ -13,6 +13,7 @@ use clap::{Args, ValueEnum};
 use crate::{
     build::{self, Driver, Profile},
     command::become_program,
+    package,
     project::Project,
     setup,
 };
@@ -207,8 +208,15 @@ pub(crate) fn journey(project: &Project, arguments: &[String]) -> Result<()> {
     }
     let axe = setup::browser::install(project)?;
     build::federation(project, Profile::Development, Driver::Testnet)?;
-    become_program(&mut journeying(project, &axe, arguments)?)
+    let mut command = journeying(project, &axe, arguments)?;
+    if arguments.iter().any(|one| one == TUTORIALS) {
+        return package::tutorials::follow(project, &mut command);
+    }
+    become_program(&mut command)
 }
+
+/// The journey that needs the package and clean systems.
+pub(crate) const TUTORIALS: &str = "tutorials";
 
 /// The journey on which nobody sees a page.
 const FOUND: &str = "found";

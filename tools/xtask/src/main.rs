@@ -17,6 +17,7 @@ mod demo;
 mod deny;
 mod package;
 mod project;
+mod screenshots;
 mod scripts;
 mod setup;
 mod suite;
@@ -89,6 +90,11 @@ enum Command {
     },
     /// Make the Debian packages, for this computer or a Raspberry Pi, and print where they are.
     Package(package::Package),
+    /// Take the manual's screenshots again, by running the journeys that they come from.
+    Screenshots {
+        /// Only those of these journeys.
+        journeys: Vec<String>,
+    },
     /// Check the project rules: import table, file sizes, words, top level.
     Tidy,
     /// Check the format, lints and types of the scripts in Python and JavaScript.
@@ -231,6 +237,7 @@ fn run(project: &Project, command: Command) -> anyhow::Result<()> {
             what: Campaign::Lines { arguments },
         } => demo::lines(project, arguments),
         Command::Package(package) => package.run(project),
+        Command::Screenshots { journeys } => screenshots::run(project, &journeys),
         Command::Tidy => tidy::run(project),
         Command::Scripts => scripts::check(project),
         Command::Deny => deny::run(project),

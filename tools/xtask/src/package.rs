@@ -6,6 +6,7 @@ mod libraries;
 mod system;
 mod tree;
 mod trial;
+pub(crate) mod tutorials;
 
 use std::{
     fs,
@@ -105,11 +106,12 @@ impl Package {
             version.text += ".development";
         }
         // Packages of an earlier version go too, so that whoever looks for one finds one.
-        empty(&folder(&builder))?;
-        let agent = pack(&builder, Contents::Agent, &version)?;
+        let folder = folder(&builder);
+        empty(&folder)?;
+        let agent = pack(&builder, &folder, Contents::Agent, &version)?;
         let everything = builder.architecture.runs_nodes();
         let everything = everything
-            .then(|| pack(&builder, Contents::Everything, &version))
+            .then(|| pack(&builder, &folder, Contents::Everything, &version))
             .transpose()?;
         let package = everything.as_ref().unwrap_or(&agent);
         let mut result = json!({
@@ -152,8 +154,13 @@ fn folder(builder: &Builder<'_>) -> PathBuf {
 }
 
 /// Makes a package's tree, and the file of it.
-fn pack(builder: &Builder<'_>, contents: Contents, version: &control::Version) -> Result<PathBuf> {
-    let root = folder(builder).join("root");
+fn pack(
+    builder: &Builder<'_>,
+    folder: &Path,
+    contents: Contents,
+    version: &control::Version,
+) -> Result<PathBuf> {
+    let root = folder.join("root");
     tree::fill(builder, contents, &root, version)?;
     control::write(builder, contents, &root, version)?;
     let (name, architecture) = (contents.name(), builder.architecture.name());

@@ -118,6 +118,17 @@ pub(crate) fn compiler() -> Result<()> {
     }))
 }
 
+/// Installs `cwebp`.
+///
+/// # Errors
+/// As [`packages`].
+pub(crate) fn webp() -> Result<()> {
+    packages_of(&[Need {
+        package: "webp",
+        why: "compresses the manual's screenshots",
+    }])
+}
+
 /// Installs what makes and tries a package.
 ///
 /// # Errors

@@ -22,6 +22,8 @@ use self::{
     stages::{Context, Level, Pace, STAGES, Stage},
     summary::StageResult,
 };
+pub(crate) use stages::JOURNEYS;
+
 use crate::{command::say, project::Project, setup};
 
 /// Arguments of `cargo xtask test`.

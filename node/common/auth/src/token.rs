@@ -1,7 +1,7 @@
 //! Tokens by which the holder of a key shows who asks: PASETO v4.public, signed by that
 //! key itself and good for some minutes. A node needs nothing but the ledger to verify one.
 //!
-//! This crate's README lists the claims.
+//! `docs/developers/authentication.md` lists the claims.
 
 #[cfg(test)]
 mod tests;

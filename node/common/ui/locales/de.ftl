@@ -782,6 +782,7 @@ menu-more = Mehr
 menu-switch-site = Standort wechseln
 menu-menu = Menü
 menu-admin-pages = Verwaltung
+menu-help = Hilfe (englisch)
 menu-my-page = Meine Seite
 
 ## Admin
@@ -1336,7 +1337,7 @@ selected-changed-members =
 
 ## Settings
 
-settings-take-everything-along-to = Alles in einen anderen Verbund mitnehmen oder von dort hierher holen
+settings-take-everything-along-to = Mitglieder, Beitragsarten und Guthaben in einen anderen Verbund mitnehmen oder von dort hierher holen
 settings-to-count-in-bitcoin = Um in Bitcoin zu rechnen, lass die Währung leer.
 settings-what-members-have-paid = Was Mitglieder eingezahlt haben, um es am Kühlschrank und an Automaten auszugeben
 settings-create-club = Verein anlegen

@@ -783,6 +783,7 @@ menu-more = More
 menu-switch-site = Switch site
 menu-menu = Menu
 menu-admin-pages = Admin pages
+menu-help = Help
 menu-my-page = My page
 
 ## Admin
@@ -1328,7 +1329,7 @@ selected-changed-members =
 
 ## Settings
 
-settings-take-everything-along-to = Take everything along to another federation, or bring it here.
+settings-take-everything-along-to = Export members, plans and balances to another federation, or import them here.
 settings-to-count-in-bitcoin = To count in bitcoin, leave the currency empty.
 settings-what-members-have-paid = What members have paid in, to spend at the fridge and at machines
 settings-create-club = Create a club

@@ -1,7 +1,7 @@
 //! Blocks that a release has carried out give the same state and the same events for ever.
 //!
 //! `tests/released/` holds histories of small federations, recorded by the program of each
-//! release. Its README describes the format and how to record the next release.
+//! release. `docs/contributors/releases.md` describes the format and how to record the next one.
 
 mod coverage;
 mod explore;

@@ -7,7 +7,10 @@ use dctrl_proto::{
 use maud::{Markup, html};
 
 use super::Admin;
-use crate::{common::current_user::CurrentUser, identity::session::sign_out_button};
+use crate::{
+    common::{current_user::CurrentUser, help},
+    identity::session::sign_out_button,
+};
 
 /// An entry: its path, its name, whether it is offered, and further paths that belong to it.
 type Entry = (&'static str, String, bool, &'static [&'static str]);
@@ -195,7 +198,11 @@ fn frame(user: &CurrentUser, name: &str, links: &Markup) -> Markup {
         button class="act second" type="button" popovertarget="menu" { (t!("menu-menu")) }
         nav id="menu" popover aria-label=(t!("menu-admin-pages")) {
             (links)
-            footer { a href="/me" { span { (user.name()) } " " small { (t!("menu-my-page")) } } (sign_out_button(user)) }
+            footer {
+                a href=(help::link()) { (t!("menu-help")) }
+                a href="/me" { span { (user.name()) } " " small { (t!("menu-my-page")) } }
+                (sign_out_button(user))
+            }
         }
     }
 }

@@ -6,6 +6,7 @@ pub(crate) mod current_user;
 pub(crate) mod custodians;
 pub(crate) mod email_limits;
 pub(crate) mod error;
+pub(crate) mod help;
 pub(crate) mod json;
 pub(crate) mod language;
 pub(crate) mod memory;

@@ -11,6 +11,10 @@ use crate::Site;
 
 pub(crate) fn page(page: &Page<'_>, main: &Markup) -> Response {
     let headers = [("content-type", "text/html; charset=utf-8")];
+    let page = Page {
+        help: &super::help::link(),
+        ..*page
+    };
     (headers, page.with(main).into_string()).into_response()
 }
 

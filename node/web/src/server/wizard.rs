@@ -75,7 +75,7 @@ pub trait Installer: Send + Sync {
 type Shared = State<Arc<dyn Installer>>;
 
 /// Builds the router of the wizard.
-pub fn router(installer: Arc<dyn Installer>) -> Router {
+pub fn router(installer: Arc<dyn Installer>, manual: Router) -> Router {
     let policy = HeaderValue::from_str(&page::policy(&[]))
         .unwrap_or(HeaderValue::from_static("default-src 'self'"));
     Router::new()
@@ -95,6 +95,8 @@ pub fn router(installer: Arc<dyn Installer>) -> Router {
         .fallback(async || for_strangers())
         .with_state(installer)
         .layer(from_fn(in_browsers_language))
+        .layer(from_fn(crate::common::help::choose))
+        .merge(manual)
         .layer(map_response_with_state(policy, crate::security_headers))
 }
 

@@ -24,6 +24,7 @@ mod languages;
 mod large_club;
 mod leases;
 mod lightning;
+mod manual;
 mod members;
 mod operators;
 mod outbox;

@@ -30,6 +30,7 @@ fn crawl(mut browser: Browser, start: &[&str]) -> Vec<String> {
     let (mut seen, mut found) = (BTreeSet::new(), Vec::new());
     while let Some(path) = paths.pop() {
         let is_other = !path.starts_with('/')
+            || path.starts_with("/help")
             || path.contains("format=")
             || path.contains("filter=")
             || MAY_MENTION.iter().any(|it| path.starts_with(it));

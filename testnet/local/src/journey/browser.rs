@@ -183,6 +183,7 @@ fn capabilities(profile: &Path) -> Result<fantoccini::wd::Capabilities> {
         "--disable-gpu".to_owned(),
         "--disable-quic".to_owned(),
         "--no-first-run".to_owned(),
+        "--no-proxy-server".to_owned(),
         "--disable-background-networking".to_owned(),
         "--disable-component-update".to_owned(),
         "--disable-sync".to_owned(),
@@ -195,7 +196,8 @@ fn capabilities(profile: &Path) -> Result<fantoccini::wd::Capabilities> {
     let options = json!({
         "args": arguments,
     });
-    let all = json!({"goog:chromeOptions": options});
+    // A new server has signed its own certificate.
+    let all = json!({"goog:chromeOptions": options, "acceptInsecureCerts": true});
     all.as_object().cloned().context("these are capabilities")
 }
 

@@ -20,10 +20,15 @@ use crate::{
 };
 
 /// The bridge that all cables lead to, in a network namespace of our own.
-const BRIDGE: &str = "dctrl-lan";
+pub(super) const BRIDGE: &str = "dctrl-lan";
 
 /// Address of the bridge, where whatever belongs to nobody listens.
-pub(super) const COMMON: Ipv4Addr = Ipv4Addr::new(10, 78, 0, 254);
+pub(super) const COMMON: Ipv4Addr = address(254);
+
+/// The address of the computer with this number.
+pub(super) const fn address(number: u8) -> Ipv4Addr {
+    Ipv4Addr::new(10, 78, 0, number)
+}
 
 /// Lays the bridge.
 pub(super) fn bridge() -> Result<()> {
@@ -56,7 +61,7 @@ impl Computer {
     ) -> Result<Self> {
         let dir = dir.join(name);
         fs::create_dir(&dir)?;
-        let address = Ipv4Addr::new(10, 78, 0, number);
+        let address = address(number);
         let log = dir.with_extension("network.log");
         let namespace = Namespace::open(format!("network of {name}"), &log)?;
         let cable = format!("dctrl-o{number}");

@@ -11,7 +11,7 @@ use super::{
 use crate::{demo::club::Club, story::Story};
 
 /// Each page by its name, the links that lead there from the page before, and some of its words.
-const PAGES: [(&str, &[&str], &str); 29] = [
+const PAGES: [(&str, &[&str], &str); 30] = [
     ("overview", &[], "Income"),
     ("members", &["Members"], "Ben Okafor"),
     ("member", &["Alice Adeyemi"], "Signing in"),
@@ -57,6 +57,7 @@ const PAGES: [(&str, &[&str], &str); 29] = [
         &["Settings", "More actions"],
         "Leave a site",
     ),
+    ("help", &["Fobs", "Help"], "DCTRL manual"),
 ];
 
 pub(super) async fn go(club: &Club, studio: &Studio, story: &mut Story) -> Result<Value> {

@@ -1,7 +1,7 @@
 //! The folder of a federation as each release left it: every later program opens it, finds the
 //! same in it, takes up the newest protocol version, and goes on.
 //!
-//! `tests/released/README.md` says how a folder is made.
+//! `docs/contributors/releases.md` says how a folder is made.
 
 mod club;
 

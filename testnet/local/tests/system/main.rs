@@ -22,6 +22,7 @@ mod insiders;
 mod lightning_start;
 mod main_job;
 mod malformed;
+mod manual;
 mod membership;
 mod moved;
 mod node_lost;

@@ -13,6 +13,7 @@ mod inbox;
 mod member_data;
 mod nodes;
 mod payout;
+mod reference;
 mod support;
 mod wallet;
 

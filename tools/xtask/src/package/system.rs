@@ -50,12 +50,9 @@ impl System {
     ///
     /// # Errors
     /// If debootstrap fails.
-    pub(super) fn clean(project: &Project, architecture: Architecture) -> Result<Self> {
+    pub(super) fn clean(project: &Project, architecture: Architecture, name: &str) -> Result<Self> {
         let folder = project.cache.join("debian");
-        let (base, root) = (
-            folder.join(format!("{RELEASE}-systemd")),
-            folder.join("try"),
-        );
+        let (base, root) = (folder.join(format!("{RELEASE}-systemd")), folder.join(name));
         if !base.exists() {
             say("Making a Debian 12 to install in, which takes some minutes, but only once");
             let unfinished = folder.join("unfinished");
@@ -99,15 +96,17 @@ impl System {
         Ok(install.join(" "))
     }
 
-    fn online(&self, words: &[&str]) -> Result<()> {
+    /// Runs a command there with this computer's network.
+    pub(super) fn online(&self, words: &[&str]) -> Result<()> {
         output(Command::new("chroot").arg(&self.root).args(words)).map(drop)
     }
 
     /// Starts its systemd, still without a network. Commands then run in the booted system.
+    /// Returns the process id of that systemd.
     ///
     /// # Errors
     /// If it does not come up.
-    pub(super) fn boot(&mut self) -> Result<()> {
+    pub(super) fn boot(&mut self) -> Result<String> {
         let mut nspawn = Command::new("systemd-nspawn")
             .args([
                 "--quiet",
@@ -133,7 +132,7 @@ impl System {
             let is_up = |id: &&str| inside(id).join("run/systemd/private").exists();
             if let Some(init) = children.split_whitespace().find(is_up) {
                 self.booted = Some((nspawn, init.to_owned()));
-                return Ok(());
+                return Ok(init.to_owned());
             }
             thread::sleep(Duration::from_secs(1));
         }

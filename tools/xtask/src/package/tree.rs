@@ -24,8 +24,8 @@ const FILES: [(&str, &str); 4] = [
 
 /// Example settings: the first that a page of the manual shows.
 const EXAMPLES: [(&str, &str); 2] = [
-    ("node.toml", "node/README.md"),
-    ("agent.toml", "machine-agent/README.md"),
+    ("node.toml", "docs/operators/settings.md"),
+    ("agent.toml", "docs/reference/agent-settings.md"),
 ];
 
 /// Folders of the operator, which begin empty.
@@ -62,6 +62,8 @@ pub(super) fn fill(
         let example = example(&text).with_context(|| format!("{page} shows no {name}"))?;
         write(root, &format!("{doc}/examples/{name}"), example)?;
     }
+    let manual = [project.root.join("docs"), root.join(&doc).join("manual")];
+    execute(Command::new("cp").arg("--recursive").args(manual))?;
     fs::create_dir_all(root.join("usr/bin"))?;
     for &name in contents.programs() {
         let program = root.join("usr/bin").join(name);
@@ -136,8 +138,8 @@ mod tests {
     #[test]
     fn pages_show_settings_with_the_paths_of_the_package() {
         let pages = [
-            include_str!("../../../../node/README.md"),
-            include_str!("../../../../machine-agent/README.md"),
+            include_str!("../../../../docs/operators/settings.md"),
+            include_str!("../../../../docs/reference/agent-settings.md"),
         ];
         for page in pages {
             let example = example(page).expect("an example");

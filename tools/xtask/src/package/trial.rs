@@ -36,6 +36,7 @@ const KEY: &str = "var/lib/dctrl/node.key";
 
 /// The first steps of the agent's manual.
 const CHECK_AGENT: &str = "
+test -s /usr/share/doc/dctrl-agent/manual/installers/pair.md
 dctrl-mdb --help
 runuser -u dctrl -- dctrl-agent --check --config /usr/share/doc/dctrl-agent/examples/agent.toml
 ";
@@ -49,7 +50,7 @@ pub(super) fn run(builder: &Builder<'_>, agent: &Path, everything: Option<&Path>
     if architecture.is_foreign() {
         setup::cross::emulation(architecture)?;
     }
-    let mut system = System::clean(builder.project, architecture)?;
+    let mut system = System::clean(builder.project, architecture, "try")?;
     say("Installing the agent's package in a clean Debian 12");
     system.script(&system.offer(agent)?)?;
     system.script(CHECK_AGENT)?;

@@ -151,6 +151,17 @@ pub(super) const STAGES: &[Stage] = &[
         },
     },
     Stage {
+        name: "tutorials",
+        about: "the manual's tutorials are followed word for word on clean Debian 12 systems",
+        level: Level::Release,
+        pace: Pace::Alone,
+        is_searched: false,
+        checks: |it| {
+            let command = it.xtask("journey tutorials --json");
+            Ok(vec![Check::new("tutorials", command)])
+        },
+    },
+    Stage {
         name: "campaigns",
         about: "short campaigns of faults against real processes",
         level: Level::Release,
@@ -194,7 +205,7 @@ pub(super) const STAGES: &[Stage] = &[
 ];
 
 /// The journeys with pages.
-const JOURNEYS: &[&str] = &[
+pub(crate) const JOURNEYS: &[&str] = &[
     "admin",
     "audit",
     "chores",

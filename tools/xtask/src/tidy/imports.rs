@@ -1,4 +1,4 @@
-//! Who may import whom: what the table of crates in xtask's README says.
+//! Who may import whom: what the table of crates in the manual says.
 //!
 //! Only `[dependencies]` count. A test may drive what its crate may not import,
 //! but a crate's product code may not.
@@ -12,7 +12,7 @@ use super::Finding;
 use crate::project::Project;
 
 /// The page that has the table.
-const PAGE: &str = "tools/xtask/README.md";
+const PAGE: &str = "docs/contributors/architecture.md";
 /// How the table begins.
 const HEADING: &str = "| crate | folder | what it does | may import |";
 /// What the names of our crates begin with; the last column leaves it out.
@@ -100,14 +100,14 @@ fn compare(rows: &[Row<'_>], edges: &[Edge]) -> Vec<Finding> {
                 location: from.clone(),
                 fault: "is a crate that the table of crates does not know".to_owned(),
                 remedy: "prefer a module; where an import must be impossible, add a row to the \
-                         table in tools/xtask/README.md",
+                         table in docs/contributors/architecture.md",
             }),
             Some(row) if from != to && !allows(row, to) => findings.push(Finding {
                 location: from.clone(),
                 fault: format!("may not import {to}"),
                 remedy: "neighbours meet in `node`: hand over a channel or a closure there, or \
                          move the shared type down to proto or consensus; what may import what \
-                         stands in tools/xtask/README.md",
+                         stands in docs/contributors/architecture.md",
             }),
             _ => {}
         }
@@ -178,7 +178,7 @@ Words.
 
     #[test]
     fn the_page_has_the_table() {
-        let page = include_str!("../../README.md");
+        let page = include_str!("../../../../docs/contributors/architecture.md");
         let rows = rows(page);
         let itself = rows.iter().find(|row| row.name == "xtask");
         assert_eq!(itself.and_then(|row| row.may.as_deref()), Some(&[][..]));

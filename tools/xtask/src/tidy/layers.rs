@@ -30,7 +30,7 @@ const LAYERS: [&str; 9] = [
 const HOOK_CALLER: (&str, &str) = ("core/feature.rs", "FEATURES");
 
 const REMEDY: &str = "move what both need down to the lower layer, or add a hook to `Feature` \
-                      (see \"Where things are\" in node/ledger/README.md)";
+                      (see \"Layers\" in docs/contributors/ledger.md)";
 
 /// The segments of a path, such as `["money", "tabs"]`.
 type Segments = Vec<String>;

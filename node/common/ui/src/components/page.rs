@@ -98,6 +98,8 @@ pub struct Page<'a> {
     pub side_bar: Option<&'a Markup>,
     /// The menu of a member's pages, which takes the place of the link to them.
     pub tabs: Option<&'a Markup>,
+    /// The page's article in the manual, if there is a manual. A side bar brings its own link.
+    pub help: &'a str,
 }
 
 impl Page<'_> {
@@ -134,6 +136,9 @@ impl Page<'_> {
                         }
                     }
                     main data-live=[live] data-others=[others] data-cluster=[cluster] data-node=[cluster.map(|_| self.node)] data-texts=[cluster.map(|_| script_texts())] { (main) }
+                    @if !self.help.is_empty() && self.side_bar.is_none() {
+                        footer { a href=(self.help) { (t!("menu-help")) } }
+                    }
                 }
             }
         }

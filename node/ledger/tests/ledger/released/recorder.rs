@@ -20,7 +20,7 @@ const FEDERATIONS_PER_TEST: usize = 6;
 const STEPS_PER_FEDERATION: usize = 300;
 
 #[test]
-#[ignore = "on request: records a release, see tests/released/README.md"]
+#[ignore = "on request: records a release, see docs/contributors/releases.md"]
 fn record_the_newest_protocol_version() {
     let file = path(&format!("rules-{NEWEST}"));
     assert!(!file.exists(), "{file:?} is released and must not change");

@@ -26,7 +26,7 @@ fn assert_literals_remain(version: u32) {
     }
     assert!(
         gone.is_empty(),
-        "Released text is gone from the sources. See tests/released/README.md.\n{}",
+        "Released text is gone from the sources. See docs/contributors/releases.md.\n{}",
         gone.join("\n")
     );
 }
