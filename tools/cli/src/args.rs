@@ -113,7 +113,7 @@ pub enum Command {
     /// Create your key, and add or revoke devices
     #[command(subcommand)]
     Key(KeyCommand),
-    /// Show, top up and transfer members' balances
+    /// Show, top up and transfer members' bitcoin tabs
     #[command(subcommand)]
     Tab(TabCommand),
     /// Get back a guest's money with a claim code

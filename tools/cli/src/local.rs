@@ -29,9 +29,9 @@ pub(crate) type Local = LocalClient<InterceptedService<Channel, Bearer>>;
 pub enum For {
     /// Operators, staff and treasurers
     Staff,
-    /// All its members
+    /// All members of the site
     Members,
-    /// Whoever has the link
+    /// Anyone with the link
     Everybody,
 }
 

@@ -14,10 +14,10 @@ pub struct Global {
     /// Node to ask instead of the configured ones; may be repeated
     #[arg(long, global = true, value_name = "URL")]
     pub node: Vec<String>,
-    /// Key file that signs, instead of the configured one
+    /// Key file to sign with, instead of the configured one
     #[arg(long, global = true, value_name = "FILE")]
     pub key: Option<PathBuf>,
-    /// Print one JSON object a result; of a stream, one a line
+    /// Print each result as a JSON object, one per line for streams
     #[arg(long, global = true)]
     pub json: bool,
     /// Also print block heights, signatures, action ids and the node that answered

@@ -6,10 +6,10 @@ use dctrl_proto::v1::{ListRequest, MachineId};
 /// Which page of a list to show.
 #[derive(Args, Clone, Debug)]
 pub struct PageArgs {
-    /// Rows of the page
+    /// The maximum number of rows per page
     #[arg(long, default_value = "100", value_parser = clap::value_parser!(u32).range(1..=1000))]
     pub limit: u32,
-    /// Start after this cursor, which the page before has printed
+    /// Start after this cursor, which was printed with the previous page
     #[arg(
         long,
         value_name = "CURSOR",
@@ -17,7 +17,7 @@ pub struct PageArgs {
         hide_default_value = true
     )]
     pub after: String,
-    /// Only rows of this machine
+    /// Show only the rows for this machine
     #[arg(long, value_name = "ID", default_value = "", hide_default_value = true)]
     pub machine: MachineId,
 }

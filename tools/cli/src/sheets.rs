@@ -26,13 +26,13 @@ use crate::submit::rows::{RowAction, submit_rows};
 pub(crate) struct SheetArgs {
     /// The file, or - for standard input
     file: PathBuf,
-    /// Only say what each row would do
+    /// Only show what each row would do
     #[arg(long)]
     pub(crate) dry_run: bool,
-    /// Whether 03/04/2027 begins with the day or the month, if the file does not show it
+    /// Whether dates like 03/04/2027 start with the day or the month, if the file leaves it unclear
     #[arg(long, value_enum, ignore_case = true)]
     dates: Option<Dates>,
-    /// What a column holds, if its header is not understood
+    /// Assign a field to a column whose header is not recognised
     #[arg(long, value_name = "FIELD=HEADER", value_parser = pair)]
     column: Vec<(String, String)>,
 }

@@ -39,16 +39,16 @@ pub(crate) const TRANSIT: Duration = Duration::from_secs(2);
 /// How an action is submitted.
 #[derive(Args, Clone, Debug)]
 pub struct SubmitArgs {
-    /// Stage to wait for
+    /// The stage that the action must reach before the command returns
     #[arg(long, value_enum, default_value = "final")]
     wait: Wait,
     /// Seconds to wait for that stage
     #[arg(long, value_name = "SECONDS", default_value = "20",
           value_parser = clap::value_parser!(u32).range(1..=120))]
     timeout: u32,
-    /// Repeat an earlier request: the id it printed. With the same arguments
-    /// the action takes effect once, however often it is sent. An id of your
-    /// own is 12 hex digits of the time in ms since 1970, then 20 random ones
+    /// Retry an earlier request, using the id that it printed. With the same arguments, the action
+    /// takes effect only once. To create your own id, write the time in milliseconds since 1970 as
+    /// 12 hex digits, followed by 20 random ones
     #[arg(long, value_name = "HEX", value_parser = parse_request_id)]
     request_id: Option<RequestId>,
     /// The request id was made here, and was never sent before.
@@ -92,11 +92,11 @@ impl SubmitArgs {
 /// A stage of an action.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub enum Wait {
-    /// One node holds it; promises nothing
+    /// One node has received the action, which guarantees nothing
     Received,
-    /// That node has ordered and synced it
+    /// That node has ordered the action and saved it to disk
     Ordered,
-    /// A quorum has signed the state that follows from it
+    /// A quorum has signed the resulting state
     Final,
 }
 

@@ -28,50 +28,51 @@ use plan::{NODES_MAX, Plan};
 /// A federation on this machine, to try and to test.
 #[derive(Debug, Subcommand)]
 pub enum TestnetCommand {
-    /// Make keys, a genesis and settings in an empty folder
+    /// Create keys, a genesis file and settings in an empty folder
     Init(InitArgs),
 }
 
 /// Options of `dctrl testnet init`.
 #[derive(Args, Clone, Debug)]
 pub struct InitArgs {
-    /// Folder to fill; it must be empty or not exist
+    /// The folder to write to, which must be empty or not exist yet
     #[arg(long, default_value = "testnet-data")]
     pub dir: PathBuf,
-    /// Found it without bitcoin: no wallet, copayers, backend or exchange rate
+    /// Create the federation without bitcoin: no wallet, copayers, backend or exchange rate
     #[arg(long)]
     pub no_bitcoin: bool,
     /// Number of nodes
     #[arg(long, default_value = "4", value_parser = clap::value_parser!(u16).range(1..=i64::from(NODES_MAX)))]
     pub nodes: u16,
-    /// Where bitcoin comes from
+    /// The bitcoin backend
     #[arg(long, value_enum, default_value = "simulated")]
     pub chain: ChainKind,
-    /// Node i uses the ports from here + 10 i, the machine's screen here + 9, the simulated chain here + 900
+    /// The first port. Node i's ports start at this + 10 * i, the machine's screen uses this + 9,
+    /// and the simulated bitcoin network this + 900
     #[arg(long, default_value = "17000")]
     pub base_port: u16,
-    /// Largest unconfirmed payment that counts; 0 for none
+    /// The largest payment to accept unconfirmed; 0 to accept none
     #[arg(long, value_name = "SATS", default_value = "0", value_parser = parse::sats)]
     pub zero_conf_sats_max: Sats,
-    /// How long an unconfirmed payment must have been seen [default: 10000]
+    /// How long to wait before accepting an unconfirmed payment [default: 10000]
     #[arg(long, value_name = "MS")]
     pub zero_conf_wait_ms: Option<u32>,
-    /// Time of the genesis, milliseconds since 1970 [default: now]
+    /// The genesis time, in milliseconds since 1970 [default: now]
     #[arg(long, value_name = "MS")]
     pub created_at_ms: Option<u64>,
-    /// bitcoind's RPC
+    /// bitcoind's RPC URL
     #[arg(long, value_name = "URL", default_value = "http://127.0.0.1:18443")]
     pub bitcoind_url: String,
     /// bitcoind's cookie file
     #[arg(long, value_name = "FILE", required_if_eq("chain", "bitcoind"))]
     pub bitcoind_cookie: Option<PathBuf>,
-    /// bitcoind's publisher of transactions
+    /// bitcoind's ZeroMQ endpoint for transactions
     #[arg(long, value_name = "ENDPOINT", default_value = "tcp://127.0.0.1:28332")]
     pub zmq_rawtx: String,
-    /// bitcoind's publisher of block hashes
+    /// bitcoind's ZeroMQ endpoint for block hashes
     #[arg(long, value_name = "ENDPOINT", default_value = "tcp://127.0.0.1:28333")]
     pub zmq_hashblock: String,
-    /// bitcoind's publisher of mempool sequence numbers
+    /// bitcoind's ZeroMQ endpoint for mempool sequence numbers
     #[arg(long, value_name = "ENDPOINT", default_value = "tcp://127.0.0.1:28334")]
     pub zmq_sequence: String,
 }
@@ -79,7 +80,7 @@ pub struct InitArgs {
 /// Where bitcoin comes from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub enum ChainKind {
-    /// `dctrl-node sim-chain`
+    /// A simulated network, run by `dctrl-node sim-chain`
     Simulated,
     /// bitcoind on regtest
     Bitcoind,

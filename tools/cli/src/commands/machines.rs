@@ -25,31 +25,31 @@ use crate::{
 /// Machines and what they hold.
 #[derive(Debug, Subcommand)]
 pub enum MachinesCommand {
-    /// Machines with their slots
+    /// List machines and their slots
     List(PageArgs),
-    /// Print the code that leads a phone to a machine's page
+    /// Print the QR code that opens a machine's page on a phone
     Sticker(sticker::StickerArgs),
-    /// Register a machine, or change what is named here and keep the rest
+    /// Register a machine, or change only the settings that you give
     Set {
         /// The machine's id
         id: MachineId,
-        /// Where it stands
+        /// The site where the machine stands
         #[arg(long)]
         site: Option<SiteId>,
-        /// The agent's public key; a key file brings its curve key too
+        /// The agent's public key, or a key file, which also supplies its CURVE key
         #[arg(long, value_name = "HEX|KEYFILE")]
         public_key: Option<KeyArg>,
-        /// The agent's curve key, where the public key is given in hexadecimal
+        /// The agent's CURVE key, if you give the public key in hexadecimal
         #[arg(long, value_name = "HEX|KEYFILE")]
         curve_key: Option<KeyArg>,
-        /// Whether it may be sold from
+        /// Whether the machine may sell
         #[arg(long, value_name = "true|false")]
         enabled: Option<bool>,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
     },
-    /// A machine's disk is lost or was copied: its keys are good for nothing from now on
+    /// Revoke a machine's keys, for example because its disk was lost or copied
     Revoke {
         /// The machine's id
         id: MachineId,
@@ -57,11 +57,11 @@ pub enum MachinesCommand {
         #[command(flatten)]
         submit: SubmitArgs,
     },
-    /// Start a new incarnation of a machine that lost its journal
+    /// Let a machine that lost its journal start afresh
     Reset {
         /// The machine's id
         id: MachineId,
-        /// The agent's new public key, where it lost that too
+        /// The agent's new public key, if it also lost its key
         #[arg(long, value_name = "HEX|KEYFILE")]
         public_key: Option<KeyArg>,
         /// How to submit.

@@ -21,44 +21,44 @@ use crate::{clubs, sheets};
 /// Mail to members.
 #[derive(Debug, Subcommand)]
 pub enum MailCommand {
-    /// Show the words of a kind of mail, or give it the club's own
+    /// Show an email template, or replace it with the club's own
     Template {
         /// The club's site
         site_id: SiteId,
-        /// Which mail
+        /// The kind of email
         #[arg(value_parser = kind(), ignore_case = true)]
         kind: MailKind,
-        /// Its first line is the subject, and the rest the text
+        /// A file with the subject on its first line, followed by the text
         file: Option<PathBuf>,
-        /// The standard words again
+        /// Restore the standard template
         #[arg(long, conflicts_with = "file")]
         reset: bool,
         /// Whether to only look at it.
         #[command(flatten)]
         how: How,
     },
-    /// Write to a club's members; {name}, {club} and {link} are filled in
+    /// Email a club's members, filling in {name}, {club} and {link}
     News {
         /// The club's site
         site_id: SiteId,
-        /// Its first line is the subject, and the rest the text
+        /// A file with the subject on its first line, followed by the text
         file: PathBuf,
-        /// Only to this group
+        /// Send only to this group
         #[arg(long)]
         group: Option<String>,
         /// Whether to only look at it.
         #[command(flatten)]
         how: How,
     },
-    /// Read a mail that has come back, and stop writing to its address
+    /// Read a bounced email, and stop sending to the address that failed
     Bounce {
-        /// The whole mail, or - for standard input
+        /// A file with the whole email, or - for standard input
         file: PathBuf,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
     },
-    /// Try again now to send a club's emails that have failed or were put off
+    /// Retry a club's failed or deferred emails now
     Resend {
         /// The club's site
         site_id: SiteId,
@@ -66,11 +66,11 @@ pub enum MailCommand {
         #[command(flatten)]
         submit: SubmitArgs,
     },
-    /// Get only essential mail
+    /// Receive only essential emails
     OptOut {
         /// The member's id [default: your own]
         member_id: Option<MemberId>,
-        /// Get all mail again
+        /// Receive all emails again
         #[arg(long)]
         undo: bool,
         /// How to submit.
@@ -82,10 +82,10 @@ pub enum MailCommand {
 /// Whether to do it.
 #[derive(Args, Debug)]
 pub struct How {
-    /// Only show it, as a member would read it
+    /// Only show the email as a member would see it
     #[arg(long, alias = "dry-run")]
     preview: bool,
-    /// The same as a page
+    /// Print the preview as HTML
     #[arg(long, requires = "preview")]
     html: bool,
     /// How to submit.

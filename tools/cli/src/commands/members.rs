@@ -24,25 +24,25 @@ use crate::{
 /// Members and their roles.
 #[derive(Debug, Subcommand)]
 pub enum MembersCommand {
-    /// Members in order of their ids
+    /// List members, sorted by id
     List(PageArgs),
-    /// Register a member, or change what is named here and keep the rest
+    /// Register a member, or change only the settings that you give
     Set {
         /// The member's id
         id: MemberId,
-        /// Name for people
+        /// The display name
         #[arg(long)]
         name: Option<String>,
         /// The member's public key
         #[arg(long, value_name = "HEX|KEYFILE")]
         public_key: Option<KeyArg>,
-        /// All the member's roles, each once
+        /// A role; repeat for every role that the member should have
         #[arg(long, value_enum)]
         role: Vec<Role>,
-        /// Whether the member may act
+        /// The member's status, which decides whether they may act
         #[arg(long, value_enum)]
         status: Option<StatusArg>,
-        /// The home of a new member [default: your first own site]
+        /// A new member's home site [default: the first of your own sites]
         #[arg(long, value_name = "SITE")]
         home: Option<SiteId>,
         /// How to submit.

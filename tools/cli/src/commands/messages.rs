@@ -18,42 +18,42 @@ use crate::submit::{SubmitArgs, submit_and_show};
 /// What the members of a site write to each other.
 #[derive(Debug, Subcommand)]
 pub enum MessagesCommand {
-    /// The newest first
+    /// List a site's messages, newest first
     List {
         /// The site
         site: SiteId,
-        /// Only those before this one, or before this time in milliseconds since 1970
+        /// Show only messages before this message id, or this time in milliseconds since 1970
         #[arg(long, value_name = "MESSAGE")]
         before: Option<u64>,
-        /// How many
+        /// The maximum number of messages to show
         #[arg(long, default_value = "20", value_parser = clap::value_parser!(u32).range(1..=100))]
         limit: u32,
     },
-    /// Write to all members of a site, or to some
+    /// Send a message to some or all members of a site
     Post {
         /// The site
         site: SiteId,
-        /// Up to 4000 bytes
+        /// The message, up to 4000 bytes
         text: String,
-        /// Only to who has this role, such as staff, or is in this group of the club
+        /// Send only to members with this role, such as staff, or in this group of the club
         #[arg(long)]
         group: Option<String>,
-        /// Only to these members
+        /// Send only to these members, separated by commas
         #[arg(long, value_name = "MEMBER", value_delimiter = ',')]
         to: Vec<MemberId>,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
     },
-    /// Give one of your own a new version
+    /// Edit one of your messages, creating a new version
     Edit {
         /// Which.
         #[command(flatten)]
         which: Which,
-        /// The new version
+        /// The new text
         text: String,
     },
-    /// Remove one with all its versions
+    /// Remove a message and all its versions
     Remove(Which),
 }
 
@@ -62,7 +62,7 @@ pub enum MessagesCommand {
 pub struct Which {
     /// The site
     site: SiteId,
-    /// As `list` prints it
+    /// The message's id, as shown by `dctrl messages list`
     message: u64,
     #[command(flatten)]
     submit: SubmitArgs,

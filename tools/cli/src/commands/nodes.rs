@@ -36,11 +36,11 @@ const DAY_MS: u64 = 24 * 60 * 60 * 1000;
 /// Who the nodes are, and how that changes.
 #[derive(Debug, Subcommand)]
 pub enum NodesCommand {
-    /// The present nodes, and the proposals to change them
+    /// List the current nodes and proposed changes to them
     List,
-    /// Every roster there was, and who approved it
+    /// List every set of nodes so far, and who approved it
     History(PageArgs),
-    /// Propose that a node joins as a standby, which gets a vote once four nodes can vote
+    /// Propose adding a node as a standby; it gets a vote once four nodes can vote
     ProposeAdd {
         /// The new node's name
         name: String,
@@ -54,24 +54,24 @@ pub enum NodesCommand {
         #[command(flatten)]
         propose: ProposeArgs,
     },
-    /// Propose that a node goes
+    /// Propose removing a node
     ProposeRemove {
         /// The node's name, or its public key in hexadecimal
         #[arg(value_name = "NODE")]
         target: String,
-        /// Digest of the proof that it forked: its key never comes back
+        /// The digest of the proof that the node forked; bans its key permanently
         #[arg(long, value_name = "HEX", value_parser = change::parse_digest)]
         evidence: Option<[u8; 32]>,
         /// How to propose.
         #[command(flatten)]
         propose: ProposeArgs,
     },
-    /// Propose that another node takes a node's place
+    /// Propose replacing a node with another
     ProposeReplace {
-        /// The name of the node that goes, or its public key in hexadecimal
+        /// The old node's name, or its public key in hexadecimal
         #[arg(value_name = "NODE")]
         target: String,
-        /// The new node's name, where it is another one
+        /// The new node's name, if it differs from the old one
         #[arg(long)]
         name: Option<String>,
         /// Its keys.
@@ -80,14 +80,14 @@ pub enum NodesCommand {
         /// Where it is reached.
         #[command(flatten)]
         endpoints: EndpointArgs,
-        /// Digest of the proof that the old one forked: its key never comes back
+        /// The digest of the proof that the old node forked; bans its key permanently
         #[arg(long, value_name = "HEX", value_parser = change::parse_digest)]
         evidence: Option<[u8; 32]>,
         /// How to propose.
         #[command(flatten)]
         propose: ProposeArgs,
     },
-    /// Propose that a node is reached elsewhere; what is not named stays
+    /// Propose changing a node's addresses or CURVE key; anything left out is kept
     ProposeUpdate {
         /// The node's name, or its public key in hexadecimal
         #[arg(value_name = "NODE")]
@@ -99,16 +99,17 @@ pub enum NodesCommand {
         #[command(flatten)]
         propose: ProposeArgs,
     },
-    /// Propose that a node that lost its log starts anew
+    /// Propose letting a node that lost its log start afresh
     ProposeReincarnate {
         /// The node's name, or its public key in hexadecimal
         #[arg(value_name = "NODE")]
         target: String,
-        /// Its new public key, where it lost that too; a key file brings its curve key
+        /// The node's new public key, if it also lost its key. A key file supplies the CURVE key
+        /// too
         #[arg(long, value_name = "HEX|KEYFILE")]
         public_key: Option<KeyArg>,
-        /// Where it keeps its key: the number of the disk from which it speaks now,
-        /// as the node says when it starts
+        /// If the node still has its key, the instance number of its new disk, which it prints at
+        /// start-up
         #[arg(
             long,
             value_name = "NUMBER",
@@ -116,14 +117,14 @@ pub enum NodesCommand {
             conflicts_with = "public_key"
         )]
         instance: Option<u64>,
-        /// Its new curve key, where the public key is given in hexadecimal
+        /// The node's new CURVE key, if you give the public key in hexadecimal
         #[arg(long, value_name = "HEX|KEYFILE")]
         curve_key: Option<KeyArg>,
         /// How to propose.
         #[command(flatten)]
         propose: ProposeArgs,
     },
-    /// Propose that one of up to three nodes votes alone, and the others stand by
+    /// Propose that one of up to three nodes votes alone, with the others as standbys
     ProposeSoleVoter {
         /// The node's name, or its public key in hexadecimal
         #[arg(value_name = "NODE")]
@@ -132,27 +133,28 @@ pub enum NodesCommand {
         #[command(flatten)]
         propose: ProposeArgs,
     },
-    /// Approve a proposal with a node's key; it takes effect with a quorum
+    /// Approve a proposal with a node's key; it takes effect once a quorum approves
     Approve(ProposalArgs),
-    /// Take back a proposal, or the own approval of another's
+    /// Withdraw your proposal, or your approval of someone else's
     Withdraw(ProposalArgs),
-    /// Approve with the own node's key that all work by newer rules of the program
+    /// Approve a newer protocol version with your node's key
     ///
-    /// The federation takes them up as soon as a quorum of the nodes has approved. Let all
-    /// nodes run the new version before: one that does not know the rules takes no part
-    /// any more.
+    /// The federation switches as soon as a quorum of nodes has approved. Install the new release
+    /// on all nodes first, because a node that does not support the protocol version can no longer
+    /// take part.
     Upgrade {
-        /// The number of the rules [default: the newest that the own node knows]
+        /// The protocol version [default: the newest that your node supports]
         rules: Option<u32>,
     },
-    /// Leave with the own node; nobody needs to approve
+    /// Remove your own node from the federation; this needs no approval
     Leave {
-        /// The node's name, so that no wrong key makes another one leave
+        /// Your node's name, as a check against removing another node by using the wrong key
         name: String,
-        /// Why, for people
+        /// The reason for leaving
         #[arg(long, default_value = "", hide_default_value = true)]
         reason: String,
-        /// Leave even where too few of the others are known to work, or a club's personal data is lost with this node
+        /// Leave even if too few other nodes are known to be working, or a club's personal data
+        /// would be lost with this node
         #[arg(long)]
         force: bool,
         /// How to submit.
@@ -164,15 +166,15 @@ pub enum NodesCommand {
 /// How a change is proposed.
 #[derive(Args, Clone, Debug)]
 pub struct ProposeArgs {
-    /// Why, for people
+    /// The reason for the proposal
     #[arg(long, default_value = "", hide_default_value = true)]
     reason: String,
-    /// Days in which it can be approved
+    /// How many days the proposal stays open for approval
     #[arg(long, value_name = "DAYS", default_value = "7",
           value_parser = clap::value_parser!(u64).range(1..=29))]
     valid: u64,
-    /// Even where too few of the nodes afterwards are known to work: one that
-    /// does not could stop them all. Also where a club's personal data is lost with the node
+    /// Propose even if too few of the resulting nodes are known to be working, so that one faulty
+    /// node could stop them all, or if a club's personal data would be lost with the node
     #[arg(long)]
     force: bool,
     /// How to submit.

@@ -16,7 +16,7 @@ use crate::failure::Failure;
 /// Roles, memberships, credit and moves of machines that wait for a member's consent.
 #[derive(Debug, Subcommand)]
 pub enum OffersCommand {
-    /// The offers to you, and those that your sites have made
+    /// List offers made to you or by your sites
     List,
 }
 

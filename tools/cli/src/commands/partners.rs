@@ -33,20 +33,20 @@ use crate::{
 /// Other federations, whose members are guests here while ours are guests there.
 #[derive(Debug, Subcommand)]
 pub enum PartnersCommand {
-    /// Each contract: its terms, its guests, and what is due
+    /// List partner contracts with their terms, guests and amounts due
     List,
-    /// Write what another federation needs to know of this one
+    /// Write this federation's card, a file with the details that a partner needs
     Card(CardArgs),
-    /// Propose this side's half of a contract, or other terms
+    /// Propose your side of a contract, or a change to its terms
     Propose(AgreeArgs),
-    /// Ask what its books say, and wait for the answer or the deadline
+    /// Ask a partner for the figures in its books, and wait for the answer or the deadline
     Ask(Which),
 }
 
 /// One partner.
 #[derive(Args, Debug)]
 pub struct Which {
-    /// Its id here
+    /// The partner's id in your federation
     #[arg(value_parser = id)]
     partner: String,
     #[command(flatten)]
@@ -58,7 +58,7 @@ pub struct Which {
 pub struct AtSite {
     #[command(flatten)]
     which: Which,
-    /// The site; it counts for those below it, too
+    /// The site, including the sites below it
     #[arg(value_parser = |text: &str| id(text).map(SiteId::from))]
     site: SiteId,
 }
@@ -68,10 +68,10 @@ pub struct AtSite {
 pub struct CardArgs {
     /// The file to write
     file: PathBuf,
-    /// Where others reach a node's `partners.listen`; name all nodes that have one
+    /// The address at which partners reach a node's `partners.listen`; list all nodes that have one
     #[arg(long, value_name = "HOST:PORT", value_delimiter = ',', required = true)]
     endpoint: Vec<String>,
-    /// Where guests find the pages; the first `pages` of the settings without it
+    /// URL of the web pages for guests (default: the first URL in the `pages` setting)
     #[arg(long, value_name = "URL")]
     pages: Option<String>,
 }
@@ -79,18 +79,18 @@ pub struct CardArgs {
 /// This side's half.
 #[derive(Args, Debug)]
 pub struct AgreeArgs {
-    /// What it is called here, such as north
+    /// The id to give the partner in your federation, such as north
     #[arg(value_parser = id)]
     partner: String,
-    /// The file with its card
+    /// The partner's card file
     card: PathBuf,
-    /// What it may owe, in satoshi
+    /// The most that the partner may owe, in sats
     #[arg(long, value_name = "SATS", value_parser = parse::sats)]
     credit: Sats,
-    /// How long its answers are waited for
+    /// How long to wait for the partner's answers
     #[arg(long, value_name = "TIME", default_value = "120s")]
     deadline: humantime::Duration,
-    /// After how long without a word from it its members are shut out
+    /// How long the partner's members keep access when nothing is heard from the partner
     #[arg(long, value_name = "TIME", default_value = "60s")]
     silence: humantime::Duration,
     #[command(flatten)]

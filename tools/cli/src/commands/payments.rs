@@ -14,7 +14,7 @@ use crate::{
 /// Payments seen by the federation.
 #[derive(Debug, Subcommand)]
 pub enum PaymentsCommand {
-    /// Payments in order of their outpoints
+    /// List payments, sorted by outpoint
     List(PageArgs),
 }
 

@@ -39,25 +39,25 @@ pub(crate) use show::{kind, line, state};
 /// Money that leaves the federation's wallet.
 #[derive(Debug, Subcommand)]
 pub enum PayoutCommand {
-    /// Propose to pay; the federation builds the transaction
+    /// Propose a payout; the federation builds the transaction
     Propose {
-        /// Who gets what, as ADDRESS=SATS; may be repeated
+        /// A recipient's address and the amount to pay; may be repeated
         #[arg(long = "to", value_name = "ADDRESS=SATS", value_parser = recipient)]
         #[arg(required_unless_present_any = ["refunds", "split", "consolidate", "sweep"])]
         recipients: Vec<PayoutRecipient>,
-        /// Pay the refunds that have waited longest, to the addresses that payers signed for
+        /// Pay the oldest waiting refunds, to the addresses in the payers' signed requests
         #[arg(long, conflicts_with_all = ["recipients", "split"])]
         refunds: bool,
-        /// Pay the accrued shares of the revenue, to the addresses in their contracts
+        /// Pay accrued revenue shares, to the addresses in their contracts
         #[arg(long, conflicts_with = "recipients")]
         split: bool,
-        /// Pay nobody: make one coin of the smallest ones, as many as one transaction may spend
+        /// Merge the smallest coins, as many as fit in one transaction, without paying anyone
         #[arg(long, conflicts_with_all = ["recipients", "refunds", "split", "most"])]
         consolidate: bool,
-        /// Pay nobody: move the coins of a wallet that was replaced into the current one
+        /// Move the coins of a replaced wallet into the current one, without paying anyone
         #[arg(long, conflicts_with_all = ["recipients", "refunds", "split", "most", "consolidate"])]
         sweep: bool,
-        /// Of refunds or shares, pay at most so many satoshi together
+        /// The maximum total of refunds or shares to pay, in sats
         #[arg(
             long,
             default_value = "0",
@@ -66,23 +66,23 @@ pub enum PayoutCommand {
             value_parser = parse::sats
         )]
         most: Sats,
-        /// What for, for people
+        /// What the payout is for
         #[arg(long, default_value = "", hide_default_value = true)]
         purpose: String,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
     },
-    /// Payouts, the newest first
+    /// List payouts, newest first
     List(PageArgs),
-    /// Refunds that payers have asked for on the chain, by id
+    /// List the on-chain refunds that payers have requested, sorted by id
     Refunds(PageArgs),
-    /// One payout, who has decided and who is awaited
+    /// Show a payout, who has decided on it and who has yet to decide
     Show {
-        /// Its id
+        /// The payout's id
         id: String,
     },
-    /// Say in words what would be signed, after checking all of it
+    /// Check a payout in full, and explain what you would be signing
     Review(WhichArgs),
     /// Approve a payout with a copayer's member key
     Approve {
@@ -93,20 +93,20 @@ pub enum PayoutCommand {
         #[command(flatten)]
         submit: SubmitArgs,
     },
-    /// Sign with a seed file, and hand the signatures in or write them to a file
+    /// Sign with a seed file or a device, and submit the signatures or save them
     Sign(sign::SignArgs),
-    /// Write the PSBT for another signer, or the certified payout for a machine without network
+    /// Export the PSBT for another signer, or the certified payout for an offline computer
     Export(sign::ExportArgs),
-    /// Check what a signer gave back, and hand its signatures in
+    /// Check a signed PSBT, and submit its signatures
     Import(sign::ImportArgs),
-    /// The same payout with a higher fee, to be signed anew
+    /// Raise a payout's fee, which needs new signatures
     Bump {
-        /// Its id
+        /// The payout's id
         id: String,
-        /// Satoshi for 1000 virtual bytes; 0 for what the nodes find right
+        /// The fee rate in sats per 1000 virtual bytes; 0 lets the nodes choose
         #[arg(long, default_value = "0")]
         fee_rate: u64,
-        /// Lift what waits by a child that spends its change back to the wallet
+        /// Speed up the payout with a child transaction that spends its change back to the wallet
         #[arg(long)]
         child: bool,
         /// How to submit.
@@ -115,17 +115,17 @@ pub enum PayoutCommand {
     },
     /// Encrypt a copayer's seed file with a passphrase
     Seal(seed::SealArgs),
-    /// The wallet's descriptor of both chains (BIP-389), for other wallets
+    /// Print the descriptor for receiving and change addresses (BIP-389), for wallet apps
     Wallet,
 }
 
 /// Which payout, and where it is read.
 #[derive(Args, Clone, Debug)]
 pub struct WhichArgs {
-    /// Its id
+    /// The payout's id
     #[arg(required_unless_present = "file")]
     pub(crate) id: Option<String>,
-    /// Read the certified payout from this file of `export --certified`: no node is asked
+    /// Read the payout from a file written by `export --certified`, without contacting a node
     #[arg(long, value_name = "FILE")]
     pub(crate) file: Option<PathBuf>,
 }

@@ -9,7 +9,7 @@ use crate::{context::Context, failure::Failure, nodes::QUERY_TIMEOUT};
 /// Who is connected.
 #[derive(Debug, Subcommand)]
 pub enum PresentCommand {
-    /// The members of a site who follow their inbox at one of your nodes
+    /// List a site's members who are following their inbox on one of your nodes
     List {
         /// The site
         site: SiteId,

@@ -20,15 +20,15 @@ use crate::submit::{SubmitArgs, submit_and_show};
 /// A site's price lists.
 #[derive(Debug, Subcommand)]
 pub enum PricesCommand {
-    /// All that a site has
+    /// Show a site's prices and price lists
     List {
         /// The site
         site: SiteId,
-        /// With what this member pays less than everybody
+        /// Also show this member's discounted prices
         #[arg(long)]
         member: Option<MemberId>,
     },
-    /// Make one, or change what is named here and keep the rest
+    /// Create a price list, or change only the settings that you give
     Set(Box<SetArgs>),
 }
 
@@ -37,27 +37,29 @@ pub enum PricesCommand {
 pub struct SetArgs {
     /// The site
     site: SiteId,
-    /// Such as summer
+    /// The price list's id, such as summer
     id: String,
-    /// Such as club-mate=1200 or kit=EUR:2.20; `none` takes a product off the list
+    /// Prices, such as club-mate=1200 or kit=EUR:2.20; a price of `none` takes the product off the
+    /// list
     #[arg(value_name = "PRODUCT=PRICE", value_parser = listed)]
     prices: Vec<ListedPrice>,
-    /// For whom: `member`, a group of the club, or `everybody` [default for a new one: everybody]
+    /// Who the list applies to: `member`, a group of the club, or `everybody` (the default for a
+    /// new list)
     #[arg(long)]
     class: Option<String>,
-    /// The first day [default for a new one: today]
+    /// The first day on which the list applies [default for a new list: today]
     #[arg(long, value_name = "DAY", value_parser = sheets::day)]
     from: Option<String>,
-    /// The last day, or `none`
+    /// The last day on which the list applies, or `none`
     #[arg(long, value_name = "DAY", value_parser = sheets::day_or_none)]
     until: Option<String>,
-    /// For a class: so much off all that the list does not name
+    /// For members or a group, the discount on all products that are not on the list
     #[arg(long, value_name = "PERCENT")]
     percent_off: Option<u32>,
     /// Remove the list
     #[arg(long)]
     remove: bool,
-    /// The version this change rests on [default: the present one]
+    /// Change the list only if it is still at this version [default: the current one]
     #[arg(long, value_name = "VERSION")]
     expected_version: Option<u64>,
     #[command(flatten)]

@@ -21,14 +21,14 @@ use crate::{
 /// The catalogue.
 #[derive(Debug, Subcommand)]
 pub enum ProductsCommand {
-    /// Products in order of their ids
+    /// List products, sorted by id
     List(PageArgs),
-    /// One with the versions that it had
+    /// Show a product and its earlier versions
     Show {
         /// The product's id
         id: String,
     },
-    /// Add a product, or change what is named here and keep the rest
+    /// Add a product, or change only the settings that you give
     Set {
         /// What changes.
         #[command(flatten)]
@@ -41,7 +41,7 @@ pub enum ProductsCommand {
     Packaging {
         /// The product's id
         id: String,
-        /// A barcode; may be repeated. Those that are not named are removed
+        /// A barcode; may be repeated. Any barcodes that you leave out are removed
         #[arg(long, value_name = "CODE")]
         barcode: Vec<String>,
         /// The deposit, in the currency of the price: `EUR:0.15` [default: none]
@@ -65,13 +65,13 @@ fn deposit(text: &str) -> Result<dctrl_proto::v1::FiatPrice, String> {
 pub struct ProductArgs {
     /// The product's id
     id: String,
-    /// Name for people
+    /// The display name
     #[arg(long)]
     name: Option<String>,
-    /// Price: `1500` in sats, or in a currency `EUR:2.50`, `JPY:500`
+    /// The price in sats, such as `1500`, or in a currency, such as `EUR:2.50` or `JPY:500`
     #[arg(long, value_name = "PRICE", value_parser = parse::price)]
     price: Option<Price>,
-    /// The version this change rests on [default: the present one]
+    /// Change the product only if it is still at this version [default: the current one]
     #[arg(long, value_name = "VERSION")]
     expected_version: Option<u64>,
 }

@@ -32,19 +32,19 @@ const FILE_BYTES_MAX: u64 = 16 << 20;
 /// Prices, promotions and alerts in WebAssembly.
 #[derive(Debug, Subcommand)]
 pub enum ProgramsCommand {
-    /// Those that you may see, with their versions and faults
+    /// List the scripts that you may see, with their versions and errors
     List,
-    /// Run a module here as the ledger would; no node is asked
+    /// Run a script locally as the ledger would, without contacting a node
     Try(TryArgs),
-    /// Propose a program, or a new version
+    /// Propose a script, or a new version of one
     Deploy(DeployArgs),
-    /// Run another version that was decided on, or none
+    /// Switch a script to another approved version, turn it off or remove it
     Switch {
         /// The site
         site: SiteId,
-        /// The program
+        /// The script's id
         id: String,
-        /// A version's number, off, or remove
+        /// A version number, `off` or `remove`
         to: String,
         /// How to submit.
         #[command(flatten)]
@@ -55,25 +55,26 @@ pub enum ProgramsCommand {
 /// A module and its terms.
 #[derive(Args, Debug)]
 pub struct DeployArgs {
-    /// The site; it counts for those below it, too
+    /// The site, including the sites below it
     site: SiteId,
-    /// Its name there, such as happy-hour
+    /// The script's id at the site, such as happy-hour
     id: String,
     /// The .wasm file
     module: PathBuf,
-    /// Its lowest price, in percent of the list price
+    /// The lowest price that the script may set, as a percentage of the list price
     #[arg(long, default_value_t = 50)]
     percent_min: u32,
-    /// Its highest
+    /// The highest price that the script may set, as a percentage of the list price
     #[arg(long, default_value_t = 100)]
     percent_max: u32,
-    /// How often `beside` runs, such as 15m; never without this
+    /// How often to run the script's off-chain function `beside`, such as 15m [default: never]
     #[arg(long, value_name = "TIME")]
     every: Option<humantime::Duration>,
-    /// What `beside` may ask, and all below one that ends in /; may be repeated
+    /// A URL that `beside` may fetch, including everything below it if it ends in /; may be
+    /// repeated
     #[arg(long, requires = "every")]
     url: Vec<String>,
-    /// Believe one node's result, for a server that never says the same twice
+    /// Trust a single node's result, for a server whose answer differs every time
     #[arg(long, requires = "every")]
     one_word: bool,
     #[command(flatten)]
@@ -85,40 +86,40 @@ pub struct DeployArgs {
 pub struct TryArgs {
     /// The .wasm file
     module: PathBuf,
-    /// The list price, in satoshi or minor units
+    /// The list price, in sats or in minor units such as cents
     #[arg(long, default_value_t = 1000)]
     price: i64,
-    /// Of the list price, such as EUR
+    /// The currency of the list price, such as EUR
     #[arg(long, default_value = "", hide_default_value = true)]
     currency: String,
     /// The product's id
     #[arg(long, default_value = "club-mate")]
     product: String,
-    /// What is left
+    /// The number of units left in the slot
     #[arg(long, default_value_t = 10)]
     stock: i64,
-    /// Of how many
+    /// The number of units that fit in the slot
     #[arg(long, default_value_t = 20)]
     capacity: i64,
-    /// 1 is Monday
+    /// The day of the week, where 1 is Monday
     #[arg(long, default_value_t = 1, value_parser = 1..=7)]
     weekday: i64,
     /// The hour of the day
     #[arg(long, default_value_t = 12, value_parser = 0..24)]
     hour: i64,
-    /// The day, as 20261231
+    /// The date, such as 20261231
     #[arg(long, default_value_t = 20_270_104)]
     date: i64,
-    /// The member's purchases so far
+    /// The number of purchases that the member has made so far
     #[arg(long, default_value_t = 0)]
     bought: i64,
     /// A sensor's value; may be repeated
     #[arg(long, value_name = "NAME=NUMBER", value_parser = named)]
     reading: Vec<(String, i64)>,
-    /// A memo; may be repeated
+    /// A memo, which is a number saved by `beside`; may be repeated
     #[arg(long, value_name = "NAME=NUMBER", value_parser = named)]
     memo: Vec<(String, i64)>,
-    /// What each `ask` gets; without this, none has an answer
+    /// The answer to every `ask` call [default: no answer]
     #[arg(long)]
     answer: Option<String>,
 }

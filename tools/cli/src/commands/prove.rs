@@ -23,10 +23,10 @@ use crate::{
 /// Which record.
 #[derive(Args, Debug)]
 pub struct ProveArgs {
-    /// Its kind
+    /// The kind of record
     #[arg(value_enum, ignore_case = true)]
     kind: Kind,
-    /// Its id; of a tab the member's, of an account the name
+    /// The record's id. For a tab, give the member's id, and for an account, its name
     id: String,
 }
 

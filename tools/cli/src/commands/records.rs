@@ -12,7 +12,7 @@ use super::events::what;
 /// Which records.
 #[derive(Args, Debug)]
 pub struct RecordsArgs {
-    /// Only this topic, or these where it ends in `.`, such as `tab` or `vend.m1`
+    /// Show only these topics, such as `tab` or `vend.m1`; a topic ending in `.` is a prefix
     topic: Vec<String>,
 }
 

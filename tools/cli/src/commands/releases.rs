@@ -26,13 +26,13 @@ const LOG_BYTES_MAX: usize = 32 << 10;
 /// Versions of add-ons.
 #[derive(Debug, Subcommand)]
 pub enum ReleasesCommand {
-    /// Those that you may see, and how far they have come
+    /// List the releases that you may see, and the progress of their rollout
     List,
     /// Sign a manifest, and roll it out
     Publish(PublishArgs),
-    /// The build log of one
+    /// Show a release's build log
     Log {
-        /// Its publisher
+        /// The publisher's member id
         publisher: MemberId,
         /// The add-on
         addon: String,
@@ -44,23 +44,24 @@ pub enum ReleasesCommand {
 /// A release.
 #[derive(Args, Debug)]
 pub struct PublishArgs {
-    /// The add-on, of which sites have named you the publisher
+    /// The add-on for which sites have named you as publisher
     addon: String,
-    /// For people, such as 1.2
+    /// The version name to display, such as 1.2
     #[arg(id = "name", value_name = "VERSION")]
     version: String,
     /// The manifest, in TOML
     manifest: PathBuf,
-    /// The sites of the next stage; may be repeated. Without it, one stage: the sites of earlier releases
+    /// The sites in one rollout stage; repeat for each stage [default: a single stage with the
+    /// sites of earlier releases]
     #[arg(long, value_name = "SITE,…")]
     stage: Vec<String>,
-    /// For how long it must be well to count as healthy
+    /// How long the add-on must run without problems to count as healthy
     #[arg(long, value_name = "TIME", default_value = "30s")]
     healthy: humantime::Duration,
-    /// How long a stage may take before all go back
+    /// How long a stage may take before all sites roll back
     #[arg(long = "patience", value_name = "TIME", default_value = "10m")]
     stage_timeout: humantime::Duration,
-    /// What the build has printed; its last 32 KiB stand in the ledger
+    /// A file with the build's output; its last 32 KiB are stored in the ledger
     #[arg(long, value_name = "FILE")]
     build_log: Option<PathBuf>,
     #[command(flatten)]

@@ -16,28 +16,28 @@ use crate::failure::Failure;
 /// Which report.
 #[derive(Args, Debug)]
 pub struct ReportArgs {
-    /// What it is about
+    /// The report to show
     #[arg(value_parser = PossibleValuesParser::new(report::KINDS.map(|(_, name, _)| name)), ignore_case = true)]
     kind: String,
-    /// Of one site, in its time zone [default: the federation, in UTC]
+    /// Report on one site, in its time zone [default: the federation, in UTC]
     #[arg(long)]
     site: Option<SiteId>,
-    /// Only the members of this group
+    /// Include only the members of this group
     #[arg(long)]
     group: Option<String>,
-    /// The first month, such as 2027-01 [default: eleven before the last]
+    /// The first month, such as 2027-01 [default: eleven months before the last]
     #[arg(long, value_name = "MONTH", value_parser = month)]
     from: Option<String>,
     /// The last month [default: this one]
     #[arg(long, value_name = "MONTH", value_parser = month)]
     to: Option<String>,
-    /// As it was at this height [default: the newest]
+    /// Report as of this block height [default: the latest]
     #[arg(long)]
     height: Option<u64>,
-    /// For other programs
+    /// Print in a format that other programs can read
     #[arg(long, value_enum)]
     format: Option<Format>,
-    /// What stands between two cells
+    /// The character that separates CSV columns
     #[arg(long, value_enum, default_value = "comma")]
     separator: Separator,
 }

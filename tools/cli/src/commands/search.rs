@@ -11,16 +11,17 @@ use crate::failure::Failure;
 /// What to look for.
 #[derive(Args, Debug)]
 pub struct SearchArgs {
-    /// Words, or how they begin
+    /// The words to search for, or their beginnings
     #[arg(required = true)]
     words: Vec<String>,
-    /// Only contract, member, product, message, promise, asset or event
+    /// Find only one kind: contract, member, product, message, promise (a task), asset (equipment)
+    /// or event
     #[arg(long)]
     kind: Option<String>,
-    /// How many
+    /// The maximum number of results to show
     #[arg(long, default_value = "20", value_parser = clap::value_parser!(u32).range(1..=100))]
     limit: u32,
-    /// How many to pass over
+    /// The number of results to skip
     #[arg(long, default_value = "0")]
     offset: u32,
 }

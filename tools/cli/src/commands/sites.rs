@@ -23,35 +23,35 @@ use crate::{
 /// Sites, and who has which role there.
 #[derive(Debug, Subcommand)]
 pub enum SitesCommand {
-    /// The sites and roles that you may see
+    /// List the sites and roles that you may see
     List,
-    /// Make a site, or change what is named here and keep the rest
+    /// Create a site, or change only the settings that you give
     Set {
         /// The site's id
         id: SiteId,
-        /// Name for people
+        /// The display name
         #[arg(long)]
         name: Option<String>,
-        /// The site that it is a part of, whose roles hold here, too
+        /// The parent site, whose roles also apply at this site
         #[arg(long, value_name = "SITE")]
         parent: Option<SiteId>,
-        /// Whether it and its machines are hidden from who has no role there
+        /// Whether to hide the site and its machines from people with no role there
         #[arg(long, value_name = "true|false")]
         private: Option<bool>,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
     },
-    /// Say which roles a member has at a site
+    /// Set a member's roles at a site
     Grant {
         /// The site's id
         site: SiteId,
         /// The member's id
         member: MemberId,
-        /// All their roles there, each once
+        /// A role; repeat for every role that the member should have at the site
         #[arg(long, value_parser = role(), ignore_case = true, required_unless_present = "none")]
         role: Vec<String>,
-        /// Take all their roles there away
+        /// Remove all the member's roles at the site
         #[arg(long, conflicts_with = "role")]
         none: bool,
         /// How to submit.

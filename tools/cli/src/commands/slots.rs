@@ -14,7 +14,7 @@ use crate::{
 /// The slots of machines.
 #[derive(Debug, Subcommand)]
 pub enum SlotsCommand {
-    /// Say which product a slot sells
+    /// Set which product a slot sells
     Set {
         /// The machine
         #[arg(long, value_name = "ID")]
@@ -25,10 +25,10 @@ pub enum SlotsCommand {
         /// The product
         #[arg(long, value_name = "ID")]
         product: String,
-        /// Units that fit
+        /// The number of units that fit in the slot
         #[arg(long)]
         capacity: u32,
-        /// Refuse it if the slot has another version by now; 0 for a new one
+        /// Change the slot only if it is still at this version; 0 for a new slot
         #[arg(long, value_name = "VERSION")]
         expected_version: Option<u64>,
         /// How to submit.

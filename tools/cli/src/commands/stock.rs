@@ -18,21 +18,21 @@ use crate::submit::{SubmitArgs, submit_and_show};
 /// Restocking.
 #[derive(Debug, Subcommand)]
 pub enum StockCommand {
-    /// What to take along, and where it goes
+    /// List the goods to take on a restocking trip, and where they go
     Pick {
-        /// [default: all machines that you fill]
+        /// The route to restock [default: all machines that you fill]
         route: Option<String>,
     },
-    /// A machine's lots, and its last counts
+    /// Show a machine's lots and its latest counts
     Show {
         /// The machine
         machine_id: MachineId,
     },
-    /// Say which machines are filled on one round
+    /// Set which machines are on a restocking route
     Route {
-        /// Such as monday
+        /// The route's id, such as monday
         id: String,
-        /// In the order of the round
+        /// The machines, in the order in which you visit them
         #[arg(value_delimiter = ',', required_unless_present = "remove")]
         machine_ids: Vec<MachineId>,
         /// Remove the route
@@ -42,7 +42,7 @@ pub enum StockCommand {
         #[command(flatten)]
         submit: SubmitArgs,
     },
-    /// Count the coins and notes in a machine
+    /// Record a count of the coins and notes in a machine
     Cash(CashArgs),
 }
 
@@ -64,22 +64,22 @@ pub struct VisitArgs {
     machine_id: MachineId,
     /// The slot
     slot: String,
-    /// All that was in it before
+    /// Units in the slot before restocking
     #[arg(long, value_name = "UNITS")]
     counted: Option<u32>,
-    /// Taken out: first what is past its date
+    /// Units taken out, expired ones first
     #[arg(long, value_name = "UNITS", default_value = "0")]
     discarded: u32,
-    /// Put in
+    /// Units added
     #[arg(long, value_name = "UNITS", default_value = "0")]
     added: u32,
-    /// Of what was put in
+    /// The lot of the added units
     #[arg(long, requires = "added")]
     lot: Option<String>,
-    /// Of what was put in
+    /// The best-before date of the added units
     #[arg(long, value_name = "DAY", requires = "added", value_parser = sheets::day)]
     best_before: Option<String>,
-    /// Why some are missing, too many or spoilt
+    /// Why units are missing, surplus or spoilt
     #[arg(long)]
     reason: Option<String>,
     #[command(flatten)]
@@ -91,15 +91,15 @@ pub struct VisitArgs {
 pub struct CashArgs {
     /// The machine
     machine_id: MachineId,
-    /// Such as EUR
+    /// The currency, such as EUR
     currency: String,
-    /// All that was in it, such as 42.50
+    /// The total that you found in the machine, such as 42.50
     #[arg(long, value_name = "AMOUNT")]
     counted: String,
-    /// What is in it afterwards
+    /// The amount that you left in the machine
     #[arg(long, value_name = "AMOUNT")]
     left: String,
-    /// Why it is not what `dctrl machines list` says, or what became of change that was owed
+    /// Why the count differs from `dctrl machines list`, or what happened to change that was owed
     #[arg(long)]
     reason: Option<String>,
     #[command(flatten)]

@@ -18,9 +18,9 @@ use crate::{
 /// What to sign.
 #[derive(Args, Clone, Debug)]
 pub struct AnyArgs {
-    /// Name of the action; `dctrl actions` lists them with an example each
+    /// The action's name; `dctrl actions` lists them all, with examples
     name: String,
-    /// Its payload as JSON, `@FILE` for what a file has, or `-` for standard input
+    /// The payload as JSON, `@FILE` to read it from a file, or `-` for standard input
     #[arg(default_value = "{}", hide_default_value = true)]
     body: String,
     #[command(flatten)]

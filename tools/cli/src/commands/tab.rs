@@ -21,28 +21,28 @@ use crate::{
 /// Members' balances.
 #[derive(Debug, Subcommand)]
 pub enum TabCommand {
-    /// One member's tab
+    /// Show a member's tab
     Show {
         /// The member's id
         member: MemberId,
     },
-    /// All tabs, by member
+    /// List all tabs, sorted by member
     List(PageArgs),
-    /// Ask for an address of your own, whose payments are credited
+    /// Get your own bitcoin address for topping up your tab
     TopUp {
-        /// Draw the QR code even where the output is no terminal
+        /// Draw the QR code even if the output is not a terminal
         #[arg(long)]
         qr: bool,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
     },
-    /// Ask to have some of it paid to an address
+    /// Request a refund from your tab to an address
     Refund {
-        /// How much
+        /// The amount in sats
         #[arg(long, value_parser = parse::sats)]
         sats: Sats,
-        /// Where to
+        /// The address to pay
         #[arg(long, value_parser = parse::payee)]
         address: Payee,
         /// How to submit.

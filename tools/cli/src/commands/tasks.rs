@@ -17,75 +17,75 @@ use crate::submit::{SubmitArgs, submit_and_show};
 /// One chore, pledge or settlement; `dctrl lists show` has them all.
 #[derive(Debug, Subcommand)]
 pub enum TasksCommand {
-    /// Put one on a list
+    /// Add a task to a list
     Add {
         /// The list's id or name
         list: String,
-        /// What is to be done
+        /// What needs to be done
         what: String,
-        /// A chore is for whoever claims it; the others bind you
+        /// The kind of task. A chore is for whoever claims it, while the other kinds commit you
         #[arg(long, value_enum, ignore_case = true, default_value = "chore")]
         kind: Kind,
-        /// To whom you pledge or pay
+        /// The member who receives your pledge or payment
         #[arg(long, value_name = "MEMBER")]
         to: Option<MemberId>,
         /// What it says.
         #[command(flatten)]
         fields: FieldArgs,
     },
-    /// Change what is named here, and keep the rest
+    /// Edit a task, changing only the fields that you give
     Edit {
         /// The list's id or name
         list: String,
-        /// Its id or title
+        /// The task's id or title
         promise: String,
-        /// Another title
+        /// The new title
         #[arg(long)]
         title: Option<String>,
-        /// Tags that it loses
+        /// Tags to remove, separated by commas
         #[arg(long, value_delimiter = ',', value_name = "TAGS")]
         untag: Vec<String>,
         /// What changes.
         #[command(flatten)]
         fields: FieldArgs,
     },
-    /// End its first conflict, with what is there now
+    /// Resolve a task's first editing conflict, keeping the current value
     Settle {
         /// Which.
         #[command(flatten)]
         which: Which,
-        /// With what the other one wanted
+        /// Use the value from the conflicting edit instead
         #[arg(long)]
         take: bool,
     },
-    /// Say that you will do a chore; that fixes its reward
+    /// Claim a chore, which locks in its reward
     Claim(Which),
-    /// Let anybody claim it again
+    /// Release a chore, so that anyone can claim it again
     Release(Which),
-    /// Say that you have done it; a settlement is paid from your tab
+    /// Mark a task as done; a settlement is then paid from your tab
     Done(Which),
-    /// Confirm that somebody else has done it; that pays a reward
+    /// Confirm that someone else has done a task, which pays any reward
     Confirm(Which),
-    /// Say that it is not done yet
+    /// Report that a task is not done yet
     Refuse(Which),
-    /// Call it off
+    /// Cancel a task
     Withdraw(Which),
-    /// Put it into the trash, for 30 days
+    /// Move a task to the trash, where it stays for 30 days
     Delete(Which),
-    /// Take it out of the trash
+    /// Restore a task from the trash
     Restore(Which),
-    /// Delete it from the trash, for good
+    /// Permanently delete a task from the trash
     Purge(Which),
 }
 
 /// What is promised.
 #[derive(Clone, Copy, Debug, ValueEnum)]
 pub enum Kind {
-    /// Whoever has the list may claim it
+    /// Anyone with access to the list may claim it
     Chore,
     /// You will do something
     Pledge,
-    /// You will pay somebody from your tab, or bring it to zero
+    /// You will pay someone from your tab, or bring your tab to zero
     Settlement,
 }
 
@@ -104,7 +104,7 @@ impl From<Kind> for PromiseKind {
 pub struct Which {
     /// The list's id or name
     list: String,
-    /// Its id or title
+    /// The task's id or title
     promise: String,
     #[command(flatten)]
     submit: SubmitArgs,
@@ -113,25 +113,25 @@ pub struct Which {
 /// What can be edited.
 #[derive(Args, Debug)]
 pub struct FieldArgs {
-    /// For people
+    /// Notes on the task
     #[arg(long)]
     notes: Option<String>,
-    /// When it is due, or `none`
+    /// The due date, or `none`
     #[arg(long, value_name = "DAY", value_parser = sheets::day_or_none)]
     due: Option<String>,
-    /// When it comes again: such as `week`, `3 days`, `2w`, `month`, or `never`
+    /// How often the task repeats, such as `week`, `3 days`, `2w`, `month` or `never`
     #[arg(long, value_name = "SPAN", value_parser = every)]
     every: Option<String>,
-    /// A mail so many days before it is due; 0 for none
+    /// Email a reminder this many days before the due date; 0 for no reminder
     #[arg(long, value_name = "DAYS")]
     remind: Option<u32>,
-    /// Tags that it gets
+    /// Tags to add, separated by commas
     #[arg(long, value_delimiter = ',', value_name = "TAGS")]
     tag: Vec<String>,
-    /// What a settlement pays, or where a chore's reward begins
+    /// The amount of a settlement, or the starting reward of a chore
     #[arg(long, value_parser = sats)]
     sats: Option<Sats>,
-    /// By how much the reward grows in a month in which nobody claims it
+    /// How much the reward grows each month while the chore is unclaimed
     #[arg(long, value_name = "SATS", value_parser = sats)]
     monthly: Option<Sats>,
     /// The highest reward; 0 for no limit

@@ -30,7 +30,7 @@ use crate::{
 /// Buy, watch or decide one vend.
 #[derive(Debug, Subcommand)]
 pub enum VendCommand {
-    /// Ask for a price and an address for one unit
+    /// Get a price and a payment address for one item
     Quote {
         /// The machine
         #[arg(long, value_name = "ID")]
@@ -38,23 +38,23 @@ pub enum VendCommand {
         /// The slot
         #[arg(long)]
         slot: String,
-        /// The member who buys; a guest without
+        /// The member who is buying; leave it out for a guest
         #[arg(long, value_name = "ID", default_value = "", hide_default_value = true)]
         member: MemberId,
-        /// Make a claim code, with which a guest's credit can be redeemed
+        /// Create a claim code, which lets a guest redeem any credit
         #[arg(long, conflicts_with = "member")]
         claim: bool,
-        /// Use this claim code, as when a request is repeated
+        /// Use this claim code, for example when repeating a request
         #[arg(long, value_name = "HEX", conflicts_with_all = ["member", "claim"])]
         claim_code: Option<ClaimCode>,
-        /// Draw the QR code even where the output is no terminal
+        /// Draw the QR code even if the output is not a terminal
         #[arg(long)]
         qr: bool,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
     },
-    /// Buy one unit on the own tab
+    /// Buy one item on your own tab
     Buy {
         /// The machine
         #[arg(long, value_name = "ID")]
@@ -62,7 +62,7 @@ pub enum VendCommand {
         /// The slot
         #[arg(long)]
         slot: String,
-        /// The member who signs, whose tab pays
+        /// The member whose tab pays, who must also be the signer
         #[arg(long, value_name = "ID")]
         tab: MemberId,
         /// Buy nothing if it costs more than this
@@ -72,22 +72,22 @@ pub enum VendCommand {
         #[command(flatten)]
         submit: SubmitArgs,
     },
-    /// One vend and its history
+    /// Show a sale and its history
     Show {
-        /// The vend's id
+        /// The sale's id
         id: String,
-        /// Print every certified change until the vend has ended
+        /// Print every certified change until the sale ends
         #[arg(long)]
         watch: bool,
     },
-    /// Decide an uncertain vend, as an operator who has looked
+    /// Resolve an uncertain sale, as an operator who has checked what happened
     Resolve {
-        /// The vend's id
+        /// The sale's id
         id: String,
         /// What happened
         #[arg(long, value_enum)]
         outcome: Decision,
-        /// How you know
+        /// How you know what happened
         #[arg(long)]
         reason: String,
         /// How to submit.
@@ -101,7 +101,7 @@ pub enum VendCommand {
 pub enum Decision {
     /// The goods came out
     Dispensed,
-    /// They did not: the payer is credited
+    /// The goods did not come out, so the payer is credited
     Credited,
 }
 

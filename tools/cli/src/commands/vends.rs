@@ -14,9 +14,9 @@ use crate::{
 /// All vends.
 #[derive(Debug, Subcommand)]
 pub enum VendsCommand {
-    /// Vends, the newest first
+    /// List sales, newest first
     List(PageArgs),
-    /// Vends whose end nobody knows, and why their price is held
+    /// List sales whose outcome is unknown, and why their payment is on hold
     Uncertain(PageArgs),
 }
 

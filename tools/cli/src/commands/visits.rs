@@ -21,17 +21,17 @@ use crate::{
 /// Members who are guests of other federations.
 #[derive(Debug, Subcommand)]
 pub enum VisitsCommand {
-    /// Where you can be a guest, and the visits and guests that you may see
+    /// List where you can be a guest, and the visits and guests that you may see
     List,
-    /// Be a guest there with this key, or change the sums
+    /// Start a visit to a partner federation with your key, or change its amounts
     Begin {
-        /// The other federation's id here
+        /// The partner's id in your federation
         #[arg(value_parser = id)]
         partner: String,
-        /// What you take along; it is filled up from your tab after each purchase
+        /// The prepaid amount to take along, which is topped up from your tab after each purchase
         #[arg(long = "purse", value_name = "SATS", value_parser = parse::sats)]
         prepaid: Option<Sats>,
-        /// The most that may leave your tab for it in a day; by default three times `--purse`
+        /// The most that the visit may take from your tab per day (default: three times `--purse`)
         #[arg(long, value_name = "SATS", value_parser = parse::sats, requires = "prepaid")]
         day: Option<Sats>,
         /// How to submit.

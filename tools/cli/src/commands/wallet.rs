@@ -49,7 +49,7 @@ const FILE_BYTES_MAX: u64 = 32 << 20;
 pub enum WalletCommand {
     /// Write the wallet in another program's format
     Export(ExportArgs),
-    /// Say whether a file of another program describes the same wallet, and what differs
+    /// Check that another program's file describes the same wallet, and show any differences
     #[command(visible_alias = "import")]
     Check(CheckArgs),
     /// Create a copayer's seed, and print its public key
@@ -63,16 +63,16 @@ pub enum WalletCommand {
 /// Options of `dctrl wallet export`.
 #[derive(Args, Clone, Debug)]
 pub struct ExportArgs {
-    /// For which program
+    /// The format to write
     #[arg(long, value_enum)]
     format: Format,
-    /// What that program calls it [default: the federation's name]
+    /// The wallet's name in the other program [default: the federation's name]
     #[arg(long, value_name = "TEXT")]
     name: Option<String>,
-    /// Encrypt with the token in this file, as BIP-129 says; for `bsms` only
+    /// Encrypt with the BIP-129 token in this file; for `bsms` only
     #[arg(long, value_name = "FILE")]
     token_file: Option<PathBuf>,
-    /// Where it goes; a file that is there is not overwritten
+    /// The file to write, or - for standard output; an existing file is never overwritten
     #[arg(long, value_name = "FILE", default_value = "-")]
     out: PathBuf,
 }
@@ -83,7 +83,7 @@ pub struct CheckArgs {
     /// The file, or - for standard input
     #[arg(value_name = "FILE")]
     file: PathBuf,
-    /// Open it with the token in this file, as BIP-129 says
+    /// Decrypt with the BIP-129 token in this file
     #[arg(long, value_name = "FILE")]
     token_file: Option<PathBuf>,
 }

@@ -23,20 +23,20 @@ use crate::{
 /// What happens at a site, sent to a URL.
 #[derive(Debug, Subcommand)]
 pub enum WebhooksCommand {
-    /// Those of a site, and how they fare
+    /// List a site's webhooks and their delivery status
     List {
         /// The site
         site: SiteId,
     },
-    /// Make one and print its secret, or change one
+    /// Create a webhook and print its secret, or change a webhook
     Set(SetArgs),
-    /// Send nothing for now; events wait
+    /// Pause a webhook; its events are queued
     Pause(Which),
-    /// Go on with the first event that waits
+    /// Resume a webhook, starting with the oldest queued event
     Resume(Which),
-    /// Go on with what happens next; what waits is never sent
+    /// Resume a webhook with new events only; queued events are never sent
     Skip(Which),
-    /// Remove one
+    /// Remove a webhook
     Remove(Which),
 }
 
@@ -45,7 +45,7 @@ pub enum WebhooksCommand {
 pub struct Which {
     /// The site
     site: SiteId,
-    /// Its name there, such as books
+    /// The webhook's id at the site, such as books
     id: String,
     #[command(flatten)]
     submit: SubmitArgs,
@@ -56,21 +56,21 @@ pub struct Which {
 pub struct SetArgs {
     /// The site
     site: SiteId,
-    /// Its name there, such as books
+    /// The webhook's id at the site, such as books
     id: String,
-    /// Where events are posted
+    /// The URL to post events to
     #[arg(long)]
     url: Option<String>,
-    /// Only this topic, such as tab, vend. or machine.*.status; may be repeated
+    /// Send only this topic, such as `tab`, `vend.` or `machine.*.status`; may be repeated
     #[arg(long, value_name = "TOPIC", conflicts_with = "all_topics")]
     topic: Vec<String>,
-    /// All topics again
+    /// Send all topics again
     #[arg(long)]
     all_topics: bool,
-    /// Only these nodes send it and know its secret, which is then a new one
+    /// Let only these nodes send events and know the secret; this creates a new secret
     #[arg(long, value_name = "NODE", value_delimiter = ',')]
     sender: Vec<String>,
-    /// Make a new secret; the old one also signs for 24 hours
+    /// Create a new secret; for 24 hours, events are also signed with the old one
     #[arg(long)]
     new_secret: bool,
 }

@@ -12,7 +12,7 @@ pub(super) const ROUTINES: &[Routine] = &[
     routine::<v1::AddonRemove>("addons remove", "site_id id"),
     routine::<v1::ChainsClose>("chains close", "name"),
     routine::<v1::ContractNotice>("contracts notice", "contract_id"),
-    routine::<v1::DebtSettle>("debts settle", "--sats").about("Pay what you owe from your balance"),
+    routine::<v1::DebtSettle>("debts settle", "--sats").about("Pay what you owe from your tab"),
     routine::<v1::DecisionWithdraw>("decisions withdraw", "decision_id")
         .about("Withdraw a proposal or your approval, or object to the recovery of your key"),
     routine::<v1::DoorOpen>("doors open", "machine_id"),
@@ -20,9 +20,9 @@ pub(super) const ROUTINES: &[Routine] = &[
     routine::<v1::DuesDispute>("dues dispute", "invoice_id"),
     routine::<v1::DuesDecide>("dues waive", "invoice_id")
         .switching("waive")
-        .about("Waive what is open of an invoice"),
+        .about("Waive the unpaid part of an invoice"),
     routine::<v1::DuesDecide>("dues extend", "invoice_id --until=pay_by")
-        .about("Give more time for an invoice, which ends its lock or dispute"),
+        .about("Allow more time to pay an invoice, which ends any lockout or dispute over it"),
     routine::<v1::AssetLend>("assets lend", "asset_id member_id --until=until_on"),
     routine::<v1::AssetLend>("assets back", "asset_id").about("Record that equipment is back"),
     routine::<v1::AssetReserve>("assets reserve", "asset_id from_on [until_on] --cancel"),
@@ -42,14 +42,14 @@ pub(super) const ROUTINES: &[Routine] = &[
         .about("Close a site to a partner's members"),
     routine::<v1::PartnerSettle>("partners settle", "partner_id"),
     routine::<v1::PartnerPay>("partners pay", "partner_id")
-        .about("Propose to pay a partner what the last statement says"),
+        .about("Propose paying a partner the amount on the latest statement"),
     routine::<v1::PartnerEnd>("partners end", "partner_id --reason"),
     routine::<v1::PayoutReject>("payout reject", "payout_id --reason")
         .about("Reject a payout, as a copayer"),
     routine::<v1::PayoutCancel>("payout cancel", "payout_id --reason")
-        .about("Cancel a payout; once it is approved, by a transaction back to the wallet"),
+        .about("Cancel a payout; an approved one needs a transaction back to the wallet"),
     routine::<v1::PayoutAllow>("payout allow", "address --name --remove")
-        .about("Put an address on the list of those that may be paid"),
+        .about("Add an address to the list of allowed recipients"),
     routine::<v1::PresenceSet>("present hide", "")
         .switching("hidden")
         .about("Hide that you are online"),

@@ -19,10 +19,10 @@ const CODE_MM: u32 = 50;
 pub struct StickerArgs {
     /// The machine's id
     id: MachineId,
-    /// URL of a node's pages, such as <https://mate.example.org> [default: `pages` of the settings]
+    /// URL of a node's web pages, such as `https://mate.example.org` (default: the `pages` setting)
     #[arg(long, value_name = "URL")]
     pages: Option<String>,
-    /// Write a picture to print, 70 by 90 mm
+    /// Write a printable sticker, 70 by 90 mm, to this file
     #[arg(long, value_name = "FILE.svg")]
     svg: Option<PathBuf>,
 }

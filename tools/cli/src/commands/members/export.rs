@@ -15,7 +15,7 @@ use crate::failure::Failure;
 pub struct ExportArgs {
     /// The club's site
     site_id: SiteId,
-    /// What stands between two cells
+    /// The character that separates CSV columns
     #[arg(long, value_enum, default_value = "comma")]
     separator: Separator,
 }

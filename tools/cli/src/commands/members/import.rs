@@ -35,21 +35,22 @@ pub struct ImportArgs {
     site_id: SiteId,
     #[command(flatten)]
     sheet: SheetArgs,
-    /// For new members whose row names none [default: the club's only one]
+    /// The plan for new members whose row has none [default: the club's only plan]
     #[arg(long)]
     plan: Option<String>,
-    /// The first day that is billed [default: that of each plan's next period]
+    /// The first day to bill [default: the start of each plan's next period]
     #[arg(long, value_name = "DAY", value_parser = sheets::day)]
     billed_from: Option<String>,
-    /// The site's fob key, to give out the fobs of the list
+    /// The site's fob key file, needed to import fobs
     #[arg(long, value_name = "FILE")]
     fob_key: Option<PathBuf>,
     #[command(flatten)]
     format: fobs::FormatArgs,
-    /// Find the format of the list's fobs: hold this one to a reader first. Write it as the list does
+    /// Detect the fob format from this fob's number, written as in the file. Hold the fob to a
+    /// reader first
     #[arg(long, value_name = "NUMBER", requires_all = ["fob_key", "seen_at"], conflicts_with = "FormatArgs")]
     known_fob: Option<String>,
-    /// The door or machine to whose reader it was held
+    /// The door or machine whose reader you held the fob to
     #[arg(long, value_name = "MACHINE", requires = "known_fob")]
     seen_at: Option<MachineId>,
 }

@@ -19,16 +19,16 @@ use crate::{clubs, sheets};
 /// Members of clubs.
 #[derive(Debug, Subcommand)]
 pub enum RecordsCommand {
-    /// Take a club's list in, from CSV, xlsx, ods, xls or vCards. Who is there already is updated
+    /// Import members from CSV, xlsx, ods, xls or vCards, updating existing ones
     Import(import::ImportArgs),
-    /// Take the newest import of a club's list back
+    /// Undo a club's most recent import of members
     UndoImport(undo_import::UndoArgs),
-    /// A club's list with personal data, as CSV
+    /// Export a club's members and their personal data as CSV
     Export(export::ExportArgs),
-    /// Take somebody into a club, or change what is named here and keep the rest
+    /// Enrol someone in a club, or change only the settings that you give
     #[command(alias = "enroll")]
     Enrol(EnrolArgs),
-    /// Ask to be taken into a club
+    /// Apply to join a club
     Apply {
         /// The club's site
         site_id: SiteId,
@@ -38,28 +38,29 @@ pub enum RecordsCommand {
         #[command(flatten)]
         submit: SubmitArgs,
     },
-    /// Show personal data, or change what is named here and keep the rest
+    /// Show a member's personal details, or change only those that you give
     Details(DetailsArgs),
-    /// Everything that is stored about a member; with --json, as a file for them to keep
+    /// Show everything stored about a member; use --json for a copy they can keep
     Data {
         /// The member's id [default: your own]
         member_id: Option<MemberId>,
     },
-    /// Give notice, or turn an application down
+    /// Give notice to end a membership, or reject an application
     End {
         /// The member's id
         member_id: MemberId,
-        /// At once, and they cannot apply again
+        /// End the membership immediately, and prevent them from applying again
         #[arg(long)]
         ban: bool,
-        /// Take a notice back
+        /// Withdraw the notice
         #[arg(long)]
         withdraw: bool,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
     },
-    /// Destroy the keys to somebody's details, name, messages and other texts, for good
+    /// Erase a member's details, name, messages and other texts for good, by destroying their
+    /// encryption keys
     Erase {
         /// The member's id
         member_id: MemberId,
@@ -74,27 +75,27 @@ pub enum RecordsCommand {
 pub struct EnrolArgs {
     /// The club's site
     site_id: SiteId,
-    /// Their id. Leave it out for somebody new: all operators see it, so it should not be a name
+    /// The member's id; leave it out for someone new. All operators can see ids, so avoid names
     member_id: Option<MemberId>,
     /// The plan's id
     #[arg(long, conflicts_with = "payer")]
     plan: Option<String>,
-    /// The member of the family who pays
+    /// The family member who pays their dues
     #[arg(long, value_name = "MEMBER")]
     payer: Option<MemberId>,
-    /// How much less they pay
+    /// The discount on their dues
     #[arg(long, value_name = "PERCENT")]
     reduction: Option<u32>,
-    /// All their groups
+    /// All the groups they belong to, separated by commas
     #[arg(long, value_delimiter = ',')]
     groups: Option<Vec<String>>,
-    /// Whether the outside biller collects
+    /// Whether the outside biller collects their dues
     #[arg(long)]
     by_biller: Option<bool>,
     /// When they joined [default: today]
     #[arg(long, value_name = "DAY", value_parser = sheets::day)]
     joined: Option<String>,
-    /// The first day that is billed [default: today]
+    /// The first day to bill [default: today]
     #[arg(long, value_name = "DAY", value_parser = sheets::day)]
     billed_from: Option<String>,
     #[command(flatten)]
@@ -111,7 +112,7 @@ pub struct DetailsArgs {
     member_id: Option<MemberId>,
     #[command(flatten)]
     fields: Fields,
-    /// Keep nothing of what is there, which then need not be opened
+    /// Replace all existing details, without needing to decrypt them
     #[arg(long)]
     replace: bool,
     /// How to submit.
@@ -124,10 +125,10 @@ struct Fields {
     /// Full name
     #[arg(long)]
     name: Option<String>,
-    /// Mail address
+    /// Email address
     #[arg(long)]
     mail: Option<String>,
-    /// Telephone
+    /// Phone number
     #[arg(long)]
     phone: Option<String>,
     /// Postal address
@@ -136,13 +137,13 @@ struct Fields {
     /// Date of birth
     #[arg(long, value_name = "DAY")]
     born: Option<String>,
-    /// The account from which they pay
+    /// The IBAN of the account they pay from
     #[arg(long)]
     iban: Option<String>,
-    /// Their number in the club's own list
+    /// Their membership number in the club's own records
     #[arg(long)]
     number: Option<String>,
-    /// Notes, which the member reads, too
+    /// Notes, which the member can also read
     #[arg(long)]
     notes: Option<String>,
     /// When they signed a SEPA mandate for their IBAN; `none` ends it
@@ -151,7 +152,7 @@ struct Fields {
     /// The mandate's reference [default: their payment reference]
     #[arg(long)]
     mandate_id: Option<String>,
-    /// Whose account it is, if not theirs
+    /// The holder of the bank account, if it is someone else
     #[arg(long)]
     account_holder: Option<String>,
 }

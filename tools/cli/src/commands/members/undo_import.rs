@@ -24,7 +24,7 @@ use crate::{
 pub struct UndoArgs {
     /// The club's site
     site_id: SiteId,
-    /// Only say what would happen to each member
+    /// Only show what would happen to each member
     #[arg(long)]
     dry_run: bool,
 }

@@ -11,10 +11,10 @@ use crate::{commands::key::KeyArg, failure::Failure};
 /// The keys of a node that joins.
 #[derive(Args, Clone, Debug)]
 pub struct IdentityArgs {
-    /// Its public key; a key file brings its curve key too
+    /// The new node's public key, or a key file, which also supplies its CURVE key
     #[arg(long, value_name = "HEX|KEYFILE")]
     public_key: KeyArg,
-    /// Its curve key, where the public key is given in hexadecimal
+    /// The new node's CURVE key, if you give the public key in hexadecimal
     #[arg(long, value_name = "HEX|KEYFILE")]
     curve_key: Option<KeyArg>,
 }
@@ -22,13 +22,13 @@ pub struct IdentityArgs {
 /// Where a node is reached.
 #[derive(Args, Clone, Debug)]
 pub struct EndpointArgs {
-    /// ZeroMQ endpoint of its gossip, such as tcp://192.0.2.7:7001
+    /// The ZeroMQ endpoint for the node's gossip, such as tcp://192.0.2.7:7001
     #[arg(long, value_name = "ENDPOINT")]
     gossip: String,
-    /// ZeroMQ endpoint of its bus
+    /// The ZeroMQ endpoint of the node's event bus
     #[arg(long, value_name = "ENDPOINT")]
     bus: String,
-    /// ZeroMQ endpoint of its door
+    /// The ZeroMQ endpoint of the node's RPC socket
     #[arg(long, value_name = "ENDPOINT")]
     door: String,
 }
@@ -37,16 +37,16 @@ pub struct EndpointArgs {
 #[derive(Args, Clone, Debug)]
 #[group(required = true, multiple = true)]
 pub struct UpdateArgs {
-    /// ZeroMQ endpoint of its gossip
+    /// The new ZeroMQ endpoint for the node's gossip
     #[arg(long, value_name = "ENDPOINT")]
     gossip: Option<String>,
-    /// ZeroMQ endpoint of its bus
+    /// The new ZeroMQ endpoint of the node's event bus
     #[arg(long, value_name = "ENDPOINT")]
     bus: Option<String>,
-    /// ZeroMQ endpoint of its door
+    /// The new ZeroMQ endpoint of the node's RPC socket
     #[arg(long, value_name = "ENDPOINT")]
     door: Option<String>,
-    /// Its new curve key
+    /// The node's new CURVE key
     #[arg(long, value_name = "HEX|KEYFILE")]
     curve_key: Option<KeyArg>,
 }

@@ -40,7 +40,7 @@ pub(crate) struct SeedArgs {
     // one refuses.
     #[arg(long, value_name = "FILE", required = false)]
     seed: PathBuf,
-    /// File with the passphrase of a sealed seed file, on its first line
+    /// A file whose first line is the passphrase of the encrypted seed file
     #[arg(long, value_name = "FILE")]
     passphrase_file: Option<PathBuf>,
 }
@@ -48,13 +48,13 @@ pub(crate) struct SeedArgs {
 /// Options of `dctrl payout seal`.
 #[derive(Args, Clone, Debug)]
 pub struct SealArgs {
-    /// The plain seed file; it stays where it is
+    /// The unencrypted seed file, which is left in place
     #[arg(long, value_name = "FILE")]
     seed: PathBuf,
-    /// File with the passphrase, on its first line
+    /// A file whose first line is the passphrase
     #[arg(long, value_name = "FILE")]
     passphrase_file: PathBuf,
-    /// The sealed file to make; one that is there is not overwritten
+    /// The encrypted file to create; an existing file is never overwritten
     #[arg(long, value_name = "FILE")]
     out: PathBuf,
 }
@@ -62,10 +62,10 @@ pub struct SealArgs {
 /// Options of `dctrl wallet seed`.
 #[derive(Args, Clone, Debug)]
 pub struct NewSeedArgs {
-    /// The seed file to make; one that is there is not overwritten
+    /// The seed file to create; an existing file is never overwritten
     #[arg(value_name = "FILE")]
     out: PathBuf,
-    /// Of which network the wallet will be
+    /// The wallet's bitcoin network
     #[arg(long, value_parser = crate::commands::wallet::network)]
     network: bitcoin::Network,
     /// Encrypt the seed with the passphrase on the first line of this file

@@ -42,13 +42,13 @@ pub struct SignArgs {
     /// or which device.
     #[command(flatten)]
     signer: Option<SignerArgs>,
-    /// Write the signed PSBT to this file, or - for standard output, and hand nothing in
+    /// Write the signed PSBT to this file, or - for standard output, instead of submitting it
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
-    /// Sign without asking; the review is shown all the same
+    /// Sign without asking for confirmation; the review is still shown
     #[arg(long)]
     yes: bool,
-    /// For a sweep: the first address of the new wallet, as its copayers have told you
+    /// For a sweep, the new wallet's first address, as given to you by its copayers
     #[arg(long, value_name = "ADDRESS")]
     new_wallet: Option<String>,
     /// How to submit.
@@ -59,28 +59,28 @@ pub struct SignArgs {
 /// Options of `dctrl payout export`.
 #[derive(Args, Clone, Debug)]
 pub struct ExportArgs {
-    /// Its id
+    /// The payout's id
     id: String,
-    /// Where the PSBT goes: bytes into a file, base64 to standard output
+    /// Write the PSBT to this file in binary, or use - for base64 on standard output
     #[arg(long, value_name = "FILE", default_value = "-")]
     psbt: PathBuf,
-    /// Write the certified payout instead, for `--file` on a machine without network
+    /// Write the certified payout instead, for use with `--file` on an offline computer
     #[arg(long, value_name = "FILE")]
     certified: Option<PathBuf>,
     /// Draw the PSBT as QR codes, for a signer with a camera
     #[arg(long, value_enum, conflicts_with_all = ["psbt", "certified"])]
     qr: Option<QrFormat>,
-    /// With --qr: put in the whole transactions that made the inputs, as a file always has
-    /// them; signers with a camera sign without, and need far fewer codes
+    /// With --qr, include each input's full previous transaction, as a file always does. Signers
+    /// with a camera do not need these, and they take many more codes
     #[arg(long, requires = "qr")]
     previous: bool,
-    /// For a sweep: the first address of the new wallet, as its copayers have told you
+    /// For a sweep, the new wallet's first address, as given to you by its copayers
     #[arg(long, value_name = "ADDRESS")]
     new_wallet: Option<String>,
-    /// With --qr: print what the codes say, a line each
+    /// With --qr, print the text of each code on its own line
     #[arg(long, requires = "qr")]
     text: bool,
-    /// Write version 2 (BIP-370) for a signer that wants it
+    /// Write PSBT version 2 (BIP-370), for signers that need it
     #[arg(long)]
     version_2: bool,
 }
@@ -90,8 +90,7 @@ pub struct ExportArgs {
 pub struct ImportArgs {
     /// The payout's id
     id: String,
-    /// The PSBT that a signer gave back, or the parts of its QR codes, a line
-    /// each; - for standard input
+    /// A file with the signed PSBT, or the text of its QR codes, one per line; - for standard input
     #[arg(value_name = "FILE")]
     psbt: PathBuf,
     /// How to submit.
@@ -296,7 +295,7 @@ pub(super) async fn import(context: &mut Context, args: ImportArgs) -> Result<()
 /// How a PSBT is cut into QR codes.
 #[derive(Clone, Copy, Debug, clap::ValueEnum)]
 enum QrFormat {
-    /// Uniform resources of Blockchain Commons, as `crypto-psbt`
+    /// Blockchain Commons' Uniform Resources (UR), of type `crypto-psbt`
     Ur,
     /// Coldcard's BBQr
     Bbqr,

@@ -15,19 +15,19 @@ use crate::failure::Failure;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ValueEnum)]
 #[serde(rename_all = "kebab-case")]
 pub(super) enum Format {
-    /// The descriptor of both chains alone (BIP-380, BIP-389)
+    /// Just the descriptor for receiving and change addresses (BIP-380, BIP-389)
     Descriptor,
-    /// Sparrow's text of output descriptors
+    /// Sparrow's output descriptor file
     Sparrow,
     /// Specter Desktop's JSON
     Specter,
     /// Caravan's JSON, which Unchained reads too
     Caravan,
-    /// What `importdescriptors` of Bitcoin Core takes
+    /// Input for Bitcoin Core's `importdescriptors`
     Core,
     /// The descriptor record of BIP-129
     Bsms,
-    /// Coldcard's text, which BlueWallet, Jade, Keystone, Nunchuk and Passport read too
+    /// Coldcard's text file, which BlueWallet, Jade, Keystone, Nunchuk and Passport also read
     Coldcard,
     /// Electrum's wallet file, which is only read
     #[value(skip)]

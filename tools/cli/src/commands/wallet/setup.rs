@@ -29,13 +29,13 @@ pub struct KeyArgs {
     /// Whose seed.
     #[command(flatten)]
     seed: SeedArgs,
-    /// Of which network the wallet will be
+    /// The wallet's bitcoin network
     #[arg(long, value_parser = network)]
     network: Network,
-    /// From the master key to the account [default: BIP-48's first account for P2WSH]
+    /// The account's derivation path from the master key [default: BIP-48's first P2WSH account]
     #[arg(long, value_name = "PATH")]
     path: Option<DerivationPath>,
-    /// Whose key it is, for people
+    /// A description of whose key this is
     #[arg(
         long,
         value_name = "TEXT",
@@ -54,13 +54,13 @@ pub struct GatherArgs {
     /// The copayers' key records
     #[arg(value_name = "FILE", required = true)]
     records: Vec<PathBuf>,
-    /// Signatures that a payout needs
+    /// The number of signatures that a payout needs
     #[arg(long, value_name = "NUMBER")]
     threshold: usize,
-    /// Of which network the wallet is
+    /// The wallet's bitcoin network
     #[arg(long, value_parser = network)]
     network: Network,
-    /// The tokens of the session, one file for each; may be repeated
+    /// A file with one of the session's tokens; repeat for each token
     #[arg(long = "token-file", value_name = "FILE")]
     token_files: Vec<PathBuf>,
 }
