@@ -37,12 +37,12 @@ pub enum AccountsCommand {
         /// The member
         member: MemberId,
     },
-    /// Record money that a member has paid in, or was paid
+    /// Record money that a member paid in, or that was paid out to them
     Deposit {
         /// Whose, and how much.
         #[command(flatten)]
         booking: Booking,
-        /// By bank transfer, not in cash
+        /// The payment was a bank transfer, not cash
         #[arg(long)]
         bank: bool,
         /// The money was paid out to the member
@@ -57,7 +57,7 @@ pub enum AccountsCommand {
         /// Subtract the amount
         #[arg(long)]
         subtract: bool,
-        /// Why
+        /// The reason for the correction
         #[arg(long, value_name = "TEXT")]
         reason: String,
     },
@@ -70,7 +70,7 @@ pub enum AccountsCommand {
         #[arg(long)]
         owes: bool,
     },
-    /// Set one member's credit limit; the amount `usual` gives them the site's again
+    /// Set one member's credit limit. The amount `usual` restores the site's limit
     Limit(Booking),
     /// Pay a member's dues from their balance
     PayDues(Booking),
@@ -79,7 +79,7 @@ pub enum AccountsCommand {
         /// Whose, and how much.
         #[command(flatten)]
         booking: Booking,
-        /// By bank transfer, not in cash
+        /// The payment was a bank transfer, not cash
         #[arg(long)]
         bank: bool,
     },
@@ -96,7 +96,7 @@ pub struct Booking {
     site: SiteId,
     /// The member
     member: MemberId,
-    /// How much, in the site's currency
+    /// The amount, in the site's currency
     amount: String,
     #[command(flatten)]
     submit: SubmitArgs,
@@ -107,7 +107,7 @@ pub struct Booking {
 pub struct SetArgs {
     /// The site
     site: SiteId,
-    /// Such as EUR; needed the first time
+    /// The currency, such as EUR. Required the first time
     #[arg(long, value_name = "CODE")]
     currency: Option<String>,
     /// How far a balance may go below zero
@@ -119,19 +119,19 @@ pub struct SetArgs {
     /// The most that a member can spend in a day; 0 for no limit
     #[arg(long, value_name = "AMOUNT")]
     day_limit: Option<String>,
-    /// The same for members who have signed in without full rights [default: 50]
+    /// The daily limit for members who have signed in without full rights [default: 50]
     #[arg(long, value_name = "AMOUNT")]
     everyday_limit: Option<String>,
     /// What each fob can spend at each machine while the network is down, at the site's risk
     #[arg(long, value_name = "AMOUNT")]
     offline_allowance: Option<String>,
-    /// For how long machines sell offline [default: 72]
+    /// How long machines keep selling while offline [default: 72]
     #[arg(long, value_name = "HOURS")]
     offline_hours: Option<u32>,
     /// Take dues from the balance on their due date
     #[arg(long, value_name = "true|false")]
     pays_dues: Option<bool>,
-    /// Members record their own cash
+    /// Let members record their own cash payments
     #[arg(long, value_name = "true|false")]
     self_service: Option<bool>,
     #[command(flatten)]
@@ -227,9 +227,9 @@ async fn amount_at(context: &Context, site_id: &SiteId, typed: &str) -> Result<u
 pub struct ConvertArgs {
     /// The site
     site: SiteId,
-    /// How much, in its currency
+    /// The amount, in the site's currency
     amount: String,
-    /// Refuse it if it costs more sats than this
+    /// Refuse the top-up if it costs more sats than this
     #[arg(long, value_name = "SATS", value_parser = parse::sats)]
     most: Option<Sats>,
     /// How to submit it.

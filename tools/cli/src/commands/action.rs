@@ -18,17 +18,18 @@ use crate::{
 /// One action that was handed in, here or elsewhere.
 #[derive(Args, Debug)]
 pub struct ActionArgs {
-    /// Its id, as it was printed: 64 hexadecimal digits
+    /// The action's id: 64 hexadecimal digits
     #[arg(value_name = "ID", value_parser = parse_id)]
     id: ActionId,
-    /// The request id that was printed with it. It includes the expiry time, so that even a node
-    /// that never saw the action can say that it has expired
+    /// The request id that was printed with the action. It includes the expiry time, so even a node
+    /// that never saw the action can report that it has expired
     #[arg(long, value_name = "HEX", value_parser = parse_request_id)]
     request_id: Option<RequestId>,
-    /// When it expires, milliseconds since 1970, where no request id is at hand
+    /// The action's expiry time in milliseconds since 1970, if you do not have the request id
     #[arg(long, value_name = "MS", conflicts_with = "request_id")]
     expires_at: Option<u64>,
-    /// What it is, such as `vend.quote`: some kinds are forgotten a while after
+    /// The action's name, such as `vend.quote`. Nodes forget some kinds of action a while after
+    /// they expire
     #[arg(
         long,
         value_name = "NAME",
@@ -36,7 +37,7 @@ pub struct ActionArgs {
         hide_default_value = true
     )]
     kind: String,
-    /// Stage to wait for; an end of another kind ends the wait too
+    /// The stage to wait for. Waiting also stops if the action ends in another way
     #[arg(long, value_enum, default_value = "received")]
     wait: Wait,
     /// Seconds to wait for that stage

@@ -12,7 +12,7 @@ use crate::{failure::Failure, output::Output};
 /// Which actions to show.
 #[derive(Args, Clone, Debug)]
 pub struct ActionsArgs {
-    /// Only this one, such as `slot.restock`
+    /// Show only this action, such as `slot.restock`
     name: Option<String>,
 }
 

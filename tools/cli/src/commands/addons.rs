@@ -22,40 +22,40 @@ use crate::{
 /// Containers and micro-VMs of sites.
 #[derive(Debug, Subcommand)]
 pub enum AddonsCommand {
-    /// Those that you may see, and how they fare
+    /// List the add-ons that you can see, with their status
     List,
-    /// Say where one runs and whose releases it takes; what is left out stays
+    /// Set an add-on's node, publisher and audience. Omitted options keep their values
     Set {
         /// Which.
         #[command(flatten)]
         which: Which,
-        /// The name of the node that runs it
+        /// The node that runs the add-on
         #[arg(long, value_name = "NAME")]
         at: Option<String>,
         /// The member who publishes its releases
         #[arg(long, value_name = "MEMBER")]
         publisher: Option<MemberId>,
-        /// Who may open its pages; staff at first
+        /// Who may open its pages (initially staff)
         #[arg(long = "for", value_enum, ignore_case = true)]
         shown_to: Option<For>,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
     },
-    /// What it has written last
+    /// Show an add-on's latest output
     Log(Which),
     /// Run a command in a container
     Exec {
         /// Which.
         #[command(flatten)]
         which: Which,
-        /// The program and its arguments, after --
+        /// The program and its arguments, after `--`
         #[arg(last = true, required = true)]
         command: Vec<String>,
     },
-    /// Read and type at a micro-VM's console, until Ctrl-C
+    /// Connect to a micro-VM's console. Press Ctrl-C to leave
     Console(Which),
-    /// The path of its pages at its node, good for an hour or two
+    /// Print the path of an add-on's pages on its node, valid for one to two hours
     Open(Which),
 }
 
@@ -64,7 +64,7 @@ pub enum AddonsCommand {
 pub struct Which {
     /// The site
     site: SiteId,
-    /// Its name there, such as camera
+    /// The add-on's name, such as `camera`
     id: String,
 }
 

@@ -23,16 +23,16 @@ pub struct AuditArgs {
     /// Show this member's tab, with every entry
     #[arg(long, value_name = "MEMBER")]
     tab: Option<String>,
-    /// Write the log into this new file, too
+    /// Also save the log to this new file
     #[arg(long, value_name = "FILE", conflicts_with = "from")]
     keep: Option<PathBuf>,
-    /// Check the log in such a file; no node is asked
+    /// Check a log saved with `--keep`, without contacting a node
     #[arg(long, value_name = "FILE")]
     from: Option<PathBuf>,
-    /// Your own bitcoind, such as http://127.0.0.1:8332
+    /// The URL of your own bitcoind, such as `http://127.0.0.1:8332`
     #[arg(long, value_name = "URL", requires = "cookie")]
     bitcoind: Option<String>,
-    /// Its .cookie, or another file with USER:PASSWORD
+    /// The `.cookie` file of that bitcoind, or another file containing `USER:PASSWORD`
     #[arg(long, value_name = "FILE", requires = "bitcoind")]
     cookie: Option<PathBuf>,
 }

@@ -25,25 +25,25 @@ const BODY_BYTES_MAX: usize = 4 << 20;
 /// Which way.
 #[derive(Debug, Subcommand)]
 pub enum AuthproxyCommand {
-    /// Vouch with your key for what a program on this computer sends to a node or a service
+    /// Use your key to authenticate a local program's requests to a node or service
     Out(OutArgs),
-    /// Let through to a program only what somebody of the federation has vouched for
+    /// Forward requests to a program only if someone in the federation has authenticated them
     In(InArgs),
 }
 
 /// Options of `out`.
 #[derive(Args, Debug)]
 pub struct OutArgs {
-    /// Where the program sends its requests, such as 127.0.0.1:8100
+    /// The address to listen on for the program's requests, such as 127.0.0.1:8100
     #[arg(long, value_name = "ADDRESS")]
     listen: SocketAddr,
-    /// Where they go [default: the first of `pages` in the settings]
+    /// Where to forward requests [default: the first entry of `pages` in the settings]
     #[arg(long, value_name = "URL")]
     to: Option<String>,
-    /// The name of the service there, unless it is a node
+    /// The name of the receiving service. Omit it for a node
     #[arg(long, value_name = "NAME", requires = "to", value_parser = service)]
     audience: Option<String>,
-    /// An action that POST /do/ACTION signs, with the body as its payload; may be repeated
+    /// Let `POST /do/ACTION` sign this action, with the body as its payload; may be repeated
     #[arg(long, value_name = "ACTION", conflicts_with = "audience", value_parser = super::key::own::known)]
     allow: Vec<String>,
     #[command(flatten)]
@@ -53,17 +53,17 @@ pub struct OutArgs {
 /// Options of `in`.
 #[derive(Args, Debug)]
 pub struct InArgs {
-    /// Where others send their requests; beyond this computer only with TLS
+    /// The address to listen on. TLS is required to accept requests from other computers
     #[arg(long, value_name = "ADDRESS")]
     listen: SocketAddr,
-    /// The program
+    /// The URL of the program to forward requests to
     #[arg(long, value_name = "URL")]
     to: String,
-    /// Its name, as senders know it
+    /// The service name that senders use for the program
     #[arg(long, value_name = "NAME", value_parser = service)]
     audience: String,
-    /// Whom to let through: a role such as `operator`, one at a site such as `alpha:staff`, or
-    /// somebody such as `machine/m1`; may be repeated
+    /// Who has access: a role such as `operator`, a site role such as `alpha:staff`, or one caller
+    /// such as `machine/m1`; may be repeated
     #[arg(long, value_name = "WHO", default_value = "member")]
     allow: Vec<String>,
     /// PEM certificate chain

@@ -24,42 +24,42 @@ pub struct ChainCommand {
 
 #[derive(Debug, Subcommand)]
 enum Operation {
-    /// Pay an address: the transaction enters the mempool
+    /// Pay an address by adding a transaction to the mempool
     Pay {
         /// The address, or a URI
         #[arg(value_parser = parse::payee)]
         address: Payee,
-        /// Satoshi; not needed with a URI that asks for an amount
+        /// The amount in sats. Not needed if the URI includes an amount
         #[arg(value_parser = parse::sats)]
         amount: Option<Sats>,
     },
-    /// Mine blocks with all of the mempool in the first
+    /// Mine blocks. The first one includes every transaction in the mempool
     Mine {
-        /// How many
+        /// The number of blocks to mine
         #[arg(default_value = "1", value_parser = clap::value_parser!(u32).range(1..=1000))]
         blocks: u32,
     },
-    /// Replace an unconfirmed transaction by one that pays elsewhere
+    /// Replace an unconfirmed transaction with one that pays another address
     Replace {
         /// Transaction to replace
         txid: String,
-        /// Address that is paid instead, or a URI
+        /// The address or URI to pay instead
         #[arg(value_parser = parse::payee)]
         address: Payee,
-        /// Satoshi; not needed with a URI that asks for an amount
+        /// The amount in sats. Not needed if the URI includes an amount
         #[arg(value_parser = parse::sats)]
         amount: Option<Sats>,
     },
     /// Undo the newest blocks
     Reorg {
-        /// How many
+        /// The number of blocks to undo
         #[arg(value_parser = clap::value_parser!(u32).range(1..=1000))]
         depth: u32,
-        /// Forget their transactions too, as when they were double-spent
+        /// Also drop their transactions, as if they had been double-spent
         #[arg(long)]
         drop: bool,
     },
-    /// The newest block
+    /// Show the newest block
     Tip,
 }
 

@@ -26,9 +26,9 @@ use crate::{
 /// Further chains, which keep the readings of a site's machines.
 #[derive(Debug, Subcommand)]
 pub enum ChainsCommand {
-    /// Those that you may see, with their last anchors
+    /// List the side chains that you can see, with their latest anchors
     List,
-    /// Found one; its nodes start it by themselves
+    /// Create a side chain. Its nodes start it automatically
     Create(CreateArgs),
     /// List a machine's readings, newest first
     Readings(ReadingsArgs),
@@ -37,15 +37,15 @@ pub enum ChainsCommand {
 /// A new chain.
 #[derive(Args, Debug)]
 pub struct CreateArgs {
-    /// Its name, which machines' settings have as `chain`
+    /// The side chain's name, used as `chain` in the machines' settings
     name: String,
-    /// For the machines at this site and below it
+    /// Store readings from the machines at this site and the sites below it
     #[arg(long)]
     site: SiteId,
-    /// Only these nodes
+    /// Run the side chain only on these nodes
     #[arg(long, value_name = "NODE", value_delimiter = ',')]
     nodes: Vec<String>,
-    /// Each node listens so many ports above its port for gossip
+    /// Each node listens on its gossip port plus this offset
     #[arg(long, default_value_t = 6)]
     port_offset: u32,
     /// How often new blocks are anchored in the main chain
@@ -58,17 +58,17 @@ pub struct CreateArgs {
 /// Which readings.
 #[derive(Args, Debug)]
 pub struct ReadingsArgs {
-    /// The chain
+    /// The side chain
     name: String,
     /// The machine
     machine: MachineId,
-    /// Only those before this time, such as 2027-01-31T18:00:00Z
+    /// Show only readings before this time, such as 2027-01-31T18:00:00Z
     #[arg(long, value_name = "TIME")]
     before: Option<humantime::Timestamp>,
-    /// How many
+    /// The number of readings to show
     #[arg(long, default_value_t = 20, value_parser = clap::value_parser!(u32).range(1..=1000))]
     limit: u32,
-    /// Prove the newest of them that is anchored; the others are one node's word
+    /// Prove the newest anchored reading in the list. The others come unverified from one node
     #[arg(long)]
     prove: bool,
 }

@@ -19,27 +19,27 @@ use crate::{
 /// What a guest's vend left over.
 #[derive(Debug, Subcommand)]
 pub enum ClaimCommand {
-    /// Put it onto the own tab
+    /// Move the money left over from a guest's purchase to your tab
     Redeem {
         /// Whose vend it was.
         #[command(flatten)]
         claim: ClaimArgs,
-        /// The member who signs, whose tab it goes to
+        /// The member who signs, and whose tab receives the money
         #[arg(long, value_name = "ID")]
         member: MemberId,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
     },
-    /// Ask to have it paid to an address
+    /// Request a refund of the leftover money to a bitcoin address
     Refund {
         /// Whose vend it was.
         #[command(flatten)]
         claim: ClaimArgs,
-        /// How much
+        /// The amount to refund
         #[arg(long, value_parser = parse::sats)]
         sats: Sats,
-        /// Where to
+        /// The bitcoin address to pay
         #[arg(long, value_parser = parse::payee)]
         address: Payee,
         /// How to submit.
@@ -51,7 +51,7 @@ pub enum ClaimCommand {
 /// A claim and the right to it.
 #[derive(Args, Debug)]
 pub struct ClaimArgs {
-    /// The vend's id
+    /// The sale's id
     vend: String,
     /// The claim code; not needed by the member who asked for the quote
     #[arg(long, value_name = "HEX")]

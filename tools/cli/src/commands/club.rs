@@ -19,16 +19,16 @@ use crate::submit::{SubmitArgs, submit_and_show};
 /// A site whose members pay dues.
 #[derive(Debug, Subcommand)]
 pub enum ClubCommand {
-    /// Its plans and rules, and what needs somebody
+    /// Show a club's plans and settings, and what needs attention
     Show {
         /// The club's site
         site_id: SiteId,
     },
-    /// Make a site a club, or change what is named here and keep the rest
+    /// Turn a site into a club, or change its settings. Omitted options keep their values
     Set(Box<SetArgs>),
-    /// Add a plan, or change it from the next invoices on
+    /// Add or change a membership plan. Changes apply to future invoices
     Plan(PlanArgs),
-    /// Show what invoices say about the club, or change what is named here and keep the rest
+    /// Show or change the club's details on invoices. Omitted options keep their values
     Invoicing(Box<papers::InvoicingArgs>),
     /// Write the annual report as a PDF file
     Report(papers::ReportArgs),
@@ -41,28 +41,28 @@ pub enum ClubCommand {
 pub struct SetArgs {
     /// The club's site
     site_id: SiteId,
-    /// Its time zone, such as Europe/Berlin [default: UTC]
+    /// The club's time zone, such as Europe/Berlin [default: UTC]
     #[arg(long, value_parser = dctrl_ui::parse::zone)]
     zone: Option<(String, String)>,
-    /// Such as EUR [default: sats]
+    /// The club's currency, such as EUR [default: sats]
     #[arg(long)]
     currency: Option<String>,
-    /// The nodes that can read personal data and send the mail; better two or more
+    /// The nodes that can read personal data and send email. Two or more are recommended
     #[arg(long, alias = "keepers", value_name = "NODES", value_delimiter = ',')]
     custodians: Option<Vec<String>>,
-    /// For how long door entries and other traces are kept [default: 30]
+    /// How long to keep access logs and other activity records [default: 30]
     #[arg(long, value_name = "DAYS", value_parser = clap::value_parser!(u32).range(1..=i64::from(Club::RETENTION_DAYS_MAX)))]
     retention_days: Option<u32>,
-    /// From an invoice to the day on which it is due [default: 14]
+    /// Days from an invoice to its due date [default: 14]
     #[arg(long, value_name = "DAYS")]
     notice_days: Option<u32>,
-    /// From then to the warning [default: 14]
+    /// Days from the due date to the warning [default: 14]
     #[arg(long, value_name = "DAYS")]
     grace_days: Option<u32>,
-    /// From the warning to the lock; 0 for never [default: 7]
+    /// Days from the warning until the member is locked out; 0 for never [default: 7]
     #[arg(long, value_name = "DAYS")]
     lock_days: Option<u32>,
-    /// Further reminders, before or after the due day, such as -3,7; 0 for none
+    /// Extra reminders, in days before or after the due date, such as -3,7; 0 for none
     #[arg(
         long,
         value_name = "DAYS",
@@ -70,16 +70,17 @@ pub struct SetArgs {
         allow_hyphen_values = true
     )]
     remind: Option<Vec<i32>>,
-    /// When only urgent mail goes out; 0-0 for never [default: 22-8]
+    /// Quiet hours, when only urgent email is sent; 0-0 for none [default: 22-8]
     #[arg(long, value_name = "HOURS", value_parser = hours)]
     quiet: Option<(u32, u32)>,
-    /// Holder and IBAN, for invoices. Locks then wait for `dctrl dues import`
+    /// The account holder and IBAN to show on invoices. If set, members are not locked out until
+    /// you book a statement with `dctrl dues import`
     #[arg(long, value_name = "TEXT")]
     bank_account: Option<String>,
-    /// The node that asks an outside biller
+    /// The node that contacts an outside biller
     #[arg(long, value_name = "NODE")]
     biller: Option<String>,
-    /// Who gets each month's reports by mail
+    /// The members who receive the monthly reports by email
     #[arg(long, value_name = "MEMBERS", value_delimiter = ',')]
     report_to: Option<Vec<String>>,
     /// How to submit.
@@ -92,24 +93,24 @@ pub struct SetArgs {
 pub struct PlanArgs {
     /// The club's site
     site_id: SiteId,
-    /// The plan's id, such as full
+    /// The plan's id, such as `full`
     id: String,
-    /// For one period, in the club's currency
+    /// The price per billing period, in the club's currency
     #[arg(long)]
     price: Option<String>,
-    /// Name for people [default: the id]
+    /// The display name [default: the id]
     #[arg(long)]
     name: Option<String>,
-    /// A period's length: 1, 2, 3, 4, 6 or 12 [default: 1]
+    /// The billing period in months: 1, 2, 3, 4, 6 or 12 [default: 1]
     #[arg(long)]
     months: Option<u32>,
-    /// For each further member of a family [default: 0]
+    /// The price for each additional family member [default: 0]
     #[arg(long, value_name = "PRICE")]
     family_price: Option<String>,
-    /// Whether the first period costs by its days [default: true]
+    /// Whether to charge only for the remaining days of the first period [default: true]
     #[arg(long)]
     pro_rata: Option<bool>,
-    /// Take the plan away
+    /// Remove the plan
     #[arg(long)]
     remove: bool,
     /// How to submit.

@@ -33,32 +33,32 @@ use terms::{Kind, TermsArgs};
 /// Contracts.
 #[derive(Debug, Subcommand)]
 pub enum ContractsCommand {
-    /// Those that you may see
+    /// List the contracts that you can see
     List {
-        /// Only this member's
+        /// Show only this member's contracts
         #[arg(long)]
         member: Option<MemberId>,
-        /// Only this site's
+        /// Show only this site's contracts
         #[arg(long)]
         site: Option<SiteId>,
-        /// Only those that wait for a signature
+        /// Show only contracts that are waiting for a signature
         #[arg(long)]
         proposed: bool,
-        /// Start after this cursor, which the page before has printed
+        /// Continue from the cursor printed with the previous page
         #[arg(long, value_name = "CURSOR")]
         after: Option<String>,
     },
-    /// One with its text, its last versions, and who has signed them
+    /// Show a contract's text, its latest versions and who signed them
     Show {
         /// The contract
         id: String,
-        /// The versions up to this one [default: the newest]
+        /// Show versions up to this one [default: the newest]
         #[arg(long, value_name = "NUMBER")]
         up_to: Option<u32>,
     },
-    /// Propose one. All parties sign it then, you too
+    /// Propose a contract. All parties, including you, must then sign it
     Propose(ProposeArgs),
-    /// Propose a new version: what is not named stays
+    /// Propose a new version of a contract. Omitted options keep their values
     Amend {
         /// The contract
         id: String,
@@ -70,36 +70,36 @@ pub enum ContractsCommand {
     Sign {
         /// The contract
         id: String,
-        /// The digest that `show` has printed below its text, or its first 16 digits
+        /// The digest that `show` prints below the text, or its first 16 digits
         digest: String,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
     },
-    /// Turn down the version that is being signed, or take it back
+    /// Decline or withdraw the version that is waiting for signatures
     Decline {
         /// The contract
         id: String,
-        /// Why
+        /// The reason for declining or withdrawing
         #[arg(long)]
         reason: Option<String>,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
     },
-    /// Write an agreed version into a file that proves itself
+    /// Export an agreed version to a file that can be verified offline
     Export {
         /// The contract
         id: String,
-        /// The file
+        /// The file to write
         file: PathBuf,
-        /// Which version [default: the last one that was agreed]
+        /// The version to export [default: the latest agreed version]
         #[arg(long)]
         number: Option<u32>,
     },
-    /// Check such a file, without asking any node
+    /// Verify an exported contract without contacting a node
     Verify {
-        /// The file
+        /// The exported file
         file: PathBuf,
     },
 }
@@ -107,7 +107,7 @@ pub enum ContractsCommand {
 /// A new contract.
 #[derive(Debug, clap::Args)]
 pub struct ProposeArgs {
-    /// What it is for
+    /// The kind of contract
     #[arg(value_enum, ignore_case = true)]
     kind: Kind,
     /// The site

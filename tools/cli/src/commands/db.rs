@@ -19,22 +19,22 @@ const PROGRAM: &str = "dctrl-node";
 /// `dctrl db`.
 #[derive(Clone, Debug, Subcommand)]
 pub enum DbCommand {
-    /// Name every damage: exit code 0 sound, 1 damaged, 2 nothing can be said
+    /// Check a node's data and list any damage. Exit codes: 0 intact, 1 damaged, 2 could not check
     Check {
         /// The node's data folder
         data_dir: PathBuf,
-        /// The folder of its logs, too, where its effects keep files
+        /// Also include this log folder, where the node's workers keep their files
         #[arg(long)]
         log: Option<PathBuf>,
     },
-    /// Set damaged data aside, for the node to fetch from its peers at its next start
+    /// Set damaged data aside, so that the node fetches it from its peers when it next starts
     Repair {
         /// The node's data folder
         data_dir: PathBuf,
-        /// The folder of its logs, too, where its effects keep files
+        /// Also include this log folder, where the node's workers keep their files
         #[arg(long)]
         log: Option<PathBuf>,
-        /// Set everything of the data folder aside although it looks sound
+        /// Set aside everything in the data folder, even if it looks intact
         #[arg(long)]
         all: bool,
     },
@@ -68,7 +68,7 @@ pub fn run(command: &DbCommand, json: bool) -> Result<(), Failure> {
 /// `dctrl log`.
 #[derive(Clone, Debug, Subcommand)]
 pub enum LogCommand {
-    /// Whether it is complete and unchanged; else the entry or the gap is named
+    /// Check that the event log is complete and unchanged, and report any altered entry or gap
     Verify {
         /// The log's folder, such as log/events
         dir: PathBuf,

@@ -43,28 +43,28 @@ pub(super) const DAY_MS: u64 = 24 * 60 * 60 * 1000;
 /// What operators decide together.
 #[derive(Debug, Subcommand)]
 pub enum DecisionsCommand {
-    /// What waits for approvals, what is paused, and what was decided since the genesis
+    /// List open proposals, what is paused, and the decisions since the federation was founded
     List,
-    /// Propose other rules: a file with [policy] and [payouts], of which only what it names
-    /// changes
+    /// Propose a policy change from a file. Settings that the file omits keep their values
     ProposeRules {
-        /// The file
+        /// A file with the settings to change, under `[policy]` and `[payouts]`
         file: PathBuf,
         /// How to propose.
         #[command(flatten)]
         propose: ProposeArgs,
     },
-    /// Propose who somebody is: an operator or copayer, or whoever signs with another key
+    /// Propose a change to a member, such as making them an operator or copayer, or replacing their
+    /// keys
     ProposeMember {
         /// The member's id
         id: MemberId,
-        /// Name for people
+        /// The display name
         #[arg(long)]
         name: Option<String>,
-        /// The key that takes the place of all others
+        /// A key that replaces all of the member's keys
         #[arg(long, value_name = "HEX|KEYFILE")]
         public_key: Option<KeyArg>,
-        /// All the member's roles, each once
+        /// A role; repeat it for every role that the member should have
         #[arg(long, value_enum)]
         role: Vec<Role>,
         /// Whether the member may act
@@ -74,8 +74,8 @@ pub enum DecisionsCommand {
         #[command(flatten)]
         propose: ProposeArgs,
     },
-    /// Propose a new key for a member who has lost all: two operators are enough, and the
-    /// member can object for a day
+    /// Propose a new key for a member who has lost all their keys. Two operators can approve it,
+    /// and the member has a day to object
     ProposeRecovery {
         /// The member's id
         id: MemberId,
@@ -86,14 +86,14 @@ pub enum DecisionsCommand {
         #[command(flatten)]
         propose: ProposeArgs,
     },
-    /// Propose whose a site is: one that is everybody's so far, or whose operator is gone
+    /// Propose an operator for a site that has none of its own, or whose operator has left
     ProposeSite {
         /// The site's id
         site: SiteId,
-        /// The member who is its only operator from then on
+        /// The member who becomes the site's only operator
         #[arg(long, value_name = "ID")]
         operator: MemberId,
-        /// A further machine that stands there from then on; may be repeated
+        /// A machine to move to the site; may be repeated
         #[arg(long, value_name = "ID")]
         machine: Vec<MachineId>,
         /// How to propose.
@@ -109,18 +109,18 @@ pub enum DecisionsCommand {
         #[command(flatten)]
         propose: ProposeArgs,
     },
-    /// Propose that a node takes payments by Lightning, and how much its operator may owe for them
+    /// Propose that a node accepts Lightning payments, and how much its operator may owe for them
     ProposeLightning {
         /// The node's name
         #[arg(value_name = "NODE")]
         name: String,
-        /// Who owes what it takes
+        /// The operator who owes the federation what the node receives
         #[arg(long, value_name = "ID")]
         operator: MemberId,
-        /// A site whose machines it takes payments for; may be repeated
+        /// A site whose machines the node accepts payments for; may be repeated
         #[arg(long, value_name = "ID")]
         site: Vec<SiteId>,
-        /// The most that the operator may owe; 0 switches it off
+        /// The most that the operator may owe; 0 switches off the node's Lightning payments
         #[arg(long, value_name = "SATS", value_parser = dctrl_ui::parse::sats)]
         limit: Sats,
         /// How to propose.
@@ -138,15 +138,15 @@ pub enum DecisionsCommand {
         #[command(flatten)]
         propose: ProposeArgs,
     },
-    /// Propose to undo what a site has done to a member: their roles, suspension and membership
-    /// there end, and open invoices are waived
+    /// Propose releasing a member from a site. This ends their roles, suspension and membership
+    /// there, and waives their open invoices
     ProposeRelease {
         /// The member's id
         id: MemberId,
         /// The site that they are released from
         #[arg(long, value_name = "SITE")]
         from: SiteId,
-        /// Their home from then on
+        /// The member's new home site
         #[arg(long, value_name = "SITE")]
         home: Option<SiteId>,
         /// How to propose.
@@ -155,23 +155,24 @@ pub enum DecisionsCommand {
     },
     /// Propose a first wallet, or one that replaces the current one
     ProposeWallet(wallet::WalletArgs),
-    /// Propose that what was paused goes on
+    /// Propose resuming paused sales, payouts or sign-ins
     ProposeResume {
-        /// What was paused
+        /// What to resume
         #[arg(value_enum)]
         part: Part,
         /// How to propose.
         #[command(flatten)]
         propose: ProposeArgs,
     },
-    /// Approve a proposal; it holds as soon as enough have
+    /// Approve a proposal. It takes effect as soon as it has enough approvals
     Approve(IdArgs),
-    /// Stop all sales, payouts or sign-ins at once, alone; it takes a decision to go on
+    /// Pause all sales, payouts or sign-ins immediately. One operator can pause, but resuming needs
+    /// a decision
     Pause {
-        /// What stops
+        /// What to pause
         #[arg(value_enum)]
         part: Part,
-        /// Why, for everybody
+        /// The reason, shown to everyone
         #[arg(long)]
         reason: String,
         /// How to submit.
@@ -202,10 +203,10 @@ impl From<Part> for FederationPart {
 /// How something is proposed.
 #[derive(Args, Clone, Debug)]
 pub struct ProposeArgs {
-    /// Why, for the others
+    /// The reason, shown to the other operators
     #[arg(long, default_value = "", hide_default_value = true)]
     reason: String,
-    /// Days in which it can be approved
+    /// How many days the proposal stays open for approval
     #[arg(long, value_name = "DAYS", default_value = "7",
           value_parser = clap::value_parser!(u64).range(1..=29))]
     valid: u64,

@@ -31,17 +31,18 @@ use crate::submit::{SubmitArgs, submit_and_show};
 /// Doors.
 #[derive(Debug, Subcommand)]
 pub enum DoorsCommand {
-    /// All that you may know of
+    /// List the doors that you can see
     List,
-    /// Make a registered machine a door, or change one. What is not said stays
+    /// Set up a registered machine as a door, or change a door. Omitted options keep their values
     Set(SetArgs),
-    /// Add or remove opening hours. They limit one of the door's roles, or let another role or a group in
+    /// Add or remove opening hours. They restrict a role that already has access, or give access to
+    /// another role or group
     Hours(HoursArgs),
-    /// Open a door to everyone for some hours
+    /// Unlock a door for everyone for a number of hours
     Unlock {
         /// The door
         machine_id: MachineId,
-        /// For how long, from now on: 24 at most
+        /// How many hours the door stays unlocked from now, up to 24
         #[arg(long, default_value = "3", value_parser = clap::value_parser!(u32).range(1..))]
         hours: u32,
         /// How to submit.
@@ -56,11 +57,11 @@ pub enum DoorsCommand {
         #[command(flatten)]
         submit: SubmitArgs,
     },
-    /// Who came, and whether it opened; of a vending machine the unknown fobs
+    /// Show who tried a door and whether it opened, or the unknown fobs seen at a vending machine
     Log {
         /// The door or machine
         machine_id: MachineId,
-        /// How many, the newest first; 0 for all that are kept
+        /// The number of entries to show, newest first; 0 for all stored entries
         #[arg(long, default_value = "50")]
         limit: u32,
     },
@@ -71,19 +72,20 @@ pub enum DoorsCommand {
 pub struct SetArgs {
     /// The machine
     machine_id: MachineId,
-    /// For people [at first: its id]
+    /// The door's display name (initially its id)
     #[arg(long)]
     name: Option<String>,
-    /// Roles at its site, or `nobody`. Whoever has opening hours enters at those times [at first: member, which is all but guests]
+    /// The site roles that may enter, or `nobody` (initially `member`: everyone except guests).
+    /// Anyone with opening hours may enter during those hours
     #[arg(long, value_delimiter = ',')]
     roles: Option<Vec<String>>,
-    /// For how long fobs open it without a network [at first: 72]
+    /// How long fobs keep working while the door is offline (initially 72)
     #[arg(long, value_name = "HOURS")]
     offline_hours: Option<u32>,
-    /// Whether who may enter can open it without a fob, from anywhere [at first: false]
+    /// Whether people with access can open the door from anywhere, without a fob (initially false)
     #[arg(long, value_name = "BOOL")]
     by_phone: Option<bool>,
-    /// It is a door no longer
+    /// Stop using the machine as a door
     #[arg(long)]
     remove: bool,
     #[command(flatten)]
@@ -95,20 +97,20 @@ pub struct SetArgs {
 pub struct HoursArgs {
     /// The door
     machine_id: MachineId,
-    /// A role, or a group of the club
+    /// The role or club group that the hours apply to
     #[arg(
         long = "for",
         value_name = "WHO",
         required_unless_present = "remove_all"
     )]
     group: Option<String>,
-    /// Such as mon-fri or sat,sun
+    /// The days of the week, such as `mon-fri` or `sat,sun`
     #[arg(long, default_value = "daily")]
     days: String,
-    /// Such as 8:00
+    /// The start time, such as 8:00
     #[arg(long, value_name = "TIME", default_value = "0:00", value_parser = parse::time)]
     from: String,
-    /// Such as 22:00. An earlier time than --from is on the next day
+    /// The end time, such as 22:00. A time earlier than `--from` means the next day
     #[arg(long, value_name = "TIME", default_value = "24:00", value_parser = parse::time)]
     until: String,
     /// Remove these hours

@@ -28,45 +28,47 @@ use crate::submit::{SubmitArgs, submit_and_show};
 /// Invoices of a club's members.
 #[derive(Debug, Subcommand)]
 pub enum DuesCommand {
-    /// Show a member's status and invoices, and how to pay, as one node has them
+    /// Show a member's status, invoices and how to pay, as reported by one node
     Show {
         /// The member's id [default: your own]
         member_id: Option<MemberId>,
     },
-    /// All members of a club, with what is open
+    /// List a club's members and what they owe
     List {
         /// The club's site
         site_id: SiteId,
     },
-    /// Pay your own from your tab. By Lightning: `dctrl lightning top-up --for-dues`
+    /// Pay your dues from your tab. To pay by Lightning, use `dctrl lightning top-up --for-dues`
     Pay {
-        /// How much; more than is open pays in advance [default: all that is open]
+        /// The amount to pay. Any excess counts as an advance payment [default: all that you owe]
         #[arg(long, value_parser = parse::sats)]
         sats: Option<Sats>,
-        /// Put what was paid in advance onto the tab
+        /// Move advance payments back to your tab
         #[arg(long)]
         back: bool,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
     },
-    /// Book a bank statement: CAMT, MT940, OFX, CSV, a spreadsheet or a ZIP file. No transfer counts twice
+    /// Book a bank statement (CAMT, MT940, OFX, CSV, spreadsheet or ZIP). No transfer is booked
+    /// twice
     Import(statement::ImportArgs),
-    /// List the statements that were booked last
+    /// List recently imported bank statements
     Imports {
         /// The club's site
         site_id: SiteId,
     },
-    /// Take back all that one statement has booked
+    /// Undo all bookings from one bank statement
     UndoImport(statement::UndoArgs),
-    /// Announce a SEPA direct debit of all open invoices with a mandate, and write the bank's file
+    /// Announce a SEPA direct debit for all open invoices with a mandate, and write the file for
+    /// the bank
     Collect(debits::CollectArgs),
-    /// List the last direct debits
+    /// List recent direct debits
     Debits {
         /// The club's site
         site_id: SiteId,
     },
-    /// Write the bank's file of a direct debit again
+    /// Write a direct debit's bank file again
     DebitFile {
         /// The club's site
         site_id: SiteId,
@@ -80,7 +82,7 @@ pub enum DuesCommand {
     Pdf {
         /// The invoice's id, as `dctrl dues show` lists it
         invoice_id: String,
-        /// The receipt of a paid invoice
+        /// Write the receipt for a paid invoice instead
         #[arg(long)]
         receipt: bool,
         /// The file or folder to write to [default: this folder]
@@ -95,16 +97,16 @@ pub enum DuesCommand {
         #[arg(long, short, value_name = "PATH")]
         out: Option<PathBuf>,
     },
-    /// Record what the club has received in cash
+    /// Record a dues payment that the club received, by default in cash
     Record {
         /// The member's id
         member_id: MemberId,
-        /// In the club's currency
+        /// The amount, in the club's currency
         amount: String,
-        /// It has gone back, or was recorded by mistake
+        /// Reverse a payment that was returned or recorded by mistake
         #[arg(long)]
         returned: bool,
-        /// It came by bank transfer
+        /// The payment was a bank transfer, not cash
         #[arg(long)]
         bank: bool,
         /// How to submit.

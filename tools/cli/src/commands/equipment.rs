@@ -16,28 +16,28 @@ use crate::submit::{SubmitArgs, submit_and_show};
 /// Keys and tools that sites lend.
 #[derive(Debug, Subcommand)]
 pub enum EquipmentCommand {
-    /// Who has which, and what is on its way
+    /// List equipment, who has it and what is in transit
     List {
-        /// Only this site's
+        /// Show only this site's equipment
         #[arg(long)]
         site: Option<SiteId>,
-        /// Only what this member has or has reserved
+        /// Show only what this member has borrowed or reserved
         #[arg(long)]
         member: Option<MemberId>,
     },
-    /// What has happened to one
+    /// Show an item's history
     Show {
-        /// The asset
+        /// The item's label
         id: String,
     },
-    /// List one, or change what is named here
+    /// Add an item of equipment, or change its details
     Set(SetArgs),
 }
 
 /// One asset.
 #[derive(Args, Debug)]
 pub struct Which {
-    /// Its label, such as drill-1
+    /// The item's label, such as `drill-1`
     id: String,
     #[command(flatten)]
     submit: SubmitArgs,
@@ -49,16 +49,16 @@ pub struct SetArgs {
     /// Which.
     #[command(flatten)]
     which: Which,
-    /// Whose a new one is
+    /// The site that owns a new item
     #[arg(long)]
     site: Option<SiteId>,
-    /// For people
+    /// The display name
     #[arg(long)]
     name: Option<String>,
-    /// Where it lies, and what to know
+    /// Notes, such as where the item is kept
     #[arg(long)]
     notes: Option<String>,
-    /// It is lost or worn out; without this it is in use
+    /// Mark the item as lost or worn out. Without this flag, it is marked as in use
     #[arg(long)]
     retired: bool,
 }

@@ -26,13 +26,13 @@ const BLOCK_TOPIC: &str = "block";
 /// Certified events.
 #[derive(Args, Debug)]
 pub struct EventsArgs {
-    /// Go on with new events until interrupted
+    /// Keep showing new events until interrupted
     #[arg(long)]
     follow: bool,
-    /// Only this topic, or these when it ends in `.`; may be repeated
+    /// Show only this topic, or all topics with this prefix if it ends in `.`; may be repeated
     #[arg(long, value_name = "TOPIC")]
     topic: Vec<String>,
-    /// Only blocks above this height
+    /// Show only events from blocks above this height
     #[arg(long, value_name = "HEIGHT", default_value = "0")]
     after: u64,
 }

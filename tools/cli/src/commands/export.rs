@@ -41,23 +41,23 @@ const PAYOUT_PAGE_ROWS: u32 = 50;
 /// What to export.
 #[derive(Debug, Subcommand)]
 pub enum ExportCommand {
-    /// All accounts with their balances
+    /// Export all accounts with their balances
     Balances(ExportArgs),
-    /// All payments, each with where it stands in the books
+    /// Export all payments, and where each is counted in the books
     Payments(ExportArgs),
-    /// All payouts, each with what the books count of it
+    /// Export all payouts, with the amounts booked for each
     Payouts(ExportArgs),
-    /// All postings of the journal
+    /// Export all journal postings
     Journal(ExportArgs),
 }
 
 /// How to export.
 #[derive(Args, Clone, Copy, Debug)]
 pub struct ExportArgs {
-    /// The form
+    /// The output format
     #[arg(long, value_enum, default_value = "csv")]
     format: Format,
-    /// What stands between two cells
+    /// The column separator for CSV output
     #[arg(long, value_enum, default_value = "comma")]
     separator: Separator,
 }
@@ -65,12 +65,12 @@ pub struct ExportArgs {
 /// A form that other programs read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub enum Format {
-    /// RFC 4180 with a heading, for programs
+    /// CSV (RFC 4180) with a header row, for programs
     Csv,
-    /// The same for Excel and LibreOffice: letters and dates as they expect them, times in UTC
+    /// CSV with the encoding and dates that Excel and LibreOffice expect. Times are in UTC
     #[value(alias = "excel")]
     Spreadsheet,
-    /// One object, amounts in satoshi
+    /// One JSON object, with amounts in sats
     Json,
 }
 
@@ -79,7 +79,7 @@ pub enum Format {
 pub enum Separator {
     /// `,`
     Comma,
-    /// `;`, which Excel expects in languages that write 1,5
+    /// `;`, which Excel expects in languages that use a decimal comma
     Semicolon,
     /// A tab
     Tab,

@@ -30,13 +30,13 @@ use crate::{failure::Failure, options::Global, output::Output};
 /// Found a federation with other operators.
 #[derive(Debug, Subcommand)]
 pub enum FederationCommand {
-    /// Make your keys, settings and card; the card is for the other operators
+    /// Create your keys, your settings and a card to send to the other operators
     Card(make::CardArgs),
-    /// Make the genesis of all cards, and say what it says
+    /// Create the genesis file from everyone's cards, and print a summary of it
     Gather(gather::GatherArgs),
-    /// See whether all nodes are reached, hold the right keys and are of the same federation
+    /// Check that all nodes are reachable, have the right keys and belong to the same federation
     Check(check::CheckArgs),
-    /// Which nodes have given another result than the others, a late one, or none
+    /// List the nodes whose results were late, missing or different from the others
     Faults,
 }
 

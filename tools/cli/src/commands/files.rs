@@ -27,34 +27,34 @@ const PIECE_BYTES: usize = 256 << 10;
 /// A site's files.
 #[derive(Debug, Subcommand)]
 pub enum FilesCommand {
-    /// Those that you may open
+    /// List the files that you can open
     List {
-        /// Only those of this site
+        /// Show only this site's files
         site: Option<SiteId>,
     },
-    /// Bring one, or replace it; a picture loses its location
+    /// Upload or replace a file. Location data is removed from pictures
     Put {
         /// The site
         site: SiteId,
-        /// The file, of up to 64 MiB
+        /// The file to upload, up to 64 MiB
         file: PathBuf,
-        /// Its name there, if not its own
+        /// The name to store it under [default: the file's own name]
         #[arg(long)]
         name: Option<String>,
-        /// Who may open it; as before, or else staff
+        /// Who may open the file [default: unchanged, or staff for a new file]
         #[arg(long = "for", value_enum, ignore_case = true)]
         shown_to: Option<For>,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
     },
-    /// Fetch one, and check it against its digest
+    /// Download a file and check it against its digest
     Get {
         /// The site
         site: SiteId,
-        /// Its name there
+        /// The name of the stored file
         name: String,
-        /// Where it is written; nothing is overwritten
+        /// Where to save the file. An existing file is never overwritten
         #[arg(long, value_name = "FILE")]
         to: Option<PathBuf>,
     },

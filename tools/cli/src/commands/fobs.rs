@@ -29,21 +29,22 @@ pub(crate) use format::FormatArgs;
 /// Fobs.
 #[derive(Debug, Subcommand)]
 pub enum FobsCommand {
-    /// Yours, a member's, or those that a site gave out
+    /// List your fobs, a member's fobs or the fobs that a site issued
     List {
-        /// [default: you]
+        /// The member whose fobs to list [default: you]
         member: Option<MemberId>,
-        /// In the place of a member
+        /// List the fobs that this site issued instead
         #[arg(long, value_name = "ID", conflicts_with = "member")]
         site: Option<SiteId>,
     },
-    /// Give one to a member
+    /// Issue a fob to a member
     Add {
-        /// Whose it becomes
+        /// The member who receives the fob
         member: MemberId,
-        /// With --fob-key its number: 0012345678, 188,24910 or 00:BC:61:4E. With --seen-at its id in `dctrl doors log`
+        /// With `--fob-key`, the fob's number, such as `0012345678`, `188,24910` or `00:BC:61:4E`.
+        /// With `--seen-at`, its id from `dctrl doors log`
         fob: String,
-        /// Which gives it out
+        /// The site that issues the fob
         #[arg(long, value_name = "ID")]
         site: SiteId,
         /// The site's fob key
@@ -52,44 +53,44 @@ pub enum FobsCommand {
         /// How its number is written.
         #[command(flatten)]
         format: FormatArgs,
-        /// To whose reader it was held
+        /// The door or vending machine that read the fob
         #[arg(long, value_name = "MACHINE", conflicts_with = "fob_key")]
         seen_at: Option<MachineId>,
-        /// How it looks, such as blue
+        /// A label to recognise the fob by, such as `blue`
         #[arg(long)]
         label: Option<String>,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
     },
-    /// Say that one is yours, and what it may spend
+    /// Confirm that a fob is yours, and set its spending limits
     Set {
-        /// Its id or label
+        /// The fob's id or label
         fob: String,
-        /// Within 24 hours [default: as before]
+        /// The most that the fob may spend in 24 hours without a PIN [default: unchanged]
         #[arg(long, value_name = "SATS", value_parser = parse::sats)]
         day: Option<Sats>,
-        /// The same with its PIN; 0 for no PIN [default: as before]
+        /// The total that it may spend in 24 hours with its PIN; 0 for no PIN [default: unchanged]
         #[arg(long, value_name = "SATS", value_parser = parse::sats)]
         with_pin: Option<Sats>,
-        /// Choose another PIN at a machine, with a purchase within the hour
+        /// Reset the PIN. Choose a new one by buying something at a machine within an hour
         #[arg(long)]
         new_pin: bool,
-        /// Whether it pays at other sites that have the same fob key, too [default: as before]
+        /// Whether the fob also pays at other sites with the same fob key [default: unchanged]
         #[arg(long, value_name = "BOOL")]
         everywhere: Option<bool>,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
     },
-    /// Let yours work at another site. Hold it to a reader there first
+    /// Let your fob work at another site. Hold it to a reader there first
     Allow {
-        /// Its id or label
+        /// The fob's id or label
         fob: String,
         /// The door or vending machine that has just read it
         #[arg(long, value_name = "MACHINE")]
         seen_at: MachineId,
-        /// What it may spend there within 24 hours
+        /// The most that the fob may spend there in 24 hours
         #[arg(long, value_name = "SATS", default_value = "0", value_parser = parse::sats)]
         day: Sats,
         /// How to submit.
@@ -98,15 +99,15 @@ pub enum FobsCommand {
     },
     /// Move a site's fobs to a fob key that no other site has
     Rekey(rekey::RekeyArgs),
-    /// Block one that is lost or given back
+    /// Block a lost or returned fob
     #[command(alias = "block")]
     Revoke {
-        /// Its id or label
+        /// The fob's id or label
         fob: String,
-        /// Whose it is [default: yours]
+        /// The fob's owner [default: you]
         #[arg(long, value_name = "ID")]
         member: Option<MemberId>,
-        /// Or the site that gave it out
+        /// Find the fob by the site that issued it, instead of by its owner
         #[arg(long, value_name = "ID", conflicts_with = "member")]
         site: Option<SiteId>,
         /// How to submit.

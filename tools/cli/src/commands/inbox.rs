@@ -27,25 +27,26 @@ const RETRY_PAUSE: Duration = Duration::from_secs(1);
 /// Certified events that concern somebody.
 #[derive(Args, Debug)]
 pub struct InboxArgs {
-    /// That of a site, and not your own
+    /// Show this site's inbox instead of yours
     #[arg(long, conflicts_with = "machine")]
     site: Option<SiteId>,
-    /// That of a machine
+    /// Show this machine's inbox instead of yours
     #[arg(long)]
     machine: Option<MachineId>,
-    /// Only this topic, such as tab, vend. or machine.*.status; may be repeated
+    /// Show only this topic, such as `tab`, `vend.` or `machine.*.status`; may be repeated
     #[arg(long, value_name = "TOPIC")]
     topic: Vec<String>,
-    /// Only what came behind this cursor, or `now`
+    /// Show only events after this cursor, or after `now`
     #[arg(long, value_name = "CURSOR")]
     after: Option<String>,
-    /// Keep the cursor in this file, and go on behind it the next time
+    /// Save the cursor in this file, and resume from it next time
     #[arg(long, value_name = "FILE")]
     cursor: Option<PathBuf>,
-    /// Go on with new events until interrupted
+    /// Keep showing new events until interrupted
     #[arg(long)]
     follow: bool,
-    /// Go on behind what nodes have forgotten, though one that is away may still have it
+    /// Skip events that the reachable nodes no longer store, even if an offline node may still have
+    /// them
     #[arg(long)]
     accept_loss: bool,
 }

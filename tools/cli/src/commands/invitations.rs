@@ -33,18 +33,19 @@ const PROPOSAL_DAYS_MAX: u64 = 29;
 /// Links by which people join.
 #[derive(Debug, Subcommand)]
 pub enum InvitationsCommand {
-    /// Those that you may see, and what has become of them
+    /// List the invitations that you can see, with their status
     List,
-    /// Print a link and its QR code
+    /// Create an invitation, and print its link and QR code
     Make(MakeArgs),
-    /// Join with your key file
+    /// Accept an invitation with your key file
     Accept {
         /// The link, or the code at its end
         link: String,
-        /// The id that you have already. All operators see it [default: a new one that says nothing about you]
+        /// Your existing member id. All operators can see it
+        /// [default: a new id that reveals nothing about you]
         #[arg(long, value_name = "ID")]
         member: Option<MemberId>,
-        /// Name for people [default: the id]
+        /// The display name [default: the id]
         #[arg(long)]
         name: Option<String>,
         /// How to submit.
@@ -56,25 +57,26 @@ pub enum InvitationsCommand {
 /// Whom it is for.
 #[derive(Args, Debug)]
 pub struct MakeArgs {
-    /// The site at which they join
+    /// The site that people are invited to
     #[arg(long)]
     site: Option<SiteId>,
     /// Their roles there [default: member]
     #[arg(long, requires = "site", value_parser = sites::role(), ignore_case = true)]
     role: Vec<String>,
-    /// How many people can use it
+    /// How many people can use the invitation
     #[arg(long, default_value = "1")]
     uses: u32,
-    /// Days for which it is good
+    /// How many days the invitation is valid
     #[arg(long, value_name = "DAYS", default_value = "7", value_parser = clap::value_parser!(u64).range(1..=365))]
     valid: u64,
-    /// The only id under which it can be accepted
+    /// Allow only this member id to accept the invitation
     #[arg(long = "for", value_name = "ID")]
     member: Option<MemberId>,
-    /// It makes an operator of the federation, once more than half of the operators approve
+    /// Invite someone to be an operator of the federation. More than half of the operators must
+    /// approve
     #[arg(long, requires = "member", conflicts_with = "site")]
     operator: bool,
-    /// URL of a node's pages [default: `pages` of the settings]
+    /// The URL of a node's web pages [default: `pages` in the settings]
     #[arg(long, value_name = "URL")]
     pages: Option<String>,
     #[command(flatten)]

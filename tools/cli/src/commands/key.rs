@@ -25,14 +25,14 @@ use crate::{
 /// Keys of operators, members and agents.
 #[derive(Debug, Subcommand)]
 pub enum KeyCommand {
-    /// Make a key file, which only you can read
+    /// Create a key file that only you can read
     New {
-        /// The file to make; an existing one is never overwritten
+        /// The file to create. An existing file is never overwritten
         file: PathBuf,
     },
-    /// Sign with one more key from now on, such as that of a phone
+    /// Add another signing key, such as your phone's
     Add(Box<own::AddArgs>),
-    /// End one of your own keys, such as that of a phone that is lost
+    /// Revoke one of your keys, such as that of a lost phone
     Revoke {
         /// The public key, or its key file
         #[arg(value_name = "HEX|KEYFILE")]
@@ -41,12 +41,12 @@ pub enum KeyCommand {
         #[command(flatten)]
         submit: SubmitArgs,
     },
-    /// Print a token that shows a node who asks, for programs that use its API
+    /// Print a token that programs can use to authenticate to a node's API
     Token {
         /// What it reads.
         #[command(flatten)]
         scopes: token::ScopeArgs,
-        /// Each node takes it for one request
+        /// Make the token valid for only one request per node
         #[arg(long)]
         once: bool,
     },

@@ -21,13 +21,13 @@ pub enum LightningCommand {
     /// With the own Lightning node.
     #[command(flatten)]
     Own(own::OwnCommand),
-    /// Which nodes take payments, what their operators owe, and the invoices that go on
+    /// List the nodes that accept Lightning, what their operators owe, and pending invoices
     List,
-    /// Ask for an invoice whose payment is credited to your tab
+    /// Request a Lightning invoice to top up your tab
     TopUp(top_up::TopUpArgs),
-    /// Get a top-up that your wallet has paid and that is not on your tab
+    /// Claim a top-up that you paid but that has not reached your tab
     Prove {
-        /// What the wallet shows as proof of payment
+        /// The proof of payment (preimage) that your wallet shows
         #[arg(value_parser = preimage)]
         preimage: [u8; 32],
         /// How to submit.

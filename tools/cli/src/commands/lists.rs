@@ -26,40 +26,40 @@ use crate::submit::{SubmitArgs, submit_and_show};
 /// Lists of chores, pledges and settlements.
 #[derive(Debug, Subcommand)]
 pub enum ListsCommand {
-    /// Yours, and the budgets of your sites
+    /// Show your task lists and your sites' budgets
     List,
-    /// What is open on one, and who has kept their word
+    /// Show a list's open tasks, and each member's record of completing tasks
     Show {
-        /// Its id or name
+        /// The list's id or name
         list: String,
-        /// With what has ended, and the trash
+        /// Include tasks that have ended or are in the trash
         #[arg(long)]
         all: bool,
-        /// Only those with this tag
+        /// Show only tasks with this tag
         #[arg(long)]
         tag: Option<String>,
     },
-    /// Make one
+    /// Create a task list
     New {
-        /// For people
+        /// The list's name
         name: String,
-        /// It is this site's, and all its members have it
+        /// Create the list for this site, shared with all its members
         #[arg(long)]
         site: Option<SiteId>,
-        /// Members who have it, too
+        /// The members to share the list with
         #[arg(long, value_delimiter = ',', value_name = "MEMBERS")]
         share: Vec<MemberId>,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
     },
-    /// Rename one, or change who has it
+    /// Rename a list, or change who it is shared with
     Set(SetArgs),
-    /// Leave one that is shared with you
+    /// Leave a list that is shared with you
     Leave {
-        /// Its id or name
+        /// The list's id or name
         list: String,
-        /// Remove one of your own for good, with all that has ended on it
+        /// Permanently delete a list that you own, including its ended tasks
         #[arg(long)]
         remove: bool,
         /// How to submit.
@@ -71,15 +71,15 @@ pub enum ListsCommand {
 /// What `lists set` changes.
 #[derive(Debug, clap::Args)]
 pub struct SetArgs {
-    /// Its id or name
+    /// The list's id or name
     list: String,
-    /// For people
+    /// The list's new name
     #[arg(long)]
     name: Option<String>,
-    /// Members who get it
+    /// The members to share the list with
     #[arg(long, value_delimiter = ',', value_name = "MEMBERS")]
     share: Vec<MemberId>,
-    /// Members who have it no more
+    /// The members to stop sharing the list with
     #[arg(long, value_delimiter = ',', value_name = "MEMBERS")]
     unshare: Vec<MemberId>,
     /// How to submit.

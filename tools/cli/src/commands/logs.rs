@@ -15,12 +15,13 @@ const TIMEOUT: Duration = Duration::from_secs(60);
 /// Which lines.
 #[derive(Args, Debug)]
 pub struct LogsArgs {
-    /// Words, "a phrase", level:warn, source:PREFIX, since:2h, until:2026-12-31, FIELD=VALUE; -word after --
+    /// Search terms: words, `"a phrase"`, `level:warn`, `source:PREFIX`, `since:2h`,
+    /// `until:2026-12-31` or `FIELD=VALUE`. To exclude a word, put `-word` after `--`
     filter: Vec<String>,
-    /// The way of one action, by its request id
+    /// Trace one action through the logs by its request id
     #[arg(long, value_name = "REQUEST_ID")]
     trace: Option<String>,
-    /// The last so many
+    /// How many of the latest lines to show
     #[arg(long, default_value_t = 100, value_parser = clap::value_parser!(u32).range(1..=100_000))]
     limit: u32,
     /// Add this line to the log of the first node that answers

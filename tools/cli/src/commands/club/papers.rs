@@ -23,28 +23,28 @@ use crate::{clubs, sheets};
 pub struct InvoicingArgs {
     /// The club's site
     site_id: SiteId,
-    /// Its legal name [default: the site's name]
+    /// The club's legal name [default: the site's name]
     #[arg(long)]
     name: Option<String>,
-    /// Its address, with commas between the lines
+    /// The club's address, with commas between the lines
     #[arg(long)]
     address: Option<String>,
-    /// Its tax number or VAT ID
+    /// The club's tax number or VAT ID
     #[arg(long)]
     tax_number: Option<String>,
-    /// Such as its register entry, or why it charges no tax
+    /// Footer text, such as the club's register entry or why it charges no tax
     #[arg(long)]
     footer: Option<String>,
-    /// What invoice numbers begin with, before the year
+    /// The prefix of invoice numbers, before the year
     #[arg(long)]
     number_prefix: Option<String>,
     /// The tax that a plan's price includes, such as full=19; 0 for none
     #[arg(long, value_name = "PLAN=PERCENT", value_parser = sheets::pair)]
     tax: Vec<(String, String)>,
-    /// Its SEPA creditor ID, for direct debits
+    /// The club's SEPA creditor ID, for direct debits
     #[arg(long)]
     creditor_id: Option<String>,
-    /// From the advance notice to a direct debit [default: 14]
+    /// Days of advance notice before a direct debit [default: 14]
     #[arg(long, value_name = "DAYS")]
     debit_notice_days: Option<u32>,
     /// How to submit.
@@ -57,7 +57,7 @@ pub struct InvoicingArgs {
 struct YearArgs {
     /// The club's site
     site_id: SiteId,
-    /// Such as 2027 [default: this one]
+    /// The year, such as 2027 [default: this year]
     #[arg(long, value_parser = clap::value_parser!(i16).range(2000..3000))]
     year: Option<i16>,
 }
@@ -84,10 +84,10 @@ pub struct ReportArgs {
 pub struct BooksArgs {
     #[command(flatten)]
     of: YearArgs,
-    /// The form
+    /// The output format
     #[arg(long, value_enum, default_value = "journal")]
     format: Format,
-    /// What stands between two cells of a CSV file
+    /// The column separator for CSV output
     #[arg(long, value_enum, default_value = "comma")]
     separator: Separator,
 }

@@ -19,7 +19,7 @@ pub enum Kind {
     Membership,
     /// A member pays the site for space, from their tab into the site's budget
     Hosting,
-    /// What the site earns is shared; more than half of the operators sign, too
+    /// The site's income is shared. More than half of the operators must also sign
     Shares,
 }
 
@@ -36,35 +36,35 @@ impl From<Kind> for ContractKind {
 /// What can differ between versions.
 #[derive(Args, Debug)]
 pub struct TermsArgs {
-    /// For people
+    /// The contract's title
     #[arg(long)]
     title: Option<String>,
-    /// A text file with whatever else is agreed, or - for standard input
+    /// A text file with any other terms, or `-` for standard input
     #[arg(long, value_name = "FILE")]
     text: Option<PathBuf>,
-    /// The first day [default: that of the last signature]
+    /// The first day [default: the day of the last signature]
     #[arg(long, value_name = "DAY", value_parser = sheets::day)]
     from: Option<String>,
     /// The last day, or `none`
     #[arg(long, value_name = "DAY", value_parser = sheets::day_or_none)]
     until: Option<String>,
-    /// No notice ends it within so many months
+    /// The minimum term, during which giving notice cannot end the contract
     #[arg(long, value_name = "MONTHS")]
     term: Option<u32>,
-    /// How long before its end notice is given [default for a new one: 30]
+    /// The notice period [default for a new contract: 30]
     #[arg(long, value_name = "DAYS")]
     notice: Option<u32>,
-    /// For a month: `5000` in sats, or `EUR:20`
+    /// The monthly price, such as `5000` (sats) or `EUR:20`
     #[arg(long, value_parser = parse::price)]
     price: Option<Price>,
     /// The club's plan, for a membership
     #[arg(long)]
     plan: Option<String>,
-    /// Each member's part, such as alice=12.5=bc1q…; in a new version the address may be left out.
-    /// What no part takes stays with the federation
+    /// A member's share, such as `alice=12.5=bc1q…`; may be repeated. You can omit the address when
+    /// amending. The federation keeps whatever is not allocated
     #[arg(long, value_name = "MEMBER=PERCENT=ADDRESS", value_parser = share)]
     share: Vec<Share>,
-    /// The part for the site's budget
+    /// The share that goes to the site's budget
     #[arg(long, value_name = "PERCENT", value_parser = per_mille)]
     budget: Option<u32>,
     #[command(flatten)]

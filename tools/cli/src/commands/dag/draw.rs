@@ -11,13 +11,13 @@ use crate::{context::Context, failure::Failure, options::Global, output::Output}
 /// What to draw, and how.
 #[derive(Args, Clone, Debug)]
 pub struct DrawArgs {
-    /// The graph, as JSON or as a drawing in text; - for standard input
-    /// [default: the latest events of a node]
+    /// The graph, as JSON or a text drawing; `-` for standard input
+    /// [default: a node's latest events]
     file: Option<PathBuf>,
-    /// Where the drawing goes [default: standard output]
+    /// The file to write the drawing to [default: standard output]
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
-    /// Draw as text, in the notation that both commands read
+    /// Draw as text, in the notation that `dag draw` and `dag explain` read
     #[arg(long)]
     text: bool,
     /// How many of a node's latest events to draw

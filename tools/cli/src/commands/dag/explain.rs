@@ -16,11 +16,10 @@ use crate::{failure::Failure, output::Output};
 /// What to explain.
 #[derive(Args, Clone, Debug)]
 pub struct ExplainArgs {
-    /// The graph, as JSON or as a drawing in text; - for standard input
+    /// The graph, as JSON or a text drawing; `-` for standard input
     file: PathBuf,
-    /// Answer only whether A stands in a relation to B, with true or false; may
-    /// be repeated. Relations: `ancestor` (B is A or an ancestor of A), `see`,
-    /// `strongly_see`
+    /// Print only whether a relation holds between events A and B (true or false); may be repeated.
+    /// Relations: `ancestor` (B is A or an ancestor of A), `see`, `strongly_see`
     #[arg(long, num_args = 3, value_names = ["RELATION", "A", "B"])]
     query: Vec<String>,
     #[command(flatten)]

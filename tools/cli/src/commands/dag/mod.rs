@@ -24,7 +24,7 @@ use crate::{failure::Failure, options::Global};
 /// Graphs of events: what consensus decides about them, and pictures of them.
 #[derive(Debug, Subcommand)]
 pub enum DagCommand {
-    /// What this consensus core decides about each event of a graph
+    /// Show what the consensus algorithm decides about each event in a graph
     Explain(ExplainArgs),
     /// Draw a graph, or the recent events of a running node, as SVG or text
     Draw(DrawArgs),
@@ -33,27 +33,27 @@ pub enum DagCommand {
 /// Rules to read a graph by, instead of those that it names itself.
 #[derive(Args, Clone, Debug, Default)]
 pub struct RulesArgs {
-    /// Elect by rounds or by layers [default: as the graph says, else classic]
+    /// Whether elections use rounds or layers [default: the graph's setting, or classic]
     #[arg(long, value_enum)]
     profile: Option<ProfileArg>,
-    /// Order fairly or fast [default: as the graph says, else received]
+    /// Whether ordering favours fairness or speed [default: the graph's setting, or received]
     #[arg(long, value_enum)]
     order: Option<OrderArg>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 enum ProfileArg {
-    /// The published hashgraph: rounds by strongly seeing
+    /// The published hashgraph algorithm, with rounds based on strongly seeing
     Classic,
-    /// One election a layer
+    /// One election per layer
     Layered,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 enum OrderArg {
-    /// When all judges of a round know an event
+    /// Order an event once all judges of a round know it
     Received,
-    /// When one judge knows an event
+    /// Order an event as soon as one judge knows it
     Direct,
 }
 

@@ -12,7 +12,7 @@ use crate::{commands::wallet, context::Context, failure::Failure};
 /// The new wallet, and who holds its keys.
 #[derive(clap::Args, Clone, Debug)]
 pub struct WalletArgs {
-    /// What `dctrl wallet gather` prints, or another program's export of the wallet
+    /// A file with the output of `dctrl wallet gather`, or a wallet exported by another program
     file: PathBuf,
     /// Who holds a key, as in `alice=05ec7c5f`; once for each key
     #[arg(long, value_name = "ID=FINGERPRINT", value_parser = copayer, required = true)]

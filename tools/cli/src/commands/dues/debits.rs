@@ -24,19 +24,19 @@ use crate::{clubs, sheets};
 pub struct CollectArgs {
     /// The club's site
     site_id: SiteId,
-    /// The day on which the bank collects [default: the first weekday after the days of notice]
+    /// The collection date [default: the first weekday after the notice period]
     #[arg(long, value_name = "DAY", value_parser = sheets::day)]
     on: Option<String>,
     /// Leave these members out
     #[arg(long, value_name = "MEMBERS", value_delimiter = ',')]
     except: Vec<MemberId>,
-    /// Also collect invoices whose last debit has come back, and their fees
+    /// Also collect invoices whose last debit was returned, and their fees
     #[arg(long)]
     again: bool,
     /// Only list the invoices
     #[arg(long)]
     dry_run: bool,
-    /// The folder for the bank's file [default: this one]
+    /// The folder to write the bank file to [default: this folder]
     #[arg(long, short, value_name = "FOLDER")]
     out: Option<PathBuf>,
 }

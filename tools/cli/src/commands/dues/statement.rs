@@ -26,14 +26,16 @@ pub struct ImportArgs {
     site_id: SiteId,
     #[command(flatten)]
     sheet: SheetArgs,
-    /// Whose a transfer is. Name a line again to split it; name no member if it is not dues
+    /// Assign a transfer to a member. Repeat a line number to split the transfer, or omit the
+    /// member if it is not dues
     ///
-    /// After MEMBER may follow :AMOUNT for their part, :balance if it is for their balance, and
-    /// :fee to charge them the fee of a returned debit. LINE=debit:NUMBER books the sum of a
+    /// After MEMBER, you can add `:AMOUNT` for their share, `:balance` to credit their balance, and
+    /// `:fee` to charge them the fee for a returned debit. `LINE=debit:NUMBER` books the total of a
     /// direct debit.
     #[arg(long, value_name = "LINE=MEMBER", value_parser = sheets::pair)]
     assign: Vec<(String, String)>,
-    /// All dues up to this day are in, whatever is unclear [default: the statement's last day, if nothing is]
+    /// Confirm that all dues received up to this day are booked, even if some transfers are unclear
+    /// [default: the statement's last day, if nothing is unclear]
     #[arg(long, value_name = "DAY", value_parser = sheets::day)]
     complete_until: Option<String>,
 }
@@ -43,7 +45,7 @@ pub struct ImportArgs {
 pub struct UndoArgs {
     /// The club's site
     site_id: SiteId,
-    /// Its id, as `dctrl dues imports` shows it [default: the newest]
+    /// The import's id, as shown by `dctrl dues imports` [default: the newest]
     import: Option<u64>,
     /// Only list the bookings
     #[arg(long)]

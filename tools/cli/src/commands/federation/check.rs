@@ -29,7 +29,7 @@ pub struct CheckArgs {
     /// The node's key file [default: node.key in the folder of the genesis]
     #[arg(long, value_name = "FILE")]
     node_key: Option<PathBuf>,
-    /// Where an endpoint is reached from here instead, as `net.dial` has it; may be repeated
+    /// Connect to an endpoint at a different address, as in `net.dial`; may be repeated
     #[arg(long, value_name = "NAMED=DIALLED")]
     dial: Vec<String>,
 }

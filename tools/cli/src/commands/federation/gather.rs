@@ -25,15 +25,15 @@ pub struct GatherArgs {
     /// The cards of all operators and copayers, in any order
     #[arg(value_name = "CARD", required = true)]
     cards: Vec<PathBuf>,
-    /// The copayers' wallet: what `dctrl wallet gather` prints, or another program's file.
-    /// Without it the federation has no bitcoin
+    /// The shared wallet: the output of `dctrl wallet gather`, or another program's export. Without
+    /// it, the federation does not use bitcoin
     #[arg(long, value_name = "FILE")]
     wallet: Option<PathBuf>,
-    /// What differs from the standard rules, and products and slots to begin with. All operators
-    /// need the same file
+    /// A file with changes to the default policy, and the initial products and slots. All operators
+    /// must use the same file
     #[arg(long, value_name = "FILE")]
     rules: Option<PathBuf>,
-    /// Where the genesis goes; another one that is there is not overwritten
+    /// The genesis file to write. A different genesis at this path is never overwritten
     #[arg(long, value_name = "FILE", default_value = "genesis.json")]
     out: PathBuf,
 }

@@ -22,32 +22,33 @@ const NAME_BYTES_MAX: usize = 32;
 /// Options of `dctrl federation card`.
 #[derive(Args, Clone, Debug)]
 pub struct CardArgs {
-    /// What your node and you are called in lists: a-z, 0-9 and -
+    /// The short name for you and your node, using a-z, 0-9 and `-`
     #[arg(long, value_parser = id)]
     name: String,
-    /// How the others reach your node: a name or an address. Without it the card is that of a
-    /// person who has no node, such as a copayer
+    /// The host name or address at which others reach your node. Omit it for a person without a
+    /// node, such as a copayer
     #[arg(long, value_parser = host)]
     host: Option<String>,
-    /// A machine of yours; may be repeated
+    /// The id of one of your machines; may be repeated
     #[arg(long = "machine", value_name = "ID", value_parser = id, requires = "host")]
     machines: Vec<String>,
-    /// You have a key of the wallet: your record from `dctrl wallet key`, or its fingerprint
+    /// Your wallet key, if you are a copayer: the record from `dctrl wallet key`, or its
+    /// fingerprint
     #[arg(long, value_name = "FILE|FINGERPRINT")]
     copayer: Option<String>,
-    /// Your name, for people [default: the same as --name]
+    /// Your display name [default: the same as --name]
     #[arg(long, value_name = "TEXT")]
     person: Option<String>,
-    /// Of which chain the money will be
+    /// The bitcoin network to use
     #[arg(long, value_enum, default_value = "bitcoin")]
     network: Network,
-    /// First of the node's five ports: gossip, bus, door, API and pages
+    /// The first of the node's five ports: gossip, event bus, RPC socket, API and web pages
     #[arg(long, default_value = "17000", value_parser = clap::value_parser!(u16).range(1024..=i64::from(u16::MAX - PORTS)))]
     port: u16,
     /// Where the node finds bitcoind or the simulated chain [default: on this computer]
     #[arg(long, value_name = "URL")]
     chain_url: Option<String>,
-    /// Folder for all files [default: this one]. Keys that are there are taken
+    /// The folder for all files. Existing keys in it are reused [default: this folder]
     #[arg(long)]
     dir: Option<PathBuf>,
 }

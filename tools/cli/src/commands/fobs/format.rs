@@ -9,10 +9,12 @@ pub struct FormatArgs {
     /// Fob numbers are hexadecimal
     #[arg(long, requires = "fob_key")]
     hex: bool,
-    /// They are a facility and a card without the comma: 17642493 for 176,42493
+    /// Fob numbers are a facility code and card number without the comma, such as 17642493 for
+    /// 176,42493
     #[arg(long, requires = "fob_key", conflicts_with = "hex")]
     facility_and_card: bool,
-    /// The part that the readers see, such as last-24 for Wiegand 26, last-32 or first-24 [default: all]
+    /// The part of the number that readers see, such as `last-24` (Wiegand 26), `last-32` or
+    /// `first-24` [default: all]
     #[arg(long, value_name = "PART", requires = "fob_key")]
     fob_bits: Option<Part>,
     /// The readers send the bytes of that part in reverse order

@@ -19,13 +19,13 @@ const CHANGES_AT_ONCE: usize = 100;
 /// Which site, and its keys.
 #[derive(Args, Debug)]
 pub struct RekeyArgs {
-    /// The site that gave the fobs out
+    /// The site that issued the fobs
     #[arg(long, value_name = "ID")]
     site: SiteId,
     /// The fob key that its readers have now
     #[arg(long, value_name = "FILE")]
     fob_key: PathBuf,
-    /// The new fob key, which is made here. Name it again to go on after an interruption
+    /// The file to create for the new fob key. Use the same file to resume after an interruption
     #[arg(long, value_name = "FILE")]
     new: PathBuf,
 }

@@ -31,20 +31,20 @@ pub struct AddArgs {
     /// address
     #[arg(value_name = "KEYFILE|TEXT")]
     new_key: NewKey,
-    /// For an RSA key or an address: its signature. Without it you are told what to sign
+    /// The signature by an RSA key or bitcoin address. Omit it to see what to sign
     #[arg(long, value_name = "SIGNATURE")]
     proof: Option<String>,
-    /// What you call it
+    /// A label to recognise the key by
     #[arg(long, default_value = "", hide_default_value = true)]
     label: String,
-    /// What it may take from your tab within 24 hours: nothing, where only other limits are
-    /// named. Without any limit it may do all that you may
+    /// The most that the key may spend from your tab in 24 hours. If you set only other limits,
+    /// this is 0. A key with no limits has all your rights
     #[arg(long, value_name = "AMOUNT", value_parser = parse::sats)]
     day: Option<Sats>,
-    /// Days for which it is good
+    /// How many days the key is valid
     #[arg(long, value_name = "DAYS", value_parser = clap::value_parser!(u64).range(1..=3650))]
     valid: Option<u64>,
-    /// The only actions that it may sign, such as vend.quote; may be repeated
+    /// Restrict the key to this action, such as `vend.quote`; may be repeated
     #[arg(long = "only", value_name = "ACTION", value_parser = known)]
     actions: Vec<String>,
     /// Despite its limits, the key can read and sign what your roles allow, as on the admin pages

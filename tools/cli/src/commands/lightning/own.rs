@@ -20,7 +20,8 @@ use crate::{commands::db, failure::Failure, output::Output};
 /// Which node.
 #[derive(Args, Debug)]
 pub struct At {
-    /// The settings of the node on this computer [default: /etc/dctrl/node.toml, or else /var/lib/dctrl/node.toml]
+    /// The settings of the node on this computer
+    /// [default: /etc/dctrl/node.toml, or else /var/lib/dctrl/node.toml]
     #[arg(long, value_name = "FILE", env = "DCTRL_NODE_CONFIG")]
     node_config: Option<PathBuf>,
 }
@@ -28,25 +29,25 @@ pub struct At {
 /// What is done with it.
 #[derive(Debug, Subcommand)]
 pub enum OwnCommand {
-    /// What buyers can pay, what is yours, and each channel with its fees
+    /// Show how much your Lightning node can receive, your funds, and each channel with its fees
     Status(At),
-    /// An address of your Lightning node's own wallet
+    /// Show an address for funding your Lightning node's wallet
     Fund(At),
-    /// The words that bring back that wallet's coins
+    /// Show the recovery words for the coins in your Lightning node's wallet
     Backup(At),
     /// Stay connected to a peer, so that it can open a channel to you
     Connect {
-        /// KEY@HOST:PORT
+        /// The peer, as `KEY@HOST:PORT`
         peer: String,
         #[command(flatten)]
         at: At,
     },
-    /// Ask your provider what a channel costs through which buyers can pay
+    /// Ask your provider for the price of a channel for receiving payments
     Buy {
-        /// How much can come in through it
+        /// How much the channel can receive
         #[arg(long, value_parser = parse::sats)]
         sats: Sats,
-        /// For how long the provider keeps it open at least
+        /// The minimum number of days that the provider keeps the channel open
         #[arg(long, default_value_t = 90)]
         days: u32,
         #[command(flatten)]
@@ -62,51 +63,51 @@ pub enum OwnCommand {
     },
     /// Open a channel with your own coins
     Open {
-        /// KEY@HOST:PORT
+        /// The peer, as `KEY@HOST:PORT`
         peer: String,
-        /// Its size
+        /// The channel's capacity
         #[arg(long, value_parser = parse::sats)]
         sats: Sats,
         #[command(flatten)]
         at: At,
     },
-    /// Close a channel; your part comes to your Lightning node's wallet
+    /// Close a channel and return your share to your Lightning node's wallet
     Close {
-        /// Its id, or how that begins
+        /// The channel's id, or its first characters
         channel: String,
-        /// Without the peer: that costs more and takes days
+        /// Close without the peer's cooperation. This costs more and takes days
         #[arg(long)]
         force: bool,
         #[command(flatten)]
         at: At,
     },
-    /// Send coins of that wallet to an address
+    /// Send coins from your Lightning node's wallet to an address
     Withdraw {
-        /// Where to
+        /// The bitcoin address to pay
         #[arg(value_parser = parse::payee)]
         address: Payee,
-        /// How much
+        /// The amount to send
         #[arg(long, value_parser = parse::sats, required_unless_present = "all")]
         sats: Option<Sats>,
-        /// All but the reserve for channels
+        /// Send everything except the reserve for channels
         #[arg(long, conflicts_with = "sats")]
         all: bool,
         #[command(flatten)]
         at: At,
     },
-    /// Pay an invoice from your channels, which makes room for buyers
+    /// Pay an invoice from your channels, which frees capacity for incoming payments
     Pay {
-        /// The invoice, or a link with one
+        /// The invoice, or a link that contains one
         invoice: String,
-        /// Return as soon as it is sent
+        /// Return as soon as the payment is sent
         #[arg(long)]
         no_wait: bool,
         #[command(flatten)]
         at: At,
     },
-    /// Whether you have paid an invoice
+    /// Check whether you have paid an invoice
     Payment {
-        /// The invoice, or a link with one
+        /// The invoice, or a link that contains one
         invoice: String,
         #[command(flatten)]
         at: At,

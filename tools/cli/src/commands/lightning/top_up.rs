@@ -26,13 +26,13 @@ use crate::{
 /// Which top-up.
 #[derive(Args, Debug)]
 pub struct TopUpArgs {
-    /// How much
+    /// The amount to top up
     #[arg(long, value_parser = parse::sats)]
     sats: Sats,
-    /// It pays your dues instead
+    /// Pay your dues instead of topping up your tab
     #[arg(long)]
     for_dues: bool,
-    /// Draw the QR code even where the output is no terminal
+    /// Draw the QR code even if the output is not a terminal
     #[arg(long)]
     qr: bool,
     #[command(flatten)]
