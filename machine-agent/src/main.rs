@@ -22,35 +22,38 @@ const SIGNALLED_TWICE: i32 = 130;
 /// Whether the agent was told to stop. It must not start again then.
 static SIGNALLED: AtomicBool = AtomicBool::new(false);
 
-/// Actuate one machine: obey certified orders, report what happened.
+/// The command line of `dctrl-agent`.
 #[derive(Parser)]
-#[command(version)]
+#[command(
+    version,
+    about = "Control a vending machine, fridge or door, and connect it to your club's server"
+)]
 struct Arguments {
-    /// The agent's configuration file.
+    /// The agent's settings file.
     #[arg(long, value_name = "FILE", required_unless_present_any = ["document", "manual", "guard"])]
     config: Option<PathBuf>,
-    /// Read the configuration, say what it does to the goods, try the key and the
-    /// actuator without moving anything, and leave.
+    /// Check the settings, key and actuator without moving anything, and print what each output
+    /// would do.
     #[arg(long)]
     check: bool,
-    /// Print the fobs and keys that the readers read, until Ctrl-C, and move nothing.
-    /// Stop the agent first: only one program can have a reader.
+    /// Print fob numbers and key presses until Ctrl-C, without moving anything. Stop the agent
+    /// first, because only one program can use a reader.
     #[arg(long, conflicts_with = "check")]
     read: bool,
-    /// With --read: the number of one fob, as it is printed or listed. Hold that fob to each
-    /// reader, and you are told the settings that make the two agree.
+    /// With --read: a fob's number, as printed on it or in your list. Hold that fob to each reader
+    /// to see which settings produce this number.
     #[arg(long, value_name = "NUMBER", requires = "read")]
     known: Option<String>,
     /// Be the process that an agent starts to put its lines to rest when it dies.
     #[arg(long, hide = true, exclusive = true)]
     guard: bool,
-    /// Print an annotated example configuration and leave.
+    /// Print every setting with its meaning and default.
     #[arg(long)]
     document: bool,
-    /// Write man pages and completions below a folder, such as ~/.local/share, and leave.
+    /// Write man pages and shell completions to a folder, such as ~/.local/share.
     #[arg(long, value_name = "FOLDER")]
     manual: Option<PathBuf>,
-    /// Log as JSON.
+    /// Write the log as JSON lines.
     #[arg(long)]
     log_json: bool,
 }

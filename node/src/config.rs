@@ -213,47 +213,55 @@ impl Store {
 pub const SCHEMA: &[Key] = &[
     Key::required("genesis", Kind::Path, "The federation's genesis file."),
     Key::required("key", Kind::Path, "This node's key file."),
-    Key::required("data", Kind::Path, "Folder of the database."),
+    Key::required("data", Kind::Path, "The folder for the node's database."),
     Key::optional(
         "net.dial",
         Kind::TextList,
-        "Endpoints of the federation that are reached elsewhere from here, such as through a NAT: \
-         NAMED=DIALLED.",
+        "Other addresses for nodes that you reach through a NAT or tunnel, each as \
+         REGISTERED=ACTUAL.",
     ),
     Key::required(
         "gossip.listen",
         Kind::Text,
-        "ZeroMQ endpoint for peers, such as tcp://0.0.0.0:17000.",
+        "The endpoint that other nodes connect to, such as tcp://0.0.0.0:17000.",
     ),
     Key::with_default(
         "gossip.join",
         Kind::Bool,
         "false",
-        "Whether this node joins later than the genesis.",
+        "Whether this node joins an existing federation, rather than being in its genesis file.",
     ),
     Key::required(
         "bus.listen",
         Kind::Text,
-        "ZeroMQ endpoint of the publisher.",
+        "The ZeroMQ endpoint that publishes events to machines and other clients.",
     ),
     Key::required(
         "bus.door",
         Kind::Text,
-        "ZeroMQ endpoint for replay and submission.",
+        "The ZeroMQ endpoint of the RPC socket, where clients replay events and submit actions.",
     ),
     Key::required(
         "api.listen",
         Kind::SocketAddress,
-        "gRPC address; without TLS only loopback.",
+        "The address of the gRPC API. Without TLS, it must be a loopback address.",
     ),
-    Key::optional("api.tls_certificate", Kind::Path, "PEM certificate chain."),
-    Key::optional("api.tls_key", Kind::Path, "PEM private key."),
+    Key::optional(
+        "api.tls_certificate",
+        Kind::Path,
+        "The TLS certificate chain, as a PEM file.",
+    ),
+    Key::optional(
+        "api.tls_key",
+        Kind::Path,
+        "The TLS private key, as a PEM file.",
+    ),
     Key::with_default(
         "api.readers",
         Kind::Choice(&["everybody", "known"]),
         "everybody",
-        "Who may read members, tabs, vends and the books: everybody who reaches the API, or those \
-         whom they concern, and operators, copayers, staff and auditors, by their keys.",
+        "Who may read members, tabs, sales and the books. `everybody` is anyone who can reach the \
+         API. With `known`, readers must authenticate and see only what they are allowed to.",
     ),
     WEB[0],
     WEB[1],
@@ -283,14 +291,14 @@ pub const SCHEMA: &[Key] = &[
     Key::optional(
         "partners.listen",
         Kind::SocketAddress,
-        "Address for the nodes of partner federations, which show their node keys over TLS; without it \
-         this node carries no letters.",
+        "The address that partner federations connect to, over TLS with their node keys. If unset, \
+         this node exchanges no messages with partners.",
     ),
     Key::with_default(
         "chains.run",
         Kind::Bool,
         "true",
-        "Whether this node runs the further chains that name it.",
+        "Whether this node runs the side chains assigned to it.",
     ),
     VAULT[0],
     VAULT[1],
@@ -343,7 +351,8 @@ pub const SCHEMA: &[Key] = &[
     Key::optional(
         "price.fixed",
         Kind::TextList,
-        "Fixed rates, CURRENCY:PRICE of one bitcoin, such as EUR:60000.50 or JPY:10000000.",
+        "Fixed prices of one bitcoin, each as CURRENCY:PRICE, such as EUR:60000.50 or \
+         JPY:10000000.",
     ),
     Key::with_default(
         "price.poll_s",
@@ -352,7 +361,7 @@ pub const SCHEMA: &[Key] = &[
             max: 86_400,
         },
         "60",
-        "Seconds between polls.",
+        "Seconds between requests to the exchange rate sources.",
     ),
     Key::with_default(
         "price.age_ms_max",
@@ -361,7 +370,8 @@ pub const SCHEMA: &[Key] = &[
             max: 86_400_000,
         },
         "300000",
-        "Oldest usable quote, by its own time where the answer has one, else by when it came.",
+        "The maximum age of a rate in milliseconds, counted from its timestamp or, if it has none, \
+         from its arrival.",
     ),
     Key::with_default(
         "price.spread_bps_max",
@@ -370,23 +380,23 @@ pub const SCHEMA: &[Key] = &[
             max: 10_000,
         },
         "200",
-        "Largest distance from the median, basis points.",
+        "How far a source's rate may be from the median, in basis points (100 is 1%).",
     ),
     Key::optional(
         "price.source",
         Kind::Tables(PRICE_SOURCE),
-        "HTTP JSON price sources.",
+        "Exchange rate sources that serve JSON over HTTP.",
     ),
     Key::required(
         "log.dir",
         Kind::Path,
-        "Folder of the hash-chained event log.",
+        "The folder for the hash-chained event log.",
     ),
     Key::with_default(
         "check.threads",
         Kind::Integer { min: 0, max: 8 },
         "0",
-        "Threads that check peers' signatures; 0 for as many as there are cores.",
+        "How many threads verify other nodes' signatures, or 0 for one per core.",
     ),
     Key::with_default(
         "store.keep_blocks",
@@ -395,7 +405,8 @@ pub const SCHEMA: &[Key] = &[
             max: COUNT_MAX,
         },
         "1000000",
-        "Last blocks that are kept once peers can take over the state behind the others; 0 for all.",
+        "How many recent blocks to keep, or 0 for all. Older blocks are deleted only once a \
+         snapshot covers them.",
     ),
     Key::with_default(
         "store.keep_days",
@@ -404,7 +415,7 @@ pub const SCHEMA: &[Key] = &[
             max: 36_500,
         },
         "0",
-        "Days after which blocks are deleted, even if they are among the last `keep_blocks`; 0 for never.",
+        "Delete blocks after this many days, even within `keep_blocks`. 0 means no age limit.",
     ),
     Key::with_default(
         "store.state_every_s",
@@ -413,8 +424,8 @@ pub const SCHEMA: &[Key] = &[
             max: 86_400,
         },
         "600",
-        "Seconds of consensus time between states kept for peers, the same on all nodes; 0 behind \
-         every seal.",
+        "Seconds of consensus time between snapshots that other nodes can copy, or 0 for one after \
+         every epoch. Use the same value on all nodes.",
     ),
     Key::with_default(
         "store.reserve_mib",
@@ -423,8 +434,8 @@ pub const SCHEMA: &[Key] = &[
             max: 1_048_576,
         },
         "128",
-        "MiB that must be free on the disk for new work to be taken; a twentieth of the disk, at \
-         most 2048, where that is more.",
+        "The node refuses new work if fewer MiB than this are free. It always reserves at least 5% \
+         of the disk or 2048 MiB, whichever is less.",
     ),
     Key::with_default(
         "store.snapshot_gap",
@@ -433,7 +444,7 @@ pub const SCHEMA: &[Key] = &[
             max: COUNT_MAX,
         },
         "20000",
-        "Blocks behind which this node takes over a state instead of fetching all of them.",
+        "How many blocks this node may fall behind before it copies a snapshot to catch up.",
     ),
 ];
 

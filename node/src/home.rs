@@ -29,7 +29,7 @@ const PRIVATE: Replacement = Replacement {
 /// The `--config` of every command.
 #[derive(Clone, Debug, clap::Args)]
 pub struct SettingsArg {
-    /// The configuration file [default: node.toml in $DCTRL_NODE_HOME, /etc/dctrl, /var/lib/dctrl or
+    /// The settings file [default: node.toml in $DCTRL_NODE_HOME, /etc/dctrl, /var/lib/dctrl or
     /// ~/.local/share/dctrl]
     #[arg(long, env = "DCTRL_NODE_CONFIG", global = true)]
     config: Option<PathBuf>,

@@ -21,7 +21,11 @@ use dctrl_telemetry::{Journal, Redacting};
 
 /// One node of a DCTRL federation.
 #[derive(Debug, Parser)]
-#[command(name = "dctrl-node", version, about)]
+#[command(
+    name = "dctrl-node",
+    version,
+    about = "Run the server for your club's vending machines, doors, dues and balances"
+)]
 struct Arguments {
     #[command(subcommand)]
     command: Command,
@@ -32,7 +36,8 @@ struct Arguments {
 
 #[derive(Debug, Subcommand)]
 enum Command {
-    /// Run the node until SIGTERM or Ctrl-C. Without settings, print a link that sets it up in the browser.
+    /// Run the node until SIGTERM or Ctrl-C. On a new server, print a link for setting it up in the
+    /// browser.
     Run {
         #[command(flatten)]
         config: SettingsArg,
@@ -47,17 +52,17 @@ enum Command {
     },
     /// Set up a new server without a browser: start a club, or join a federation.
     Setup(Box<setup::SetupCommand>),
-    /// Let this running node go on as the only voter, when the others are lost for good.
+    /// Make this running node the only voter, when the others are permanently lost.
     TakeOver {
-        /// Do it. Without this, only the consequences are printed.
+        /// Go ahead. Without this flag, the command only prints what would happen.
         #[arg(long)]
         yes: bool,
         #[command(flatten)]
         config: SettingsArg,
     },
-    /// Drop what this running node has dated in the future, after its clock was corrected.
+    /// Discard this running node's future-dated history, after you have corrected its clock.
     Rewind {
-        /// Do it. Without this, only the consequences are printed.
+        /// Go ahead. Without this flag, the command only prints what would happen.
         #[arg(long)]
         yes: bool,
         #[command(flatten)]
@@ -76,36 +81,41 @@ enum Command {
         #[arg(long)]
         key: PathBuf,
     },
-    /// Check the settings, keys, ports and folders, and say what would keep the node from starting.
+    /// Check the settings, keys, ports and folders for problems that would prevent a start.
     Check {
         #[command(flatten)]
         config: SettingsArg,
     },
-    /// Print a link that signs a browser in to the pages, once.
+    /// Print a single-use sign-in link for the browser.
     SignIn(dctrl_node::sign_in::SignInCommand),
-    /// Say that no other disk of this stopped node will ever run again. A node on another disk asks the
-    /// others for its seat by itself; this is for when too few others are left to answer. A sole
-    /// voter then goes on alone, and skips the numbers and addresses that its old disk may have given out.
+    /// Confirm that no other copy of this stopped node will ever run again.
+    ///
+    /// A node on a new disk normally asks the other nodes to accept it. Use this command if too few
+    /// of them are left. A sole voter then continues alone, and skips the numbers and addresses
+    /// that its old disk may have issued.
     Vouch {
         #[command(flatten)]
         config: SettingsArg,
     },
-    /// Approve voiding an action or deadline that makes every node stop with a panic.
+    /// Approve voiding an action or deadline that crashes every node.
     Void(dctrl_node::void::VoidCommand),
-    /// Show a stopped node's folder, or keep a checked copy of the federation's state as an auditor.
+    /// Browse a stopped node's data, or keep a verified copy of the federation's state as an
+    /// auditor.
     #[command(visible_alias = "inspect")]
     ReadOnly(dctrl_node::read_only::ReadOnly),
-    /// Write an encrypted, complete backup now. The node may run meanwhile.
+    /// Create a complete, encrypted backup now. The node can keep running.
     Backup {
-        /// Write a plain copy into this new folder instead. It holds the node's key, but not the vault's.
+        /// Write an unencrypted copy to this new folder instead. It contains the node's key, but
+        /// not the vault's key.
         folder: Option<PathBuf>,
         #[command(flatten)]
         config: SettingsArg,
-        /// Leave out what the other nodes have, too.
+        /// Leave out the data that other nodes also have.
         #[arg(long, requires = "folder")]
         without_data: bool,
     },
-    /// Put a backup where the settings say; without settings, those of the backup are taken.
+    /// Restore a backup to the folders in your settings. If you have no settings, the backup's are
+    /// used.
     Restore {
         /// The backup file or folder. The recovery key is asked for, or read from standard input.
         #[arg(value_name = "BACKUP")]
@@ -113,7 +123,7 @@ enum Command {
         #[command(flatten)]
         config: SettingsArg,
     },
-    /// Unseal the running node's vault, and keep secrets in it.
+    /// Unseal the running node's vault and manage its secrets.
     Vault {
         #[command(flatten)]
         config: SettingsArg,
@@ -133,14 +143,14 @@ enum Command {
     LightningProcess,
     /// Print every setting with its meaning and default.
     Settings,
-    /// Run one notifier alone, beside a node, by the same code.
+    /// Run one of the node's workers as a separate process.
     Effect {
-        /// Which one.
+        /// The worker to run.
         effect: EffectName,
         #[command(flatten)]
         config: SettingsArg,
     },
-    /// Look at a stopped node's data, or set damaged data aside.
+    /// Check or repair a stopped node's data.
     #[command(subcommand)]
     Db(Db),
     /// Print the name of every crash point that a node may pass, for campaigns.
@@ -156,17 +166,17 @@ enum Command {
     Opaque(opaque::Arguments),
     /// Serve a simulated bitcoin chain for demonstrations and tests.
     SimChain {
-        /// Address of its gRPC service.
+        /// The address of its gRPC service.
         #[arg(long)]
         listen: SocketAddr,
-        /// Mine a block in this interval; without it only on demand.
+        /// Milliseconds between blocks. By default, blocks are mined only on demand.
         #[arg(long)]
         block_every_ms: Option<u64>,
-        /// Keep the chain in this file; without it, the chain ends with the process.
+        /// Save the chain in this file. Otherwise, it is lost when the process exits.
         #[arg(long)]
         file: Option<PathBuf>,
     },
-    /// Write man pages and completions below a folder, such as ~/.local/share.
+    /// Write man pages and shell completions to a folder, such as ~/.local/share.
     Manual {
         /// The folder.
         share: PathBuf,
@@ -175,29 +185,30 @@ enum Command {
 
 #[derive(Debug, Subcommand)]
 enum Db {
-    /// Name every damage: exit code 0 sound, 1 damaged, 2 nothing can be said.
+    /// Report any damage. The exit code is 0 if the data is intact, 1 if it is damaged, and 2 if it
+    /// could not be checked.
     Check {
         /// The node's data folder.
         data: PathBuf,
-        /// The folder of its logs, too, where its effects keep files.
+        /// Also include this log folder, where the node's workers keep their files.
         #[arg(long)]
         log: Option<PathBuf>,
         /// Print one JSON object.
         #[arg(long)]
         json: bool,
     },
-    /// Set damaged data aside; the node fetches them from its peers when it is
-    /// started. Nothing is deleted.
+    /// Set damaged data aside, without deleting anything. The node fetches it from other nodes at
+    /// its next start.
     Repair {
         /// The node's data folder.
         data: PathBuf,
-        /// The folder of its logs, too, where its effects keep files.
+        /// Also include this log folder, where the node's workers keep their files.
         #[arg(long)]
         log: Option<PathBuf>,
         /// Print one JSON object.
         #[arg(long)]
         json: bool,
-        /// Set everything of the data folder aside although it looks sound.
+        /// Set everything in the data folder aside, even if it looks intact.
         #[arg(long)]
         all: bool,
     },

@@ -29,24 +29,24 @@ pub(crate) const MARK: &str = "read-only";
 /// What it shows, and where.
 #[derive(Debug, Args)]
 pub struct ReadOnly {
-    /// The data folder: a stopped node's, or with --from an empty one or that of the last run.
+    /// A stopped node's data folder. With --from, an empty folder or the one from the last run.
     data: PathBuf,
-    /// Follow this node's API, such as https://node.example.org:17003; may be repeated.
+    /// Follow this node's API, such as https://node.example.org:17003. May be repeated.
     #[arg(long, value_name = "URL", requires_all = ["genesis", "key"])]
     from: Vec<String>,
-    /// The federation's genesis file, which is all that is believed.
+    /// The federation's genesis file, against which everything is verified.
     #[arg(long, requires = "from")]
     genesis: Option<PathBuf>,
     /// The key file of an auditor.
     #[arg(long, requires = "from")]
     key: Option<PathBuf>,
-    /// PEM certificate of who has signed the nodes' certificates.
+    /// The CA certificate (PEM) for verifying the nodes' certificates.
     #[arg(long, requires = "from")]
     tls_authority: Option<PathBuf>,
-    /// Address of gRPC. It shows everything to everybody, so only loopback.
+    /// The address of the gRPC API. It has no access control, so it must be a loopback address.
     #[arg(long, default_value = "127.0.0.1:17903")]
     listen: SocketAddr,
-    /// Address of the pages below /chain; likewise.
+    /// The loopback address of the explorer, which is served at /chain.
     #[arg(long, default_value = "127.0.0.1:17904")]
     pages: SocketAddr,
 }

@@ -50,13 +50,13 @@ const NAME_MAX: usize = 60;
 #[derive(Clone, Copy, Debug, clap::Args)]
 #[command(next_help_heading = "For a server that is not set up yet")]
 pub struct Ports {
-    /// The address on which others reach it.
+    /// The IP address to listen on.
     #[arg(long, env = "DCTRL_NODE_BIND", default_value = "0.0.0.0")]
     bind: IpAddr,
     /// The first of its five ports. Other nodes and machines use the first three.
     #[arg(long, env = "DCTRL_NODE_PORT", default_value = "17000", value_parser = clap::value_parser!(u16).range(1..=65_000))]
     port: u16,
-    /// The port of its pages [default: 443, or 8443 if that cannot be used]
+    /// The HTTPS port of its web pages [default: 443, or 8443 if that cannot be used]
     #[arg(long, env = "DCTRL_NODE_HTTPS_PORT")]
     https_port: Option<u16>,
 }

@@ -34,7 +34,7 @@ pub struct SignInCommand {
     /// Their member id, unless they are one of the founders.
     #[arg(long, value_name = "ID")]
     member: Option<String>,
-    /// For how many hours the link works.
+    /// How many hours the link is valid for.
     #[arg(long, default_value = "1", value_parser = clap::value_parser!(u64).range(1..=HOURS_MAX))]
     hours: u64,
 }

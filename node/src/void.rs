@@ -14,7 +14,7 @@ pub struct VoidCommand {
     /// The step that the node named when it stopped, such as action/NAME/ID. Leave out the id to
     /// approve every step of that kind which panics. Without a step, the approvals are listed.
     step: Option<String>,
-    /// Take the approval back.
+    /// Withdraw the approval.
     #[arg(long, requires = "step")]
     undo: bool,
     #[command(flatten)]

@@ -21,24 +21,38 @@ pub(super) const SENSOR: &[Key] = &[
     Key::required(
         "name",
         Kind::Text,
-        "Name in reports, such as `tilt`. A door has `exit` and `contact`.",
+        "The sensor's name in reports, such as `tilt`. A door uses `exit` and `contact`.",
     ),
-    Key::optional("line", LINE, "Offset of its line on `actuator.chip`."),
+    Key::optional("line", LINE, "Its GPIO line on `actuator.chip`."),
     Key::optional(
         "file",
         Kind::Path,
-        "Or a file with one whole number. With neither, a driver or `sensor_lines` tells it.",
+        "A file containing one whole number, instead of `line`. If neither is set, a driver or \
+         `sensor_lines` must supply the readings.",
     ),
-    Key::with_default("active_low", Kind::Bool, "false", "Whether low means 1."),
+    Key::with_default(
+        "active_low",
+        Kind::Bool,
+        "false",
+        "Whether a low level reads as 1.",
+    ),
     Key::with_default(
         "decimals",
         Kind::Integer { min: 0, max: 9 },
         "0",
-        "Of its value: 3 for the kernel's temperatures.",
+        "Decimal places in the raw number, such as 3 for the kernel's temperatures.",
     ),
-    Key::optional("unit", Kind::Text, "For people, such as °C."),
-    Key::optional("above", BOUND, "More whole units than this are an alarm."),
-    Key::optional("below", BOUND, "Fewer whole units than this are an alarm."),
+    Key::optional("unit", Kind::Text, "The unit to display, such as °C."),
+    Key::optional(
+        "above",
+        BOUND,
+        "A reading above this, in whole units, raises an alarm.",
+    ),
+    Key::optional(
+        "below",
+        BOUND,
+        "A reading below this, in whole units, raises an alarm.",
+    ),
     Key::with_default(
         "for_s",
         Kind::Integer {
@@ -46,20 +60,24 @@ pub(super) const SENSOR: &[Key] = &[
             max: 86_400,
         },
         "0",
-        "But only after so many seconds.",
+        "How many seconds a reading must stay out of range before the alarm.",
     ),
     Key::with_default(
         "stops_sales",
         Kind::Bool,
         "false",
-        "Whether nothing is sold or dispensed during its alarm.",
+        "Whether the machine stops selling and dispensing during the alarm.",
     ),
 ];
 
 pub(super) const DRIVER: &[Key] = &[
-    Key::required("name", Kind::Text, "Name in reports, such as `coins`."),
-    Key::required("program", Kind::Path, "The driver."),
-    Key::optional("arguments", Kind::TextList, "What it is started with."),
+    Key::required(
+        "name",
+        Kind::Text,
+        "A unique name, used in reports, such as `coins`.",
+    ),
+    Key::required("program", Kind::Path, "The program to run."),
+    Key::optional("arguments", Kind::TextList, "The program's arguments."),
     Key::with_default(
         "silence_ms",
         Kind::Integer {
@@ -67,12 +85,12 @@ pub(super) const DRIVER: &[Key] = &[
             max: 600_000,
         },
         "5000",
-        "After so long without an answer it is started anew.",
+        "The driver is restarted if it does not answer for this long.",
     ),
     Key::optional(
         "currency",
         Kind::Text,
-        "Of the coins and notes that it takes, such as EUR.",
+        "The currency of the cash that it accepts, such as EUR. Only one driver may have one.",
     ),
     BITS,
     REVERSED,

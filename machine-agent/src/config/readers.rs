@@ -17,18 +17,19 @@ pub(super) const READER: &[Key] = &[
     Key::optional(
         "d0",
         LINE,
-        "For wiegand: the line of zeros on `actuator.chip`.",
+        "For `wiegand`: the GPIO line of the D0 wire, on `actuator.chip`.",
     ),
-    Key::optional("d1", LINE, "For wiegand: the line of ones."),
+    Key::optional("d1", LINE, "For `wiegand`: the GPIO line of the D1 wire."),
     Key::optional(
         "device",
         Kind::Path,
-        "For keyboard: an event device, best one of /dev/input/by-id. For serial: a port or FIFO.",
+        "For `keyboard`: an event device, preferably in /dev/input/by-id. For `serial`: a port or \
+         FIFO.",
     ),
     Key::optional(
         "name",
         Kind::Text,
-        "For pcsc: a part of the reader's name, such as ACR122U, if there are several.",
+        "For `pcsc`: part of the reader's name, such as ACR122U, if there are several readers.",
     ),
     Key::with_default(
         "baud",
@@ -37,13 +38,14 @@ pub(super) const READER: &[Key] = &[
             max: 4_000_000,
         },
         "9600",
-        "For serial: its speed, with 8 bits, no parity and one stop bit.",
+        "For `serial`: the speed. The port uses 8 data bits, no parity and one stop bit.",
     ),
     Key::with_default(
         "format",
         Kind::Choice(&["decimal", "hex", "keys", "barcode"]),
         "decimal",
-        "For keyboard and serial: how it writes a fob's number; keys for a keypad on which people type; barcode for a barcode scanner.",
+        "For `keyboard` and `serial`: how the reader sends a fob's number. Use `keys` for a keypad \
+         and `barcode` for a scanner.",
     ),
     BITS,
     REVERSED,
@@ -53,13 +55,14 @@ pub(super) const BITS: Key = Key::with_default(
     "bits",
     Kind::Text,
     "all",
-    "Which part of a fob's number counts, such as last-24 or first-32.",
+    "Which part of a fob's number to use: `all`, or 16 to 64 bits, such as `last-24` or \
+     `first-32`.",
 );
 pub(super) const REVERSED: Key = Key::with_default(
     "reversed",
     Kind::Bool,
     "false",
-    "Whether the bytes of that part are put in reverse order.",
+    "Whether to reverse the byte order of that part.",
 );
 
 /// The setting `bits`.

@@ -16,17 +16,26 @@ pub(super) const LINE: Kind = Kind::Integer {
 };
 
 const SLOT: &[Key] = &[
-    Key::required("name", Kind::Text, "The slot's name in the ledger."),
+    Key::required(
+        "name",
+        Kind::Text,
+        "The slot's name, as on the admin pages: 1 to 16 letters, digits and hyphens.",
+    ),
     Key::optional(
         "line",
         LINE,
-        "For gpio: offset of its line on the chip; `actuator.line` where it is not said.",
+        "For `gpio`: the motor's GPIO line. Defaults to `actuator.line`.",
     ),
-    Key::with_default("pulse_ms", PULSE, "200", "Length of a pulse, milliseconds."),
+    Key::with_default(
+        "pulse_ms",
+        PULSE,
+        "200",
+        "The pulse length in milliseconds.",
+    ),
     Key::optional(
         "active_low",
         Kind::Bool,
-        "For gpio: whether low switches this line on; as `actuator.active_low` where it is not said.",
+        "For `gpio`: whether a low level switches the motor on. Defaults to `actuator.active_low`.",
     ),
 ];
 
@@ -34,14 +43,15 @@ const BUTTON: &[Key] = &[
     Key::required(
         "does",
         Kind::Text,
-        "The slot that it chooses, such as A1; or next, previous, choose, back.",
+        "The slot that the button selects, such as A1, or `next`, `previous`, `choose` or `back`.",
     ),
-    Key::required("line", LINE, "Offset of its line on `actuator.chip`."),
+    Key::required("line", LINE, "Its GPIO line on `actuator.chip`."),
     Key::with_default(
         "active_low",
         Kind::Bool,
         "true",
-        "Whether the line is low while it is pressed, as with a button to ground and a pull-up resistor.",
+        "Whether pressing the button pulls the line low, as when it is wired to ground with a \
+         pull-up resistor.",
     ),
 ];
 
@@ -50,24 +60,25 @@ pub const SCHEMA: &[Key] = &[
     Key::optional(
         "pair_with",
         Kind::Text,
-        "URL of a node's pages, such as https://club.example.org. The agent shows a code to enter there, and needs no `genesis`, `key`, `machine` or `fob_key`.",
+        "The URL of the node to pair with, such as https://club.example.org. The agent shows a \
+         code to enter there. Pairing replaces `genesis`, `key`, `machine` and `fob_key`.",
     ),
     Key::optional(
         "genesis",
         Kind::Path,
-        "Genesis of the federation, unless the machine is paired.",
+        "The federation's genesis file. Required without `pair_with`.",
     ),
     Key::optional(
         "key",
         Kind::Path,
-        "Key file of the agent, unless the machine is paired.",
+        "The agent's key file. Required without `pair_with`.",
     ),
     Key::optional(
         "machine",
         Kind::Text,
-        "The machine's id in the ledger, unless it is paired.",
+        "The machine's id. Required without `pair_with`.",
     ),
-    Key::required("journal", Kind::Path, "Folder of the journal."),
+    Key::required("journal", Kind::Path, "The folder for the agent's journal."),
     Key::with_default(
         "journal_bytes_max",
         Kind::Integer {
@@ -75,30 +86,32 @@ pub const SCHEMA: &[Key] = &[
             max: 1 << 24,
         },
         "262144",
-        "Length at which a journal file is exchanged.",
+        "The size in bytes at which a journal file is replaced.",
     ),
     Key::optional(
         "nodes",
         Kind::TextList,
-        "Names of the nodes to talk to; none for all.",
+        "The names of the nodes to connect to. Defaults to all nodes.",
     ),
     Key::optional(
         "dial",
         Kind::TextList,
-        "Endpoints of the federation that are reached elsewhere from here, such as through a NAT: \
-         NAMED=DIALLED.",
+        "Other addresses for nodes that you reach through a NAT or tunnel, each as \
+         REGISTERED=ACTUAL.",
     ),
     Key::with_default(
         "heartbeat_s",
         Kind::Integer { min: 1, max: 3600 },
         "30",
-        "Pause between heartbeats, seconds.",
+        "Seconds between heartbeats. The interval must be shorter than `heartbeat_ms_max` in the \
+         genesis file.",
     ),
     Key::with_default(
         "heartbeat_lease",
         Kind::Bool,
         "true",
-        "Heartbeats that change nothing go to every node, and need no block.",
+        "Whether to use leases: a heartbeat that changes nothing goes directly to every node and \
+         needs no block.",
     ),
     Key::with_default(
         "spacing_ms",
@@ -107,7 +120,7 @@ pub const SCHEMA: &[Key] = &[
             max: 600_000,
         },
         "500",
-        "Least pause between two pulses, milliseconds.",
+        "The minimum pause between pulses, in milliseconds.",
     ),
     Key::with_default(
         "debounce_ms",
@@ -116,47 +129,53 @@ pub const SCHEMA: &[Key] = &[
             max: 10_000,
         },
         "20",
-        "How long a sensor is not listened to after a change.",
+        "How long a sensor is ignored after a change.",
     ),
     Key::optional(
         "sensor_lines",
         Kind::Path,
-        "FIFO or file of lines `<sensor> <value>` that reports are taken from.",
+        "A file or FIFO that supplies sensor readings, one `NAME VALUE` per line.",
     ),
     Key::required(
         "actuator.kind",
         Kind::Choice(&["fake", "script", "gpio", "driver", "none"]),
-        "What moves the goods. With none, the machine is a fridge that people take them from.",
+        "How the machine dispenses products. `fake` is a simulation in which nothing moves. `none` \
+         is for a self-service fridge.",
     ),
     Key::optional(
         "actuator.trace",
         Kind::Path,
-        "For fake: the file that records the line.",
+        "Required for `fake`: the file that records pulses.",
     ),
     Key::with_default(
         "actuator.physics",
         Kind::Choice(&["normal", "jam", "late-drop", "stuck-sensor"]),
         "normal",
-        "For fake: how the machine behaves.",
+        "For `fake`: the behaviour to simulate.",
     ),
     Key::with_default(
         "actuator.late_drop_ms",
         PULSE,
         "100",
-        "For fake with late-drop: how late.",
+        "For `fake` with `late-drop`: how late the product drops.",
     ),
     Key::with_default(
         "actuator.fake_sensor",
         Kind::Bool,
         "false",
-        "For fake: whether there is a drop sensor.",
+        "For `fake`: whether to simulate a drop sensor.",
     ),
-    Key::optional("actuator.script", Kind::Path, "For script: the program."),
+    Key::optional(
+        "actuator.script",
+        Kind::Path,
+        "For `script`: the program to run.",
+    ),
     Key::with_default(
         "actuator.reports_jams",
         Kind::Bool,
         "false",
-        "For script: whether the program or the machine behind it notices when nothing comes out.",
+        "For `script` and `driver`: whether it notices when nothing comes out. Only then are \
+         Lightning buyers promised a refund.",
     ),
     Key::with_default(
         "actuator.script_timeout_ms",
@@ -165,12 +184,12 @@ pub const SCHEMA: &[Key] = &[
             max: 60_000,
         },
         "5000",
-        "For script: how long it may take beyond the pulse.",
+        "For `script`: how long it may run beyond the pulse length.",
     ),
     Key::optional(
         "actuator.driver",
         Kind::Text,
-        "For driver: the name of a [[driver]].",
+        "For `driver`: the name of the [[driver]] that dispenses products.",
     ),
     Key::with_default(
         "actuator.driver_timeout_ms",
@@ -179,48 +198,49 @@ pub const SCHEMA: &[Key] = &[
             max: 60_000,
         },
         "25000",
-        "For driver: how long a vend may take.",
+        "For `driver`: how long dispensing may take.",
     ),
     Key::with_default(
         "actuator.chip",
         Kind::Text,
         "auto",
-        "The GPIO chip, by its label or its path. auto is the header of a Raspberry Pi, or else /dev/gpiochip0.",
+        "The GPIO chip's path, or its label from `gpiodetect`. `auto` finds a Raspberry Pi's \
+         header, whose chip number varies between kernels, and otherwise uses /dev/gpiochip0.",
     ),
     Key::with_default(
         "actuator.interface",
         Kind::Choice(&["auto", "v1", "v2"]),
         "auto",
-        "Version of the kernel's GPIO interface; auto takes the newest that the chip answers.",
+        "The version of the kernel's GPIO interface. `auto` uses the newest that works.",
     ),
     Key::optional(
         "actuator.line",
         LINE,
-        "For gpio: line of every slot that names none itself.",
+        "For `gpio`: the GPIO line for slots that have no `line` of their own.",
     ),
     Key::with_default(
         "actuator.active_low",
         Kind::Bool,
         "false",
-        "For gpio: whether low switches the lines on, as on most relay boards for a Raspberry \
-         Pi; they rest high then.",
+        "For `gpio`: whether a low level switches outputs on, including a door's. Most relay \
+         boards for a Raspberry Pi need this. Idle lines are then high.",
     ),
     Key::with_default(
         "actuator.pulse_ms",
         PULSE,
         "200",
-        "Pulse of every slot, where no [[slot]] names pulses.",
+        "The pulse length for slots from the genesis file. Ignored once any [[slot]] exists.",
     ),
     Key::optional(
         "actuator.sensor_line",
         LINE,
-        "For gpio: the drop sensor's line.",
+        "For `gpio`: the drop sensor's GPIO line.",
     ),
     Key::with_default(
         "actuator.sensor_active_low",
         Kind::Bool,
         "false",
-        "For gpio: whether the drop sensor's line is low while something falls, and rests high.",
+        "For `gpio`: whether the drop sensor's line goes low while a product falls.",
     ),
     Key::with_default(
         "actuator.sensor_wait_ms",
@@ -234,7 +254,8 @@ pub const SCHEMA: &[Key] = &[
     Key::optional(
         "slot",
         Kind::Tables(SLOT),
-        "The slots that may be pulsed; none for all slots of the genesis, on `actuator.line`.",
+        "The machine's slots. If you list none, the agent uses its slots from the genesis file, \
+         all on `actuator.line`.",
     ),
     Key::optional(
         "sensor",
@@ -244,37 +265,39 @@ pub const SCHEMA: &[Key] = &[
     Key::optional(
         "reader",
         Kind::Tables(READER),
-        "Readers of fobs, and keypads.",
+        "Fob readers, keypads and barcode scanners.",
     ),
     Key::optional(
         "fob_key",
         Kind::Path,
-        "The site's key file for fobs; without it no fob counts.",
+        "The club's key file for fobs. Fobs need it, unless the machine is paired.",
     ),
     Key::optional(
         "pin_key",
         Kind::Path,
-        "A key file that vending machines share so that one PIN works at all of them; without it a PIN works only at the machine where it was chosen.",
+        "A key file that vending machines share so that one PIN works at all of them. If unset, a \
+         PIN works only at the machine where it was chosen.",
     ),
     Key::optional(
         "chain",
         Kind::Text,
-        "The further chain that takes the sensors' readings; without it the main one does.",
+        "The side chain for sensor readings. Defaults to the main chain.",
     ),
     Key::optional(
         "driver",
         Kind::Tables(DRIVER),
-        "Programs that speak with vendors' boards.",
+        "Drivers: programs that control hardware such as coin acceptors and vending boards.",
     ),
     Key::optional(
         "door.lock_line",
         LINE,
-        "The line that lets the lock give way. With it the machine is a door.",
+        "The GPIO line that releases the lock. Setting it makes the machine a door, which needs \
+         the actuator `gpio` or `fake`, and cannot have slots or take cash.",
     ),
     Key::optional(
         "door.signal_line",
         LINE,
-        "The line of a buzzer or red light.",
+        "The GPIO line of an optional buzzer or red light.",
     ),
     Key::with_default(
         "door.open_ms",
@@ -283,13 +306,14 @@ pub const SCHEMA: &[Key] = &[
             max: 30_000,
         },
         "5000",
-        "How long the lock gives way.",
+        "How long the door stays unlocked.",
     ),
     Key::with_default(
         "door.can_stay_unlocked",
         Kind::Bool,
         "false",
-        "Whether the lock may give way for hours, when the door is opened to everyone. A strike that is not made for continuous power overheats.",
+        "Whether the lock can safely stay released for hours, while the door is open to everyone. \
+         A strike that is not rated for continuous power will overheat.",
     ),
     Key::with_default(
         "door.ask_ms",
@@ -298,7 +322,7 @@ pub const SCHEMA: &[Key] = &[
             max: 10_000,
         },
         "1500",
-        "How long the federation's answer is awaited before the list decides.",
+        "How long to wait for the nodes before the door uses its offline list.",
     ),
     Key::with_default(
         "door.held_s",
@@ -307,57 +331,59 @@ pub const SCHEMA: &[Key] = &[
             max: 86_400,
         },
         "60",
-        "After so many seconds a door that stands open is an alarm; 0 for never.",
+        "Seconds before a door left open raises an alarm, or 0 for never.",
     ),
     Key::with_default(
         "door.clock",
         Kind::Text,
         "/sys/class/rtc/rtc0/since_epoch",
-        "The battery clock: a file with seconds since 1970.",
+        "The file that gives the battery-backed clock's time, in seconds since 1970.",
     ),
     Key::with_default(
         "screen",
         Kind::Choice(&["none", "page", "terminal"]),
         "none",
-        "What people see: nothing, a page for a browser on this machine, or text on this terminal.",
+        "The buyers' screen. `page` serves a web page to a browser on this machine, and `terminal` \
+         shows text in the agent's terminal.",
     ),
     Key::with_default(
         "language",
         Kind::Text,
         "en",
-        "The screen's language, as a code such as de. On a page, buyers can choose another.",
+        "The screen's language, such as `de`. With `page`, buyers can choose another. An unknown \
+         code is refused with a list of the known ones.",
     ),
     Key::with_default(
         "screen_listen",
         Kind::SocketAddress,
         "127.0.0.1:8088",
-        "For page: a loopback address, which the browser shows.",
+        "For `page`: the loopback address to open in the browser.",
     ),
     Key::optional(
         "screen_accent",
         Kind::Text,
-        "For page: the site's colour, such as #0b5d4b.",
+        "For `page`: the colour of buttons, such as #0b5d4b.",
     ),
     Key::optional(
         "screen_pictures",
         Kind::Path,
-        "For page: folder of pictures named by product, such as club-mate.webp; read at the start.",
+        "For `page`: a folder of pictures named by product id, such as club-mate.webp. It is read \
+         at start-up.",
     ),
     Key::optional(
         "screen_pages",
         Kind::Text,
-        "URL of a node's pages, such as https://mate.example.org, with which a phone takes a claim \
-         code along.",
+        "A node's URL, such as https://mate.example.org, for claim code links and product photos.",
     ),
     Key::optional(
         "button",
         Kind::Tables(BUTTON),
-        "Buttons of the machine that are wired to GPIO lines.",
+        "Buttons that are wired to GPIO lines.",
     ),
     Key::optional(
         "button_lines",
         Kind::Path,
-        "FIFO or file of lines `<slot or word> 1` that presses are taken from, each followed by \
-         one with 0.",
+        "A file or FIFO that supplies button presses as lines: `NAME 1` when pressed, then `NAME \
+         0` when released. NAME is the same as `does` in a [[button]].",
     ),
 ];

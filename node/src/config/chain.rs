@@ -167,22 +167,21 @@ fn unfit(field: impl Into<String>, problem: &str) -> ChainError {
 
 const _: () = assert!(BACKENDS_MAX >= 2, "one backend cannot replace another");
 
-const URL: &str = "URL of the RPC, the Esplora API or the simulated chain; ssl://HOST:PORT or \
-                   tcp://HOST:PORT of Electrum.";
-const CERTIFICATE: &str = "PEM file with the certificate of an ssl:// Electrum server that has signed \
-                           its own. No other certificate is then accepted.";
-const COOKIE: &str = "Cookie file of bitcoind's RPC.";
-const USER: &str = "User of the RPC, where there is no cookie, or of the Esplora server.";
-const PASSWORD: &str = "Password of that user.";
-const RAWTX: &str = "Endpoint of bitcoind's -zmqpubrawtx, such as tcp://127.0.0.1:28332: tells of \
-                     payments at once, and of what replaces them.";
-const HASHBLOCK: &str = "Endpoint of bitcoind's -zmqpubhashblock, which may be the same one: tells of \
-                         blocks at once.";
-const SEQUENCE: &str = "Endpoint of bitcoind's -zmqpubsequence, which may be the same one: tells of \
-                        payments that leave the mempool for any reason.";
+const URL: &str = "The backend's URL. For Electrum, use ssl://HOST:PORT or tcp://HOST:PORT.";
+const CERTIFICATE: &str = "The self-signed certificate (PEM) of an ssl:// Electrum server. If set, \
+                           no other certificate is accepted.";
+const COOKIE: &str = "The cookie file for bitcoind's RPC.";
+const USER: &str = "The user name for Esplora, or for bitcoind if `cookie` is unset.";
+const PASSWORD: &str = "The password for `user`.";
+const RAWTX: &str = "bitcoind's -zmqpubrawtx endpoint, such as tcp://127.0.0.1:28332. It reports \
+                     payments and their replacements immediately.";
+const HASHBLOCK: &str = "bitcoind's -zmqpubhashblock endpoint, which reports new blocks \
+                         immediately. It may be the same as `zmq_rawtx`.";
+const SEQUENCE: &str = "bitcoind's -zmqpubsequence endpoint, which reports payments that leave the \
+                        mempool. It may be the same as `zmq_rawtx`.";
 
 const ROW: &[Key] = &[
-    Key::required("kind", Kind::Choice(KINDS), "What it is."),
+    Key::required("kind", Kind::Choice(KINDS), "The type of backend."),
     Key::required("url", Kind::Text, URL),
     Key::optional("certificate", Kind::Path, CERTIFICATE),
     Key::optional("cookie", Kind::Path, COOKIE),
@@ -198,8 +197,8 @@ pub(super) const KEYS: [Key; 10] = [
     Key::optional(
         "chain.backend",
         Kind::ChoiceOrTables(KINDS, ROW),
-        "Required if the federation has a wallet. The bitcoin backend, whose place the keys below say; or rows [[chain.backend]] in order \
-         of preference, each with all its keys.",
+        "The bitcoin backend, required if the federation has a wallet. Set one in [chain], or list \
+         several as [[chain.backend]] in order of preference, each with its own settings.",
     ),
     Key::optional("chain.url", Kind::Text, URL),
     Key::optional("chain.certificate", Kind::Path, CERTIFICATE),
@@ -213,6 +212,6 @@ pub(super) const KEYS: [Key; 10] = [
         "chain.disagree_grace_s",
         Kind::Integer { min: 0, max: 3_600 },
         "60",
-        "Seconds for which two backends may differ before payouts are held.",
+        "How many seconds two backends may disagree before payouts are put on hold.",
     ),
 ];

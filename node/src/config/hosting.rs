@@ -45,84 +45,96 @@ pub(super) const KEYS: [Key; 17] = [
     Key::optional(
         "addons.sites",
         Kind::TextList,
-        "The sites whose add-ons this node runs; without them none.",
+        "The clubs whose add-ons this node runs. If unset, it runs none.",
     ),
     Key::optional(
         "addons.engine",
         Kind::Path,
-        "Socket of Docker Engine or Podman, such as /run/docker.sock; without it there are no containers.",
+        "The socket of Docker Engine or Podman, such as /run/docker.sock. Containers need it.",
     ),
     Key::optional(
         "addons.images",
         Kind::TextList,
-        "Repositories whose images may run; one that ends in / allows all below it.",
+        "The repositories whose images may run. An entry ending in / allows everything below it.",
     ),
     Key::with_default(
         "addons.network",
         Kind::Bool,
         "false",
-        "Whether containers that ask for it reach the outside, and with it the own network.",
+        "Whether containers may have network access if they ask for it. This includes your local \
+         network.",
     ),
     Key::optional(
         "addons.firecracker",
         Kind::Path,
-        "Firecracker, where it is not in PATH.",
+        "The Firecracker program, if it is not in PATH.",
     ),
-    Key::optional("addons.qemu", Kind::Path, "QEMU, where it is not in PATH."),
+    Key::optional(
+        "addons.qemu",
+        Kind::Path,
+        "The QEMU program, if it is not in PATH.",
+    ),
     Key::with_default(
         "addons.kvm",
         Kind::Bool,
         "true",
-        "Whether micro-VMs use /dev/kvm; without it QEMU emulates.",
+        "Whether micro-VMs use /dev/kvm. Otherwise, QEMU emulates the processor.",
     ),
     count(
         "addons.memory_mib_max",
         1 << 20,
         "1024",
-        "Memory of all add-ons together.",
+        "The memory limit for all add-ons together, in MiB.",
     ),
     count(
         "addons.cpu_percent_max",
         1 << 20,
         "200",
-        "Processor time of all add-ons together; 100 is one core.",
+        "The CPU limit for all add-ons together, where 100 is one core.",
     ),
     Key::optional(
         "files.dir",
         Kind::Path,
-        "Folder of the sites' files; `files` in log.dir where it is not named.",
+        "The folder for the clubs' files. Defaults to `files` in `log.dir`.",
     ),
     count(
         "files.mib_max",
         1 << 30,
         "4096",
-        "MiB of files that this node keeps at most.",
+        "The size limit for all files together, in MiB.",
     ),
     Key::optional(
         "telemetry.listen",
         Kind::SocketAddress,
-        "Address of /metrics, which takes no login. Beyond loopback it has the API's certificate.",
+        "The address that serves /metrics, without authentication. Unless it is a loopback \
+         address, it uses the API's certificate.",
     ),
     count(
         "telemetry.keep_days",
         3_650,
         "14",
-        "Days for which lines of the log are kept.",
+        "How many days to keep the node's log.",
     ),
-    count("telemetry.keep_mib", 1 << 20, "256", "MiB of them at most."),
+    count(
+        "telemetry.keep_mib",
+        1 << 20,
+        "256",
+        "The size limit for the node's log, in MiB.",
+    ),
     Key::optional(
         "database.url",
         Kind::Text,
-        "Where machine events and the log are written, such as postgresql://dctrl@127.0.0.1/dctrl.",
+        "A PostgreSQL database that receives machine events and the log, such as \
+         postgresql://dctrl@127.0.0.1/dctrl.",
     ),
     Key::optional(
         "database.password_file",
         Kind::Path,
-        "File with its password.",
+        "A file containing the database password.",
     ),
     Key::optional(
         "database.authority",
         Kind::Path,
-        "PEM certificate of who has signed its certificate, if that is no public authority.",
+        "The CA certificate (PEM) for verifying the database server, if it uses a private CA.",
     ),
 ];

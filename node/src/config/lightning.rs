@@ -34,22 +34,24 @@ pub(super) const KEYS: [Key; 9] = [
     Key::optional(
         "lightning.folder",
         Kind::Path,
-        "Switches the built-in Lightning node on: the folder of its keys and channels, outside of data.",
+        "The folder for the built-in Lightning node's keys and channels, outside the data folder. \
+         Setting it switches that node on.",
     ),
     Key::optional(
         "lightning.listen",
         Kind::SocketAddress,
-        "Where other Lightning nodes reach it, such as 0.0.0.0:9735; without it, it only calls them.",
+        "The address that other Lightning nodes connect to, such as 0.0.0.0:9735. If unset, there \
+         are only outgoing connections.",
     ),
     Key::optional(
         "lightning.provider",
         Kind::Text,
-        "A Lightning service provider that sells it channels by LSPS1, as KEY@HOST:PORT.",
+        "A Lightning service provider (LSPS1) to buy channels from, as KEY@HOST:PORT.",
     ),
     Key::optional(
         "lightning.provider_token",
         Kind::Text,
-        "A discount or access code of that provider.",
+        "A discount or access code for that provider.",
     ),
     Key::optional(
         "lightning.gossip_url",
@@ -59,13 +61,15 @@ pub(super) const KEYS: [Key; 9] = [
     Key::optional(
         "lightning.lnd",
         Kind::Text,
-        "In its place an LND: the URL of its REST API, such as https://127.0.0.1:8080.",
+        "To use LND instead of the built-in node, the URL of its REST API, such as \
+         https://127.0.0.1:8080.",
     ),
-    Key::optional("lightning.certificate", Kind::Path, "That LND's tls.cert."),
+    Key::optional("lightning.certificate", Kind::Path, "LND's tls.cert file."),
     Key::optional(
         "lightning.macaroon",
         Kind::Path,
-        "A macaroon of it with invoices:read, invoices:write, info:read, offchain:read and onchain:read.",
+        "An LND macaroon with invoices:read, invoices:write, info:read, offchain:read and \
+         onchain:read.",
     ),
     Key::with_default(
         "lightning.low_sats",
@@ -74,6 +78,6 @@ pub(super) const KEYS: [Key; 9] = [
             max: 1_000_000_000_000,
         },
         "50000",
-        "The operator is told when less than this can come in.",
+        "The node warns you when it can receive fewer sats than this.",
     ),
 ];

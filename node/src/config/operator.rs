@@ -48,23 +48,24 @@ pub(super) const KEYS: [Key; 12] = [
     Key::optional(
         "operator.key",
         Kind::Path,
-        "Key file of the person who runs this node. Only they open the page \"This server\", and `dctrl-node sign-in` signs them in.",
+        "The key file of the operator, who runs this node. Only they can open the page \"This \
+         server\", and `dctrl-node sign-in` signs them in.",
     ),
     Key::optional(
         "operator.member",
         Kind::Text,
-        "Their member id, unless they are one of the founders.",
+        "The operator's member id. Founders do not need it.",
     ),
     Key::optional(
         "operator.email",
         Kind::Text,
-        "Who is told about incidents; mail.from where it is not named.",
+        "The address that receives incident emails. Defaults to `mail.from`.",
     ),
     Key::with_default(
         "operator.language",
         Kind::Text,
         "en",
-        "The language of those emails, such as de.",
+        "The language of incident emails, such as `de`.",
     ),
     Key::with_default(
         "operator.alert_after_s",
@@ -73,44 +74,47 @@ pub(super) const KEYS: [Key; 12] = [
             max: 86_400,
         },
         "120",
-        "Seconds for which an incident lasts before it is sent.",
+        "How many seconds an incident must last before the node sends an email.",
     ),
     Key::optional(
         "backup.dir",
         Kind::Path,
-        "Folder of the encrypted backups; `backups` beside the data where it is not named.",
+        "The folder for encrypted backups. Defaults to `backups` next to the data folder.",
     ),
     Key::with_default(
         "backup.every_h",
         Kind::Integer { min: 0, max: 8760 },
         "24",
-        "Hours between two backups; 0 for none.",
+        "Hours between automatic backups, or 0 to switch them off.",
     ),
     Key::with_default(
         "backup.keep",
         Kind::Integer { min: 1, max: 1000 },
         "3",
-        "How many backups are kept.",
+        "How many backups to keep.",
     ),
     Key::optional(
         "https.listen",
         Kind::SocketAddress,
-        "A further address of the pages, with a certificate that the node looks after. It needs web.listen.",
+        "A second address for the web pages, with a certificate that the node manages. Requires \
+         `web.listen`.",
     ),
     Key::optional(
         "https.domain",
         Kind::Text,
-        "The name to get a public certificate for; its port 443 must lead to https.listen. Without it the node signs its own.",
+        "The domain to get a public certificate for. Its port 443 must lead to `https.listen`. If \
+         unset, the node uses a self-signed certificate.",
     ),
     Key::with_default(
         "https.acme_directory",
         Kind::Text,
         "https://acme-v02.api.letsencrypt.org/directory",
-        "The certificate authority, whose terms you accept by naming a domain.",
+        "The certificate authority's ACME directory. By setting a domain, you accept the \
+         authority's terms.",
     ),
     Key::optional(
         "https.acme_authority",
         Kind::Path,
-        "PEM file of who has signed that authority's own server, if that is no public one.",
+        "The CA certificate (PEM) for verifying the ACME server, if it uses a private CA.",
     ),
 ];

@@ -92,40 +92,44 @@ impl PriceSource {
 
 /// The keys of a row.
 pub(super) const SOURCE: &[Key] = &[
-    Key::required("name", Kind::Text, "For people and alerts."),
-    Key::required("url", Kind::Text, "Where to ask, with GET."),
+    Key::required("name", Kind::Text, "The source's name, as shown in alerts."),
+    Key::required("url", Kind::Text, "The URL to fetch with GET."),
     Key::with_default(
         "shape",
         Kind::Choice(&["pointer", "kraken", "coinbase", "bitstamp"]),
         "pointer",
-        "Form of the answer: of a public exchange, or found by `pointer`.",
+        "The response format: a known exchange's, or `pointer` for any other JSON.",
     ),
     Key::with_default(
         "pointer",
         Kind::Text,
         "",
-        "For pointer: JSON pointer (RFC 6901) to the price of one bitcoin.",
+        "For `pointer`: the JSON pointer (RFC 6901) to the price of one bitcoin.",
     ),
     Key::with_default(
         "time_pointer",
         Kind::Text,
         "",
-        "For pointer: JSON pointer to the time of the quote, since the Unix epoch; without it a \
-         quote counts from when it came. Of the exchanges, bitstamp says it.",
+        "For `pointer`: the JSON pointer to the rate's Unix timestamp. If empty, the time of \
+         arrival is used. Of the known exchanges, only `bitstamp` supplies a timestamp.",
     ),
     Key::with_default(
         "time_unit",
         Kind::Choice(&["s", "ms"]),
         "s",
-        "What time_pointer leads to: seconds or milliseconds.",
+        "The timestamp's unit: seconds or milliseconds.",
     ),
-    Key::required("currency", Kind::Text, "ISO 4217, such as EUR."),
+    Key::required(
+        "currency",
+        Kind::Text,
+        "The ISO 4217 currency code, such as EUR.",
+    ),
     Key::with_default(
         "decimals",
         Kind::Integer { min: 0, max: 8 },
         "2",
-        "Not needed: every currency's decimals are known. Another number than its own shifts the \
-         source's answer by so many decimals; 0 for one in cents.",
+        "Rescales the source's prices, which is rarely needed. Use 0 for a source that quotes in \
+         cents. 2, or the currency's own number of decimals, changes nothing.",
     ),
 ];
 

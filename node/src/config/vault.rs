@@ -35,23 +35,23 @@ pub(super) const KEYS: [Key; 13] = [
     Key::optional(
         "vault.file",
         Kind::Path,
-        "The sealed file of secrets; without it nobody has a password here.",
+        "The encrypted file for secrets. Without it, nobody can use a password on this node.",
     ),
     Key::optional(
         "vault.audit",
         Kind::Path,
-        "Its audit log; beside it where it is not named.",
+        "The vault's audit log. By default, it is next to the vault.",
     ),
     Key::optional(
         "vault.key_file",
         Kind::Path,
-        "A key that unseals the vault at each start; both are made if they are not there. Without \
-         it, people unseal.",
+        "A key file that unseals the vault at every start. The node creates the key and the vault \
+         if they are missing. If unset, you unseal the vault by hand.",
     ),
     Key::optional(
         "mail.host",
         Kind::Text,
-        "The SMTP server; without it no mail is sent.",
+        "The SMTP server. If unset, the node sends no email.",
     ),
     Key::optional(
         "mail.port",
@@ -59,23 +59,24 @@ pub(super) const KEYS: [Key; 13] = [
             min: 1,
             max: 65_535,
         },
-        "Its port, if it is not 587, 465 or 25, by its security.",
+        "The SMTP port. Defaults to 587 for `starttls`, 465 for `tls` and 25 for `none`.",
     ),
     Key::with_default(
         "mail.security",
         Kind::Choice(&["starttls", "tls", "none"]),
         "starttls",
-        "How the way to it is protected; none only on this computer.",
+        "How the connection is encrypted. `none` is allowed only for a mail server on this \
+         computer.",
     ),
     Key::optional(
         "mail.authority",
         Kind::Path,
-        "PEM file of the authority behind its certificate, if that is no public one.",
+        "The CA certificate (PEM) for verifying the mail server, if it uses a private CA.",
     ),
     Key::optional(
         "mail.user",
         Kind::Text,
-        "The node's name there. The password is `mail/password` in the vault.",
+        "The SMTP user name. Store the password in the vault as `mail/password`.",
     ),
     Key::optional(
         "mail.from",
@@ -88,21 +89,23 @@ pub(super) const KEYS: [Key; 13] = [
             min: 0,
             max: 100_000,
         },
-        "How many emails the provider accepts in 24 hours: 500 for smtp.gmail.com, else 0 for any number. News leaves room for the rest.",
+        "How many emails your provider accepts in 24 hours. Defaults to 500 for smtp.gmail.com, \
+         and otherwise to 0 (no limit). Newsletters are held back first.",
     ),
     Key::optional(
         "mail.sites",
         Kind::TextList,
-        "The only clubs whose mail this node sends; else all that name it as a keeper.",
+        "The clubs whose email this node sends. Defaults to all for which it is a data custodian.",
     ),
     Key::optional(
         "biller.url",
         Kind::Text,
-        "An outside biller that collects dues. Its token is `biller/token` in the vault.",
+        "The URL of an outside biller that collects dues. Store its token in the vault as \
+         `biller/token`.",
     ),
     Key::optional(
         "biller.sites",
         Kind::TextList,
-        "The clubs for which it is asked.",
+        "The clubs whose invoices this node sends to the biller.",
     ),
 ];

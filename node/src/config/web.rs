@@ -33,60 +33,69 @@ pub(super) const KEYS: [Key; 13] = [
     Key::optional(
         "web.listen",
         Kind::SocketAddress,
-        "Address of the pages and of REST, for browsers; without it there are none. Without TLS only \
-         loopback, such as behind a proxy.",
+        "The address of the web pages and the REST API, which are off if unset. Without TLS, it \
+         must be a loopback address, for example behind a proxy.",
     ),
     Key::optional(
         "web.tls_certificate",
         Kind::Path,
-        "PEM certificate chain; that of the API where it is not named.",
+        "The TLS certificate chain, as a PEM file. Defaults to `api.tls_certificate`.",
     ),
-    Key::optional("web.tls_key", Kind::Path, "PEM private key."),
+    Key::optional(
+        "web.tls_key",
+        Kind::Path,
+        "The TLS private key, as a PEM file.",
+    ),
     Key::optional(
         "web.url",
         Kind::Text,
-        "Where people find the pages, such as https://mate.example.org, for links in invitations and mails.",
+        "The public URL for links in invitations and emails, such as https://mate.example.org.",
     ),
     Key::optional(
         "web.others",
         Kind::TextList,
-        "URLs of other nodes' pages, where a purchase goes on if this node is gone.",
+        "The URLs of other nodes, where buyers can continue a purchase if this node fails.",
     ),
     Key::optional(
         "web.accent",
         Kind::Text,
-        "The site's colour, such as #0b5d4b.",
+        "The club's accent colour, such as #0b5d4b.",
     ),
     Key::optional(
         "web.pictures",
         Kind::Path,
-        "Folder of pictures named by product, such as club-mate.webp; read at the start.",
+        "A folder of pictures named by product id, such as club-mate.webp. It is read at start-up.",
     ),
     Key::optional(
         "web.origins",
         Kind::TextList,
-        "Further sites whose scripts may open the WebSocket, such as https://app.example.org.",
+        "Other websites whose scripts may open the WebSocket, such as https://app.example.org.",
     ),
     Key::optional(
         "frames.listen",
         Kind::SocketAddress,
-        "Address for TLS frames; without it there are none. Without a certificate only loopback.",
+        "The address of the TLS frames API, which is off if unset. Without a certificate, it must \
+         be a loopback address.",
     ),
     Key::optional(
         "frames.tls_certificate",
         Kind::Path,
-        "PEM certificate chain; that of the API where it is not named.",
+        "The TLS certificate chain, as a PEM file. Defaults to `api.tls_certificate`.",
     ),
-    Key::optional("frames.tls_key", Kind::Path, "PEM private key."),
+    Key::optional(
+        "frames.tls_key",
+        Kind::Path,
+        "The TLS private key, as a PEM file.",
+    ),
     Key::with_default(
         "webhooks.send",
         Kind::Bool,
         "true",
-        "Whether this node sends the webhooks that name it.",
+        "Whether this node sends the webhooks assigned to it.",
     ),
     Key::optional(
         "webhooks.private",
         Kind::TextList,
-        "HOST:PORT of receivers that may be in the own network, and without TLS.",
+        "Receivers that may be on a private network and need no TLS, each as HOST:PORT.",
     ),
 ];

@@ -21,25 +21,27 @@ pub struct SetupCommand {
     /// Its time zone, such as Europe/Berlin [default: this computer's]
     #[arg(long)]
     zone: Option<String>,
-    /// Join the federation that has sent this invitation. A server that was shut out needs nothing else.
+    /// Join a federation with this invitation link. A server that was shut out can rejoin with this
+    /// option alone.
     #[arg(long, value_name = "LINK")]
     join: Option<String>,
     /// The name or address at which members and machines reach this server [default: its address in its network]
     #[arg(long, value_name = "HOST")]
     address: Option<String>,
-    /// The same for a public domain. It gets a certificate from Let's Encrypt, whose terms you accept.
+    /// A public domain, instead of --address. The node gets a certificate from Let's Encrypt, whose
+    /// terms you accept by using this option.
     #[arg(long, conflicts_with = "address")]
     domain: Option<String>,
-    /// The administrator's address, for a test message and for incidents.
+    /// The administrator's email address, for a test message and incident reports.
     #[arg(long, value_name = "ADDRESS")]
     email: Option<String>,
     /// The mail server. Its password is read from DCTRL_SMTP_PASSWORD.
     #[arg(long, value_name = "HOST[:PORT]", requires = "email")]
     smtp: Option<String>,
-    /// How the connection to it is encrypted.
+    /// How the connection to the mail server is encrypted.
     #[arg(long, default_value = "starttls", value_parser = ["starttls", "tls", "none"])]
     smtp_security: String,
-    /// The user name there.
+    /// The user name for the mail server.
     #[arg(long, value_name = "NAME", requires = "smtp")]
     smtp_user: Option<String>,
     /// The sender [default: the user name, or else --email]

@@ -18,58 +18,60 @@ const INPUT_BYTES_MAX: u64 = 20 << 10;
 /// What to do with the vault of the node that runs.
 #[derive(Debug, Subcommand)]
 pub enum VaultCommand {
-    /// Make it, locked by a passphrase or by shares.
+    /// Create the vault, protected by a passphrase, shares or a key file.
     Init(LockArgs),
-    /// Lock it by something else from now on.
+    /// Switch to another passphrase, set of shares or key file.
     Relock(LockArgs),
-    /// Give the passphrase or one share; with `vault.key_file`, use that.
+    /// Unlock the vault with the passphrase, one share at a time, or `vault.key_file` if it is set.
     Unseal {
-        /// The file is from a backup, or its audit log is lost. All leases and sessions end.
+        /// Accept a vault that was restored or has lost its audit log. All leases and sessions end.
         #[arg(long)]
         restored: bool,
     },
-    /// Wipe all that it holds from memory.
+    /// Lock the vault and wipe its contents from memory.
     Seal,
-    /// Keep a new version of a secret.
+    /// Store a new version of a secret.
     Put {
-        /// Such as mail/password.
+        /// The secret's path, such as mail/password.
         path: String,
     },
     /// Print a secret.
     Get {
-        /// Its path.
+        /// The secret's path.
         path: String,
-        /// One of the last five, if not the newest.
+        /// Which of the last five versions to print. Defaults to the newest.
         #[arg(long)]
         version: Option<u64>,
     },
     /// Destroy all versions of a secret.
     Destroy {
-        /// Its path.
+        /// The secret's path.
         path: String,
     },
-    /// Print all paths.
+    /// List the paths of all secrets.
     List,
-    /// Let a program read some secrets, at /vault of the node's pages.
+    /// Create a lease, which lets a program read selected secrets at /vault on the node's web
+    /// address.
     Lease {
-        /// Such as wiki/ for all below it, */token, or !wiki/admin to deny one.
+        /// The paths to allow, such as wiki/ (everything below it) or */token. Exclude a path with
+        /// !wiki/admin.
         #[arg(required = true)]
         paths: Vec<String>,
-        /// It may write there, too.
+        /// Also allow writing to these paths.
         #[arg(long)]
         write: bool,
-        /// How long it counts without renewal.
+        /// How long the lease lasts unless it is renewed.
         #[arg(long, default_value = "1h", value_parser = humantime::parse_duration)]
         ttl: Duration,
-        /// How long it counts at most.
+        /// The lease's maximum lifetime, including renewals.
         #[arg(long, default_value = "30d", value_parser = humantime::parse_duration)]
         max_ttl: Duration,
     },
-    /// Print the leases that count.
+    /// List the active leases.
     Leases,
-    /// End a lease, and all that were derived from it.
+    /// Revoke a lease and all leases derived from it.
     Revoke {
-        /// Its accessor.
+        /// The lease's accessor, which was printed when it was created.
         accessor: String,
     },
 }
@@ -77,13 +79,13 @@ pub enum VaultCommand {
 /// What is to open it; a passphrase, unless these say otherwise.
 #[derive(Debug, Args)]
 pub struct LockArgs {
-    /// Print so many shares.
+    /// Split the key into this many shares, and print them.
     #[arg(long, requires = "needed")]
     shares: Option<u8>,
-    /// So many of them open it.
+    /// How many shares are needed to unseal the vault.
     #[arg(long, requires = "shares")]
     needed: Option<u8>,
-    /// The key in this file, which is made if it is not there.
+    /// Use this key file, which is created if it is missing.
     #[arg(long, conflicts_with = "shares")]
     key_file: Option<PathBuf>,
 }
