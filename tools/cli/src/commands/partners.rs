@@ -53,16 +53,6 @@ pub struct Which {
     submit: SubmitArgs,
 }
 
-/// One partner at one site.
-#[derive(Args, Debug)]
-pub struct AtSite {
-    #[command(flatten)]
-    which: Which,
-    /// The site, including the sites below it
-    #[arg(value_parser = |text: &str| id(text).map(SiteId::from))]
-    site: SiteId,
-}
-
 /// The own card.
 #[derive(Args, Debug)]
 pub struct CardArgs {

@@ -46,46 +46,6 @@ pub enum StockCommand {
     Cash(CashArgs),
 }
 
-/// One slot.
-#[derive(Args, Debug)]
-pub struct SlotArgs {
-    /// The machine
-    machine_id: MachineId,
-    /// The slot
-    slot: String,
-    #[command(flatten)]
-    submit: SubmitArgs,
-}
-
-/// What was found and done.
-#[derive(Args, Debug)]
-pub struct VisitArgs {
-    /// The machine
-    machine_id: MachineId,
-    /// The slot
-    slot: String,
-    /// Units in the slot before restocking
-    #[arg(long, value_name = "UNITS")]
-    counted: Option<u32>,
-    /// Units taken out, expired ones first
-    #[arg(long, value_name = "UNITS", default_value = "0")]
-    discarded: u32,
-    /// Units added
-    #[arg(long, value_name = "UNITS", default_value = "0")]
-    added: u32,
-    /// The lot of the added units
-    #[arg(long, requires = "added")]
-    lot: Option<String>,
-    /// The best-before date of the added units
-    #[arg(long, value_name = "DAY", requires = "added", value_parser = sheets::day)]
-    best_before: Option<String>,
-    /// Why units are missing, surplus or spoilt
-    #[arg(long)]
-    reason: Option<String>,
-    #[command(flatten)]
-    submit: SubmitArgs,
-}
-
 /// What was found and left.
 #[derive(Args, Debug)]
 pub struct CashArgs {

@@ -14,7 +14,10 @@ const HEADING: &str = "## Options of every command\n";
 fn options<'a>(arguments: impl Iterator<Item = &'a Arg>) -> String {
     let rows = arguments.filter(|it| !it.is_hide_set() && it.get_id() != "help");
     let rows = rows.map(|argument| {
-        let help = argument.get_help().map(ToString::to_string);
+        let help = argument
+            .get_long_help()
+            .or(argument.get_help())
+            .map(ToString::to_string);
         let mut notes = Vec::from_iter(help.map(|it| it.trim_end_matches('.').replace('\n', " ")));
         if argument.get_action().takes_values() {
             let values = argument.get_possible_values();
@@ -46,9 +49,10 @@ fn sections(parent: &Command, path: &str) -> String {
     let section = |command: &Command| {
         let path = format!("{path} {}", command.get_name());
         // The introduction explains `--request-id`, which most commands have.
-        let is_own = |it: &&Arg| !it.is_global_set() && it.get_long() != Some("request-id");
+        let is_retry = |it: &Arg| it.get_long() == Some("request-id") && path != "dctrl action";
+        let is_own = |it: &&Arg| !it.is_global_set() && !is_retry(it);
         let own = options(command.get_arguments().filter(is_own));
-        let about = command.get_about().unwrap();
+        let about = command.get_long_about().or(command.get_about()).unwrap();
         format!(
             "\n{level} {path}\n\n{about}\n{own}{}",
             sections(command, &path)

@@ -21,9 +21,6 @@ const HISTORIES: [&str; 2] = [
     "released::replay::blocks_of",
 ];
 
-/// The program that plays a customer is not packed, so it is not worth optimising fully.
-const QUICK_CUSTOMER: &str = "profile.release.package.dctrl-testnet.opt-level=1";
-
 /// One build.
 pub(super) struct Builder<'a> {
     pub(super) project: &'a Project,
@@ -50,7 +47,7 @@ impl Builder<'_> {
         if self.architecture.runs_nodes() {
             cargo.arg("--workspace").args(PRODUCT);
             if for_trial {
-                cargo.args(["--bin", Driver::Testnet.name(), "--config", QUICK_CUSTOMER]);
+                cargo.args(["--bin", Driver::Testnet.name()]);
             }
         } else {
             cargo.args(["--package", "dctrl-agent"]);

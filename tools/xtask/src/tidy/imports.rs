@@ -14,7 +14,7 @@ use crate::project::Project;
 /// The page that has the table.
 const PAGE: &str = "docs/contributors/architecture.md";
 /// How the table begins.
-const HEADING: &str = "| crate | folder | what it does | may import |";
+const HEADING: &str = "| Crate | Folder | What it does | May import |";
 /// What the names of our crates begin with; the last column leaves it out.
 const OURS: &str = "dctrl-";
 /// Of a crate that drives the product and is no part of it.
@@ -133,7 +133,7 @@ mod tests {
     const TABLE: &str = "\
 Words.
 
-| crate | folder | what it does | may import |
+| Crate | Folder | What it does | May import |
 | --- | --- | --- | --- |
 | `dctrl-proto` | `proto` | Define messages. | nothing |
 | `dctrl-api` | `node/api` | Show state. | `proto`, `store` |
