@@ -7,6 +7,7 @@ mod hosting;
 mod lightning;
 mod operator;
 mod price;
+mod schema;
 mod vault;
 mod web;
 
@@ -15,25 +16,19 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use dctrl_host::settings::{Detours, Key, Kind, SettingsError};
+use dctrl_host::settings::{Detours, SettingsError};
 use dctrl_workers::{
     biller::Biller, email::MailConfig, partners::Partners, webhook::WebhookClient,
 };
 use serde::Deserialize;
 
-use chain::KEYS as CHAIN;
 pub use chain::{BackendSetting, Chain, ChainBackend};
-use hosting::KEYS as HOSTING;
 pub use hosting::{Addons, Files, Telemetry};
-use lightning::KEYS as LIGHTNING;
 pub use lightning::Lightning;
-use operator::KEYS as OPERATOR;
 pub use operator::{Backup, Https, Operator};
-use price::SOURCE as PRICE_SOURCE;
 pub use price::{Price, PriceSource, PriceSourceError};
-use vault::KEYS as VAULT;
+pub use schema::schema;
 pub use vault::Vault;
-use web::KEYS as WEB;
 pub use web::Web;
 
 pub use dctrl_engine::side_chains::ChainsConfig;
@@ -42,9 +37,6 @@ pub use crate::frames::Frames;
 
 /// Prefix of environment variables that override the file.
 pub const ENV_PREFIX: &str = "DCTRL_NODE";
-
-/// The largest count of blocks that a setting takes.
-const COUNT_MAX: i64 = 1_000_000_000_000;
 
 /// One node's configuration.
 #[derive(Debug, Clone, Deserialize)]
@@ -209,251 +201,12 @@ impl Store {
     }
 }
 
-/// Every key of the file, in the order of the documentation.
-pub const SCHEMA: &[Key] = &[
-    Key::required("genesis", Kind::Path, "The federation's genesis file."),
-    Key::required("key", Kind::Path, "This node's key file."),
-    Key::required("data", Kind::Path, "The folder for the node's database."),
-    Key::optional(
-        "net.dial",
-        Kind::TextList,
-        "Other addresses for nodes that you reach through a NAT or tunnel, each as \
-         REGISTERED=ACTUAL.",
-    ),
-    Key::required(
-        "gossip.listen",
-        Kind::Text,
-        "The endpoint that other nodes connect to, such as tcp://0.0.0.0:17000.",
-    ),
-    Key::with_default(
-        "gossip.join",
-        Kind::Bool,
-        "false",
-        "Whether this node joins an existing federation, rather than being in its genesis file.",
-    ),
-    Key::required(
-        "bus.listen",
-        Kind::Text,
-        "The ZeroMQ endpoint that publishes events to machines and other clients.",
-    ),
-    Key::required(
-        "bus.door",
-        Kind::Text,
-        "The ZeroMQ endpoint of the RPC socket, where clients replay events and submit actions.",
-    ),
-    Key::required(
-        "api.listen",
-        Kind::SocketAddress,
-        "The address of the gRPC API. Without TLS, it must be a loopback address.",
-    ),
-    Key::optional(
-        "api.tls_certificate",
-        Kind::Path,
-        "The TLS certificate chain, as a PEM file.",
-    ),
-    Key::optional(
-        "api.tls_key",
-        Kind::Path,
-        "The TLS private key, as a PEM file.",
-    ),
-    Key::with_default(
-        "api.readers",
-        Kind::Choice(&["everybody", "known"]),
-        "everybody",
-        "Who may read members, tabs, sales and the books. `everybody` is anyone who can reach the \
-         API. With `known`, readers must authenticate and see only what they are allowed to.",
-    ),
-    WEB[0],
-    WEB[1],
-    WEB[2],
-    WEB[3],
-    WEB[4],
-    WEB[5],
-    WEB[6],
-    WEB[7],
-    WEB[8],
-    WEB[9],
-    WEB[10],
-    WEB[11],
-    WEB[12],
-    OPERATOR[0],
-    OPERATOR[1],
-    OPERATOR[2],
-    OPERATOR[3],
-    OPERATOR[4],
-    OPERATOR[5],
-    OPERATOR[6],
-    OPERATOR[7],
-    OPERATOR[8],
-    OPERATOR[9],
-    OPERATOR[10],
-    OPERATOR[11],
-    Key::optional(
-        "partners.listen",
-        Kind::SocketAddress,
-        "The address that partner federations connect to, over TLS with their node keys. If unset, \
-         this node exchanges no messages with partners.",
-    ),
-    Key::with_default(
-        "chains.run",
-        Kind::Bool,
-        "true",
-        "Whether this node runs the side chains assigned to it.",
-    ),
-    VAULT[0],
-    VAULT[1],
-    VAULT[2],
-    VAULT[3],
-    VAULT[4],
-    VAULT[5],
-    VAULT[6],
-    VAULT[7],
-    VAULT[8],
-    VAULT[9],
-    VAULT[10],
-    VAULT[11],
-    VAULT[12],
-    HOSTING[0],
-    HOSTING[1],
-    HOSTING[2],
-    HOSTING[3],
-    HOSTING[4],
-    HOSTING[5],
-    HOSTING[6],
-    HOSTING[7],
-    HOSTING[8],
-    HOSTING[9],
-    HOSTING[10],
-    HOSTING[11],
-    HOSTING[12],
-    HOSTING[13],
-    HOSTING[14],
-    HOSTING[15],
-    CHAIN[0],
-    CHAIN[1],
-    CHAIN[2],
-    CHAIN[3],
-    CHAIN[4],
-    CHAIN[5],
-    CHAIN[6],
-    CHAIN[7],
-    CHAIN[8],
-    CHAIN[9],
-    LIGHTNING[0],
-    LIGHTNING[1],
-    LIGHTNING[2],
-    LIGHTNING[3],
-    LIGHTNING[4],
-    LIGHTNING[5],
-    LIGHTNING[6],
-    LIGHTNING[7],
-    LIGHTNING[8],
-    Key::optional(
-        "price.fixed",
-        Kind::TextList,
-        "Fixed prices of one bitcoin, each as CURRENCY:PRICE, such as EUR:60000.50 or \
-         JPY:10000000.",
-    ),
-    Key::with_default(
-        "price.poll_s",
-        Kind::Integer {
-            min: 1,
-            max: 86_400,
-        },
-        "60",
-        "Seconds between requests to the exchange rate sources.",
-    ),
-    Key::with_default(
-        "price.age_ms_max",
-        Kind::Integer {
-            min: 1,
-            max: 86_400_000,
-        },
-        "300000",
-        "The maximum age of a rate in milliseconds, counted from its timestamp or, if it has none, \
-         from its arrival.",
-    ),
-    Key::with_default(
-        "price.spread_bps_max",
-        Kind::Integer {
-            min: 1,
-            max: 10_000,
-        },
-        "200",
-        "How far a source's rate may be from the median, in basis points (100 is 1%).",
-    ),
-    Key::optional(
-        "price.source",
-        Kind::Tables(PRICE_SOURCE),
-        "Exchange rate sources that serve JSON over HTTP.",
-    ),
-    Key::required(
-        "log.dir",
-        Kind::Path,
-        "The folder for the hash-chained event log.",
-    ),
-    Key::with_default(
-        "check.threads",
-        Kind::Integer { min: 0, max: 8 },
-        "0",
-        "How many threads verify other nodes' signatures, or 0 for one per core.",
-    ),
-    Key::with_default(
-        "store.keep_blocks",
-        Kind::Integer {
-            min: 0,
-            max: COUNT_MAX,
-        },
-        "1000000",
-        "How many recent blocks to keep, or 0 for all. Older blocks are deleted only once a \
-         snapshot covers them.",
-    ),
-    Key::with_default(
-        "store.keep_days",
-        Kind::Integer {
-            min: 0,
-            max: 36_500,
-        },
-        "0",
-        "Delete blocks after this many days, even within `keep_blocks`. 0 means no age limit.",
-    ),
-    Key::with_default(
-        "store.state_every_s",
-        Kind::Integer {
-            min: 0,
-            max: 86_400,
-        },
-        "600",
-        "Seconds of consensus time between snapshots that other nodes can copy, or 0 for one after \
-         every epoch. Use the same value on all nodes.",
-    ),
-    Key::with_default(
-        "store.reserve_mib",
-        Kind::Integer {
-            min: 0,
-            max: 1_048_576,
-        },
-        "128",
-        "The node refuses new work if fewer MiB than this are free. It always reserves at least 5% \
-         of the disk or 2048 MiB, whichever is less.",
-    ),
-    Key::with_default(
-        "store.snapshot_gap",
-        Kind::Integer {
-            min: 1,
-            max: COUNT_MAX,
-        },
-        "20000",
-        "How many blocks this node may fall behind before it copies a snapshot to catch up.",
-    ),
-];
-
 /// Reads the file and the environment.
 ///
 /// # Errors
 /// Every problem at once.
 pub fn load(file: &Path) -> Result<Config, SettingsError> {
-    let config = dctrl_host::settings::load(SCHEMA, file, ENV_PREFIX, std::env::vars())?;
+    let config = dctrl_host::settings::load(&schema(), file, ENV_PREFIX, std::env::vars())?;
     Ok(Config {
         file: file.to_owned(),
         ..config

@@ -436,7 +436,7 @@ async fn perform(command: Command) -> anyhow::Result<()> {
             }
         }
         Command::Manual { share } => write_manual(Arguments::command(), &share)?,
-        Command::Settings => print!("{}", dctrl_host::settings::document(config::SCHEMA)),
+        Command::Settings => print!("{}", dctrl_host::settings::document(&config::schema())),
         Command::Effect { effect, config } => {
             ended(run_worker(effect.into(), config.load()?, shutdown()).await)?;
         }
