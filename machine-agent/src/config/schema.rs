@@ -97,7 +97,7 @@ pub const SCHEMA: &[Key] = &[
         "dial",
         Kind::TextList,
         "Other addresses for nodes that you reach through a NAT or tunnel, each as \
-         REGISTERED=ACTUAL.",
+         NAMED=DIALLED.",
     ),
     Key::with_default(
         "heartbeat_s",

@@ -4,8 +4,9 @@ use dctrl_ui::components::page;
 use maud::{DOCTYPE, Markup, PreEscaped, html};
 
 use crate::{
-    ARTICLES, CONTENTS, ROOT, STYLE_PATH,
+    ROOT, STYLE_PATH,
     article::Article,
+    groups,
     search::{Match, WORDS_MAX},
 };
 
@@ -14,15 +15,15 @@ pub(crate) fn article(article: &Article) -> String {
     document(article.title(), &article.url, "", &main)
 }
 
-pub(crate) fn results(query: &str, found: Option<Vec<Match<'_>>>) -> String {
+pub(crate) fn results(query: &str, found: Option<Vec<Match>>) -> String {
     let main = html! {
         h1 { "Search results" }
         @match found.as_deref() {
             None => p { "A search can have at most " (WORDS_MAX) " words." },
-            Some([]) => p { "No article has all of these words. Try fewer words, in English." },
-            Some(matches) => @for Match { article, excerpt } in matches {
+            Some([]) => p { "No article has any of these words. Try others, in English." },
+            Some(matches) => @for Match { article, group, excerpt } in matches {
                 h2 { a href=(article.url) { (article.title()) } }
-                p { (excerpt) }
+                p { span class="quiet" { (group) " · " } (excerpt) }
             },
         }
     };
@@ -71,11 +72,10 @@ fn document(title: &str, url: &str, query: &str, main: &Markup) -> String {
 fn contents(url: &str) -> Markup {
     html! {
         nav aria-label="Contents" {
-            @for group in ARTICLES[CONTENTS].sections.iter().skip(1) {
-                @let articles = || group.targets.iter().filter_map(|path| ARTICLES.get(path.as_str()));
-                details open[articles().any(|it| it.url == url)] {
-                    summary { (group.heading) }
-                    @for one in articles() {
+            @for (heading, articles) in groups() {
+                details open[articles.iter().any(|it| it.url == url)] {
+                    summary { (heading) }
+                    @for one in articles {
                         a href=(one.url) aria-current=[(one.url == url).then_some("page")] { (one.title()) }
                     }
                 }

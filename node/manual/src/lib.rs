@@ -39,6 +39,17 @@ static ARTICLES: LazyLock<BTreeMap<&str, Article>> = LazyLock::new(|| {
     articles.collect()
 });
 
+/// The headings of the table of contents, each with its articles.
+fn groups() -> impl Iterator<Item = (&'static str, Vec<&'static Article>)> {
+    ARTICLES[CONTENTS].sections.iter().skip(1).map(|group| {
+        let articles = group
+            .targets
+            .iter()
+            .filter_map(|path| ARTICLES.get(path.as_str()));
+        (group.heading.as_str(), articles.collect())
+    })
+}
+
 /// The routes below `/help`. The server must also serve the stylesheet and icon of `dctrl-ui`.
 pub fn router() -> Router {
     let style = async || asset("text/css", include_bytes!("manual.css"));
@@ -54,7 +65,7 @@ async fn contents_or_search(RawQuery(query): RawQuery) -> Html<String> {
     let typed = form_urlencoded::parse(query.as_bytes())
         .find(|(name, value)| name == "q" && !value.trim().is_empty());
     Html(match typed {
-        Some((_, typed)) => layout::results(&typed, search::find(ARTICLES.values(), &typed)),
+        Some((_, typed)) => layout::results(&typed, search::find(&typed)),
         None => layout::article(&ARTICLES[CONTENTS]),
     })
 }

@@ -1,61 +1,84 @@
-//! Finds the articles that contain all words of a query.
+//! Finds the articles that fit a query best. Rare words and those in headings count most.
 
-use std::cmp::Reverse;
-
-use crate::article::Article;
+use crate::{article::Article, groups};
 
 /// The longest query. Each of its words takes one pass over the manual.
 pub(crate) const WORDS_MAX: usize = 20;
-const RESULTS_MAX: usize = 20;
+const RESULTS_MAX: usize = 12;
+/// The length of a typical article.
+const USUAL_BYTES: f64 = 3_000.0;
 
 /// Words of a question that say nothing about its subject.
-const FILLERS: [&str; 14] = [
-    "a", "an", "can", "do", "does", "how", "i", "is", "my", "of", "the", "to", "what", "where",
-];
+const FILLERS: &str = "a an can do does for how i is make my of someone the to what where";
 
 /// An article that matches, with its paragraph that has most of the words.
-pub(crate) struct Match<'a> {
-    pub(crate) article: &'a Article,
-    pub(crate) excerpt: &'a str,
+pub(crate) struct Match {
+    pub(crate) article: &'static Article,
+    /// Its heading in the table of contents.
+    pub(crate) group: &'static str,
+    pub(crate) excerpt: &'static str,
 }
 
 /// The best matches first, or `None` if the query has too many words.
-pub(crate) fn find<'a>(
-    articles: impl Iterator<Item = &'a Article>,
-    query: &str,
-) -> Option<Vec<Match<'a>>> {
+pub(crate) fn find(query: &str) -> Option<Vec<Match>> {
     let query = query.to_lowercase();
     let words: Vec<&str> = query
         .split(|it: char| !it.is_alphanumeric() && it != '_')
-        .filter(|word| !word.is_empty() && !FILLERS.contains(word))
+        .filter(|word| !word.is_empty() && !FILLERS.split(' ').any(|it| it == *word))
         .map(singular)
         .collect();
     if words.len() > WORDS_MAX {
         return None;
     }
-    let hits = |text: &str| {
-        let text = text.to_lowercase();
-        words.iter().filter(|word| text.contains(**word)).count()
-    };
-    let mut found: Vec<_> = articles
-        .filter(|article| !words.is_empty() && hits(&article.text) == words.len())
-        .collect();
-    found.sort_by_cached_key(|article| {
-        let in_heading = article.sections.iter().map(|it| hits(&it.heading)).max();
-        // Per length, or the long reference pages would always win.
-        let in_lines: usize = article.text.lines().map(hits).sum();
-        let density = in_lines * 100_000 / article.text.len();
-        Reverse((
-            hits(article.title()),
-            density * (1 + in_heading.unwrap_or(0)),
-        ))
-    });
-    let matches = found.into_iter().take(RESULTS_MAX).map(|article| {
-        let lines = article.text.lines().skip(1);
-        let excerpt = lines.min_by_key(|line| Reverse(hits(line))).unwrap_or("");
-        Match { article, excerpt }
+    let mut found = Vec::new();
+    for (group, articles) in groups() {
+        found.extend(articles.into_iter().map(|article| (0.0, group, article)));
+    }
+    for word in &words {
+        let weights = Vec::from_iter(found.iter().map(|(_, _, article)| weight(article, word)));
+        let having = weights.iter().filter(|it| **it > 0.0).count();
+        let rarity = (weights.len() as f64 / having.max(1) as f64).ln_1p();
+        for ((score, ..), weight) in found.iter_mut().zip(weights) {
+            *score += rarity * weight;
+        }
+    }
+    found.retain(|(score, ..)| *score > 0.0);
+    found.sort_by(|a, b| b.0.total_cmp(&a.0));
+    found.truncate(RESULTS_MAX);
+    let misses = |line: &&str| words.iter().filter(|it| count(line, it) == 0).count();
+    let matches = found.into_iter().map(|(_, group, article)| {
+        let excerpt = article
+            .text
+            .lines()
+            .skip(1)
+            .min_by_key(misses)
+            .unwrap_or("");
+        Match {
+            article,
+            group,
+            excerpt,
+        }
     });
     Some(matches.collect())
+}
+
+/// How much an article is about a word, from 0 to 1. As in BM25, repeating a word helps less and
+/// less, and a long article needs more of it.
+fn weight(article: &Article, word: &str) -> f64 {
+    let in_heading = article
+        .sections
+        .iter()
+        .any(|it| count(&it.heading, word) > 0);
+    let bonus = 16 * count(article.title(), word) + 4 * usize::from(in_heading);
+    let times = (count(&article.text, word) + bonus) as f64;
+    times / (times + 1.0 + article.text.len() as f64 / USUAL_BYTES)
+}
+
+/// How many words of a text begin with `word`.
+fn count(text: &str, word: &str) -> usize {
+    let text = text.to_ascii_lowercase();
+    let begins_word = |(at, _): &(usize, &str)| !text[..*at].ends_with(char::is_alphanumeric);
+    text.match_indices(word).filter(begins_word).count()
 }
 
 fn singular(word: &str) -> &str {
@@ -67,27 +90,25 @@ fn singular(word: &str) -> &str {
 mod tests {
     use super::*;
 
-    fn titles(query: &str) -> Option<Vec<String>> {
-        let articles = [
-            "# Doors\nA fob opens a door, unless you block the fob.",
-            "# Block a fob\nDo this when it is lost.",
-            "# Dues\nUnpaid dues block nothing.",
-        ]
-        .map(|text| Article::render("a.md", text));
-        let found = find(articles.iter(), query)?;
-        Some(found.iter().map(|it| it.article.title().into()).collect())
-    }
-
     #[test]
-    fn a_question_finds_the_same_as_its_keywords_and_titles_come_first() {
-        for query in ["block fob", " How do I BLOCK\u{a0}fobs? "] {
-            assert_eq!(titles(query).unwrap(), ["Block a fob", "Doors"]);
+    fn what_people_type_finds_the_right_article_among_the_first_three() {
+        for (query, url) in [
+            ("lost fob", "/help/club/fobs"),
+            (" How do I BLOCK\u{a0}fobs? ", "/help/club/fobs"),
+            ("make Carla the treasurer", "/help/club/roles"),
+            ("restrict door to weekdays", "/help/club/doors"),
+            ("upload bank statements", "/help/treasurers/bank-statement"),
+            ("restore a backup", "/help/operators/backups"),
+        ] {
+            let found = find(query).unwrap();
+            let urls = Vec::from_iter(found.iter().take(3).map(|it| it.article.url.as_str()));
+            assert!(urls.contains(&url), "{query}: {urls:?}");
         }
     }
 
     #[test]
     fn punctuation_finds_nothing_and_too_many_words_are_refused() {
-        assert_eq!(titles("?!"), Some(Vec::new()));
-        assert_eq!(titles(&"fob ".repeat(WORDS_MAX + 1)), None);
+        assert!(find("?!").unwrap().is_empty());
+        assert!(find(&"fob ".repeat(WORDS_MAX + 1)).is_none());
     }
 }

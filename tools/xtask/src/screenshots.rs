@@ -29,7 +29,7 @@ pub(crate) fn run(project: &Project, chosen: &[String]) -> Result<()> {
         "*.md",
     ]);
     let listed = output(git.current_dir(&project.root))?;
-    let names: BTreeSet<&str> = listed.lines().collect();
+    let mut names: BTreeSet<&str> = listed.lines().collect();
     let mut journeys = names
         .iter()
         .map(|name| journey_of(name))
@@ -42,19 +42,20 @@ pub(crate) fn run(project: &Project, chosen: &[String]) -> Result<()> {
     }
     journeys.retain(|journey| chosen.is_empty() || chosen.iter().any(|it| it == journey));
     setup::webp()?;
+    names.retain(|name| journeys.iter().any(|journey| name.starts_with(journey)));
+    let taken = |name| project.target.join(format!("journeys/{name}-light.png"));
+    // A picture from an earlier run must not stand in for one that is no longer taken.
+    for old in names.iter().map(taken).filter(|it| it.exists()) {
+        fs::remove_file(old)?;
+    }
     for journey in journeys {
         say(&format!("The journey {journey}"));
-        let own = names.iter().filter(|name| name.starts_with(journey));
-        let taken = |name| project.target.join(format!("journeys/{name}-light.png"));
-        // A picture from an earlier run must not stand in for one that is no longer taken.
-        for old in own.clone().map(taken).filter(|it| it.exists()) {
-            fs::remove_file(old)?;
-        }
         execute(Command::new(env::current_exe()?).args(["journey", journey]))?;
-        for name in own {
-            let file = project.root.join(format!("docs/screenshots/{name}.webp"));
-            compress(&taken(name), &file)?;
-        }
+    }
+    // Only now, because a change to the manual would make each journey build the node again.
+    for name in &names {
+        let file = project.root.join(format!("docs/screenshots/{name}.webp"));
+        compress(&taken(name), &file)?;
     }
     Ok(())
 }

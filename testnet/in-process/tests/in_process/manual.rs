@@ -27,10 +27,9 @@ fn pages_link_to_their_articles_and_anybody_can_read_and_search_the_manual() {
     let mut stranger = federation.browser();
     stranger.open("/help?q=How+do+I+book+bank+statements%3F");
     stranger.assert_shows("(/help/treasurers/bank-statement)");
-    stranger.open("/help?q=%22%3E%3Cmain%3Exyzzy");
-    stranger
-        .assert_shows("No article has")
-        .assert_lacks("xyzzy");
+    stranger.open("/help?q=%22%3E%3C%2Fxyzzy%3E");
+    stranger.assert_shows("No article has");
+    assert!(!stranger.response().body.contains("</xyzzy>"));
     for (path, status) in [
         ("/help/", 200),
         ("/help/security.md", 200),

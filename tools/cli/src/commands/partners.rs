@@ -9,7 +9,7 @@ use dctrl_proto::{
     genesis::cluster_id,
     v1::{
         ListNodesRequest, Partner, PartnerAgree, PartnerAsk, PartnerCard, PartnerTerms, Sats,
-        SiteId, bus_body::Event, decision::Kind,
+        bus_body::Event, decision::Kind,
     },
 };
 use dctrl_ui::{

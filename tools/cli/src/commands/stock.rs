@@ -12,7 +12,6 @@ use dctrl_ui::{
 
 use crate::context::Context;
 use crate::failure::Failure;
-use crate::sheets;
 use crate::submit::{SubmitArgs, submit_and_show};
 
 /// Restocking.

@@ -23,6 +23,9 @@ pub(super) const RELEASE: &str = "bookworm";
 const INSIDE: &str =
     "ip link set lo up && mount -t proc proc \"$0/proc\" && exec chroot \"$0\" \"$@\"";
 
+/// Runs its arguments in the control group that comes first.
+const IN_GROUP: &str = "mkdir -p \"$0\" && echo $$ >\"$0/cgroup.procs\" && exec \"$@\"";
+
 const BOOT_S_MAX: u32 = 120;
 
 /// The folder, as long as it is needed.
@@ -38,6 +41,11 @@ impl Drop for System {
             // It then shuts the system down.
             let _ = Command::new("kill").arg(nspawn.id().to_string()).status();
             let _ = nspawn.wait();
+            if let Ok(group) = self.control_group() {
+                let _ = Command::new("find")
+                    .args([&group, "-type", "d", "-delete"])
+                    .status();
+            }
         }
         // The next trial begins with this, too.
         let _ = fs::remove_dir_all(&self.root);
@@ -107,8 +115,10 @@ impl System {
     /// # Errors
     /// If it does not come up.
     pub(super) fn boot(&mut self) -> Result<String> {
-        let mut nspawn = Command::new("systemd-nspawn")
+        let mut nspawn = Command::new("sh")
+            .args(["-c", IN_GROUP, &self.control_group()?])
             .args([
+                "systemd-nspawn",
                 "--quiet",
                 "--boot",
                 "--private-network",
@@ -138,6 +148,16 @@ impl System {
         }
         nspawn.kill()?;
         bail!("systemd has not started within {BOOT_S_MAX} seconds")
+    }
+
+    /// Its control group, below ours. Systems that shared one would stop each other's services.
+    fn control_group(&self) -> Result<String> {
+        let mount = output(Command::new("findmnt").args(["-nf", "-tcgroup2", "-oTARGET"]))?;
+        let groups = fs::read_to_string("/proc/self/cgroup")?;
+        let ours = groups.lines().find_map(|line| line.strip_prefix("0::"));
+        let ours = ours.context("this kernel has no control groups of version 2")?;
+        let name = self.root.file_name().unwrap_or_default().display();
+        Ok(format!("{}{ours}/dctrl-{name}", mount.trim()))
     }
 
     /// Copies a file of this computer into a folder there, and returns its path there.
