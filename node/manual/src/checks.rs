@@ -96,6 +96,8 @@ fn every_label_in_bold_is_a_text_of_the_pages() {
         .into_values()
         .collect();
     let mut unknown = elements("strong");
+    // The tutorials also have names that the reader has entered. A journey follows them.
+    unknown.retain(|(path, _)| !path.starts_with("tutorials/"));
     // An ellipsis stands for a name or a number.
     unknown.retain(|(_, label)| {
         label != "Warning:" && !label.split('…').all(|part| texts.contains(part.trim()))

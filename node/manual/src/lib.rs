@@ -19,6 +19,7 @@ use axum::{
     routing::get,
 };
 use include_dir::{Dir, include_dir};
+use tokio::{sync::Mutex, task::spawn_blocking};
 
 use article::Article;
 
@@ -38,6 +39,9 @@ static ARTICLES: LazyLock<BTreeMap<&str, Article>> = LazyLock::new(|| {
     });
     articles.collect()
 });
+
+/// Anybody may search, so searches run one at a time and cannot hold up other pages.
+static SEARCH_TURN: Mutex<()> = Mutex::const_new(());
 
 /// The headings of the table of contents, each with its articles.
 fn groups() -> impl Iterator<Item = (&'static str, Vec<&'static Article>)> {
@@ -60,14 +64,19 @@ pub fn router() -> Router {
         .route("/help/{*path}", get(article_or_picture))
 }
 
-async fn contents_or_search(RawQuery(query): RawQuery) -> Html<String> {
+async fn contents_or_search(RawQuery(query): RawQuery) -> Result<Html<String>, StatusCode> {
     let query = query.unwrap_or_default();
     let typed = form_urlencoded::parse(query.as_bytes())
         .find(|(name, value)| name == "q" && !value.trim().is_empty());
-    Html(match typed {
-        Some((_, typed)) => layout::results(&typed, search::find(&typed)),
-        None => layout::article(&ARTICLES[CONTENTS]),
-    })
+    let Some(typed) = typed.map(|(_, value)| value.into_owned()) else {
+        return Ok(Html(layout::article(&ARTICLES[CONTENTS])));
+    };
+    let turn = SEARCH_TURN.lock().await;
+    let results = spawn_blocking(move || {
+        let _turn = turn;
+        Html(layout::results(&typed, search::find(&typed)))
+    });
+    results.await.or(Err(StatusCode::INTERNAL_SERVER_ERROR))
 }
 
 async fn article_or_picture(Path(path): Path<String>) -> Response {

@@ -95,7 +95,7 @@ mod tests {
         for (query, url) in [
             ("lost fob", "/help/club/fobs"),
             (" How do I BLOCK\u{a0}fobs? ", "/help/club/fobs"),
-            ("make Carla the treasurer", "/help/club/roles"),
+            ("make someone treasurer", "/help/club/roles"),
             ("restrict door to weekdays", "/help/club/doors"),
             ("upload bank statements", "/help/treasurers/bank-statement"),
             ("restore a backup", "/help/operators/backups"),

@@ -310,6 +310,8 @@ impl Browser {
             .header("content-type")
             .starts_with("text/html")
             && !self.cookies.contains_key("dctrl-language")
+            // The manual is only in English.
+            && !self.path().starts_with("/help")
         {
             untranslated::typed(self.url.query().unwrap_or_default());
             let page = self

@@ -37,6 +37,6 @@ fn pages_link_to_their_articles_and_anybody_can_read_and_search_the_manual() {
         ("/help/nothing", 404),
         ("/help/..%2FCargo.toml", 404),
     ] {
-        assert_eq!(stranger.open(path).response().status, status, "{path}");
+        assert_eq!(federation.rest().get(path).status, status, "{path}");
     }
 }

@@ -10,6 +10,8 @@ use dctrl_cli::args::Cli;
 const PAGE: &str = "../../docs/reference/commands.md";
 /// The page is generated from this heading on.
 const HEADING: &str = "## Options of every command\n";
+/// The options of all commands that submit an action. The introduction explains them once.
+const SUBMITTING: [&str; 3] = ["request-id", "timeout", "wait"];
 
 fn options<'a>(arguments: impl Iterator<Item = &'a Arg>) -> String {
     let rows = arguments.filter(|it| !it.is_hide_set() && it.get_id() != "help");
@@ -31,7 +33,7 @@ fn options<'a>(arguments: impl Iterator<Item = &'a Arg>) -> String {
             notes.extend(default.map(|it| format!("Default: `{}`", it.display())));
         }
         notes.extend(argument.is_required_set().then(|| "Required".to_owned()));
-        format!("- `{argument}` {}\n", notes.join(". ")).replace(" \n", "\n")
+        format!("- `{argument}`: {}.\n", notes.join(". ")).replace(": .\n", "\n")
     });
     let rows: String = rows.collect();
     if rows.is_empty() {
@@ -48,9 +50,10 @@ fn sections(parent: &Command, path: &str) -> String {
     let level = if path.contains(' ') { "###" } else { "##" };
     let section = |command: &Command| {
         let path = format!("{path} {}", command.get_name());
-        // The introduction explains `--request-id`, which most commands have.
-        let is_retry = |it: &Arg| it.get_long() == Some("request-id") && path != "dctrl action";
-        let is_own = |it: &&Arg| !it.is_global_set() && !is_retry(it);
+        let is_shared = |it: &Arg| SUBMITTING.contains(&it.get_long().unwrap_or_default());
+        let submits =
+            command.get_arguments().filter(|it| is_shared(it)).count() == SUBMITTING.len();
+        let is_own = |it: &&Arg| !(it.is_global_set() || submits && is_shared(it));
         let own = options(command.get_arguments().filter(is_own));
         let about = command.get_long_about().or(command.get_about()).unwrap();
         format!(

@@ -5,7 +5,7 @@ use std::{collections::BTreeSet, path::PathBuf};
 use super::Finding;
 
 /// What may stand there in addition to dot-files.
-const ALLOWED: [&str; 12] = [
+const ALLOWED: [&str; 13] = [
     "Cargo.lock",
     "Cargo.toml",
     "LICENSE-APACHE",
@@ -13,6 +13,7 @@ const ALLOWED: [&str; 12] = [
     "README.md",
     "benches",
     "consensus",
+    "docs",
     "machine-agent",
     "node",
     "proto",
@@ -33,7 +34,7 @@ pub(super) fn check(tracked: &[PathBuf]) -> Vec<Finding> {
         .map(|entry| Finding {
             location: entry,
             fault: "does not belong to the top level".to_owned(),
-            remedy: "put it into the room it belongs to, or make a tool's configuration a dot-file",
+            remedy: "move it into the folder that it belongs to, or make a tool's configuration a dot-file",
         })
         .collect()
 }
@@ -48,12 +49,12 @@ mod tests {
             "README.md",
             "tools/a.rs",
             ".ci/run",
-            "docs/a.md",
-            "docs/b.md",
+            "notes/a.md",
+            "notes/b.md",
         ]
         .map(PathBuf::from);
         let findings = check(&paths);
         assert_eq!(findings.len(), 1);
-        assert_eq!(findings[0].location, "docs");
+        assert_eq!(findings[0].location, "notes");
     }
 }
