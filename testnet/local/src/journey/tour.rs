@@ -57,7 +57,11 @@ const PAGES: [(&str, &[&str], &str); 30] = [
         &["Settings", "More actions"],
         "Leave a site",
     ),
-    ("help", &["Fobs", "Help"], "DCTRL manual"),
+    (
+        "help",
+        &["Home", "Admin pages", "Fobs", "Help"],
+        "DCTRL manual",
+    ),
 ];
 
 pub(super) async fn go(club: &Club, studio: &Studio, story: &mut Story) -> Result<Value> {
