@@ -56,6 +56,10 @@ pub(crate) fn install(project: &Project) -> Result<PathBuf> {
             package: "netavark",
             why: "makes their networks",
         },
+        Need {
+            package: "iptables",
+            why: "is called by netavark, whose package does not depend on it",
+        },
     ])?;
     let home = project.cache.join("podman");
     fs::create_dir_all(home.join("bin"))?;
