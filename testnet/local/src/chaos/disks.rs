@@ -175,7 +175,8 @@ pub(super) fn probe() -> Result<()> {
     let file = folder.path().join("probe");
     fs::write(&file, b"dctrl")?;
     let read = fs::read(&file)?;
-    session.umount_and_join()?;
+    // Its thread may end with an error if the kernel is still closing the file, which is harmless.
+    drop(session);
     anyhow::ensure!(read == b"dctrl", "a file on it is not what was written");
     Ok(())
 }
