@@ -334,14 +334,19 @@ impl Federation {
             self.client()?,
             ("127.0.0.1", self.ports.base() + SCREEN_PORT),
         );
+        // A machine that the first release has set up has no screen.
+        let settings = std::fs::read_to_string(self.agent_dir().join("agent.toml"));
+        let has_screen = settings.is_ok_and(|it| it.contains("screen_listen"));
         let mut last = String::new();
         let found = until(READY_LIMIT, "the machine to be sellable", async || {
             if let Some(agent) = self.agent.as_mut() {
                 agent.must_live()?;
                 // The nodes still trust the heartbeat of an agent that was just killed.
-                tokio::net::TcpStream::connect(screen)
-                    .await
-                    .context("the agent's screen does not answer")?;
+                if has_screen {
+                    tokio::net::TcpStream::connect(screen)
+                        .await
+                        .context("the agent's screen does not answer")?;
+                }
             }
             let view = client.machine(MACHINE).await?;
             last = view.not_sellable;
