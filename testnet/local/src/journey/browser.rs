@@ -2,6 +2,8 @@
 
 mod device;
 mod labels;
+#[cfg(test)]
+mod tests;
 
 use std::{
     cell::RefCell,
@@ -13,7 +15,9 @@ use std::{
 };
 
 use anyhow::{Context, Result, bail, ensure};
-use fantoccini::{Client, ClientBuilder, Locator, wd::WebDriverCompatibleCommand};
+use fantoccini::{
+    Client, ClientBuilder, Locator, elements::Element, wd::WebDriverCompatibleCommand,
+};
 use http::Method;
 use serde_json::{Value, json};
 use tempfile::TempDir;
@@ -241,28 +245,30 @@ impl Browser<'_> {
         Ok(self.client.execute(script, Vec::new()).await? == true)
     }
 
-    /// Touches what a selector finds, once it is there.
-    pub(super) async fn touch(&self, css: &str) -> Result<()> {
-        until(SHOWN_LIMIT, format!("{css} to touch it"), async || {
-            // A page that is exchanged at this moment is asked again.
-            let Ok(found) = self.client.find(Locator::Css(css)).await else {
-                return Ok(None);
-            };
-            Ok(self.click(&found).await.ok())
+    /// Waits for an element and uses it. A live page can replace the element at any moment, so
+    /// after a failure it is looked up again.
+    async fn with_element<T>(
+        &self,
+        css: &str,
+        action: impl AsyncFn(Element) -> Result<T>,
+    ) -> Result<T> {
+        until(SHOWN_LIMIT, css, async || {
+            let element = self.client.find(Locator::Css(css)).await?;
+            action(element).await.map(Some)
         })
         .await
     }
 
+    /// Touches what a selector finds, once it is there.
+    pub(super) async fn touch(&self, css: &str) -> Result<()> {
+        self.with_element(css, async |it| self.click(&it).await)
+            .await
+    }
+
     /// Types into a field, once it is there.
     pub(super) async fn write(&self, css: &str, text: &str) -> Result<()> {
-        until(SHOWN_LIMIT, format!("{css} to write into it"), async || {
-            // A page that is exchanged at this moment is asked again.
-            let Ok(found) = self.client.find(Locator::Css(css)).await else {
-                return Ok(None);
-            };
-            Ok(found.send_keys(text).await.ok())
-        })
-        .await
+        self.with_element(css, async |it| Ok(it.send_keys(text).await?))
+            .await
     }
 
     /// Writes into the field with this name, in the place of what is suggested.
@@ -276,14 +282,8 @@ impl Browser<'_> {
 
     /// The text at a selector, once it is there.
     pub(super) async fn read(&self, css: &str) -> Result<String> {
-        until(SHOWN_LIMIT, format!("{css} to be shown"), async || {
-            // A page that is exchanged at this moment is asked again.
-            let Ok(found) = self.client.find(Locator::Css(css)).await else {
-                return Ok(None);
-            };
-            Ok(found.text().await.ok())
-        })
-        .await
+        self.with_element(css, async |it| Ok(it.text().await?))
+            .await
     }
 
     /// All text of the page.
@@ -332,8 +332,8 @@ impl Browser<'_> {
 
     /// Where a link leads.
     pub(super) async fn link(&self, css: &str) -> Result<String> {
-        let found = self.client.find(Locator::Css(css)).await?;
-        found.attr("href").await?.context("there is no link")
+        let address = self.with_element(css, async |it| Ok(it.attr("href").await?));
+        address.await?.context("there is no link")
     }
 
     pub(super) async fn address(&self) -> Result<String> {
@@ -347,11 +347,9 @@ impl Browser<'_> {
 
     /// The same for the code in one part of the page.
     pub(super) async fn scan_in(&self, css: &str) -> Result<String> {
-        let code = self
-            .client
-            .find(Locator::Css(&format!("{css} svg.qr")))
-            .await?;
-        read_code(&code.screenshot().await?)
+        let css = format!("{css} svg.qr");
+        let picture = self.with_element(&css, async |it| Ok(it.screenshot().await?));
+        read_code(&picture.await?)
     }
 
     /// Takes pictures by day, by night and narrow, and checks the page by the rules of WCAG 2.2 AA.

@@ -27,6 +27,7 @@ impl Peers {
         let bitcoind = setup::bitcoind::install(project).map(|it| it.bin);
         let all = [
             ("bitcoind", "DCTRL_BITCOIND", bitcoind),
+            ("chromium", "DCTRL_AXE", setup::browser::install(project)),
             ("embit", "DCTRL_EMBIT", python::EMBIT.install(project)),
             (
                 "electrumx",
