@@ -194,6 +194,17 @@ impl CurrentUser {
         main: &Markup,
     ) -> Response {
         let main = html! { (signing::notice(self)) (self.custodian_notice()) (main) };
+        self.page_without_notices(title, side_bar, &main)
+    }
+
+    /// The same, for a page that the user only passes through. A notice is shown once, so it waits
+    /// for the page that follows.
+    pub(crate) fn page_without_notices(
+        &self,
+        title: &str,
+        side_bar: Option<&Markup>,
+        main: &Markup,
+    ) -> Response {
         let tabs = crate::my_pages::tabs(&self.path);
         let page = Page {
             title,
@@ -203,8 +214,8 @@ impl CurrentUser {
             ..Page::default()
         };
         match self.has_own_key() {
-            true => self.site().with_key(page, &main),
-            false => response::page(&page, &form::stamped(&main, &signing::stamp())),
+            true => self.site().with_key(page, main),
+            false => response::page(&page, &form::stamped(main, &signing::stamp())),
         }
     }
 

@@ -116,7 +116,7 @@ pub(super) async fn progress(
         @if failed.count() > 0 { div class="table" { (failed.html()) } }
     };
     let side_bar = user.has_admin_access().then(|| menu::plain(&user));
-    let mut response = user.page_with(&title, side_bar.as_ref(), &main);
+    let mut response = user.page_without_notices(&title, side_bar.as_ref(), &main);
     if !progress.has_ended {
         response
             .headers_mut()

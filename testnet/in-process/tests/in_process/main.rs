@@ -37,6 +37,7 @@ mod routes;
 mod server;
 mod shop;
 mod sign_in;
+mod signing;
 mod tabs;
 mod treasurer;
 mod wallet;
