@@ -12,25 +12,29 @@ use crate::{
 
 impl Federation {
     /// Takes over a folder that `dctrl testnet init` made for one node and the simulated
-    /// chain; starts nothing. The settings of the node and the command line are changed to
-    /// free ports. The genesis cannot change, so the node is told where to dial instead.
+    /// chain; starts nothing. The settings of the node, its standby if it has one, and the command
+    /// line are changed to free ports. The roster stays, so the nodes are told where to dial instead.
     ///
     /// # Errors
     /// If the folder is not like that.
     pub fn reopen(programs: Programs, dir: &Path) -> Result<Self> {
-        let (cli, node) = (dir.join("dctrl.toml"), dir.join("node-1/node.toml"));
+        let cli = dir.join("dctrl.toml");
         let settings = fs::read_to_string(&cli)?;
         let (old, ports) = (base_port(&settings)?, free_ports()?);
         let addresses = |offset: u16| [old, ports.base()].map(|base| address(base + offset));
         let moved = |text: String| {
-            let all = (0..NODE_PORTS).chain([CHAIN]).map(addresses);
+            let all = (0..2 * NODE_PORTS).chain([CHAIN]).map(addresses);
             all.fold(text, |text, [from, to]| text.replace(&from, &to))
         };
-        let dial = [GOSSIP_PORT, BUS_PORT, RPC_PORT].map(addresses);
-        let dial = dial.map(|[from, to]| format!("tcp://{from}=tcp://{to}"));
+        let offsets = [GOSSIP_PORT, BUS_PORT, RPC_PORT].into_iter();
+        let dial = offsets.flat_map(|it| [it, NODE_PORTS + it]).map(addresses);
+        let dial = Vec::from_iter(dial.map(|[from, to]| format!("tcp://{from}=tcp://{to}")));
         fs::write(cli, moved(settings))?;
-        let settings = moved(fs::read_to_string(&node)?);
-        fs::write(node, format!("{settings}\n[net]\ndial = {dial:?}\n"))?;
+        let nodes = ["node-1/node.toml", "node-2/node.toml"].map(|file| dir.join(file));
+        for node in nodes.iter().filter(|file| file.exists()) {
+            let settings = moved(fs::read_to_string(node)?);
+            fs::write(node, format!("{settings}\n[net]\ndial = {dial:?}\n"))?;
+        }
         let options = Options {
             nodes: 1,
             ..Options::default()

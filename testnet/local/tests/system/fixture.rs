@@ -4,12 +4,14 @@
 //! `docs/contributors/releases.md` says how a folder is made.
 
 mod club;
+mod standby;
+mod treasury;
 
 use std::{env, fs, os::unix::fs::PermissionsExt, path::Path, process::Command};
 
 use anyhow::{Context, Result, ensure};
 use dctrl_proto::protocol_version::NEWEST;
-use dctrl_testnet::{Federation, MACHINE, Options, Programs, SLOT_SATS, run, until};
+use dctrl_testnet::{Federation, MACHINE, Options, Programs, SLOT_SATS, STOP_LIMIT, run, until};
 use serde_json::Value;
 
 use crate::stage::STEP_LIMIT;
@@ -17,9 +19,10 @@ use crate::stage::STEP_LIMIT;
 /// Cargo runs the tests of a crate in its folder.
 const FOLDERS: &str = "tests/released";
 /// The released commits, oldest first.
-const RELEASES: [&str; 2] = ["4cebbd43", "b8fb9fc"];
+const RELEASES: [&str; 3] = ["4cebbd43", "b8fb9fc", "8cb2b2f"];
 /// What is said of the data when they are made.
 const SAID: &str = "said.json";
+const BACKUPS: &str = "node-1/backups";
 /// Actions that are carried out on top.
 const ACTIONS: &str = "40";
 
@@ -51,9 +54,20 @@ async fn make_the_folder() -> Result<()> {
     })
     .await?;
     let club = club::found(&federation).await?;
+    treasury::create(&federation).await?;
+    let mut standby = standby::add(&federation).await?;
+    standby.ask_to_stop();
+    standby.stopped(STOP_LIMIT).await.context("it runs on")?;
     federation.stop().await;
+    // Only one backup is kept: that of the final state.
+    let backups = dir.join(BACKUPS);
+    if backups.exists() {
+        fs::remove_dir_all(backups)?;
+    }
+    succeeds(node(federation.programs(), &dir.join("node-1")).arg("backup"))?;
     copy(&dir, &location)?;
     let mut said = db(&dir.join("node-1/data"))?;
+    said["standby"] = db(&dir.join("node-2/data"))?;
     said["club"] = serde_json::to_value(club)?;
     Ok(fs::write(location.join(SAID), format!("{said:#}\n"))?)
 }
@@ -74,32 +88,50 @@ async fn goes_on(release: &str) -> Result<()> {
     let then: Value = serde_json::from_slice(&fs::read(location.join(SAID))?)?;
     let club: Option<club::Club> = serde_json::from_value(then["club"].clone())?;
     let data = location.join("node-1/data");
-    let now = db(&data)?;
-    let fields = ["height", "final_height", "blocks", "rows", "state_digest"];
-    for field in fields.into_iter().chain(["sound"]) {
-        ensure!(now[field] == then[field], "another {field}: {now}");
+    is_unchanged(&data, &then)?;
+    let programs = Programs::find()?;
+    let mut federation = Federation::reopen(programs.clone(), &location)?;
+    // A copy is another disk, and there are no other voters that could accept it.
+    succeeds(node(&programs, &federation.node_dir(0)).arg("vouch"))?;
+    let has_standby = then["standby"].is_object();
+    if has_standby {
+        is_unchanged(&location.join("node-2/data"), &then["standby"])?;
+        succeeds(node(&programs, &federation.node_dir(1)).arg("vouch"))?;
+        let restored = folder.path().join("restored/node-1");
+        restore(&programs, &location, &restored)?;
+        is_unchanged(&restored.join("data"), &then).context("the backup")?;
+    } else {
+        let mut fill = node(&programs, &federation.node_dir(0));
+        fill.args(["fill", "--actions", ACTIONS, "--key"]);
+        succeeds(fill.arg(location.join("keys/operator.key")))?;
     }
-    let mut federation = Federation::reopen(Programs::find()?, &location)?;
-    // A copy is another disk, and there are no other nodes that could accept it.
-    node(&location, &["vouch"])?;
-    let key = location.join("keys/operator.key");
-    let key = key.to_str().context("a strange folder")?;
-    node(&location, &["fill", "--actions", ACTIONS, "--key", key])?;
 
     federation.start_chain().await?;
     federation.start_node(0)?;
+    let standby = has_standby
+        .then(|| standby::start(&federation))
+        .transpose()?;
     federation.nodes_ready().await?;
     if let Some(club) = &club {
         club.is_whole(&federation, 0).await?;
     }
-    run(&federation, &["nodes upgrade --key node-1/node.key"]).await?;
+    let version = federation.client()?.status().await?.rules;
+    if version < NEWEST {
+        run(&federation, &["nodes upgrade --key node-1/node.key"]).await?;
+    }
     let status = federation.client()?.status().await?;
     ensure!(status.rules == NEWEST, "protocol version {}", status.rules);
     if let Some(club) = &club {
         club.is_whole(&federation, 1).await?;
         club::goes_on(&federation).await?;
     }
+    if version >= 2 {
+        treasury::is_whole_and_goes_on(&federation).await?;
+    }
     run(&federation, &["sites set annex --name Annex"]).await?;
+    if standby.is_some() {
+        standby::catches_up(&federation).await?;
+    }
     federation.stop().await;
 
     let later = db(&data)?;
@@ -108,16 +140,40 @@ async fn goes_on(release: &str) -> Result<()> {
     Ok(())
 }
 
-fn node(location: &Path, words: &[&str]) -> Result<()> {
-    let mut command = Command::new(Programs::find()?.node());
-    command.args(words).arg("--config");
-    let done = command.arg(location.join("node-1/node.toml")).output()?;
+fn is_unchanged(data: &Path, then: &Value) -> Result<()> {
+    let now = db(data)?;
+    let fields = ["height", "final_height", "blocks", "rows", "state_digest"];
+    for field in fields.into_iter().chain(["sound"]) {
+        ensure!(now[field] == then[field], "another {field}: {now}");
+    }
+    Ok(())
+}
+
+/// Restores the stored backup into the new folder `to`.
+fn restore(programs: &Programs, location: &Path, to: &Path) -> Result<()> {
+    let mut files = fs::read_dir(location.join(BACKUPS))?
+        .flatten()
+        .map(|it| it.path());
+    let backup = files.find(|file| file.extension().is_some_and(|it| it == "backup"));
+    fs::create_dir_all(to)?;
+    let mut command = node(programs, to);
+    command
+        .arg("restore")
+        .arg(backup.context("there is no backup")?);
+    succeeds(command.stdin(fs::File::open(location.join("node-1/backup.key"))?))
+}
+
+/// `dctrl-node` in a node's folder, for [`succeeds`].
+fn node(programs: &Programs, folder: &Path) -> Command {
+    let mut command = Command::new(programs.node());
+    command.current_dir(folder);
+    command
+}
+
+fn succeeds(command: &mut Command) -> Result<()> {
+    let done = command.args(["--config", "node.toml"]).output()?;
     let said = String::from_utf8_lossy(&done.stderr);
-    ensure!(
-        done.status.success(),
-        "{words:?} in {}: {said}",
-        location.display()
-    );
+    ensure!(done.status.success(), "{command:?}: {said}");
     Ok(())
 }
 
@@ -142,7 +198,7 @@ fn copy(from: &Path, to: &Path) -> Result<()> {
         let name = path.file_name().unwrap_or_default().to_string_lossy();
         let target = to.join(name.as_ref());
         // The node's own log lines name paths of the computer that wrote them.
-        if path.is_dir() && name != "lines" {
+        if path.is_dir() && name != "lines" && !path.ends_with("node-2/backups") {
             copy(&path, &target)?;
         } else if path.is_file() && !passes(&name) {
             let mut bytes = fs::read(&path)?;

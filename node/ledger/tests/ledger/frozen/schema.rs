@@ -14,7 +14,7 @@ pub(super) const VERSIONS: [&str; 3] = [
 ];
 
 /// The digests of the tables of the released versions. A release adds one.
-const RELEASED: [&str; 2] = ["16860a933162996f", "28806ca7616fd1a0"];
+const RELEASED: [&str; 3] = ["16860a933162996f", "28806ca7616fd1a0", "f6c6e8dd0aa1b986"];
 
 /// What the ledger decodes from outside besides payloads.
 const ENVELOPES: [&str; 3] = ["SignedAction", "ActionBody", "Dispatch"];

@@ -9,7 +9,7 @@ use super::format::{Step, path};
 use super::player::{Played, Player};
 
 /// The table of each deadline queue, and the protocol version that it is required from.
-pub(super) const DEADLINES: [(&str, u32); 28] = [
+pub(super) const DEADLINES: [(&str, u32); 32] = [
     ("asset-due/", 1),
     ("contract-review/", 1),
     ("deadline/", 1),
@@ -30,15 +30,22 @@ pub(super) const DEADLINES: [(&str, u32); 28] = [
     ("release-end/", 1),
     ("report-month/", 1),
     ("revoked-due/", 1),
+    ("allowance-deadline/", 2),
     ("door-review-fob/", 2),
     ("door-review-list/", 2),
     ("door-review-member/", 2),
     ("erasure-deadline/", 2),
+    ("lightning-unpaid/", 2),
     ("machine-prices/", 2),
+    ("mail-news-end/", 2),
+    ("offer-deadline/", 2),
     ("passage-expiry/", 2),
     ("payment-recount/", 2),
     ("text-key-deadline/", 2),
 ];
+
+/// The queues that are no longer used, each with the first protocol version without it.
+const RETIRED: [(&str, u32); 1] = [("program-more/", 2)];
 
 /// What the steps of one protocol version have shown.
 #[derive(Default)]
@@ -89,7 +96,8 @@ impl Coverage {
             }
         }
         for (table, since) in DEADLINES {
-            if since <= version && !self.deadlines.contains(table) {
+            let is_retired = RETIRED.iter().any(|it| it.0 == table && it.1 <= version);
+            if since <= version && !is_retired && !self.deadlines.contains(table) {
                 gaps.push(format!("no deadline of {table} fires"));
             }
         }

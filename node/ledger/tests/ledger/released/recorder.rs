@@ -8,6 +8,7 @@ use dctrl_ledger::query;
 use dctrl_proto::protocol_version::NEWEST;
 use prost::Message;
 
+use super::coverage::Coverage;
 use super::explore::Explorer;
 use super::format::{Record, Step, path};
 use super::novelty::{Novelty, effects};
@@ -34,6 +35,31 @@ fn record_the_newest_protocol_version() {
     record.write(&file);
     super::lists::write(NEWEST, &record.steps);
     println!("recorded {} steps", record.steps.len());
+}
+
+/// Exploring takes long, so the histories of tests that were written for its gaps are only added.
+#[test]
+#[ignore = "on request: completes a new recording, see docs/contributors/releases.md"]
+fn fill_the_gaps_of_the_newest_recording() {
+    let file = path(&format!("rules-{NEWEST}"));
+    let mut record = Record::read(&file);
+    let (mut player, mut coverage) = (Player::default(), Coverage::default());
+    for step in &record.steps {
+        assert_eq!(coverage.play(&mut player, step, NEWEST).hash, step.hash);
+    }
+    assert!(
+        !coverage.gaps(NEWEST).is_empty(),
+        "{file:?} is complete and must not change"
+    );
+    let tree = Tree::of(Path::new(
+        &std::env::var_os(FOLDER_VARIABLE).expect(FOLDER_VARIABLE),
+    ));
+    for at in tree.depth_first() {
+        let step = &tree.nodes[at].step;
+        record.steps.push(player.play(step).seal(step.clone()));
+    }
+    record.write(&file);
+    super::lists::write(NEWEST, &record.steps);
 }
 
 /// Runs all other tests of this program, and returns the folder with their tapes.
