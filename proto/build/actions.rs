@@ -22,8 +22,10 @@ pub(crate) fn table(pool: &DescriptorPool) -> Result<String, String> {
     if let Some(pair) = rows.windows(2).find(|pair| pair[0].0 == pair[1].0) {
         return Err(format!("two actions have the name {}", pair[0].0));
     }
+    // The table is a static, or each crate that uses it would compile all its functions again.
     let mut rust = format!(
-        "/// All actions, by name.\npub const ACTIONS: &[Description; {}] = &[\n",
+        "/// All actions, by name.\npub const ACTIONS: &[Description; {0}] = &TABLE;\n\
+         static TABLE: [Description; {0}] = [\n",
         rows.len()
     );
     for (_, _, description) in &rows {

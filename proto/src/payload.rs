@@ -1,27 +1,38 @@
 //! Payloads as people and scripts write them: JSON.
 
 use prost::Message;
-use serde::de::DeserializeOwned;
+use serde::de::DeserializeSeed;
 
+use crate::json::Value;
 use crate::text::{Texts, Visit};
 
 /// Fields that are named in one complaint.
 const NAMED_MAX: usize = 5;
 
 /// The encoding of the message that `json` describes; what is wrong, in words.
-pub(crate) fn encode<M: Message + DeserializeOwned>(json: &str) -> Result<Vec<u8>, String> {
+pub(crate) fn encode<M: Message + Default + Value>(json: &str) -> Result<Vec<u8>, String> {
+    let mut message = M::default();
+    read(json, &mut message)?;
+    Ok(message.encode_to_vec())
+}
+
+/// Not generic, or the whole reader would be compiled again for each action.
+fn read(json: &str, message: &mut dyn Value) -> Result<(), String> {
     // Files that people saved on Windows begin with it.
     let json = json.trim_start_matches('\u{feff}');
     let mut reader = serde_json::Deserializer::from_str(json);
     let mut unknown = Vec::new();
-    let read = serde_ignored::deserialize(&mut reader, |path| {
+    let mut note = |path: serde_ignored::Path<'_>| {
         // Its mark for a value that may be missing says nothing to people.
         unknown.push(path.to_string().replace("?.", "").replace(".?", ""));
-    });
-    let message: M = read.map_err(|error| error.to_string())?;
+    };
+    let read = message
+        .slot()
+        .deserialize(serde_ignored::Deserializer::new(&mut reader, &mut note));
+    read.map_err(|error| error.to_string())?;
     reader.end().map_err(|error| error.to_string())?;
     if unknown.is_empty() {
-        return Ok(message.encode_to_vec());
+        return Ok(());
     }
     unknown.truncate(NAMED_MAX);
     Err(format!("it has no field {}", unknown.join(", nor ")))
