@@ -33,6 +33,9 @@ const PRICE_TIMEOUT: Duration = Duration::from_secs(10);
 const CHARGE_TIMEOUT: Duration = Duration::from_secs(5);
 /// The frame that proves a price comes within a few milliseconds of its end.
 const FRAME: Duration = Duration::from_millis(20);
+/// How long a node that is behind is waited for, and the pause between two attempts.
+const LAG_TIMEOUT: Duration = Duration::from_secs(6);
+const LAG_PAUSE: Duration = Duration::from_millis(100);
 /// How long an action may wait for its order, milliseconds.
 const EXPIRY_MS: u64 = 30_000;
 
@@ -99,7 +102,7 @@ impl Quoter {
             }
             Ask::GiveUp { vend_id } => {
                 // Refused if money is on its way: then the vend goes on.
-                if let Err(error) = self.submit(&VendCancel { vend_id }) {
+                if let Err(error) = self.submit_for_vend(&VendCancel { vend_id }) {
                     tracing::info!(%error, "a price is not given up");
                 }
             }
@@ -121,13 +124,22 @@ impl Quoter {
         self.screen_state.tick();
     }
 
-    fn submit<P: Payload>(&self, payload: &P) -> Result<SignedAction, RpcError> {
+    fn sign<P: Payload>(&self, payload: &P) -> SignedAction {
         let expires_at_ms = self.screen_state.time_ms() + EXPIRY_MS;
-        let id = fresh_request_id();
-        let action = self
-            .identity
-            .sign_action(&self.cluster, id, expires_at_ms, payload);
+        self.identity
+            .sign_action(&self.cluster, fresh_request_id(), expires_at_ms, payload)
+    }
+
+    fn submit<P: Payload>(&self, payload: &P) -> Result<SignedAction, RpcError> {
+        let action = self.sign(payload);
         self.rpc.submit(&action, ANSWER_TIMEOUT)?;
+        Ok(action)
+    }
+
+    /// Submits an action about the vend that is on the screen.
+    fn submit_for_vend<P: Payload>(&self, payload: &P) -> Result<SignedAction, RpcError> {
+        let action = self.sign(payload);
+        while_node_lags(&self.stop, || self.rpc.submit(&action, ANSWER_TIMEOUT))?;
         Ok(action)
     }
 
@@ -153,11 +165,12 @@ impl Quoter {
         };
         let secret = (wish.pin.is_none() || self.pin_has_secret.get()).then_some(&self.pin_secret);
         let action = self
-            .submit(
-                &wish
-                    .tap
-                    .pay(&self.cluster, &wish.vend_id, wish.pin.as_deref(), secret),
-            )
+            .submit_for_vend(&wish.tap.pay(
+                &self.cluster,
+                &wish.vend_id,
+                wish.pin.as_deref(),
+                secret,
+            ))
             .map_err(|error| match error {
                 RpcError::Refused(refusal) => refused(&refusal),
                 _ => silence(),
@@ -235,6 +248,25 @@ impl Quoter {
     }
 }
 
+/// The screen shows a vend once a quorum has signed it, but the node that we ask need not be one of
+/// that quorum. While it does not know the vend, or is too busy to answer, it is asked again.
+fn while_node_lags<T>(
+    stop: &Stop,
+    mut ask: impl FnMut() -> Result<T, RpcError>,
+) -> Result<T, RpcError> {
+    let deadline = Instant::now() + LAG_TIMEOUT;
+    loop {
+        let answer = ask();
+        let lags = match &answer {
+            Err(RpcError::Refused(it)) => it.code() == RefusalCode::Notfound && it.rule == "vend",
+            other => matches!(other, Err(RpcError::Unreachable(_))),
+        };
+        if !lags || Instant::now() >= deadline || stop.wait(LAG_PAUSE) {
+            return answer;
+        }
+    }
+}
+
 /// Whoever stands there may have found the fob, and learns nothing of its member.
 fn hitch(refusal: &Refusal) -> Hitch {
     match refusal.rule.as_str() {
@@ -272,5 +304,25 @@ fn words(refusal: &Refusal) -> String {
             t!("quoter-too-many-purchases-are")
         }
         _ => text::refusal(refusal),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_node_that_does_not_know_the_vend_yet_is_asked_again_but_not_after_a_real_refusal() {
+        let refused = |code, rule| Err(RpcError::Refused(Refusal::rule(code, rule, "")));
+        let mut answers = [
+            refused(RefusalCode::Notfound, "vend"),
+            Err(RpcError::Unreachable(ANSWER_TIMEOUT)),
+            Ok(()),
+            refused(RefusalCode::Notfound, "fob"),
+        ]
+        .into_iter();
+        let stop = Stop::default();
+        assert!(while_node_lags(&stop, || answers.next().unwrap()).is_ok());
+        assert!(while_node_lags(&stop, || answers.next().unwrap()).is_err());
     }
 }

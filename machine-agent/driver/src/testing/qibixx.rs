@@ -89,6 +89,11 @@ impl QibixxMachine {
         machine.end_session();
     }
 
+    /// Stops waiting for a payment, as a machine does when the buyer has walked off.
+    pub fn time_out(&self) {
+        lock(&self.machine).end_session();
+    }
+
     /// Sells an item for coins as soon as the driver has asked for such reports. Returns false if
     /// it has not within 30 s.
     pub fn sell_for_cash(&self, item: u16) -> bool {

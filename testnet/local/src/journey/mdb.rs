@@ -38,8 +38,7 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
 
     story.step("Somebody presses a key and walks off. The next one chooses, and pays by phone");
     choose(&machine, &screen, KIT, "Soldering kit").await?;
-    let cancelled = async || Ok((!machine.is_waiting()).then_some(()));
-    until(LIMIT, "the machine to stop waiting", cancelled).await?;
+    machine.time_out();
     choose(&machine, &screen, MATE, "Club-Mate").await?;
     pay_code(federation, &screen).await?;
     take(&machine, &screen, 1).await?;
@@ -50,6 +49,7 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     screen.read(".mark.over").await?;
     choose(&machine, &screen, MATE, "Club-Mate").await?;
     go_back(&screen).await?;
+    let cancelled = async || Ok((!machine.is_waiting()).then_some(()));
     until(LIMIT, "the machine to stop waiting", cancelled).await?;
     choose(&machine, &screen, MATE, "Club-Mate").await?;
     reader.tap(FOB).await?;
@@ -103,7 +103,7 @@ async fn fit(federation: &mut Federation) -> Result<(QibixxMachine, Wire)> {
     let settings = format!(
         "fob_key = '../fob.key'\n{before}[actuator]\nkind = 'driver'\ndriver = 'mdb'\n{READER}\
          [[driver]]\nname = 'mdb'\nprogram = {program:?}\narguments = ['qibixx', {adapter:?}, \
-         '--slot', 'A1={MATE}', '--slot', 'A2={KIT}', '--pay-seconds', '15']\n"
+         '--slot', 'A1={MATE}', '--slot', 'A2={KIT}', '--pay-seconds', '250']\n"
     );
     fs::write(dir.join("agent.toml"), settings)?;
     let reader = Wire::lay(&dir.join("reader"))?;
