@@ -31,7 +31,15 @@ async fn receive(stream: TcpStream, keep: impl Fn(&str, &str) -> &'static str) -
         } else if command == "DATA" {
             writer.write_all(b"354 go ahead\r\n").await?;
             let mut raw = String::new();
-            while let Some(line) = lines.next_line().await?.filter(|line| line != ".") {
+            loop {
+                // An email that is cut off was not sent, and its sender will try again.
+                let line = lines
+                    .next_line()
+                    .await?
+                    .ok_or(io::ErrorKind::UnexpectedEof)?;
+                if line == "." {
+                    break;
+                }
                 raw += line.strip_prefix('.').unwrap_or(&line);
                 raw += "\r\n";
             }
@@ -45,4 +53,29 @@ async fn receive(stream: TcpStream, keep: impl Fn(&str, &str) -> &'static str) -
         writer.write_all(b"250 ok\r\n").await?;
     }
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use std::cell::RefCell;
+
+    use super::*;
+
+    #[tokio::test]
+    async fn an_email_that_is_cut_off_is_not_kept() -> io::Result<()> {
+        let listener = TcpListener::bind("127.0.0.1:0").await?;
+        let mut sender = TcpStream::connect(listener.local_addr()?).await?;
+        sender
+            .write_all(b"DATA\r\nwhole\r\n.\r\nDATA\r\nSubj")
+            .await?;
+        sender.shutdown().await?;
+        let kept = RefCell::new(Vec::new());
+        let keep = |_: &str, raw: &str| {
+            kept.borrow_mut().push(raw.to_owned());
+            ACCEPTED
+        };
+        let _ = receive(listener.accept().await?.0, keep).await;
+        assert_eq!(kept.into_inner(), ["whole\r\n"]);
+        Ok(())
+    }
 }
