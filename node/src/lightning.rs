@@ -128,9 +128,21 @@ pub fn manage(settings: &Path, command: &str) -> serde_json::Value {
 ///
 /// # Errors
 /// Why it cannot start or go on.
+#[cfg(feature = "ldk")]
 pub fn process() -> anyhow::Result<()> {
     let signals = tokio::runtime::Builder::new_current_thread()
         .enable_all()
         .build()?;
-    Ok(ldk::run(move || signals.block_on(crate::shutdown()))?)
+    Ok(dctrl_ldk::run(move || signals.block_on(crate::shutdown()))?)
+}
+
+/// Tells the node, which raises an alert, that this program has no built-in Lightning node.
+///
+/// # Errors
+/// Always.
+#[cfg(not(feature = "ldk"))]
+pub fn process() -> anyhow::Result<()> {
+    let why = "Lightning is left out of the demo's dctrl-node. Use `cargo xtask demo lightning`.";
+    println!("{why}");
+    anyhow::bail!(why)
 }

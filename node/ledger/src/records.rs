@@ -10,7 +10,8 @@
 //! Events that leave no record are absent: orders, beacons, reports, evidence and the ends of
 //! blocks. So are proofs. A client that trusts no single node follows the certified frames instead.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::LazyLock;
 
 use dctrl_proto::topic::matches_any;
 use dctrl_proto::v1::bus_body::Event;
@@ -48,8 +49,9 @@ pub struct Page {
 
 /// The source with this number, or else the next one.
 fn source_from(number: u8) -> Option<&'static Source> {
-    let later = sources().filter(|source| source.number >= number);
-    later.min_by_key(|source| source.number)
+    static BY_NUMBER: LazyLock<BTreeMap<u8, &Source>> =
+        LazyLock::new(|| sources().map(|it| (it.number, it)).collect());
+    BY_NUMBER.range(number..).next().map(|(_, source)| *source)
 }
 
 /// The current records of these topics (see [`dctrl_proto::topic`]; none means all) that `reader`

@@ -22,7 +22,8 @@ pub enum LightningError {
     Refused(String),
 }
 
-pub(crate) fn refused(why: impl Display) -> LightningError {
+/// A refusal for this reason.
+pub fn refused(why: impl Display) -> LightningError {
     LightningError::Refused(why.to_string())
 }
 

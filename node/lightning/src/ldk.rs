@@ -7,29 +7,23 @@
 //! on its standard output is news: an empty one of a payment, another one why it waits or ends. Everything
 //! else goes over a socket in its folder.
 
-mod folder;
-mod holds;
-mod log;
-mod orders;
-mod process;
-mod socket;
+pub mod peer;
+pub mod socket;
 mod source;
 mod supervisor;
-mod typed;
-mod wallet;
 
 use std::{net::SocketAddr, path::PathBuf};
 
 use bitcoin::Network;
 use serde::{Deserialize, Serialize};
 
-pub use orders::Provider;
-pub use process::run;
+pub use peer::Provider;
 pub use socket::Client;
 pub use source::{Login, Source};
+pub use supervisor::ended;
 pub(crate) use supervisor::supervise;
 
-/// The command of the node's program that calls [`run`].
+/// The command of the node's program that runs it.
 pub const COMMAND: &str = "lightning-process";
 
 /// How it runs.

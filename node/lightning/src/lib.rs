@@ -17,4 +17,6 @@ pub mod lnd;
 pub mod manage;
 pub mod order;
 
-pub use backend::{Backend, Channel, ChannelState, Hash, Hold, LightningError, Liquidity, Wanted};
+pub use backend::{
+    Backend, Channel, ChannelState, Hash, Hold, LightningError, Liquidity, Wanted, refused,
+};

@@ -132,9 +132,9 @@ pub struct Arguments {
     /// The folder of the manual
     #[arg(long, value_name = "FOLDER", default_value = "docs")]
     docs: PathBuf,
-    /// Folder for a picture of each page
-    #[arg(long, value_name = "FOLDER", default_value = "target/journeys")]
-    pictures: PathBuf,
+    /// Save screenshots of each page in this folder
+    #[arg(long, value_name = "FOLDER")]
+    pictures: Option<PathBuf>,
 }
 
 /// What a journey works with.
@@ -255,7 +255,7 @@ fn prepare(
         .as_deref()
         .context("a journey with pages needs --axe")?;
     Ok((
-        Some(Studio::open(axe, &arguments.pictures)?),
+        Some(Studio::open(axe, arguments.pictures.as_deref())?),
         programs.clone(),
     ))
 }

@@ -13,25 +13,36 @@
 //! Deliberately absent: any crate of the node. What is driven here is what is
 //! shipped.
 
+#![cfg_attr(
+    not(feature = "scenarios"),
+    allow(dead_code, reason = "journeys and campaigns use it")
+)]
+
 mod chain;
+#[cfg(feature = "scenarios")]
 pub mod chaos;
 mod cli;
 mod client;
 pub mod clock;
+#[cfg(feature = "scenarios")]
 pub mod crash_points;
 pub mod demo;
 mod electrumx;
 mod federation;
+#[cfg(feature = "scenarios")]
 pub mod journey;
 pub mod lightning;
+#[cfg(feature = "scenarios")]
 pub mod lines;
 pub mod mail_sink;
 mod namespace;
+mod operator;
 pub mod payout;
 mod ports;
 mod process;
 mod programs;
 mod random;
+#[cfg(feature = "scenarios")]
 pub mod reorgs;
 pub mod server;
 pub mod socket;
@@ -45,7 +56,7 @@ pub use cli::{Cli, Said};
 pub use client::{Client, Grpc};
 pub use electrumx::ElectrumX;
 pub use federation::{Federation, MACHINE, NODE_NAMES, Options, SLOT_EMPTY, SLOT_FIAT, SLOT_SATS};
-pub use journey::fittings::{prints, run};
+pub use operator::{prints, run};
 pub use ports::{Ports, free_ports};
 pub use process::{Process, STOP_LIMIT};
 pub use programs::{Programs, bitcoind};

@@ -1,6 +1,7 @@
 //! Lightning for a federation on a real bitcoind. The first node takes the payments; the
 //! Lightning node of the last one is the buyers' wallet, and has no terms in the ledger.
 
+#[cfg(feature = "scenarios")]
 pub mod campaign;
 
 use std::{fs, os::fd::AsRawFd, path::PathBuf, time::Duration};

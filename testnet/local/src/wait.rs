@@ -12,6 +12,9 @@ use crate::process::Ended;
 /// How often a condition is asked again.
 pub const POLL: Duration = Duration::from_millis(40);
 
+/// The longest pause after an attempt that was slow.
+const PAUSE_MAX: Duration = Duration::from_millis(750);
+
 /// The result of one poll.
 pub(crate) type Attempt<T> = Result<Option<T>>;
 
@@ -30,6 +33,7 @@ pub async fn until<T>(
     loop {
         // An attempt must not outlive the deadline either.
         let left = deadline.saturating_sub(start.elapsed());
+        let began = Instant::now();
         why = match tokio::time::timeout(left.max(POLL), attempt()).await {
             Ok(Ok(Some(found))) => return Ok(found),
             Ok(Ok(None)) => String::new(),
@@ -47,7 +51,10 @@ pub async fn until<T>(
                 deadline.as_secs()
             ));
         }
-        tokio::time::sleep(POLL).await;
+        // An attempt may start a program or load a page. Repeating that without a rest would take
+        // the processor from the very work that we are waiting for.
+        let pause = (4 * began.elapsed()).min(start.elapsed() / 2);
+        tokio::time::sleep(pause.clamp(POLL, PAUSE_MAX)).await;
     }
 }
 

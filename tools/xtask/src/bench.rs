@@ -70,7 +70,7 @@ impl Bench {
 
 /// Prepared and built.
 fn driver(project: &Project) -> Result<Command> {
-    setup::prepare(project)?;
+    setup::packages()?;
     build::federation(project, Profile::Release, Driver::Bench)?;
     Ok(build::driver(project, Profile::Release, Driver::Bench))
 }

@@ -1,13 +1,19 @@
 //! Building with cargo, and handing over to what was built.
 
+pub(crate) mod long_run;
+mod progress;
+
 use std::{
     env,
     ffi::OsString,
+    io::BufReader,
     path::{Path, PathBuf},
-    process::Command,
+    process::{Command, Stdio},
+    thread,
 };
 
-use anyhow::Result;
+use anyhow::{Context, Result, ensure};
+use cargo_metadata::{Artifact, Message};
 
 use crate::{
     command::{become_program, execute, say},
@@ -15,8 +21,7 @@ use crate::{
     setup,
 };
 
-/// How a build is optimised. The development profile already optimises the
-/// dependencies, so everything but a benchmark uses it.
+/// How a build is optimised. Everything but benchmarks and packages uses the development profile.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Profile {
     /// For demonstrations, tests and checks.
@@ -51,6 +56,9 @@ pub(crate) fn cargo(project: &Project) -> Command {
     command
         .current_dir(&project.root)
         .env("CARGO_TARGET_DIR", &project.target);
+    if let Some(wrapper) = &project.wrapper {
+        command.env("RUSTC_WORKSPACE_WRAPPER", wrapper);
+    }
     for (name, _) in env::vars_os() {
         let prefixes = ["CARGO_PKG_", "CARGO_MANIFEST_"];
         if prefixes
@@ -100,8 +108,27 @@ impl Driver {
 /// # Errors
 /// If the build fails.
 pub(crate) fn federation(project: &Project, profile: Profile, driver: Driver) -> Result<()> {
-    let targets = [&PRODUCT[..], &["--bin", driver.name()]].concat();
-    build(project, profile, &targets)
+    let targets = [&["build"], &PRODUCT[..], &["--bin", driver.name()]].concat();
+    build(project, profile, &targets).map(drop)
+}
+
+/// The same for the demo, which needs no Lightning node, journeys or campaigns.
+///
+/// # Errors
+/// If the build fails.
+pub(crate) fn demo(project: &Project) -> Result<()> {
+    let options = [
+        "build",
+        "--no-default-features",
+        "--bin",
+        Driver::Testnet.name(),
+    ];
+    build(
+        project,
+        Profile::Development,
+        &[&options, &PRODUCT[..]].concat(),
+    )
+    .map(drop)
 }
 
 /// The driver, told where its sister programs are.
@@ -112,31 +139,52 @@ pub(crate) fn driver(project: &Project, profile: Profile, driver: Driver) -> Com
     command
 }
 
-fn build(project: &Project, profile: Profile, targets: &[&str]) -> Result<()> {
-    execute(&mut command(project, profile, targets))
+/// Runs cargo, says how far it is, and returns what was built. It always has the features of
+/// the whole workspace: with those of a part, cargo would compile the dependencies a second time.
+///
+/// # Errors
+/// If the build fails.
+pub(crate) fn build(
+    project: &Project,
+    profile: Profile,
+    arguments: &[&str],
+) -> Result<Vec<Artifact>> {
+    let mut command = cargo(project);
+    command.args(arguments).arg("--workspace");
+    if profile == Profile::Release {
+        for_release(project, command.arg("--release"))?;
+    }
+    say(match profile {
+        _ if has_rocksdb(&programs(project, profile)) => "Building",
+        Profile::Development => "Building; the first build takes 7 to 14 minutes on two cores",
+        Profile::Release => "Building; the first build takes up to an hour on two cores",
+    });
+    command.arg("--message-format=json-render-diagnostics");
+    progress::request(command.stdout(Stdio::piped()));
+    let mut child = command.spawn().context("cannot start cargo")?;
+    let messages = BufReader::new(child.stdout.take().context("cargo has no output")?);
+    let status_lines = child.stderr.take();
+    let messages: Result<Vec<_>, _> = thread::scope(|scope| {
+        scope.spawn(|| status_lines.map(progress::show));
+        Message::parse_stream(messages).collect()
+    });
+    ensure!(child.wait()?.success(), "the build failed");
+    let artifacts = messages?.into_iter().filter_map(|message| match message {
+        Message::CompilerArtifact(artifact) => Some(artifact),
+        _ => None,
+    });
+    Ok(artifacts.collect())
 }
 
-/// Announces a build and returns its command. It always has the features of the whole workspace:
-/// with those of a part, cargo would compile the heavy dependencies a second time.
-pub(crate) fn command(project: &Project, profile: Profile, targets: &[&str]) -> Command {
-    if !has_rocksdb(&programs(project, profile)) {
-        let minutes = match profile {
-            Profile::Development => "25 to 45",
-            Profile::Release => "35 to 65",
-        };
-        say(&format!(
-            "Building; the first build takes {minutes} minutes on two cores"
-        ));
-    } else {
-        say("Building");
-    }
-    let mut command = cargo(project);
-    command.args(["build", "--workspace"]).args(targets);
-    if profile == Profile::Release {
-        command.arg("--release");
-        command.env("CARGO_ENCODED_RUSTFLAGS", without_paths(project));
-    }
-    command
+/// Gives cargo the environment of every release build for this computer, so that they all share
+/// what they compile.
+///
+/// # Errors
+/// If the optimised RocksDB cannot be compiled.
+pub(crate) fn for_release(project: &Project, cargo: &mut Command) -> Result<()> {
+    cargo.env("CARGO_ENCODED_RUSTFLAGS", without_paths(project));
+    cargo.env("ROCKSDB_LIB_DIR", setup::rocksdb::optimised(project)?);
+    Ok(())
 }
 
 /// Flags of the compiler, those of the environment too, by which programs do not say in
@@ -226,13 +274,13 @@ pub(crate) fn election_campaign(project: &Project) -> Result<()> {
 /// # Errors
 /// If the build or a bench fails.
 pub(crate) fn core_benches(project: &Project, arguments: &[String]) -> Result<()> {
-    setup::prepare(project)?;
+    setup::packages()?;
+    let mut cargo = cargo(project);
+    for_release(project, &mut cargo)?;
+    // Only `benches` has any.
     execute(
-        cargo(project)
-            // Only `benches` has any.
+        cargo
             .args(["bench", "--workspace", "--bench", "*", "--"])
-            // As every build for release, so that they share what they compile.
-            .env("CARGO_ENCODED_RUSTFLAGS", without_paths(project))
             .args(arguments),
     )
 }

@@ -33,7 +33,6 @@ impl Corruption {
     pub(crate) fn run(&self, project: &Project) -> Result<()> {
         setup::prepare(project)?;
         let mut command = build::cargo(project);
-        // The development profile: it optimises dependencies too, and is built.
         command
             .args(["test", "--quiet", "--workspace"])
             .args(["--test", "node", "--"])

@@ -92,7 +92,10 @@ impl Demo {
             What::Payout => self.electrum(project),
             What::Vend | What::Lightning => None,
         };
-        build::federation(project, Profile::Development, Driver::Testnet)?;
+        match self.what {
+            What::Lightning => build::federation(project, Profile::Development, Driver::Testnet)?,
+            What::Vend | What::Payout => build::demo(project)?,
+        }
         let mut command = driver(project, Profile::Development);
         match self.what {
             What::Vend | What::Lightning => {
@@ -143,7 +146,7 @@ impl Demo {
 /// # Errors
 /// If a preparation fails.
 pub(crate) fn driven(project: &Project, name: &str, arguments: &[String]) -> Result<()> {
-    setup::prepare(project)?;
+    setup::packages()?;
     build::federation(project, Profile::Release, Driver::Testnet)?;
     let mut command = driver(project, Profile::Release);
     become_program(command.arg(name).args(arguments))
@@ -209,6 +212,9 @@ pub(crate) fn journey(project: &Project, arguments: &[String]) -> Result<()> {
     let axe = setup::browser::install(project)?;
     build::federation(project, Profile::Development, Driver::Testnet)?;
     let mut command = journeying(project, &axe, arguments)?;
+    command
+        .arg("--pictures")
+        .arg(project.target.join("journeys"));
     if arguments.iter().any(|one| one == TUTORIALS) {
         return package::tutorials::follow(project, &mut command);
     }
@@ -240,9 +246,6 @@ pub(crate) fn journeying<A: AsRef<OsStr>>(
     let mut command = driver(project, Profile::Development);
     command.arg("journey").args(arguments);
     command.arg("--axe").arg(axe);
-    command
-        .arg("--pictures")
-        .arg(project.target.join("journeys"));
     let is = |name: &str| arguments.iter().any(|one| one.as_ref() == name);
     if is("dues") || is("admin") || is("tour") || is("join") {
         setup::needed_clock()?;

@@ -53,7 +53,7 @@ enum Command {
         #[arg(trailing_var_arg = true, allow_hyphen_values = true)]
         arguments: Vec<String>,
     },
-    /// Set up, build, and run every test and check as CI does, or some of them.
+    /// Set up, build, and run the tests for every commit, the extended ones, or those that you name.
     Test(suite::Test),
     /// Measure; every benchmark prints the machine-readable result last.
     Bench {

@@ -7,6 +7,8 @@ use std::{
 
 use anyhow::{Context, Result};
 
+use crate::build::long_run;
+
 /// The folders that the commands work in.
 #[derive(Debug, Clone)]
 pub(crate) struct Project {
@@ -18,6 +20,8 @@ pub(crate) struct Project {
     pub(crate) target: PathBuf,
     /// Whether this is a run of continuous integration.
     pub(crate) in_ci: bool,
+    /// The compiler's wrapper, if this is a [`long_run`].
+    pub(crate) wrapper: Option<PathBuf>,
 }
 
 impl Project {
@@ -38,7 +42,9 @@ impl Project {
             .to_path_buf();
         let cache = cache(variable("XDG_CACHE_HOME"), variable("HOME"))?;
         let target = target(variable("CARGO_TARGET_DIR"), variable("CI"), &cache, &root);
+        let wrapper = variable(long_run::VARIABLE).map(|_| long_run::wrapper(&target));
         Ok(Self {
+            wrapper: wrapper.transpose()?,
             root,
             cache,
             target,

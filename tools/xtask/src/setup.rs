@@ -33,7 +33,11 @@ struct Need {
     why: &'static str,
 }
 
-const NEEDS: [Need; 8] = [
+const NEEDS: [Need; 9] = [
+    Need {
+        package: "clang",
+        why: "compiles RocksDB for development",
+    },
     Need {
         package: "g++",
         why: "compiles RocksDB, the store of every node",

@@ -1,4 +1,4 @@
-//! `cargo xtask test`: everything that CI checks, a quick part of it, or a release check.
+//! `cargo xtask test`: runs the checks of one of the [`sizes`], or those that are named.
 //!
 //! The work is divided into [`stages`], and each stage into checks: one test, one journey or one
 //! run of a tool. Every check is a process of its own, so a failure keeps no other check from
@@ -8,8 +8,10 @@ mod check;
 mod peers;
 mod programs;
 mod runner;
+mod sizes;
 mod stages;
 mod summary;
+mod targets;
 
 use std::{thread, time::Instant};
 
@@ -17,26 +19,37 @@ use anyhow::{Result, ensure};
 use clap::Args;
 
 use self::{
-    check::Check,
+    check::{Check, Outcome, Prepared},
     runner::Runner,
-    stages::{Context, Level, Pace, STAGES, Stage},
-    summary::StageResult,
+    sizes::{STANDARD, Size},
+    stages::{Context, Pace, STAGES, Stage},
+    summary::Times,
 };
 pub(crate) use stages::JOURNEYS;
 
-use crate::{command::say, project::Project, setup};
+use crate::{
+    build::{self, Profile},
+    project::Project,
+    setup,
+};
+
+/// The stages that start programs which their tests do not make cargo build.
+const RUN_PROGRAMS: [&str; 3] = ["system", "journeys", "searches"];
 
 /// Arguments of `cargo xtask test`.
 #[derive(Debug, Args)]
 pub(crate) struct Test {
     /// Run only these: the name of a stage, or a part of the name of a test or journey.
-    #[arg(value_name = "NAME", conflicts_with_all = ["quick", "release_check"])]
+    #[arg(value_name = "NAME", group = "selection")]
     names: Vec<String>,
     /// Only formatting, the project's rules and the tests that need no federation of processes.
-    #[arg(long, conflicts_with = "release_check")]
+    #[arg(long, group = "selection")]
     quick: bool,
-    /// Also what is too slow for every commit: searches, upgrade, package, dependencies and campaigns.
-    #[arg(long)]
+    /// What CI runs after the standard tests: linters, and the other system tests, journeys and simulations.
+    #[arg(long, group = "selection")]
+    extended: bool,
+    /// All tests, and also searches, upgrade, package, dependencies and campaigns.
+    #[arg(long, group = "selection")]
     release_check: bool,
     /// List the stages, and run nothing.
     #[arg(long)]
@@ -52,91 +65,118 @@ impl Test {
     pub(crate) fn run(&self, project: &Project) -> Result<()> {
         if self.list {
             for stage in STAGES {
-                println!("{:13} {:16} {}", stage.name, stage.level, stage.about);
+                println!("{:13} {:16} {}", stage.name, stage.size.flag(), stage.about);
             }
+            println!(
+                "\nWithout options, it runs the quick stages and these:\n{}",
+                STANDARD.join("\n")
+            );
             return Ok(());
         }
         let start = Instant::now();
+        let simulates = self
+            .names
+            .iter()
+            .any(|it| it == "simulations" || it == "searches");
+        let project = &mut project.clone();
+        if self.extended || self.release_check || simulates {
+            project.wrapper = Some(build::long_run::wrapper(&project.target)?);
+        }
         setup::prepare(project)?;
-        let context = Context::new(project)?;
-        let plan = self.plan(&context)?;
-        let runner = Runner::new(project)?;
-        let results = run_plan(&runner, plan);
+        let is_stage = |name: &&str| STAGES.iter().any(|stage| stage.name == *name);
+        let (named, filters): (Vec<_>, Vec<_>) =
+            self.names.iter().map(String::as_str).partition(is_stage);
+        let needs_all = named.iter().any(|it| !["format", "tidy"].contains(it));
+        let context = Context::new(project, if needs_all { &[] } else { &filters })?;
+        let plan = plan(&context, self.size(), &named, &filters)?;
+        if plan
+            .iter()
+            .any(|(stage, _)| RUN_PROGRAMS.contains(&stage.name))
+            && self.size().is_none()
+        {
+            build::build(project, Profile::Development, &["build", "--bins"])?;
+        }
+        // Preparing may install packages, which only one process can do at a time.
+        let prepare = |(stage, check): (&Stage, Check<'_>)| check.prepare(stage.name, stage.pace);
+        let checks = plan.into_iter().map(prepare).collect();
+        let (runner, preparation) = (Runner::new(project)?, start.elapsed());
+        let outcomes = run_all(&runner, checks);
         runner.save_durations();
-        summary::print(&results, start.elapsed(), project.in_ci)
+        let times = Times {
+            preparation,
+            checks: start.elapsed() - preparation,
+            budget_minutes: self.size().map(Size::budget_minutes),
+        };
+        summary::print(&outcomes, &times, project.in_ci)
     }
 
-    /// The checks to run, by stage.
-    fn plan<'a>(&self, context: &'a Context<'a>) -> Result<Vec<(&'static Stage, Vec<Check<'a>>)>> {
-        let level = match (self.quick, self.release_check) {
-            (true, _) => Level::Quick,
-            (_, true) => Level::Release,
-            _ => Level::Full,
-        };
-        let is_stage = |name: &&String| STAGES.iter().any(|stage| stage.name == **name);
-        let (named, filters): (Vec<_>, Vec<_>) = self.names.iter().partition(is_stage);
-        let mut plan = Vec::new();
-        for stage in STAGES {
-            let is_whole = if self.names.is_empty() {
-                stage.level <= level
-            } else {
-                named.iter().any(|name| *name == stage.name)
-            };
-            if !is_whole && (filters.is_empty() || !stage.is_searched) {
-                continue;
-            }
-            let mut checks = match (stage.checks)(context) {
-                Ok(checks) => checks,
-                Err(error) if is_whole => vec![Check::failed(stage.name, error)],
-                Err(error) => return Err(error),
-            };
-            checks.retain(|check| is_whole || filters.iter().any(|it| check.matches(it)));
-            if !checks.is_empty() {
-                plan.push((stage, checks));
-            }
-        }
-        for filter in filters {
-            let mut checks = plan.iter().flat_map(|(_, checks)| checks);
-            ensure!(
-                checks.any(|check| check.matches(filter)),
-                "no stage, test or journey is called `{filter}`; `--list` shows the stages"
-            );
-        }
-        Ok(plan)
+    /// Nothing if checks are named.
+    fn size(&self) -> Option<Size> {
+        let flags = [
+            (self.quick, Size::Quick),
+            (self.extended, Size::Extended),
+            (self.release_check, Size::Release),
+            (self.names.is_empty(), Size::Standard),
+        ];
+        flags
+            .into_iter()
+            .find_map(|(is_set, size)| is_set.then_some(size))
     }
 }
 
-/// Runs the stages in order. Those in the background run meanwhile, and end before the first
-/// stage that needs the machine to itself.
-fn run_plan(runner: &Runner, plan: Vec<(&'static Stage, Vec<Check<'_>>)>) -> Vec<StageResult> {
-    // Preparing may install packages, which only one process can do at a time.
-    let prepared: Vec<_> = (plan.into_iter())
-        .map(|(stage, checks)| (stage, checks.into_iter().map(Check::prepare).collect()))
-        .collect();
-    let (alone, shared): (Vec<_>, Vec<_>) =
-        (prepared.into_iter()).partition(|(stage, _)| stage.pace == Pace::Alone);
-    let (background, foreground): (Vec<_>, Vec<_>) =
-        (shared.into_iter()).partition(|(stage, _)| stage.pace == Pace::Background);
-    let run_all = |stages: Vec<(&'static Stage, _)>| -> Vec<StageResult> {
-        let run = |(stage, checks): (&'static Stage, _)| {
-            say(&format!("Checking {}: {}", stage.name, stage.about));
-            let start = Instant::now();
-            let outcomes = runner.run(checks, stage.pace);
-            StageResult {
-                name: stage.name,
-                took: start.elapsed(),
-                outcomes,
-            }
+/// The checks of a run of this size, of the `named` stages, and those that match a filter.
+fn plan<'a>(
+    context: &'a Context<'a>,
+    size: Option<Size>,
+    named: &[&str],
+    filters: &[&str],
+) -> Result<Vec<(&'static Stage, Check<'a>)>> {
+    let includes = |check| size.is_some_and(|size| size.includes(check));
+    let mut plan = Vec::new();
+    for stage in STAGES {
+        let is_named = named.contains(&stage.name);
+        let is_searched = stage.is_searched && !filters.is_empty();
+        let has_standard = stage.size == Size::Extended && includes(Size::Standard);
+        if !(is_named || is_searched || has_standard || includes(stage.size)) {
+            continue;
+        }
+        let is_wanted = |check: &Check<'_>| {
+            is_named
+                || includes(stage.size.of_check(&check.name))
+                || filters.iter().any(|it| check.matches(it))
         };
-        stages.into_iter().map(run).collect()
+        let checks = (stage.checks)(context)?.into_iter().filter(is_wanted);
+        plan.extend(checks.map(|check| (stage, check)));
+    }
+    let expected = if includes(Size::Standard) {
+        STANDARD
+    } else {
+        filters
     };
-    let mut results = thread::scope(|scope| {
-        let background = scope.spawn(|| run_all(background));
-        let mut results = run_all(foreground);
+    for name in expected {
+        ensure!(
+            plan.iter().any(|(_, check)| check.matches(name)),
+            "no stage, test or journey is called `{name}`; `--list` shows the stages"
+        );
+    }
+    Ok(plan)
+}
+
+/// Runs the checks in order. Those in the background run meanwhile, and end before the first
+/// that needs the machine to itself.
+fn run_all(runner: &Runner, checks: Vec<Prepared>) -> Vec<Outcome> {
+    let (alone, shared): (Vec<_>, Vec<_>) =
+        checks.into_iter().partition(|it| it.pace == Pace::Alone);
+    let (background, foreground) = shared
+        .into_iter()
+        .partition(|it| it.pace == Pace::Background);
+    let mut outcomes = thread::scope(|scope| {
+        let background = scope.spawn(|| runner.run(background));
+        let mut outcomes = runner.run(foreground);
         let background = background.join();
-        results.extend(background.unwrap_or_else(|panic| std::panic::resume_unwind(panic)));
-        results
+        outcomes.extend(background.unwrap_or_else(|panic| std::panic::resume_unwind(panic)));
+        outcomes
     });
-    results.extend(run_all(alone));
-    results
+    outcomes.extend(runner.run(alone));
+    outcomes
 }

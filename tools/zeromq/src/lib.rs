@@ -6,7 +6,7 @@
 //! Debian 12 has, uses memory that it has freed where a subscriber of an XPUB in manual
 //! mode leaves early.
 
-use std::env;
+use std::{env, fs, path::PathBuf};
 
 /// What libzmq's own configuration finds on a Linux with glibc, and `zeromq-src` does
 /// not look for. Without these there are no keepalives of TCP, and each wake-up of a
@@ -32,6 +32,35 @@ const ON_LINUX: [&str; 19] = [
     "ZMQ_HAVE_TCP_KEEPINTVL",
     "ZMQ_IOTHREAD_POLLER_USE_EPOLL_CLOEXEC",
 ];
+
+/// Most of the time for libzmq's small files goes into these standard headers.
+const HEADERS: &str =
+    "algorithm atomic condition_variable deque map mutex set sstream string vector";
+
+/// Compiles [`HEADERS`] once, and returns the path to include. Without it the build is only slower.
+fn precompiled_header() -> Option<String> {
+    let header = PathBuf::from(env::var_os("OUT_DIR")?).join("standard.hpp");
+    let lines = HEADERS
+        .split(' ')
+        .map(|name| format!("#include <{name}>\n"));
+    fs::write(&header, lines.collect::<String>()).ok()?;
+    let compiler = cc::Build::new()
+        .cpp(true)
+        .std("c++11")
+        .try_get_compiler()
+        .ok()?;
+    // Flags in the environment are separated by spaces.
+    let path = header
+        .to_str()
+        .filter(|it| compiler.is_like_gnu() && !it.contains(' '))?;
+    compiler
+        .to_command()
+        .arg(path)
+        .status()
+        .ok()?
+        .success()
+        .then(|| path.to_owned())
+}
 
 /// The builder that `zmq-sys` uses.
 #[derive(Debug, Default)]
@@ -72,7 +101,10 @@ impl Build {
         if let Ok(folder) = cargo {
             flags.push_str(&format!(" -ffile-prefix-map={folder}=cargo"));
         }
-        env::set_var("CXXFLAGS", flags);
+        env::set_var("CXXFLAGS", &flags);
+        if let Some(header) = precompiled_header() {
+            env::set_var("CXXFLAGS", format!("{flags} -include {header}"));
+        }
         sources::Build::new().with_libsodium(Some(sodium)).build();
     }
 }

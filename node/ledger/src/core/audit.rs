@@ -4,7 +4,8 @@
 //! process when something is wrong: the block is not kept then. [`full`] computes
 //! everything anew, for tests and for people who doubt.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::OnceLock;
 
 use dctrl_proto::v1::SignedSats;
 use prost::Message;
@@ -125,9 +126,13 @@ pub fn full(state: &dyn StateRead) -> Result<(), AuditFailure> {
 }
 
 fn every_row_has_a_home(state: &dyn StateRead, found: &mut Findings) {
-    let known: Vec<&[u8]> = feature::tables().collect();
+    static KNOWN: OnceLock<Vec<&[u8]>> = OnceLock::new();
+    let known = KNOWN.get_or_init(|| Vec::from_iter(BTreeSet::from_iter(feature::tables())));
     for (key, _) in tables::walk(state, b"") {
-        found.expect(known.iter().any(|table| key.starts_with(table)), || {
+        // The last table before the key is nearly always its own.
+        let table = known[..known.partition_point(|table| **table <= *key)].last();
+        let mut candidates = table.into_iter().chain(known);
+        found.expect(candidates.any(|table| key.starts_with(table)), || {
             format!("No feature has the table of {}.", key.escape_ascii())
         });
     }

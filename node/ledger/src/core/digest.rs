@@ -1,104 +1,25 @@
-//! Digest of the whole state, kept up with each change: LtHash.
-//!
-//! The state is a set of (key, value) entries. Each entry is expanded by
-//! BLAKE3 to 1024 lanes of 16 bits, and the accumulator is the lane-wise sum
-//! of all entries: adding or removing one costs the same however large the
-//! state is, and the order of changes does not matter. Bellare and Micciancio,
-//! "A new paradigm for collision-free hashing" (1997); Lewi, Kim, Maykov and
-//! Weis, "Securing update propagation with homomorphic hashing" (2019).
+//! Digest of the whole state, kept up with each change by [`dctrl_lthash`].
 //!
 //! The accumulator itself is kept under [`keys::DIGEST`], which it does not cover. If the
 //! state has a [tree](super::tree), the digest is that of the accumulator's and the tree's root.
 
-#[cfg(target_arch = "x86_64")]
-mod wide;
-
-use std::sync::LazyLock;
-
-use blake3::hazmat::{ContextKey, HasherExt, hash_derive_key_context};
+use dctrl_lthash::Accumulator;
 use dctrl_proto::proof::state_digest;
 
 use crate::core::{keys, tables};
 use crate::{ChangeSet, Changed, Overlay, StateRead};
 
-/// Lanes of the accumulator; 1024 of 16 bits give 200 bits of security.
-const LANES: usize = 1024;
-
-/// Sum of the expansions of all entries.
-#[derive(Clone, PartialEq, Eq)]
-pub(crate) struct Accumulator([u16; LANES]);
-
-impl Accumulator {
-    const EMPTY: Self = Self([0; LANES]);
-
-    fn load(state: &dyn StateRead) -> Self {
-        let Some(bytes) = state.get(keys::DIGEST) else {
-            return Self::EMPTY;
-        };
-        assert_eq!(
-            bytes.len(),
-            2 * LANES,
-            "the digest's accumulator is damaged"
-        );
-        let mut lanes = Self::EMPTY;
-        for (lane, pair) in lanes.0.iter_mut().zip(bytes.chunks_exact(2)) {
-            *lane = u16::from_le_bytes([pair[0], pair[1]]);
-        }
-        lanes
-    }
-
-    fn to_bytes(&self) -> Vec<u8> {
-        self.0.iter().flat_map(|lane| lane.to_le_bytes()).collect()
-    }
-
-    fn add(&mut self, key: &[u8], value: &[u8]) {
-        for (lane, term) in self.0.iter_mut().zip(&expand(key, value)) {
-            *lane = lane.wrapping_add(u16::from_le_bytes(*term));
-        }
-    }
-
-    fn remove(&mut self, key: &[u8], value: &[u8]) {
-        for (lane, term) in self.0.iter_mut().zip(&expand(key, value)) {
-            *lane = lane.wrapping_sub(u16::from_le_bytes(*term));
-        }
-    }
-
-    fn digest(&self) -> [u8; 32] {
-        blake3::derive_key("dctrl 2026 state digest", &self.to_bytes())
-    }
-
-    fn with(&self, root: Option<Vec<u8>>) -> [u8; 32] {
-        match root.and_then(|root| root.try_into().ok()) {
-            Some(root) => state_digest(&self.digest(), &root),
-            None => self.digest(),
-        }
-    }
+fn load(state: &dyn StateRead) -> Accumulator {
+    state.get(keys::DIGEST).map_or(Accumulator::EMPTY, |bytes| {
+        Accumulator::from_bytes(&bytes).expect("the digest's accumulator is not damaged")
+    })
 }
 
-/// An entry's lanes. The key's length comes first, so that no two entries
-/// share their bytes.
-fn expand(key: &[u8], value: &[u8]) -> [[u8; 2]; LANES] {
-    let mut lanes = [[0; 2]; LANES];
-    derive(
-        &[&(key.len() as u64).to_le_bytes(), key, value],
-        lanes.as_flattened_mut(),
-    );
-    lanes
-}
-
-fn derive(parts: &[&[u8]], bytes: &mut [u8]) {
-    static KEY: LazyLock<ContextKey> =
-        LazyLock::new(|| hash_derive_key_context("dctrl 2026 state entry"));
-    // With AVX-512 the crate is faster.
-    #[cfg(target_arch = "x86_64")]
-    if !std::arch::is_x86_feature_detected!("avx512vl") && wide::derive(&KEY, parts, bytes) {
-        return;
+fn with_root(accumulator: &Accumulator, root: Option<Vec<u8>>) -> [u8; 32] {
+    match root.and_then(|root| root.try_into().ok()) {
+        Some(root) => state_digest(&accumulator.digest(), &root),
+        None => accumulator.digest(),
     }
-    let mut hasher = blake3::Hasher::new_from_context_key(&KEY);
-    for part in parts {
-        hasher.update(part);
-    }
-    hasher.finalize_xof().fill(bytes);
 }
 
 /// The changes of a block, with the new accumulator among them, and the digest
@@ -113,7 +34,7 @@ pub(crate) fn close(overlay: Overlay<'_>) -> (ChangeSet, [u8; 32]) {
 /// Digest of `base` with `changes` carried out; adds the new accumulator to
 /// `changes`.
 fn advance(base: &dyn StateRead, changes: &mut ChangeSet) -> [u8; 32] {
-    let mut accumulator = Accumulator::load(base);
+    let mut accumulator = load(base);
     for (key, value) in changes.iter() {
         debug_assert_ne!(key, keys::DIGEST);
         let before = base.get(key);
@@ -128,17 +49,17 @@ fn advance(base: &dyn StateRead, changes: &mut ChangeSet) -> [u8; 32] {
         }
     }
     changes.insert(keys::DIGEST.to_vec(), Some(accumulator.to_bytes()));
-    accumulator.with(Changed::new(base, changes).get(keys::ROOT))
+    with_root(&accumulator, Changed::new(base, changes).get(keys::ROOT))
 }
 
 /// Digest of the whole state as its accumulator has it.
 pub(crate) fn kept(state: &dyn StateRead) -> [u8; 32] {
-    Accumulator::load(state).with(state.get(keys::ROOT))
+    with_root(&load(state), state.get(keys::ROOT))
 }
 
 /// What a proof needs in addition to the tree's root.
 pub(crate) fn rest(state: &dyn StateRead) -> [u8; 32] {
-    Accumulator::load(state).digest()
+    load(state).digest()
 }
 
 /// What only those can know who have the whole state before the block.
@@ -157,7 +78,7 @@ pub(crate) fn from_scratch(state: &dyn StateRead) -> [u8; 32] {
             accumulator.add(&key, &value);
         }
     }
-    accumulator.with(state.get(keys::ROOT))
+    with_root(&accumulator, state.get(keys::ROOT))
 }
 
 /// Digest of a state that comes entry by entry, as a node takes it over from
@@ -204,7 +125,7 @@ impl StateDigest {
     #[must_use]
     pub fn finish(self) -> Option<[u8; 32]> {
         let kept = self.kept.unwrap_or_else(|| Accumulator::EMPTY.to_bytes());
-        (kept == self.sum.to_bytes()).then(|| self.sum.with(self.root))
+        (kept == self.sum.to_bytes()).then(|| with_root(&self.sum, self.root))
     }
 }
 

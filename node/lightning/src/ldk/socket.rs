@@ -29,7 +29,8 @@ const COMMAND_TIMEOUT: Duration = Duration::from_secs(120);
 /// The calls of [`Backend`], and the operator's.
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub(super) enum Request {
+#[expect(missing_docs, reason = "each is described at its call")]
+pub enum Request {
     Invoice(Wanted),
     Held(Hash),
     Claim(Hash),
@@ -44,7 +45,7 @@ fn short(folder: &File) -> String {
 }
 
 /// For the process that has taken the folder.
-pub(super) fn listen(folder: &Path) -> io::Result<UnixListener> {
+pub fn listen(folder: &Path) -> io::Result<UnixListener> {
     if folder.join(SOCKET).try_exists()? {
         fs::remove_file(folder.join(SOCKET))?;
     }
@@ -66,7 +67,7 @@ fn write(mut stream: &UnixStream, said: &impl Serialize) -> io::Result<()> {
 }
 
 /// Answers the one request of a connection.
-pub(super) fn answer(
+pub fn answer(
     stream: &UnixStream,
     serve: impl FnOnce(Request) -> Result<Value, LightningError>,
 ) -> io::Result<()> {

@@ -19,7 +19,7 @@ const PAUSE_MAX: Duration = Duration::from_secs(15);
 const STARTED: Duration = Duration::from_secs(3);
 
 /// The alert about a process that has ended.
-pub(super) fn ended(why: &dyn std::fmt::Display) -> String {
+pub fn ended(why: &dyn std::fmt::Display) -> String {
     format!("Lightning has ended, and is started again: {why}")
 }
 

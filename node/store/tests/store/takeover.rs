@@ -25,7 +25,7 @@ const TIMEOUT: Duration = Duration::from_secs(60);
 fn entries(height: u64) -> ChangeSet {
     let noise = |key: u8, bytes: usize| -> Vec<u8> {
         let block = sha256(&[key], &[&height.to_be_bytes()]).0;
-        block.iter().copied().cycle().take(bytes).collect()
+        block.repeat(bytes.div_ceil(block.len()))[..bytes].to_vec()
     };
     let mut entries: ChangeSet = (0..60_u8)
         .map(|key| (vec![b'k', key], Some(noise(key, 20_000 + usize::from(key)))))

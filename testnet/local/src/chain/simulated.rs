@@ -16,7 +16,7 @@ use crate::{ports, process::Process, programs::Programs, wait::until};
 const START_LIMIT: Duration = Duration::from_secs(30);
 
 /// Longest answer.
-const ANSWER_LIMIT: Duration = Duration::from_secs(5);
+const ANSWER_LIMIT: Duration = Duration::from_secs(30);
 
 /// The simulated chain's process and a client of it.
 #[derive(Debug)]

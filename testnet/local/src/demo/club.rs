@@ -17,8 +17,8 @@ use tokio::{net::TcpListener, task::JoinSet};
 use crate::{
     clock::{Clock, programs_at},
     federation::{Federation, Options},
-    journey::fittings::{Wire, run},
     mail_sink,
+    operator::{Wire, run},
     process::Process,
     programs::Programs,
     story::Story,
@@ -69,11 +69,10 @@ impl Club {
             if number == 0 {
                 club.found(day).await?;
             }
-            if days.contains(&day) || !has_past {
-                story.say(format!(
-                    "{}: invoices, a bank statement and sales",
-                    day.month()
-                ));
+            // Today too, so that this month has income and the last statement is recent.
+            if days.contains(&day) || time_ms.is_none() {
+                let day = club.day_at(time_ms.unwrap_or_else(now_ms)).await?;
+                story.say(format!("{day}: invoices, a bank statement and sales"));
                 members::month(&club.federation, day, today).await?;
                 shop::month(&club.federation, number).await?;
             }
@@ -84,6 +83,14 @@ impl Club {
         members::apply(&club.federation).await?;
         shop::today(&club.federation).await?;
         Ok(club)
+    }
+
+    /// The day in the club's time zone.
+    async fn day_at(&self, time_ms: u64) -> Result<Day> {
+        let club = self.federation.cli().line("club show fablab").await?["club"].take();
+        Ok(serde_json::from_value::<dctrl_proto::v1::Club>(club)?
+            .clocks()
+            .day(time_ms))
     }
 
     async fn create(real: Programs, dir: &Path, founded_on: Day) -> Result<Self> {
@@ -165,7 +172,9 @@ impl Club {
         run(federation, &[
             "decisions propose-site fablab --operator operator",
             "sites set fablab --name Fablab",
-            "club set fablab --zone Europe/Berlin --currency EUR --custodians alpha --quiet 0-0 --bank-account DE89370400440532013000",
+            // Nobody is locked out. The simulated chain has no regular blocks, so the node would
+            // warn before each lockout that it may have missed a payment.
+            "club set fablab --lock-days 0 --zone Europe/Berlin --currency EUR --custodians alpha --quiet 0-0 --bank-account DE89370400440532013000",
             "club plan fablab full --name Full --price 23.50 --pro-rata false",
             "club plan fablab student --name Student --price 12 --pro-rata false",
             "key new fob.key",
@@ -259,7 +268,9 @@ const DOOR: &str = "genesis = '../genesis.json'\nkey = '../front-door.key'\nmach
     [door]\nlock_line = 5\nopen_ms = 1000\n[[reader]]\nkind = 'serial'\ndevice = 'reader'\nformat = 'decimal'\n";
 
 fn append(file: &Path, to: &str, raw: &str) {
-    let message = MessageParser::default().parse(raw).unwrap_or_default();
+    let Some(message) = MessageParser::default().parse(raw) else {
+        return;
+    };
     let (subject, text) = (
         message.subject().unwrap_or_default(),
         message.body_text(0).unwrap_or_default(),

@@ -1,5 +1,6 @@
 //! A real Chromium, driven by Debian's ChromeDriver, and what it sees.
 
+mod check;
 mod device;
 mod labels;
 #[cfg(test)]
@@ -7,8 +8,7 @@ mod tests;
 
 use std::{
     cell::RefCell,
-    fs,
-    net::{Ipv4Addr, TcpListener},
+    env, fs,
     path::{Path, PathBuf},
     process::Command,
     time::{Duration, Instant},
@@ -24,21 +24,19 @@ use tempfile::TempDir;
 use url::{ParseError, Url};
 
 use super::sight::read_code;
-use crate::{process::Process, wait::until};
+use crate::{ports::free_ports, process::Process, wait::until};
 pub(super) use device::Authenticator;
 
 /// Longest wait for something to be on a page.
-const SHOWN_LIMIT: Duration = Duration::from_secs(30);
+const SHOWN_LIMIT: Duration = Duration::from_secs(60);
 /// How long the driver may take to start.
-const DRIVER_LIMIT: Duration = Duration::from_secs(30);
-
-/// The rules of WCAG 2.2 AA, as axe calls them.
-const RULES: [&str; 5] = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"];
+const DRIVER_LIMIT: Duration = Duration::from_secs(60);
 
 /// Where browsers are opened, and what they have seen together.
 pub(super) struct Studio {
     axe: String,
-    pictures: PathBuf,
+    /// Where screenshots are saved. They take long, so a test run takes none.
+    pictures: Option<PathBuf>,
     seen: RefCell<Vec<String>>,
 }
 
@@ -91,12 +89,12 @@ impl Drop for Browser<'_> {
 impl Studio {
     /// # Errors
     /// If axe is missing, or there is no folder for pictures.
-    pub(super) fn open(axe: &Path, pictures: &Path) -> Result<Self> {
+    pub(super) fn open(axe: &Path, pictures: Option<&Path>) -> Result<Self> {
         let missing = || format!("cannot read {}", axe.display());
-        fs::create_dir_all(pictures)?;
+        pictures.map(fs::create_dir_all).transpose()?;
         Ok(Self {
             axe: fs::read_to_string(axe).with_context(missing)?,
-            pictures: fs::canonicalize(pictures)?,
+            pictures: pictures.map(fs::canonicalize).transpose()?,
             seen: RefCell::default(),
         })
     }
@@ -111,16 +109,17 @@ impl Studio {
         let profile = tempfile::Builder::new()
             .prefix("dctrl-browser-")
             .tempdir()?;
-        let port = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?
-            .local_addr()?
-            .port();
+        let ports = free_ports()?;
+        let port = ports.base();
         let driver = Process::start(
             "chromedriver",
-            Command::new("chromedriver").arg(format!("--port={port}")),
+            Command::new("chromedriver")
+                .arg(format!("--port={port}"))
+                .env("TMPDIR", profile.path()),
             &profile.path().join("driver.log"),
         );
         let driver = driver.context("chromedriver is needed: Debian's package chromium-driver")?;
-        let capabilities = capabilities(profile.path())?;
+        let capabilities = capabilities()?;
         let address = format!("http://127.0.0.1:{port}");
         let client = until(DRIVER_LIMIT, "the browser to start", async || {
             let mut builder = ClientBuilder::new(connector());
@@ -136,29 +135,21 @@ impl Studio {
             }
         });
         let client = client.await?;
-        client.issue_cmd(window(kind.size)).await?;
         if !kind.scripts {
             let off = json!({"value": true});
             let off = Cdp("Emulation.setScriptExecutionDisabled", off);
             client.issue_cmd(off).await?;
         }
-        Ok(Browser {
+        let browser = Browser {
             studio: self,
             client,
             kind,
             driver,
             _profile: profile,
-        })
+        };
+        browser.resize(kind.size).await?;
+        Ok(browser)
     }
-}
-
-/// Another size of the window, which can be no narrower than 500 pixels by itself.
-fn window((width, height): (u32, u32)) -> Cdp {
-    // Wide pictures are sharp enough as they are, and take long.
-    let scale = if width < LAPTOP.size.0 { 2 } else { 1 };
-    let size =
-        json!({"width": width, "height": height, "deviceScaleFactor": scale, "mobile": false});
-    Cdp("Emulation.setDeviceMetricsOverride", size)
 }
 
 /// A command of the browser's own protocol, with its parameters.
@@ -181,9 +172,10 @@ fn connector() -> hyper_util::client::legacy::connect::HttpConnector {
     hyper_util::client::legacy::connect::HttpConnector::new()
 }
 
-fn capabilities(profile: &Path) -> Result<fantoccini::wd::Capabilities> {
+fn capabilities() -> Result<fantoccini::wd::Capabilities> {
     let mut arguments = vec![
-        "--headless=new".to_owned(),
+        "--headless".to_owned(),
+        "--force-prefers-reduced-motion".to_owned(),
         "--disable-gpu".to_owned(),
         "--disable-quic".to_owned(),
         "--no-first-run".to_owned(),
@@ -191,21 +183,40 @@ fn capabilities(profile: &Path) -> Result<fantoccini::wd::Capabilities> {
         "--disable-background-networking".to_owned(),
         "--disable-component-update".to_owned(),
         "--disable-sync".to_owned(),
-        format!("--user-data-dir={}", profile.join("profile").display()),
     ];
     // Chromium does not start as root with its sandbox. Only this project's pages are shown.
     if nix::unistd::geteuid().is_root() {
         arguments.push("--no-sandbox".to_owned());
     }
-    let options = json!({
-        "args": arguments,
-    });
+    let mut options = json!({"args": arguments});
+    // The same engine without a browser's own windows needs much less of the processor.
+    let path = env::var_os("PATH").unwrap_or_default();
+    let mut shells = env::split_paths(&path).map(|it| it.join("chromium-headless-shell"));
+    if let Some(shell) = shells.find(|it| it.is_file()) {
+        options["binary"] = json!(shell);
+    }
     // A new server has signed its own certificate.
     let all = json!({"goog:chromeOptions": options, "acceptInsecureCerts": true});
     all.as_object().cloned().context("these are capabilities")
 }
 
 impl Browser<'_> {
+    /// Gives the window another size. By itself it can be no narrower than 500 pixels.
+    async fn resize(&self, size: (u32, u32)) -> Result<()> {
+        // Wide pictures are sharp enough as they are.
+        let is_sharp = self.studio.pictures.is_some() && size.0 < LAPTOP.size.0;
+        self.set_window(size, if is_sharp { 2 } else { 1 }).await
+    }
+
+    async fn set_window(&self, (width, height): (u32, u32), scale: u32) -> Result<()> {
+        let size =
+            json!({"width": width, "height": height, "deviceScaleFactor": scale, "mobile": false});
+        self.client
+            .issue_cmd(Cdp("Emulation.setDeviceMetricsOverride", size))
+            .await?;
+        Ok(())
+    }
+
     pub(super) async fn open(&self, url: &str) -> Result<()> {
         Ok(self.client.goto(url).await?)
     }
@@ -325,7 +336,7 @@ impl Browser<'_> {
         let begun = Instant::now();
         self.touch(touched).await?;
         let shown = self.client.wait().at_most(SHOWN_LIMIT);
-        let shown = shown.every(Duration::from_millis(5));
+        let shown = shown.every(Duration::from_millis(20));
         shown.for_element(Locator::Css(css)).await?;
         Ok(begun.elapsed().as_millis())
     }
@@ -348,90 +359,12 @@ impl Browser<'_> {
     /// The same for the code in one part of the page.
     pub(super) async fn scan_in(&self, css: &str) -> Result<String> {
         let css = format!("{css} svg.qr");
-        let picture = self.with_element(&css, async |it| Ok(it.screenshot().await?));
-        read_code(&picture.await?)
-    }
-
-    /// Takes pictures by day, by night and narrow, and checks the page by the rules of WCAG 2.2 AA.
-    /// If scripts are off, axe is, too; the same page was looked at with them.
-    pub(super) async fn check_page(&self, name: &str) -> Result<()> {
-        let checked = self.check_sizes(name).await;
-        self.client.issue_cmd(window(self.kind.size)).await?;
-        checked
-    }
-
-    async fn check_sizes(&self, name: &str) -> Result<()> {
-        for scheme in ["dark", "light"] {
-            let features = json!([{"name": "prefers-color-scheme", "value": scheme}]);
-            let media = Cdp("Emulation.setEmulatedMedia", json!({"features": features}));
-            self.client.issue_cmd(media).await?;
-            self.picture(name, scheme).await?;
-            if self.kind.scripts {
-                let found = self.violations().await?;
-                let all = found.join("; ");
-                ensure!(
-                    found.is_empty(),
-                    "{name} is not accessible when {scheme}: {all}"
-                );
-            }
-            if self.kind.size == LAPTOP.size {
-                self.whole((360, 740), name, &format!("phone-{scheme}"))
-                    .await?;
-                self.client.issue_cmd(window(self.kind.size)).await?;
-            }
-        }
-        self.whole(self.kind.size, name, "whole").await?;
-        self.whole(PLAIN.size, name, "narrow").await?;
-        let (width, height) = self.kind.size;
-        self.studio
-            .seen
-            .borrow_mut()
-            .push(format!("{name} {width}x{height}"));
-        Ok(())
-    }
-
-    /// A picture of all of a page, however long it is.
-    async fn whole(&self, (width, height): (u32, u32), name: &str, how: &str) -> Result<()> {
-        self.client.issue_cmd(window((width, height))).await?;
-        let long = self
-            .client
-            .execute("return document.documentElement.scrollHeight", Vec::new());
-        self.client
-            .issue_cmd(window((width, serde_json::from_value(long.await?)?)))
-            .await?;
-        self.picture(name, how).await
-    }
-
-    /// Keeps a picture of a page that is no wider than its window.
-    async fn picture(&self, name: &str, how: &str) -> Result<()> {
-        let file = self.studio.pictures.join(format!("{name}-{how}.png"));
-        fs::write(file, self.client.screenshot().await?)?;
-        let wide = self.client.execute(
-            "return document.documentElement.scrollWidth > document.documentElement.clientWidth",
-            Vec::new(),
-        );
-        ensure!(
-            wide.await? == json!(false),
-            "{name} is wider than the window when {how}"
-        );
-        Ok(())
-    }
-
-    async fn violations(&self) -> Result<Vec<String>> {
-        self.client.execute(&self.studio.axe, Vec::new()).await?;
-        let run = "const [rules, done] = arguments; \
-                   axe.run(document, {runOnly: {type: 'tag', values: rules}}) \
-                     .then((found) => done(found.violations), (error) => done(String(error)));";
-        let found = self.client.execute_async(run, vec![json!(RULES)]).await?;
-        let Value::Array(found) = found else {
-            bail!("axe failed: {found}");
-        };
-        let descriptions = found.iter().map(|one| {
-            let elements = one["nodes"].as_array().into_iter().flatten();
-            let elements: Vec<String> = elements.map(|node| node["html"].to_string()).collect();
-            format!("{} at {}", one["help"], elements.join(", "))
-        });
-        Ok(descriptions.collect())
+        self.set_window(self.kind.size, 2).await?;
+        let code = self
+            .with_element(&css, async |it| read_code(&it.screenshot().await?))
+            .await;
+        self.resize(self.kind.size).await?;
+        code
     }
 
     pub(super) async fn close(self) -> Result<()> {

@@ -1,53 +1,15 @@
 //! What journeys fit to a federation and its machines.
 
-use nix::sys::stat::Mode;
 use std::fs;
-use std::io::Write;
-use std::path::Path;
-use std::time::Duration;
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Context, Result};
 
 use crate::clock::programs_at;
 use crate::federation::Federation;
 use crate::journey::browser::Browser;
+pub(crate) use crate::operator::{LIMIT, Wire, prints, run};
 use crate::programs::Programs;
 use crate::trace::now_ms;
-use crate::wait::until;
-
-/// For what takes a moment.
-pub(super) const LIMIT: Duration = Duration::from_secs(45);
-
-/// A FIFO in the place of a reader's serial port, or of sensors.
-pub(crate) struct Wire(fs::File);
-
-impl Wire {
-    pub(crate) fn lay(path: &Path) -> Result<Self> {
-        nix::unistd::mkfifo(path, Mode::S_IRUSR | Mode::S_IWUSR)?;
-        Ok(Self(fs::File::options().read(true).write(true).open(path)?))
-    }
-
-    pub(crate) fn say(&self, line: &str) -> Result<()> {
-        Ok((&self.0).write_all(format!("{line}\r\n").as_bytes())?)
-    }
-
-    /// After a pause: a fob that stays at the reader counts once.
-    pub(super) async fn tap(&self, number: &str) -> Result<()> {
-        tokio::time::sleep(Duration::from_millis(1_300)).await;
-        self.say(number)
-    }
-}
-
-/// Each command of the operator.
-///
-/// # Errors
-/// The first that fails.
-pub async fn run(federation: &Federation, lines: &[&str]) -> Result<()> {
-    for line in lines {
-        federation.cli().line(line).await?;
-    }
-    Ok(())
-}
 
 /// One more machine at the site, with a key file of its name.
 pub(crate) async fn register(federation: &Federation, id: &str) -> Result<()> {
@@ -72,27 +34,6 @@ pub(super) async fn refit(federation: &mut Federation, keys: &str, tables: &str)
     )?;
     federation.start_agent(&[])?;
     federation.sells().await
-}
-
-/// Waits until a command prints some words for people.
-///
-/// # Errors
-/// It does not in time.
-pub async fn prints(federation: &Federation, line: &str, words: &str) -> Result<()> {
-    until(
-        LIMIT,
-        format!("`dctrl {line}` to say {words:?}"),
-        async || {
-            let said = federation
-                .cli()
-                .run(&line.split(' ').collect::<Vec<_>>())
-                .await?
-                .ok()?;
-            ensure!(said.contains(words), "{said}");
-            Ok(Some(()))
-        },
-    )
-    .await
 }
 
 /// Restarts the nodes with their clocks ahead of ours.

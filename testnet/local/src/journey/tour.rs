@@ -84,6 +84,16 @@ pub(super) async fn go(club: &Club, studio: &Studio, story: &mut Story) -> Resul
 
     story.step("The operator opens every admin page");
     let operator = sign_in(&club.federation, studio, LAPTOP, "operator").await?;
+    let figures = operator.read(".figures").await?;
+    let is_zero = |line: &str| line.starts_with("€0.00") || line.starts_with("0 ");
+    ensure!(
+        !figures.lines().any(is_zero),
+        "the club looks deserted: {figures}"
+    );
+    let overview = operator.text().await?;
+    for alarm in ["may have missed", "bank statement", "is silent", "failed"] {
+        ensure!(!overview.contains(alarm), "a false alarm: {overview}");
+    }
     let mut faults = Vec::new();
     for (name, links, words) in PAGES {
         for link in links {

@@ -1,4 +1,4 @@
-//! Who may do and see what, asked of one running federation.
+//! Who may do and see what, asked of a running federation.
 
 mod cast;
 pub(crate) mod expected;
@@ -16,15 +16,39 @@ use dctrl_testnet::Options;
 use crate::stage::Stage;
 use cast::Cast;
 
-#[tokio::test(flavor = "multi_thread")]
-#[ignore = "starts processes; run by cargo xtask test"]
-async fn everybody_can_do_and_see_what_they_may_and_nothing_else() -> Result<()> {
-    let mut stage = Stage::init(Options::default()).await?;
+async fn start(nodes: u16) -> Result<(Stage, Cast)> {
+    let mut stage = Stage::init(Options {
+        nodes,
+        ..Options::default()
+    })
+    .await?;
     let listeners = stage.with_frames(0)?;
     stage.start().await?;
     let cast = Cast::gather(&stage, listeners).await?;
-    matrix::actions(&cast).await.context("actions")?;
-    matrix::queries(&cast).await.context("queries")?;
+    Ok((stage, cast))
+}
+
+/// The node that is asked answers these by itself, so it needs no others.
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "starts processes; run by cargo xtask test"]
+async fn everybody_can_sign_what_they_may_and_nothing_else() -> Result<()> {
+    let (stage, cast) = start(1).await?;
+    matrix::actions(&cast).await?;
+    stage.end().await
+}
+
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "starts processes; run by cargo xtask test"]
+async fn everybody_can_see_what_they_may_and_nothing_else() -> Result<()> {
+    let (stage, cast) = start(1).await?;
+    matrix::queries(&cast).await?;
+    stage.end().await
+}
+
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "starts processes; run by cargo xtask test"]
+async fn no_trick_proxy_or_stolen_disk_gives_more_rights() -> Result<()> {
+    let (mut stage, cast) = start(4).await?;
     traps::all(&stage, &cast).await.context("traps")?;
     rsa::all(&stage, &cast).await.context("RSA")?;
     proxy::to_a_node(&stage)

@@ -84,6 +84,7 @@ impl Builder<'_> {
     }
 
     fn cargo(&self, verb: &str) -> Result<Command> {
+        setup::packages()?;
         let mut cargo = build::cargo(self.project);
         cargo.arg(verb);
         if self.profile == Profile::Release {
@@ -94,10 +95,12 @@ impl Builder<'_> {
             );
         }
         if !self.architecture.is_foreign() {
-            setup::prepare(self.project)?;
+            match self.profile {
+                Profile::Development => setup::rocksdb::install(self.project)?,
+                Profile::Release => build::for_release(self.project, &mut cargo)?,
+            }
             return Ok(cargo);
         }
-        setup::packages()?;
         setup::cross::tools(self.architecture)?;
         self.architecture.cross_build(&mut cargo);
         if self.architecture.runs_nodes() {

@@ -13,7 +13,7 @@ use crate::{
 
 const NEEDS: [Need; 2] = [
     Need {
-        package: "chromium",
+        package: "chromium-headless-shell",
         why: "shows the pages as people see them",
     },
     Need {
@@ -30,7 +30,7 @@ const AXE: &str = "npm:axe-core@4.12.1";
 /// # Errors
 /// If one is missing and cannot be fetched.
 pub(crate) fn install(project: &Project) -> Result<PathBuf> {
-    if !(exists("chromium") && exists("chromedriver")) {
+    if !(exists("chromium-headless-shell") && exists("chromedriver")) {
         packages_of(&NEEDS)?;
     }
     let home = project.cache.join("axe");

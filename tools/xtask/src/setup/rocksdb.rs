@@ -1,10 +1,11 @@
-//! Compile RocksDB once, for all profiles and checkouts.
+//! Compiles RocksDB once for all checkouts.
 //!
-//! The crate `librocksdb-sys` would compile its 343 files one by one, for each profile
-//! anew: most of that time goes into the same headers. Together, a few files at a time,
-//! they take an eighth of it. `.cargo/config.toml` tells the crate where the library is.
+//! The crate `librocksdb-sys` would compile its 343 files one by one, and spend most of that time
+//! on the same headers. We compile many files as one unit. The library for development is not
+//! optimised, and `.cargo/config.toml` tells the crate where it is. Release builds get their own.
 
 use std::{
+    env::consts::ARCH,
     fs,
     path::{Path, PathBuf},
     process::Command,
@@ -17,17 +18,16 @@ use cargo_metadata::{Metadata, MetadataCommand};
 
 use crate::{
     architecture::Architecture,
-    command::{execute, output, say},
+    build::Profile,
+    command::{execute, exists, output, say},
     project::Project,
 };
 
 /// Where `.cargo/config.toml` looks, below the root of the checkout. Cargo notices another
 /// library by another path only: whoever changes how it is compiled counts up the number
 /// in both files.
-const EXPECTED: &str = "target/rocksdb-1";
+const EXPECTED: &str = "target/rocksdb-unoptimised-2";
 const LIBRARY: &str = "librocksdb.a";
-/// Files that are compiled as one: more take more memory, fewer more time.
-const FILES_PER_UNIT: usize = 15;
 /// What the crate replaces by a file of its own.
 const VERSION_FILE: &str = "util/build_version.cc";
 
@@ -46,36 +46,83 @@ const DEFINED: [&str; 11] = [
     "ROCKSDB_RANGESYNC_PRESENT",
 ];
 
-/// Makes sure that the library is where the build looks for it.
+/// How the library is compiled for one profile.
+struct Recipe {
+    /// Its folder in the cache. Count up the number when you change how it is compiled.
+    name: &'static str,
+    optimisation: &'static str,
+    /// Fewer units take less time in all, but more memory: up to 2 GB each.
+    units: usize,
+    minutes: &'static str,
+}
+
+fn recipe(profile: Profile) -> Recipe {
+    match profile {
+        Profile::Development => Recipe {
+            name: EXPECTED.trim_start_matches("target/"),
+            optimisation: "-O0",
+            units: 2,
+            minutes: "two",
+        },
+        Profile::Release => Recipe {
+            name: "rocksdb-1",
+            optimisation: "-O2",
+            units: 23,
+            minutes: "eight",
+        },
+    }
+}
+
+/// Makes sure that the library for development is where the build looks for it.
 ///
 /// # Errors
 /// If sources cannot be fetched, or do not compile.
 pub(crate) fn install(project: &Project) -> Result<()> {
-    let folder = compiled(project, std::env::consts::ARCH, "c++")?;
+    let compiler = if exists("clang++") { "clang++" } else { "c++" };
+    let folder = compiled(project, Profile::Development, ARCH, compiler)?;
     link(&folder, &project.root.join(EXPECTED))
 }
 
-/// The folder of the library for another architecture.
+/// The folder of the library for release builds.
+///
+/// # Errors
+/// As [`install`].
+pub(crate) fn optimised(project: &Project) -> Result<PathBuf> {
+    compiled(project, Profile::Release, ARCH, "c++")
+}
+
+/// The same for another architecture.
 ///
 /// # Errors
 /// As [`install`].
 pub(crate) fn cross(project: &Project, architecture: Architecture) -> Result<PathBuf> {
-    compiled(project, architecture.processor(), &architecture.tool("g++"))
+    compiled(
+        project,
+        Profile::Release,
+        architecture.processor(),
+        &architecture.tool("g++"),
+    )
 }
 
-fn compiled(project: &Project, processor: &str, compiler: &str) -> Result<PathBuf> {
-    let sources = Sources::find(project, compiler)?;
-    let recipe = Path::new(EXPECTED)
-        .file_name()
-        .context("a path with a name")?;
-    let name = format!("{}-{processor}", sources.version);
-    let folder = project.cache.join(recipe).join(name);
+fn compiled(
+    project: &Project,
+    profile: Profile,
+    processor: &str,
+    compiler: &str,
+) -> Result<PathBuf> {
+    let sources = Sources::find(project, profile, compiler)?;
+    let Recipe { name, minutes, .. } = recipe(profile);
+    let folder = project
+        .cache
+        .join(format!("{name}/{}-{processor}", sources.version));
     fs::create_dir_all(&folder)?;
     // Another checkout may be at it; then the library is there when it is our turn.
     let lock = fs::File::create(folder.join("lock"))?;
     lock.lock().context("cannot lock the folder of RocksDB")?;
     if !folder.join(LIBRARY).exists() {
-        say("Compiling RocksDB, which takes some minutes, but only once");
+        say(&format!(
+            "Compiling RocksDB, which takes {minutes} minutes on two cores, but only once"
+        ));
         sources.compile(&folder)?;
     }
     Ok(folder)
@@ -83,6 +130,7 @@ fn compiled(project: &Project, processor: &str, compiler: &str) -> Result<PathBu
 
 /// Where the crates have their sources, and what compiles them.
 struct Sources {
+    profile: Profile,
     compiler: String,
     version: String,
     rocksdb: PathBuf,
@@ -91,13 +139,16 @@ struct Sources {
 
 impl Sources {
     /// Cargo fetches what is missing.
-    fn find(project: &Project, compiler: &str) -> Result<Self> {
+    fn find(project: &Project, profile: Profile, compiler: &str) -> Result<Self> {
         let mut command = MetadataCommand::new();
         command.current_dir(&project.root);
+        // Otherwise cargo also fetches the crates for every other operating system.
+        command.other_options(["--filter-platform=host-tuple".to_owned()]);
         let metadata = command.exec().context("cargo cannot fetch the crates")?;
         let (version, rocksdb) = package(&metadata, "librocksdb-sys")?;
         let (_, lz4) = package(&metadata, "lz4-sys")?;
         Ok(Self {
+            profile,
             compiler: compiler.to_owned(),
             version,
             rocksdb,
@@ -107,7 +158,7 @@ impl Sources {
 
     fn compile(&self, folder: &Path) -> Result<()> {
         let list = fs::read_to_string(self.rocksdb.join("rocksdb_lib_sources.txt"))?;
-        let mut parts = parts(&list);
+        let mut parts = parts(&list, recipe(self.profile).units);
         parts.push("#include \"build_version.cc\"\n".to_owned());
         let objects: Vec<PathBuf> = (0..parts.len())
             .map(|at| folder.join(format!("{at}.o")))
@@ -120,6 +171,8 @@ impl Sources {
                     return Ok(());
                 };
                 self.compile_one(text, object)?;
+                let done = objects.iter().filter(|it| it.exists()).count();
+                eprintln!("    {done} of {} parts are compiled", objects.len());
             }
         };
         let workers = thread::available_parallelism().map_or(1, usize::from);
@@ -147,7 +200,8 @@ impl Sources {
         let mut command = Command::new(&self.compiler);
         command
             .current_dir(&self.rocksdb)
-            .args(["-O2", "-fPIC", "-ffunction-sections", "-fdata-sections"])
+            .arg(recipe(self.profile).optimisation)
+            .args(["-fPIC", "-ffunction-sections", "-fdata-sections"])
             .args(["-std=c++20", "-w", "-include", "cstdint"])
             .args(["-I", "rocksdb/include", "-I", "rocksdb", "-I", ".", "-I"])
             .arg(&self.lz4)
@@ -173,15 +227,15 @@ fn package(metadata: &Metadata, name: &str) -> Result<(String, PathBuf)> {
     Ok((found.version.to_string(), folder.into()))
 }
 
-/// Sources that include a few files each.
-fn parts(list: &str) -> Vec<String> {
+/// Divides the files among so many sources, which include them.
+fn parts(list: &str, units: usize) -> Vec<String> {
     let files = list.lines().map(str::trim);
     let files = files.filter(|file| !file.is_empty() && *file != VERSION_FILE);
     let lines: Vec<String> = files
         .map(|file| format!("#include \"rocksdb/{file}\"\n"))
         .collect();
     lines
-        .chunks(FILES_PER_UNIT)
+        .chunks(lines.len().div_ceil(units))
         .map(<[String]>::concat)
         .collect()
 }
@@ -224,7 +278,7 @@ mod tests {
     #[test]
     fn every_file_is_compiled_once_but_the_one_that_the_crate_replaces() {
         let list: String = (0..40).map(|at| format!("db/{at}.cc\n")).collect();
-        let parts = parts(&format!("{list}{VERSION_FILE}\n\n"));
+        let parts = parts(&format!("{list}{VERSION_FILE}\n\n"), 3);
         assert_eq!(parts.len(), 3);
         let all = parts.concat();
         assert_eq!(all.lines().count(), 40);

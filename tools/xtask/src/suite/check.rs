@@ -1,18 +1,25 @@
 //! One thing to check, and how it turned out.
 
-use std::process::Command;
+use std::{
+    process::Command,
+    time::{Duration, Instant},
+};
 
 use anyhow::{Error, Result};
 
+use super::stages::Pace;
+
 /// A test, a journey or one run of a tool.
 pub(super) struct Check<'a> {
-    name: String,
+    pub(super) name: String,
     /// Installs what only this check needs. It is called only if the check was selected.
     prepare: Box<dyn FnOnce() -> Result<Command, Verdict> + 'a>,
 }
 
 /// A check that is ready to run, or the verdict that it cannot.
 pub(super) struct Prepared {
+    pub(super) stage: &'static str,
+    pub(super) pace: Pace,
     pub(super) name: String,
     pub(super) command: Result<Command, Verdict>,
 }
@@ -30,6 +37,9 @@ pub(super) enum Verdict {
 /// A check that has ended.
 #[derive(Debug)]
 pub(super) struct Outcome {
+    pub(super) stage: &'static str,
+    pub(super) start: Instant,
+    pub(super) took: Duration,
     pub(super) name: String,
     pub(super) verdict: Verdict,
 }
@@ -52,22 +62,16 @@ impl<'a> Check<'a> {
         }
     }
 
-    /// Stands for the checks of a stage that could not even be listed.
-    pub(super) fn failed(name: &str, error: Error) -> Self {
-        Self {
-            name: name.to_owned(),
-            prepare: Box::new(move || Err(Verdict::Failed(format!("{error:#}")))),
-        }
-    }
-
     /// Whether the filter is a part of the name. People may type a crate or a journey with either
     /// a hyphen or an underscore.
     pub(super) fn matches(&self, filter: &str) -> bool {
         (self.name.replace('-', "_")).contains(&filter.replace('-', "_"))
     }
 
-    pub(super) fn prepare(self) -> Prepared {
+    pub(super) fn prepare(self, stage: &'static str, pace: Pace) -> Prepared {
         Prepared {
+            stage,
+            pace,
             name: self.name,
             command: (self.prepare)(),
         }
@@ -90,7 +94,10 @@ mod tests {
     #[test]
     fn a_check_that_lacks_a_program_is_skipped_with_the_reason() {
         let check = Check::needing("browser", || Err(anyhow!("no Chromium")));
-        let verdict = check.prepare().command.expect_err("it cannot run");
+        let verdict = check
+            .prepare("system", Pace::Alone)
+            .command
+            .expect_err("it cannot run");
         assert_eq!(verdict, Verdict::Skipped("no Chromium".to_owned()));
     }
 }

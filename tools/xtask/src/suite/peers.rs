@@ -1,82 +1,75 @@
 //! Other people's programs, which system tests run DCTRL against.
 
-use std::{path::PathBuf, process::Command};
+use std::{cell::OnceCell, path::PathBuf, process::Command};
 
 use anyhow::{Result, bail};
 
+use super::sizes::Size;
 use crate::{
     project::Project,
     setup::{self, python},
 };
 
-/// One such program.
-struct Peer {
-    /// A test that needs the program has this word in its name.
-    word: &'static str,
-    /// The environment variable that tells the test where the program is.
-    variable: &'static str,
-    program: Result<PathBuf>,
+type Install = fn(&Project) -> Result<PathBuf>;
+
+/// For each program: a word in the names of the tests that need it, the environment variable that
+/// tells a test where it is, and how it is fetched.
+const PEERS: [(&str, &str, Install); 13] = [
+    ("bitcoind", "DCTRL_BITCOIND", |it| {
+        Ok(setup::bitcoind::install(it)?.bin)
+    }),
+    ("chromium", "DCTRL_AXE", setup::browser::install),
+    ("embit", "DCTRL_EMBIT", |it| python::EMBIT.install(it)),
+    ("electrumx", "DCTRL_ELECTRUMX", |it| {
+        python::ELECTRUMX.install(it)
+    }),
+    ("javascript", "DCTRL_READERS", |it| {
+        python::READERS.install(it)
+    }),
+    ("hwi", "DCTRL_HWI", |it| python::HWI.install(it)),
+    ("in_python", "DCTRL_GRPC", |it| python::GRPC.install(it)),
+    ("schemathesis", "DCTRL_SCHEMATHESIS", |it| {
+        python::SCHEMATHESIS.install(it)
+    }),
+    (
+        "electrum_derives",
+        "DCTRL_ELECTRUM",
+        setup::electrum::install,
+    ),
+    ("docker", "DCTRL_DOCKER", setup::sandbox::engine),
+    ("pcscd", "DCTRL_PCSCD", setup::pcscd::install),
+    ("qemu", "DCTRL_MICROVM", setup::sandbox::machine),
+    ("postgres", "DCTRL_POSTGRES", setup::postgres::install),
+];
+
+/// Fetches each program when the first test needs it.
+pub(super) struct Peers<'a> {
+    project: &'a Project,
+    programs: [OnceCell<Result<PathBuf>>; PEERS.len()],
 }
 
-/// All of them, as far as they could be installed.
-pub(super) struct Peers(Vec<Peer>);
-
-impl Peers {
-    /// Fetches those that are not in the cache folder yet.
-    pub(super) fn install(project: &Project) -> Self {
-        let bitcoind = setup::bitcoind::install(project).map(|it| it.bin);
-        let all = [
-            ("bitcoind", "DCTRL_BITCOIND", bitcoind),
-            ("chromium", "DCTRL_AXE", setup::browser::install(project)),
-            ("embit", "DCTRL_EMBIT", python::EMBIT.install(project)),
-            (
-                "electrumx",
-                "DCTRL_ELECTRUMX",
-                python::ELECTRUMX.install(project),
-            ),
-            (
-                "javascript",
-                "DCTRL_READERS",
-                python::READERS.install(project),
-            ),
-            ("hwi", "DCTRL_HWI", python::HWI.install(project)),
-            ("in_python", "DCTRL_GRPC", python::GRPC.install(project)),
-            (
-                "schemathesis",
-                "DCTRL_SCHEMATHESIS",
-                python::SCHEMATHESIS.install(project),
-            ),
-            (
-                "electrum_derives",
-                "DCTRL_ELECTRUM",
-                setup::electrum::install(project),
-            ),
-            ("docker", "DCTRL_DOCKER", setup::sandbox::engine(project)),
-            ("pcscd", "DCTRL_PCSCD", setup::pcscd::install(project)),
-            ("qemu", "DCTRL_MICROVM", setup::sandbox::machine(project)),
-            (
-                "postgres",
-                "DCTRL_POSTGRES",
-                setup::postgres::install(project),
-            ),
-        ];
-        let peer = |(word, variable, program)| Peer {
-            word,
-            variable,
-            program,
-        };
-        Self(all.map(peer).into())
+impl<'a> Peers<'a> {
+    pub(super) fn new(project: &'a Project) -> Self {
+        Self {
+            project,
+            programs: Default::default(),
+        }
     }
 
-    /// Tells a test where the programs are.
+    /// Tells a test where the programs are. A test of the standard run gets only those that it
+    /// names, so that a newcomer does not wait for the others.
     ///
     /// # Errors
     /// If the test needs a program that could not be installed.
     pub(super) fn provide(&self, test: &str, command: &mut Command) -> Result<()> {
-        for peer in &self.0 {
-            match &peer.program {
-                Ok(program) => drop(command.env(peer.variable, program)),
-                Err(error) if test.contains(peer.word) => bail!("{error:#}"),
+        let is_standard = Size::Extended.of_check(test) == Size::Standard;
+        for ((word, variable, install), program) in PEERS.iter().zip(&self.programs) {
+            if is_standard && !test.contains(word) {
+                continue;
+            }
+            match program.get_or_init(|| install(self.project)) {
+                Ok(program) => drop(command.env(variable, program)),
+                Err(error) if test.contains(word) => bail!("{error:#}"),
                 Err(_) => {}
             }
         }

@@ -1,14 +1,11 @@
 //! Builds the test programs, and lists the tests in them.
 
-use std::{
-    io::BufReader,
-    path::PathBuf,
-    process::{Command, Stdio},
-};
+use std::{path::PathBuf, process::Command};
 
-use anyhow::{Context, Result, ensure};
-use cargo_metadata::{Artifact, Message};
+use anyhow::{Context, Result};
+use cargo_metadata::Artifact;
 
+use super::targets;
 use crate::{
     build::{self, Profile},
     command::output,
@@ -62,24 +59,27 @@ impl TestCase {
     }
 }
 
-/// Builds every program and every test of the workspace, and lists the tests.
+/// Builds the test programs that can have a test with one of these names, and lists their tests.
+/// Without filters, it builds every program and test of the workspace.
 ///
 /// # Errors
 /// If the build fails.
-pub(super) fn build(project: &Project) -> Result<Vec<TestCase>> {
-    // In one go, or cargo would compile twice what tests need with other features.
-    let mut command = build::command(project, Profile::Development, &["--bins", "--tests"]);
-    command.args(["--keep-going", "--message-format=json-render-diagnostics"]);
-    let spawned = command.stdout(Stdio::piped()).spawn();
-    let mut cargo = spawned.context("cannot start cargo")?;
-    let messages = BufReader::new(cargo.stdout.take().context("cargo has no output")?);
-    let messages: Vec<_> = Message::parse_stream(messages).collect();
-    ensure!(cargo.wait()?.success(), "the build failed");
+pub(super) fn build(project: &Project, filters: &[&str]) -> Result<Vec<TestCase>> {
+    let targets = targets::select(project, filters)?;
     let mut tests = Vec::new();
-    for message in messages {
-        if let Message::CompilerArtifact(artifact) = message?
-            && artifact.profile.test
-        {
+    if targets.is_empty() {
+        return Ok(tests);
+    }
+    let arguments = if targets.contains("--tests") {
+        vec!["build", "--bins", "--tests", "--keep-going"]
+    } else {
+        ["test", "--no-run"]
+            .into_iter()
+            .chain(targets.iter().map(String::as_str))
+            .collect()
+    };
+    for artifact in build::build(project, Profile::Development, &arguments)? {
+        if artifact.profile.test {
             tests.extend(list(&artifact)?);
         }
     }

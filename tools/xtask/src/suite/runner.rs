@@ -5,10 +5,11 @@ use std::{
     collections::BTreeMap,
     fs::{self, File},
     io::ErrorKind,
+    mem,
     num::NonZero,
     path::{Path, PathBuf},
     process::{Command, ExitStatus, Stdio},
-    sync::{Mutex, MutexGuard, PoisonError},
+    sync::{Mutex, MutexGuard, PoisonError, mpsc},
     thread,
     time::{Duration, Instant},
 };
@@ -19,13 +20,16 @@ use super::{
     check::{Outcome, Prepared, Verdict},
     stages::Pace,
 };
-use crate::{command::shown, project::Project};
+use crate::{
+    command::{say, shown},
+    project::Project,
+};
 
 /// A check prints this, and the reason, if it has to leave something out on this machine.
 const SKIPPED: &str = "SKIPPED: ";
 
-/// After this time a test counts as hanging. The slowest take two minutes on a busy machine.
-const TEST_TIMEOUT: Duration = Duration::from_secs(10 * 60);
+/// After this time a test counts as hanging. The slowest take several minutes on a busy machine.
+const TEST_TIMEOUT: Duration = Duration::from_secs(20 * 60);
 
 /// How much of a failed check's output is shown. The rest is in its log.
 const SHOWN_LINES_MAX: usize = 200;
@@ -74,43 +78,58 @@ impl Runner {
         }
     }
 
-    /// Runs all the checks, whatever becomes of any of them.
-    pub(super) fn run(&self, mut checks: Vec<Prepared>, pace: Pace) -> Vec<Outcome> {
-        checks.sort_by_key(|check| Reverse(lock(&self.durations_ms).get(&check.name).copied()));
-        let at_once = match pace {
-            Pace::PerCore(checks) => {
-                checks * thread::available_parallelism().map_or(1, NonZero::get)
-            }
-            Pace::Background | Pace::Alone => 1,
-        };
-        let (queue, outcomes) = (Mutex::new(checks.into_iter()), Mutex::new(Vec::new()));
-        let next = || lock(&queue).next();
+    /// Runs all the checks, whatever becomes of any of them. A stage begins as soon as the one
+    /// before it leaves room.
+    pub(super) fn run(&self, mut checks: Vec<Prepared>) -> Vec<Outcome> {
+        let cores = thread::available_parallelism().map_or(1, NonZero::get);
+        let (sender, ended) = mpsc::channel();
+        let (mut outcomes, mut stage) = (Vec::new(), "");
+        for stage in checks.chunk_by_mut(|one, other| one.stage == other.stage) {
+            stage.sort_by_key(|it| Reverse(lock(&self.durations_ms).get(&it.name).copied()));
+        }
         thread::scope(|scope| {
-            for _ in 0..at_once {
-                scope.spawn(|| {
-                    while let Some(check) = next() {
-                        let outcome = self.run_one(check, pace);
-                        lock(&outcomes).push(outcome);
-                    }
-                });
+            for (started, check) in checks.into_iter().enumerate() {
+                let at_once = match check.pace {
+                    Pace::PerCore(checks) => checks * cores,
+                    Pace::Background => cores,
+                    Pace::Alone => 1,
+                };
+                while started - outcomes.len() >= at_once {
+                    outcomes.extend(ended.recv());
+                }
+                if mem::replace(&mut stage, check.stage) != stage {
+                    say(&format!("Checking {stage}"));
+                }
+                scope.spawn(|| sender.send(self.run_one(check)));
             }
         });
+        outcomes.extend(ended.try_iter());
         outcomes
-            .into_inner()
-            .unwrap_or_else(PoisonError::into_inner)
     }
 
-    fn run_one(&self, Prepared { name, command }: Prepared, pace: Pace) -> Outcome {
+    fn run_one(
+        &self,
+        Prepared {
+            stage,
+            pace,
+            name,
+            command,
+        }: Prepared,
+    ) -> Outcome {
+        let start = Instant::now();
         let verdict = match command {
-            Ok(command) => {
-                let start = Instant::now();
-                let verdict = self.execute(&name, command, pace);
-                lock(&self.durations_ms).insert(name.clone(), start.elapsed().as_millis());
-                verdict
-            }
+            Ok(command) => self.execute(&name, command, pace),
             Err(verdict) => verdict,
         };
-        Outcome { name, verdict }
+        let took = start.elapsed();
+        lock(&self.durations_ms).insert(name.clone(), took.as_millis());
+        Outcome {
+            stage,
+            start,
+            took,
+            name,
+            verdict,
+        }
     }
 
     fn execute(&self, name: &str, mut command: Command, pace: Pace) -> Verdict {
@@ -169,7 +188,7 @@ mod tests {
     fn shell(name: &str, script: &str) -> Prepared {
         let mut command = Command::new("sh");
         command.args(["-c", script]);
-        Check::new(name, command).prepare()
+        Check::new(name, command).prepare("unit", Pace::Alone)
     }
 
     #[test]
@@ -177,12 +196,12 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let checks = vec![
             shell("fails", "echo broken; exit 3"),
-            Check::new("missing", Command::new("no-such-program")).prepare(),
+            Check::new("missing", Command::new("no-such-program")).prepare("unit", Pace::Alone),
             shell("skips", &format!("echo '  {SKIPPED}no loop devices' >&2")),
             shell("passes", "true"),
         ];
         let runner = Runner::in_folder(folder.path()).unwrap();
-        let outcomes = runner.run(checks, Pace::Alone);
+        let outcomes = runner.run(checks);
         let verdicts: Vec<_> = outcomes.iter().map(|it| &it.verdict).collect();
         assert!(matches!(verdicts[0], Verdict::Failed(why) if why.contains("status: 3")));
         assert!(matches!(verdicts[1], Verdict::Failed(why) if why.contains("cannot start")));
@@ -199,15 +218,12 @@ mod tests {
         lock(&earlier.durations_ms).extend([("fast".into(), 1), ("slow".into(), 900)]);
         earlier.save_durations();
         let runner = Runner::in_folder(folder.path()).unwrap();
-        let outcomes = runner.run(
-            vec![shell("fast", "true"), shell("slow", "true")],
-            Pace::Alone,
-        );
+        let outcomes = runner.run(vec![shell("fast", "true"), shell("slow", "true")]);
         assert_eq!(outcomes[0].name, "slow");
     }
 
     #[test]
-    fn checks_run_at_the_same_time() {
+    fn checks_run_at_the_same_time_also_across_stages() {
         let folder = tempfile::tempdir().unwrap();
         let pipe = folder.path().join("pipe").display().to_string();
         crate::command::execute(Command::new("mkfifo").arg(&pipe)).unwrap();
@@ -217,7 +233,13 @@ mod tests {
             shell("writes", &format!("timeout 60 tee {pipe}")),
         ];
         let runner = Runner::in_folder(folder.path()).unwrap();
-        let outcomes = runner.run(checks, Pace::PerCore(2));
+        let pace = Pace::PerCore(2);
+        let checks = checks.into_iter().zip(["unit", "system"]);
+        let outcomes = runner.run(
+            checks
+                .map(|(it, stage)| Prepared { stage, pace, ..it })
+                .collect(),
+        );
         assert!(outcomes.iter().all(|it| it.verdict == Verdict::Passed));
     }
 }

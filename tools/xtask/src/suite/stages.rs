@@ -1,12 +1,6 @@
 //! The stages of `cargo xtask test`, and the checks that each consists of.
 
-use std::{
-    cell::{LazyCell, OnceCell},
-    env, fmt,
-    path::PathBuf,
-    process::Command,
-    rc::Rc,
-};
+use std::{cell::OnceCell, env, path::PathBuf, process::Command, rc::Rc};
 
 use anyhow::{Result, anyhow};
 
@@ -14,6 +8,7 @@ use super::{
     check::Check,
     peers::Peers,
     programs::{self, Kind, TestCase},
+    sizes::Size,
 };
 use crate::{
     build::{self, Profile, cargo},
@@ -22,30 +17,12 @@ use crate::{
     setup,
 };
 
-/// The shortest run that includes a stage.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Level {
-    Quick,
-    Full,
-    Release,
-}
-
-impl fmt::Display for Level {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.pad(match self {
-            Self::Quick => "--quick",
-            Self::Full => "",
-            Self::Release => "--release-check",
-        })
-    }
-}
-
 /// How the checks of a stage share the machine.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Pace {
     /// So many at a time for each core, because they spend much of their time waiting.
     PerCore(usize),
-    /// One at a time, while the other stages run. For checks that only compute and cannot time
+    /// One for each core, while the other stages run. For checks that only compute and cannot time
     /// out; their commands go through [`low_priority`].
     Background,
     /// One at a time, after everything else has ended.
@@ -56,7 +33,7 @@ pub(super) enum Pace {
 pub(super) struct Stage {
     pub(super) name: &'static str,
     pub(super) about: &'static str,
-    pub(super) level: Level,
+    pub(super) size: Size,
     pub(super) pace: Pace,
     /// Whether `cargo xtask test NAME` looks for NAME among its checks.
     pub(super) is_searched: bool,
@@ -68,23 +45,23 @@ pub(super) const STAGES: &[Stage] = &[
     Stage {
         name: "format",
         about: "rustfmt",
-        level: Level::Quick,
-        pace: Pace::PerCore(1),
+        size: Size::Quick,
+        pace: Pace::PerCore(3),
         is_searched: false,
         checks: |it| Ok(vec![Check::new("format", it.cargo("fmt --all --check"))]),
     },
     Stage {
         name: "tidy",
         about: "the project's rules for imports, files and words",
-        level: Level::Quick,
-        pace: Pace::PerCore(1),
+        size: Size::Quick,
+        pace: Pace::PerCore(3),
         is_searched: false,
         checks: |it| Ok(vec![Check::new("tidy", it.xtask("tidy"))]),
     },
     Stage {
         name: "unit",
         about: "unit tests, the ledger's tests and the in-process federation",
-        level: Level::Quick,
+        size: Size::Quick,
         pace: Pace::PerCore(3),
         is_searched: true,
         checks: unit_tests,
@@ -92,7 +69,7 @@ pub(super) const STAGES: &[Stage] = &[
     Stage {
         name: "system",
         about: "tests with real processes and other people's programs",
-        level: Level::Full,
+        size: Size::Extended,
         pace: Pace::PerCore(2),
         is_searched: true,
         checks: system_tests,
@@ -100,7 +77,7 @@ pub(super) const STAGES: &[Stage] = &[
     Stage {
         name: "journeys",
         about: "what people do, in a real browser",
-        level: Level::Full,
+        size: Size::Extended,
         pace: Pace::PerCore(1),
         is_searched: true,
         checks: journeys,
@@ -108,7 +85,7 @@ pub(super) const STAGES: &[Stage] = &[
     Stage {
         name: "scripts",
         about: "format, lints and types of Python and JavaScript",
-        level: Level::Full,
+        size: Size::Extended,
         pace: Pace::Background,
         is_searched: false,
         checks: scripts,
@@ -116,7 +93,7 @@ pub(super) const STAGES: &[Stage] = &[
     Stage {
         name: "lints",
         about: "clippy, and the examples in documentation comments",
-        level: Level::Full,
+        size: Size::Extended,
         pace: Pace::Background,
         is_searched: false,
         checks: lints,
@@ -124,7 +101,7 @@ pub(super) const STAGES: &[Stage] = &[
     Stage {
         name: "simulations",
         about: "long generated histories, in the simulator and in the ledger",
-        level: Level::Full,
+        size: Size::Extended,
         pace: Pace::Background,
         is_searched: true,
         checks: simulations,
@@ -132,7 +109,7 @@ pub(super) const STAGES: &[Stage] = &[
     Stage {
         name: "searches",
         about: "the simulator looks for faults in many more histories",
-        level: Level::Release,
+        size: Size::Release,
         pace: Pace::Alone,
         is_searched: true,
         checks: searches,
@@ -140,7 +117,7 @@ pub(super) const STAGES: &[Stage] = &[
     Stage {
         name: "upgrade",
         about: "a running federation is upgraded through every release",
-        level: Level::Release,
+        size: Size::Release,
         pace: Pace::Alone,
         is_searched: false,
         checks: |it| {
@@ -153,7 +130,7 @@ pub(super) const STAGES: &[Stage] = &[
     Stage {
         name: "tutorials",
         about: "the manual's tutorials are followed word for word on clean Debian 12 systems",
-        level: Level::Release,
+        size: Size::Release,
         pace: Pace::Alone,
         is_searched: false,
         checks: |it| {
@@ -164,7 +141,7 @@ pub(super) const STAGES: &[Stage] = &[
     Stage {
         name: "campaigns",
         about: "short campaigns of faults against real processes",
-        level: Level::Release,
+        size: Size::Release,
         pace: Pace::Alone,
         is_searched: true,
         checks: campaigns,
@@ -172,7 +149,7 @@ pub(super) const STAGES: &[Stage] = &[
     Stage {
         name: "podman",
         about: "the tests of containers, with Podman in place of Docker",
-        level: Level::Release,
+        size: Size::Release,
         pace: Pace::Alone,
         is_searched: false,
         checks: with_podman,
@@ -180,7 +157,7 @@ pub(super) const STAGES: &[Stage] = &[
     Stage {
         name: "dependencies",
         about: "advisories, licences, bans and sources, by cargo-deny",
-        level: Level::Release,
+        size: Size::Release,
         pace: Pace::Alone,
         is_searched: false,
         checks: |it| Ok(vec![Check::new("dependencies", it.xtask("deny"))]),
@@ -188,7 +165,7 @@ pub(super) const STAGES: &[Stage] = &[
     Stage {
         name: "package",
         about: "the release builds, also for a Raspberry Pi, installed and tried in a clean Debian 12",
-        level: Level::Release,
+        size: Size::Release,
         pace: Pace::Alone,
         is_searched: false,
         checks: |it| {
@@ -234,6 +211,8 @@ pub(super) struct Context<'a> {
     project: &'a Project,
     /// This program.
     xtask: PathBuf,
+    /// If there are any, only the test programs that can have such a name are built.
+    filters: &'a [&'a str],
     /// Built when the first stage asks for them.
     tests: OnceCell<Result<Vec<TestCase>>>,
 }
@@ -241,17 +220,20 @@ pub(super) struct Context<'a> {
 impl<'a> Context<'a> {
     /// # Errors
     /// If the system does not say where this program is.
-    pub(super) fn new(project: &'a Project) -> Result<Self> {
+    pub(super) fn new(project: &'a Project, filters: &'a [&'a str]) -> Result<Self> {
         Ok(Self {
             project,
             xtask: env::current_exe()?,
+            filters,
             tests: OnceCell::new(),
         })
     }
 
-    /// Builds all programs and tests, once.
+    /// Builds the programs and tests, once.
     fn built(&self) -> Result<&[TestCase]> {
-        let tests = self.tests.get_or_init(|| programs::build(self.project));
+        let tests = self
+            .tests
+            .get_or_init(|| programs::build(self.project, self.filters));
         tests.as_deref().map_err(|error| anyhow!("{error:#}"))
     }
 
@@ -267,6 +249,12 @@ impl<'a> Context<'a> {
 
     fn xtask(&self, arguments: &str) -> Command {
         let mut command = Command::new(&self.xtask);
+        command.envs(
+            self.project
+                .wrapper
+                .iter()
+                .map(|_| (build::long_run::VARIABLE, "1")),
+        );
         command.args(arguments.split(' '));
         command
     }
@@ -295,7 +283,7 @@ fn unit_tests<'a>(context: &'a Context<'a>) -> Result<Vec<Check<'a>>> {
 }
 
 fn system_tests<'a>(context: &'a Context<'a>) -> Result<Vec<Check<'a>>> {
-    let peers = Rc::new(LazyCell::new(|| Peers::install(context.project)));
+    let peers = Rc::new(Peers::new(context.project));
     let check = |test: &'a TestCase| {
         let peers = Rc::clone(&peers);
         Check::needing(&test.name, move || {
@@ -325,7 +313,6 @@ fn with_podman<'a>(context: &'a Context<'a>) -> Result<Vec<Check<'a>>> {
 }
 
 fn journeys<'a>(context: &'a Context<'a>) -> Result<Vec<Check<'a>>> {
-    context.built()?;
     let project = context.project;
     let with_pages = JOURNEYS.iter().map(|name| {
         Check::needing(format!("journey::{name}"), move || {

@@ -1,17 +1,25 @@
 //! The table at the end of a run, and whether the run has passed.
 
-use std::time::Duration;
+use std::{cmp::Reverse, time::Duration};
 
 use anyhow::{Result, ensure};
 
-use super::check::{Outcome, Verdict};
+use super::{
+    check::{Outcome, Verdict},
+    stages::STAGES,
+};
 use crate::command::say;
 
-/// What became of the checks of one stage.
-pub(super) struct StageResult {
-    pub(super) name: &'static str,
-    pub(super) took: Duration,
-    pub(super) outcomes: Vec<Outcome>,
+/// How many of the slowest checks are listed.
+const SLOWEST: usize = 10;
+
+/// How long a run took.
+pub(super) struct Times {
+    /// Installing and building.
+    pub(super) preparation: Duration,
+    pub(super) checks: Duration,
+    /// For the checks. A run of chosen names has none.
+    pub(super) budget_minutes: Option<u64>,
 }
 
 #[derive(Default)]
@@ -33,25 +41,60 @@ fn count<'a>(outcomes: impl IntoIterator<Item = &'a Outcome>, in_ci: bool) -> Co
     counts
 }
 
-/// Prints a line for each stage, and one for each check that did not pass.
+fn clock(time: Duration) -> String {
+    format!("{}:{:02}", time.as_secs() / 60, time.as_secs() % 60)
+}
+
+/// The time of each stage, the slowest checks and the budget.
+fn timing(outcomes: &[Outcome], times: &Times, in_ci: bool) -> Vec<String> {
+    let mut lines = vec![format!(
+        "{:7}{:34}{:>7}",
+        "",
+        "set-up and build",
+        clock(times.preparation)
+    )];
+    for stage in STAGES {
+        let own = || outcomes.iter().filter(|it| it.stage == stage.name);
+        let (start, end) = (own().map(|it| it.start), own().map(|it| it.start + it.took));
+        if let Some((start, end)) = start.min().zip(end.max()) {
+            let counts = count(own(), in_ci);
+            lines.push(format!(
+                "{:6} {:13} {:4} of {:4} passed {:>7}",
+                if counts.failed == 0 { "ok" } else { "FAILED" },
+                stage.name,
+                counts.passed,
+                own().count(),
+                clock(end - start)
+            ));
+        }
+    }
+    lines.push("The slowest checks:".to_owned());
+    let mut slowest = Vec::from_iter(outcomes);
+    slowest.sort_by_key(|it| Reverse(it.took));
+    let slowest = slowest.iter().take(SLOWEST);
+    lines.extend(slowest.map(|it| format!("{:>6} {}", clock(it.took), it.name)));
+    lines.extend(times.budget_minutes.map(|minutes| {
+        let is_over = times.checks > Duration::from_mins(minutes);
+        format!(
+            "The checks took {}, which is {} their budget of {minutes} minutes on two slow cores.",
+            clock(times.checks),
+            if is_over { "OVER" } else { "within" }
+        )
+    }));
+    lines
+}
+
+/// Prints the times, and a line for each check that did not pass.
 ///
 /// # Errors
 /// If a check has failed. In CI, a skipped check has failed, too.
-pub(super) fn print(stages: &[StageResult], took: Duration, in_ci: bool) -> Result<()> {
-    say(&format!("Summary, after {} s", took.as_secs()));
-    for stage in stages {
-        let counts = count(&stage.outcomes, in_ci);
-        println!(
-            "{:6} {:13} {:4} of {:4} passed {:7.1} s",
-            if counts.failed == 0 { "ok" } else { "FAILED" },
-            stage.name,
-            counts.passed,
-            stage.outcomes.len(),
-            stage.took.as_secs_f64()
-        );
-    }
-    let all = || stages.iter().flat_map(|stage| &stage.outcomes);
-    for Outcome { name, verdict } in all() {
+pub(super) fn print(outcomes: &[Outcome], times: &Times, in_ci: bool) -> Result<()> {
+    say(&format!(
+        "Summary, after {} minutes",
+        clock(times.preparation + times.checks)
+    ));
+    println!("{}", timing(outcomes, times, in_ci).join("\n"));
+    for Outcome { name, verdict, .. } in outcomes {
         match verdict {
             Verdict::Passed => {}
             Verdict::Failed(why) => println!("FAILED: cargo xtask test {name}\n    {why}"),
@@ -65,12 +108,12 @@ pub(super) fn print(stages: &[StageResult], took: Duration, in_ci: bool) -> Resu
         passed,
         failed,
         skipped,
-    } = count(all(), in_ci);
+    } = count(outcomes, in_ci);
     match skipped {
         0 => println!("checks: {passed} passed, {failed} failed"),
         _ => println!("checks: {passed} passed, {failed} failed, {skipped} skipped"),
     }
-    ensure!(failed == 0, "{failed} of {} checks failed", all().count());
+    ensure!(failed == 0, "{failed} of {} checks failed", outcomes.len());
     Ok(())
 }
 
@@ -78,17 +121,41 @@ pub(super) fn print(stages: &[StageResult], took: Duration, in_ci: bool) -> Resu
 mod tests {
     use super::*;
 
-    fn run_with(verdict: Verdict, in_ci: bool) -> Result<()> {
-        let outcomes = [Verdict::Passed, verdict].map(|verdict| Outcome {
-            name: "a".to_owned(),
+    const SLOW: Times = Times {
+        preparation: Duration::ZERO,
+        checks: Duration::from_secs(721),
+        budget_minutes: Some(12),
+    };
+
+    fn outcome(seconds: u64, verdict: Verdict) -> Outcome {
+        Outcome {
+            stage: "unit",
+            start: std::time::Instant::now(),
+            took: Duration::from_secs(seconds),
+            name: format!("takes-{seconds}"),
             verdict,
-        });
-        let stage = StageResult {
-            name: "unit",
-            took: Duration::ZERO,
-            outcomes: outcomes.into(),
-        };
-        print(&[stage], Duration::ZERO, in_ci)
+        }
+    }
+
+    fn run_with(verdict: Verdict, in_ci: bool) -> Result<()> {
+        print(
+            &[outcome(1, Verdict::Passed), outcome(1, verdict)],
+            &SLOW,
+            in_ci,
+        )
+    }
+
+    #[test]
+    fn a_run_over_budget_passes_and_names_its_ten_slowest_checks() {
+        let outcomes = Vec::from_iter((50..=65).map(|it| outcome(it, Verdict::Passed)));
+        let lines = timing(&outcomes, &SLOW, true);
+        assert!(lines[1].contains("16 of   16 passed"), "{lines:?}");
+        assert_eq!(
+            [&lines[3], &lines[12]],
+            ["  1:05 takes-65", "  0:56 takes-56"]
+        );
+        assert!(lines[13].contains("12:01, which is OVER their budget of 12"));
+        assert!(print(&outcomes, &SLOW, true).is_ok());
     }
 
     #[test]

@@ -8,6 +8,8 @@ pub(crate) mod nodes;
 pub(crate) mod payouts;
 pub(crate) mod tape;
 
+use std::sync::OnceLock;
+
 use dctrl_ledger::{Admitted, Applied, BlockInput, MemoryState, admit, apply, audit, query};
 use dctrl_proto::action::{Payload, body, encoded_body, signing_bytes};
 use dctrl_proto::order::{NO_RECEIPT, receipt_hash};
@@ -27,11 +29,13 @@ pub(crate) const START_MS: u64 = 1_800_000_000_000;
 pub(crate) const PRICE: u64 = 1500;
 
 /// A party's signing key, from a seed of one repeated byte.
-pub(crate) struct Key(Ed25519KeyPair);
+pub(crate) struct Key(&'static Ed25519KeyPair);
 
 impl Key {
     pub(crate) fn new(seed: u8) -> Self {
-        Self(Ed25519KeyPair::from_seed_unchecked(&[seed; 32]).unwrap())
+        static KEYS: [OnceLock<Ed25519KeyPair>; 256] = [const { OnceLock::new() }; 256];
+        let derive = || Ed25519KeyPair::from_seed_unchecked(&[seed; 32]).unwrap();
+        Self(KEYS[usize::from(seed)].get_or_init(derive))
     }
 
     pub(crate) fn public(&self) -> Vec<u8> {

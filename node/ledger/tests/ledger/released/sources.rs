@@ -3,8 +3,9 @@
 use std::path::{Path, PathBuf};
 
 /// The crates whose text can end up in a receipt, an event or the state.
-const FOLDERS: [&str; 5] = [
+const FOLDERS: [&str; 6] = [
     "node/ledger/src",
+    "node/ledger/lthash/src",
     "node/ledger/wasm/src",
     "node/common/wallet/src",
     "proto/src",

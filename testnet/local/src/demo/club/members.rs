@@ -5,10 +5,10 @@ use std::fs;
 use anyhow::Result;
 use dctrl_proto::{calendar::Day, v1::MembershipView};
 
-use crate::{federation::Federation, journey::fittings::run};
+use crate::{federation::Federation, operator::run};
 
 /// The first 15 are there from the start, and one more joins each month.
-const NAMES: [&str; 28] = [
+const NAMES: [&str; 29] = [
     "Ben Okafor",
     "Carla Weiß",
     "David Lindqvist",
@@ -37,6 +37,7 @@ const NAMES: [&str; 28] = [
     "Bea Costa",
     "Cem Aydın",
     "Dana Levi",
+    "Emeka Obi",
 ];
 const FOUNDERS: usize = 15;
 
@@ -127,19 +128,20 @@ pub(super) async fn month(federation: &Federation, day: Day, today: Day) -> Resu
     }
     let mut statement = String::from("Date,Name,Reference,Amount\n");
     for view in views().await? {
+        let due = view.open.iter().filter(|it| it.from_on <= day.to_string());
         let (cents, membership) = (
-            view.open.iter().map(|it| it.open_amount()).sum::<u64>(),
+            due.map(|it| it.open_amount()).sum::<u64>(),
             view.membership.unwrap_or_default(),
         );
         let stops_on = match membership.number {
             5 => today.first(-1),
             9 => today.first(0),
-            _ => today.first(1),
+            _ => today.first(2),
         };
         if cents > 0 && day < stops_on {
             statement += &format!(
                 "{},Member {},{},{}.{:02}\n",
-                day.plus(-1),
+                day,
                 membership.number,
                 membership.reference(),
                 cents / 100,

@@ -5,7 +5,7 @@ use std::fs;
 use anyhow::Result;
 
 use super::LIMIT;
-use crate::{federation::Federation, journey::fittings::run, wait::until};
+use crate::{federation::Federation, operator::run, wait::until};
 
 pub(super) const MACHINE: &str = "drinks-machine";
 

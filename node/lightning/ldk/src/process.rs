@@ -18,11 +18,15 @@ use super::{
     Settings, folder,
     holds::Holds,
     log::Log,
-    orders::Orders,
-    socket::{self, Request},
+    orders::{self, Orders},
+    source,
     wallet::Wallet,
 };
-use crate::{LightningError, backend::refused};
+use dctrl_lightning::{
+    LightningError,
+    ldk::socket::{self, Request},
+    refused,
+};
 
 /// Pause between two checks of the deadlines and the login.
 const TICK: Duration = Duration::from_secs(2);
@@ -59,7 +63,7 @@ pub fn run(signalled: impl FnOnce() + Send + 'static) -> End {
         Ok(())
     });
     serve(&settings, &end, &ended)
-        .inspect_err(|error| report_to_node(&super::supervisor::ended(error)))
+        .inspect_err(|error| report_to_node(&dctrl_lightning::ldk::ended(error)))
 }
 
 /// When the node's end of `input` closes, asks for an orderly stop. If the process is still there
@@ -94,7 +98,7 @@ fn serve(settings: &Settings, end: &Sender<End>, ended: &Receiver<End>) -> End {
     // Held until the process is gone: its threads may write to the last.
     std::mem::forget(folder::take(directory).map_err(there)?);
     let seed = folder::seed(directory).map_err(there)?;
-    while let Err(why) = settings.source.check(settings.network) {
+    while let Err(why) = source::check(&settings.source, settings.network) {
         report_to_node(&format!(
             "Lightning cannot start yet, and keeps trying: {why}"
         ));
@@ -146,7 +150,7 @@ fn builder(settings: &Settings, login: &str) -> Result<Builder, LightningError> 
     builder
         .set_network(settings.network)
         .set_storage_dir_path(settings.folder.display().to_string());
-    settings.source.set(&mut builder, login)?;
+    source::set(&settings.source, &mut builder, login)?;
     if let Some(listen) = settings.listen {
         builder
             .set_listening_addresses(vec![listen.into()])
@@ -156,7 +160,7 @@ fn builder(settings: &Settings, login: &str) -> Result<Builder, LightningError> 
         builder.set_gossip_source_rgs(url.trim().trim_end_matches('/').to_owned());
     }
     if let Some(provider) = &settings.provider {
-        provider.set(&mut builder)?;
+        orders::set_provider(provider, &mut builder)?;
     }
     Ok(builder)
 }

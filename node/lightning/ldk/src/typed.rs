@@ -1,49 +1,20 @@
 //! Peers and invoices as people paste them.
 
 use bitcoin::secp256k1::PublicKey;
+use dctrl_lightning::ldk::peer;
 use ldk_node::{lightning::ln::msgs::SocketAddress, lightning_invoice::Bolt11Invoice};
 
-use crate::{LightningError, backend::refused};
-
-/// Where a Lightning node listens unless it says otherwise.
-const PORT: u16 = 9735;
-
-/// In lower case, without the scheme, breaks of lines, and what is not seen.
-fn plain(typed: &str) -> String {
-    let unseen =
-        |one: char| one.is_whitespace() || matches!(one, '\u{feff}' | '\u{200b}'..='\u{200f}');
-    let text = typed.replace(unseen, "").to_lowercase();
-    text.trim_start_matches("lightning:")
-        .trim_start_matches('/')
-        .to_owned()
-}
+use dctrl_lightning::{LightningError, refused};
 
 /// `KEY@HOST`, with a port or without.
 pub(super) fn peer_of(typed: &str) -> Result<(PublicKey, SocketAddress), LightningError> {
-    let text = plain(typed);
-    let (key, endpoint) = text
-        .split_once('@')
-        .ok_or_else(|| refused("a peer is written KEY@HOST:PORT"))?;
-    let key = key
-        .parse()
-        .map_err(|_| refused(format!("{key:?} is no node's key of 66 hexadecimal digits")))?;
-    if endpoint.contains(".onion") {
-        return Err(refused(
-            "the built-in node does not reach peers by Tor: take another address of it",
-        ));
-    }
-    let found = endpoint
-        .parse()
-        .or_else(|_| format!("{endpoint}:{PORT}").parse());
-    Ok((
-        key,
-        found.map_err(|_| refused(format!("{endpoint:?} is no HOST:PORT")))?,
-    ))
+    let (key, endpoint) = peer::peer_of(typed)?;
+    Ok((key, endpoint.parse().map_err(refused)?))
 }
 
 /// An invoice, or a link with one.
 pub(super) fn invoice_of(typed: &str) -> Result<Bolt11Invoice, LightningError> {
-    let text = plain(typed);
+    let text = peer::plain(typed);
     let within = text
         .split(['?', '&'])
         .find_map(|part| part.strip_prefix("lightning="));

@@ -23,10 +23,10 @@ use super::{
     orders::Orders,
     typed::{invoice_of, peer_of},
 };
-use crate::{
+use dctrl_lightning::{
     Channel, ChannelState, LightningError, Liquidity,
-    backend::refused,
     manage::{Command, Done, Payment},
+    refused,
 };
 
 /// The chain is read every 30 seconds or more often.

@@ -7,7 +7,7 @@ use ldk_node::{
     logger::{LogLevel, LogRecord, LogWriter},
 };
 
-use crate::{LightningError, backend::refused};
+use dctrl_lightning::{LightningError, refused};
 
 /// Writes into the node's log, one level quieter, because ldk-node logs each step of a payment.
 #[derive(Default)]

@@ -12,6 +12,7 @@ use std::{
 };
 
 use dctrl_host::clock::now_s;
+use dctrl_lightning::ldk::Provider;
 use dctrl_proto::v1::Sats;
 use dctrl_ui::format::money::sats;
 use ldk_node::{
@@ -19,13 +20,12 @@ use ldk_node::{
     lightning_liquidity::lsps1::msgs::{LSPS1OrderId, LSPS1PaymentState},
     liquidity::LSPS1OrderStatus,
 };
-use serde::{Deserialize, Serialize};
 
 use super::{Settings, folder::PRIVATE, log::Log, typed::peer_of};
-use crate::{
+use dctrl_lightning::{
     LightningError,
-    backend::refused,
     order::{Order, OrderState, Price, RESERVE_SATS},
+    refused,
 };
 
 const FILE: &str = "order.json";
@@ -41,32 +41,16 @@ const DELIVERY_S: u64 = 3 * 24 * 60 * 60;
 /// Left in the wallet for the miners' fee of paying an order.
 const FEE_MARGIN_SATS: Sats = Sats(5_000);
 
-/// A Lightning service provider.
-#[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct Provider {
-    /// `KEY@HOST:PORT`
-    pub address: String,
-    /// Some providers give out discount or access codes.
-    pub token: Option<String>,
-}
-
-impl Provider {
-    /// Reads the address, and calls nobody.
-    ///
-    /// # Errors
-    /// What is wrong with it.
-    pub fn check(&self) -> Result<(), LightningError> {
-        peer_of(&self.address).map(drop)
-    }
-
-    pub(super) fn set(&self, builder: &mut Builder) -> Result<(), LightningError> {
-        let (key, address) = peer_of(&self.address)?;
-        builder.set_liquidity_source_lsps1(key, address.clone(), self.token.clone());
-        // Nothing is bought by LSPS2. But only from such a peer does ldk-node accept a channel in
-        // which one payment may be more than a tenth of its size.
-        builder.set_liquidity_source_lsps2(key, address, self.token.clone());
-        Ok(())
-    }
+pub(super) fn set_provider(
+    provider: &Provider,
+    builder: &mut Builder,
+) -> Result<(), LightningError> {
+    let (key, address) = peer_of(&provider.address)?;
+    builder.set_liquidity_source_lsps1(key, address.clone(), provider.token.clone());
+    // Nothing is bought by LSPS2. But only from such a peer does ldk-node accept a channel in
+    // which one payment may be more than a tenth of its size.
+    builder.set_liquidity_source_lsps2(key, address, provider.token.clone());
+    Ok(())
 }
 
 pub(super) struct Orders {

@@ -20,7 +20,7 @@ use ldk_node::{
 use serde::{Deserialize, Serialize};
 
 use super::{folder::PRIVATE, wallet::is_confirmed};
-use crate::{Hash, Hold, LightningError, Wanted, backend::refused};
+use dctrl_lightning::{Hash, Hold, LightningError, Wanted, refused};
 
 const FILE: &str = "held.json";
 /// A deadline that leaves no room for a vend.
