@@ -212,14 +212,15 @@ macro_rules! object {
 
         impl Serialize for v1::$message {
             fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
-                self.view().serialize(to)
+                // A message with an enum field called `view` has a method of that name.
+                Value::view(self).serialize(to)
             }
         }
 
         impl<'de> Deserialize<'de> for v1::$message {
             fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
                 let mut message = Self::default();
-                match message.slot().deserialize(from) {
+                match Value::slot(&mut message).deserialize(from) {
                     Ok(()) => Ok(message),
                     Err(error) => Err(error),
                 }

@@ -23,3 +23,12 @@ fn a_list_is_refused_where_a_message_belongs() {
     assert!(serde_json::from_str::<SubmitRequest>(r#"{"action": []}"#).is_err());
     assert!(serde_json::from_str::<SubmitRequest>(r#"{"action": {}}"#).is_ok());
 }
+
+#[test]
+fn every_payload_is_read_back_as_it_was_written() {
+    for action in dctrl_proto::action::ACTIONS {
+        let payload = action.payload_from_json(action.example).unwrap();
+        let json = action.payload_to_json(&payload).to_string();
+        assert_eq!(action.payload_from_json(&json), Ok(payload), "{json}");
+    }
+}
