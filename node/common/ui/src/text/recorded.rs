@@ -184,7 +184,7 @@ mod tests {
     use super::*;
 
     /// Where recorded sentences are written.
-    const SOURCES: [&str; 19] = [
+    const SOURCES: [&str; 20] = [
         "machine-agent/driver/src",
         "machine-agent/src",
         "node/api/src",
@@ -197,6 +197,7 @@ mod tests {
         "node/import/src",
         "node/ledger/src",
         "node/ledger/wasm/src",
+        "node/lightning/ldk/src",
         "node/lightning/src",
         "node/net/src",
         "node/src",
