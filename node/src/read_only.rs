@@ -193,7 +193,7 @@ impl ReadOnly {
                 closed: false,
             },
             gateway.clone(),
-            over(),
+            Box::pin(over()),
         )
         .await?;
         let routes = dctrl_web::read_only(Arc::new(Service::new(gateway, false, ended.clone())));

@@ -4,6 +4,7 @@ use std::{future::Future, io, net::SocketAddr, path::PathBuf};
 
 use dctrl_http::Entrance;
 use dctrl_proto::{DESCRIPTORS, v1::dctrl_server::DctrlServer};
+use futures_util::future::BoxFuture;
 use thiserror::Error;
 use tokio::{sync::watch, task::JoinHandle};
 use tonic::service::Routes;
@@ -101,18 +102,28 @@ pub async fn serve(
     gateway: Gateway,
     shutdown: impl Future<Output = ()> + Send + 'static,
 ) -> Result<Api, ServeError> {
-    serve_with(Routes::default(), config, gateway, shutdown).await
+    serve_with(Routes::default(), config, gateway, Box::pin(shutdown)).await
 }
 
 /// As [`serve`], together with other services.
 ///
 /// # Errors
 /// As [`serve`].
-pub async fn serve_with(
+pub fn serve_with(
     others: Routes,
     config: ApiConfig,
     gateway: Gateway,
-    shutdown: impl Future<Output = ()> + Send + 'static,
+    shutdown: BoxFuture<'static, ()>,
+) -> BoxFuture<'static, Result<Api, ServeError>> {
+    // Without the box, every crate that awaits this would compile the whole server again.
+    Box::pin(start(others, config, gateway, shutdown))
+}
+
+async fn start(
+    others: Routes,
+    config: ApiConfig,
+    gateway: Gateway,
+    shutdown: BoxFuture<'static, ()>,
 ) -> Result<Api, ServeError> {
     if config.tls.is_none() && !config.listen.ip().is_loopback() {
         return Err(ServeError::PlainOutside(config.listen));

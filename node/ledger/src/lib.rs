@@ -14,6 +14,15 @@
 //! order, and any effect. What the world has to learn is an output; what
 //! the world answers is the next signed action.
 
+/// Like `debug_assert!`, whose switch would also add the standard library's slow checks.
+macro_rules! development_assert {
+    ($($arguments:tt)*) => {
+        if cfg!(development) {
+            assert!($($arguments)*);
+        }
+    };
+}
+
 // The layers, lowest first: core, identity, jobs, money, vending, club, community, hosting and
 // federation. None imports from a higher one; `cargo xtask tidy` checks that.
 mod club;

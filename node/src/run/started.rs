@@ -149,7 +149,13 @@ impl Parts {
         );
         Ok((
             stop,
-            dctrl_api::serve_with(routes, self.api.clone(), self.gateway.clone(), stopped).await?,
+            dctrl_api::serve_with(
+                routes,
+                self.api.clone(),
+                self.gateway.clone(),
+                Box::pin(stopped),
+            )
+            .await?,
         ))
     }
 

@@ -1,7 +1,7 @@
 //! The records of consensus, read from the journal one after the other.
 
 use crate::error::{StoreError, damaged};
-use crate::journal::{Record, Segments};
+use crate::journal::{EntryLocation, Record, Segments};
 
 /// See [`Store::records`](crate::Store::records).
 pub struct Records {
@@ -12,10 +12,10 @@ pub struct Records {
 }
 
 impl Records {
-    /// Those of these segments behind `pruned`.
-    pub(crate) fn behind(pruned: u64, segments: Segments) -> Self {
+    /// Those of these segments behind `pruned`, up to `end`.
+    pub(crate) fn behind(pruned: u64, segments: Segments, end: EntryLocation) -> Self {
         Self {
-            segments: Box::new(segments.records()),
+            segments: Box::new(segments.records(end)),
             read: Vec::new().into_iter(),
             last: pruned,
             ended: false,

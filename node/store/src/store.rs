@@ -347,8 +347,9 @@ impl Store {
     /// If the journal cannot be listed.
     pub fn records(&self) -> Result<Records, StoreError> {
         let (pruned, first) = read_pruned(&self.0.db)?;
+        let end = self.writer().journal.location(0, 0);
         let segments = Segments::list(&self.0.folder, first)?;
-        Ok(Records::behind(pruned, segments))
+        Ok(Records::behind(pruned, segments, end))
     }
 
     pub(crate) fn read_block(

@@ -178,8 +178,12 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
         .await;
         return Ok(end(&story, &arguments, name, gone, studio.seen()));
     }
-    story.step("Making a federation of 4 operators");
-    let mut federation = Federation::init(options(name), founders, &dir).await?;
+    let options = options(name);
+    story.step(match options.nodes {
+        1 => "Making a club with one server",
+        _ => "Making a federation of 4 operators",
+    });
+    let mut federation = Federation::init(options, founders, &dir).await?;
     let gone = match &studio {
         Some(studio) => {
             with_pages(
@@ -225,7 +229,13 @@ fn list() -> Result<ExitCode> {
 }
 
 fn options(name: Name) -> Options {
+    use Name::{Chores, Door, Fridge, Join, Mdb, Restock, SignIn, Treasurer};
     Options {
+        nodes: match name {
+            // They never involve a second node, and most clubs have none.
+            Chores | Door | Fridge | Join | Mdb | Restock | SignIn | Treasurer => 1,
+            _ => 4,
+        },
         has_bitcoin: name != Name::Fridge,
         chain: if name == Name::Lightning {
             ChainKind::Bitcoind

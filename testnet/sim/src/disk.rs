@@ -5,8 +5,6 @@
 //! any subset of the sectors. Opening it reads frames until one does not
 //! check, as a store does that treats a torn tail as normal.
 
-use dctrl_consensus::crypto::sha256;
-
 use crate::marks::{Mark, Marks};
 use crate::prng::Prng;
 
@@ -170,8 +168,7 @@ impl Disk {
 }
 
 fn checksum(body: &[u8]) -> [u8; 4] {
-    let digest = sha256(b"dctrl-sim-frame\0", &[body]).0;
-    [digest[0], digest[1], digest[2], digest[3]]
+    crc32fast::hash(body).to_be_bytes()
 }
 
 /// The body of the frame at the start, if it is whole. None is empty: a lost

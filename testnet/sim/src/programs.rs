@@ -21,7 +21,11 @@ use crate::prng::Prng;
 
 const MACHINE: Party = Party::Member(0);
 const PRICE: u64 = 1_500;
-const SMALL_STACK_BYTES: usize = 256 << 10;
+/// Unoptimised, the interpreter's own frames are too large for the stack that long runs allow.
+const SMALL_STACK_BYTES: usize = match option_env!("DCTRL_LONG_RUN") {
+    Some(_) => 256 << 10,
+    None => 2 << 20,
+};
 
 #[derive(Clone)]
 struct World {

@@ -56,9 +56,8 @@ pub(crate) fn cargo(project: &Project) -> Command {
     command
         .current_dir(&project.root)
         .env("CARGO_TARGET_DIR", &project.target);
-    if let Some(wrapper) = &project.wrapper {
-        command.env("RUSTC_WORKSPACE_WRAPPER", wrapper);
-    }
+    // The compiler is faster with huge pages, which some systems give only to those who ask.
+    command.env("MALLOC_CONF", "thp:always,metadata_thp:always");
     for (name, _) in env::vars_os() {
         let prefixes = ["CARGO_PKG_", "CARGO_MANIFEST_"];
         if prefixes
@@ -120,6 +119,8 @@ pub(crate) fn demo(project: &Project) -> Result<()> {
     let options = [
         "build",
         "--no-default-features",
+        // Preparing for later builds would slow this one down. `CARGO_INCREMENTAL=1` overrides it.
+        "--config=build.incremental=false",
         "--bin",
         Driver::Testnet.name(),
     ];
@@ -153,6 +154,8 @@ pub(crate) fn build(
     command.args(arguments).arg("--workspace");
     if profile == Profile::Release {
         for_release(project, command.arg("--release"))?;
+    } else if let Some(long_run) = &project.long_run {
+        long_run.apply(&mut command);
     }
     say(match profile {
         _ if has_rocksdb(&programs(project, profile)) => "Building",

@@ -7,7 +7,7 @@ use std::{
 
 use anyhow::{Context, Result};
 
-use crate::build::long_run;
+use crate::build::long_run::{self, LongRun};
 
 /// The folders that the commands work in.
 #[derive(Debug, Clone)]
@@ -20,15 +20,15 @@ pub(crate) struct Project {
     pub(crate) target: PathBuf,
     /// Whether this is a run of continuous integration.
     pub(crate) in_ci: bool,
-    /// The compiler's wrapper, if this is a [`long_run`].
-    pub(crate) wrapper: Option<PathBuf>,
+    /// Set if development builds are those of a [`long_run`].
+    pub(crate) long_run: Option<LongRun>,
 }
 
 impl Project {
     /// Works out the folders from the environment.
     ///
     /// # Errors
-    /// If neither `XDG_CACHE_HOME` nor `HOME` is set.
+    /// If neither `XDG_CACHE_HOME` nor `HOME` is set, or a long run cannot be prepared.
     pub(crate) fn find() -> Result<Self> {
         // Asked of cargo when it runs us, not when it compiled us: checkouts
         // that share a build folder share this program, too. The manifest
@@ -42,14 +42,17 @@ impl Project {
             .to_path_buf();
         let cache = cache(variable("XDG_CACHE_HOME"), variable("HOME"))?;
         let target = target(variable("CARGO_TARGET_DIR"), variable("CI"), &cache, &root);
-        let wrapper = variable(long_run::VARIABLE).map(|_| long_run::wrapper(&target));
-        Ok(Self {
-            wrapper: wrapper.transpose()?,
+        let mut project = Self {
+            long_run: None,
             root,
             cache,
             target,
             in_ci: is_ci(variable("CI")),
-        })
+        };
+        if variable(long_run::VARIABLE).is_some() {
+            project.long_run = Some(LongRun::prepare(&project)?);
+        }
+        Ok(project)
     }
 }
 

@@ -28,7 +28,7 @@ use self::{
 pub(crate) use stages::JOURNEYS;
 
 use crate::{
-    build::{self, Profile},
+    build::{self, Profile, long_run::LongRun},
     project::Project,
     setup,
 };
@@ -79,8 +79,8 @@ impl Test {
             .iter()
             .any(|it| it == "simulations" || it == "searches");
         let project = &mut project.clone();
-        if self.extended || self.release_check || simulates {
-            project.wrapper = Some(build::long_run::wrapper(&project.target)?);
+        if self.names.is_empty() || simulates {
+            project.long_run = Some(LongRun::prepare(project)?);
         }
         setup::prepare(project)?;
         let is_stage = |name: &&str| STAGES.iter().any(|stage| stage.name == *name);

@@ -6,7 +6,7 @@
 //! Debian 12 has, uses memory that it has freed where a subscriber of an XPUB in manual
 //! mode leaves early.
 
-use std::{env, fs, path::PathBuf};
+use std::{env, fs, os::unix::fs::PermissionsExt, path::PathBuf};
 
 /// What libzmq's own configuration finds on a Linux with glibc, and `zeromq-src` does
 /// not look for. Without these there are no keepalives of TCP, and each wake-up of a
@@ -33,33 +33,29 @@ const ON_LINUX: [&str; 19] = [
     "ZMQ_IOTHREAD_POLLER_USE_EPOLL_CLOEXEC",
 ];
 
-/// Most of the time for libzmq's small files goes into these standard headers.
-const HEADERS: &str =
-    "algorithm atomic condition_variable deque map mutex set sstream string vector";
+/// Most of the time for libzmq's small files goes into the same headers. `zeromq-src` starts the
+/// compiler for each, so this stand-in compiles all of them with one, and leaves the others empty.
+const AS_ONE_UNIT: &str = r#"
+source=${!#}
+case $source in
+*/vendor/src/zmq.cpp)
+    printf '#include "%s"\n' "${source%/*}"/*.cpp >"$OUT_DIR/all.cpp"
+    source=$OUT_DIR/all.cpp ;;
+*/vendor/src/*.cpp) exec "$compiler" "${@:1:$#-1}" -x c++ /dev/null ;;
+esac
+exec "$compiler" "${@:1:$#-1}" "$source"
+"#;
 
-/// Compiles [`HEADERS`] once, and returns the path to include. Without it the build is only slower.
-fn precompiled_header() -> Option<String> {
-    let header = PathBuf::from(env::var_os("OUT_DIR")?).join("standard.hpp");
-    let lines = HEADERS
-        .split(' ')
-        .map(|name| format!("#include <{name}>\n"));
-    fs::write(&header, lines.collect::<String>()).ok()?;
-    let compiler = cc::Build::new()
-        .cpp(true)
-        .std("c++11")
-        .try_get_compiler()
-        .ok()?;
-    // Flags in the environment are separated by spaces.
-    let path = header
-        .to_str()
-        .filter(|it| compiler.is_like_gnu() && !it.contains(' '))?;
-    compiler
-        .to_command()
-        .arg(path)
-        .status()
-        .ok()?
-        .success()
-        .then(|| path.to_owned())
+/// Puts [`AS_ONE_UNIT`] in the compiler's place. Without it the build is only slower.
+fn wrap_compiler() -> Option<()> {
+    let compiler = cc::Build::new().cpp(true).try_get_compiler().ok()?;
+    let compiler = compiler.path().to_str().filter(|it| !it.contains('\''))?;
+    let path = PathBuf::from(env::var_os("OUT_DIR")?).join("as-one-unit");
+    let script = format!("#!/usr/bin/env bash\ncompiler='{compiler}'{AS_ONE_UNIT}");
+    fs::write(&path, script).ok()?;
+    fs::set_permissions(&path, fs::Permissions::from_mode(0o755)).ok()?;
+    env::set_var(format!("CXX_{}", env::var("TARGET").ok()?), path);
+    Some(())
 }
 
 /// The builder that `zmq-sys` uses.
@@ -102,8 +98,8 @@ impl Build {
             flags.push_str(&format!(" -ffile-prefix-map={folder}=cargo"));
         }
         env::set_var("CXXFLAGS", &flags);
-        if let Some(header) = precompiled_header() {
-            env::set_var("CXXFLAGS", format!("{flags} -include {header}"));
+        if env::var("PROFILE").is_ok_and(|it| it == "debug") {
+            wrap_compiler();
         }
         sources::Build::new().with_libsodium(Some(sodium)).build();
     }

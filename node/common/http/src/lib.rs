@@ -26,7 +26,9 @@ mod rate;
 mod streams;
 mod tls;
 
-use std::{convert::Infallible, future::Future, io, net::SocketAddr, path::PathBuf, sync::Arc};
+use std::{
+    convert::Infallible, future::Future, io, net::SocketAddr, path::PathBuf, pin::Pin, sync::Arc,
+};
 
 use axum::{Router, body::Body, extract::Request, http::StatusCode, response::Response};
 use dctrl_proto::v1::RefusalCode;
@@ -168,7 +170,7 @@ pub fn serve_https(
         bind(listen, Some(certificates.acceptor()?))?,
         routes,
         limits::TIMEOUTS,
-        shutdown,
+        Box::pin(shutdown),
     ))
 }
 
@@ -182,15 +184,16 @@ async fn serve_with(
         endpoint.open(&[b"http/1.1"])?,
         routes,
         timeouts,
-        shutdown,
+        Box::pin(shutdown),
     ))
 }
 
+/// It is not generic, so that the server is compiled here and not once for each caller.
 fn start(
     (entrance, address, tls): Opened,
     routes: Router,
     timeouts: Timeouts,
-    shutdown: impl Future<Output = ()> + Send + 'static,
+    shutdown: Pin<Box<dyn Future<Output = ()> + Send>>,
 ) -> Http {
     tracing::info!(%address, tls = tls.is_some(), "pages listen");
     let shared = Arc::new(ServerState {

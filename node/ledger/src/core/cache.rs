@@ -89,7 +89,7 @@ impl Cache {
 
     /// The keys of a watched table whose rows may differ between two heights, if that is known.
     pub(crate) fn changed(&self, table: &[u8], one: u64, other: u64) -> Option<Vec<Vec<u8>>> {
-        debug_assert!(self.slots.contains_key(table));
+        development_assert!(self.slots.contains_key(table));
         lock(&self.changes).between(table, one.min(other), one.max(other))
     }
 }

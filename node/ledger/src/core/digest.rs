@@ -36,7 +36,7 @@ pub(crate) fn close(overlay: Overlay<'_>) -> (ChangeSet, [u8; 32]) {
 fn advance(base: &dyn StateRead, changes: &mut ChangeSet) -> [u8; 32] {
     let mut accumulator = load(base);
     for (key, value) in changes.iter() {
-        debug_assert_ne!(key, keys::DIGEST);
+        development_assert!(key != keys::DIGEST);
         let before = base.get(key);
         if before == *value {
             continue;

@@ -263,7 +263,7 @@ impl<'s> Overlay<'s> {
 
     /// Avoids reading a row that the state below cannot have.
     pub(crate) fn know_absent(&self, key: Vec<u8>) {
-        debug_assert_eq!(self.base.get(&key), None);
+        development_assert!(self.base.get(&key).is_none());
         self.base.rows.borrow_mut().insert(key, None);
     }
 

@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 use std::fs::{self, File};
-use std::io;
+use std::io::{self, Read};
 use std::os::unix::fs::FileExt;
 use std::path::{Path, PathBuf};
 
@@ -267,15 +267,21 @@ impl Segments {
         }
     }
 
-    /// The records of one segment after the other.
-    pub(crate) fn records(self) -> impl Iterator<Item = Result<Vec<Record>, StoreError>> {
+    /// The records of one segment after the other, up to `end`. The rest of its segment is unused.
+    pub(crate) fn records(
+        self,
+        end: EntryLocation,
+    ) -> impl Iterator<Item = Result<Vec<Record>, StoreError>> {
         let folder = self.folder;
         let numbers = self.numbers.into_iter();
-        let from_first = numbers.filter(move |number| *number >= self.first);
+        let from_first = numbers.filter(move |number| (self.first..=end.segment).contains(number));
         from_first.map(move |number| {
             let mut records = Vec::new();
             let mut found = Replay::default();
-            let bytes = read(&folder, number)?;
+            let bytes = match number == end.segment {
+                true => read_start(&folder, end)?,
+                false => read(&folder, number)?,
+            };
             batches(&folder, number, &bytes, &mut found, &mut |_, batch, _| {
                 records.extend(batch.into_iter().map(|(number, it)| (number, it.to_vec())));
                 Ok(())
@@ -340,6 +346,15 @@ impl Segments {
 fn read(folder: &Path, number: u64) -> Result<Vec<u8>, StoreError> {
     let path = segment::path(folder, number);
     fs::read(&path).map_err(journal_error(&path))
+}
+
+/// What a segment holds before `end`.
+fn read_start(folder: &Path, end: EntryLocation) -> Result<Vec<u8>, StoreError> {
+    let (path, mut bytes) = (segment::path(folder, end.segment), Vec::new());
+    File::open(&path)
+        .and_then(|file| file.take(end.offset).read_to_end(&mut bytes))
+        .map_err(journal_error(&path))?;
+    Ok(bytes)
 }
 
 /// A record's number and bytes.

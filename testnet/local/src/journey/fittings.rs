@@ -42,9 +42,9 @@ pub(super) fn set_clocks_ahead(
     real: &Programs,
     ms: u64,
 ) -> Result<()> {
-    federation.kill_nodes(&[0, 1, 2, 3]);
+    federation.kill_nodes(&Vec::from_iter(0..federation.len()));
     federation.run_from_now_on(programs_at(real, now_ms() + ms, federation.dir())?);
-    (0..4).try_for_each(|node| federation.start_node(node))
+    (0..federation.len()).try_for_each(|node| federation.start_node(node))
 }
 
 /// Returns the code with which one of the member's devices lets this browser in.

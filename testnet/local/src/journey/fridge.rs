@@ -124,7 +124,7 @@ async fn vend_offline(federation: &mut Federation, screen: &Browser<'_>) -> Resu
     let reader = Wire::lay(&federation.agent_dir().join("reader"))?;
     super::fittings::refit(federation, "fob_key = '../fob.key'", READER).await?;
     prints(federation, "machines list", "m1: reader-1 works").await?;
-    let nodes = [0, 1, 2, 3];
+    let nodes = Vec::from_iter(0..federation.len());
     federation.kill_nodes(&nodes);
     screen
         .open_until(&federation.screen_url(), "There is no connection")

@@ -6,6 +6,7 @@
 mod queue;
 
 use std::{
+    cell::RefCell,
     env, fs,
     net::Ipv4Addr,
     os::unix::fs::{MetadataExt, PermissionsExt, chown},
@@ -54,6 +55,7 @@ pub(super) struct Mailbox {
     ports: Ports,
     /// How many emails [`Self::next`] has passed.
     seen: usize,
+    known: RefCell<queue::Known>,
 }
 
 impl Mailbox {
@@ -80,6 +82,7 @@ impl Mailbox {
             folder,
             ports,
             seen: 0,
+            known: RefCell::default(),
         })
     }
 
@@ -106,7 +109,7 @@ impl Mailbox {
 
     /// All that was accepted so far, in order, and twice what came twice.
     pub(super) fn all(&self) -> Result<Vec<Email>> {
-        queue::read(self.folder.path())
+        queue::read(self.folder.path(), &mut self.known.borrow_mut())
     }
 
     /// The text of the next mail with these words.

@@ -29,7 +29,10 @@ impl Outpost {
         let dir = federation.machine_dir(id);
         fs::create_dir(&dir)?;
         let (mut relays, mut dial) = (Relays::new(0, Ipv4Addr::LOCALHOST), Vec::new());
-        for port in (0..4).flat_map(|node| federation.node_ports(node)) {
+        for port in (0..)
+            .take(federation.len())
+            .flat_map(|node| federation.node_ports(node))
+        {
             let relay = relays
                 .open(LINK, (Ipv4Addr::LOCALHOST, port).into())
                 .await?;

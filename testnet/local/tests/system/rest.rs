@@ -27,7 +27,11 @@ async fn schemathesis_finds_no_fault_and_no_undocumented_answer_by_chance() -> R
 
 /// Making up the requests keeps one core busy, and all phases together take too long for one test.
 async fn run_phases(phases: &str) -> Result<()> {
-    let stage = Stage::start(Options::default()).await?;
+    let stage = Stage::start(Options {
+        nodes: 1,
+        ..Options::default()
+    })
+    .await?;
     let token = stage.cli().run(&["key", "token"]).await?.ok()?;
     let missing = || format!("{PROGRAM} names no program: run `cargo xtask setup schemathesis`");
     let mut program = Command::new(env::var_os(PROGRAM).with_context(missing)?);

@@ -3,6 +3,9 @@
 //! Parties are told apart by their keys; that signatures hold is not what is
 //! tested here, so that every one is taken as good, and liars keep to their own.
 
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+
 use dctrl_consensus::crypto::{Ed25519Signer, Signer};
 use dctrl_ledger::{Claim, Signatures};
 use dctrl_proto::action::{Payload, body};
@@ -74,10 +77,11 @@ fn member_id(member: usize) -> MemberId {
 }
 
 pub(crate) fn key(party: Party) -> Vec<u8> {
-    Ed25519Signer::from_seed(&seed(party))
-        .public_key()
-        .0
-        .to_vec()
+    thread_local! {
+        static KEYS: RefCell<BTreeMap<Party, [u8; 32]>> = RefCell::default();
+    }
+    let derive = || Ed25519Signer::from_seed(&seed(party)).public_key().0;
+    KEYS.with_borrow_mut(|keys| keys.entry(party).or_insert_with(derive).to_vec())
 }
 
 pub(crate) fn seed(party: Party) -> [u8; 32] {

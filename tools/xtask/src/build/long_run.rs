@@ -1,57 +1,76 @@
-//! Optimises the libraries in which long test runs spend their time.
+//! The build for long test runs, which optimises the libraries that they spend their time in.
 //!
-//! Simulations and campaigns win back much more than that takes. A profile cannot do it, because it
-//! would also optimise these crates' test programs, which triples the cost. So a wrapper around the
-//! compiler adds the flags. Its path is part of cargo's hashes, which keeps the two builds apart.
+//! Other people's crates are listed in [`CONFIG`]. For ours, a profile would also optimise the test
+//! programs, which triples the cost, so a wrapper around the compiler adds the flags. Its path is
+//! part of cargo's hashes, which keeps this build apart from the unoptimised one.
 
-use std::{
-    fs, io,
-    os::unix::fs::PermissionsExt,
-    path::{Path, PathBuf},
-};
+use std::{fs, os::unix::fs::PermissionsExt, path::PathBuf, process::Command};
+
+use anyhow::Result;
+
+use crate::{project::Project, setup};
 
 /// The environment variable that asks for it in any command.
 pub(crate) const VARIABLE: &str = "DCTRL_LONG_RUN";
 
-/// Count up the number when you change the script.
-const NAME: &str = "long-run-1";
+const CONFIG: &str = ".cargo/long-run.toml";
 
-/// Optimising would switch assertions off. Where the profile does so, cargo's later flag wins.
+/// Count up the number when you change the script.
+const NAME: &str = "long-run-2";
+
+/// At level 1, `dctrl_proto` still shares its generic code with the crates that use it. An
+/// incremental build would inline less, and could reuse little of a single unit.
 /// Debian's `sh` would drop cargo's environment variables that have a hyphen in their name.
 const SCRIPT: &str = r#"#!/usr/bin/env bash
-rustc=$1
-shift
-case " $* " in *" --test "* | *" opt-level="*) exec "$rustc" "$@" ;; esac
+case " $* " in *" --test "* | *" --crate-type bin "* | *" opt-level="*) exec "$@" ;; esac
 case $CARGO_CRATE_NAME in
-dctrl_consensus | dctrl_ledger | dctrl_proto | dctrl_sim | dctrl_wallet)
-    exec "$rustc" -Copt-level=1 -Ccodegen-units=1 -Cdebug-assertions=on "$@" ;;
+dctrl_consensus | dctrl_ledger | dctrl_sim | dctrl_wallet) level=2 ;;
+dctrl_proto) level=1 ;;
+*) exec "$@" ;;
 esac
-exec "$rustc" "$@"
+exec "${@/#incremental=*/codegen-units=1}" -Ccodegen-units=1 -Copt-level=$level
 "#;
 
-/// Writes the wrapper into the build folder, and returns its path.
-pub(crate) fn wrapper(target: &Path) -> io::Result<PathBuf> {
-    let path = target.join(NAME);
-    if !path.exists() {
-        let draft = path.with_extension("new");
-        fs::create_dir_all(target)?;
-        fs::write(&draft, SCRIPT)?;
-        fs::set_permissions(&draft, fs::Permissions::from_mode(0o755))?;
-        fs::rename(draft, &path)?;
+/// What cargo needs for this build.
+#[derive(Clone, Debug)]
+pub(crate) struct LongRun {
+    wrapper: PathBuf,
+    rocksdb: PathBuf,
+}
+
+impl LongRun {
+    /// Writes the wrapper into the build folder, and compiles RocksDB.
+    pub(crate) fn prepare(project: &Project) -> Result<Self> {
+        let wrapper = project.target.join(NAME);
+        if !wrapper.exists() {
+            let draft = wrapper.with_extension("new");
+            fs::create_dir_all(&project.target)?;
+            fs::write(&draft, SCRIPT)?;
+            fs::set_permissions(&draft, fs::Permissions::from_mode(0o755))?;
+            fs::rename(draft, &wrapper)?;
+        }
+        setup::packages()?;
+        let rocksdb = setup::rocksdb::for_long_runs(project)?;
+        Ok(Self { wrapper, rocksdb })
     }
-    Ok(path)
+
+    /// Makes a development build into this one.
+    pub(crate) fn apply(&self, cargo: &mut Command) {
+        cargo
+            .args(["--config", CONFIG])
+            .env("RUSTC_WORKSPACE_WRAPPER", &self.wrapper)
+            .env("ROCKSDB_LIB_DIR", &self.rocksdb);
+    }
 }
 
 #[cfg(test)]
 mod tests {
-    use std::process::Command;
-
     use super::*;
 
     #[test]
     fn the_ledger_is_optimised_but_not_its_tests_a_release_build_or_other_crates() {
         let is_changed = |name: &str, flags: &str| {
-            let mut wrapper = Command::new("sh");
+            let mut wrapper = Command::new("bash");
             wrapper
                 .args(["-c", SCRIPT, NAME, "echo", flags])
                 .env("CARGO_CRATE_NAME", name);

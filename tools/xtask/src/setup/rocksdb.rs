@@ -2,7 +2,8 @@
 //!
 //! The crate `librocksdb-sys` would compile its 343 files one by one, and spend most of that time
 //! on the same headers. We compile many files as one unit. The library for development is not
-//! optimised, and `.cargo/config.toml` tells the crate where it is. Release builds get their own.
+//! optimised, and `.cargo/config.toml` tells the crate where it is. Release builds and long test
+//! runs get their own.
 
 use std::{
     env::consts::ARCH,
@@ -18,7 +19,6 @@ use cargo_metadata::{Metadata, MetadataCommand};
 
 use crate::{
     architecture::Architecture,
-    build::Profile,
     command::{execute, exists, output, say},
     project::Project,
 };
@@ -30,6 +30,30 @@ const EXPECTED: &str = "target/rocksdb-unoptimised-2";
 const LIBRARY: &str = "librocksdb.a";
 /// What the crate replaces by a file of its own.
 const VERSION_FILE: &str = "util/build_version.cc";
+
+/// The beginnings of the paths that nothing links. The linker says so if that changes.
+const UNUSED: [&str; 20] = [
+    "db/experimental.cc",
+    "db/repair.cc",
+    "table/external_table.cc",
+    "table/sst_file_dumper.cc",
+    "test_util/",
+    "tools/",
+    "utilities/agg_merge/",
+    "utilities/backup/",
+    "utilities/blob_db/",
+    "utilities/cache_dump_",
+    "utilities/cassandra/",
+    "utilities/fault_injection_",
+    "utilities/option_change_migration/",
+    "utilities/persistent_cache/",
+    "utilities/simulator_cache/",
+    "utilities/transactions/lock/",
+    "utilities/transactions/optimistic_",
+    "utilities/transactions/pessimistic_",
+    "utilities/transactions/transaction_",
+    "utilities/transactions/write_",
+];
 
 /// What `librocksdb-sys` defines on Linux, with the compression that we use.
 const DEFINED: [&str; 11] = [
@@ -46,7 +70,8 @@ const DEFINED: [&str; 11] = [
     "ROCKSDB_RANGESYNC_PRESENT",
 ];
 
-/// How the library is compiled for one profile.
+/// How one of the libraries is compiled.
+#[derive(Clone, Copy)]
 struct Recipe {
     /// Its folder in the cache. Count up the number when you change how it is compiled.
     name: &'static str,
@@ -56,21 +81,29 @@ struct Recipe {
     minutes: &'static str,
 }
 
-fn recipe(profile: Profile) -> Recipe {
-    match profile {
-        Profile::Development => Recipe {
-            name: EXPECTED.trim_start_matches("target/"),
-            optimisation: "-O0",
-            units: 2,
-            minutes: "two",
-        },
-        Profile::Release => Recipe {
-            name: "rocksdb-1",
-            optimisation: "-O2",
-            units: 23,
-            minutes: "eight",
-        },
-    }
+const DEVELOPMENT: Recipe = Recipe {
+    name: "rocksdb-unoptimised-2",
+    optimisation: "-O0",
+    units: 2,
+    minutes: "two",
+};
+
+const LONG_RUN: Recipe = Recipe {
+    name: "rocksdb-long-run-1",
+    optimisation: "-O1",
+    units: 2,
+    minutes: "four",
+};
+
+const RELEASE: Recipe = Recipe {
+    name: "rocksdb-1",
+    optimisation: "-O2",
+    units: 20,
+    minutes: "eight",
+};
+
+fn quickest_compiler() -> &'static str {
+    if exists("clang++") { "clang++" } else { "c++" }
 }
 
 /// Makes sure that the library for development is where the build looks for it.
@@ -78,9 +111,16 @@ fn recipe(profile: Profile) -> Recipe {
 /// # Errors
 /// If sources cannot be fetched, or do not compile.
 pub(crate) fn install(project: &Project) -> Result<()> {
-    let compiler = if exists("clang++") { "clang++" } else { "c++" };
-    let folder = compiled(project, Profile::Development, ARCH, compiler)?;
+    let folder = compiled(project, DEVELOPMENT, ARCH, quickest_compiler())?;
     link(&folder, &project.root.join(EXPECTED))
+}
+
+/// The folder of the library for long test runs.
+///
+/// # Errors
+/// As [`install`].
+pub(crate) fn for_long_runs(project: &Project) -> Result<PathBuf> {
+    compiled(project, LONG_RUN, ARCH, quickest_compiler())
 }
 
 /// The folder of the library for release builds.
@@ -88,7 +128,7 @@ pub(crate) fn install(project: &Project) -> Result<()> {
 /// # Errors
 /// As [`install`].
 pub(crate) fn optimised(project: &Project) -> Result<PathBuf> {
-    compiled(project, Profile::Release, ARCH, "c++")
+    compiled(project, RELEASE, ARCH, "c++")
 }
 
 /// The same for another architecture.
@@ -96,22 +136,13 @@ pub(crate) fn optimised(project: &Project) -> Result<PathBuf> {
 /// # Errors
 /// As [`install`].
 pub(crate) fn cross(project: &Project, architecture: Architecture) -> Result<PathBuf> {
-    compiled(
-        project,
-        Profile::Release,
-        architecture.processor(),
-        &architecture.tool("g++"),
-    )
+    let compiler = architecture.tool("g++");
+    compiled(project, RELEASE, architecture.processor(), &compiler)
 }
 
-fn compiled(
-    project: &Project,
-    profile: Profile,
-    processor: &str,
-    compiler: &str,
-) -> Result<PathBuf> {
-    let sources = Sources::find(project, profile, compiler)?;
-    let Recipe { name, minutes, .. } = recipe(profile);
+fn compiled(project: &Project, recipe: Recipe, processor: &str, compiler: &str) -> Result<PathBuf> {
+    let sources = Sources::find(project, recipe, compiler)?;
+    let Recipe { name, minutes, .. } = recipe;
     let folder = project
         .cache
         .join(format!("{name}/{}-{processor}", sources.version));
@@ -130,7 +161,7 @@ fn compiled(
 
 /// Where the crates have their sources, and what compiles them.
 struct Sources {
-    profile: Profile,
+    recipe: Recipe,
     compiler: String,
     version: String,
     rocksdb: PathBuf,
@@ -139,7 +170,7 @@ struct Sources {
 
 impl Sources {
     /// Cargo fetches what is missing.
-    fn find(project: &Project, profile: Profile, compiler: &str) -> Result<Self> {
+    fn find(project: &Project, recipe: Recipe, compiler: &str) -> Result<Self> {
         let mut command = MetadataCommand::new();
         command.current_dir(&project.root);
         // Otherwise cargo also fetches the crates for every other operating system.
@@ -148,7 +179,7 @@ impl Sources {
         let (version, rocksdb) = package(&metadata, "librocksdb-sys")?;
         let (_, lz4) = package(&metadata, "lz4-sys")?;
         Ok(Self {
-            profile,
+            recipe,
             compiler: compiler.to_owned(),
             version,
             rocksdb,
@@ -158,7 +189,7 @@ impl Sources {
 
     fn compile(&self, folder: &Path) -> Result<()> {
         let list = fs::read_to_string(self.rocksdb.join("rocksdb_lib_sources.txt"))?;
-        let mut parts = parts(&list, recipe(self.profile).units);
+        let mut parts = parts(&list, self.recipe.units);
         parts.push("#include \"build_version.cc\"\n".to_owned());
         let objects: Vec<PathBuf> = (0..parts.len())
             .map(|at| folder.join(format!("{at}.o")))
@@ -200,7 +231,7 @@ impl Sources {
         let mut command = Command::new(&self.compiler);
         command
             .current_dir(&self.rocksdb)
-            .arg(recipe(self.profile).optimisation)
+            .arg(self.recipe.optimisation)
             .args(["-fPIC", "-ffunction-sections", "-fdata-sections"])
             .args(["-std=c++20", "-w", "-include", "cstdint"])
             .args(["-I", "rocksdb/include", "-I", "rocksdb", "-I", ".", "-I"])
@@ -232,6 +263,7 @@ fn parts(list: &str, units: usize) -> Vec<String> {
     let files = list.lines().map(str::trim);
     let files = files.filter(|file| !file.is_empty() && *file != VERSION_FILE);
     let lines: Vec<String> = files
+        .filter(|file| !UNUSED.iter().any(|it| file.starts_with(it)))
         .map(|file| format!("#include \"rocksdb/{file}\"\n"))
         .collect();
     lines
@@ -273,12 +305,13 @@ mod tests {
     fn the_build_looks_where_the_library_is() {
         let config = include_str!("../../../../.cargo/config.toml");
         assert!(config.contains(&format!("{EXPECTED:?}")), "{config}");
+        assert!(EXPECTED.ends_with(DEVELOPMENT.name));
     }
 
     #[test]
-    fn every_file_is_compiled_once_but_the_one_that_the_crate_replaces() {
+    fn every_file_is_compiled_once_unless_it_is_replaced_or_unused() {
         let list: String = (0..40).map(|at| format!("db/{at}.cc\n")).collect();
-        let parts = parts(&format!("{list}{VERSION_FILE}\n\n"), 3);
+        let parts = parts(&format!("{list}{VERSION_FILE}\ntools/dump.cc\n\n"), 3);
         assert_eq!(parts.len(), 3);
         let all = parts.concat();
         assert_eq!(all.lines().count(), 40);

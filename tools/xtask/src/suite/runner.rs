@@ -91,7 +91,8 @@ impl Runner {
             for (started, check) in checks.into_iter().enumerate() {
                 let at_once = match check.pace {
                     Pace::PerCore(checks) => checks * cores,
-                    Pace::Background => cores,
+                    // One of them may be waiting for cargo's lock.
+                    Pace::Background => cores + 1,
                     Pace::Alone => 1,
                 };
                 while started - outcomes.len() >= at_once {

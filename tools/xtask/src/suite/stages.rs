@@ -251,7 +251,7 @@ impl<'a> Context<'a> {
         let mut command = Command::new(&self.xtask);
         command.envs(
             self.project
-                .wrapper
+                .long_run
                 .iter()
                 .map(|_| (build::long_run::VARIABLE, "1")),
         );
@@ -334,13 +334,14 @@ fn scripts<'a>(context: &'a Context<'a>) -> Result<Vec<Check<'a>>> {
 }
 
 fn lints<'a>(context: &'a Context<'a>) -> Result<Vec<Check<'a>>> {
-    let check = |name, arguments| Check::new(name, low_priority(&context.cargo(arguments)));
+    let clippy = "clippy --workspace --all-targets --keep-going --quiet -- --deny warnings";
+    let mut examples = context.cargo("test --workspace --doc --no-fail-fast --quiet");
+    if let Some(long_run) = &context.project.long_run {
+        long_run.apply(&mut examples);
+    }
     Ok(vec![
-        check(
-            "lints",
-            "clippy --workspace --all-targets --keep-going --quiet -- --deny warnings",
-        ),
-        check("examples", "test --workspace --doc --no-fail-fast --quiet"),
+        Check::new("lints", low_priority(&context.cargo(clippy))),
+        Check::new("examples", low_priority(&examples)),
     ])
 }
 

@@ -345,7 +345,7 @@ pub(crate) fn take_day(scope: &mut Scope<'_>, payout: &Payout) {
 
 /// A payout that came to nothing does not count.
 pub(super) fn give_back_day(scope: &mut Scope<'_>, payout: &Payout) {
-    debug_assert!(!is_over(payout));
+    development_assert!(!is_over(payout));
     let mut meta = counters(scope);
     meta.day.retain(|one| one.payout_id != payout.id);
     scope.put(keys::PAYOUT_META.to_vec(), &meta);

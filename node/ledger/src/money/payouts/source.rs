@@ -237,7 +237,7 @@ fn refund_state(payout: &Payout) -> (RefundState, Vec<u8>) {
         PayoutState::Cancelled if !payout.frozen => open,
         PayoutState::Invalidated if payout.settled && !payout.frozen => open,
         PayoutState::Confirmed if payout.settled && !payout.frozen => {
-            debug_assert!(version_of(payout, &payout.settled_txid).is_some());
+            development_assert!(version_of(payout, &payout.settled_txid).is_some());
             (RefundState::RefundPaid, payout.settled_txid.clone())
         }
         _ => taken,

@@ -166,7 +166,7 @@ fn uncount(scope: &mut Scope<'_>, vend: &mut Vend, payment: &mut Payment, from: 
     if beyond {
         note(scope, vend, "A payment beyond the price is gone.");
     } else if vend.state() == Authorised {
-        debug_assert!(held == at_stake_sats(vend), "a paid vend holds its price");
+        development_assert!(held == at_stake_sats(vend), "a paid vend holds its price");
         vend.forgiven_sats = Sats::ZERO;
         leave_queue(scope, vend);
         step(scope, vend, Reserved, "A counted payment is gone.");

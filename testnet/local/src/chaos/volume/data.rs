@@ -71,7 +71,7 @@ impl Data {
         let length = usize::try_from(length).unwrap_or(usize::MAX);
         let length_before = self.bytes.len();
         let old = self.bytes[length.min(length_before)..].to_vec();
-        self.bytes.resize(length, 0);
+        self.resize(length);
         self.changes.push(Change {
             moment,
             offset: length.min(length_before),
@@ -87,15 +87,14 @@ impl Data {
     pub(super) fn cut(&mut self, mut left: impl FnMut(u64, usize) -> Left) {
         let changes = std::mem::take(&mut self.changes);
         for change in changes.iter().rev() {
-            self.bytes
-                .resize(change.length_before.max(change.offset), 0);
+            self.resize(change.length_before.max(change.offset));
             self.put(change.offset, &change.old);
-            self.bytes.resize(change.length_before, 0);
+            self.resize(change.length_before);
         }
         for change in &changes {
             match left(change.moment, change.new.len()) {
                 Left::Nothing => {}
-                Left::All if change.new.is_empty() => self.bytes.resize(change.length_after, 0),
+                Left::All if change.new.is_empty() => self.resize(change.length_after),
                 Left::All => self.put(change.offset, &change.new),
                 Left::Part(bytes) => {
                     let end = (change.offset + bytes) / SECTOR * SECTOR;
@@ -108,10 +107,16 @@ impl Data {
         }
     }
 
+    /// Unoptimised, `Vec::resize` would fill a journal segment byte by byte.
+    fn resize(&mut self, length: usize) {
+        self.bytes.truncate(length);
+        self.bytes.append(&mut vec![0; length - self.bytes.len()]);
+    }
+
     fn put(&mut self, offset: usize, new: &[u8]) {
         let end = offset + new.len();
         if self.bytes.len() < end {
-            self.bytes.resize(end, 0);
+            self.resize(end);
         }
         self.bytes[offset..end].copy_from_slice(new);
     }

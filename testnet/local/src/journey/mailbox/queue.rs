@@ -1,21 +1,28 @@
 //! Read Exim's queue, where a mail is whole before its sender hears that it was accepted.
 
-use std::{fs, path::Path};
+use std::{collections::BTreeMap, fs, path::Path};
 
 use anyhow::{Context, Result};
 use mail_parser::{MessageParser, MessagePart};
 
 use super::Email;
 
+/// The emails that have been read so far, by Exim's id.
+pub(super) type Known = BTreeMap<String, Vec<Email>>;
+
 /// In the order of the log.
-pub(super) fn read(folder: &Path) -> Result<Vec<Email>> {
+pub(super) fn read(folder: &Path, known: &mut Known) -> Result<Vec<Email>> {
     let mut all = Vec::new();
     for line in fs::read_to_string(folder.join("mainlog"))?.lines() {
         let words: Vec<_> = line.split(' ').collect();
         if let [_day, _time, id, "<=", ..] = words[..] {
             let file = |kind| fs::read_to_string(folder.join(format!("spool/input/{id}-{kind}")));
-            let found = emails(&file('H')?, &file('D')?);
-            all.extend(found.with_context(|| format!("cannot read the mail {id}"))?);
+            if !known.contains_key(id) {
+                let found = emails(&file('H')?, &file('D')?);
+                let found = found.with_context(|| format!("cannot read the email {id}"))?;
+                known.insert(id.to_owned(), found);
+            }
+            all.extend_from_slice(&known[id]);
         }
     }
     Ok(all)
