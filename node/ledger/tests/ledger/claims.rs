@@ -172,3 +172,15 @@ fn a_claim_can_be_refunded_to_the_address_that_its_code_signed() {
     federation.submit(MACHINE, &withdraw).unwrap();
     assert_eq!(federation.balance("liability:tab:alice"), -2000);
 }
+
+#[test]
+fn an_exact_payment_leaves_nothing_to_redeem() {
+    let mut federation = Federation::new();
+    let quote = serde_json::json!({"machine_id": "m1", "slot": "A1"});
+    let id = federation.makes(ALICE, "vend.quote", quote);
+    let vend = federation.vend(&id);
+    federation.pay(&vend, 1, PRICE);
+    federation.finish(&vend, Outcome::Dispensed);
+    let refusal = redeem(&mut federation, ALICE, &vend, 1, "alice").unwrap_err();
+    assert_eq!(refusal.rule, "claim.empty");
+}

@@ -12,6 +12,7 @@ use ring::digest::{SHA256, digest};
 use ring::signature::{Ed25519KeyPair, KeyPair};
 use serde_json::{Value, json};
 
+pub(crate) use self::records::upgrade;
 use crate::common::{Federation, Key};
 
 /// Who signs: one of the usual keys, or one that follows from a name.
@@ -90,6 +91,7 @@ impl Federation {
             time_ms: self.now_ms,
             transactions: &bytes.iter().map(Vec::as_slice).collect::<Vec<_>>(),
         };
+        self.tape.block(&block);
         let applied = apply(&self.state, &block);
         self.state.apply(&applied.changes);
         applied

@@ -1,7 +1,7 @@
 //! Refusals that need a state which no other test comes to.
 
 use dctrl_proto::v1::decision::Kind;
-use dctrl_proto::v1::{Member, NodeRenew, Refusal};
+use dctrl_proto::v1::{DebtLimit, Member, MemberRelease, NodeRenew, Refusal, Sats};
 use serde_json::{Value, json};
 
 use crate::clubs::{HOUR, club};
@@ -157,4 +157,20 @@ fn a_retired_asset_is_not_lent() {
     all.does(OPERATOR, "asset.set", saw);
     let loan = json!({"asset_id": "saw", "member_id": "bob"});
     assert_eq!(all.says(OPERATOR, "asset.lend", &loan), "asset.retired");
+}
+
+#[test]
+fn no_decision_sets_an_impossible_debt_limit_or_releases_a_member_into_the_same_site() {
+    let limit = Kind::DebtLimit(DebtLimit {
+        sats_max: Sats(u64::MAX),
+        ..DebtLimit::default()
+    });
+    let release = Kind::Release(MemberRelease {
+        member_id: "alice".into(),
+        site_id: "hall".into(),
+        home_site_id: "hall".into(),
+    });
+    let mut all = two_sites();
+    assert_eq!(rule(propose(&mut all, OPERATOR, limit)), "debt.sats");
+    assert_eq!(rule(propose(&mut all, OPERATOR, release)), "release.home");
 }

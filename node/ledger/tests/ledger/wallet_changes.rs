@@ -316,3 +316,20 @@ fn a_wallet_without_copayers_is_not_replaced() {
         "wallet.copayers"
     );
 }
+
+#[test]
+fn a_wallet_changes_at_most_32_times_and_only_to_copayers_who_can_sign_in() {
+    let mut all = Federation::with(with_payouts);
+    let mut zoe = crate::limits::member("zoe");
+    zoe["member"]["status"] = "Suspended".into();
+    all.does(OPERATOR, "member.set", zoe);
+    let mut change_to = |third| {
+        let wallet = change([("carol", 0), ("dave", 1), third]);
+        propose(&mut all, OPERATOR, Kind::Wallet(wallet))
+    };
+    assert_eq!(rule(change_to(("zoe", 7))), "wallet.copayer");
+    for number in 10..42 {
+        change_to(("alice", number)).unwrap();
+    }
+    assert_eq!(rule(change_to(("alice", 42))), "wallet.changes");
+}

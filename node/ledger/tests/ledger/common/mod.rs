@@ -66,7 +66,7 @@ pub(crate) struct Federation {
     /// Every block so far: its time and its transactions.
     pub(crate) log: Vec<(u64, Vec<Vec<u8>>)>,
     requests: u128,
-    tape: tape::Tape,
+    pub(crate) tape: tape::Tape,
 }
 
 impl Federation {

@@ -12,11 +12,15 @@ use crate::released::format::{Record, Step};
 /// The environment variable that names the folder for tapes. Without it, none is written.
 pub(crate) const FOLDER_VARIABLE: &str = "DCTRL_TAPES";
 
+/// Longer histories would take too long to replay.
+const TRANSACTIONS_MAX: usize = 10_000;
+
 /// The steps of one federation. They are written to a file when the federation is dropped.
-pub(super) struct Tape {
+pub(crate) struct Tape {
     file: Option<PathBuf>,
     record: Record,
     next_height: u64,
+    transactions: usize,
 }
 
 impl Tape {
@@ -34,15 +38,17 @@ impl Tape {
             file: std::env::var_os(FOLDER_VARIABLE).map(|folder| PathBuf::from(folder).join(name)),
             record: Record { steps: vec![first] },
             next_height: 1,
+            transactions: 0,
         }
     }
 
-    /// A tape ends where its test applies a block past it, as those with very large states do.
+    /// A tape ends where its test applies a block past it, or where it gets too long.
     fn takes(&self, height: u64) -> bool {
-        self.file.is_some() && height == self.next_height
+        self.file.is_some() && height == self.next_height && self.transactions <= TRANSACTIONS_MAX
     }
 
-    pub(super) fn block(&mut self, block: &BlockInput<'_>) {
+    pub(crate) fn block(&mut self, block: &BlockInput<'_>) {
+        self.transactions += block.transactions.len();
         if self.takes(block.height) {
             self.next_height += 1;
             let step = Step::block(block.height, block.time_ms, block.transactions);

@@ -194,8 +194,14 @@ fn the_shares_of_a_released_genesis_become_contracts_with_protocol_version_1() {
         owed(&all, ["share:alice", "share:stefan", "tab:alice"]),
         [600, 0, 0]
     );
+    let notice = json!({"contract_id": hall.id});
     assert_eq!(
-        all.says(ALICE, "contract.notice", &json!({"contract_id": hall.id})),
+        all.says(ALICE, "contract.notice", &notice),
+        "contract.decided"
+    );
+    crate::limits::upgrade(&mut all);
+    assert_eq!(
+        all.says(ALICE, "contract.notice", &notice),
         "contract.decided"
     );
 }

@@ -24,7 +24,7 @@ pub(super) fn hall(version: u32) -> Federation {
     })
 }
 
-pub(super) fn upgrade(all: &mut Federation) {
+pub(crate) fn upgrade(all: &mut Federation) {
     let approve = |node: &u8| {
         let body = body(
             &all.cluster,

@@ -201,3 +201,15 @@ fn a_guest_gets_no_role_by_an_invitation() {
         "guest.foreign"
     );
 }
+
+#[test]
+fn at_most_a_thousand_messages_wait_for_a_silent_partner() {
+    let mut south = Pair::new(1_000).south;
+    let question = json!({"partner_id": "north"});
+    let questions = std::iter::repeat_n(question.clone(), 1_000);
+    south.does_all(OPERATOR, "partner.ask", questions);
+    assert_eq!(
+        south.says(OPERATOR, "partner.ask", &question),
+        "partner.silent"
+    );
+}
