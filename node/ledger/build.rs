@@ -1,5 +1,9 @@
 //! Switches on `development_assert!` unless this is a release build.
 
+#[allow(
+    clippy::disallowed_methods,
+    reason = "cargo gives a build script its input this way"
+)]
 fn main() {
     println!("cargo::rerun-if-changed=build.rs");
     println!("cargo::rustc-check-cfg=cfg(development)");

@@ -1,6 +1,11 @@
 //! One node's gRPC listener, as any client uses it.
 
-use std::{fs, path::Path, time::Duration};
+use std::{
+    fs,
+    path::Path,
+    sync::{Mutex, PoisonError},
+    time::Duration,
+};
 
 use anyhow::{Context, Result};
 use dctrl_auth::{Identity, token};
@@ -19,6 +24,9 @@ use tonic::{
 /// Longest answer.
 const ANSWER_LIMIT: Duration = Duration::from_secs(5);
 
+/// A new token for each request would cost more than the request.
+const TOKEN_REUSE_SECONDS: u64 = 10;
+
 /// Most rows that the lists here need.
 const ROWS: u32 = 1000;
 
@@ -31,19 +39,25 @@ pub type Grpc = DctrlClient<InterceptedService<Channel, Bearer>>;
 /// If its files are not there.
 pub(crate) fn operator(dir: &Path) -> Result<Bearer> {
     let genesis = dir.join("genesis.json");
-    let first = federation(&genesis)?;
+    let first = federation(&fs::read(&genesis).context("no genesis")?)?;
     let identity = Identity::load(&dir.join("keys/operator.key"))?;
+    let last = Mutex::new((None, String::new()));
     Ok(Bearer::new(move || {
         // A campaign may have changed the genesis before it started the nodes.
-        let cluster = federation(&genesis).unwrap_or(first);
-        token::issue(&identity, &cluster, clock::now())
+        let genesis = fs::read(&genesis).unwrap_or_default();
+        let basis = (clock::now_s() / TOKEN_REUSE_SECONDS, genesis);
+        let mut last = last.lock().unwrap_or_else(PoisonError::into_inner);
+        if last.0.as_ref() != Some(&basis) {
+            let cluster = federation(&basis.1).unwrap_or(first);
+            *last = (Some(basis), token::issue(&identity, &cluster, clock::now()));
+        }
+        last.1.clone()
     }))
 }
 
 /// Identity of the federation with this genesis.
-fn federation(genesis: &Path) -> Result<[u8; 32]> {
-    let genesis = fs::read(genesis).context("no genesis")?;
-    let genesis: Genesis = serde_json::from_slice(&genesis)?;
+fn federation(genesis: &[u8]) -> Result<[u8; 32]> {
+    let genesis: Genesis = serde_json::from_slice(genesis)?;
     Ok(cluster_id(&genesis))
 }
 

@@ -29,6 +29,7 @@ pub mod crash_points;
 pub mod demo;
 mod electrumx;
 mod federation;
+mod files;
 #[cfg(feature = "scenarios")]
 pub mod journey;
 pub mod lightning;
@@ -56,6 +57,7 @@ pub use cli::{Cli, Said};
 pub use client::{Client, Grpc};
 pub use electrumx::ElectrumX;
 pub use federation::{Federation, MACHINE, NODE_NAMES, Options, SLOT_EMPTY, SLOT_FIAT, SLOT_SATS};
+pub use files::read_used;
 pub use operator::{prints, run};
 pub use ports::{Ports, free_ports};
 pub use process::{Process, STOP_LIMIT};

@@ -27,7 +27,10 @@ fn db(command: &str, data: &Path) -> Result<(Option<i32>, Value)> {
 /// Changes one byte in the middle of the last written entry's half of a file.
 fn flip(path: &Path) -> Result<()> {
     let mut bytes = fs::read(path)?;
-    let used = bytes.iter().rposition(|byte| *byte != 0).context("empty")?;
+    let used = dctrl_testnet::read_used(path)?
+        .len()
+        .checked_sub(1)
+        .context("empty")?;
     bytes[used / 2] ^= 0x40;
     Ok(fs::write(path, bytes)?)
 }

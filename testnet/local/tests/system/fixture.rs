@@ -201,11 +201,10 @@ fn copy(from: &Path, to: &Path) -> Result<()> {
         if path.is_dir() && name != "lines" && !path.ends_with("node-2/backups") {
             copy(&path, &target)?;
         } else if path.is_file() && !passes(&name) {
-            let mut bytes = fs::read(&path)?;
-            if name.ends_with(".seg") {
-                let used = bytes.iter().rposition(|byte| *byte != 0);
-                bytes.truncate(used.map_or(0, |last| last + 1));
-            }
+            let bytes = match name.ends_with(".seg") {
+                true => dctrl_testnet::read_used(&path)?,
+                false => fs::read(&path)?,
+            };
             fs::write(&target, bytes)?;
             // Keys are for their owner alone, which git does not keep.
             fs::set_permissions(&target, fs::Permissions::from_mode(0o600))?;

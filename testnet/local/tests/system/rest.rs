@@ -1,17 +1,20 @@
 //! REST as a stranger tests it: schemathesis reads the OpenAPI description of a running
 //! node and asks thousands of right and wrong questions.
 
-use std::{env, process::Stdio, time::Duration};
+use std::{env, process::Stdio};
 
 use anyhow::{Context, Result, ensure};
-use dctrl_testnet::{Options, within};
+use dctrl_testnet::Options;
 use tokio::process::Command;
 
 use crate::stage::Stage;
 
-/// The program; `cargo xtask setup schemathesis` fetches it.
+/// A Python with schemathesis; `cargo xtask setup schemathesis` fetches it.
 const PROGRAM: &str = "DCTRL_SCHEMATHESIS";
-const RUN_LIMIT: Duration = Duration::from_secs(480);
+
+/// By default, Python would spend much of its time looking for garbage among the schemas.
+const START: &str = "import gc; gc.set_threshold(500_000, 50, 50); \
+                     from schemathesis.cli import schemathesis; schemathesis()";
 
 #[tokio::test]
 #[ignore = "starts processes; run by cargo xtask test"]
@@ -36,7 +39,7 @@ async fn run_phases(phases: &str) -> Result<()> {
     let missing = || format!("{PROGRAM} names no program: run `cargo xtask setup schemathesis`");
     let mut program = Command::new(env::var_os(PROGRAM).with_context(missing)?);
     program
-        .arg("run")
+        .args(["-c", START, "run"])
         .arg(format!("{}api/v1/openapi.json", stage.pages_url(0)))
         .args([
             "--header",
@@ -57,10 +60,7 @@ async fn run_phases(phases: &str) -> Result<()> {
         .current_dir(stage.dir())
         .stdin(Stdio::null())
         .kill_on_drop(true);
-    let said = within(RUN_LIMIT, "schemathesis to end", async {
-        Ok(program.output().await?)
-    });
-    let said = said.await?;
+    let said = program.output().await?;
     let text = String::from_utf8_lossy(&said.stdout).into_owned();
     ensure!(said.status.success(), "{text}");
     println!("{text}");

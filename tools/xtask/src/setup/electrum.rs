@@ -137,7 +137,7 @@ fn fetch(project: &Project, version: &Version) -> Result<PathBuf> {
     Ok(program)
 }
 
-/// A small script that starts Python with the unpacked packages.
+/// A small script that starts Python with the unpacked packages, and lets it keep their bytecode.
 fn wrapper(files: &Path, environment: &Path, program: &Path) -> Result<()> {
     let modules = files.join("usr/lib/python3/dist-packages");
     let libraries = fs::read_dir(files.join("usr/lib"))?
@@ -146,7 +146,8 @@ fn wrapper(files: &Path, environment: &Path, program: &Path) -> Result<()> {
         .find(|path| path.join("libsecp256k1.so.1").exists())
         .context("the unpacked packages have no libsecp256k1")?;
     let script = format!(
-        "#!/bin/sh\nPYTHONPATH='{}' LD_LIBRARY_PATH='{}' exec '{}' \"$@\"\n",
+        "#!/bin/sh\nunset PYTHONDONTWRITEBYTECODE\n\
+         PYTHONPATH='{}' LD_LIBRARY_PATH='{}' exec '{}' \"$@\"\n",
         modules.display(),
         libraries.display(),
         environment.join("bin/python").display()

@@ -85,7 +85,7 @@ pub(crate) const SCHEMATHESIS: Fetched = Fetched {
     what: "a tester of HTTP APIs",
     packages: &["schemathesis==4.32.5"],
     imports: "schemathesis",
-    program: "bin/schemathesis",
+    program: "bin/python",
     stamp: 1,
 };
 
@@ -150,8 +150,14 @@ impl Fetched {
 /// # Errors
 /// If Python or its venv is missing, or the machine is offline.
 pub(super) fn environment(folder: &Path, packages: &[&str]) -> Result<()> {
-    execute(Command::new("python3").args(["-m", "venv"]).arg(folder))
-        .context("cannot make a Python environment: is python3-venv installed?")?;
+    // Debian's build is much faster than one from pyenv, which may come first on the path.
+    let python = Some("/usr/bin/python3").filter(|it| Path::new(it).exists());
+    execute(
+        Command::new(python.unwrap_or("python3"))
+            .args(["-m", "venv"])
+            .arg(folder),
+    )
+    .context("cannot make a Python environment: is python3-venv installed?")?;
     execute(
         Command::new(folder.join("bin/python"))
             .args(["-m", "pip", "install", "--quiet"])

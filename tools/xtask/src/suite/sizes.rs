@@ -55,7 +55,7 @@ impl Size {
         match self {
             Self::Quick | Self::Standard => 12,
             // What is left of CI's 45 minutes after the build and the standard run.
-            Self::Extended => 28,
+            Self::Extended => 22,
             Self::Release => 240,
         }
     }

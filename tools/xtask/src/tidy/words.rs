@@ -63,7 +63,25 @@ struct Piece<'a> {
 /// Findings for one Rust file.
 pub(super) fn check(path: &str, source: &str, wire: &WireNames) -> Vec<Finding> {
     let mut findings = Vec::new();
+    // Splitting a file into words is slow, and few have anything like a retired one.
+    let lower = source.to_ascii_lowercase();
+    let suspects = RETIRED
+        .iter()
+        .map(|(word, _)| *word)
+        .filter(|it| lower.contains(it));
+    let types = RETIRED_TYPES
+        .iter()
+        .copied()
+        .filter(|it| source.contains(it));
+    let suspects: Vec<_> = suspects.chain(types).map(str::to_ascii_lowercase).collect();
+    if suspects.is_empty() {
+        return findings;
+    }
     for Piece { kind, line, text } in pieces(source) {
+        let lower = text.to_ascii_lowercase();
+        if !suspects.iter().any(|it| lower.contains(it)) {
+            continue;
+        }
         let names: Vec<&str> = match kind {
             Kind::Code => own_names(text, wire),
             Kind::Prose => text.split('`').step_by(2).flat_map(names).collect(),

@@ -45,7 +45,7 @@ fn require_unwritten(path: &Path) -> Result<()> {
     if path.is_dir() {
         return fs::read_dir(path)?.try_for_each(|entry| require_unwritten(&entry?.path()));
     }
-    let bytes = fs::read(path).unwrap_or_default();
+    let bytes = crate::read_used(path).unwrap_or_default();
     let text = String::from_utf8_lossy(&bytes);
     ensure!(
         !["Müller", "carla@", "gone@ex"]

@@ -26,7 +26,7 @@ fn read_all(path: &Path, all: &mut Vec<u8>) -> Result<()> {
         return fs::read_dir(path)?.try_for_each(|entry| read_all(&entry?.path(), all));
     }
     // A socket cannot be read, and the node may have removed the file.
-    let bytes = fs::read(path).unwrap_or_default();
+    let bytes = dctrl_testnet::read_used(path).unwrap_or_default();
     all.extend(bytes.into_iter().filter(|byte| *byte != 0));
     Ok(())
 }
