@@ -56,8 +56,6 @@ pub(crate) fn cargo(project: &Project) -> Command {
     command
         .current_dir(&project.root)
         .env("CARGO_TARGET_DIR", &project.target);
-    // The compiler is faster with huge pages, which some systems give only to those who ask.
-    command.env("MALLOC_CONF", "thp:always,metadata_thp:always");
     for (name, _) in env::vars_os() {
         let prefixes = ["CARGO_PKG_", "CARGO_MANIFEST_"];
         if prefixes
