@@ -1,16 +1,17 @@
 //! REST as a stranger tests it: schemathesis reads the OpenAPI description of a running
 //! node and asks thousands of right and wrong questions.
 
-use std::{env, process::Stdio};
+use std::{env, process::Stdio, time::Duration};
 
 use anyhow::{Context, Result, ensure};
-use dctrl_testnet::Options;
+use dctrl_testnet::{Options, within};
 use tokio::process::Command;
 
 use crate::stage::Stage;
 
 /// A Python with schemathesis; `cargo xtask setup schemathesis` fetches it.
 const PROGRAM: &str = "DCTRL_SCHEMATHESIS";
+const RUN_LIMIT: Duration = Duration::from_secs(480);
 
 /// By default, Python would spend much of its time looking for garbage among the schemas.
 const START: &str = "import gc; gc.set_threshold(500_000, 50, 50); \
@@ -60,7 +61,10 @@ async fn run_phases(phases: &str) -> Result<()> {
         .current_dir(stage.dir())
         .stdin(Stdio::null())
         .kill_on_drop(true);
-    let said = program.output().await?;
+    let said = within(RUN_LIMIT, "schemathesis to end", async {
+        Ok(program.output().await?)
+    });
+    let said = said.await?;
     let text = String::from_utf8_lossy(&said.stdout).into_owned();
     ensure!(said.status.success(), "{text}");
     println!("{text}");

@@ -141,18 +141,19 @@ fn an_upgraded_federation_builds_its_indexes_while_it_goes_on_working() {
     let is_built =
         |all: &Federation| all.state.get(b"index-progress/sites-by-parent") == Some(Vec::new());
     let cash = json!({"member_id": "alice", "sats": 5000, "reason": "coins"});
-    all.unaudited(&[]);
-    let refusal = all.admits(OPERATOR, "tab.cash", &cash).unwrap_err();
-    assert_eq!(refusal.rule, "debt.upgrade");
     let mut blocks = 0;
     while !is_built(&all) {
         // One site that the build has passed goes, and one that it has not reached.
         let gone =
             [blocks, 8999 - blocks].map(|number| json!({"site_id": format!("room-{number:04}")}));
         all.does_all(OPERATOR, "site.remove", gone.into_iter());
+        if blocks == 0 {
+            let refusal = all.admits(OPERATOR, "tab.cash", &cash).unwrap_err();
+            assert_eq!(refusal.rule, "debt.upgrade");
+        }
         blocks += 1;
     }
-    assert!(blocks > 0, "it takes more than one block");
+    assert!(blocks > 1, "it takes more than one block");
     all.unaudited(&[]);
     audit::full(&all.state).unwrap();
     let action = all.signed(
