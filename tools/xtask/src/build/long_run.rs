@@ -81,4 +81,16 @@ mod tests {
         assert!(!is_changed("dctrl_ledger", "-C opt-level=3"));
         assert!(!is_changed("dctrl_web", "lib.rs"));
     }
+
+    #[test]
+    fn an_optimised_library_is_not_built_incrementally() {
+        let mut wrapper = Command::new("bash");
+        wrapper
+            .args(["-c", SCRIPT, NAME, "echo", "-C", "incremental=/a b"])
+            .env("CARGO_CRATE_NAME", "dctrl_ledger");
+        assert_eq!(
+            crate::command::output(&mut wrapper).unwrap().trim(),
+            "-C codegen-units=1 -Ccodegen-units=1 -Copt-level=2"
+        );
+    }
 }

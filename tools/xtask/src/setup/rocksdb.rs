@@ -96,7 +96,7 @@ const LONG_RUN: Recipe = Recipe {
 };
 
 const RELEASE: Recipe = Recipe {
-    name: "rocksdb-1",
+    name: "rocksdb-2",
     optimisation: "-O2",
     units: 20,
     minutes: "eight",

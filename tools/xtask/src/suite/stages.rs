@@ -22,8 +22,8 @@ use crate::{
 pub(super) enum Pace {
     /// So many at a time for each core, because they spend much of their time waiting.
     PerCore(usize),
-    /// One for each core, while the other stages run. For checks that only compute and cannot time
-    /// out; their commands go through [`low_priority`].
+    /// One more than there are cores, while the other stages run. For checks that only compute and
+    /// cannot time out; their commands go through [`low_priority`].
     Background,
     /// One at a time, after everything else has ended.
     Alone,
