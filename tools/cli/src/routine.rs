@@ -59,15 +59,15 @@ pub(crate) trait AddRoutines {
 
 impl AddRoutines for Command {
     fn add_routines(self) -> Self {
-        // Their help needs the translations, which other commands should not wait for.
-        self.mut_subcommands(|group| group.defer(add_to_group))
+        table::ROUTINES.iter().fold(self, |all, routine| {
+            let (group, name) = routine.name.split_once(' ').expect("a group and a name");
+            // Unlike `mut_subcommand`, this keeps the order of the groups.
+            all.mut_subcommands(|one| match one.get_name() == group {
+                true => one.subcommand(routine.command(name)),
+                false => one,
+            })
+        })
     }
-}
-
-fn add_to_group(group: Command) -> Command {
-    let prefix = format!("{} ", group.get_name());
-    let command = |routine: &Routine| Some(routine.command(routine.name.strip_prefix(&prefix)?));
-    group.subcommands(table::ROUTINES.iter().filter_map(command))
 }
 
 /// The derived command that a command line names, with its arguments.
