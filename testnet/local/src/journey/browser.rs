@@ -28,9 +28,13 @@ use crate::{ports::free_ports, process::Process, wait::until};
 pub(super) use device::Authenticator;
 
 /// Longest wait for something to be on a page.
-const SHOWN_LIMIT: Duration = Duration::from_secs(60);
+pub(super) const SHOWN_LIMIT: Duration = Duration::from_secs(60);
 /// How long the driver may take to start.
 const DRIVER_LIMIT: Duration = Duration::from_secs(60);
+
+/// The visible text at a selector. WebDriver's own command for this takes ten times as long.
+const READ: &str = "const it = document.querySelector(arguments[0]); \
+                    return it && (it.checkVisibility() ? it.innerText ?? it.textContent : '')";
 
 /// Where browsers are opened, and what they have seen together.
 pub(super) struct Studio {
@@ -168,6 +172,15 @@ impl WebDriverCompatibleCommand for Cdp {
     }
 }
 
+/// The text without empty lines, and with one ordinary space for each gap between words or cells.
+fn tidied(text: &str) -> String {
+    let lines = text.lines().map(|line| {
+        let words = line.split([' ', '\t', '\u{a0}']);
+        Vec::from_iter(words.filter(|it| !it.is_empty())).join(" ")
+    });
+    Vec::from_iter(lines.filter(|it| !it.is_empty())).join("\n")
+}
+
 fn connector() -> hyper_util::client::legacy::connect::HttpConnector {
     hyper_util::client::legacy::connect::HttpConnector::new()
 }
@@ -183,6 +196,8 @@ fn capabilities() -> Result<fantoccini::wd::Capabilities> {
         "--disable-background-networking".to_owned(),
         "--disable-component-update".to_owned(),
         "--disable-sync".to_owned(),
+        // No script runs long enough on one page to repay optimising it.
+        "--js-flags=--no-opt --no-maglev --single-threaded-gc".to_owned(),
     ];
     // Chromium does not start as root with its sandbox. Only this project's pages are shown.
     if nix::unistd::geteuid().is_root() {
@@ -225,13 +240,14 @@ impl Browser<'_> {
         Ok(self.client.refresh().await?)
     }
 
-    /// Opens an address again and again, until its page has these words.
+    /// Opens an address again and again, until its page has these words. A script may complete a
+    /// page after it has loaded, so each attempt looks for longer than the one before.
     pub(super) async fn open_until(&self, url: &str, words: &str) -> Result<()> {
+        let start = Instant::now();
         until(SHOWN_LIMIT, format!("{words:?} at {url}"), async || {
             self.open(url).await?;
-            let text = self.text().await?;
-            ensure!(text.contains(words), "{text}");
-            Ok(Some(()))
+            let limit = start.elapsed() / 2;
+            self.shows_within(limit, words).await.map(Some)
         })
         .await
     }
@@ -276,6 +292,14 @@ impl Browser<'_> {
             .await
     }
 
+    /// Touches what a selector finds without waiting for it, and says whether it was there.
+    pub(super) async fn touch_if_shown(&self, css: &str) -> Result<bool> {
+        match self.client.find_all(Locator::Css(css)).await?.first() {
+            Some(element) => self.click(element).await.map(|()| true),
+            None => Ok(false),
+        }
+    }
+
     /// Types into a field, once it is there.
     pub(super) async fn write(&self, css: &str, text: &str) -> Result<()> {
         self.with_element(css, async |it| Ok(it.send_keys(text).await?))
@@ -293,8 +317,11 @@ impl Browser<'_> {
 
     /// The text at a selector, once it is there.
     pub(super) async fn read(&self, css: &str) -> Result<String> {
-        self.with_element(css, async |it| Ok(it.text().await?))
-            .await
+        until(SHOWN_LIMIT, css, async || {
+            let text = self.client.execute(READ, vec![css.into()]).await?;
+            Ok(Some(tidied(text.as_str().context("it is not there")?)))
+        })
+        .await
     }
 
     /// All text of the page.
@@ -304,7 +331,11 @@ impl Browser<'_> {
 
     /// Waits until these words are on the page.
     pub(super) async fn shows(&self, words: &str) -> Result<()> {
-        until(SHOWN_LIMIT, format!("{words:?} to be shown"), async || {
+        self.shows_within(SHOWN_LIMIT, words).await
+    }
+
+    async fn shows_within(&self, limit: Duration, words: &str) -> Result<()> {
+        until(limit, format!("{words:?} to be shown"), async || {
             let text = self.text().await?;
             ensure!(text.contains(words), "{text}");
             Ok(Some(()))

@@ -20,7 +20,7 @@ use dctrl_proto::{
 };
 use prost::Message;
 
-use super::browser::Browser;
+use super::browser::{Browser, SHOWN_LIMIT};
 use crate::{
     federation::{MACHINE, SLOT_SATS},
     ports::free_ports,
@@ -65,9 +65,13 @@ pub(super) async fn lie(
     })
     .await?;
 
+    // Checking a page can take longer than the machine waits for a price, so this one never comes.
     browser.touch(&slot).await?;
-    let quote = nodes.wish().await?;
+    nodes.wish().await?;
     browser.check_page("kiosk-asking").await?;
+
+    choose_again(browser, &slot).await?;
+    let quote = nodes.wish().await?;
     nodes.one_says(LIE, &quote);
     tokio::time::sleep(SHOWN_BY).await;
     ensure!(
@@ -85,8 +89,7 @@ pub(super) async fn lie(
     ensure!(text.contains("not genuine"), "nobody is warned: {text}");
     browser.check_page("kiosk-lie").await?;
 
-    browser.touch("#back").await?;
-    browser.touch(&slot).await?;
+    choose_again(browser, &slot).await?;
     let quote = nodes.wish().await?;
     nodes.all_say(&honest.address, &quote);
     let shown = browser.read("#address").await?;
@@ -96,6 +99,15 @@ pub(super) async fn lie(
     browser.read("#offline").await?;
     browser.check_page("kiosk-offline").await?;
     Ok(2)
+}
+
+/// Chooses a product after a refusal, which may have left the screen by itself meanwhile.
+async fn choose_again(browser: &Browser<'_>, slot: &str) -> Result<()> {
+    until(SHOWN_LIMIT, "the list of products", async || {
+        browser.touch_if_shown("#back").await?;
+        Ok(browser.touch_if_shown(slot).await?.then_some(()))
+    })
+    .await
 }
 
 impl<'a> Nodes<'a> {

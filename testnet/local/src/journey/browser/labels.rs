@@ -1,6 +1,6 @@
 //! Finds controls by the words that a person sees on or next to them.
 
-use anyhow::{Context, Result};
+use anyhow::{Result, bail};
 use fantoccini::{Locator, elements::Element};
 
 use super::{Browser, SHOWN_LIMIT};
@@ -9,6 +9,22 @@ use crate::wait::until;
 const PRESSED: &str = "*[self::a or self::button or self::summary]";
 const NOT_IN_DIALOG: &str = "[not(ancestor::*[@popover])]";
 const FIELD: &str = "*[self::input or self::select or self::textarea]";
+
+/// Returns the first visible match of a list of paths, or else the text that is there. It is one
+/// script so that all paths see the same page: a live page that changed after the exact path had
+/// failed would hand the looser one a wrong control.
+const FIND: &str = "
+    const scope = [...document.querySelectorAll('body, :popover-open')].at(-1);
+    for (const path of arguments[0]) {
+        const all = document.evaluate(path, scope, null, XPathResult.ORDERED_NODE_ITERATOR_TYPE);
+        for (let it; (it = all.iterateNext()); ) {
+            if (it.checkVisibility({opacityProperty: true, visibilityProperty: true})) return it;
+        }
+    }
+    return scope.innerText";
+
+/// Under this key, WebDriver returns the id of an element.
+const ELEMENT_KEY: &str = "element-6066-11e4-a52e-4f735466cecf";
 
 impl Browser<'_> {
     /// Presses the button or link with this text, or else the first whose text begins with it.
@@ -89,19 +105,14 @@ impl Browser<'_> {
 
     /// The first visible match, within the open dialog if there is one.
     async fn visible(&self, paths: &[String]) -> Result<Element> {
-        let mut scopes = self
-            .client
-            .find_all(Locator::Css("body, :popover-open"))
-            .await?;
-        let scope = scopes.pop().context("the page is empty")?;
-        for path in paths {
-            for found in scope.find_all(Locator::XPath(path)).await? {
-                if found.is_displayed().await? {
-                    return Ok(found);
-                }
-            }
+        let found = self.client.execute(FIND, vec![paths.into()]).await?;
+        match found[ELEMENT_KEY].as_str() {
+            Some(id) => Ok(Element::from_element_id(
+                self.client.clone(),
+                id.to_owned().into(),
+            )),
+            None => bail!("it is not on:\n{}", found.as_str().unwrap_or_default()),
         }
-        anyhow::bail!("it is not on:\n{}", scope.text().await?)
     }
 }
 
