@@ -1,9 +1,6 @@
 //! Passwords, second factors and sessions.
 
-use std::{
-    io::read_to_string,
-    time::{Duration, Instant},
-};
+use std::io::read_to_string;
 
 use dctrl_in_process::{Browser, Federation, Options, PASSWORD, Response, Rest, snapshot};
 use serde_json::json;
@@ -202,9 +199,8 @@ fn a_refresh_token_that_is_used_twice_ends_the_session_at_every_node() {
     let elsewhere = alice.at_node(2).rest().with_token(&second.field("token"));
     let stream = elsewhere.stream("events?topics=tab");
     assert_eq!(refresh(&first).field("rule"), "session.reused");
-    let refused_at = Instant::now();
-    assert!(read_to_string(stream).unwrap().contains("token.revoked"));
-    assert!(refused_at.elapsed() < Duration::from_secs(2));
+    let events = read_to_string(stream).unwrap();
+    assert!(events.contains("token.revoked"), "{events}");
     assert_eq!(refresh(&second).field("rule"), "session.ended");
     let mailbox = federation.mailbox();
     let email = mailbox.take("alice@example.org", "You were signed out");

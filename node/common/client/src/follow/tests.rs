@@ -11,7 +11,7 @@ use std::time::{Duration, Instant};
 use dctrl_auth::Identity;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
-    BlockApplied, BusBody, BusFrame, Evidence, RefusalCode, SignedAction, TimeTick,
+    BlockApplied, BusBody, BusFrame, Evidence, Refusal, RefusalCode, SignedAction, TimeTick,
 };
 use prost::Message;
 
@@ -388,20 +388,21 @@ fn an_action_goes_to_the_next_node_when_one_is_silent_or_gone() {
     let submitted = rpc.submit(&action, Duration::from_secs(3)).unwrap();
     assert_eq!(submitted.action_id, dctrl_proto::action::action_id(&action));
     // The node that answered is asked first from now on.
-    let start = Instant::now();
-    rpc.submit(&action, Duration::from_secs(9)).unwrap();
-    assert!(start.elapsed() < Duration::from_secs(2));
+    let swallows = Vice {
+        swallows: true,
+        ..Vice::default()
+    };
+    fake.corrupt(0, swallows);
+    fake.on_submit(Box::new(|_| Some(Refusal::default())));
+    let answer = rpc.submit(&action, DEADLINE);
+    assert!(matches!(answer, Err(RpcError::Refused(_))), "{answer:?}");
 }
 
 #[test]
 fn a_refusal_is_handed_on_and_silence_is_told_apart() {
     let fake = federation();
     fake.on_submit(Box::new(|_| {
-        Some(dctrl_proto::v1::Refusal::rule(
-            RefusalCode::Denied,
-            "role",
-            "no",
-        ))
+        Some(Refusal::rule(RefusalCode::Denied, "role", "no"))
     }));
     let refused = rpc(&fake, &[0]).submit(&action(&fake), DEADLINE);
     assert!(matches!(refused, Err(RpcError::Refused(refusal)) if refusal.rule == "role"));

@@ -1,8 +1,8 @@
 //! Somebody has a copy of an agent's disk.
 
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
-use anyhow::{Result, ensure};
+use anyhow::{Context, Result, ensure};
 use dctrl_proto::v1::{GetFacts, door_request::Request};
 use dctrl_testnet::web;
 use serde_json::json;
@@ -15,6 +15,7 @@ use super::{
 use crate::stage::Stage;
 use crate::ways::rpc_socket::{RpcSocket, socket};
 
+/// The bus has dropped a key so long after its node has applied the revocation.
 const REVOKED_WITHIN: Duration = Duration::from_secs(2);
 
 /// The topics of all that has come.
@@ -108,12 +109,17 @@ pub(super) async fn disk(stage: &Stage, cast: &Cast) -> Result<()> {
         .await?;
 
     cli.line("machines revoke m1").await?;
-    let revoked = Instant::now();
+    let revoked_by = stage.client()?.status().await?.height;
     let streamed = std::io::read_to_string(stream)?;
-    ensure!(revoked.elapsed() < REVOKED_WITHIN && streamed.contains("reader.unknown"));
+    ensure!(streamed.contains("reader.unknown"));
+    let mut ids = streamed.lines().filter_map(|it| it.strip_prefix("id: "));
+    let (last_height, _) = (ids.next_back())
+        .and_then(|id| id.split_once('.'))
+        .context("the stream had no event")?;
+    ensure!(last_height.parse::<u64>()? < revoked_by, "{streamed}");
     ensure!(!streamed.contains("machine.m10") && !streamed.contains("alice"));
     // The time is what is promised, so it is waited for.
-    tokio::time::sleep_until((revoked + REVOKED_WITHIN).into()).await;
+    tokio::time::sleep(REVOKED_WITHIN).await;
     let before = heard(&bus);
     let is_foreign = |topic: &String| topic.contains("m10") || topic == "tab";
     ensure!(
