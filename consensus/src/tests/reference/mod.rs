@@ -6,7 +6,7 @@ mod layered;
 mod order;
 
 use std::cell::Cell;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use crate::event::Event;
 use crate::id::{Digest, NodeIndex};
@@ -18,9 +18,11 @@ pub(super) struct Reference {
     weights: Vec<u32>,
     events: Vec<Event>,
     parents: Vec<Vec<usize>>,
-    ancestors: Vec<BTreeSet<usize>>,
-    /// Per event, the creators of whom its ancestors hold a fork.
-    forked: Vec<BTreeSet<NodeIndex>>,
+    /// Per event, whether each event is among its ancestors; and those in ascending order.
+    is_ancestor: Vec<Vec<bool>>,
+    ancestors: Vec<Vec<usize>>,
+    /// Per event and creator, whether its ancestors hold a fork of that creator.
+    is_forked: Vec<Vec<bool>>,
     /// Rounds or layers.
     pub(super) rounds: Vec<u64>,
     /// Classic: the event that strongly saw the quorum of the round before.
@@ -46,28 +48,31 @@ impl Reference {
                 ids.map(|id| indices[id]).collect()
             })
             .collect();
-        let mut ancestors: Vec<BTreeSet<usize>> = Vec::new();
-        for (index, parents) in parents.iter().enumerate() {
-            let below = parents.iter().flat_map(|&parent| ancestors[parent].clone());
-            let mut all: BTreeSet<usize> = below.collect();
-            all.insert(index);
-            ancestors.push(all);
+        let mut is_ancestor = vec![vec![false; events.len()]; events.len()];
+        let mut ancestors: Vec<Vec<usize>> = Vec::new();
+        for (x, parents) in parents.iter().enumerate() {
+            is_ancestor[x][x] = true;
+            for &y in parents.iter().flat_map(|&parent| &ancestors[parent]) {
+                is_ancestor[x][y] = true;
+            }
+            ancestors.push((0..=x).filter(|&y| is_ancestor[x][y]).collect());
         }
         let mut reference = Self {
             ordering,
             weights: weights.to_vec(),
             events,
             parents,
+            is_ancestor,
             ancestors,
-            forked: Vec::new(),
+            is_forked: Vec::new(),
             rounds: Vec::new(),
             basis: Vec::new(),
             candidate: Vec::new(),
             tosses: Cell::new(0),
         };
         let creators = || (0..weights.len()).map(|node| NodeIndex(u16::try_from(node).unwrap()));
-        reference.forked = (0..reference.events.len())
-            .map(|x| creators().filter(|&c| reference.holds_fork(x, c)).collect())
+        reference.is_forked = (0..reference.events.len())
+            .map(|x| creators().map(|c| reference.holds_fork(x, c)).collect())
             .collect();
         match ordering.profile {
             Profile::Classic => reference.assign_rounds(),
@@ -94,8 +99,11 @@ impl Reference {
     }
 
     fn weigh(&self, creators: impl IntoIterator<Item = NodeIndex>) -> u32 {
-        let different: BTreeSet<NodeIndex> = creators.into_iter().collect();
-        different.iter().map(|c| self.weights[c.position()]).sum()
+        let mut counted = vec![0; self.weights.len()];
+        for creator in creators {
+            counted[creator.position()] = self.weights[creator.position()];
+        }
+        counted.iter().sum()
     }
 
     fn weight_of(&self, event: usize) -> u32 {
@@ -112,7 +120,7 @@ impl Reference {
     }
 
     pub(super) fn ancestor(&self, x: usize, y: usize) -> bool {
-        self.ancestors[x].contains(&y)
+        self.is_ancestor[x][y]
     }
 
     fn self_ancestor(&self, mut x: usize, y: usize) -> bool {
@@ -138,7 +146,7 @@ impl Reference {
     }
 
     pub(super) fn see(&self, x: usize, y: usize) -> bool {
-        self.ancestor(x, y) && !self.forked[x].contains(&self.creator(y))
+        self.ancestor(x, y) && !self.is_forked[x][self.creator(y).position()]
     }
 
     pub(super) fn strongly_see(&self, x: usize, y: usize) -> bool {

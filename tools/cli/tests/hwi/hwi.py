@@ -9,13 +9,22 @@ that device asks for, and signs with the master key.
 
 import sys
 
-from hwilib import _cli, commands
+from ecdsa import SECP256k1
+from hwilib import _cli, commands, key
 
 import standins
 from signing import Key
 
 
+def times_generator(point, number):
+    """Replaces HWI's arithmetic, which takes a tenth of a second for each key."""
+    assert point == key.G
+    product = SECP256k1.generator * number
+    return product.x(), product.y()
+
+
 def main():
+    key.point_mul = times_generator
     device, master = sys.argv[1:3]
     del sys.argv[1:3]
     module = standins.plug_in(device, Key.of(master))
