@@ -15,6 +15,7 @@ mod command;
 mod corruption;
 mod demo;
 mod deny;
+mod lints;
 mod package;
 mod project;
 mod screenshots;
@@ -97,6 +98,8 @@ enum Command {
     },
     /// Check the project rules: import table, file sizes, words, top level.
     Tidy,
+    /// Check all Rust code with Clippy; any warning is a failure.
+    Lints,
     /// Check the format, lints and types of the scripts in Python and JavaScript.
     Scripts,
     /// Check advisories, licences, bans and sources with cargo-deny, which is
@@ -239,6 +242,7 @@ fn run(project: &Project, command: Command) -> anyhow::Result<()> {
         Command::Package(package) => package.run(project),
         Command::Screenshots { journeys } => screenshots::run(project, &journeys),
         Command::Tidy => tidy::run(project),
+        Command::Lints => lints::check(project),
         Command::Scripts => scripts::check(project),
         Command::Deny => deny::run(project),
     }

@@ -3,6 +3,9 @@
 //! Other people's crates are listed in [`CONFIG`]. For ours, a profile would also optimise the test
 //! programs, which triples the cost, so a wrapper around the compiler adds the flags. Its path is
 //! part of cargo's hashes, which keeps this build apart from the unoptimised one.
+//!
+//! The wrapper also has Clippy compile everything that is not a library, so that no crate has to be
+//! read again for [`crate::lints`]. A library's code is linted along with its unit tests.
 
 use std::{fs, os::unix::fs::PermissionsExt, path::PathBuf, process::Command};
 
@@ -16,13 +19,16 @@ pub(crate) const VARIABLE: &str = "DCTRL_LONG_RUN";
 const CONFIG: &str = ".cargo/long-run.toml";
 
 /// Count up the number when you change the script.
-const NAME: &str = "long-run-2";
+const NAME: &str = "long-run-3";
 
 /// At level 1, `dctrl_proto` still shares its generic code with the crates that use it. An
 /// incremental build would inline less, and could reuse little of a single unit.
 /// Debian's `sh` would drop cargo's environment variables that have a hyphen in their name.
 const SCRIPT: &str = r#"#!/usr/bin/env bash
-case " $* " in *" --test "* | *" --crate-type bin "* | *" opt-level="*) exec "$@" ;; esac
+case " $* " in
+*" --test "* | *" --cfg test "* | *" --crate-type bin "*) exec clippy-driver "$@" ;;
+*" opt-level="*) exec "$@" ;;
+esac
 case $CARGO_CRATE_NAME in
 dctrl_consensus | dctrl_ledger | dctrl_sim | dctrl_wallet) level=2 ;;
 dctrl_proto) level=1 ;;
@@ -67,30 +73,36 @@ impl LongRun {
 mod tests {
     use super::*;
 
-    #[test]
-    fn the_ledger_is_optimised_but_not_its_tests_a_release_build_or_other_crates() {
-        let is_changed = |name: &str, flags: &str| {
-            let mut wrapper = Command::new("bash");
-            wrapper
-                .args(["-c", SCRIPT, NAME, "echo", flags])
-                .env("CARGO_CRATE_NAME", name);
-            crate::command::output(&mut wrapper).unwrap().trim() != flags
-        };
-        assert!(is_changed("dctrl_ledger", "lib.rs"));
-        assert!(!is_changed("dctrl_ledger", "lib.rs --test"));
-        assert!(!is_changed("dctrl_ledger", "-C opt-level=3"));
-        assert!(!is_changed("dctrl_web", "lib.rs"));
+    /// The command that the wrapper makes of a call to `rustc`.
+    fn wrapped(name: &str, flags: &[&str]) -> String {
+        let script = format!("exec() {{ echo \"$@\"; exit; }}\n{SCRIPT}");
+        let mut wrapper = Command::new("bash");
+        wrapper.args(["-c", &script, NAME, "rustc"]).args(flags);
+        let said = crate::command::output(wrapper.env("CARGO_CRATE_NAME", name));
+        said.unwrap().trim().to_owned()
     }
 
     #[test]
-    fn an_optimised_library_is_not_built_incrementally() {
-        let mut wrapper = Command::new("bash");
-        wrapper
-            .args(["-c", SCRIPT, NAME, "echo", "-C", "incremental=/a b"])
-            .env("CARGO_CRATE_NAME", "dctrl_ledger");
+    fn the_ledger_is_optimised_at_once_but_not_another_crate_or_one_that_has_its_level() {
         assert_eq!(
-            crate::command::output(&mut wrapper).unwrap().trim(),
-            "-C codegen-units=1 -Ccodegen-units=1 -Copt-level=2"
+            wrapped("dctrl_ledger", &["-C", "incremental=/a b"]),
+            "rustc -C codegen-units=1 -Ccodegen-units=1 -Copt-level=2"
         );
+        let own_level = wrapped("dctrl_ledger", &["-C", "opt-level=3"]);
+        assert_eq!(own_level, "rustc -C opt-level=3");
+        assert_eq!(wrapped("dctrl_web", &["lib.rs"]), "rustc lib.rs");
+    }
+
+    #[test]
+    fn clippy_compiles_tests_benchmarks_and_programs_without_optimising_them() {
+        for flags in [
+            "--test",
+            "--test -C opt-level=3",
+            "--cfg test",
+            "--crate-type bin",
+        ] {
+            let command = wrapped("dctrl_sim", &Vec::from_iter(flags.split(' ')));
+            assert_eq!(command, format!("clippy-driver rustc {flags}"));
+        }
     }
 }

@@ -334,13 +334,12 @@ fn scripts<'a>(context: &'a Context<'a>) -> Result<Vec<Check<'a>>> {
 }
 
 fn lints<'a>(context: &'a Context<'a>) -> Result<Vec<Check<'a>>> {
-    let clippy = "clippy --workspace --all-targets --keep-going --quiet -- --deny warnings";
     let mut examples = context.cargo("test --workspace --doc --no-fail-fast --quiet");
     if let Some(long_run) = &context.project.long_run {
         long_run.apply(&mut examples);
     }
     Ok(vec![
-        Check::new("lints", low_priority(&context.cargo(clippy))),
+        Check::new("lints", low_priority(&context.xtask("lints"))),
         Check::new("examples", low_priority(&examples)),
     ])
 }
