@@ -2,7 +2,9 @@
 
 use std::io::read_to_string;
 
-use dctrl_in_process::{Browser, Federation, Options, PASSWORD, Response, Rest, snapshot};
+use dctrl_in_process::{
+    Browser, Federation, Options, PASSWORD, Response, Rest, snapshot, wait_until,
+};
 use serde_json::json;
 
 fn try_password(rest: &Rest, member_id: &str, password: &str) -> Response {
@@ -199,8 +201,17 @@ fn a_refresh_token_that_is_used_twice_ends_the_session_at_every_node() {
     let elsewhere = alice.at_node(2).rest().with_token(&second.field("token"));
     let stream = elsewhere.stream("events?topics=tab");
     assert_eq!(refresh(&first).field("rule"), "session.reused");
+    wait_until("the other node to refuse the token", || {
+        let status = elsewhere.get("tabs").status;
+        (status == 401).then_some(()).ok_or(status.to_string())
+    });
+    (federation.operator()).cli("tab cash alice --sats 4321 --reason cash");
     let events = read_to_string(stream).unwrap();
-    assert!(events.contains("token.revoked"), "{events}");
+    let has_later_event = events.contains("sats\":4321");
+    assert!(
+        events.contains("token.revoked") && !has_later_event,
+        "{events}"
+    );
     assert_eq!(refresh(&second).field("rule"), "session.ended");
     let mailbox = federation.mailbox();
     let email = mailbox.take("alice@example.org", "You were signed out");

@@ -65,7 +65,8 @@ pub(super) async fn lie(
     })
     .await?;
 
-    // Checking a page can take longer than the machine waits for a price, so this one never comes.
+    // Checking a page can take longer than the machine waits for a price, so the nodes never
+    // answer this request.
     browser.touch(&slot).await?;
     nodes.wish().await?;
     browser.check_page("kiosk-asking").await?;

@@ -15,7 +15,7 @@ use super::{
 use crate::stage::Stage;
 use crate::ways::rpc_socket::{RpcSocket, socket};
 
-/// The bus has dropped a key so long after its node has applied the revocation.
+/// The bus drops a key within this time after its node has applied the revocation.
 const REVOKED_WITHIN: Duration = Duration::from_secs(2);
 
 /// The topics of all that has come.
@@ -110,6 +110,9 @@ pub(super) async fn disk(stage: &Stage, cast: &Cast) -> Result<()> {
 
     cli.line("machines revoke m1").await?;
     let revoked_by = stage.client()?.status().await?.height;
+    // A stream that stayed open would report this.
+    cli.line("slots restock --machine m1 --slot A3 --added 1")
+        .await?;
     let streamed = std::io::read_to_string(stream)?;
     ensure!(streamed.contains("reader.unknown"));
     let mut ids = streamed.lines().filter_map(|it| it.strip_prefix("id: "));
