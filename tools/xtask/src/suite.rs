@@ -36,6 +36,9 @@ use crate::{
 /// The stages that start programs which their tests do not make cargo build.
 const RUN_PROGRAMS: [&str; 3] = ["system", "journeys", "searches"];
 
+/// The stages that use the build of whole runs even when they are asked for by name.
+const LONG_RUN: [&str; 3] = ["lints", "simulations", "searches"];
+
 /// Arguments of `cargo xtask test`.
 #[derive(Debug, Args)]
 pub(crate) struct Test {
@@ -74,12 +77,9 @@ impl Test {
             return Ok(());
         }
         let start = Instant::now();
-        let simulates = self
-            .names
-            .iter()
-            .any(|it| it == "simulations" || it == "searches");
+        let is_long = |name: &String| LONG_RUN.contains(&name.as_str());
         let project = &mut project.clone();
-        if self.names.is_empty() || simulates {
+        if self.names.is_empty() || self.names.iter().any(is_long) {
             project.long_run = Some(LongRun::prepare(project)?);
         }
         setup::prepare(project)?;

@@ -5,7 +5,8 @@
 //! part of cargo's hashes, which keeps this build apart from the unoptimised one.
 //!
 //! The wrapper also has Clippy compile everything that is not a library, so that no crate has to be
-//! read again for [`crate::lints`]. A library's code is linted along with its unit tests.
+//! read again for [`crate::lints`]. A library's code is linted along with its unit tests. Lints
+//! only warn here, so that none keeps the tests from running.
 
 use std::{fs, os::unix::fs::PermissionsExt, path::PathBuf, process::Command};
 
@@ -26,7 +27,7 @@ const NAME: &str = "long-run-3";
 /// Debian's `sh` would drop cargo's environment variables that have a hyphen in their name.
 const SCRIPT: &str = r#"#!/usr/bin/env bash
 case " $* " in
-*" --test "* | *" --cfg test "* | *" --crate-type bin "*) exec clippy-driver "$@" ;;
+*" --test "* | *" --cfg test "* | *" --crate-type bin "*) exec clippy-driver "$@" --cap-lints warn ;;
 *" opt-level="*) exec "$@" ;;
 esac
 case $CARGO_CRATE_NAME in
@@ -102,7 +103,10 @@ mod tests {
             "--crate-type bin",
         ] {
             let command = wrapped("dctrl_sim", &Vec::from_iter(flags.split(' ')));
-            assert_eq!(command, format!("clippy-driver rustc {flags}"));
+            assert_eq!(
+                command,
+                format!("clippy-driver rustc {flags} --cap-lints warn")
+            );
         }
     }
 }

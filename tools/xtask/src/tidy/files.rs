@@ -92,6 +92,13 @@ pub(super) fn check(path: &str, text: &str) -> Vec<Finding> {
             remedy: "split it by meaning: the file becomes a folder of smaller ones",
         });
     }
+    if path.ends_with("Cargo.toml") && has_library_without_harness(text) {
+        findings.push(Finding {
+            location: path.to_owned(),
+            fault: "the library has neither a test nor a benchmark target".to_owned(),
+            remedy: "remove `bench = false`: Clippy sees a library only through one of the two",
+        });
+    }
     for (number, line) in text.lines().enumerate() {
         for word in &WORDS {
             let whole = [word.halves.0, word.halves.1].concat();
@@ -107,9 +114,23 @@ pub(super) fn check(path: &str, text: &str) -> Vec<Finding> {
     findings
 }
 
+fn has_library_without_harness(manifest: &str) -> bool {
+    let table = manifest.lines().skip_while(|it| *it != "[lib]").skip(1);
+    let table = Vec::from_iter(table.take_while(|it| !it.starts_with('[')));
+    table.contains(&"test = false") && table.contains(&"bench = false")
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_library_that_clippy_would_not_see_is_found() {
+        let hidden = "[lib]\ntest = false\nbench = false\n";
+        assert_eq!(check("a/Cargo.toml", hidden).len(), 1);
+        let seen = "[lib]\ntest = false\n\n[[bin]]\nbench = false\n";
+        assert!(check("a/Cargo.toml", seen).is_empty());
+    }
 
     #[test]
     fn a_forbidden_word_is_found_with_its_line() {
