@@ -65,7 +65,7 @@ impl TestCase {
 /// # Errors
 /// If the build fails.
 pub(super) fn build(project: &Project, filters: &[&str]) -> Result<Vec<TestCase>> {
-    let targets = targets::select(project, filters)?;
+    let targets = targets::select(&project.root, filters)?;
     let mut tests = Vec::new();
     if targets.is_empty() {
         return Ok(tests);

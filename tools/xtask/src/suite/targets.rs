@@ -5,8 +5,6 @@ use std::{collections::BTreeSet, fs, io, path::Path};
 use anyhow::Result;
 use cargo_metadata::MetadataCommand;
 
-use crate::project::Project;
-
 /// The checks with these prefixes are in no test program.
 const NO_TESTS: [&str; 2] = ["journey::", "campaign::"];
 
@@ -14,29 +12,25 @@ const NO_TESTS: [&str; 2] = ["journey::", "campaign::"];
 ///
 /// # Errors
 /// If cargo cannot read the workspace.
-pub(super) fn select(project: &Project, filters: &[&str]) -> Result<BTreeSet<String>> {
+pub(super) fn select(root: &Path, filters: &[&str]) -> Result<BTreeSet<String>> {
     let everything = || ["--tests".to_owned()].into();
     if filters.is_empty() {
         return Ok(everything());
     }
-    let workspace = MetadataCommand::new()
-        .current_dir(&project.root)
-        .no_deps()
-        .exec()?;
+    let workspace = MetadataCommand::new().current_dir(root).no_deps().exec()?;
     let mut programs = Vec::new();
     for target in workspace.packages.iter().flat_map(|it| &it.targets) {
         let Some(folder) = target.src_path.parent().filter(|_| target.test) else {
             continue;
         };
-        let mut source = String::new();
-        read_sources(folder.as_std_path(), &mut source)?;
+        let sources = sources_with_tests(folder.as_std_path(), "")?;
         // Cargo cannot select one crate's unit tests without changing the features.
         let option = match (target.is_test(), target.is_lib()) {
             (true, _) => format!("--test={}", target.name),
             (_, true) => "--lib".to_owned(),
             _ => format!("--bin={}", target.name),
         };
-        programs.push((target.name.replace('-', "_"), source, option));
+        programs.push((target.name.replace('-', "_"), sources, option));
     }
     let mut options = BTreeSet::new();
     for filter in filters
@@ -46,7 +40,7 @@ pub(super) fn select(project: &Project, filters: &[&str]) -> Result<BTreeSet<Str
         let filter = filter.replace('-', "_");
         let found = programs
             .iter()
-            .filter(|(name, source, _)| can_match(name, source, &filter));
+            .filter(|(name, sources, _)| sources.iter().any(|it| can_match(name, it, &filter)));
         let found = Vec::from_iter(found.map(|(.., option)| option.clone()));
         // A macro may have made the name.
         if found.is_empty() {
@@ -57,16 +51,23 @@ pub(super) fn select(project: &Project, filters: &[&str]) -> Result<BTreeSet<Str
     Ok(options)
 }
 
-fn read_sources(folder: &Path, text: &mut String) -> io::Result<()> {
+/// The text of each file that has tests, after a `mod` line for each module that leads to it.
+fn sources_with_tests(folder: &Path, parents: &str) -> io::Result<Vec<String>> {
+    let mut sources = Vec::new();
     for entry in fs::read_dir(folder)? {
         let path = entry?.path();
+        let name = path.file_stem().unwrap_or_default().display();
+        let modules = format!("{parents}mod {name};\n");
         if path.is_dir() {
-            read_sources(&path, text)?;
+            sources.extend(sources_with_tests(&path, &modules)?);
         } else if path.extension().is_some_and(|it| it == "rs") {
-            *text += &fs::read_to_string(path)?;
+            let text = fs::read_to_string(path)?;
+            if text.contains("#[test]") || text.contains("#[tokio::test") {
+                sources.push(modules + &text);
+            }
         }
     }
-    Ok(())
+    Ok(sources)
 }
 
 /// Whether each part of the filter occurs in the name of the program or of one of its modules. The
@@ -102,5 +103,27 @@ mod tests {
         for filter in ["door", "system::vends", "is_sold::", "vends::refund"] {
             assert!(!can_match("ledger", source, filter), "{filter}");
         }
+    }
+
+    #[test]
+    fn a_module_without_unit_tests_does_not_build_those_of_every_crate() {
+        let root = tempfile::tempdir().unwrap();
+        for (path, text) in [
+            ("Cargo.toml", "[workspace]\n[package]\nname = 'a-ledger'"),
+            ("src/lib.rs", "mod money;"),
+            ("src/money.rs", "mod coins; mod tabs;"),
+            ("src/money/coins.rs", "mod tests { #[test] fn adds() {} }"),
+            ("src/money/tabs.rs", "fn top_up() {}"),
+            ("tests/ledger/main.rs", "mod tabs;"),
+            ("tests/ledger/tabs.rs", "#[tokio::test] async fn pays() {}"),
+        ] {
+            let path = root.path().join(path);
+            fs::create_dir_all(path.parent().unwrap()).unwrap();
+            fs::write(path, text).unwrap();
+        }
+        let built = |filter| Vec::from_iter(select(root.path(), &[filter]).unwrap());
+        assert_eq!(built("ledger::tabs"), ["--test=ledger"]);
+        assert_eq!(built("ledger::money::coins::tests::adds"), ["--lib"]);
+        assert_eq!(built("ledger::"), ["--lib", "--test=ledger"]);
     }
 }
