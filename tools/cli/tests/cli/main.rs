@@ -6,6 +6,7 @@
 )]
 
 mod audit;
+mod completions;
 mod dag;
 mod decisions;
 mod export;
