@@ -125,6 +125,8 @@ impl Club {
             &file,
             fs::read_to_string(&file)?.replace("[web]", &settings),
         )?;
+        // This lets the operator open "This server".
+        federation.add_settings(0, "[operator]\nkey = '../keys/operator.key'")?;
         let mut mail_server = JoinSet::new();
         mail_server.spawn(mail_sink::serve(listener, move |to, raw| {
             append(&emails, to, raw);

@@ -11,7 +11,7 @@ use super::{
 use crate::{demo::club::Club, story::Story};
 
 /// Each page by its name, the links that lead there from the page before, and some of its words.
-const PAGES: [(&str, &[&str], &str); 30] = [
+const PAGES: [(&str, &[&str], &str); 31] = [
     ("overview", &[], "Income"),
     ("members", &["Members"], "Ben Okafor"),
     ("member", &["Alice Adeyemi"], "Signing in"),
@@ -43,6 +43,7 @@ const PAGES: [(&str, &[&str], &str); 30] = [
     ("federation", &["Federation"], "Propose a decision"),
     ("partners", &["Partners"], "There are no partners"),
     ("log", &["Federation", "Log"], "Only lines with"),
+    ("server", &["This server"], "Backups"),
     ("settings", &["Settings"], "Paying dues"),
     ("roles", &["People and roles"], "Anna Albers"),
     ("webhooks", &["Settings", "Webhooks"], "A webhook sends"),
