@@ -6,8 +6,6 @@ use crate::v1::{
     AccountTerms, BasketLine, MemberId, OfflineAllowance, Product, SiteAccount, SiteEntry,
 };
 
-/// The protocol version that brought site accounts, fridges and wallets by decision.
-pub const SINCE_VERSION: u32 = 2;
 /// The largest amount of one entry or limit, in a currency's smallest unit.
 pub const AMOUNT_MAX: u64 = 100_000_000_000;
 /// The lines of one basket.

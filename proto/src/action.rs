@@ -69,6 +69,12 @@ pub struct Description {
 }
 
 impl Description {
+    /// Whether a protocol version has this action.
+    #[must_use]
+    pub fn is_in(&self, protocol_version: u32) -> bool {
+        self.since_rules <= protocol_version
+    }
+
     /// The fields that people fill in.
     #[must_use]
     pub fn fields(&self) -> &'static [crate::field::Field] {
@@ -143,7 +149,7 @@ pub fn find(name: &str) -> Result<&'static Description, Refusal> {
 fn all(protocol_version: u32) -> impl Iterator<Item = &'static Description> {
     ACTIONS
         .iter()
-        .filter(move |action| action.since_rules <= protocol_version)
+        .filter(move |action| action.is_in(protocol_version))
 }
 
 /// The action with this name, if this protocol version has one.

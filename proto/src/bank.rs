@@ -7,8 +7,6 @@ use crate::v1::{
     MemberId, PersonalDetails,
 };
 
-/// The protocol version that brought bookings, direct debits and invoice numbers.
-pub const SINCE_VERSION: u32 = 2;
 /// The parts of one booking, and the invoices of one direct debit.
 pub const PARTS_MAX: usize = 1_000;
 /// The most that a member is charged for a returned debit.

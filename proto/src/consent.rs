@@ -1,8 +1,5 @@
 //! What an action did instead, if it needs somebody else's consent.
 
-/// The first protocol version in which one operator cannot act alone on what belongs to others.
-pub const SINCE_VERSION: u32 = 2;
-
 const OFFER: &str = "offer/";
 const DECISION: &str = "decision/";
 

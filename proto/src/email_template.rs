@@ -1,5 +1,6 @@
 //! The kinds of email, and the templates that give them words.
 
+use crate::protocol_version::Change;
 use crate::v1::{MailKind, MailTemplate, Person, Refusal, RefusalCode};
 
 /// For how long an email that a node has taken is that node's alone.
@@ -42,10 +43,14 @@ impl MailKind {
             .to_lowercase()
     }
 
-    /// The first protocol version that sends it.
+    /// The change that introduced it.
     #[must_use]
-    pub fn since_version(self) -> u32 {
-        if self >= Self::LowBalance { 2 } else { 1 }
+    pub fn since(self) -> Change {
+        if self >= Self::LowBalance {
+            Change::MoreEmails
+        } else {
+            Change::Clubs
+        }
     }
 
     /// Where it waits.

@@ -1,20 +1,100 @@
-//! The protocol versions.
+//! The protocol versions, and the changes of behaviour that each has brought.
 //!
-//! What an action does is part of the protocol: all nodes must carry it out alike, and a block of
-//! the past must give the same result for ever. So each change of that has a number, which stands
-//! in the federation's state, and a program carries out every number up to its newest. A federation
-//! takes up a higher one when a quorum of its nodes has approved.
-//!
-//! | number | what came with it |
-//! | --- | --- |
-//! | 0 | the first release |
-//! | 1 | prices say their decimals; machines say which slots they serve, and no other is sold; `vend.cancel`, `node.upgrade`; operators decide together on rules, roles and keys, and can pause; members have several keys, also of RSA and secp256k1; sites with roles; Lightning; invitations; clubs with dues, personal data, mail and reports; doors and fobs; alarms and cash of machines; routes, lots, counts and shipments; contracts, which the shares become; promises and budgets; assets; price lists; versions of products and slots; messages; a tree in the state's digest; executors' faults; partners and guests; further chains; `member.leave`, `member.suspend`, `tab.request_cash`, `token.revoke`; weak keys and signatures that are not canonical are refused |
-//! | 2 | limits on records, actions, deadlines, signers and blocks; indexes; limits on a contract's signatures and a machine's queue; door lists, slot prices and payments catch up over several blocks; one debt and limit for each operator, `debt.settle`, and cover for payouts; offers; locks and suspensions hold at one operator's sites; quotas by operator; contracts hold below their site; roles end with the membership; standbys, `node.ready`, `chain.sight` and `membership.import`; opening hours and `door.unlock`; sales by a machine's own coin changer; leases and `machine.doubt` |
+//! All nodes must get the same result from a block, and an old block must give that result for ever.
+//! The federation's state therefore names a protocol version, which rises when a quorum of nodes has
+//! approved. Code never compares that number: it asks whether the version has a [`Change`].
 
 use crate::action::REQUEST_ID_BYTES;
 
-/// The highest number that this program can carry out.
+/// The highest protocol version that this program supports.
 pub const NEWEST: u32 = 2;
+
+macro_rules! changes {
+    ($($version:literal $name:ident: $sentence:literal)*) => {
+        /// A change of the ledger's behaviour. A new action needs none, because it has `since_rules`.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        pub enum Change {
+            $(#[doc = $sentence] $name,)*
+        }
+
+        /// The version and the description of each [`Change`], in the order of the variants.
+        pub const CHANGES: &[(u32, &str)] = &[$(($version, $sentence),)*];
+    };
+}
+
+changes! {
+    1 Sites: "Sites have members, roles and invitations, and a role at a site decides who may manage its machines."
+    1 Decisions: "Operators decide together on policies, roles and keys, and can pause the federation."
+    1 CheckedMemberChanges: "An operator alone can no longer change who is an operator, or edit another site's members."
+    1 MoreKeys: "Members can have several keys, including RSA and secp256k1 keys."
+    1 StrictKeys: "Weak keys and signatures that are not canonical are refused."
+    1 Clubs: "Clubs have dues, encrypted contact details, email, reports, doors and fobs."
+    1 Contracts: "Members can sign contracts, and the revenue shares of the genesis become contracts."
+    1 Lightning: "Members and guests can pay by Lightning."
+    1 ServedSlots: "Machines report which slots they serve, and no other slot is sold."
+    1 PriceLists: "Prices state their decimals, and sites can have price lists."
+    1 PricingScripts: "Scripts can set prices and raise alerts."
+    1 CatalogueVersions: "Slots have version numbers, and earlier versions of products are kept."
+    1 DatedAllowList: "The list of allowed payout addresses records when each was added."
+    1 StateProofs: "The state's digest includes a tree, so that single records can be proven."
+
+    2 WorkLimits: "The cost of each action, deadline, signer and block is limited."
+    2 Indexes: "The state has indexes, and older records are migrated in the blocks after an upgrade."
+    2 DeferredWork: "Door lists, slot prices and recounts of payments can take several blocks."
+    2 ContractLimits: "A contract's signatures and a member's open contracts are limited."
+    2 MachineQueueLimit: "The number of purchases that wait for one machine is limited."
+    2 PlainDecodingErrors: "Every damaged message is refused with the same sentence."
+    2 PromptDecisions: "Decisions are reviewed only after a change, and pass in the block that gives them a majority."
+    2 ResponsibleOperators: "Each site and member has a responsible operator, and others need consent to change them."
+    2 OperatorQuotas: "Each operator has their own quota of doors, fobs, webhooks, side chains and other records."
+    2 OperatorDebts: "Recorded cash and credit count towards an operator's debt, which has a limit."
+    2 PayoutCover: "A payout has to leave enough bitcoin to cover members' balances."
+    2 LocalSuspensions: "A lock or suspension applies only at the sites of one operator."
+    2 WayOut: "Suspended members can still take their money out and leave."
+    2 ContractsBindBelow: "A signed revenue share also binds the sites below its own."
+    2 RolesEndWithMembership: "A member's admin roles at a club end with their membership."
+    2 StaffAssist: "Treasurers and staff can do some jobs that used to need an operator."
+    2 EncryptedTexts: "Members' names and personal texts are encrypted."
+    2 Retention: "Access logs, newsletters and receipts that trace a member are deleted after a time."
+    2 Erasure: "Erasing a member also removes their texts and records, and open business prevents it."
+    2 CustodyHandover: "A club's last data custodian has to hand over its keys before it leaves."
+    2 FobSecrets: "A club can have its own fob key, and PINs are protected by a separate secret."
+    2 FobsNeedPlan: "A club that charges dues gives fobs only to guests and to members with a plan."
+    2 OpeningHours: "Doors can have opening hours."
+    2 EverydayKeys: "Members can sign in with an email link or the help of staff, and then get limited rights."
+    2 Standbys: "A new node begins as a standby, without a vote."
+    2 Leases: "A machine's heartbeat holds for a lease, so that an idle federation makes few blocks."
+    2 HeartbeatUpdates: "A machine whose heartbeat shows outdated data, such as an old wallet, is sent an update."
+    2 CoinChangers: "A machine can report sales that its own coin changer has made."
+    2 OptionalWallet: "A federation can start without a bitcoin wallet, and add or replace one by decision."
+    2 ClubAccounts: "A club keeps books and members' balances in its own currency."
+    2 Fridge: "Members can buy from a fridge, and from a machine that is offline."
+    2 BankBookings: "Dues are booked with the day of payment, and bank bookings can be split and undone."
+    2 DirectDebits: "A club can collect dues by SEPA direct debit."
+    2 InvoiceNumbers: "Invoices have consecutive numbers, tax and the club's details."
+    2 SharedInvoiceAddress: "Invoices that a member gets together share one bitcoin address."
+    2 ImportUndo: "An import of members can be undone."
+    2 JoiningDay: "Reports count imported members from the day they joined."
+    2 MoreEmails: "Members get more kinds of email, such as about a low balance or their notice."
+    2 EmailResend: "An email that could not be delivered is kept, so that it can be sent again."
+    2 CheckedPlaceholders: "An email template with a wrong placeholder is refused."
+    2 LongerTopUps: "A Lightning top-up can be paid for two hours."
+    2 WebhookSecretOverlap: "A webhook's replaced secret also signs for a day, so that the receiver has time to switch."
+}
+
+impl Change {
+    /// The first protocol version that has it.
+    #[must_use]
+    pub const fn version(self) -> u32 {
+        CHANGES[self as usize].0
+    }
+
+    /// Whether a protocol version has it. In the ledger, prefer `view.has` or `scope.has`.
+    #[must_use]
+    pub const fn is_in(self, protocol_version: u32) -> bool {
+        protocol_version >= self.version()
+    }
+}
 
 /// What the request id of an approval begins with.
 const APPROVAL: &[u8; 12] = b"dctrl rules ";
@@ -36,18 +116,8 @@ mod tests {
     use crate::action::ACTIONS;
 
     #[test]
-    fn what_is_released_gets_no_other_action() {
-        let of = |version| {
-            ACTIONS
-                .iter()
-                .filter(|one| one.since_rules == version)
-                .count()
-        };
-        assert_eq!(
-            of(0),
-            38,
-            "a new action has a new number, see `since_rules`"
-        );
+    fn nothing_belongs_to_a_version_after_the_newest() {
+        assert!(CHANGES.iter().all(|(version, _)| *version <= NEWEST));
         assert!(ACTIONS.iter().all(|one| one.since_rules <= NEWEST));
     }
 

@@ -16,7 +16,7 @@ use serde::Serialize;
 
 use crate::DESCRIPTORS;
 
-pub use page::actions;
+pub use page::{actions, protocol_versions};
 pub use schema::schemas;
 pub use service::{Method, methods};
 

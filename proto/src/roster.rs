@@ -5,9 +5,6 @@ use crate::v1::{Node, NodeRoster, Recovery, RosterNode};
 /// Fewer voters than this cannot tolerate a failure.
 pub const VOTERS_MIN: usize = 4;
 
-/// The protocol version from which a new node begins as a standby.
-pub const STANDBYS_SINCE_VERSION: u32 = 2;
-
 impl RosterNode {
     /// The node's name.
     #[must_use]

@@ -16,9 +16,6 @@ use crate::claim::parts;
 pub use crate::v1::Privacy;
 use crate::v1::{TextKey, TextOwner};
 
-/// The first protocol version in which texts are encrypted and traces expire.
-pub const SINCE_VERSION: u32 = 2;
-
 /// What a reader sees in the place of a text whose key was destroyed.
 pub const ERASED: &str = "[erased]";
 /// What a reader sees in the place of a text that is not meant for them.

@@ -6,6 +6,7 @@ use dctrl_auth::Identity;
 use dctrl_ledger::{StateRead, query};
 use dctrl_proto::{
     action::Payload,
+    protocol_version::Change,
     v1::{Refusal, RefusalCode},
 };
 use tokio::sync::{oneshot, watch};
@@ -78,7 +79,7 @@ impl NodeClient {
             let roster = query::roster(&state);
             let own = roster
                 .with_key(&key)
-                .filter(|_| query::meta(&state).rules > 0)?;
+                .filter(|_| Change::Clubs.is_in(query::meta(&state).rules))?;
             Some(read(&state, own.name()))
         });
         found.await.ok().flatten().unwrap_or_default()

@@ -5,6 +5,7 @@ use dctrl_api::node_client::{NodeClient, unavailable};
 use dctrl_client::worker::{Context, Error, Next, Worker};
 use dctrl_ledger::StateRead;
 use dctrl_ledger::query::{self, KeyCustody, PersonsSeen};
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::text;
 use dctrl_proto::v1::{
     DataKeeper, KeeperAnnounce, PersonShare, Refusal, RefusalCode, SiteId, TextKeyShare,
@@ -70,7 +71,7 @@ impl CustodyWorker {
         }
         let (before, sends_mail) = (self.done.clone(), self.sends_mail);
         let read = self.client.read(move |state, node| {
-            let has_texts = query::meta(state).rules >= text::SINCE_VERSION;
+            let has_texts = Change::EncryptedTexts.is_in(query::meta(state).rules);
             // Before that, a federation without clubs and email needs no data custodian.
             (has_texts || sends_mail || query::persons_changed(state) > 0)
                 .then(|| (has_texts, custody(state, node, before)))

@@ -6,7 +6,8 @@ use dctrl_api::NodeClient;
 use dctrl_client::worker::{Context, Error, Next, Worker};
 use dctrl_ledger::query;
 use dctrl_proto::{
-    roster::{STANDBYS_SINCE_VERSION, VOTERS_MIN},
+    protocol_version::Change,
+    roster::VOTERS_MIN,
     v1::{ChainSight, NodeReady, node_change::Kind},
 };
 
@@ -96,7 +97,7 @@ impl Readiness {
 impl Worker for Readiness {
     fn step(&mut self, context: &Context) -> Result<Next, Error> {
         let gateway = self.client.service.gateway();
-        if query::meta(&gateway.store.snapshot()).rules < STANDBYS_SINCE_VERSION {
+        if !Change::Standbys.is_in(query::meta(&gateway.store.snapshot()).rules) {
             return Ok(Next::Pause(POLL));
         }
         let live = (gateway.live)();

@@ -1,9 +1,10 @@
-//! The reference page of actions, in Markdown.
+//! The reference pages of actions and protocol versions, in Markdown.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Field, Message, messages};
 use crate::action::{ACTIONS, Description, Retention};
+use crate::protocol_version::{CHANGES, NEWEST};
 
 const HEAD: &str = "\
 # Actions
@@ -34,6 +35,28 @@ pub fn actions() -> String {
     for name in records(&messages) {
         page += &format!("\n## {name}\n\n");
         page += &body(&messages[&name], &messages);
+    }
+    page
+}
+
+/// The page `docs/reference/protocol-versions.md`.
+#[must_use]
+pub fn protocol_versions() -> String {
+    let mut page = "# Protocol versions\n\n\
+        A protocol version defines what each action does. Its changes apply once the operators have\n\
+        [approved it](../operators/upgrade.md). Version 0 is the first release.\n\n\
+        This page is [generated](../contributors/documentation.md) from the source code.\n"
+        .to_owned();
+    for version in (1..=NEWEST).rev() {
+        page += &format!("\n## Version {version}\n\n");
+        for (_, sentence) in CHANGES.iter().filter(|(since, _)| *since == version) {
+            page += &format!("- {sentence}\n");
+        }
+        let added = ACTIONS.iter().filter(|one| one.since_rules == version);
+        let names = Vec::from_iter(added.map(|one| format!("`{}`", one.name)));
+        if !names.is_empty() {
+            page += &format!("- New [actions](actions.md): {}.\n", names.join(", "));
+        }
     }
     page
 }

@@ -1,4 +1,4 @@
-//! The manual's list of actions says what the `.proto` files say.
+//! The manual's lists of actions and protocol versions match the source code.
 //!
 //! After a change: `DCTRL_BLESS=1 cargo xtask test is_generated`.
 
@@ -10,16 +10,24 @@ use dctrl_proto::reference;
 
 #[test]
 fn the_list_of_actions_is_generated_from_the_proto_files() {
+    assert_current("actions.md", &reference::actions());
+}
+
+#[test]
+fn the_list_of_protocol_versions_is_generated_from_the_table_of_changes() {
+    assert_current("protocol-versions.md", &reference::protocol_versions());
+}
+
+fn assert_current(name: &str, now: &str) {
     // Cargo runs the tests of a crate in its folder.
-    let path = Path::new("../docs/reference/actions.md");
-    let now = reference::actions();
+    let path = &Path::new("../docs/reference").join(name);
     if env::var_os("DCTRL_BLESS").is_some() {
-        fs::write(path, &now).expect("the folder is writable");
+        fs::write(path, now).expect("the folder is writable");
     }
     let page = fs::read_to_string(path).expect("the page was written once");
     assert!(
         now == page,
-        "the list of actions is older than the .proto files; see above"
+        "{name} is out of date: run `DCTRL_BLESS=1 cargo xtask test is_generated`"
     );
 }
 

@@ -7,6 +7,7 @@ use dctrl_host::{clock, settings::read_genesis};
 use dctrl_proto::{
     bearer::Bearer,
     genesis::cluster_id,
+    protocol_version::Change,
     v1::{Genesis, GetStatusRequest},
 };
 
@@ -45,9 +46,9 @@ impl Context {
     ///
     /// # Errors
     /// The federation runs an older version, or no node answers.
-    pub async fn require_version(&self, since: u32, what: &str) -> Result<(), Failure> {
-        let version = self.protocol_version().await?;
-        if version >= since {
+    pub async fn require_version(&self, change: Change, what: &str) -> Result<(), Failure> {
+        let (version, since) = (self.protocol_version().await?, change.version());
+        if change.is_in(version) {
             return Ok(());
         }
         let message = format!(

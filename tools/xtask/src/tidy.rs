@@ -4,6 +4,7 @@ mod files;
 mod imports;
 mod layers;
 mod top_level;
+mod versions;
 mod words;
 
 use std::{
@@ -52,6 +53,7 @@ pub(crate) fn run(project: &Project) -> Result<()> {
             findings.extend(files::check(&path.to_string_lossy(), &text));
             if has_extension(path, "rs") {
                 findings.extend(words::check(&path.to_string_lossy(), &text, &wire));
+                findings.extend(versions::check(&path.to_string_lossy(), &text));
             }
         }
     }

@@ -14,8 +14,8 @@ mod row;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use dctrl_proto::bank::SINCE_VERSION;
 use dctrl_proto::calendar::Day;
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{
     BankBook, BankBooking, BankImport, BankUndo, Club, DirectDebit, DuesTransfer, GetClubRequest,
     MembershipView, SiteId,
@@ -176,7 +176,7 @@ impl Matcher<'_> {
             .max();
         if let Some((first, last)) = first
             .zip(last)
-            .filter(|_| self.protocol_version >= SINCE_VERSION)
+            .filter(|_| Change::BankBookings.is_in(self.protocol_version))
         {
             let bookings = reader
                 .bookings(site_id(), first.to_string(), last.to_string())

@@ -15,8 +15,6 @@ use serde::{Deserialize, Serialize};
 use super::directory::{Directory, Entry};
 use super::{Effect, Outcome, details, members::PlannedAction};
 
-/// The first protocol version that keeps the marks.
-pub const SINCE_VERSION: u32 = 2;
 /// Marks a member whose `before_import` lists the fobs that an undo has blocked. Unlike a lost fob,
 /// the corrected list may give those out again.
 const UNDONE_MS: u64 = 1;

@@ -14,7 +14,7 @@ use crate::core::envelope::Envelope;
 use crate::core::execute::{fresh, open};
 use crate::core::meter::{Exceeded, Limits};
 use crate::core::registry::{self, ActionKind};
-use crate::core::scope::Scope;
+use crate::core::scope::{Change, Scope};
 use crate::core::{budget, keys, protocol_version, receipts};
 use crate::{OneByOne, Signatures, StateRead};
 
@@ -77,7 +77,7 @@ pub fn admit_within(
 ) -> Vec<Result<Admitted, Refusal>> {
     let mut scope = Scope::present(state);
     // With leases, the last block can be half an hour old.
-    if scope.is_bounded() {
+    if scope.has(Change::Leases) {
         scope = Scope::open(state, scope.height(), now_ms);
     }
     let actions: Vec<_> = actions.iter().cloned().map(Rc::new).collect();

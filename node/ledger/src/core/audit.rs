@@ -31,13 +31,13 @@ impl Sums {
 }
 
 /// A row that a block has changed.
-pub(crate) struct Change<'c> {
+pub(crate) struct ChangedRow<'c> {
     scope: &'c Scope<'c>,
     pub(crate) key: &'c [u8],
     value: Option<&'c [u8]>,
 }
 
-impl Change<'_> {
+impl ChangedRow<'_> {
     pub(crate) fn is_of(&self, table: &[u8]) -> bool {
         self.key.starts_with(table)
     }
@@ -65,7 +65,7 @@ impl Change<'_> {
 pub(crate) fn block(scope: &Scope<'_>) {
     let mut sums = Sums::default();
     for (key, value) in scope.overlay().changes() {
-        let change = Change {
+        let change = ChangedRow {
             scope,
             key,
             value: value.as_deref(),

@@ -17,9 +17,6 @@ use crate::core::envelope::Envelope;
 use crate::core::meter::{Exceeded, Limits, WRITTEN_BYTES_PER_UNIT};
 use crate::core::refuse::exhausted;
 
-/// The first protocol version that enforces these limits.
-pub(crate) const SINCE_VERSION: u32 = 2;
-
 /// The most expensive honest action, news for a club of 10,000, takes about half of this work. The
 /// largest honest record, a payout with all its transactions, has a little over 512 KiB.
 pub(crate) const ACTION: Limits = Limits {

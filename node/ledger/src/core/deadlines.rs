@@ -8,7 +8,7 @@
 
 use crate::StateRead;
 use crate::core::keys::text;
-use crate::core::scope::Scope;
+use crate::core::scope::{Change, Scope};
 use crate::core::{budget, feature, migration, tables, void};
 
 /// Deadlines of one queue that fire in one block; the rest fires in the next.
@@ -118,7 +118,7 @@ impl Queue {
             };
             after = Some(last.clone());
             for (key, _) in page {
-                let is_full = scope.is_bounded() && scope.work() >= work_max;
+                let is_full = scope.has(Change::WorkLimits) && scope.work() >= work_max;
                 if is_full || self.parse(&key).0 > scope.time_ms() {
                     return;
                 }
@@ -144,7 +144,7 @@ impl Queue {
         let step = || format!("deadline/{name}/{}", hex::encode(&key[self.table.len()..]));
         let why = if scope.is_voided(step) {
             void::VOIDED
-        } else if !scope.is_bounded() {
+        } else if !scope.has(Change::WorkLimits) {
             return fire(scope);
         } else if scope.within(budget::DEADLINE, fire).is_ok() {
             return;
@@ -175,12 +175,12 @@ pub(crate) fn fire_due(scope: &mut Scope<'_>) {
 
 /// When consensus time alone changes something next.
 pub(crate) fn next_ms(scope: &Scope<'_>) -> Option<u64> {
-    if scope.is_bounded() && migration::are_running(scope) {
+    if scope.has(Change::Indexes) && migration::are_running(scope) {
         return Some(scope.time_ms());
     }
     let next_ms = queues().filter_map(|queue| queue.next_ms(scope)).min()?;
     // A backlog asks for another block at once: the nodes tick whenever this time has moved.
-    let earliest_ms = if scope.is_bounded() {
+    let earliest_ms = if scope.has(Change::WorkLimits) {
         scope.time_ms()
     } else {
         0

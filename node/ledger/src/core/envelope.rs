@@ -11,7 +11,7 @@ use prost::Message;
 
 use crate::Claim;
 use crate::core::refuse::{ensure, invalid, precond, unauth};
-use crate::core::scope::Scope;
+use crate::core::scope::{Change, Scope};
 use crate::core::{key_kinds, wire};
 
 /// An action may be signed at most so long before it expires: 24 h.
@@ -83,12 +83,12 @@ pub(crate) fn read<'a>(
         invalid("action.size", "", message)
     })?;
     let key: [u8; 32] = exactly("key", &action.key)?;
-    let signature = if scope.protocol_version() > 0 && action.signature.len() > 64 {
+    let signature = if scope.has(Change::MoreKeys) && action.signature.len() > 64 {
         Signature::Other(key_kinds::find(scope, &key), &action.signature)
     } else {
         let signature = exactly("signature", &action.signature)?;
         ensure(
-            scope.protocol_version() == 0 || key_kinds::is_canonical(&signature),
+            !scope.has(Change::StrictKeys) || key_kinds::is_canonical(&signature),
             forged,
         )?;
         Signature::Ed25519(signature)

@@ -10,7 +10,7 @@ use crate::core::caller::{Caller, Principal};
 use crate::core::envelope::{self, Envelope, Unverified};
 use crate::core::feature::{self, Feature};
 use crate::core::refuse::ensure;
-use crate::core::scope::Scope;
+use crate::core::scope::{Change, Scope};
 use crate::core::void::{self, Steps};
 use crate::core::{
     audit, deadlines, digest, index, keys, migration, protocol_version, receipts, recovery,
@@ -108,7 +108,7 @@ pub(super) fn apply_steps(
     steps: &mut Steps,
 ) -> Applied {
     let mut scope = Scope::open(state, block.height, block.time_ms).with_steps(steps);
-    if scope.is_bounded() {
+    if scope.has(Change::Indexes) {
         index::build(&mut scope);
         migration::advance(&mut scope);
     }
@@ -184,7 +184,7 @@ fn call_features(scope: &mut Scope<'_>, hook: fn(&Feature) -> fn(&mut Scope<'_>)
 
 /// Carries out a block's transactions in order, as far as it has room for them.
 fn transactions(scope: &mut Scope<'_>, all: &[&[u8]], signatures: &dyn Signatures) -> Outcomes {
-    let examined = match scope.is_bounded() {
+    let examined = match scope.has(Change::WorkLimits) {
         true => budget::examined(all),
         false => all.len(),
     };
@@ -205,7 +205,8 @@ fn transactions(scope: &mut Scope<'_>, all: &[&[u8]], signatures: &dyn Signature
         }
     }
     let envelopes = open(scope, &actions, signatures);
-    let mut budget = (scope.is_bounded()).then(|| Budget::new(scope, envelopes.iter().flatten()));
+    let mut budget =
+        (scope.has(Change::WorkLimits)).then(|| Budget::new(scope, envelopes.iter().flatten()));
     for (position, envelope) in positions.into_iter().zip(envelopes) {
         let ended = envelope.map(|envelope| transaction(scope, &envelope, budget.as_mut()));
         outcomes.add(position, ended.unwrap_or(Ended::Void));
@@ -311,7 +312,7 @@ fn run(
     fresh(unused, envelope, scope.time_ms())?;
     let kind = registry::find(&envelope.body.name, scope.protocol_version())?;
     let run = |scope: &mut Scope<'_>| kind.run(scope, caller, &envelope.body.payload);
-    if scope.is_bounded() {
+    if scope.has(Change::WorkLimits) {
         scope.within(budget::ACTION, run)?
     } else {
         run(scope)

@@ -11,7 +11,7 @@ use dctrl_proto::v1::{
 };
 
 use crate::StateRead;
-use crate::core::audit::{Change, Findings, Sums};
+use crate::core::audit::{ChangedRow, Findings, Sums};
 use crate::core::caller::Caller;
 use crate::core::deadlines::Queue;
 use crate::core::genesis::Problems;
@@ -57,7 +57,7 @@ pub(crate) struct Feature {
     pub(crate) conclude: fn(&mut Scope<'_>),
     /// Checks a row that a block has changed, and stops the process if it is
     /// wrong: the block is not kept then.
-    pub(crate) check_invariants: fn(&Change<'_>, &mut Sums),
+    pub(crate) check_invariants: fn(&ChangedRow<'_>, &mut Sums),
     /// Says what is wrong with all of its rows.
     pub(crate) audit: fn(&dyn StateRead, &mut Findings),
     /// Its tables whose changes the node's [cache](super::cache) follows, for queries.

@@ -8,7 +8,7 @@ use dctrl_proto::genesis::cluster_id;
 use dctrl_proto::v1::{Genesis, LedgerMeta, Refusal};
 
 use crate::core::founded::Founded;
-use crate::core::scope::Scope;
+use crate::core::scope::{Change, Scope};
 use crate::core::{audit, digest, feature, index, keys, migration, tree};
 use crate::{Applied, MemoryState};
 
@@ -39,7 +39,7 @@ pub fn genesis(genesis: &Genesis) -> Result<Applied, Vec<Refusal>> {
         genesis.created_at_ms,
     );
     scope.put(keys::GENESIS.to_vec(), genesis);
-    if scope.is_bounded() {
+    if scope.has(Change::Indexes) {
         index::build(&mut scope);
         migration::skip_all(&mut scope);
     }

@@ -4,7 +4,8 @@
 //! segment of the key or topic it is put into.
 
 use dctrl_proto::calendar::Day;
-use dctrl_proto::text::{self, Encrypted};
+use dctrl_proto::protocol_version::Change;
+use dctrl_proto::text::Encrypted;
 use dctrl_proto::v1::Refusal;
 
 use crate::core::caller::Caller;
@@ -156,7 +157,7 @@ pub(crate) fn name(field: &str, value: &str) -> Result<(), Refusal> {
 /// A member's name in a guard, where it may be encrypted.
 pub(crate) fn member_name(protocol_version: u32, field: &str, value: &str) -> Result<(), Refusal> {
     let fits = |encrypted| personal::clear_bytes("Member", &encrypted) <= TEXT_BYTES_MAX;
-    if protocol_version >= text::SINCE_VERSION && Encrypted::parse(value).is_some_and(fits) {
+    if Change::EncryptedTexts.is_in(protocol_version) && Encrypted::parse(value).is_some_and(fits) {
         return Ok(());
     }
     name(field, value)

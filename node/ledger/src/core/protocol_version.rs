@@ -1,9 +1,7 @@
-//! The protocol version by which blocks are carried out.
+//! Finds the protocol version of an earlier block.
 //!
-//! The number stands in the state, so that all nodes agree on it, and a block of the past
-//! gives the same result for ever: code that has changed what an action does asks for the
-//! number first ([`View::protocol_version`](crate::core::scope::View)). What each number brought
-//! stands in [`dctrl_proto::protocol_version`]. How it rises is the business of the nodes.
+//! [`dctrl_proto::protocol_version`] lists what each version changed, and `identity::nodes` counts
+//! the approvals that raise it.
 
 use dctrl_proto::action::Payload;
 use dctrl_proto::v1::NodeUpgrade;

@@ -19,12 +19,11 @@
 
 use dctrl_proto::action::Retention;
 use dctrl_proto::receipt::{receipt_digest, receipts_digest};
-use dctrl_proto::text;
 use dctrl_proto::v1::Receipt;
 use prost::Message;
 
 use crate::core::migration::Migration;
-use crate::core::scope::Scope;
+use crate::core::scope::{Change, Scope};
 use crate::core::{feature, keys, protocol_version, registry, tables};
 use crate::{EXPIRY_AHEAD_MS_MAX, StateRead};
 
@@ -48,8 +47,8 @@ pub(crate) static OLD_TRACES: Migration = Migration {
         let Some(receipt) = find(scope, action_id) else {
             return;
         };
-        if protocol_version::at(scope, receipt.height) < text::SINCE_VERSION
-            && is_trace(&receipt.name)
+        if !Change::Retention.is_in(protocol_version::at(scope, receipt.height))
+            && is_trace(scope, &receipt.name)
         {
             let expires_at_ms = receipt.time_ms + EXPIRY_AHEAD_MS_MAX;
             let at_ms = trace_ends_ms(scope, &receipt, signer, expires_at_ms);
@@ -120,7 +119,7 @@ pub(crate) fn keep(
     scope.put(keys::receipt(&receipt.action_id), receipt);
     let ends_ms = if !is_for_ever(&receipt.name, scope.protocol_version()) {
         Some(forgotten_at_ms(expires_at_ms))
-    } else if scope.protocol_version() >= text::SINCE_VERSION && is_trace(&receipt.name) {
+    } else if scope.has(Change::Retention) && is_trace(scope, &receipt.name) {
         Some(trace_ends_ms(scope, receipt, signer, expires_at_ms))
     } else {
         None
@@ -153,7 +152,7 @@ pub(crate) fn forget(scope: &mut Scope<'_>, actions: usize) {
             break;
         }
         let (_, action_id) = keys::parse_forgotten(&expiry_key);
-        if scope.protocol_version() >= text::SINCE_VERSION {
+        if scope.has(Change::Retention) {
             keep_digest(scope, action_id);
         }
         scope.delete(keys::receipt(action_id));
@@ -165,15 +164,15 @@ pub(crate) fn forget(scope: &mut Scope<'_>, actions: usize) {
 }
 
 fn keep_digest(scope: &mut Scope<'_>, action_id: &[u8]) {
-    if let Some(receipt) = find(scope, action_id).filter(|one| is_trace(&one.name)) {
+    if let Some(receipt) = find(scope, action_id).filter(|one| is_trace(scope, &one.name)) {
         let digest = receipt_digest(&receipt.encode_to_vec());
         let left = [&receipt.height.to_be_bytes()[..], &digest].concat();
         scope.put_bytes(keys::receipt_digest(action_id), &left);
     }
 }
 
-fn is_trace(name: &str) -> bool {
-    registry::known(name, text::SINCE_VERSION).is_some_and(|kind| kind.description.is_trace)
+fn is_trace(scope: &Scope<'_>, name: &str) -> bool {
+    registry::known(name, scope.protocol_version()).is_some_and(|kind| kind.description.is_trace)
 }
 
 fn trace_ends_ms(

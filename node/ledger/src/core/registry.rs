@@ -8,16 +8,12 @@ use std::sync::LazyLock;
 use dctrl_proto::action::{Description, Payload};
 use dctrl_proto::member_key::EVERYDAY_ACTIONS;
 use dctrl_proto::v1::Refusal;
-use dctrl_proto::{consent, text};
 
 use crate::core::caller::Caller;
 use crate::core::refuse::{invalid, not_found};
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::core::wording::{nearest_action, quoted};
 use crate::core::{feature, personal, wire};
-
-/// The protocol version from which treasurers and staff can do some jobs that took an operator.
-pub(crate) const ASSISTING_SINCE_VERSION: u32 = 2;
 
 /// What a node may sign without a vote: it looks after itself, serves its pages, keeps personal data
 /// and sends email.
@@ -114,7 +110,7 @@ pub(crate) fn known(name: &str, protocol_version: u32) -> Option<&'static Action
         all.map(|kind| (kind.description.name, kind)).collect()
     });
     let kind = *BY_NAME.get(name)?;
-    (kind.description.since_rules <= protocol_version).then_some(kind)
+    kind.description.is_in(protocol_version).then_some(kind)
 }
 
 impl ActionKind {
@@ -153,14 +149,11 @@ impl ActionKind {
             caller.require_role(self.description.signers)?;
             return caller.require_in_time(view.time_ms);
         }
-        if self.is_way_out && view.protocol_version >= consent::SINCE_VERSION {
+        if self.is_way_out && view.has(Change::WayOut) {
             caller.require_role(self.description.signers)?;
             return caller.require_key_for(self.description, view.time_ms);
         }
-        match self
-            .also_with
-            .filter(|_| view.protocol_version >= ASSISTING_SINCE_VERSION)
-        {
+        match self.also_with.filter(|_| view.has(Change::StaffAssist)) {
             Some(permission) if caller.may_with(self.description, permission, view).is_ok() => {
                 Ok(())
             }
@@ -175,7 +168,7 @@ fn parse<A: Action>(payload: &[u8], protocol_version: u32) -> Result<A, Refusal>
             let message = format!("Not a payload of {}: {error}.", A::NAME);
             invalid("action.payload", "payload", message)
         })?;
-    if A::ACTION.has_personal_texts && protocol_version >= text::SINCE_VERSION {
+    if A::ACTION.has_personal_texts && Change::EncryptedTexts.is_in(protocol_version) {
         personal::with_stand_ins(&action).check()?;
     } else {
         action.check()?;

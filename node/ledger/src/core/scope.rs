@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+pub(crate) use dctrl_proto::protocol_version::Change;
 use dctrl_proto::topic::TOPIC_BYTES_MAX;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
@@ -16,7 +17,7 @@ use crate::core::meter::{Exceeded, Limits, Meter};
 use crate::core::records::RecordEvent;
 use crate::core::void::Steps;
 use crate::core::votes::Federation;
-use crate::core::{budget, index, keys, tables};
+use crate::core::{index, keys, tables};
 use crate::{Overlay, StateRead};
 
 /// What handlers work on. Handlers cannot fail: whatever could refuse an
@@ -59,9 +60,9 @@ pub(crate) struct View<'v> {
 }
 
 impl View<'_> {
-    /// Whether the protocol version limits the cost of actions and blocks.
-    pub(crate) fn is_bounded(&self) -> bool {
-        self.protocol_version >= budget::SINCE_VERSION
+    /// Whether the protocol version in force includes this change.
+    pub(crate) fn has(&self, change: Change) -> bool {
+        change.is_in(self.protocol_version)
     }
 
     pub(crate) fn policy(&self) -> &Policy {
@@ -143,9 +144,9 @@ impl<'s> Scope<'s> {
         }
     }
 
-    /// As [`View::is_bounded`].
-    pub(crate) fn is_bounded(&self) -> bool {
-        self.view().is_bounded()
+    /// Whether the block's protocol version includes this change.
+    pub(crate) fn has(&self, change: Change) -> bool {
+        change.is_in(self.protocol_version)
     }
 
     /// Units of work that have been done so far.
@@ -351,7 +352,7 @@ impl<'s> Scope<'s> {
     fn write(&mut self, key: Vec<u8>, value: Option<Vec<u8>>) {
         self.meter
             .write(key.len() + value.as_ref().map_or(0, Vec::len));
-        if self.is_bounded() {
+        if self.has(Change::Indexes) {
             index::follow(self, &key, value.as_deref());
         }
         match value {

@@ -17,7 +17,7 @@ use crate::core::audience::{self, Reader};
 use crate::core::audit::Findings;
 use crate::core::keys::{CELLS, GROWING, ROOT};
 use crate::core::refuse::{invalid, unavailable};
-use crate::core::scope::Scope;
+use crate::core::scope::{Change, Scope};
 use crate::core::{digest, feature, tables};
 
 /// Rows of an older state that one block takes into the tree.
@@ -75,7 +75,7 @@ fn leaf(key_path: &[u8; 32], salt: &[u8; SALT_BYTES], value: &[u8]) -> Vec<u8> {
 
 /// Brings the tree in line with what the block has changed.
 pub(crate) fn follow(scope: &mut Scope<'_>) {
-    if scope.protocol_version() == 0 {
+    if !scope.has(Change::StateProofs) {
         return;
     }
     let changed = provables().flat_map(|one| scope.changed(one.table));

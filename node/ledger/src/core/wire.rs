@@ -13,13 +13,11 @@ mod schema;
 
 use std::fmt;
 
+use dctrl_proto::protocol_version::Change;
 use prost::Message;
 
 use reader::{DEPTH_MAX, Fault, Reader, WireType};
 use schema::{Field, Kind, Layout, SCHEMA};
-
-/// From this protocol version on, every damaged message is refused with the same sentence.
-const PLAIN_SINCE: u32 = 2;
 
 /// Why some bytes are not the expected message, in the words of one protocol version.
 #[derive(Debug)]
@@ -67,7 +65,7 @@ pub fn decode<M: Message + Default>(
     protocol_version: u32,
 ) -> Result<M, Malformed> {
     let stripped = known_fields(name, bytes, protocol_version).map_err(|detail| Malformed {
-        detail: (protocol_version < PLAIN_SINCE).then_some(detail),
+        detail: (!Change::PlainDecodingErrors.is_in(protocol_version)).then_some(detail),
     })?;
     M::decode(stripped.as_deref().unwrap_or(bytes)).map_err(|_| Malformed { detail: None })
 }

@@ -49,7 +49,7 @@ pub(crate) fn roles(roles: &[Role]) -> String {
 pub(crate) fn nearest_action(name: &str, protocol_version: u32) -> &'static str {
     let known = ACTIONS
         .iter()
-        .filter(|action| action.since_rules <= protocol_version);
+        .filter(|action| action.is_in(protocol_version));
     let ranked = known.map(|action| (edits(name, action.name), action.name));
     ranked.min().map_or("", |(_, nearest)| nearest)
 }

@@ -9,7 +9,6 @@
 pub(crate) mod quota;
 
 use dctrl_proto::action::Role;
-use dctrl_proto::consent::SINCE_VERSION;
 use dctrl_proto::v1::{Member, MemberId, Site, SiteId};
 
 use crate::StateRead;
@@ -17,7 +16,7 @@ use crate::core::caller::{Caller, has_role};
 use crate::core::feature::Feature;
 use crate::core::keys::text;
 use crate::core::migration::Migration;
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::core::tables;
 use crate::identity::members;
 use crate::identity::sites::{self, people};
@@ -66,14 +65,9 @@ static EXISTING_SITES: Migration = Migration {
     },
 };
 
-/// Whether the protocol version records who is responsible for what.
-pub(crate) fn is_tracked(view: &View<'_>) -> bool {
-    view.protocol_version >= SINCE_VERSION
-}
-
 /// Whether limits and consent apply. A sole operator could decide anything alone, and is not asked to.
 pub(crate) fn is_enforced(view: &View<'_>) -> bool {
-    is_tracked(view) && members::has_several_operators(view.state)
+    view.has(Change::ResponsibleOperators) && members::has_several_operators(view.state)
 }
 
 fn stored(state: &dyn StateRead, table: &[u8], id: &str) -> Option<MemberId> {
@@ -126,14 +120,14 @@ pub(crate) fn is_own(view: &View<'_>, caller: &Caller, site_id: &SiteId, member:
 
 /// Makes an operator responsible for a site without a parent.
 pub(crate) fn assign_site(scope: &mut Scope<'_>, site_id: &SiteId, operator_id: &MemberId) {
-    if is_tracked(&scope.view()) {
+    if scope.has(Change::ResponsibleOperators) {
         scope.put(text(SITES, site_id), &operator_id.to_string());
     }
 }
 
 /// Makes an operator responsible for a member, until that member gets a home.
 pub(crate) fn assign_member(scope: &mut Scope<'_>, member_id: &MemberId, operator_id: &MemberId) {
-    if is_tracked(&scope.view()) {
+    if scope.has(Change::ResponsibleOperators) {
         scope.put(text(MEMBERS, member_id), &operator_id.to_string());
     }
 }

@@ -28,7 +28,7 @@ use crate::core::genesis::{Problems, Unique};
 use crate::core::index::{Derived, Index};
 use crate::core::refuse::not_found;
 use crate::core::registry::action;
-use crate::core::scope::Scope;
+use crate::core::scope::{Change, Scope};
 use crate::core::{ids, tables};
 use crate::identity::machine_records;
 use crate::identity::responsibility::quota::Quota;
@@ -136,7 +136,7 @@ fn check(genesis: &Genesis, problems: &mut Problems) {
             problems.add("site.machines", at("machine_ids"), message);
         }
     }
-    if genesis.rules == 0 && !genesis.sites.is_empty() {
+    if !Change::Sites.is_in(genesis.rules) && !genesis.sites.is_empty() {
         problems.add("genesis.rules", "sites", "Sites need rules 1 or higher.");
     }
 }

@@ -26,7 +26,7 @@ use crate::core::keys::text;
 use crate::core::personal::PersonalTable;
 use crate::core::records::sources;
 use crate::core::registry::action;
-use crate::core::scope::Scope;
+use crate::core::scope::{Change, Scope};
 use crate::core::{receipts, tables};
 use crate::identity::persons::{self, custodians, holders};
 use crate::identity::{club_records, members, sites};
@@ -170,7 +170,7 @@ fn destroy(scope: &mut Scope<'_>, key: &TextKey) {
 
 /// Makes the custodians look at all keys and texts again.
 pub(crate) fn custody_changed(scope: &mut Scope<'_>) {
-    if scope.protocol_version() >= dctrl_proto::text::SINCE_VERSION {
+    if scope.has(Change::EncryptedTexts) {
         let height = scope.height();
         scope.put(CHANGED.to_vec(), &height);
         persons::wake_custodians(scope);

@@ -14,7 +14,6 @@ pub(crate) mod officers;
 pub(crate) mod query;
 mod turn;
 
-use dctrl_proto::action::Payload;
 use dctrl_proto::v1::{
     MailBounce, MailChoose, MailKind, MailNews, MailReport, MailResend, MailState, MailTake,
     MailTemplateSet, MemberId, MemberMail, Person, Refusal, SiteId,
@@ -27,7 +26,7 @@ use crate::core::migration::Migration;
 use crate::core::money::DAY_MS;
 use crate::core::refuse::not_found;
 use crate::core::registry::action;
-use crate::core::scope::Scope;
+use crate::core::scope::{Change, Scope};
 use crate::core::tables;
 use crate::identity::persons;
 
@@ -81,7 +80,7 @@ static OLD_NEWS: Migration = Migration {
 };
 
 fn keep_news(scope: &mut Scope<'_>, id: &str) {
-    if scope.protocol_version() >= dctrl_proto::text::SINCE_VERSION {
+    if scope.has(Change::Retention) {
         NEWS_ENDS.set(
             scope,
             id,
@@ -119,9 +118,7 @@ pub(crate) fn enqueue(
     kind: MailKind,
     about: &str,
 ) -> u64 {
-    if scope.protocol_version() < kind.since_version()
-        || !persons::person(scope, member_id).gets(kind)
-    {
+    if !scope.has(kind.since()) || !persons::person(scope, member_id).gets(kind) {
         return 0;
     }
     let (id, time_ms) = (
@@ -148,7 +145,7 @@ fn start(scope: &mut Scope<'_>, mut email: MemberMail) {
     email.set_state(MailState::Waiting);
     email.due_ms = turn::after_quiet(scope, &email, scope.time_ms());
     save(scope, &email);
-    let is_patient = email.kind() == MailKind::News && can_resend(scope);
+    let is_patient = email.kind() == MailKind::News && scope.has(Change::EmailResend);
     ends_after(
         scope,
         email.id,
@@ -158,10 +155,6 @@ fn start(scope: &mut Scope<'_>, mut email: MemberMail) {
             TRIED_MS_MAX
         },
     );
-}
-
-fn can_resend(scope: &Scope<'_>) -> bool {
-    scope.protocol_version() >= MailResend::ACTION.since_rules
 }
 
 /// At the end of a day, so that one block serves all.
@@ -177,7 +170,7 @@ pub(crate) fn waits(state: &dyn StateRead, id: u64) -> bool {
 /// An email that has not gone out is not owed any more. One that has failed cannot be sent again.
 pub(crate) fn withdraw(scope: &mut Scope<'_>, id: u64) {
     let has_failed = || find(scope, id).is_ok_and(|email| email.state() == MailState::Failed);
-    if waits(scope, id) || (can_resend(scope) && has_failed()) {
+    if waits(scope, id) || (scope.has(Change::EmailResend) && has_failed()) {
         remove(scope, id);
         ENDS.set(scope, &id.to_string(), None);
     }

@@ -20,7 +20,7 @@ use crate::core::keys::text;
 use crate::core::money::{self, SATS_MAX};
 use crate::core::refuse::{ensure, exhausted, invalid, unavailable};
 use crate::core::registry::action;
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::core::{ids, migration, tables};
 use crate::identity::{members, responsibility};
 use crate::money::books;
@@ -137,7 +137,7 @@ pub(crate) fn set_limit(scope: &mut Scope<'_>, operator_id: &MemberId, sats: Sat
 /// Makes an operator's limit at least this high.
 pub(crate) fn raise_limit(scope: &mut Scope<'_>, operator_id: &MemberId, sats: Sats) {
     let view = scope.view();
-    if responsibility::is_tracked(&view) && of(&view, operator_id).limit_sats < Some(sats) {
+    if view.has(Change::OperatorDebts) && of(&view, operator_id).limit_sats < Some(sats) {
         set_limit(scope, operator_id, sats);
     }
 }

@@ -21,7 +21,7 @@ use crate::core::keys::text;
 use crate::core::personal::{PersonalTable, TextUse, VisitText};
 use crate::core::records::{RecordEvent, Source};
 use crate::core::registry::action;
-use crate::core::scope::Scope;
+use crate::core::scope::{Change, Scope};
 use crate::core::tables;
 use crate::identity::{club_records, machine_records, sites};
 use crate::vending::catalogue;
@@ -135,7 +135,7 @@ pub(crate) fn posted(
 /// That waits for the end of the block, and for room in it. Before protocol version 2 it waited
 /// only if a program has a say.
 fn post_at(scope: &mut Scope<'_>, machine: &Machine) {
-    if scope.is_bounded() || rule::sets_prices(scope, machine) {
+    if scope.has(Change::DeferredWork) || rule::sets_prices(scope, machine) {
         due::mark(scope, &machine.id);
     } else {
         post_by(scope, machine, None);

@@ -14,7 +14,7 @@ use dctrl_import::{
     },
 };
 use dctrl_proto::{
-    bank::SINCE_VERSION,
+    protocol_version::Change,
     site::Permission,
     v1::{
         BankBook, BankColumns, BankColumnsSet, BankImport, BankReply, BankUndo, DirectDebit,
@@ -303,7 +303,8 @@ pub(super) async fn book(admin: Admin, posted: PostedForm) -> Result<Plan, Refus
         &options,
         &known.columns,
     );
-    if let Some(action) = remember.filter(|_| matched.protocol_version >= SINCE_VERSION) {
+    if let Some(action) = remember.filter(|_| Change::BankBookings.is_in(matched.protocol_version))
+    {
         plan.add(&action);
     }
     let rest = match matched.review.complete_until() {

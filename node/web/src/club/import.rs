@@ -13,6 +13,7 @@ use dctrl_import::{
     members,
 };
 use dctrl_proto::{
+    protocol_version::Change,
     site::Permission,
     v1::{MemberId, MembershipSet, MembershipView, Refusal},
 };
@@ -105,7 +106,7 @@ async fn rows(
             extras.free_ids.insert(id);
         }
     }
-    let can_undo = admin.own_status().await?.rules >= undo::SINCE_VERSION;
+    let can_undo = Change::ImportUndo.is_in(admin.own_status().await?.rules);
     let chosen = |name| Some(params.text(name).to_owned()).filter(|it| !it.is_empty());
     let importer = Importer {
         club,

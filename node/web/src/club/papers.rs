@@ -4,6 +4,7 @@
 use axum::{extract::Path, response::Response};
 use dctrl_documents::{Issuer, annual::AnnualReport, books::Year, debit, invoice};
 use dctrl_proto::{
+    protocol_version::Change,
     site::Permission,
     v1::{
         AccountList, BankReply, ClubReply, DuesInvoice, DuesState, GetBankRequest, GetClubRequest,
@@ -201,7 +202,7 @@ pub(super) async fn of_year(admin: Admin) -> Result<Response, ErrorPage> {
 /// The button that opens the club's details, for those who may change them.
 pub(super) async fn details_form(admin: &Admin) -> Result<Markup, Refusal> {
     if !admin.can(Permission::Cash)
-        || admin.own_status().await?.rules < dctrl_proto::bank::SINCE_VERSION
+        || !Change::InvoiceNumbers.is_in(admin.own_status().await?.rules)
     {
         return Ok(html! {});
     }

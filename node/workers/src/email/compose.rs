@@ -7,6 +7,7 @@ use dctrl_ledger::StateRead;
 use dctrl_ledger::personal::Viewer;
 use dctrl_ledger::query::{self, EmailContext};
 use dctrl_proto::email_template::message_id;
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::text::Encrypted;
 use dctrl_proto::v1::{
     Club, GetReportRequest, MailKind, MailTemplate, MemberId, MemberMail, MembershipView, Person,
@@ -137,7 +138,7 @@ fn written(
     }
     values.extend([("club", matter.name), ("what", what)]);
     // From protocol version 2 on, the address itself is enough to sign in.
-    let can_sign_in = matter.view.has_key || query::meta(state).rules >= 2;
+    let can_sign_in = matter.view.has_key || Change::EverydayKeys.is_in(query::meta(state).rules);
     Some(Draft {
         language: Language::current(),
         template: matter

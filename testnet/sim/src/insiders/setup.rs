@@ -5,6 +5,7 @@ use bitcoin::bech32::Hrp;
 use bitcoin::hex::DisplayHex;
 use dctrl_ledger::query;
 use dctrl_proto::action::Role;
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
     Copayer, Genesis, MoneyPolicy, PayoutRules, PayoutTier, Policy, Sats, SiteOwner,
@@ -129,7 +130,7 @@ pub(super) fn found(protocol_version: u32) -> Result<World> {
             json!({"machine_id": machine, "slot": "A1", "member_id": buyer, "from_tab": true});
         world.must(buyer, "vend.quote", &quote)?;
     }
-    if protocol_version >= dctrl_proto::account::SINCE_VERSION {
+    if Change::ClubAccounts.is_in(protocol_version) {
         world.open_accounts("olga", "north", "alice", 2_000)?;
         world.open_accounts("mallory", "south", "pupa", 100_000_000)?;
         world.open_fridge()?;

@@ -2,6 +2,7 @@
 
 use clap::{Args, Subcommand};
 use dctrl_proto::currency::decimals;
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{
     AccountConvert, AccountCorrect, AccountDeposit, AccountLimit, AccountList, AccountOpen,
     AccountPayDues, AccountPayShare, AccountTerms, AccountTermsSet, ListAccountsRequest, MemberId,
@@ -178,7 +179,7 @@ pub(crate) async fn all(
 
 /// A site's accounts for an import. Before protocol version 2 there are none.
 pub(crate) async fn if_any(context: &Context, site_id: &SiteId) -> Result<AccountList, Failure> {
-    if context.protocol_version().await? < dctrl_proto::account::SINCE_VERSION {
+    if !Change::ClubAccounts.is_in(context.protocol_version().await?) {
         return Ok(AccountList::default());
     }
     all(context, site_id, &MemberId::NONE).await

@@ -4,6 +4,7 @@ mod papers;
 
 use clap::{Args, Subcommand};
 use dctrl_proto::currency::decimals;
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{Club, ClubReply, ClubSet, DuesPlan, MemberId, SiteId};
 use dctrl_ui::table::Table;
 use dctrl_ui::{
@@ -149,7 +150,7 @@ pub(crate) async fn run(context: &mut Context, command: ClubCommand) -> Result<(
 async fn set(context: &mut Context, args: SetArgs) -> Result<(), Failure> {
     if args.retention_days.is_some() {
         context
-            .require_version(dctrl_proto::text::SINCE_VERSION, "--retention-days")
+            .require_version(Change::Retention, "--retention-days")
             .await?;
     }
     let before = match clubs::if_any(clubs::club(context, &args.site_id, &[]).await)? {

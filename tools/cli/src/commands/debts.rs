@@ -1,7 +1,7 @@
 //! `dctrl debts`
 
 use clap::Subcommand;
-use dctrl_proto::consent::SINCE_VERSION;
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{Cover, GetBalancesRequest, Sats};
 use dctrl_ui::features::cover;
 use dctrl_ui::table::Table;
@@ -25,7 +25,7 @@ pub async fn run(context: &mut Context, command: DebtsCommand) -> Result<(), Fai
     match command {
         DebtsCommand::List => {
             context
-                .require_version(SINCE_VERSION, "`debts list`")
+                .require_version(Change::OperatorDebts, "`debts list`")
                 .await?;
             let cover = load(context).await?.unwrap_or_default();
             context.out.show(&cover, human)

@@ -9,11 +9,11 @@ mod words;
 use std::path::PathBuf;
 
 use clap::{Args, Subcommand, ValueEnum};
-use dctrl_proto::consent::SINCE_VERSION;
 use dctrl_proto::v1::{DebtLimit, MemberRelease};
 use dctrl_proto::{
     genesis::cluster_id,
     proposal::decision_id,
+    protocol_version::Change,
     v1::{
         Decision, DecisionApprove, DecisionPropose, FederationPart, FederationPause,
         FederationResume, FederationRules, KeyRecovery, LightningTerms, MachineId, MemberChange,
@@ -431,7 +431,7 @@ pub(super) async fn propose(
     };
     if is_new {
         context
-            .require_version(SINCE_VERSION, "this decision")
+            .require_version(Change::OperatorDebts, "this decision")
             .await?;
     }
     if let Kind::Member(change) = &kind {

@@ -3,7 +3,7 @@
 use std::ops::ControlFlow;
 
 use clap::{Subcommand, ValueEnum};
-use dctrl_proto::consent::SINCE_VERSION;
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{
     GetVendRequest, MachineId, MemberId, Sats, Vend, VendQuote, VendReply, VendResolve, VendState,
 };
@@ -143,7 +143,7 @@ pub async fn run(context: &mut Context, command: VendCommand) -> Result<(), Fail
         } => {
             if max_price.is_some() {
                 let flag = "--max-price";
-                context.require_version(SINCE_VERSION, flag).await?;
+                context.require_version(Change::ClubAccounts, flag).await?;
             }
             let payload = VendQuote {
                 machine_id: machine,

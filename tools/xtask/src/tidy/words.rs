@@ -138,6 +138,15 @@ fn words(name: &str) -> Vec<String> {
     words.map(str::to_owned).collect()
 }
 
+/// A source without its comments and string literals, with each line where it was.
+pub(super) fn code(source: &str) -> String {
+    let kept = pieces(source).into_iter().map(|piece| match piece.kind {
+        Kind::Code => piece.text.to_owned(),
+        _ => "\n".repeat(piece.text.matches('\n').count()),
+    });
+    kept.collect()
+}
+
 /// Splits a source into comments, literals and code. A piece of code never spans lines.
 fn pieces(source: &str) -> Vec<Piece<'_>> {
     let (mut pieces, mut rest) = (Vec::new(), source);

@@ -1,6 +1,6 @@
 //! Describes operators' debts, and how far the wallet covers what the federation owes.
 
-use dctrl_proto::consent;
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{Cover, MemberId, OperatorDebt, Payout, PayoutFunds, Sats, SignedSats};
 
 use crate::format::money::sats;
@@ -106,7 +106,7 @@ pub fn unprotected(protocol_version: u32) -> String {
     t!(
         "cover-on-protocol-version-one",
         protocol_version = protocol_version,
-        since_version = consent::SINCE_VERSION
+        since_version = Change::OperatorDebts.version()
     )
 }
 

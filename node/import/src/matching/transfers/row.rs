@@ -3,8 +3,9 @@
 use std::collections::BTreeMap;
 
 use dctrl_proto::account::AMOUNT_MAX;
-use dctrl_proto::bank::{CHARGED_FEE_MAX, PARTS_MAX, SINCE_VERSION};
+use dctrl_proto::bank::{CHARGED_FEE_MAX, PARTS_MAX};
 use dctrl_proto::calendar::Day;
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{BankBook, BankBooking, BankPart, DebitItem, DuesTransfer, MemberId};
 use dctrl_ui::{features::dues, format::date, terminal::text::or_dash};
 
@@ -258,7 +259,7 @@ impl Booker<'_> {
             to_balance: share.to_balance,
             invoice_id: it
                 .returned_invoice(share)
-                .filter(|_| self.matcher.protocol_version >= SINCE_VERSION)
+                .filter(|_| Change::BankBookings.is_in(self.matcher.protocol_version))
                 .unwrap_or_default(),
         };
         Ok(it.shares.iter().map(part).collect())
@@ -294,10 +295,10 @@ impl Booker<'_> {
             now_ms,
             ..
         } = self.matcher;
-        if *protocol_version < SINCE_VERSION && (it.parts.len() > 1 || it.charge_fee) {
+        if !Change::BankBookings.is_in(*protocol_version) && (it.parts.len() > 1 || it.charge_fee) {
             return Err(t!("transfers-splitting-transfer-and-charging"));
         }
-        if *protocol_version >= SINCE_VERSION
+        if Change::BankBookings.is_in(*protocol_version)
             && it.booked_on > club.latest_booking_day(*now_ms).to_string()
         {
             return Err(t!("transfers-its-day-has-not"));
@@ -392,7 +393,7 @@ impl Booker<'_> {
     }
 
     fn step(&self, booking: BankBooking) -> Step {
-        if self.matcher.protocol_version >= SINCE_VERSION {
+        if Change::BankBookings.is_in(self.matcher.protocol_version) {
             return Step::Book(BankBook {
                 site_id: self.matcher.club.site_id.clone(),
                 booking: Some(booking),

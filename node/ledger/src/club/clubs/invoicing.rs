@@ -1,7 +1,7 @@
 //! What a club's invoices say about it, and their numbers.
 
 use dctrl_proto::action::Payload;
-use dctrl_proto::bank::{SINCE_VERSION, is_creditor_id};
+use dctrl_proto::bank::is_creditor_id;
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::{DuesInvoice, Invoicing, InvoicingSet, Refusal, SiteId};
 
@@ -10,7 +10,7 @@ use crate::core::caller::Caller;
 use crate::core::keys::text;
 use crate::core::refuse::{ensure, invalid};
 use crate::core::registry::Action;
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::core::{ids, recovery, tables};
 use crate::identity::club_records;
 use crate::identity::sites::rights;
@@ -34,7 +34,7 @@ pub(crate) fn find(state: &dyn StateRead, site_id: &SiteId, version: u32) -> Inv
 
 /// Gives a new invoice the club's next number, its tax and its details.
 pub(crate) fn stamp(scope: &mut Scope<'_>, invoice: &mut DuesInvoice, today: Day) {
-    if scope.protocol_version() < SINCE_VERSION {
+    if !scope.has(Change::InvoiceNumbers) {
         return;
     }
     let details = find(scope, &invoice.site_id, 0);

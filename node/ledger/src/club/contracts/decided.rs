@@ -15,7 +15,7 @@ use prost::Message;
 use crate::StateRead;
 use crate::club::contracts::{self, keys, review};
 use crate::core::refuse::{ensure, precond};
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::core::tables;
 use crate::core::wording::quoted;
 use crate::identity::club_records;
@@ -23,7 +23,7 @@ use crate::money::payouts::{shares, splits};
 
 /// Once, with the first block whose protocol version knows contracts.
 pub(super) fn adopt(scope: &mut Scope<'_>) {
-    if scope.protocol_version() > 0
+    if scope.has(Change::Contracts)
         && !shares::rows(scope.view().genesis).is_empty()
         && !splits::are_adopted(scope)
     {

@@ -18,7 +18,7 @@ use crate::core::audit::Findings;
 use crate::core::deadlines::Queue;
 use crate::core::keys::{SUSPENDED_BY, text};
 use crate::core::money::HOUR_MS;
-use crate::core::scope::Scope;
+use crate::core::scope::{Change, Scope};
 use crate::core::tables;
 use crate::identity::machine_records::{self, DOORS};
 use crate::identity::{club_records, members, responsibility, sites};
@@ -324,9 +324,30 @@ pub(super) fn conclude(scope: &mut Scope<'_>) {
     if scope.scan(DOORS, None, 1).is_empty() {
         return;
     }
-    if scope.is_bounded() {
+    if scope.has(Change::DeferredWork) {
         return reviews::conclude(scope);
     }
+    legacy_conclude(scope);
+}
+
+/// Each list has exactly the fobs that an access request would let in.
+pub(super) fn audit(state: &dyn StateRead, found: &mut Findings) {
+    if !reviews::are_done(state) {
+        return;
+    }
+    for at in doors::all(state) {
+        let right = all_fobs(state)
+            .into_iter()
+            .filter_map(|id| Some((pass(&at.door, &id), entry(state, &at, &id)?)));
+        let is_right = right.eq(tables::walk(state, &pass(&at.door, &[])));
+        found.expect(is_right, || {
+            format!("The list of door {} is wrong.", at.machine.id)
+        });
+    }
+}
+
+/// Before [`Change::DeferredWork`], a block updated all lists at once.
+fn legacy_conclude(scope: &mut Scope<'_>) {
     let theirs = members_in_doubt(scope).into_iter();
     let fobs = theirs
         .flat_map(|id| fobs::of(scope, &id))
@@ -347,21 +368,5 @@ pub(super) fn conclude(scope: &mut Scope<'_>) {
     }
     for door in due_for_renewal(scope) {
         sign(scope, door);
-    }
-}
-
-/// Each list has exactly the fobs that an access request would let in.
-pub(super) fn audit(state: &dyn StateRead, found: &mut Findings) {
-    if !reviews::are_done(state) {
-        return;
-    }
-    for at in doors::all(state) {
-        let right = all_fobs(state)
-            .into_iter()
-            .filter_map(|id| Some((pass(&at.door, &id), entry(state, &at, &id)?)));
-        let is_right = right.eq(tables::walk(state, &pass(&at.door, &[])));
-        found.expect(is_right, || {
-            format!("The list of door {} is wrong.", at.machine.id)
-        });
     }
 }

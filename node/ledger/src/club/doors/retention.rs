@@ -1,6 +1,5 @@
 //! Removes access log entries after the club's retention time, and those of erased members.
 
-use dctrl_proto::text;
 use dctrl_proto::v1::{Fob, MachineId, Passage, SiteId};
 
 use super::access_log::LOG;
@@ -10,7 +9,7 @@ use crate::core::deadlines::Queue;
 use crate::core::migration::Migration;
 use crate::core::money::{DAY_MS, HOUR_MS};
 use crate::core::personal::PersonalTable;
-use crate::core::scope::Scope;
+use crate::core::scope::{Change, Scope};
 use crate::core::tables;
 use crate::identity::{club_records, machine_records};
 
@@ -78,7 +77,7 @@ fn ends_ms(entry: &Passage, retention_ms: u64) -> u64 {
 
 /// Called before an entry is added: schedules its expiry, and removes the entry that makes room.
 pub(super) fn before_adding(scope: &mut Scope<'_>, entry: &Passage) {
-    if scope.protocol_version() < text::SINCE_VERSION {
+    if !scope.has(Change::Retention) {
         return;
     }
     let oldest = entry.number.checked_sub(LOG.rows_max);

@@ -1,6 +1,6 @@
 //! Dues in the club's own books: what was paid in its currency, and invoices that take no bitcoin.
 
-use dctrl_proto::account::{SINCE_VERSION, books, named};
+use dctrl_proto::account::{books, named};
 use dctrl_proto::currency::decimals;
 use dctrl_proto::v1::{
     AccountTerms, Club, DuesInvoice, DuesState, EntryKind, MemberId, Membership, SiteEntry,
@@ -8,7 +8,7 @@ use dctrl_proto::v1::{
 
 use super::{File, day, money};
 use crate::StateRead;
-use crate::core::scope::Scope;
+use crate::core::scope::{Change, Scope};
 use crate::money::accounts::{self, journal};
 
 /// The terms of the accounts that can pay a club's dues: the club's own, in its currency.
@@ -35,7 +35,7 @@ fn about(invoice: &DuesInvoice, kind: EntryKind) -> SiteEntry {
 }
 
 fn post(scope: &mut Scope<'_>, entry: SiteEntry) {
-    if scope.protocol_version() >= SINCE_VERSION && !entry.currency.is_empty() {
+    if scope.has(Change::ClubAccounts) && !entry.currency.is_empty() {
         journal::post(scope, entry);
     }
 }
@@ -86,7 +86,7 @@ pub(super) fn received(scope: &mut Scope<'_>, file: &File, reference: &str, amou
 /// What the club has received pays an invoice, or no longer does if `amount` is negative. An invoice
 /// with sats is owed in the federation's books, so here only its payment counts as income.
 pub(super) fn applied(scope: &mut Scope<'_>, invoice: &DuesInvoice, amount: i64, booked_on: &str) {
-    if scope.protocol_version() < SINCE_VERSION {
+    if !scope.has(Change::ClubAccounts) {
         return;
     }
     let [credit, owed] =

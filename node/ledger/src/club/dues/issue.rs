@@ -11,7 +11,7 @@ use super::{File, day, in_currency, invoices, money};
 use crate::StateRead;
 use crate::club::{clubs, contracts};
 use crate::core::refuse::precond;
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::core::tables;
 use crate::identity::club_records;
 use crate::money::exchange_rates::rates;
@@ -189,7 +189,7 @@ fn send(scope: &mut Scope<'_>, file: &mut File, mut invoice: DuesInvoice) {
     invoice.due_on = file.today.plus(file.club.notice_days).to_string();
     invoice.pay_by.clone_from(&invoice.due_on);
     clubs::invoicing::stamp(scope, &mut invoice, file.today);
-    if invoice.takes_bitcoin() && scope.protocol_version() >= 2 {
+    if invoice.takes_bitcoin() && scope.has(Change::SharedInvoiceAddress) {
         invoice.address.clone_from(&file.address);
     }
     bill(scope, &mut invoice);

@@ -3,14 +3,14 @@
 //! Bitcoin for dues lies in an account apart from the tab: a club sets its own prices, so it takes
 //! only what a member has given for dues.
 
-use dctrl_proto::bank::{REOPENED_MAX, SINCE_VERSION};
+use dctrl_proto::bank::REOPENED_MAX;
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::{DuesInvoice, DuesState, MailKind, MemberId, Membership, Sats};
 
 use super::{File, in_currency, invoices};
 use crate::StateRead;
 use crate::club::dues;
-use crate::core::scope::Scope;
+use crate::core::scope::{Change, Scope};
 use crate::jobs::email;
 use crate::money::books;
 use crate::money::payouts::shares;
@@ -163,7 +163,7 @@ pub(super) fn transfer(
 fn paid(scope: &mut Scope<'_>, invoice: &mut DuesInvoice, cause: &str, today: Day) {
     let state = match invoice.state() {
         _ if !invoice.is_open() => {
-            if scope.protocol_version() >= SINCE_VERSION && invoice.paid_on.is_empty() {
+            if scope.has(Change::BankBookings) && invoice.paid_on.is_empty() {
                 invoice.paid_on = today.to_string();
             }
             invoices::write(scope, invoice, MailKind::Receipt, today);

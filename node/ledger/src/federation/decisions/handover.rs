@@ -5,7 +5,7 @@ use dctrl_proto::v1::{Machine, Refusal, Site, SiteId, SiteOwner};
 
 use crate::club::contracts::{decided, reach};
 use crate::core::refuse::{ensure, invalid, precond};
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::core::{ids, tables};
 use crate::identity::sites::{self, people, rights};
 use crate::identity::{machine_records, members, responsibility};
@@ -44,7 +44,7 @@ pub(super) fn check(view: &View<'_>, owner: &SiteOwner) -> Result<(), Refusal> {
 
 /// No majority takes a site or a machine out of the reach of a signed contract.
 fn require_contracts_kept(view: &View<'_>, owner: &SiteOwner) -> Result<(), Refusal> {
-    if !responsibility::is_tracked(view) {
+    if !view.has(Change::ContractsBindBelow) {
         return Ok(());
     }
     let machines = owner

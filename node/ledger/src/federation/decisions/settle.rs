@@ -7,12 +7,12 @@ use super::open::{self, of, recovers};
 use super::operators::Operators;
 use super::{effect, keys};
 use crate::core::money::DAY_MS;
-use crate::core::scope::Scope;
+use crate::core::scope::{Change, Scope};
 use crate::identity::members::limits;
 
 /// Reviews open decisions, the oldest first. What one changes counts for the next.
 pub(super) fn settle(scope: &mut Scope<'_>) {
-    if scope.is_bounded() && !has_news(scope) {
+    if scope.has(Change::PromptDecisions) && !has_news(scope) {
         return;
     }
     loop {
@@ -30,7 +30,7 @@ pub(super) fn settle(scope: &mut Scope<'_>) {
         }
         // With other operators, an older decision may have its majority now. Before protocol
         // version 2, that showed in the next block.
-        if !scope.is_bounded() || operators == first {
+        if !scope.has(Change::PromptDecisions) || operators == first {
             return;
         }
     }

@@ -19,7 +19,7 @@ use crate::identity::{members, responsibility};
 const PROPOSAL_MS: u64 = 7 * DAY_MS;
 
 /// A change that a guard has let pass.
-pub(crate) struct Change {
+pub(crate) struct Update {
     /// The record from now on.
     member: Member,
     /// The rest of what was asked for.
@@ -59,7 +59,7 @@ fn alone(view: &View<'_>, caller: &Caller, before: Option<&Member>, wanted: &Mem
     }
 }
 
-impl Change {
+impl Update {
     pub(super) fn new(
         view: &View<'_>,
         caller: &Caller,

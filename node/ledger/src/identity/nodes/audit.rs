@@ -6,14 +6,14 @@ use dctrl_proto::proposal::proposal_digest;
 use dctrl_proto::v1::{LedgerMeta, NodeProposal, NodeRoster, Refusal, RosterChange, RosterNode};
 
 use crate::StateRead;
-use crate::core::audit::{Change, Findings, Sums};
+use crate::core::audit::{ChangedRow, Findings, Sums};
 use crate::core::caller::{Principal, keys_of_nodes};
 use crate::core::votes::quorum_of;
 use crate::core::{protocol_version, tables};
 use crate::identity::nodes::{self, change, keys, standbys};
 
 /// Checks a roster that a block makes.
-pub(super) fn check_invariants(change: &Change<'_>, _: &mut Sums) {
+pub(super) fn check_invariants(change: &ChangedRow<'_>, _: &mut Sums) {
     if change.is_of(keys::ROSTERS)
         && let Some(roster) = change.now()
     {

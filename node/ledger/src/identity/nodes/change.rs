@@ -1,9 +1,10 @@
 //! What a change makes of a list of nodes. No state is read here.
 
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::node_change::Kind;
 use dctrl_proto::v1::{NodeChange, NodeReincarnate, Recovery, Refusal, RosterNode};
 
-use dctrl_proto::roster::{STANDBYS_SINCE_VERSION, VOTERS_MIN};
+use dctrl_proto::roster::VOTERS_MIN;
 
 use super::check::{self, unique};
 use super::{FIRST_INCARNATION, NODES_MAX, position, row, voters};
@@ -29,7 +30,7 @@ pub(crate) fn applied_to(
             seat: free_seat,
             incarnation: FIRST_INCARNATION,
             instance: 0,
-            is_standby: protocol_version >= STANDBYS_SINCE_VERSION,
+            is_standby: Change::Standbys.is_in(protocol_version),
             operator: add.operator.clone(),
         }),
         Kind::Remove(remove) => {
@@ -141,7 +142,7 @@ pub(crate) fn require_enough(
     force: bool,
     protocol_version: u32,
 ) -> Result<(), Refusal> {
-    let (next, has_standbys) = (voters(next), protocol_version >= STANDBYS_SINCE_VERSION);
+    let (next, has_standbys) = (voters(next), Change::Standbys.is_in(protocol_version));
     let stays = |one: &&RosterNode| before.iter().any(|old| old.seat == one.seat);
     let stay = next.iter().filter(stays).count();
     let quorum = quorum_of(next.len());

@@ -11,9 +11,9 @@ use crate::StateRead;
 use crate::core::audit::Findings;
 use crate::core::keys::text;
 use crate::core::refuse::{ensure, exhausted};
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::core::tables;
-use crate::identity::responsibility::{is_enforced, is_tracked};
+use crate::identity::responsibility::is_enforced;
 
 /// By kind and id: the operator's id.
 const ITEMS: &[u8] = b"quota-item/";
@@ -44,7 +44,8 @@ impl Quota {
 
     /// Refuses one more for an operator who has as many as one may.
     pub(crate) fn require(&self, view: &View<'_>, operator_id: &MemberId) -> Result<(), Refusal> {
-        let is_full = is_tracked(view) && self.count(view.state, operator_id) >= self.max;
+        let is_full =
+            view.has(Change::OperatorQuotas) && self.count(view.state, operator_id) >= self.max;
         ensure(
             !is_full || !(self.binds_sole_operator || is_enforced(view)),
             || {
@@ -57,7 +58,7 @@ impl Quota {
 
     /// Counts the thing with this id, unless it is counted already.
     pub(crate) fn take(&self, scope: &mut Scope<'_>, id: &str, operator_id: &MemberId) {
-        if is_tracked(&scope.view()) && scope.get(&self.key(ITEMS, id)).is_none() {
+        if scope.has(Change::OperatorQuotas) && scope.get(&self.key(ITEMS, id)).is_none() {
             scope.put(self.key(ITEMS, id), &operator_id.to_string());
             let count = self.count(scope, operator_id) + 1;
             scope.put(self.key(COUNTS, operator_id), &count);

@@ -7,7 +7,7 @@ use crate::StateRead;
 use crate::core::audit::Findings;
 use crate::core::index::Index;
 use crate::core::refuse::{denied, ensure, exhausted, invalid, precond};
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::core::{feature, tables};
 use crate::identity::members::suspension;
 use crate::identity::sites::{self, keys, records};
@@ -145,7 +145,7 @@ pub(crate) fn reduce(
 
 /// A membership has ended, and with it the member's offices at the club's site and below it.
 pub(crate) fn end_offices(scope: &mut Scope<'_>, site_id: &SiteId, member_id: &MemberId) {
-    if responsibility::is_tracked(&scope.view()) {
+    if scope.has(Change::RolesEndWithMembership) {
         reduce(scope, member_id, |state, row| {
             let has_office = row.roles.iter().any(|role| is_admin_role(role));
             (has_office && sites::is_within(state, &row.site_id, site_id))
@@ -159,7 +159,7 @@ pub(crate) fn end_offices(scope: &mut Scope<'_>, site_id: &SiteId, member_id: &M
 pub(crate) fn require_keeps_responsible(view: &View<'_>, row: &SiteMember) -> Result<(), Refusal> {
     let (state, site_id, id) = (view.state, &row.site_id, &row.member_id);
     let is_ousted = !is_operator(row)
-        && responsibility::is_tracked(view)
+        && view.has(Change::ResponsibleOperators)
         && responsibility::for_site(state, site_id) == id
         && is_operator(&find(state, site_id, id))
         && sites::find(state, site_id).is_some_and(|site| site.parent.is_empty());
@@ -220,7 +220,7 @@ pub(super) fn keep(scope: &mut Scope<'_>, row: &SiteMember) {
 pub(crate) fn save(scope: &mut Scope<'_>, row: SiteMember) {
     keep(scope, &row);
     scope.emit_record(records::roles(row.clone()));
-    if !row.home || !responsibility::is_tracked(&scope.view()) {
+    if !row.home || !scope.has(Change::ResponsibleOperators) {
         return;
     }
     if row.roles.is_empty() {

@@ -9,8 +9,7 @@ use dctrl_proto::v1::{Machine, MachineId, MemberId, Refusal, Site, SiteId};
 use crate::StateRead;
 use crate::core::caller::Caller;
 use crate::core::refuse::{denied, ensure};
-use crate::core::registry::ASSISTING_SINCE_VERSION;
-use crate::core::scope::View;
+use crate::core::scope::{Change, View};
 use crate::identity::members::suspension;
 use crate::identity::sites::{self, lineage, people};
 use crate::identity::{foreign_members, machine_records, members};
@@ -59,7 +58,7 @@ pub(crate) fn holders(
     site_id: &SiteId,
     permission: Permission,
 ) -> BTreeSet<MemberId> {
-    let count = if view.is_bounded() {
+    let count = if view.has(Change::WorkLimits) {
         NOTIFIED_MAX
     } else {
         usize::MAX
@@ -254,7 +253,7 @@ pub(crate) fn may_assist(
     member_id: &MemberId,
 ) -> bool {
     let state = view.state;
-    view.protocol_version >= ASSISTING_SINCE_VERSION
+    view.has(Change::StaffAssist)
         && caller.require_active().is_ok()
         && require_admin_key(state, caller, site_id, permission).is_ok()
         && (caller.member_id().is_ok_and(|own| own == member_id) || is_ordinary(state, member_id))

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use dctrl_proto::v1::{Account, JournalEntry, SignedSats};
 
 use crate::StateRead;
-use crate::core::audit::{Change, Findings, Sums};
+use crate::core::audit::{ChangedRow, Findings, Sums};
 use crate::core::tables;
 use crate::money::books::{self, keys};
 use crate::money::tabs;
@@ -14,7 +14,7 @@ use crate::money::tabs;
 ///
 /// # Panics
 /// When an account is where it cannot be.
-pub(super) fn check_invariants(change: &Change<'_>, sums: &mut Sums) {
+pub(super) fn check_invariants(change: &ChangedRow<'_>, sums: &mut Sums) {
     if change.is_of(keys::ACCOUNTS) {
         let balance =
             |account: Option<Account>| account.map_or(SignedSats::ZERO, |one| one.balance_sats);

@@ -7,13 +7,13 @@ use dctrl_proto::v1::PaymentState::{Confirmed, Reported, Seen};
 
 use super::account;
 use crate::StateRead;
-use crate::core::audit::{Change, Findings, Sums};
+use crate::core::audit::{ChangedRow, Findings, Sums};
 use crate::core::tables;
 use crate::identity::nodes;
 use crate::money::payments::keys;
 
 /// Checks a payment that a block has changed.
-pub(super) fn check_invariants(change: &Change<'_>, sums: &mut Sums) {
+pub(super) fn check_invariants(change: &ChangedRow<'_>, sums: &mut Sums) {
     if change.is_of(keys::PAYMENTS)
         && let Some(now) = change.now()
     {

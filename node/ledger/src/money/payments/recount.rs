@@ -7,7 +7,7 @@ use dctrl_proto::v1::{Outpoint, PaymentState};
 
 use super::{conclude, find, keys};
 use crate::core::deadlines::Queue;
-use crate::core::scope::Scope;
+use crate::core::scope::{Change, Scope};
 use crate::core::{sweep, tables};
 
 const RECOUNTS: &[u8] = b"payment-recount/";
@@ -25,14 +25,12 @@ pub(super) static QUEUE: Queue = Queue {
 
 /// Recounts the payments that a table of outpoints lists.
 pub(super) fn all(scope: &mut Scope<'_>, table: &[u8]) {
-    if scope.is_bounded() {
-        let table = String::from_utf8_lossy(table);
-        sweep::rewind(scope, &QUEUE, &table);
-        return (QUEUE.fire)(scope, &table);
+    if !scope.has(Change::DeferredWork) {
+        return legacy_recount(scope, table);
     }
-    for (key, value) in tables::walk(scope, table).collect::<Vec<_>>() {
-        recount(scope, &key, &value);
-    }
+    let table = String::from_utf8_lossy(table);
+    sweep::rewind(scope, &QUEUE, &table);
+    (QUEUE.fire)(scope, &table);
 }
 
 fn recount(scope: &mut Scope<'_>, key: &[u8], value: &[u8]) {
@@ -42,7 +40,7 @@ fn recount(scope: &mut Scope<'_>, key: &[u8], value: &[u8]) {
     let is_reported = payment
         .iter()
         .any(|one| one.state() == PaymentState::Reported);
-    if scope.is_bounded() && key.starts_with(keys::REPORTED) && !is_reported {
+    if scope.has(Change::DeferredWork) && key.starts_with(keys::REPORTED) && !is_reported {
         return scope.delete(key.to_vec());
     }
     let payment = payment.expect("an indexed payment is there");
@@ -55,4 +53,11 @@ fn recount(scope: &mut Scope<'_>, key: &[u8], value: &[u8]) {
         }
     }
     conclude(scope, payment);
+}
+
+/// Before [`Change::DeferredWork`], one block recounted all payments.
+fn legacy_recount(scope: &mut Scope<'_>, table: &[u8]) {
+    for (key, value) in tables::walk(scope, table).collect::<Vec<_>>() {
+        recount(scope, &key, &value);
+    }
 }

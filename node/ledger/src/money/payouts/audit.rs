@@ -5,13 +5,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use dctrl_proto::v1::{Payout, PayoutRecipient, PayoutState, Sats, SignedSats};
 
 use crate::StateRead;
-use crate::core::audit::{Change, Findings, Sums};
+use crate::core::audit::{ChangedRow, Findings, Sums};
 use crate::core::tables;
 use crate::money::books;
 use crate::money::payouts::keys;
 
 /// Checks a payout that a block has changed.
-pub(super) fn check_invariants(change: &Change<'_>, sums: &mut Sums) {
+pub(super) fn check_invariants(change: &ChangedRow<'_>, sums: &mut Sums) {
     if change.is_of(keys::PAYOUTS)
         && let Some(now) = change.now()
     {

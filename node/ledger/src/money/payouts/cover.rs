@@ -21,7 +21,7 @@ use super::source::Source;
 use crate::StateRead;
 use crate::core::index::Total;
 use crate::core::refuse::{ensure, precond};
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::core::{feature, migration, tables};
 use crate::identity::sites::people;
 use crate::identity::{members, responsibility};
@@ -80,7 +80,7 @@ fn figures(state: &dyn StateRead) -> Cover {
 pub fn cover(state: &dyn StateRead) -> Option<Cover> {
     let scope = Scope::present(state);
     let view = scope.view();
-    responsibility::is_tracked(&view).then(|| Cover {
+    view.has(Change::PayoutCover).then(|| Cover {
         debts: debts::query::all(&view),
         limited: responsibility::is_enforced(&view),
         upgrading: migration::are_running(state),
@@ -116,7 +116,7 @@ pub(crate) fn require_cover(
             precond("payout.liabilities", message)
         })?;
     }
-    if !responsibility::is_tracked(view) {
+    if !view.has(Change::PayoutCover) {
         return Ok(None);
     }
     debts::require_known(view)?;

@@ -9,7 +9,7 @@ use dctrl_proto::v1::{Outpoint, Payment, Refusal, Sats};
 use super::{keys, rules::rules};
 use crate::StateRead;
 use crate::core::refuse::{ensure, precond};
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::core::tables;
 use crate::money::{payments, wallet};
 
@@ -21,7 +21,7 @@ const COINS_READ_MAX: usize = 200;
 /// A payment is about to become a coin.
 pub(super) fn note(scope: &mut Scope<'_>, payment: &Payment) {
     let outpoint = payments::outpoint_of(payment);
-    if scope.is_bounded()
+    if scope.has(Change::OptionalWallet)
         && wallet::is_retired(scope, payment.address_index)
         && scope.get(&keys::coin(outpoint)).is_none()
     {
@@ -31,7 +31,7 @@ pub(super) fn note(scope: &mut Scope<'_>, payment: &Payment) {
 
 /// A coin is spent or gone.
 pub(super) fn forget(scope: &mut Scope<'_>, outpoint: &Outpoint) {
-    if scope.is_bounded() && scope.get(&keys::late_coin(outpoint)).is_some() {
+    if scope.has(Change::OptionalWallet) && scope.get(&keys::late_coin(outpoint)).is_some() {
         scope.delete(keys::late_coin(outpoint));
     }
 }

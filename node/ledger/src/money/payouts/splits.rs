@@ -6,9 +6,9 @@ use dctrl_proto::v1::{ContractSplit, Share, SiteId};
 
 use crate::StateRead;
 use crate::core::keys::text;
-use crate::core::scope::View;
+use crate::core::scope::{Change, View};
 use crate::core::tables;
-use crate::identity::{responsibility, sites};
+use crate::identity::sites;
 
 pub(crate) const SPLITS: &[u8] = b"contract-split/";
 
@@ -26,7 +26,7 @@ pub(crate) fn of(view: &View<'_>, site_id: &SiteId) -> Option<(ContractSplit, Si
     let above = || {
         let mut all = sites::lineage(view.state, site_id).skip(1);
         let nearest = all.find_map(|site| Some((at(&site.id)?, site.id)));
-        nearest.filter(|_| responsibility::is_tracked(view))
+        nearest.filter(|_| view.has(Change::ContractsBindBelow))
     };
     (at(site_id).map(|split| (split, site_id.clone())))
         .or_else(above)

@@ -8,7 +8,7 @@ use prost::Message;
 
 use crate::core::money::DAY_MS;
 use crate::core::refuse::{denied, ensure};
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::core::tables;
 use crate::identity::{responsibility, sites};
 use crate::money::debts::settle;
@@ -67,7 +67,7 @@ pub(super) fn require(
 /// The member asks for so much, in the place of what was payable.
 pub(super) fn request(scope: &mut Scope<'_>, member_id: &MemberId, by: &MemberId, sats: Sats) {
     let until_ms = scope.time_ms() + DAY_MS;
-    let asked = if responsibility::is_tracked(&scope.view()) {
+    let asked = if scope.has(Change::OperatorDebts) {
         sats.0
     } else {
         0

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use dctrl_proto::v1::{BasketLine, MachineId, Slot, Vend};
 
 use crate::StateRead;
-use crate::core::audit::{Change, Findings, Sums};
+use crate::core::audit::{ChangedRow, Findings, Sums};
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::money::vend_records;
@@ -95,7 +95,7 @@ fn change(scope: &mut Scope<'_>, vend: &Vend, change: impl FnOnce(&mut Slot)) {
 }
 
 /// Checks a slot that a block has changed.
-pub(super) fn check_invariants(change: &Change<'_>, _: &mut Sums) {
+pub(super) fn check_invariants(change: &ChangedRow<'_>, _: &mut Sums) {
     if change.is_of(keys::SLOTS)
         && let Some(slot) = change.now::<Slot>()
     {

@@ -8,7 +8,7 @@ use crate::StateRead;
 use crate::core::caller::Caller;
 use crate::core::feature;
 use crate::core::refuse::precond;
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::core::spent::Cap;
 use crate::identity::members::{self, suspension};
 use crate::identity::sites::people;
@@ -19,7 +19,6 @@ const HOUR_MS: u64 = 60 * 60 * 1000;
 /// How long a top-up can be paid, from protocol version 2 on. It reserves nothing, and Muun refuses
 /// larger invoices that have less than an hour left.
 const LIFE_MS: u64 = 2 * HOUR_MS;
-const LONG_LIFE_SINCE: u32 = 2;
 
 /// A limit that counts invoices, not satoshi.
 pub(super) const fn invoices_per_hour(count: u64) -> Cap {
@@ -65,7 +64,7 @@ pub(super) fn plan(
             precond("lightning.room", message)
         })?;
     let life_ms = match u64::from(view.policy().quote_ms) {
-        quote_ms if view.protocol_version >= LONG_LIFE_SINCE => quote_ms.max(LIFE_MS),
+        quote_ms if view.has(Change::LongerTopUps) => quote_ms.max(LIFE_MS),
         quote_ms => quote_ms,
     };
     Ok(LightningInvoice {

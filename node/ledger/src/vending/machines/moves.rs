@@ -9,14 +9,14 @@ use dctrl_proto::v1::{Machine, MemberId, Offer, Refusal, SiteId};
 use crate::core::caller::Caller;
 use crate::core::feature;
 use crate::core::refuse::{ensure, precond};
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::identity::sites::{self, rights};
-use crate::identity::{machine_records, offers, responsibility};
+use crate::identity::{machine_records, offers};
 use crate::vending::machines;
 
 /// The members who have to agree.
 pub(crate) fn parties(view: &View<'_>, machine: &Machine, to: &SiteId) -> BTreeSet<MemberId> {
-    if machine.site == to || !responsibility::is_tracked(view) {
+    if machine.site == to || !view.has(Change::ResponsibleOperators) {
         return BTreeSet::new();
     }
     let all = feature::all().flat_map(|it| (it.machine_move_parties)(view, machine, to));

@@ -4,7 +4,7 @@ use dctrl_proto::v1::{FederationPart, Machine, Refusal};
 
 use crate::core::decided;
 use crate::core::refuse::{ensure, exhausted, precond};
-use crate::core::scope::View;
+use crate::core::scope::{Change, View};
 use crate::money::vend_records;
 use crate::vending::machines::lease;
 
@@ -20,7 +20,7 @@ pub(crate) fn require(view: &View<'_>, machine: &Machine) -> Result<(), Refusal>
     decided::require_running(view, FederationPart::Sales)?;
     require_alive(view, machine)?;
     ensure(
-        !view.is_bounded() || machine.queue.len() < QUEUE_MAX,
+        !view.has(Change::MachineQueueLimit) || machine.queue.len() < QUEUE_MAX,
         || {
             let id = &machine.id;
             let message =

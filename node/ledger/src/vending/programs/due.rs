@@ -11,7 +11,7 @@ use super::{alerts, exist};
 use crate::StateRead;
 use crate::core::deadlines::Queue;
 use crate::core::keys::text;
-use crate::core::scope::Scope;
+use crate::core::scope::{Change, Scope};
 use crate::core::{budget, tables};
 use crate::identity::{machine_records, sites};
 use crate::vending::{catalogue, conditions, prices};
@@ -50,13 +50,10 @@ pub(super) static NEXT_BLOCK: Queue = Queue {
 };
 
 pub(crate) fn mark(scope: &mut Scope<'_>, machine_id: &MachineId) {
-    if scope.is_bounded() {
+    if scope.has(Change::DeferredWork) {
         return MACHINES.enqueue(scope, machine_id);
     }
-    let key = text(DUE, machine_id);
-    if scope.get(&key).is_none() {
-        scope.put_bytes(key, &scope.height().to_be_bytes());
-    }
+    legacy_mark(scope, machine_id);
 }
 
 pub(super) fn mark_below(scope: &mut Scope<'_>, site_id: &SiteId) {
@@ -113,13 +110,36 @@ fn mark_changed(scope: &mut Scope<'_>) {
 
 /// Concludes a block.
 pub(super) fn work(scope: &mut Scope<'_>) {
-    if scope.protocol_version() == 0 {
+    if !scope.has(Change::PricingScripts) {
         return;
     }
     if exist(scope) {
         mark_changed(scope);
     }
     MACHINES.fire_due(scope);
+    legacy_work(scope);
+}
+
+/// Posts a machine's prices and runs its alert rules. Returns how many runs that counts for.
+fn run(scope: &mut Scope<'_>, machine_id: &MachineId) -> usize {
+    let Ok(machine) = machine_records::find(scope, machine_id) else {
+        return 0;
+    };
+    let rule = Rule::for_prices(scope, &machine, scope.time_ms());
+    let slots = prices::post_by(scope, &machine, rule.as_ref());
+    rule.map_or(1, |_| MODULE_RUNS + slots) + MODULE_RUNS * alerts::run(scope, &machine)
+}
+
+/// Before [`Change::DeferredWork`], machines waited in [`DUE`] instead of a queue.
+fn legacy_mark(scope: &mut Scope<'_>, machine_id: &MachineId) {
+    let key = text(DUE, machine_id);
+    if scope.get(&key).is_none() {
+        scope.put_bytes(key, &scope.height().to_be_bytes());
+    }
+}
+
+/// Works through [`DUE`], which may still have rows after an upgrade.
+fn legacy_work(scope: &mut Scope<'_>) {
     let mut due: Vec<_> = tables::walk(scope, DUE)
         .map(|(key, height)| (height, key))
         .collect();
@@ -135,14 +155,4 @@ pub(super) fn work(scope: &mut Scope<'_>) {
         );
         scope.delete(key);
     }
-}
-
-/// Posts a machine's prices and runs its alert rules. Returns how many runs that counts for.
-fn run(scope: &mut Scope<'_>, machine_id: &MachineId) -> usize {
-    let Ok(machine) = machine_records::find(scope, machine_id) else {
-        return 0;
-    };
-    let rule = Rule::for_prices(scope, &machine, scope.time_ms());
-    let slots = prices::post_by(scope, &machine, rule.as_ref());
-    rule.map_or(1, |_| MODULE_RUNS + slots) + MODULE_RUNS * alerts::run(scope, &machine)
 }

@@ -5,7 +5,7 @@ use dctrl_proto::v1::VendState::{self, Authorised};
 use dctrl_proto::v1::{HeldReason, Machine, Sats, SignedSats, Vend};
 
 use crate::StateRead;
-use crate::core::audit::{Change, Findings, Sums};
+use crate::core::audit::{ChangedRow, Findings, Sums};
 use crate::core::tables;
 use crate::identity::machine_records;
 use crate::money::{books, payments, vend_records};
@@ -13,7 +13,7 @@ use crate::vending::vends;
 
 /// Checks a vend that a block has changed: a machine has at most one order out,
 /// the vend it names.
-pub(super) fn check_invariants(change: &Change<'_>, _: &mut Sums) {
+pub(super) fn check_invariants(change: &ChangedRow<'_>, _: &mut Sums) {
     if change.is_of(vend_records::VENDS)
         && let Some(vend) = change.now::<Vend>()
         && vends::is_ordered(vend.state())

@@ -4,7 +4,8 @@ use dctrl_import::{
     bank::Transfer,
     matching::{Effect, Outcome},
 };
-use dctrl_proto::{bank::SINCE_VERSION, v1::Refusal};
+use dctrl_proto::protocol_version::Change;
+use dctrl_proto::v1::Refusal;
 use dctrl_ui::{
     components::form,
     format::date,
@@ -68,7 +69,7 @@ pub(super) fn decisions(posted: &PostedForm) -> Result<Vec<(String, String)>, Re
 
 fn decision(matched: &Matched, options: &[(String, String)], transfer: &Transfer) -> Markup {
     let (line, is_return) = (transfer.line, transfer.amount < 0);
-    let can_split = matched.protocol_version >= SINCE_VERSION;
+    let can_split = Change::BankBookings.is_in(matched.protocol_version);
     let top_up = |key: &str| html! { @if matched.has_accounts { (form::switch(&t!("bank-for-their-balance-not"), &format!("{TOP_UP}{key}"), false)) } };
     html! {
         label {

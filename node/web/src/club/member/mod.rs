@@ -6,6 +6,7 @@ mod money;
 
 use axum::{extract::Path, response::Response};
 use dctrl_proto::{
+    protocol_version::Change,
     site::Permission,
     v1::{
         Fob, GetTabRequest, ListFobsRequest, Member, MemberId, MembershipReply, MembershipView,
@@ -170,8 +171,9 @@ fn details(
                     .unwrap_or_else(|| value.to_owned()),
             )
         });
-    let assists =
-        *protocol_version >= 2 && admin.can(Permission::Resolve) && person.offices().is_empty();
+    let assists = Change::StaffAssist.is_in(*protocol_version)
+        && admin.can(Permission::Resolve)
+        && person.offices().is_empty();
     let may_edit = (assists || admin.can(Permission::People))
         && view.withheld.is_empty()
         && !reply.keepers.is_empty();

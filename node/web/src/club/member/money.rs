@@ -1,6 +1,7 @@
 //! The cards about a member's invoices, balance and history.
 
 use dctrl_proto::{
+    protocol_version::Change,
     site::Permission,
     v1::{DuesDecide, DuesInvoice, DuesTransfer, Refusal, Sats, TabCash, TabLimit},
 };
@@ -87,7 +88,7 @@ pub(super) fn invoices(
     let credit = person.view.membership.as_ref().map(|one| one.credit_amount);
     let id = format!("cash-{}", forms::version(&(&person.id, steps, credit)));
     let amount = Some(person.owes()).filter(|owes| *owes > 0);
-    let in_cash = *protocol_version >= dctrl_proto::bank::SINCE_VERSION;
+    let in_cash = Change::BankBookings.is_in(*protocol_version);
     let fields = &["amount", "returned", "in_cash"][..2 + usize::from(in_cash)];
     let record = admin.form::<DuesTransfer>(
         json!({"member_id": person.id, "id": id, "amount": amount, "in_cash": in_cash}),

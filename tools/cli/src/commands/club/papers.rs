@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use clap::{Args, ValueEnum};
 use dctrl_documents::{Issuer, annual::AnnualReport, books::Year};
 use dctrl_host::clock::now_ms;
-use dctrl_proto::bank::SINCE_VERSION;
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{Club, GetProductRequest, Invoicing, SiteId};
 use dctrl_ui::terminal::{safe::printable, text::or_dash};
 use dctrl_ui::{csv::Dialect, features::names::Names, table::Table};
@@ -126,7 +126,7 @@ fn describe(it: &Invoicing) -> String {
 
 pub(super) async fn invoicing(context: &mut Context, args: InvoicingArgs) -> Result<(), Failure> {
     context
-        .require_version(SINCE_VERSION, "invoice details")
+        .require_version(Change::InvoiceNumbers, "invoice details")
         .await?;
     let (club, reply) = clubs::club(context, &args.site_id, &[]).await?;
     let before = reply
@@ -205,7 +205,7 @@ pub(super) async fn report(context: &mut Context, args: ReportArgs) -> Result<()
 
 pub(super) async fn books(context: &mut Context, args: BooksArgs) -> Result<(), Failure> {
     context
-        .require_version(SINCE_VERSION, "a club's own books")
+        .require_version(Change::ClubAccounts, "a club's own books")
         .await?;
     let (club, _) = clubs::club(context, &args.of.site_id, &[]).await?;
     let year = Year::read(context, &club, args.of.year(&club)).await?;

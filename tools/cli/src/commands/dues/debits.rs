@@ -5,8 +5,8 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 use dctrl_documents::{Issuer, debit};
 use dctrl_host::clock::now_ms;
-use dctrl_proto::bank::SINCE_VERSION;
 use dctrl_proto::calendar::Day;
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{MemberId, MembershipView, SiteId};
 use dctrl_ui::club_reader::ClubReader;
 use dctrl_ui::features::{dues, names::Names};
@@ -44,7 +44,7 @@ pub struct CollectArgs {
 /// The club, if it has all that direct debits need.
 async fn collector(context: &Context, site_id: &SiteId) -> Result<Issuer, Failure> {
     context
-        .require_version(SINCE_VERSION, "direct debit")
+        .require_version(Change::DirectDebits, "direct debit")
         .await?;
     let issuer = Issuer::from(clubs::club(context, site_id, &[]).await?.1);
     if !issuer.club.can_debit(&issuer.invoicing) {

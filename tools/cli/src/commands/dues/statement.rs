@@ -5,7 +5,7 @@ use dctrl_host::clock::now_ms;
 use dctrl_import::bank::{self, Statement};
 use dctrl_import::matching::transfers::{self, Assignment, Matcher, Review, Step};
 use dctrl_import::matching::{Effect, Outcome};
-use dctrl_proto::bank::SINCE_VERSION;
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{BankColumnsSet, BankReply, Club, DuesStatement, MemberId, SiteId};
 use dctrl_ui::club_reader::ClubReader;
 use dctrl_ui::format::{date, money};
@@ -103,9 +103,9 @@ pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), F
     check(&args, &club)?;
     let protocol_version = context.protocol_version().await?;
     // Nodes that run an earlier protocol version may not know this call.
-    let known = match protocol_version {
-        SINCE_VERSION.. => context.bank_overview(club.site_id.clone()).await?,
-        _ => BankReply::default(),
+    let known = match Change::BankBookings.is_in(protocol_version) {
+        true => context.bank_overview(club.site_id.clone()).await?,
+        false => BankReply::default(),
     };
     let mut notes = Vec::new();
     let (statement, remember) = read(&args, &club, &known, &mut notes)?;
@@ -147,7 +147,9 @@ pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), F
         )
         .await?;
     }
-    if let Some(action) = remember.filter(|_| is_real && protocol_version >= SINCE_VERSION) {
+    if let Some(action) =
+        remember.filter(|_| is_real && Change::BankBookings.is_in(protocol_version))
+    {
         submit(context, &SubmitArgs::usual(), &action).await?;
         notes.push("the columns will be read like this from now on".to_owned());
     }
@@ -220,7 +222,7 @@ pub(super) async fn list(context: &mut Context, site_id: SiteId) -> Result<(), F
 
 pub(super) async fn undo(context: &mut Context, args: UndoArgs) -> Result<(), Failure> {
     context
-        .require_version(SINCE_VERSION, "undoing an import")
+        .require_version(Change::BankBookings, "undoing an import")
         .await?;
     let (club, _) = clubs::club(context, &args.site_id, &[]).await?;
     let mut imports = context

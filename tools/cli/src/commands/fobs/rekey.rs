@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use clap::Args;
 use dctrl_auth::Identity;
 use dctrl_proto::fob::Tap;
-use dctrl_proto::text::SINCE_VERSION;
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{FobIdChange, FobRekey, SiteId};
 use serde_json::json;
 
@@ -32,7 +32,7 @@ pub struct RekeyArgs {
 
 pub(super) async fn run(context: &mut Context, args: RekeyArgs) -> Result<(), Failure> {
     context
-        .require_version(SINCE_VERSION, "a fob key for one site")
+        .require_version(Change::FobSecrets, "a fob key for one site")
         .await?;
     let old = load_identity(&args.fob_key)?;
     let mut fobs = super::all(context, None, Some(args.site.clone())).await?;

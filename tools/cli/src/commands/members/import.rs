@@ -16,6 +16,7 @@ use dctrl_import::{
     members::List,
 };
 
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{Club, MachineId, MembershipView, RefusalCode, SiteId};
 use dctrl_ui::parse::{Digits, FobFormat};
 
@@ -73,7 +74,7 @@ pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), F
             .free_ids
             .extend(can_be_enrolled(&club, found.as_ref()).then_some(id));
     }
-    let can_undo = context.protocol_version().await? >= undo::SINCE_VERSION;
+    let can_undo = Change::ImportUndo.is_in(context.protocol_version().await?);
     let importer = Importer {
         club: &club,
         today: club.clocks().day(now_ms()),

@@ -7,6 +7,7 @@ use dctrl_import::matching::{
     members::PlannedAction,
     undo::{self, Records, Reversal},
 };
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{DataKeeper, Refusal, RefusalCode, SiteId};
 use dctrl_ui::{format::date, table::Table, terminal::text::or_dash};
 use serde_json::json;
@@ -31,7 +32,7 @@ pub struct UndoArgs {
 
 pub(super) async fn run(context: &mut Context, args: UndoArgs) -> Result<(), Failure> {
     context
-        .require_version(undo::SINCE_VERSION, "undo-import")
+        .require_version(Change::ImportUndo, "undo-import")
         .await?;
     let (club, reply) = clubs::with_custodians(context, &args.site_id).await?;
     let present = present(context, &args.site_id).await?;

@@ -11,7 +11,7 @@ use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{denied, ensure, invalid, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::identity::club_records;
 use crate::identity::members::{self, limits::PerDay};
 use crate::identity::sites::{people, rights};
@@ -186,10 +186,9 @@ impl Action for MembershipEnd {
         let site_id = file.club.site_id.clone();
         // Notice can be given and taken back without end.
         let emails = PerDay::new(&self.member_id, "notice", 4);
-        if let Some(kind) = kind.filter(|_| {
-            scope.protocol_version() >= MailKind::Notice.since_version()
-                && emails.allows(&scope.view())
-        }) {
+        if let Some(kind) =
+            kind.filter(|_| scope.has(Change::MoreEmails) && emails.allows(&scope.view()))
+        {
             email::enqueue(
                 scope,
                 &self.member_id,

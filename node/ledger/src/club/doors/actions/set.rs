@@ -8,7 +8,7 @@ use crate::core::caller::Caller;
 use crate::core::keys::text;
 use crate::core::refuse::{ensure, exhausted, invalid, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::core::{ids, tables};
 use crate::identity::machine_records;
 use crate::identity::responsibility::{self, quota::Quota};
@@ -67,16 +67,7 @@ impl Action for DoorSet {
             },
         )?;
         QUOTA.require(view, &responsibility::for_site(state, &machine.site))?;
-        ensure(
-            responsibility::is_tracked(view)
-                || state.scan(machine_records::DOORS, None, DOORS_MAX).len() < DOORS_MAX,
-            || {
-                exhausted(
-                    "door.count",
-                    format!("A federation has {DOORS_MAX} doors at most."),
-                )
-            },
-        )?;
+        legacy_limit(view)?;
         Ok(Door::default())
     }
 
@@ -113,4 +104,20 @@ impl Action for DoorSet {
         }
         door.machine_id.into()
     }
+}
+
+/// Before [`Change::OperatorQuotas`], the whole federation shared one limit.
+fn legacy_limit(view: &View<'_>) -> Result<(), Refusal> {
+    let count = || {
+        view.state
+            .scan(machine_records::DOORS, None, DOORS_MAX)
+            .len()
+    };
+    ensure(
+        view.has(Change::OperatorQuotas) || count() < DOORS_MAX,
+        || {
+            let message = format!("A federation has {DOORS_MAX} doors at most.");
+            exhausted("door.count", message)
+        },
+    )
 }

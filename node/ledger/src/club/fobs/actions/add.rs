@@ -9,7 +9,7 @@ use crate::club::fobs::{self, FOBS_MAX, keys};
 use crate::core::caller::Caller;
 use crate::core::refuse::{ensure, exhausted, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::core::{ids, public_key};
 use crate::identity::sites::rights;
 use crate::identity::{club_records, responsibility};
@@ -28,7 +28,7 @@ fn require_plan(view: &View<'_>, add: &FobAdd) -> Result<(), Refusal> {
             && !club_records::membership(state, id).is_ok_and(|one| one.standing().runs())
     };
     ensure(
-        !(responsibility::is_tracked(view) && charges() && is_unbilled()),
+        !(view.has(Change::FobsNeedPlan) && charges() && is_unbilled()),
         || {
             precond(
                 "fob.plan",
@@ -93,13 +93,7 @@ impl Action for FobAdd {
             &self.fob_id,
         )?);
         fobs::QUOTA.require(view, &responsibility::for_site(state, &self.site_id))?;
-        let has_room = !gone.is_empty() || fobs::count(state) < FOBS_MAX;
-        ensure(has_room || responsibility::is_tracked(view), || {
-            exhausted(
-                "fob.count",
-                format!("A federation has {FOBS_MAX} fobs at most."),
-            )
-        })?;
+        legacy_limit(view, !gone.is_empty())?;
         Ok(gone)
     }
 
@@ -124,4 +118,14 @@ impl Action for FobAdd {
         );
         hex::encode(fob.id)
     }
+}
+
+/// Before [`Change::OperatorQuotas`], the whole federation shared one limit.
+fn legacy_limit(view: &View<'_>, replaces_one: bool) -> Result<(), Refusal> {
+    // Later versions read the count too, and that read is part of the action's cost.
+    let has_room = replaces_one || fobs::count(view.state) < FOBS_MAX;
+    ensure(has_room || view.has(Change::OperatorQuotas), || {
+        let message = format!("A federation has {FOBS_MAX} fobs at most.");
+        exhausted("fob.count", message)
+    })
 }

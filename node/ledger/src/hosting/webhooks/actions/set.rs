@@ -12,7 +12,7 @@ use crate::core::caller::Caller;
 use crate::core::money::DAY_MS;
 use crate::core::refuse::{ensure, exhausted, invalid, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::core::tables;
 use crate::hosting::webhooks;
 use crate::hosting::webhooks::ALL_MAX;
@@ -22,10 +22,6 @@ use crate::identity::sites::rights;
 const AT_A_SITE_MAX: usize = 10;
 
 const WRAPPED_BYTES: usize = 80;
-
-/// From this protocol version on, a replaced secret also signs for a day, so that the receiver can
-/// switch without losing events.
-const OVERLAP_SINCE: u32 = 2;
 
 impl Action for WebhookSet {
     type Plan = Option<Webhook>;
@@ -72,16 +68,10 @@ impl Action for WebhookSet {
             )
         })?;
         webhooks::QUOTA.require(view, &responsibility::for_site(state, &self.site_id))?;
-        let has_room = webhooks::at(state, &self.site_id).len() < AT_A_SITE_MAX
-            && (responsibility::is_tracked(view)
-                || tables::walk(state, webhooks::WEBHOOKS).count() < ALL_MAX);
+        let has_room = webhooks::at(state, &self.site_id).len() < AT_A_SITE_MAX;
+        legacy_limit(view, has_room)?;
         ensure(has_room, || {
-            let message = match responsibility::is_tracked(view) {
-                true => format!("A site can have {AT_A_SITE_MAX} webhooks at most."),
-                false => format!(
-                    "A site has {AT_A_SITE_MAX} webhooks at most, and a federation {ALL_MAX}."
-                ),
-            };
+            let message = format!("A site can have {AT_A_SITE_MAX} webhooks at most.");
             exhausted("webhook.count", message)
         })?;
         Ok(None)
@@ -109,7 +99,7 @@ impl Action for WebhookSet {
         });
         if !self.senders.is_empty() && self.senders != hook.senders {
             let replaced = std::mem::replace(&mut hook.senders, self.senders);
-            if scope.protocol_version() >= OVERLAP_SINCE {
+            if scope.has(Change::WebhookSecretOverlap) {
                 (hook.previous_senders, hook.previous_until_ms) =
                     (replaced, scope.time_ms() + DAY_MS);
             }
@@ -122,4 +112,15 @@ impl Action for WebhookSet {
         webhooks::renew(&mut hook);
         webhooks::save(scope, hook)
     }
+}
+
+/// Before [`Change::OperatorQuotas`], the whole federation shared one limit.
+fn legacy_limit(view: &View<'_>, site_has_room: bool) -> Result<(), Refusal> {
+    let count = || tables::walk(view.state, webhooks::WEBHOOKS).count();
+    let has_room = view.has(Change::OperatorQuotas) || (site_has_room && count() < ALL_MAX);
+    ensure(has_room, || {
+        let message =
+            format!("A site has {AT_A_SITE_MAX} webhooks at most, and a federation {ALL_MAX}.");
+        exhausted("webhook.count", message)
+    })
 }

@@ -10,10 +10,10 @@ use dctrl_proto::v1::{Member, MemberSet, MemberStatus, Refusal, SiteId};
 use crate::core::caller::{Caller, MEMBER_ROLES, Principal, has_role};
 use crate::core::refuse::{denied, ensure, exists, invalid, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::core::wording::quoted;
 use crate::core::{ids, public_key};
-use crate::identity::members::change::Change;
+use crate::identity::members::change::Update;
 use crate::identity::members::{self, is_operator};
 use crate::identity::responsibility;
 use crate::identity::sites::{people, rights};
@@ -60,7 +60,7 @@ pub(super) fn require_alone(before: Option<&Member>, after: &Member) -> Result<(
 
 impl Action for MemberSet {
     /// With the home of a new member.
-    type Plan = (Change, Option<SiteId>);
+    type Plan = (Update, Option<SiteId>);
 
     fn check(&self) -> Result<(), Refusal> {
         let member = self.member.as_ref().ok_or_else(|| {
@@ -92,7 +92,7 @@ impl Action for MemberSet {
                 .map(|one| one.name.clone())
                 .unwrap_or_default();
         }
-        if view.protocol_version > 0 {
+        if view.has(Change::CheckedMemberChanges) {
             require_alone(before.as_ref(), &member)?;
             rights::require_at_home(view.state, caller, Self::ACTION, &member.id)?;
             if !member.name.is_empty() && before.as_ref().is_none_or(|one| one.name != member.name)
@@ -106,7 +106,7 @@ impl Action for MemberSet {
         let home = home(view, caller, self, before.is_none())?;
         // Members change their further keys themselves.
         member.keys = before.iter().flat_map(|one| one.keys.clone()).collect();
-        Ok((Change::new(view, caller, before.as_ref(), member)?, home))
+        Ok((Update::new(view, caller, before.as_ref(), member)?, home))
     }
 
     fn execute(self, (change, home): Self::Plan, scope: &mut Scope<'_>, caller: &Caller) -> String {

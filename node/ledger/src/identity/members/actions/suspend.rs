@@ -10,17 +10,17 @@ use crate::core::refuse::{ensure, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::identity::members;
-use crate::identity::members::change::Change;
+use crate::identity::members::change::Update;
 use crate::identity::sites::rights;
 
 impl Action for MemberSuspend {
-    type Plan = Change;
+    type Plan = Update;
 
     fn check(&self) -> Result<(), Refusal> {
         ids::id("member_id", &self.member_id)
     }
 
-    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Change, Refusal> {
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Update, Refusal> {
         rights::require_at_home(view.state, caller, Self::ACTION, &self.member_id)?;
         let before = members::require(view.state, &self.member_id)?;
         ensure(
@@ -34,10 +34,10 @@ impl Action for MemberSuspend {
             MemberStatus::Suspended
         });
         require_alone(Some(&before), &member)?;
-        Change::new(view, caller, Some(&before), member)
+        Update::new(view, caller, Some(&before), member)
     }
 
-    fn execute(self, change: Change, scope: &mut Scope<'_>, caller: &Caller) -> String {
+    fn execute(self, change: Update, scope: &mut Scope<'_>, caller: &Caller) -> String {
         change.carry_out(scope, caller)
     }
 }

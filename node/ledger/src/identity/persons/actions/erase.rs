@@ -3,7 +3,6 @@
 
 use dctrl_proto::action::Role;
 use dctrl_proto::site::is_admin_role;
-use dctrl_proto::text;
 use dctrl_proto::v1::{Member, MemberId, Person, PersonErase, Refusal, SignedSats, SiteId};
 
 use crate::StateRead;
@@ -11,7 +10,7 @@ use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{ensure, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::identity::persons::{self, custodians};
 use crate::identity::sites::people;
 use crate::identity::texts::erasure::Erasure;
@@ -72,7 +71,7 @@ impl Action for PersonErase {
                 precond("person.password", message)
             },
         )?;
-        if view.protocol_version >= text::SINCE_VERSION {
+        if view.has(Change::Erasure) {
             erasure(view.state, caller, &member.id).require_allowed(view.state, &member.id)?;
         }
         Ok(member)
@@ -103,7 +102,7 @@ impl Action for PersonErase {
                 ..before
             },
         );
-        if scope.protocol_version() >= text::SINCE_VERSION {
+        if scope.has(Change::Erasure) {
             erasure(scope, caller, &member.id).carry_out(scope, &member.id, is_whole);
             member.keys.iter_mut().for_each(|key| key.label.clear());
         }

@@ -6,7 +6,7 @@ use dctrl_proto::v1::{AllowedAddress, PayoutAllow, Refusal};
 use crate::core::caller::Caller;
 use crate::core::refuse::{denied, ensure, exhausted, exists, not_found};
 use crate::core::registry::Action;
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::core::{address, ids, tables};
 use crate::identity::responsibility::{self, quota::Quota};
 use crate::money::payouts::{self, keys};
@@ -55,16 +55,10 @@ impl Action for PayoutAllow {
         ensure(!known, || {
             exists("payout.allow_list", "The address is on the list.")
         })?;
-        if responsibility::is_tracked(view) {
-            return QUOTA.require(view, caller.member_id()?);
+        if !view.has(Change::OperatorQuotas) {
+            return legacy_limit(view);
         }
-        let rows = view.state.scan(keys::PAYOUT_ALLOWED, None, ROWS_MAX);
-        ensure(rows.len() < ROWS_MAX, || {
-            exhausted(
-                "payout.allow_list",
-                format!("The list has {ROWS_MAX} addresses."),
-            )
-        })
+        QUOTA.require(view, caller.member_id()?)
     }
 
     fn execute(self, (): (), scope: &mut Scope<'_>, caller: &Caller) -> String {
@@ -75,13 +69,13 @@ impl Action for PayoutAllow {
             "was taken off"
         } else {
             let rules = payouts::rules(scope.view().genesis);
-            let said = scope.protocol_version() > 0;
+            let is_dated = scope.has(Change::DatedAllowList);
             let row = AllowedAddress {
                 address: self.address.clone(),
                 name: self.name,
                 added_by: caller.principal.encode(),
                 usable_from_ms: scope.time_ms() + rules.allow_delay_ms,
-                added_at_ms: if said { scope.time_ms() } else { 0 },
+                added_at_ms: if is_dated { scope.time_ms() } else { 0 },
             };
             scope.put(key, &row);
             QUOTA.take(scope, &self.address, &caller.signing_member().id);
@@ -90,4 +84,13 @@ impl Action for PayoutAllow {
         payouts::list_changed(scope, &self.address, how);
         self.address
     }
+}
+
+/// Before [`Change::OperatorQuotas`], the whole federation shared one limit.
+fn legacy_limit(view: &View<'_>) -> Result<(), Refusal> {
+    let rows = view.state.scan(keys::PAYOUT_ALLOWED, None, ROWS_MAX);
+    ensure(rows.len() < ROWS_MAX, || {
+        let message = format!("The list has {ROWS_MAX} addresses.");
+        exhausted("payout.allow_list", message)
+    })
 }

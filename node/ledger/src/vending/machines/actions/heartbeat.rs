@@ -12,7 +12,7 @@ use dctrl_proto::v1::{Beacon, Machine, MachineHeartbeat, Refusal, ServedSlots};
 use crate::core::caller::Caller;
 use crate::core::refuse::{ensure, invalid};
 use crate::core::registry::Action;
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::core::{decided, feature, ids};
 use crate::identity::machine_records;
 use crate::vending::catalogue::SLOTS_PER_MACHINE_MAX;
@@ -46,7 +46,7 @@ impl Action for MachineHeartbeat {
     }
 
     fn execute(self, mut machine: Machine, scope: &mut Scope<'_>, _: &Caller) -> String {
-        if scope.is_bounded() {
+        if scope.has(Change::HeartbeatUpdates) {
             for feature in feature::all() {
                 (feature.machine_heard)(scope, &machine, &self);
             }

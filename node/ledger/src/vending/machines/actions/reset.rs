@@ -7,7 +7,7 @@ use dctrl_proto::v1::{Machine, MachineReset, Recovery, Refusal};
 use crate::core::caller::{Caller, Principal, hold_key};
 use crate::core::refuse::{ensure, exists, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::core::tables;
 use crate::core::{ids, public_key};
 use crate::identity::machine_records;
@@ -28,7 +28,7 @@ impl Action for MachineReset {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Machine, Refusal> {
         let machine = rights::machine(view.state, caller, Self::ACTION, &self.machine_id)?;
-        if view.protocol_version > 0 && !self.key.is_empty() {
+        if view.has(Change::StrictKeys) && !self.key.is_empty() {
             public_key::check_harmless("key", &self.key)?;
         }
         let key_owner = Principal::find(view.state, &self.key);

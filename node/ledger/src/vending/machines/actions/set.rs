@@ -7,7 +7,7 @@ use dctrl_proto::v1::{Machine, MachineSet, Offer, Refusal};
 use crate::core::caller::{Caller, Principal, hold_key};
 use crate::core::refuse::{denied, ensure, exists, invalid};
 use crate::core::registry::Action;
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::core::{ids, public_key};
 use crate::identity::responsibility::{self, quota::Quota};
 use crate::identity::sites::{self, rights};
@@ -65,7 +65,7 @@ impl Action for MachineSet {
                 &responsibility::for_action(view.state, caller, &wanted.site),
             )?;
         }
-        if view.protocol_version > 0 {
+        if view.has(Change::StrictKeys) {
             public_key::check_harmless("machine.key", &wanted.key)?;
         }
         let key_owner = Principal::find(view.state, &wanted.key);

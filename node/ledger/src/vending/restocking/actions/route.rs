@@ -10,7 +10,7 @@ use crate::core::caller::Caller;
 use crate::core::keys::text;
 use crate::core::refuse::{ensure, exhausted, exists, invalid, not_found};
 use crate::core::registry::Action;
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::core::{ids, tables};
 use crate::identity::machine_records;
 use crate::identity::responsibility::{self, quota::Quota};
@@ -67,18 +67,10 @@ impl Action for RouteSet {
                 "route",
                 format!("There is no route {}.", self.id),
             )),
-            None if responsibility::is_tracked(view) => {
+            None if view.has(Change::OperatorQuotas) => {
                 QUOTA.require(view, &operator(view, caller, self))
             }
-            None => ensure(
-                view.state.scan(ROUTES, None, ROUTES_MAX).len() < ROUTES_MAX,
-                || {
-                    exhausted(
-                        "route.count",
-                        format!("A federation has {ROUTES_MAX} routes at most."),
-                    )
-                },
-            ),
+            None => legacy_limit(view),
         }
     }
 
@@ -101,4 +93,13 @@ impl Action for RouteSet {
         }
         self.id
     }
+}
+
+/// Before [`Change::OperatorQuotas`], the whole federation shared one limit.
+fn legacy_limit(view: &View<'_>) -> Result<(), Refusal> {
+    let rows = view.state.scan(ROUTES, None, ROUTES_MAX);
+    ensure(rows.len() < ROUTES_MAX, || {
+        let message = format!("A federation has {ROUTES_MAX} routes at most.");
+        exhausted("route.count", message)
+    })
 }
