@@ -13,6 +13,7 @@ use std::thread::{self, JoinHandle};
 use std::time::{Duration, Instant};
 
 use dctrl_client::follow::{FollowError, Follower, FollowerConfig, Position, RpcClient, RpcError};
+use dctrl_proto::action::{Tag, has_tag};
 
 use crate::agent::Event;
 use crate::machine::{LogPosition, Sending};
@@ -20,8 +21,6 @@ use crate::screen;
 
 /// How long a node may take to take an action.
 const SUBMIT_TIMEOUT: Duration = Duration::from_secs(4);
-/// What a machine says of an order or a quote.
-const ANSWERS: [&str; 3] = ["lightning.hash", "machine.accept", "machine.receipt"];
 /// A stop lets a receipt and an acceptance go out for so long. A receipt is said
 /// again after the next start anyway.
 const FAREWELL: Duration = Duration::from_secs(3);
@@ -152,7 +151,7 @@ pub(crate) fn submit(
             if stop.load(Ordering::Relaxed) {
                 let until = *farewell.get_or_insert_with(|| Instant::now() + FAREWELL);
                 timeout = until.saturating_duration_since(Instant::now());
-                if timeout.is_zero() || !ANSWERS.contains(&sending.name) {
+                if timeout.is_zero() || !has_tag(sending.name, Tag::AnswersOrder) {
                     continue;
                 }
             }
@@ -178,7 +177,7 @@ pub(crate) fn submit(
 fn hand_in(rpc: &RpcClient, sending: &Sending, timeout: Duration) {
     let name = sending.name;
     let deadline = Instant::now() + timeout;
-    let nodes = if ANSWERS.contains(&name) {
+    let nodes = if has_tag(name, Tag::AnswersOrder) {
         // If there is no node, the RPC client reports that.
         rpc.nodes().max(1)
     } else {

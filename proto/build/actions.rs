@@ -61,51 +61,88 @@ fn row(
     if !options.has_extension(option) {
         return Ok(None);
     }
-    let said = options.get_extension(option);
-    let said = said
+    let declared = options.get_extension(option);
+    let declared = declared
         .as_message()
         .ok_or("the option `(action)` is a message")?;
-    let text = |field| match said.get_field_by_name(field).as_deref() {
+    let text = |field| match declared.get_field_by_name(field).as_deref() {
         Some(Value::String(text)) if !text.is_empty() => Ok(text.clone()),
         _ => Err(format!("{payload} has no {field}")),
     };
-    let roles = variants(said, "signers")?;
+    let roles = variants(declared, "signers")?;
     if roles.is_empty() || roles.iter().any(|role| role == "Unspecified") {
         return Err(format!("{payload} does not say who may sign it"));
     }
-    let roles: Vec<String> = roles.iter().map(|role| format!("Role::{role}")).collect();
-    let since_rules = match said.get_field_by_name("since_rules").as_deref() {
+    let list = |field, kind: &str| {
+        let all = variants(declared, field)?.into_iter();
+        Ok::<_, String>(Vec::from_iter(all.map(|one| format!("{kind}::{one}"))).join(", "))
+    };
+    let since_rules = match declared.get_field_by_name("since_rules").as_deref() {
         Some(Value::U32(number)) => *number,
         _ => 0,
     };
-    let is_trace = said.get_field_by_name("is_trace").as_deref() == Some(&Value::Bool(true));
+    let is_trace = declared.get_field_by_name("is_trace").as_deref() == Some(&Value::Bool(true));
     let has_personal_texts = crate::texts::check_action(message)?;
     let description = format!(
         "    Description {{\n        name: {name:?},\n        payload: {payload:?},\n        \
          signers: &[{roles}],\n        retention: Retention::{retention},\n        \
          permission: Permission::{permission},\n        \
          since_rules: {since_rules},\n        summary: {summary:?},\n        example: {example:?},\n        \
+         open_to: &[{open_to}], tags: &[{tags}], readers: {readers},\n        \
          is_trace: {is_trace},\n        has_personal_texts: {has_personal_texts},\n        \
          texts: crate::payload::texts::<crate::v1::{payload}>,\n        \
          decode: crate::payload::decode::<crate::v1::{payload}>,\n        \
          encode: crate::payload::encode::<crate::v1::{payload}>,\n    }},\n",
         name = text("name")?,
-        roles = roles.join(", "),
-        retention = variants(said, "retention")?.concat(),
-        permission = variants(said, "permission")?.concat(),
+        roles = list("signers", "Role")?,
+        open_to = list("open_to", "Restricted")?,
+        tags = list("tags", "Tag")?,
+        readers = readers(message, declared, has_personal_texts)?,
+        retention = variants(declared, "retention")?.concat(),
+        permission = variants(declared, "permission")?.concat(),
         summary = text("summary")?,
         example = text("example")?,
     );
     Ok(Some((text("name")?, payload.to_owned(), description)))
 }
 
+/// The `DeclaredReaders` of an action. Its fields' paths become code, so the compiler checks them.
+fn readers(
+    payload: &MessageDescriptor,
+    declared: &DynamicMessage,
+    has_personal_texts: bool,
+) -> Result<String, String> {
+    let (name, texts) = (payload.name(), declared.get_field_by_name("texts"));
+    let texts = texts
+        .as_deref()
+        .and_then(Value::as_message)
+        .ok_or("the option `texts` is a message")?;
+    let kind = variants(texts, "readers")?.concat();
+    if has_personal_texts == (kind == "Unspecified") {
+        return Err(format!(
+            "{name} needs the option `texts` if, and only if, it has a personal field"
+        ));
+    }
+    let getter = |field| match texts.get_field_by_name(field).as_deref() {
+        Some(Value::String(path)) if !path.is_empty() => format!(
+            "Some(|bytes| Some(crate::v1::{name}::decode(bytes).ok()?.{}))",
+            path.replace('.', "?.")
+        ),
+        _ => "None".to_owned(),
+    };
+    let (site, member) = (getter("site_field"), getter("member_field"));
+    Ok(format!(
+        "DeclaredReaders {{ kind: Readers::{kind}, site: {site}, member: {member} }}"
+    ))
+}
+
 /// The values of an enum field, or of a list of them, as Rust names them.
-pub(crate) fn variants(said: &DynamicMessage, field: &str) -> Result<Vec<String>, String> {
+pub(crate) fn variants(declared: &DynamicMessage, field: &str) -> Result<Vec<String>, String> {
     let missing = || format!("the option `(action)` has no enum {field}");
-    let descriptor = said.descriptor().get_field_by_name(field);
+    let descriptor = declared.descriptor().get_field_by_name(field);
     let kind = descriptor.ok_or_else(missing)?.kind();
     let names = kind.as_enum().ok_or_else(missing)?;
-    let values = match said.get_field_by_name(field).as_deref() {
+    let values = match declared.get_field_by_name(field).as_deref() {
         Some(Value::List(values)) => values.clone(),
         Some(value) => vec![value.clone()],
         None => Vec::new(),

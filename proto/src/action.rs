@@ -1,4 +1,4 @@
-//! Actions: what there is of them, which bytes are signed, and an action's id.
+//! Describes all actions, and defines an action's id and the bytes that are signed.
 
 use prost::Message;
 use ring::digest::{SHA256, digest};
@@ -6,7 +6,7 @@ use ring::digest::{SHA256, digest};
 use crate::protocol_version::NEWEST;
 use crate::site::Permission;
 use crate::text::{Texts, Visit};
-use crate::v1::{ActionBody, Refusal, RefusalCode, SignedAction};
+use crate::v1::{ActionBody, MemberId, Refusal, RefusalCode, SignedAction, SiteId};
 
 /// What precedes the body in the bytes that are signed, so that a signature
 /// for an action can never be taken for one over anything else.
@@ -34,24 +34,41 @@ pub fn action_id(action: &SignedAction) -> [u8; 32] {
     id
 }
 
-/// Who may sign an action.
-pub use crate::v1::action_options::Role;
+pub use crate::v1::action_options::{Restricted, Retention, Role, Tag};
+pub use crate::v1::text_options::Readers;
 
-/// How long the answer to an action is kept.
-pub use crate::v1::action_options::Retention;
+/// Reads one field of an encoded payload.
+type Getter<T> = fn(&[u8]) -> Option<T>;
 
-/// What an action is, as the option `(action)` of its payload says.
+/// Who may read an action's personal texts, as its option `texts` declares.
+#[derive(Debug)]
+pub struct DeclaredReaders {
+    /// Which people.
+    pub kind: Readers,
+    /// Their site, unless it is the member's own club.
+    pub site: Option<Getter<SiteId>>,
+    /// The member, unless it is the signer.
+    pub member: Option<Getter<MemberId>>,
+}
+
+/// An action, as the option `(action)` of its payload describes it.
 #[derive(Debug)]
 pub struct Description {
     /// Such as `vend.quote`.
     pub name: &'static str,
     /// The message of package `dctrl.v1` that it carries.
     pub payload: &'static str,
-    /// Who holds one of these roles may sign it.
+    /// The roles in the federation that may sign it.
     pub signers: &'static [Role],
-    /// What it takes at the site that it concerns, in the place of such a role.
+    /// The restricted signers that may sign it too.
+    pub open_to: &'static [Restricted],
+    /// What nodes and agents need to know to handle it.
+    pub tags: &'static [Tag],
+    /// Who may read its personal texts.
+    pub readers: DeclaredReaders,
+    /// The permission that it needs at the site it concerns, instead of one of those roles.
     pub permission: Permission,
-    /// How long its answer is kept, and with it the request id.
+    /// How long its receipt and request id are kept.
     pub retention: Retention,
     /// The protocol version that introduced it; see [`protocol_version`](crate::protocol_version).
     pub since_rules: u32,
@@ -73,6 +90,18 @@ impl Description {
     #[must_use]
     pub fn is_in(&self, protocol_version: u32) -> bool {
         self.since_rules <= protocol_version
+    }
+
+    /// Whether a restricted signer may sign it.
+    #[must_use]
+    pub fn is_open_to(&self, signer: Restricted) -> bool {
+        self.open_to.contains(&signer)
+    }
+
+    /// Whether members can use it only in a federation that has bitcoin.
+    #[must_use]
+    pub fn needs_wallet(&self) -> bool {
+        self.tags.contains(&Tag::NeedsWallet)
     }
 
     /// The fields that people fill in.
@@ -117,7 +146,7 @@ impl Description {
     /// enums by name. What is left out has its default.
     ///
     /// # Errors
-    /// INVALID for what is no such JSON, and for fields that the payload does not
+    /// INVALID for malformed JSON, and for fields that the payload does not
     /// have: a misspelt one would otherwise count as left out.
     pub fn payload_from_json(&self, json: &str) -> Result<Vec<u8>, Refusal> {
         (self.encode)(json).map_err(|problem| {
@@ -155,10 +184,17 @@ fn all(protocol_version: u32) -> impl Iterator<Item = &'static Description> {
 /// The action with this name, if this protocol version has one.
 #[must_use]
 pub fn known(name: &str, protocol_version: u32) -> Option<&'static Description> {
-    all(protocol_version).find(|action| action.name == name)
+    let at = ACTIONS.binary_search_by_key(&name, |one| one.name).ok()?;
+    Some(&ACTIONS[at]).filter(|action| action.is_in(protocol_version))
 }
 
-/// What is answered to a name that no action of this protocol version has: the nearest right one.
+/// Whether there is an action with this name and tag.
+#[must_use]
+pub fn has_tag(name: &str, tag: Tag) -> bool {
+    known(name, NEWEST).is_some_and(|action| action.tags.contains(&tag))
+}
+
+/// The refusal of an unknown action, which suggests the most similar name of this protocol version.
 #[must_use]
 pub fn unknown(name: &str, protocol_version: u32) -> Refusal {
     let nearest = all(protocol_version)

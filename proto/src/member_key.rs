@@ -74,38 +74,6 @@ pub const LINK_MS: u64 = 30 * 60 * 1000;
 /// For how long an everyday key works.
 pub const EVERYDAY_KEY_MS: u64 = 90 * 24 * 60 * 60 * 1000;
 
-/// All that an everyday key may sign. A node or the staff can get such a key, so nothing here gives
-/// consent, adds a key, or spends without counting towards the daily limit.
-pub const EVERYDAY_ACTIONS: [&str; 27] = [
-    "account.convert",
-    "account.deposit",
-    "account.pay_dues",
-    "asset.reserve",
-    "decision.withdraw",
-    "door.open",
-    "dues.dispute",
-    "dues.pay",
-    "fob.revoke",
-    "key.revoke",
-    "lightning.top_up",
-    "list.set",
-    "mail.choose",
-    "membership.end",
-    "message.edit",
-    "message.post",
-    "person.set",
-    "presence.set",
-    "promise.edit",
-    "promise.make",
-    "promise.step",
-    "recovery.request",
-    "sale.take",
-    "sale.undo",
-    "tab.top_up",
-    "vend.cancel",
-    "vend.quote",
-];
-
 impl MemberKey {
     /// Whether an email link or staff have let it in.
     #[must_use]

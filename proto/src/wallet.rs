@@ -65,22 +65,3 @@ impl Payout {
         )
     }
 }
-
-impl crate::action::Description {
-    /// Whether people can use this action only in a federation that has bitcoin.
-    #[must_use]
-    pub fn needs_wallet(&self) -> bool {
-        const STARTS: [&str; 9] = [
-            "account.convert",
-            "budget.",
-            "claim.",
-            "debt.",
-            "dues.pay",
-            "lightning.",
-            "payout.",
-            "refund.",
-            "tab.",
-        ];
-        STARTS.iter().any(|start| self.name.starts_with(start))
-    }
-}

@@ -18,10 +18,9 @@ use std::{
 use bytes::Bytes;
 use dctrl_host::clock;
 use dctrl_ledger::{Admitted, Allowance, StateRead, admit, admit_within, query};
-use dctrl_proto::action::{Payload, action_id};
-use dctrl_proto::v1::{
-    ActionBody, Receipt, Refusal, RefusalCode, SaleTake, SignedAction, Submitted, VendQuote,
-};
+use dctrl_proto::action::action_id;
+use dctrl_proto::action::{Tag, has_tag};
+use dctrl_proto::v1::{ActionBody, Receipt, Refusal, RefusalCode, SignedAction, Submitted};
 use dctrl_store::Store;
 use prost::Message;
 
@@ -199,7 +198,7 @@ impl Admission {
             // Noted first: its block may be applied before the call returns, and
             // what is noted behind that is waited for until its expiry.
             let body = ActionBody::decode(action.body.as_slice()).unwrap_or_default();
-            if [VendQuote::NAME, SaleTake::NAME].contains(&body.name.as_str())
+            if has_tag(&body.name, Tag::StartsSale)
                 && !self.holds(&admitted.id)
                 && let Some(refusal) = self.halt()
             {

@@ -10,9 +10,9 @@ use dctrl_ledger::{
 };
 use dctrl_net::zap::{AllowList, Domain};
 use dctrl_proto::{
-    action::Payload,
+    action::{Tag, has_tag},
     topic::{self, Grants},
-    v1::{DoorSet, MachineReset, MachineSet, Receipt},
+    v1::Receipt,
 };
 
 use crate::membership::{Membership, MembershipError, curve_key};
@@ -47,11 +47,9 @@ impl Machines {
     /// Checks again after a block that has changed the nodes, or whose actions may have
     /// changed a machine.
     pub(crate) fn after_block(&self, new_nodes: bool, receipts: &[Receipt], state: &dyn StateRead) {
-        let changed = receipts.iter().any(|receipt| {
-            let name = receipt.name.as_str();
-            name.starts_with("node.")
-                || [DoorSet::NAME, MachineSet::NAME, MachineReset::NAME].contains(&name)
-        });
+        let changed = receipts
+            .iter()
+            .any(|it| has_tag(&it.name, Tag::ChangesPeers));
         if new_nodes || changed {
             self.refresh(state);
         }

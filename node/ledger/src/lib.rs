@@ -1,18 +1,15 @@
-//! Apply ordered actions to state.
+//! Applies ordered actions to the federation's state.
 //!
-//! Consensus delivers blocks of opaque, signed actions; this crate says what
-//! they mean. [`genesis`] makes the state before the first block, [`admit`]
-//! is the cheap guard a node asks before it spends consensus on an action,
-//! and [`apply`] carries out one block: the same state and the same block
-//! give the same changes, outputs, receipts and digest on every node. Both ask
-//! for the signatures' verdicts through [`Signatures`], a block's all at once.
+//! Consensus delivers blocks of signed actions without looking inside them, and this crate gives
+//! them their meaning. [`genesis`] creates the first state. [`admit`] checks an action cheaply before
+//! a node submits it to consensus. [`apply`] executes a block, with the same changes, events,
+//! receipts and digest on every node. Both verify signatures in batches, through [`Signatures`].
 //!
-//! Money is in whole satoshi or minor units, time in milliseconds of
-//! consensus time since the Unix epoch.
+//! Amounts are whole satoshis or the smallest unit of a currency. Times are consensus time, in
+//! milliseconds since the Unix epoch.
 //!
-//! Deliberately absent: clocks, disks, sockets, floats, randomness, hash-map
-//! order, and any effect. What the world has to learn is an output; what
-//! the world answers is the next signed action.
+//! The ledger uses no clock, disk, socket, floating point, randomness or hash-map order. It reaches
+//! the outside world only through events, and hears from it only through signed actions.
 
 /// Like `debug_assert!`, whose switch would also add the standard library's slow checks.
 macro_rules! development_assert {
@@ -47,6 +44,8 @@ pub mod replay;
 #[cfg(test)]
 mod tests;
 
+use crate::core::feature::Feature;
+
 pub use club::contracts::verify::verify_contract;
 pub use core::admit::{Admitted, Allowance, admit, admit_all, admit_within};
 pub use core::block::{Applied, BlockInput};
@@ -61,9 +60,13 @@ pub use core::state::{ChangeSet, Changed, MemoryState, Overlay, StateRead};
 pub use core::{audit, receipts, recovery, void, wire};
 pub use federation::side_chains::side;
 
-/// All features, in the order in which their hooks and deadlines run. That order is part of the
-/// protocol and has nothing to do with the layers: add a new feature at the end.
-static FEATURES: [&core::feature::Feature; 47] = [
+/// The features, under the protocol version from which their hooks, indexes and deadlines run. Even
+/// a read counts towards a block's work, so a feature must not run in a version that is released.
+///
+/// Their order is part of the protocol and has nothing to do with the layers: add to the end.
+static FEATURES: &[(u32, &[&Feature])] = &[(0, FROM_THE_START)];
+
+static FROM_THE_START: &[&Feature] = &[
     &money::books::FEATURE,
     &money::exchange_rates::FEATURE,
     &money::payments::FEATURE,

@@ -5,7 +5,7 @@ mod actions;
 mod export;
 mod viewer;
 
-pub use crate::core::personal::TextUse;
-pub use actions::{ActionTexts, check, dry_run, is_invitation, of_action, spelling};
+pub use crate::core::personal::{ActionTexts, TextUse};
+pub use actions::{check, dry_run, is_invitation, of_action, spelling};
 pub use export::{RECEIPTS_MAX, personal_data, signed_by};
 pub use viewer::Viewer;

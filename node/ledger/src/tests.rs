@@ -1,6 +1,5 @@
 //! Checks that concern all features together.
 
-use crate::FEATURES;
 use crate::core::feature::tables;
 use crate::core::keys::forgotten;
 use crate::identity::nodes;
@@ -19,7 +18,7 @@ fn no_two_tables_share_a_key() {
 
 #[test]
 fn no_two_sources_of_records_have_a_number() {
-    let sources = FEATURES.iter().flat_map(|feature| feature.records);
+    let sources = crate::core::feature::all().flat_map(|feature| feature.records);
     let mut numbers: Vec<u8> = sources.map(|source| source.number).collect();
     numbers.sort_unstable();
     assert!(
@@ -44,7 +43,9 @@ fn one_machines_slots_are_not_anothers() {
 
 #[test]
 fn features_and_indexes_each_have_a_name_of_their_own() {
-    let features: Vec<_> = FEATURES.iter().map(|feature| feature.name).collect();
+    let features: Vec<_> = crate::core::feature::all()
+        .map(|feature| feature.name)
+        .collect();
     let indexes = crate::core::index::all().map(|one| one.name()).collect();
     for names in [features, indexes] {
         let distinct = std::collections::BTreeSet::from_iter(&names);

@@ -7,7 +7,6 @@ use dctrl_api::NodeClient;
 use dctrl_client::worker::{Context, Error, Next, Worker};
 use dctrl_ledger::query;
 use dctrl_proto::protocol_version::Change;
-use dctrl_proto::text;
 use dctrl_proto::v1::{EncryptedRow, Refusal, TextEncrypt};
 use prost::Message;
 

@@ -6,7 +6,6 @@ use dctrl_client::worker::{Context, Error, Next, Worker};
 use dctrl_ledger::StateRead;
 use dctrl_ledger::query::{self, KeyCustody, PersonsSeen};
 use dctrl_proto::protocol_version::Change;
-use dctrl_proto::text;
 use dctrl_proto::v1::{
     DataKeeper, KeeperAnnounce, PersonShare, Refusal, RefusalCode, SiteId, TextKeyShare,
 };

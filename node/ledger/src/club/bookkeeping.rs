@@ -10,10 +10,12 @@ use dctrl_proto::v1::{
     SiteEntry, SiteId,
 };
 
+use crate::StateRead;
 use crate::club::dues;
-use crate::core::caller::Caller;
+use crate::core::caller::{Caller, Principal};
 use crate::core::feature::Feature;
 use crate::core::keys::text;
+use crate::core::personal::{ActionTexts, TextUse};
 use crate::core::refuse::{ensure, exists, invalid, precond};
 use crate::core::registry::{Action, action};
 use crate::core::scope::{Scope, View};
@@ -183,6 +185,14 @@ impl Action for AccountCorrect {
                 ..entry
             },
         )
+    }
+
+    fn readers(self, state: &dyn StateRead, _: &Principal) -> Option<ActionTexts> {
+        let site_id = accounts::terms_at(state, &self.site_id)?.site_id;
+        Some(ActionTexts::new(TextUse::for_staff(
+            &site_id,
+            &self.member_id,
+        )))
     }
 }
 

@@ -8,14 +8,15 @@
 
 use std::collections::BTreeMap;
 
-use dctrl_proto::action::Payload;
-use dctrl_proto::v1::{DoorOpen, Refusal, VendCancel, VendQuote};
+use dctrl_proto::action::{self, Tag};
+use dctrl_proto::v1::Refusal;
 
 use crate::StateRead;
 use crate::core::caller::Principal;
 use crate::core::envelope::Envelope;
 use crate::core::meter::{Exceeded, Limits, WRITTEN_BYTES_PER_UNIT};
 use crate::core::refuse::exhausted;
+use crate::core::scope::Scope;
 
 /// The most expensive honest action, news for a club of 10,000, takes about half of this work. The
 /// largest honest record, a payout with all its transactions, has a little over 512 KiB.
@@ -57,9 +58,6 @@ const ACTION_BYTES_MIN: usize = 32 + 64 + 32 + 16;
 const SALE_BYTES_MAX: usize = 512;
 
 const _: () = assert!(ACTION.work_max * WRITTEN_BYTES_PER_UNIT as u64 <= 32 << 20);
-
-/// What members sign while they stand at a machine or a door.
-const SALES: [&str; 3] = [VendQuote::NAME, VendCancel::NAME, DoorOpen::NAME];
 
 impl From<Exceeded> for Refusal {
     fn from(exceeded: Exceeded) -> Self {
@@ -108,8 +106,9 @@ enum Group {
 pub(crate) struct Account(Group, Principal);
 
 impl Account {
-    pub(crate) fn new(signer: Principal, envelope: &Envelope) -> Self {
-        let is_sale = SALES.contains(&envelope.body.name.as_str())
+    pub(crate) fn new(scope: &Scope<'_>, signer: Principal, envelope: &Envelope) -> Self {
+        let action = action::known(&envelope.body.name, scope.protocol_version());
+        let is_sale = action.is_some_and(|it| it.tags.contains(&Tag::AtMachine))
             && envelope.signed.body.len() <= SALE_BYTES_MAX;
         let group = match signer {
             Principal::Node(_) => Group::Nodes,
@@ -133,12 +132,12 @@ pub(crate) struct Budget {
 impl Budget {
     /// Divides each group's budget among those who have signed the block's actions.
     pub(crate) fn new<'e>(
-        state: &dyn StateRead,
+        scope: &Scope<'_>,
         envelopes: impl Iterator<Item = &'e Envelope>,
     ) -> Self {
         let account = |envelope: &Envelope| {
-            let signer = Principal::find(state, &envelope.key)?;
-            Some((Account::new(signer, envelope), 0))
+            let signer = Principal::find(scope, &envelope.key)?;
+            Some((Account::new(scope, signer, envelope), 0))
         };
         let signers: BTreeMap<Account, u64> = envelopes.filter_map(account).collect();
         let mut counts = [0; 4];

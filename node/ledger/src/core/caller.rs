@@ -13,7 +13,7 @@ use crate::StateRead;
 use crate::core::envelope::Envelope;
 use crate::core::refuse::{denied, ensure, unauth};
 use crate::core::scope::{Scope, View};
-use crate::core::{feature, keys, tables, wording};
+use crate::core::{keys, tables, wording};
 
 /// The names of roles that a member record may carry.
 pub(crate) const MEMBER_ROLES: [(&str, Role); 5] = [
@@ -41,6 +41,13 @@ pub(crate) enum Principal {
 }
 
 impl Principal {
+    pub(crate) fn member_id(&self) -> Option<&MemberId> {
+        match self {
+            Self::Member(id) => Some(id),
+            _ => None,
+        }
+    }
+
     pub(crate) fn encode(&self) -> String {
         match self {
             Self::Node(seat) => format!("node/{seat}"),
@@ -182,8 +189,10 @@ impl Caller {
         view: &View<'_>,
     ) -> Result<(), Refusal> {
         if let Err(refusal) = self.require(action.signers) {
-            let at_a_site =
-                |id| feature::all().any(|it| (it.grants_permission)(view.state, id, permission));
+            let at_a_site = |id| {
+                view.features()
+                    .any(|it| (it.grants_permission)(view.state, id, permission))
+            };
             if !self.member_id().is_ok_and(at_a_site) {
                 return self.require_active().and(Err(refusal));
             }
@@ -246,13 +255,14 @@ impl Caller {
     /// Refuses the member of another federation what is done at home only.
     pub(crate) fn require_at_home(
         &self,
-        state: &dyn StateRead,
+        view: &View<'_>,
         action: &Description,
     ) -> Result<(), Refusal> {
         let Some(member) = &self.member else {
             return Ok(());
         };
-        feature::all().try_for_each(|it| (it.blocks_action)(state, &member.id, action.name))
+        view.features()
+            .try_for_each(|it| (it.blocks_action)(view.state, &member.id, action))
     }
 
     /// Refuses whoever holds none of `roles`, and members who are not active.

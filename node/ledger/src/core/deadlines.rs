@@ -10,6 +10,7 @@ use crate::StateRead;
 use crate::core::keys::text;
 use crate::core::scope::{Change, Scope};
 use crate::core::{budget, feature, migration, tables, void};
+use dctrl_proto::protocol_version::NEWEST;
 
 /// Deadlines of one queue that fire in one block; the rest fires in the next.
 const FIRED_PER_BLOCK_MAX: usize = 10_000;
@@ -156,29 +157,31 @@ impl Queue {
     }
 }
 
-fn queues() -> impl Iterator<Item = &'static Queue> {
-    let queues = feature::all().flat_map(|feature| feature.deadlines);
+fn queues(protocol_version: u32) -> impl Iterator<Item = &'static Queue> {
+    let queues = feature::of(protocol_version).flat_map(|feature| feature.deadlines);
     queues.copied()
 }
 
 /// The tables whose first row every block reads, and whose rows are deleted from the front.
 pub fn queue_tables() -> impl Iterator<Item = &'static [u8]> {
-    queues()
+    queues(NEWEST)
         .map(|queue| queue.table)
         .chain([super::keys::FORGOTTEN])
 }
 
 /// Fires what is due by the block's time, feature by feature.
 pub(crate) fn fire_due(scope: &mut Scope<'_>) {
-    queues().for_each(|queue| queue.fire_due(scope));
+    queues(scope.protocol_version()).for_each(|queue| queue.fire_due(scope));
 }
 
 /// When consensus time alone changes something next.
 pub(crate) fn next_ms(scope: &Scope<'_>) -> Option<u64> {
-    if scope.has(Change::Indexes) && migration::are_running(scope) {
+    if scope.has(Change::Indexes) && migration::are_running(&scope.view()) {
         return Some(scope.time_ms());
     }
-    let next_ms = queues().filter_map(|queue| queue.next_ms(scope)).min()?;
+    let next_ms = queues(scope.protocol_version())
+        .filter_map(|queue| queue.next_ms(scope))
+        .min()?;
     // A backlog asks for another block at once: the nodes tick whenever this time has moved.
     let earliest_ms = if scope.has(Change::WorkLimits) {
         scope.time_ms()

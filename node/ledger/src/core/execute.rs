@@ -8,7 +8,7 @@ use dctrl_proto::v1::{BlockApplied, Receipt, Recovery, Refusal, RefusalCode, Sig
 use crate::core::budget::{self, Account, Budget};
 use crate::core::caller::{Caller, Principal};
 use crate::core::envelope::{self, Envelope, Unverified};
-use crate::core::feature::{self, Feature};
+use crate::core::feature::Feature;
 use crate::core::refuse::ensure;
 use crate::core::scope::{Change, Scope};
 use crate::core::void::{self, Steps};
@@ -172,7 +172,7 @@ fn realign(scope: &mut Scope<'_>) {
 }
 
 fn call_features(scope: &mut Scope<'_>, hook: fn(&Feature) -> fn(&mut Scope<'_>)) {
-    for feature in feature::all() {
+    for feature in scope.features() {
         if scope.is_voided(|| void::feature_step(feature)) {
             let subject = format!("the feature {} in this block", feature.name);
             void::report(scope, subject, void::VOIDED);
@@ -262,7 +262,7 @@ fn transaction(scope: &mut Scope<'_>, envelope: &Envelope, budget: Option<&mut B
     let Some(budget) = budget else {
         return Ended::Now(carry_out(scope, envelope, &caller));
     };
-    let account = Account::new(caller.principal.clone(), envelope);
+    let account = Account::new(scope, caller.principal.clone(), envelope);
     if !budget.has_room(&account) {
         return Ended::Deferred;
     }
@@ -279,7 +279,7 @@ fn carry_out(scope: &mut Scope<'_>, envelope: &Envelope, caller: &Caller) -> Rec
     let unused = scope.get(&request).is_none();
     let result = run(scope, envelope, caller, unused);
     if let (Ok(_), Principal::Node(seat)) = (&result, &caller.principal) {
-        for feature in feature::all() {
+        for feature in scope.features() {
             (feature.heard)(scope, *seat);
         }
     }

@@ -1,9 +1,10 @@
 //! What a feature registers with the core: its tables, actions, events, deadlines and hooks.
 //!
 //! A layer imports only from the layers below it. If it needs a feature above it, it calls a hook
-//! on [`all`] features. They are called in the order of `FEATURES` in `lib.rs`. That order, and the
-//! point at which a hook is called, are part of the protocol.
+//! on `scope.features()`. They are called in the order of `FEATURES` in `lib.rs`. That order, and
+//! the point at which a hook is called, are part of the protocol.
 
+use dctrl_proto::action::Description;
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
     Condition, Decision, Genesis, Machine, MachineHeartbeat, MachineId, MachineReport, MemberId,
@@ -64,8 +65,8 @@ pub(crate) struct Feature {
     pub(crate) watched: &'static [&'static [u8]],
 
     // Hooks that answer a question for a guard. They change nothing.
-    /// Refuses an action, by name, to a member. Asked before anything else about the signer.
-    pub(crate) blocks_action: fn(&dyn StateRead, &MemberId, &str) -> Result<(), Refusal>,
+    /// Refuses an action to a member. Asked before anything else about the signer.
+    pub(crate) blocks_action: fn(&dyn StateRead, &MemberId, &Description) -> Result<(), Refusal>,
     /// Whether a member has a permission at any site. Asked if they lack the action's role.
     pub(crate) grants_permission: fn(&dyn StateRead, &MemberId, Permission) -> bool,
     /// Refuses `member.leave`. Asked after the club membership, and before the tab.
@@ -226,9 +227,17 @@ impl Feature {
     };
 }
 
-/// All features, in the order in which their hooks are called.
+/// The features of a protocol version, in the order in which their hooks are called.
+pub(crate) fn of(protocol_version: u32) -> impl Iterator<Item = &'static Feature> {
+    let versions = crate::FEATURES
+        .iter()
+        .filter(move |(since, _)| *since <= protocol_version);
+    versions.flat_map(|(_, features)| *features).copied()
+}
+
+/// The features of all versions, for queries and audits. Hooks that run in a block use [`of`].
 pub(crate) fn all() -> impl Iterator<Item = &'static Feature> {
-    crate::FEATURES.iter().copied()
+    of(u32::MAX)
 }
 
 /// The prefixes of all keys.

@@ -9,7 +9,7 @@ use dctrl_proto::v1::{Genesis, LedgerMeta, Refusal};
 
 use crate::core::founded::Founded;
 use crate::core::scope::{Change, Scope};
-use crate::core::{audit, digest, feature, index, keys, migration, tree};
+use crate::core::{audit, digest, index, keys, migration, tree};
 use crate::{Applied, MemoryState};
 
 /// Checks `genesis` and makes the state at height 0. It has no outputs: no
@@ -43,7 +43,7 @@ pub fn genesis(genesis: &Genesis) -> Result<Applied, Vec<Refusal>> {
         index::build(&mut scope);
         migration::skip_all(&mut scope);
     }
-    for feature in feature::all() {
+    for feature in scope.features() {
         (feature.found)(&mut scope, genesis);
     }
     audit::block(&scope);

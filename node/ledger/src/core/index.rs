@@ -200,7 +200,7 @@ pub(crate) fn follow(scope: &mut Scope<'_>, key: &[u8], value: Option<&[u8]>) {
 /// Takes rows that are older than their index into it, as many as one block has room for.
 pub(crate) fn build(scope: &mut Scope<'_>) {
     let work_max = scope.work() + budget::QUEUE_WORK;
-    for derived in all() {
+    for derived in scope.features().flat_map(|feature| feature.derived) {
         let progress = text(INDEX_PROGRESS, derived.name());
         let mut last = scope.get(&progress);
         while last.as_deref() != Some(COMPLETE) {

@@ -4,9 +4,9 @@
 //! protocol version 2 on. A federation that is founded with that version has none to do.
 
 use crate::StateRead;
+use crate::core::budget;
 use crate::core::keys::{MIGRATIONS, text};
-use crate::core::scope::Scope;
-use crate::core::{budget, feature};
+use crate::core::scope::{Scope, View};
 
 /// Rows that are read at once.
 const PAGE_ROWS: usize = 64;
@@ -46,32 +46,37 @@ impl Migration {
     }
 }
 
-fn all() -> impl Iterator<Item = &'static Migration> {
-    feature::all()
+fn all(view: &View<'_>) -> impl Iterator<Item = &'static Migration> + use<> {
+    view.features()
         .flat_map(|feature| feature.migrations)
         .copied()
 }
 
 /// Whether they have begun and are not all done.
-pub(crate) fn are_running(state: &dyn StateRead) -> bool {
-    all().last().is_some_and(|last| !last.is_done(state))
-        && !state.scan(MIGRATIONS, None, 1).is_empty()
+pub(crate) fn are_running(view: &View<'_>) -> bool {
+    all(view)
+        .last()
+        .is_some_and(|last| !last.is_done(view.state))
+        && !view.state.scan(MIGRATIONS, None, 1).is_empty()
 }
 
 /// Marks all as done, for a genesis.
 pub(crate) fn skip_all(scope: &mut Scope<'_>) {
-    for migration in all() {
+    for migration in all(&scope.view()) {
         scope.put_bytes(text(MIGRATIONS, migration.name), DONE);
     }
 }
 
 /// Goes on as far as one block has room for.
 pub(crate) fn advance(scope: &mut Scope<'_>) {
-    if all().last().is_none_or(|last| last.is_done(scope)) {
+    if all(&scope.view())
+        .last()
+        .is_none_or(|last| last.is_done(scope))
+    {
         return;
     }
     let work_max = scope.work() + budget::QUEUE_WORK;
-    for migration in all() {
+    for migration in all(&scope.view()) {
         while !migration.is_done(scope) {
             if scope.work() >= work_max {
                 return;

@@ -85,6 +85,35 @@ impl TextUse {
     }
 }
 
+/// How the texts of one action are encrypted.
+#[derive(Clone, Debug)]
+pub struct ActionTexts {
+    pub(crate) usage: TextUse,
+    /// The texts that the record has now, each with the name of its field. One that the action
+    /// leaves as it is keeps its ciphertext, because the ledger compares them.
+    pub current: Vec<(&'static str, String)>,
+    /// The ledger will not store the texts, so they can be left out.
+    pub are_ignored: bool,
+}
+
+impl ActionTexts {
+    pub(crate) fn new(usage: TextUse) -> Self {
+        Self {
+            usage,
+            current: Vec::new(),
+            are_ignored: false,
+        }
+    }
+
+    pub(crate) fn changing(usage: TextUse, record: Option<impl Texts>) -> Self {
+        let mut texts = Self::new(usage);
+        if let Some(mut record) = record {
+            record.texts(&mut |field, text| texts.current.push((field.name, text.clone())));
+        }
+        texts
+    }
+}
+
 /// Takes one personal text of a row, and may change it.
 pub(crate) type VisitText<'v> = dyn FnMut(&TextUse, &mut String) + 'v;
 

@@ -10,7 +10,6 @@
 use dctrl_proto::v1::Recovery;
 use prost::Message;
 
-use super::feature;
 use super::scope::Scope;
 use super::tables;
 use crate::StateRead;
@@ -38,5 +37,7 @@ pub(crate) fn count(state: &dyn StateRead) -> u32 {
 
 pub(super) fn carry_out(scope: &mut Scope<'_>, recovery: &Recovery) {
     scope.put(COUNT.to_vec(), &(count(scope) + 1));
-    feature::all().for_each(|feature| (feature.recovered)(scope, recovery));
+    scope
+        .features()
+        .for_each(|feature| (feature.recovered)(scope, recovery));
 }

@@ -5,41 +5,17 @@ use dctrl_proto::site::Permission;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-use dctrl_proto::action::{Description, Payload};
-use dctrl_proto::member_key::EVERYDAY_ACTIONS;
+use dctrl_proto::action::{Description, Payload, Restricted};
+
 use dctrl_proto::v1::Refusal;
 
-use crate::core::caller::Caller;
+use crate::StateRead;
+use crate::core::caller::{Caller, Principal};
+use crate::core::personal::ActionTexts;
 use crate::core::refuse::{invalid, not_found};
 use crate::core::scope::{Change, Scope, View};
 use crate::core::wording::{nearest_action, quoted};
 use crate::core::{feature, personal, wire};
-
-/// What a node may sign without a vote: it looks after itself, serves its pages, keeps personal data
-/// and sends email.
-const STANDBY_ACTIONS: [&str; 21] = [
-    "node.leave",
-    "node.ready",
-    "node.renew",
-    "addon.report",
-    "dues.billed",
-    "keeper.announce",
-    "key.issue",
-    "mail.choose",
-    "mail.report",
-    "mail.take",
-    "membership.request",
-    "passkey.sign_in",
-    "person.share",
-    "refund.request",
-    "refund.withdraw",
-    "text.encrypt",
-    "text_key.add",
-    "text_key.share",
-    "token.revoke",
-    "vend.cancel",
-    "vend.quote",
-];
 
 /// What one action is: checks that need no state, checks against the state,
 /// and what it does. An action without a guard does not build.
@@ -65,11 +41,18 @@ pub(crate) trait Action: Payload {
 
     /// Carries it out; returns the id of what it made or changed.
     fn execute(self, plan: Self::Plan, scope: &mut Scope<'_>, caller: &Caller) -> String;
+
+    /// Who may read its personal texts, if its option `texts` says `COMPUTED`. With `None` they stay
+    /// unencrypted, which is harmless if the action is going to be refused.
+    fn readers(self, _: &dyn StateRead, _signer: &Principal) -> Option<ActionTexts> {
+        panic!("{} has to compute who may read its texts", Self::NAME)
+    }
 }
 
 /// An action as a feature lists it.
 pub(crate) struct ActionKind {
     pub(crate) description: &'static Description,
+    pub(crate) readers: fn(&[u8], &dyn StateRead, &Principal) -> Option<ActionTexts>,
     also_suspended: bool,
     is_way_out: bool,
     also_with: Option<Permission>,
@@ -82,6 +65,7 @@ pub(crate) struct ActionKind {
 pub(crate) const fn action<A: Action>() -> ActionKind {
     ActionKind {
         description: A::ACTION,
+        readers: |payload, state, signer| A::decode(payload).ok()?.readers(state, signer),
         also_suspended: A::ALSO_SUSPENDED,
         is_way_out: A::IS_WAY_OUT,
         also_with: A::ALSO_WITH,
@@ -142,9 +126,9 @@ impl ActionKind {
     }
 
     fn admit(&self, caller: &Caller, view: &View<'_>) -> Result<(), Refusal> {
-        caller.require_at_home(view.state, self.description)?;
-        caller.require_vote_unless(view, STANDBY_ACTIONS.contains(&self.description.name))?;
-        caller.require_own_key_unless(EVERYDAY_ACTIONS.contains(&self.description.name))?;
+        caller.require_at_home(view, self.description)?;
+        caller.require_vote_unless(view, self.description.is_open_to(Restricted::Standby))?;
+        caller.require_own_key_unless(self.description.is_open_to(Restricted::EverydayKey))?;
         if self.also_suspended {
             caller.require_role(self.description.signers)?;
             return caller.require_in_time(view.time_ms);
@@ -193,7 +177,7 @@ fn run<A: Action>(
 
 #[cfg(test)]
 mod tests {
-    use dctrl_proto::action::ACTIONS;
+    use dctrl_proto::action::{ACTIONS, Readers};
 
     use super::*;
 
@@ -204,5 +188,19 @@ mod tests {
         ours.sort_unstable();
         let all: Vec<&str> = ACTIONS.iter().map(|one| one.name).collect();
         assert_eq!(ours, all);
+    }
+
+    #[test]
+    fn an_action_computes_its_readers_exactly_if_it_declares_that() {
+        for kind in feature::all().flat_map(|feature| feature.actions) {
+            let ask = || (kind.readers)(&[], &crate::MemoryState::default(), &Principal::Node(0));
+            let is_declared = kind.description.readers.kind == Readers::Computed;
+            assert_eq!(
+                std::panic::catch_unwind(ask).is_ok(),
+                is_declared,
+                "{}",
+                kind.description.name
+            );
+        }
     }
 }

@@ -12,6 +12,7 @@ use dctrl_proto::v1::{
 use dctrl_wallet::{Chain, Wallets};
 use prost::Message;
 
+use crate::core::feature::{self, Feature};
 use crate::core::founded::Founded;
 use crate::core::meter::{Exceeded, Limits, Meter};
 use crate::core::records::RecordEvent;
@@ -63,6 +64,11 @@ impl View<'_> {
     /// Whether the protocol version in force includes this change.
     pub(crate) fn has(&self, change: Change) -> bool {
         change.is_in(self.protocol_version)
+    }
+
+    /// The features of the protocol version, for calling a hook.
+    pub(crate) fn features(&self) -> impl Iterator<Item = &'static Feature> + use<> {
+        feature::of(self.protocol_version)
     }
 
     pub(crate) fn policy(&self) -> &Policy {
@@ -147,6 +153,11 @@ impl<'s> Scope<'s> {
     /// Whether the block's protocol version includes this change.
     pub(crate) fn has(&self, change: Change) -> bool {
         change.is_in(self.protocol_version)
+    }
+
+    /// The features of the protocol version, for calling a hook.
+    pub(crate) fn features(&self) -> impl Iterator<Item = &'static Feature> + use<> {
+        feature::of(self.protocol_version)
     }
 
     /// Units of work that have been done so far.

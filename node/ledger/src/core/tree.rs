@@ -46,8 +46,9 @@ fn provables() -> impl Iterator<Item = &'static Provable> {
     feature::all().flat_map(|feature| feature.provable)
 }
 
-fn provable_tables() -> Vec<&'static [u8]> {
-    let mut all: Vec<_> = provables().map(|one| one.table).collect();
+fn provable_tables(protocol_version: u32) -> Vec<&'static [u8]> {
+    let provables = feature::of(protocol_version).flat_map(|feature| feature.provable);
+    let mut all: Vec<_> = provables.map(|one| one.table).collect();
     all.sort_unstable();
     all
 }
@@ -109,7 +110,7 @@ pub(crate) fn follow(scope: &mut Scope<'_>) {
 /// Adds the next keys that were there before the tree; whether these are the last.
 fn grow(scope: &mut Scope<'_>, keys: &mut Vec<Vec<u8>>) -> bool {
     let (after, mut left) = (scope.get(GROWING), GROWN_PER_BLOCK);
-    for table in provable_tables() {
+    for table in provable_tables(scope.protocol_version()) {
         if after
             .as_ref()
             .is_some_and(|after| after.as_slice() > table && !after.starts_with(table))
@@ -214,7 +215,7 @@ pub fn prove(state: &dyn StateRead, reader: &Reader, key: &str) -> Result<RowPro
     let table = provables()
         .find(|one| key.as_bytes().starts_with(one.table))
         .ok_or_else(|| {
-            let all: Vec<_> = provable_tables()
+            let all: Vec<_> = provable_tables(tables::meta(state).rules)
                 .into_iter()
                 .map(String::from_utf8_lossy)
                 .collect();

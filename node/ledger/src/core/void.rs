@@ -182,7 +182,9 @@ pub fn search(
     // The audit at the end of a block finds a fault long after the step that made it. So the search
     // is for the shortest run of steps that panics. The features' own work comes first in it, since
     // it is to blame only if it panics without any action or deadline.
-    let hooks: Vec<String> = feature::all().map(feature_step).collect();
+    let hooks: Vec<String> = feature::of(super::tables::meta(state).rules)
+        .map(feature_step)
+        .collect();
     let Some(mut others) = panics(None) else {
         return Finding::Applies;
     };

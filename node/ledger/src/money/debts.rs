@@ -79,7 +79,7 @@ pub(crate) fn name(operator_id: &MemberId) -> &str {
 
 /// Whether limits apply, but the debts are not known yet.
 pub(crate) fn are_unknown(view: &View<'_>) -> bool {
-    responsibility::is_enforced(view) && migration::are_running(view.state)
+    responsibility::is_enforced(view) && migration::are_running(view)
 }
 
 /// Refuses what depends on the debts while they are not known.
@@ -93,7 +93,7 @@ pub(crate) fn require_known(view: &View<'_>) -> Result<(), Refusal> {
 
 /// How much more an operator may come to owe.
 pub(crate) fn room_sats(view: &View<'_>, operator_id: &MemberId) -> Sats {
-    match responsibility::is_enforced(view) && !migration::are_running(view.state) {
+    match responsibility::is_enforced(view) && !migration::are_running(view) {
         true => of(view, operator_id).room_sats(),
         false => Sats::MAX,
     }

@@ -28,7 +28,7 @@ use dctrl_proto::v1::{
 };
 
 use crate::StateRead;
-use crate::core::feature::{self, Feature};
+use crate::core::feature::Feature;
 use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::tables;
@@ -135,7 +135,7 @@ fn conclude(scope: &mut Scope<'_>, mut payment: Payment) {
         keep(scope, &before, payment);
         return;
     }
-    for feature in feature::all() {
+    for feature in scope.features() {
         (feature.vend_payment_changed)(scope, &before, &payment);
     }
 }

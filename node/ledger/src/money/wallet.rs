@@ -1,5 +1,6 @@
 //! Whether the federation takes bitcoin, and which addresses are its own.
 
+use dctrl_proto::action::Description;
 use dctrl_proto::v1::{MemberId, Refusal};
 
 use crate::StateRead;
@@ -11,10 +12,9 @@ use crate::money::payments;
 pub(super) fn blocks_action(
     state: &dyn StateRead,
     _: &MemberId,
-    name: &str,
+    action: &Description,
 ) -> Result<(), Refusal> {
-    let needs_wallet = dctrl_proto::action::find(name).is_ok_and(|action| action.needs_wallet());
-    address::require_wallet(!needs_wallet || address::has_wallet(state))
+    address::require_wallet(!action.needs_wallet() || address::has_wallet(state))
 }
 
 /// Whether the federation was founded without bitcoin. Even if it has a wallet by now, it goes on

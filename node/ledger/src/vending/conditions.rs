@@ -5,7 +5,7 @@ use dctrl_proto::v1::{Condition, Machine, MachineId, MachineReport, Reading};
 
 use crate::StateRead;
 use crate::core::audience::Audience;
-use crate::core::feature::{self, Feature};
+use crate::core::feature::Feature;
 use crate::core::keys::text;
 use crate::core::money::HOUR_MS;
 use crate::core::records::{RecordEvent, Source};
@@ -48,7 +48,7 @@ pub(crate) fn of(state: &dyn StateRead, machine_id: &MachineId) -> Condition {
 pub(crate) fn save(scope: &mut Scope<'_>, condition: Condition) {
     let before = of(scope, &condition.machine_id);
     if condition != before {
-        for feature in feature::all() {
+        for feature in scope.features() {
             (feature.condition_changed)(scope, &before, &condition);
         }
         scope.put(text(CONDITIONS, &condition.machine_id), &condition);

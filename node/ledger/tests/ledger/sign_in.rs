@@ -6,8 +6,8 @@ mod misuse;
 mod passkeys;
 mod recovery;
 
-use dctrl_proto::action::{ACTIONS, Role};
-use dctrl_proto::member_key::{EVERYDAY_ACTIONS, invitation_proof_bytes};
+use dctrl_proto::action::{ACTIONS, Restricted, Role};
+use dctrl_proto::member_key::invitation_proof_bytes;
 use dctrl_proto::v1::{MailKind, Outcome, SignedAction};
 use serde_json::{Value, json};
 
@@ -211,7 +211,7 @@ fn an_everyday_key_signs_nothing_but_everyday_use() {
             .unwrap_or_default()
             .rule;
         // The example of a quote is paid on the chain.
-        let is_allowed = EVERYDAY_ACTIONS.contains(&action.name) && action.name != "vend.quote";
+        let is_allowed = action.is_open_to(Restricted::EverydayKey) && action.name != "vend.quote";
         assert_eq!(
             rule != "key.everyday",
             is_allowed,

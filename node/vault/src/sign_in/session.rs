@@ -7,7 +7,7 @@ use std::time::{Duration, UNIX_EPOCH};
 
 use dctrl_auth::fresh_request_id;
 use dctrl_auth::token::{self, Terms};
-use dctrl_proto::action::{Description, REQUEST_ID_BYTES};
+use dctrl_proto::action::{self, Description, REQUEST_ID_BYTES, Restricted};
 use dctrl_proto::v1::{
     Refusal,
     RefusalCode::{Exhausted, Unauth},
@@ -30,36 +30,6 @@ const SESSIONS_MAX: usize = 10;
 const BROWSER_GRACE: u64 = 20;
 /// Each refresh writes the vault, so a session has so many, and one more each minute.
 const REFRESHES_FREE: u64 = 20;
-/// What is signed without the second factor: a member's own business within the key's limits,
-/// and the daily work at a machine. Any other action asks for it, also one that is added later.
-const EVERYDAY: [&str; 26] = [
-    "asset.lend",
-    "asset.reserve",
-    "claim.redeem",
-    "door.open",
-    "dues.pay",
-    "fob.revoke",
-    "key.revoke",
-    "lightning.dismiss",
-    "lightning.top_up",
-    "list.set",
-    "message.edit",
-    "message.post",
-    "presence.set",
-    "promise.edit",
-    "promise.make",
-    "promise.step",
-    "slot.restock",
-    "slot.visit",
-    "stock.receive",
-    "stock.send",
-    "tab.top_up",
-    "tab.transfer",
-    "token.revoke",
-    "vend.cancel",
-    "vend.quote",
-    "vend.resolve",
-];
 
 #[derive(Clone, Serialize, Deserialize)]
 pub(crate) struct Session {
@@ -236,7 +206,9 @@ impl SignIn<'_> {
         if wanted.len() > 1 {
             what += &format!(" ({} actions)", wanted.len());
         }
-        if names.iter().all(|name| EVERYDAY.contains(name)) {
+        let is_open =
+            |name| action::find(name).is_ok_and(|it| it.is_open_to(Restricted::PasswordSession));
+        if names.iter().copied().all(is_open) {
             self.note(&account.member_id, &what)?;
         } else if code.is_empty() {
             self.email_code(&account)?;

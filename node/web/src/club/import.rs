@@ -8,7 +8,6 @@ use dctrl_import::{
         Effect, Outcome,
         balances::Balances,
         members::{Actions, Extras, Importer, PlannedAction, can_be_enrolled, unknown_ids},
-        undo,
     },
     members,
 };

@@ -100,7 +100,7 @@ impl World {
     }
 
     /// The actions to choose from. Some faults of protocol version 1 are found by only a few seeds, so
-    /// its list stays as it is when actions are added: name each new one here.
+    /// its list never changes: it lacks these actions, and all of version 3 or later.
     pub(super) fn actions(&self) -> Vec<&'static Description> {
         const ADDED: [&str; 15] = [
             "bank.book",
@@ -122,7 +122,7 @@ impl World {
         let is_old = dctrl_ledger::query::meta(&self.federation.state).rules < 2;
         ACTIONS
             .iter()
-            .filter(|one| !(is_old && ADDED.contains(&one.name)))
+            .filter(|one| !(is_old && (ADDED.contains(&one.name) || !one.is_in(2))))
             .collect()
     }
 

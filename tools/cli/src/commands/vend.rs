@@ -215,7 +215,7 @@ async fn get(context: &Context, id: String) -> Result<Answered<VendReply>, Failu
 }
 
 #[derive(Serialize)]
-struct Change<'a> {
+struct Update<'a> {
     vend: &'a Vend,
     height: u64,
     #[serde(rename = "final")]
@@ -239,7 +239,7 @@ async fn watch(context: &mut Context, id: String) -> Result<(), Failure> {
         let Some(vend) = vend_of(verified).filter(|vend| vend.id == id) else {
             return Ok(ControlFlow::Continue(()));
         };
-        let change = Change {
+        let change = Update {
             vend,
             height: verified.body.height,
             signatures: verified.signatures,

@@ -72,7 +72,7 @@ pub(super) fn check(genesis: &Genesis) -> Result<(), Vec<Refusal>> {
             "Without a descriptor, leave out network, chain_genesis_hash and payouts too.";
         problems.add("genesis.descriptor", "descriptor", message);
     }
-    for feature in feature::all() {
+    for feature in feature::of(genesis.rules) {
         (feature.check)(genesis, &mut problems);
     }
     keys(genesis, &mut problems);

@@ -3,6 +3,7 @@
 //! nothing of partners.
 
 use dctrl_consensus::BlockHeader;
+use dctrl_proto::action::{Description, Restricted};
 use dctrl_proto::partner::guest_id;
 use dctrl_proto::site::is_admin_role;
 use dctrl_proto::v1::{
@@ -28,19 +29,6 @@ const GUESTS_MAX: u32 = 2_000;
 /// After a question for money that had no answer.
 const AGAIN_MS: u64 = 10_000;
 
-/// All that a guest signs: what is in the prepaid balance is for buying.
-const ALLOWED: [&str; 9] = [
-    "door.open",
-    "fob.revoke",
-    "fob.set",
-    "key.add",
-    "key.revoke",
-    "presence.set",
-    "token.revoke",
-    "vend.cancel",
-    "vend.quote",
-];
-
 /// By the id of their member: when money may be asked for again.
 pub(super) static RESTS: Queue = Queue {
     table: keys::RESTS,
@@ -65,11 +53,11 @@ pub(super) fn all(state: &dyn StateRead, partner_id: &str) -> Vec<Guest> {
 pub(crate) fn require_allowed(
     state: &dyn StateRead,
     member_id: &MemberId,
-    action: &str,
+    action: &Description,
 ) -> Result<(), Refusal> {
     let may = state
         .get(&foreign_members::key(member_id))
-        .is_none_or(|guest| !guest.is_empty() && ALLOWED.contains(&action));
+        .is_none_or(|guest| !guest.is_empty() && action.is_open_to(Restricted::PartnerGuest));
     ensure(may, || {
         denied(
             "guest.action",

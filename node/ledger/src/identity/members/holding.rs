@@ -7,7 +7,7 @@ use crate::core::audit::Findings;
 use crate::core::caller::{Principal, drop_key, hold_key};
 use crate::core::refuse::{ensure, exhausted, exists};
 use crate::core::scope::Scope;
-use crate::core::{feature, tables};
+use crate::core::tables;
 use crate::identity::members::{find, keys, records};
 
 /// Most keys of one member, besides their everyday keys.
@@ -59,7 +59,7 @@ pub(crate) fn save(scope: &mut Scope<'_>, member: Member) {
     let is_same = before.status == member.status;
     scope.emit_record(records::member(member));
     if !is_same {
-        for feature in feature::all() {
+        for feature in scope.features() {
             (feature.member_status_changed)(scope, &before.id);
         }
     }

@@ -8,7 +8,7 @@ use crate::core::audit::Findings;
 use crate::core::index::Index;
 use crate::core::refuse::{denied, ensure, exhausted, invalid, precond};
 use crate::core::scope::{Change, Scope, View};
-use crate::core::{feature, tables};
+use crate::core::tables;
 use crate::identity::members::suspension;
 use crate::identity::sites::{self, keys, records};
 use crate::identity::{members, offers, responsibility};
@@ -224,7 +224,7 @@ pub(crate) fn save(scope: &mut Scope<'_>, row: SiteMember) {
         return;
     }
     if row.roles.is_empty() {
-        for feature in feature::all() {
+        for feature in scope.features() {
             (feature.member_left_home)(scope, &row.member_id);
         }
     } else {

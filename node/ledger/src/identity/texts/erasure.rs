@@ -12,8 +12,8 @@ use crate::StateRead;
 use crate::core::deadlines::Queue;
 use crate::core::keys::text;
 use crate::core::money::HOUR_MS;
-use crate::core::scope::Scope;
-use crate::core::{feature, personal, sweep, tables};
+use crate::core::scope::{Scope, View};
+use crate::core::{personal, sweep, tables};
 use crate::identity::{responsibility, texts};
 
 /// By member. It sorts after all personal tables, so a round removes its entries last.
@@ -76,11 +76,12 @@ impl Erasure {
     /// Refuses it while somebody else still needs the data.
     pub(crate) fn require_allowed(
         &self,
-        state: &dyn StateRead,
+        view: &View<'_>,
         member_id: &MemberId,
     ) -> Result<(), Refusal> {
         let reaches = |state: &dyn StateRead, site_id: &SiteId| self.reaches(state, site_id);
-        feature::all().try_for_each(|feature| (feature.blocks_erasure)(state, member_id, &reaches))
+        view.features()
+            .try_for_each(|feature| (feature.blocks_erasure)(view.state, member_id, &reaches))
     }
 
     /// Destroys the member's text keys, and has all features forget them.
@@ -101,7 +102,7 @@ impl Erasure {
             }
         }
 
-        for feature in feature::all() {
+        for feature in scope.features() {
             (feature.member_erased)(scope, member_id, &reaches);
         }
         let progress = progress(scope);
@@ -146,7 +147,8 @@ fn go_on(scope: &mut Scope<'_>) {
             scope.delete(key.to_vec());
         }
     };
-    let prefixes = personal::tables().map(|one| one.table).chain([PENDING]);
+    let personal = scope.features().flat_map(|feature| feature.personal);
+    let prefixes = personal.map(|one| one.table).chain([PENDING]);
     let is_done = sweep::resume(
         scope,
         &ROUNDS,

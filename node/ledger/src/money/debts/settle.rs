@@ -5,10 +5,10 @@ use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{DebtSettle, MemberId, Refusal, Sats};
 
 use crate::core::caller::Caller;
+use crate::core::migration;
 use crate::core::refuse::{ensure, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::core::{feature, migration};
 use crate::identity::sites::rights;
 use crate::identity::{members, responsibility};
 use crate::money::debts::unbacked::{self, First};
@@ -84,7 +84,7 @@ pub(crate) fn shares_to_set_off(view: &View<'_>, member_id: &MemberId, sats: Sat
     if !responsibility::is_enforced(view) {
         return sats;
     }
-    if migration::are_running(view.state) {
+    if migration::are_running(view) {
         return Sats::ZERO;
     }
     let account = books::share(member_id);
@@ -159,7 +159,7 @@ impl Action for DebtSettle {
         );
         members::limits::count(scope, caller, self.sats - unpaid);
         tabs::emit_record(scope, &tab);
-        for feature in feature::all() {
+        for feature in scope.features() {
             (feature.debt_settled)(scope, &operator_id);
         }
         operator_id.into()

@@ -8,7 +8,6 @@
 use dctrl_proto::v1::PaymentState::{self, Confirmed, Final, Reorged, Seen};
 use dctrl_proto::v1::{Payment, Policy, Sats};
 
-use crate::core::feature;
 use crate::core::money::COINBASE_DEPTH;
 use crate::core::scope::Scope;
 use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
@@ -29,7 +28,7 @@ pub(super) fn follow_top_up(scope: &mut Scope<'_>, before: &Payment, payment: &m
     let prepaid_balance = PrepaidBalance::tab(&payment.member_id);
     if tabs::top_up(scope, payment.address_index).is_some_and(|one| one.for_dues) {
         payment.booked |= is_deep(scope.policy(), payment);
-        for feature in feature::all() {
+        for feature in scope.features() {
             (feature.dues_payment_changed)(scope, before, payment);
         }
     } else if payment.booked {

@@ -5,7 +5,6 @@ use std::collections::BTreeMap;
 use dctrl_proto::v1::{ChainTip, ChainVote};
 
 use super::recount;
-use crate::core::feature;
 use crate::core::scope::Scope;
 use crate::core::votes::Federation;
 use crate::money::payments::{self, keys, records};
@@ -55,7 +54,7 @@ fn agree(votes: &[ChainVote], federation: &Federation) -> Option<(u32, Vec<u8>)>
 fn emit_record(scope: &mut Scope<'_>, tip: &ChainTip) {
     scope.emit_record(records::tip(tip.clone()));
     recount::all(scope, keys::CONFIRMING);
-    for feature in feature::all() {
+    for feature in scope.features() {
         (feature.tip_moved)(scope);
     }
 }

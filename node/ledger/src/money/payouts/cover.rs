@@ -83,7 +83,7 @@ pub fn cover(state: &dyn StateRead) -> Option<Cover> {
     view.has(Change::PayoutCover).then(|| Cover {
         debts: debts::query::all(&view),
         limited: responsibility::is_enforced(&view),
-        upgrading: migration::are_running(state),
+        upgrading: migration::are_running(&view),
         ..figures(state)
     })
 }

@@ -20,9 +20,9 @@ use dctrl_proto::v1::{
 use dctrl_wallet::parse_address;
 
 use super::splits;
+use crate::core::address;
 use crate::core::refuse::invalid;
 use crate::core::scope::{Scope, View};
-use crate::core::{address, feature};
 use crate::identity::machine_records;
 use crate::money::books;
 use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
@@ -146,7 +146,7 @@ pub(crate) fn accrue_at(
     );
     books::post(scope, reference, text, &postings);
     for (member_id, sats) in members.iter().zip(parts) {
-        for feature in feature::all() {
+        for feature in scope.features() {
             (feature.share_accrued)(scope, reference, member_id, sats);
         }
     }

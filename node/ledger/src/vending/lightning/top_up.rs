@@ -6,7 +6,6 @@ use dctrl_proto::v1::{LightningInvoice, MemberId, Refusal, Sats};
 use super::{debt, invoices, keys, takers};
 use crate::StateRead;
 use crate::core::caller::Caller;
-use crate::core::feature;
 use crate::core::refuse::precond;
 use crate::core::scope::{Change, Scope, View};
 use crate::core::spent::Cap;
@@ -108,7 +107,7 @@ pub(super) fn end(scope: &mut Scope<'_>, invoice: &LightningInvoice, claimed: bo
         debt::take(scope, invoice);
         if invoice.for_dues {
             let (id, member_id) = (&invoice.id, &invoice.member_id);
-            for feature in feature::all() {
+            for feature in scope.features() {
                 (feature.dues_received)(scope, id, books::TOP_UPS, member_id, invoice.sats);
             }
             return;

@@ -7,7 +7,6 @@ use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{Machine, MemberId, Offer, Refusal, SiteId};
 
 use crate::core::caller::Caller;
-use crate::core::feature;
 use crate::core::refuse::{ensure, precond};
 use crate::core::scope::{Change, Scope, View};
 use crate::identity::sites::{self, rights};
@@ -19,7 +18,9 @@ pub(crate) fn parties(view: &View<'_>, machine: &Machine, to: &SiteId) -> BTreeS
     if machine.site == to || !view.has(Change::ResponsibleOperators) {
         return BTreeSet::new();
     }
-    let all = feature::all().flat_map(|it| (it.machine_move_parties)(view, machine, to));
+    let all = view
+        .features()
+        .flat_map(|it| (it.machine_move_parties)(view, machine, to));
     all.collect()
 }
 

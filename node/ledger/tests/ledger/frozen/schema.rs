@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use dctrl_proto::action::ACTIONS;
+use dctrl_proto::action::{ACTIONS, Restricted, Tag};
 
 use super::assert_released;
 
@@ -50,6 +50,25 @@ fn each_version_has_exactly_the_actions_and_signers_of_its_table() {
         ACTIONS.iter().all(|one| listed(one.since_rules)),
         "add a table for the new version"
     );
+}
+
+/// A release adds its actions, and so is the one occasion on which this digest changes.
+#[test]
+fn a_released_action_keeps_the_options_that_the_ledger_obeys() {
+    let released = ACTIONS
+        .iter()
+        .filter(|one| (one.since_rules as usize) < RELEASED.len());
+    let options = released.map(|one| {
+        let signers = [
+            Restricted::Standby,
+            Restricted::EverydayKey,
+            Restricted::PartnerGuest,
+        ];
+        let open_to = signers.map(|it| one.is_open_to(it));
+        let tags = [Tag::NeedsWallet, Tag::AtMachine].map(|it| one.tags.contains(&it));
+        format!("{} {open_to:?} {tags:?}", one.name)
+    });
+    assert_released(&Vec::from_iter(options), "8073a84c8668b12e");
 }
 
 #[test]

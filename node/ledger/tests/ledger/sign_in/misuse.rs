@@ -65,7 +65,8 @@ fn no_money_goes_to_another_tab_or_back_out_of_the_dues() {
         all.says(PHONE, "dues.pay", &json!({"sats": 1, "back": true})),
         "key.everyday"
     );
-    assert!(!EVERYDAY_ACTIONS.contains(&"claim.redeem"));
+    let redeem = dctrl_proto::action::find("claim.redeem").unwrap();
+    assert!(!redeem.is_open_to(Restricted::EverydayKey));
 }
 
 #[test]

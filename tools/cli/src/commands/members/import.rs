@@ -11,7 +11,6 @@ use dctrl_import::{
         balances::Balances,
         fobs::{Fobs, find_format},
         members::{Extras, Importer, PlannedAction, can_be_enrolled, unknown_ids},
-        undo,
     },
     members::List,
 };

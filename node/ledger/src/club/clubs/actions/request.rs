@@ -6,9 +6,11 @@ use dctrl_proto::v1::{
 };
 
 use super::apply;
+use crate::StateRead;
 use crate::club::clubs;
-use crate::core::caller::Caller;
+use crate::core::caller::{Caller, Principal};
 use crate::core::keys::text;
+use crate::core::personal::{ActionTexts, TextUse};
 use crate::core::refuse::{ensure, exhausted, exists, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
@@ -111,5 +113,10 @@ impl Action for MembershipRequest {
         persons::keep_sealed(scope, &id, details);
         officers::application(scope, &self.site_id, &id);
         id.into()
+    }
+
+    fn readers(self, _: &dyn StateRead, _: &Principal) -> Option<ActionTexts> {
+        let usage = TextUse::profile(&self.site_id, &self.member_id, true);
+        Some(ActionTexts::new(usage))
     }
 }

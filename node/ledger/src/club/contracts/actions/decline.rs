@@ -3,9 +3,11 @@
 use dctrl_proto::v1::{Contract, ContractDecline, Refusal};
 
 use super::sign::proposed;
+use crate::StateRead;
 use crate::club::contracts::{self, parties, review};
-use crate::core::caller::Caller;
+use crate::core::caller::{Caller, Principal};
 use crate::core::ids;
+use crate::core::personal::ActionTexts;
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 
@@ -34,5 +36,10 @@ impl Action for ContractDecline {
         contracts::drop_proposed(scope, &mut contract, words.trim_ascii_end());
         review::review(scope, contract);
         self.contract_id
+    }
+
+    fn readers(self, state: &dyn StateRead, _: &Principal) -> Option<ActionTexts> {
+        contracts::texts::usage_of(&contracts::find(state, &self.contract_id)?)
+            .map(ActionTexts::new)
     }
 }

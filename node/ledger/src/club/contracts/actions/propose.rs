@@ -7,11 +7,13 @@ use dctrl_proto::v1::{
 };
 use prost::Message;
 
+use crate::StateRead;
 use crate::club::contracts::terms::{self, rule};
 use crate::club::contracts::{self, keys, parties, review};
-use crate::core::caller::Caller;
+use crate::core::caller::{Caller, Principal};
 use crate::core::keys::text;
 use crate::core::money::DAY_MS;
+use crate::core::personal::ActionTexts;
 use crate::core::refuse::{aborted, denied, ensure, exhausted, invalid, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Change, Scope, View};
@@ -223,5 +225,9 @@ impl Action for ContractPropose {
         );
         review::review(scope, contract);
         id
+    }
+
+    fn readers(self, _: &dyn StateRead, _: &Principal) -> Option<ActionTexts> {
+        contracts::texts::usage(&self.terms?).map(ActionTexts::new)
     }
 }

@@ -4,10 +4,12 @@ use dctrl_proto::action::Payload;
 use dctrl_proto::door::{HOURS_MAX, WEEKDAYS, is_time};
 use dctrl_proto::v1::{Door, DoorHoursSet, Refusal};
 
+use crate::StateRead;
 use crate::club::doors;
-use crate::core::caller::Caller;
+use crate::core::caller::{Caller, Principal};
 use crate::core::ids;
 use crate::core::keys::text;
+use crate::core::personal::{ActionTexts, TextUse};
 use crate::core::refuse::{ensure, exhausted, invalid, not_found};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
@@ -81,5 +83,10 @@ impl Action for DoorHoursSet {
     fn execute(self, door: Door, scope: &mut Scope<'_>, _: &Caller) -> String {
         scope.put(text(machine_records::DOORS, &door.machine_id), &door);
         door.machine_id.into()
+    }
+
+    fn readers(self, state: &dyn StateRead, _: &Principal) -> Option<ActionTexts> {
+        let machine = machine_records::find(state, &self.machine_id).ok()?;
+        Some(ActionTexts::new(TextUse::of_site(&machine.site)))
     }
 }

@@ -3,8 +3,10 @@
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{EarlierText, MessageEdit, Refusal, SiteMessage};
 
+use crate::StateRead;
 use crate::community::messages;
-use crate::core::caller::Caller;
+use crate::core::caller::{Caller, Principal};
+use crate::core::personal::ActionTexts;
 use crate::core::refuse::{aborted, denied, ensure, exhausted, not_found};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
@@ -81,5 +83,10 @@ impl Action for MessageEdit {
 
     fn execute(self, message: SiteMessage, scope: &mut Scope<'_>, caller: &Caller) -> String {
         messages::save(scope, caller, message)
+    }
+
+    fn readers(self, _: &dyn StateRead, signer: &Principal) -> Option<ActionTexts> {
+        let usage = messages::usage(&self.site_id, signer.member_id()?, self.time_ms);
+        Some(ActionTexts::new(usage))
     }
 }

@@ -1,11 +1,13 @@
 //! `message.post`: one more at the end.
 
 use dctrl_proto::site::Permission;
-use dctrl_proto::v1::{MemberId, MessagePost, Refusal, SiteMessage};
+use dctrl_proto::v1::{MemberId, MessagePost, Refusal, SiteMessage, TextReaders};
 
+use crate::StateRead;
 use crate::community::messages;
-use crate::core::caller::Caller;
+use crate::core::caller::{Caller, Principal};
 use crate::core::ids;
+use crate::core::personal::{ActionTexts, TextUse};
 use crate::core::refuse::{ensure, invalid, not_found};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
@@ -68,5 +70,16 @@ impl Action for MessagePost {
             ..SiteMessage::default()
         };
         messages::save(scope, caller, message)
+    }
+
+    fn readers(self, _: &dyn StateRead, signer: &Principal) -> Option<ActionTexts> {
+        let readers = TextReaders {
+            members: self.group.is_empty() && self.member_ids.is_empty(),
+            group: self.group,
+            member_ids: self.member_ids,
+            ..TextReaders::default()
+        };
+        let usage = TextUse::at_site(&self.site_id, signer.member_id()?, readers);
+        Some(ActionTexts::new(usage))
     }
 }

@@ -6,8 +6,9 @@ use dctrl_proto::v1::{
 
 use crate::StateRead;
 use crate::community::tasks::{self, fields, lists, merge};
-use crate::core::caller::Caller;
+use crate::core::caller::{Caller, Principal};
 use crate::core::ids;
+use crate::core::personal::ActionTexts;
 use crate::core::refuse::{denied, ensure, exhausted};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
@@ -103,5 +104,12 @@ impl Action for PromiseEdit {
     fn execute(self, (list, task): Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
         tasks::save(scope, &list, task);
         self.promise_id
+    }
+
+    fn readers(self, state: &dyn StateRead, signer: &Principal) -> Option<ActionTexts> {
+        let list = tasks::texts::find_list(state, &self.list_id)?;
+        let usage = tasks::texts::usage(state, &list, signer.member_id()?);
+        let task = tasks::texts::find_task(state, &self.list_id, &self.promise_id);
+        Some(ActionTexts::changing(usage, task))
     }
 }

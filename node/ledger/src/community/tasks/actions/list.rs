@@ -2,12 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use dctrl_proto::v1::{ListSet, PromiseList, Refusal, SiteId};
+use dctrl_proto::v1::{ListSet, MemberId, PromiseList, Refusal, SiteId};
 
 use crate::StateRead;
+use crate::community::tasks;
 use crate::community::tasks::{keys, lists};
-use crate::core::caller::Caller;
+use crate::core::caller::{Caller, Principal};
 use crate::core::ids;
+use crate::core::personal::ActionTexts;
 use crate::core::refuse::{aborted, ensure, exhausted, invalid};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
@@ -98,5 +100,20 @@ impl Action for ListSet {
         let id = list.id.clone();
         lists::save(scope, list);
         id
+    }
+
+    fn readers(self, state: &dyn StateRead, signer: &Principal) -> Option<ActionTexts> {
+        let own = signer.member_id()?;
+        let list = tasks::texts::find_list(state, &self.list_id).unwrap_or_else(|| PromiseList {
+            owner_id: if self.site_id.is_empty() {
+                own.clone()
+            } else {
+                MemberId::NONE
+            },
+            site_id: self.site_id,
+            ..PromiseList::default()
+        });
+        let usage = tasks::texts::name_usage(state, &list);
+        Some(ActionTexts::changing(usage, Some(list)))
     }
 }

@@ -4,9 +4,11 @@ use dctrl_proto::v1::{
     MemberId, Promise, PromiseKind, PromiseList, PromiseMake, PromiseState, Refusal,
 };
 
+use crate::StateRead;
 use crate::community::tasks::{self, fields, lists};
-use crate::core::caller::Caller;
+use crate::core::caller::{Caller, Principal};
 use crate::core::ids;
+use crate::core::personal::ActionTexts;
 use crate::core::refuse::{ensure, exhausted, exists, invalid};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
@@ -100,5 +102,11 @@ impl Action for PromiseMake {
         let id = task.id.clone();
         tasks::save(scope, &list, task);
         id
+    }
+
+    fn readers(self, state: &dyn StateRead, signer: &Principal) -> Option<ActionTexts> {
+        let list = tasks::texts::find_list(state, &self.list_id)?;
+        let usage = tasks::texts::usage(state, &list, signer.member_id()?);
+        Some(ActionTexts::new(usage))
     }
 }

@@ -7,8 +7,10 @@ use dctrl_proto::v1::{
     SiteMember,
 };
 
+use crate::StateRead;
 use crate::core::caller::{Caller, Principal, limits};
 use crate::core::keys::text;
+use crate::core::personal::{ActionTexts, TextUse};
 use crate::core::refuse::{denied, ensure, exists, unauth};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
@@ -204,5 +206,18 @@ impl Action for InvitationAccept {
             scope.put_bytes(accepted(caller, &self.member_id), &[]);
         }
         self.member_id.into()
+    }
+
+    fn readers(self, state: &dyn StateRead, signer: &Principal) -> Option<ActionTexts> {
+        let Principal::Invitation(invitation_id) = signer else {
+            return None;
+        };
+        let invitation = invitations::find(state, invitation_id).ok()?.invitation?;
+        let id = &self.member_id;
+        let has_key = members::find(state, id).is_some_and(|one| !one.key.is_empty());
+        Some(ActionTexts {
+            are_ignored: has_key || foreign_members::is_foreign(state, id),
+            ..ActionTexts::new(TextUse::profile(&invitation.site_id, id, true))
+        })
     }
 }

@@ -3,12 +3,15 @@
 use dctrl_proto::member_key::key_proof_bytes;
 use dctrl_proto::v1::{KeyAdd, KeyOrigin, Member, MemberKey, Refusal};
 
-use crate::core::caller::{Caller, is_over};
+use crate::StateRead;
+use crate::core::caller::{Caller, Principal, is_over};
 use crate::core::money::SATS_MAX;
+use crate::core::personal::{ActionTexts, TextUse};
 use crate::core::refuse::{ensure, invalid, unauth};
 use crate::core::registry::{self, Action};
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, key_kinds, tables};
+use crate::identity::club_records;
 use crate::identity::members::{self};
 
 /// Most actions that a key's limits name.
@@ -70,5 +73,11 @@ impl Action for KeyAdd {
         let id = member.id.clone();
         members::save(scope, member);
         id.into()
+    }
+
+    fn readers(self, state: &dyn StateRead, signer: &Principal) -> Option<ActionTexts> {
+        let own = signer.member_id()?;
+        let usage = TextUse::profile(&club_records::site_of(state, own), own, false);
+        Some(ActionTexts::new(usage))
     }
 }

@@ -6,7 +6,6 @@ use dctrl_proto::v1::{
 };
 
 use crate::core::caller::Caller;
-use crate::core::feature;
 use crate::core::refuse::{denied, ensure, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
@@ -51,7 +50,8 @@ impl Action for MemberLeave {
                 )
             },
         )?;
-        feature::all().try_for_each(|it| (it.blocks_member_leaving)(view.state, id))?;
+        view.features()
+            .try_for_each(|it| (it.blocks_member_leaving)(view.state, id))?;
         let tab = members::tab(view.state, id);
         ensure(
             tab.balance_sats == SignedSats::ZERO && tab.debt_sats == Sats::ZERO,

@@ -7,7 +7,9 @@ use dctrl_proto::action::{Payload, Role};
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{Member, MemberSet, MemberStatus, Refusal, SiteId};
 
+use crate::StateRead;
 use crate::core::caller::{Caller, MEMBER_ROLES, Principal, has_role};
+use crate::core::personal::{ActionTexts, TextUse};
 use crate::core::refuse::{denied, ensure, exists, invalid, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Change, Scope, View};
@@ -15,8 +17,8 @@ use crate::core::wording::quoted;
 use crate::core::{ids, public_key};
 use crate::identity::members::change::Update;
 use crate::identity::members::{self, is_operator};
-use crate::identity::responsibility;
 use crate::identity::sites::{people, rights};
+use crate::identity::{club_records, responsibility};
 
 /// Checks a member's record in itself.
 pub(crate) fn check_member(at: &str, member: &Member) -> Result<(), Refusal> {
@@ -125,6 +127,23 @@ impl Action for MemberSet {
             None => {}
         }
         subject
+    }
+
+    fn readers(self, state: &dyn StateRead, signer: &Principal) -> Option<ActionTexts> {
+        let own = signer.member_id()?;
+        let id = self.member?.id;
+        let before = members::find(state, &id);
+        let site_id = match &before {
+            Some(_) => club_records::site_of(state, &id),
+            None if self.home_site_id.is_empty() => {
+                people::default_home(state, own).unwrap_or_default()
+            }
+            None => self.home_site_id,
+        };
+        Some(ActionTexts::changing(
+            TextUse::profile(&site_id, &id, true),
+            before,
+        ))
     }
 }
 

@@ -72,7 +72,7 @@ impl Action for PersonErase {
             },
         )?;
         if view.has(Change::Erasure) {
-            erasure(view.state, caller, &member.id).require_allowed(view.state, &member.id)?;
+            erasure(view.state, caller, &member.id).require_allowed(view, &member.id)?;
         }
         Ok(member)
     }

@@ -3,12 +3,11 @@
 use dctrl_proto::action::Payload;
 use dctrl_proto::v1::{Refusal, Site, SiteId, SiteRemove};
 
-use crate::StateRead;
 use crate::core::caller::Caller;
+use crate::core::ids;
 use crate::core::refuse::{ensure, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::core::{feature, ids};
 use crate::identity::responsibility;
 use crate::identity::sites::{self, keys, people, records, rights};
 
@@ -32,7 +31,7 @@ impl Action for SiteRemove {
             .filter(|row| row.member_id != own);
         let left: Vec<String> = machines
             .map(|id| format!("machine {id}"))
-            .chain(blocking_records(state, &site.id))
+            .chain(blocking_records(view, &site.id))
             .chain(below.map(|one| format!("site {}", one.id)))
             .chain(others.map(|row| format!("member {}", row.member_id)))
             .collect();
@@ -60,10 +59,13 @@ impl Action for SiteRemove {
 }
 
 /// What other features still keep at a site, which the next site of this name would inherit.
-fn blocking_records(state: &dyn StateRead, site_id: &SiteId) -> Vec<String> {
-    let mut all: Vec<_> = feature::all()
+fn blocking_records(view: &View<'_>, site_id: &SiteId) -> Vec<String> {
+    let mut all: Vec<_> = view
+        .features()
         .flat_map(|it| it.blocks_site_removal)
         .collect();
     all.sort_by_key(|blocker| blocker.position);
-    all.iter().flat_map(|it| it.names(state, site_id)).collect()
+    all.iter()
+        .flat_map(|it| it.names(view.state, site_id))
+        .collect()
 }

@@ -4,8 +4,10 @@ use dctrl_proto::action::Role;
 use dctrl_proto::v1::{MemberId, Refusal, TabTransfer};
 
 use super::request_refund::REFUND_SATS_MIN;
-use crate::core::caller::Caller;
+use crate::StateRead;
+use crate::core::caller::{Caller, Principal};
 use crate::core::ids;
+use crate::core::personal::ActionTexts;
 use crate::core::refuse::{denied, ensure, invalid, not_found};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
@@ -65,5 +67,10 @@ impl Action for TabTransfer {
         prepaid_balance::give(scope, &self.to_member_id, &text, &between, &to, self.sats);
         tabs::emit_record(scope, &from);
         self.to_member_id.into()
+    }
+
+    fn readers(self, state: &dyn StateRead, signer: &Principal) -> Option<ActionTexts> {
+        let usage = tabs::texts::usage(state, signer.member_id()?, Some(&self.to_member_id));
+        Some(ActionTexts::new(usage))
     }
 }

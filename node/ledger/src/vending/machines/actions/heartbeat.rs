@@ -13,7 +13,7 @@ use crate::core::caller::Caller;
 use crate::core::refuse::{ensure, invalid};
 use crate::core::registry::Action;
 use crate::core::scope::{Change, Scope, View};
-use crate::core::{decided, feature, ids};
+use crate::core::{decided, ids};
 use crate::identity::machine_records;
 use crate::vending::catalogue::SLOTS_PER_MACHINE_MAX;
 use crate::vending::machines::{self, lease, same_incarnation};
@@ -47,7 +47,7 @@ impl Action for MachineHeartbeat {
 
     fn execute(self, mut machine: Machine, scope: &mut Scope<'_>, _: &Caller) -> String {
         if scope.has(Change::HeartbeatUpdates) {
-            for feature in feature::all() {
+            for feature in scope.features() {
                 (feature.machine_heard)(scope, &machine, &self);
             }
             if has_old_wallet(&scope.view(), &self) {
@@ -109,7 +109,9 @@ pub(in crate::vending::machines) fn changes_nothing(
         && says_the_same(machine, beat, lease::granted_ms(view, beat.pause_ms))
         && machine.queue.is_empty()
         && !has_old_wallet(view, beat)
-        && !feature::all().any(|feature| (feature.awaits_heartbeat)(view, machine, beat))
+        && !view
+            .features()
+            .any(|feature| (feature.awaits_heartbeat)(view, machine, beat))
 }
 
 /// At most as many slots as a machine may have, each by a name that one can have.

@@ -4,10 +4,10 @@ use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{Machine, MachineReport, MachineReported, Refusal};
 
 use crate::core::caller::Caller;
+use crate::core::ids;
 use crate::core::refuse::{ensure, exists, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::core::{feature, ids};
 use crate::identity::machine_records;
 use crate::vending::machines::same_incarnation;
 use crate::vending::{
@@ -63,7 +63,7 @@ impl Action for MachineReport {
             conditions::read(scope, &machine, &self);
         }
         if let Some(passage) = &self.passage {
-            for feature in feature::all() {
+            for feature in scope.features() {
                 (feature.access_reported)(scope, &machine.id, passage, self.observed_at_ms);
             }
         }
@@ -71,7 +71,7 @@ impl Action for MachineReport {
             cash::moved(scope, &machine.id, moved, self.observed_at_ms);
         }
         if self.sale.is_some() || !self.undone_sale_id.is_empty() {
-            for feature in feature::all() {
+            for feature in scope.features() {
                 (feature.sale_reported)(scope, &machine, &self);
             }
         }
