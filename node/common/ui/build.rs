@@ -1,29 +1,36 @@
-//! Lists the translation files, so that adding a language means adding one file.
+//! Joins the translation files of each language, so that a new file or language needs no entry in a list.
 
-use std::{env, fs, io, path::Path};
+use std::{
+    env, fs, io,
+    path::{Path, PathBuf},
+};
+
+fn sorted_entries(folder: &Path) -> io::Result<Vec<PathBuf>> {
+    let paths = fs::read_dir(folder)?.map(|entry| Ok(entry?.path()));
+    let mut paths = paths.collect::<io::Result<Vec<_>>>()?;
+    paths.sort();
+    Ok(paths)
+}
 
 fn main() -> io::Result<()> {
     println!("cargo::rerun-if-changed=locales");
-    let mut codes = Vec::new();
-    for entry in fs::read_dir("locales")? {
-        let name = entry?.file_name();
-        codes.extend(
-            name.to_string_lossy()
-                .strip_suffix(".ftl")
-                .map(str::to_owned),
-        );
-    }
+    let mut folders = sorted_entries(Path::new("locales"))?;
     // English comes first, because the others fall back to it.
-    codes.sort_by_key(|code| (code != "en", code.clone()));
-    let row = |code| {
-        format!(
-            r#"("{code}", include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/locales/{code}.ftl")))"#
-        )
-    };
-    let rows: Vec<String> = codes.iter().map(row).collect();
+    folders.sort_by_key(|folder| !folder.ends_with("en"));
+    let mut languages = Vec::new();
+    for folder in folders.iter().filter(|path| path.is_dir()) {
+        let mut texts = Vec::new();
+        for file in sorted_entries(folder)? {
+            if file.extension().is_some_and(|it| it == "ftl") {
+                texts.push(fs::read_to_string(file)?);
+            }
+        }
+        let code = folder.file_name().unwrap_or_default().to_string_lossy();
+        languages.push((code, texts.join("\n")));
+    }
     let out = env::var("OUT_DIR").map_err(io::Error::other)?;
     fs::write(
         Path::new(&out).join("locales.rs"),
-        format!("&[{}]", rows.join(",")),
+        format!("&{languages:?}"),
     )
 }

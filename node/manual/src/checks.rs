@@ -92,7 +92,7 @@ fn every_picture_is_used_and_small() {
 
 #[test]
 fn every_label_in_bold_is_a_text_of_the_pages() {
-    let texts: String = files(&["*/locales/en.ftl", "*.proto", "*.snap"])
+    let texts: String = files(&["*/locales/en/*.ftl", "*.proto", "*.snap"])
         .into_values()
         .collect();
     let mut unknown = elements("strong");

@@ -1,4 +1,4 @@
-//! Looks up text in the translation files, `locales/*.ftl`, which are written in Fluent.
+//! Looks up text in the translation files, `locales/LANGUAGE/FEATURE.ftl`, written in Fluent.
 //!
 //! Text comes in the [`Language`] that the caller has chosen further up, and otherwise in English.
 

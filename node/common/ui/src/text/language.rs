@@ -10,27 +10,28 @@ use std::{
 
 use fluent_bundle::{FluentResource, concurrent::FluentBundle};
 
-/// The code and the contents of each file in `locales/`, English first.
-pub(super) const FILES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/locales.rs"));
+/// Each language's code and the joined text of its files in `locales/`, English first.
+pub(super) const LOCALES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/locales.rs"));
 const PSEUDO_CODE: &str = "en-xa";
 
 type Bundle = FluentBundle<FluentResource>;
 
-/// One for each file, and then the pseudo-language. Each is parsed when it is first used.
-static BUNDLES: [OnceLock<Bundle>; FILES.len() + 1] = [const { OnceLock::new() }; FILES.len() + 1];
+/// The messages of each language and then of the pseudo-language, parsed on first use.
+static BUNDLES: [OnceLock<Bundle>; LOCALES.len() + 1] =
+    [const { OnceLock::new() }; LOCALES.len() + 1];
 
 fn bundle((code, text): (&str, &str)) -> Bundle {
     let resource =
         FluentResource::try_new(text.to_owned()).expect("a translation file is valid Fluent");
     let mut bundle = Bundle::new_concurrent(vec![
         code.parse()
-            .expect("a translation file is named after its language"),
+            .expect("a folder of translations is named after its language"),
     ]);
     // The marks that isolate variables would end up in terminals and emails.
     bundle.set_use_isolating(false);
     bundle
         .add_resource(resource)
-        .expect("a translation file has each id once");
+        .expect("a language defines each id once");
     bundle
 }
 
@@ -52,7 +53,7 @@ thread_local! {
     static CURRENT: Cell<Language> = const { Cell::new(Language::ENGLISH) };
 }
 
-/// A language that has a translation file.
+/// A language that has translation files.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Language(usize);
 
@@ -61,14 +62,14 @@ impl Language {
     pub const ENGLISH: Self = Self(0);
     /// English with an accent on each letter. Plain letters then show what has not been translated.
     /// Its code is `en-XA`, and no menu offers it.
-    pub const PSEUDO: Self = Self(FILES.len());
+    pub const PSEUDO: Self = Self(LOCALES.len());
 
-    /// Those that people can choose.
+    /// The languages that people can choose.
     pub fn all() -> impl Iterator<Item = Self> {
-        (0..FILES.len()).map(Self)
+        (0..LOCALES.len()).map(Self)
     }
 
-    /// The language with this code, such as `de`. `de-AT` finds it too, unless that has its own file.
+    /// The language with this code, such as `de`. `de-AT` finds it too, unless that has its own folder.
     #[must_use]
     pub fn find(code: &str) -> Option<Self> {
         let code = code.trim().replace('_', "-");
@@ -94,10 +95,10 @@ impl Language {
             .map(|(language, _)| language)
     }
 
-    /// Such as `de`.
+    /// The language's code, such as `de`.
     #[must_use]
     pub fn code(self) -> &'static str {
-        FILES.get(self.0).map_or(PSEUDO_CODE, |(code, _)| code)
+        LOCALES.get(self.0).map_or(PSEUDO_CODE, |(code, _)| code)
     }
 
     /// What the language calls itself.
@@ -131,10 +132,10 @@ impl Language {
     }
 
     pub(super) fn bundle(self) -> &'static Bundle {
-        BUNDLES[self.0].get_or_init(|| match FILES.get(self.0) {
-            Some(file) => bundle(*file),
+        BUNDLES[self.0].get_or_init(|| match LOCALES.get(self.0) {
+            Some(locale) => bundle(*locale),
             None => {
-                let mut pseudo = bundle(FILES[0]);
+                let mut pseudo = bundle(LOCALES[0]);
                 pseudo.set_transform(Some(accented));
                 pseudo
             }

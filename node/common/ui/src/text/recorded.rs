@@ -1,7 +1,7 @@
 //! Translates sentences that the ledger or a node has written.
 //!
 //! The ledger's English is part of its digests, so it cannot come from a translation file. Instead,
-//! `en.ftl` repeats each such sentence as a message `recorded-…`, by which it is recognised.
+//! `locales/en/` repeats each such sentence as a message `recorded-…`, by which it is recognised.
 //!
 //! The name of a variable in such a message says what it holds:
 //!
@@ -18,7 +18,7 @@ use dctrl_proto::{
     v1::Refusal,
 };
 
-use super::{Language, find, find_in, language::FILES, message, translated};
+use super::{Language, find, find_in, language::LOCALES, message, translated};
 use crate::format::date;
 
 /// A longer text is somebody's own, and stays as it is.
@@ -32,16 +32,15 @@ struct Pattern {
 }
 
 static PATTERNS: LazyLock<Vec<Pattern>> = LazyLock::new(|| {
-    let lines = FILES[0]
+    let lines = LOCALES[0]
         .1
         .lines()
         .filter(|line| line.starts_with("recorded-"));
     let mut all: Vec<Pattern> = lines.filter_map(Pattern::parse).collect();
-    // The one that says the most wins.
+    // The pattern with the most fixed text wins. Ids break ties, so the order of files does not matter.
     all.sort_by_key(|one| {
-        std::cmp::Reverse(
-            one.start.len() + one.parts.iter().map(|(_, text)| text.len()).sum::<usize>(),
-        )
+        let rest: usize = one.parts.iter().map(|(_, text)| text.len()).sum();
+        (std::cmp::Reverse(one.start.len() + rest), one.id)
     });
     all
 });
@@ -293,7 +292,7 @@ mod tests {
 
     #[test]
     fn any_other_refusal_is_translated_by_its_code() {
-        let (id, expected) = FILES
+        let (id, expected) = LOCALES
             .iter()
             .filter(|(code, _)| *code == "de")
             .flat_map(|(_, file)| file.lines())
@@ -377,7 +376,7 @@ mod tests {
             }
         }
         assert!(lost.is_empty(), "no source says {lost:?} any more");
-        let messages = FILES[0].1.lines();
+        let messages = LOCALES[0].1.lines();
         let messages = messages.filter(|line| line.starts_with("recorded-"));
         assert_eq!(messages.count(), PATTERNS.len(), "a message is no pattern");
     }

@@ -39,7 +39,7 @@ fn sources(folder: &Path, all: &mut String) {
 }
 
 #[test]
-fn the_code_and_the_translation_file_have_the_same_messages_and_variables() {
+fn the_code_and_the_translation_files_have_the_same_messages_and_variables() {
     let (root, mut code) = (
         Path::new(env!("CARGO_MANIFEST_DIR")).join("../../.."),
         String::new(),
@@ -78,7 +78,7 @@ fn the_code_and_the_translation_file_have_the_same_messages_and_variables() {
         );
         used.extend(id.split('.').next());
     }
-    let ids = language::FILES[0]
+    let ids = language::LOCALES[0]
         .1
         .lines()
         .filter(|line| line.starts_with(char::is_alphabetic));

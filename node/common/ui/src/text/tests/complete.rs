@@ -9,12 +9,12 @@ use std::{
 };
 
 use super::sources;
-use crate::text::language::FILES;
+use crate::text::language::LOCALES;
 
 /// Text by the id of its message, or by `message.attribute`.
 type Texts = BTreeMap<String, String>;
 
-/// Besides form labels, these messages have their English elsewhere than in `en.ftl`.
+/// Besides form labels, these messages have their English elsewhere than in `locales/en/`.
 const WRITTEN_ELSEWHERE: [&str; 5] = [
     "data-field-",
     "data-section-",
@@ -189,10 +189,10 @@ fn refusals() -> Texts {
 #[track_caller]
 fn assert_none(what: &str, problems: impl Fn(&Texts) -> Vec<String>) {
     let mut report = Vec::new();
-    for (code, file) in FILES.iter().skip(1) {
+    for (code, file) in LOCALES.iter().skip(1) {
         let lines = problems(&texts(file));
         if !lines.is_empty() {
-            report.push(format!("{code}.ftl {what}:\n{}", lines.join("\n")));
+            report.push(format!("locales/{code} {what}:\n{}", lines.join("\n")));
         }
     }
     assert!(report.is_empty(), "{}", report.join("\n\n"));
@@ -210,13 +210,41 @@ fn assert_translated(what: &str, english: &Texts) {
 }
 
 #[test]
+fn each_message_is_defined_once_and_in_the_same_file_in_every_language() {
+    let (mut first_files, mut problems) = (BTreeMap::new(), Vec::new());
+    for (code, _) in LOCALES {
+        let mut defined = BTreeSet::new();
+        for entry in fs::read_dir(root().join("node/common/ui/locales").join(code)).unwrap() {
+            let path = entry.unwrap().path();
+            if path.extension().is_none_or(|it| it != "ftl") {
+                continue;
+            }
+            let file = Path::new(code).join(path.file_name().unwrap());
+            let text = fs::read_to_string(path).unwrap();
+            let messages = text
+                .lines()
+                .filter(|it| it.starts_with(char::is_alphabetic));
+            for id in messages.filter_map(|line| line.split([' ', '=']).next()) {
+                let first = first_files.entry(id.to_owned()).or_insert(file.clone());
+                if !defined.insert(id.to_owned()) {
+                    problems.push(format!("{id} is defined a second time in {file:?}"));
+                } else if first.file_name() != file.file_name() {
+                    problems.push(format!("{id} is in {first:?}, but in {file:?}"));
+                }
+            }
+        }
+    }
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
+}
+
+#[test]
 fn each_language_has_all_messages_and_attributes() {
-    assert_translated("lacks these messages of en.ftl", &texts(FILES[0].1));
+    assert_translated("lacks these messages of locales/en", &texts(LOCALES[0].1));
 }
 
 #[test]
 fn no_language_uses_a_variable_that_english_does_not_have() {
-    let english = texts(FILES[0].1);
+    let english = texts(LOCALES[0].1);
     assert_none("has unknown variables", |translated| {
         let mut lines = Vec::new();
         // Dates get more variables than English needs.
@@ -232,7 +260,7 @@ fn no_language_uses_a_variable_that_english_does_not_have() {
 
 #[test]
 fn no_language_has_a_message_that_nothing_looks_up() {
-    let (english, labels) = (texts(FILES[0].1), labels());
+    let (english, labels) = (texts(LOCALES[0].1), labels());
     assert_none("has messages that nothing uses", |translated| {
         translated
             .keys()

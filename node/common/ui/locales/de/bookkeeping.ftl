@@ -1,0 +1,137 @@
+books-asset-cash = Kasse
+books-asset-bank = Bank
+books-asset-bitcoin = Für Guthaben erhaltene Bitcoin
+books-asset-dues = Offene Beiträge
+books-liability-member = Guthaben der Mitglieder abzüglich ihrer Schulden
+books-liability-deposits = Flaschenpfand
+books-liability-dues = Vorausgezahlte Beiträge
+books-liability-share = Geschuldete Anteile
+books-liability-held = Laufende Käufe
+books-equity-opening = Anfangsguthaben
+books-income-sales = Verkäufe
+books-income-dues = Beiträge
+books-income-fees = Weiterberechnete Gebühren
+books-expense-bank-fees = Bankgebühren
+books-equity-received-in-bitcoin = In Bitcoin erhalten
+books-expense-shares = Anteile an Verkäufen
+books-expense-corrections = Korrekturen
+books-expense-offline-losses = Verluste aus Offline-Verkäufen
+documents-tax-number = Steuernummer/USt-IdNr.: { $number }
+documents-write-tax-rate-in = Gib den Steuersatz in Prozent an, etwa 19 oder 7,7.
+documents-receipt-for-invoice = Quittung zur Rechnung { $number }
+documents-invoice = Rechnung { $number }
+documents-invoice-number = Rechnungsnummer
+documents-invoice-date = Rechnungsdatum
+documents-member-number = Mitgliedsnummer
+documents-membership-dues = Mitgliedsbeitrag ({ $plan }), { $period }
+documents-membership-dues-2 = Mitgliedsbeitrag, { $period }
+documents-tax = Umsatzsteuer, { $rate } %
+documents-description = Bezeichnung
+documents-we-received-on-thank = Wir haben am { $day } { $amount } erhalten. Vielen Dank.
+documents-this-invoice-was-paid = Diese Rechnung wurde am { $day } bezahlt.
+documents-what-was-open-of = Der offene Betrag dieser Rechnung wurde am { $day } erlassen. Es ist nichts zu zahlen.
+documents-please-pay-by = Bitte zahle { $amount } bis zum { $day }.
+documents-by-bank-transfer = Per Überweisung
+documents-scan-code-with-your = Scanne den Code mit deiner Banking-App.
+documents-in-bitcoin = Mit Bitcoin
+documents-there-is-no-such = Unter den letzten 120 Rechnungen des Mitglieds ist diese nicht.
+documents-this-invoice-is-not = Diese Rechnung ist nicht bezahlt, deshalb gibt es keine Quittung.
+documents-payment = Zahlung
+documents-paid-in-bitcoin = Mit Bitcoin bezahlt
+documents-correction = Korrektur
+documents-sale = Verkauf
+documents-refund = Erstattung
+documents-there-is-nothing-to = Es gibt nichts zu berichten.
+documents-at-end-of-each = Jeweils am Monatsende.
+documents-payment-by-bank-counts = Eine Zahlung über die Bank zählt an ihrem Buchungstag.
+documents-balances-held-for-members = Guthaben der Mitglieder
+documents-accounts = Konten
+documents-what-club-has-is = Das Vermögen des Vereins ist positiv, Verbindlichkeiten und Einnahmen sind negativ.
+documents-stock = Warenbestand
+documents-annual-report = Jahresbericht { $year }
+documents-as-of = { $club }, Stand: { $day }
+documents-payment-back = Zahlung zurückgebucht
+documents-billed-in-bitcoin = Eine Rechnung, die mit Bitcoin bezahlt werden kann, erscheint in diesen Konten erst, wenn sie an den Verein bezahlt ist. Daher können hier weniger offene Beiträge stehen als in der Liste oben.
+papers-invoice-pdf = Rechnung (PDF)
+papers-receipt-pdf = Quittung (PDF)
+papers-annual-report-pdf = Jahresbericht (PDF)
+papers-books-for-tax-adviser = Buchungen für die Steuerberatung (CSV)
+papers-books-for-tax-adviser-csv = Buchungen für die Steuerberatung (CSV mit Semikolon)
+papers-books-for-hledger-plain = Buchungen für hledger (Text)
+papers-year = Jahr
+papers-document = Dokument
+papers-annual-report-and-books = Jahresbericht und Buchungen
+papers-tax-included-in-in = In „{ $plan }“ enthaltene Umsatzsteuer, in Prozent
+papers-invoice-details = Rechnungsangaben
+
+## Actions
+
+action-account-deposit = Ein- oder auszahlen
+    .done = Die Zahlung ist gebucht.
+action-account-correct = Guthaben korrigieren
+    .done = Die Korrektur ist gebucht.
+action-account-open = Anfangsguthaben eintragen
+    .done = Das Anfangsguthaben ist gebucht.
+action-account-limit = Kreditlimit ändern
+    .done = Das Kreditlimit ist gespeichert.
+action-account-convert = Mit Bitcoin aufladen
+    .done = Dein Guthaben ist aufgeladen.
+action-account-pay-dues = Beitrag vom Guthaben zahlen
+    .done = Der Beitrag ist vom Guthaben bezahlt.
+action-account-pay-share = Gezahlten Anteil erfassen
+    .done = Der Anteil ist als bezahlt gebucht.
+
+## Form labels
+
+field-AccountDeposit-site_id = Standort
+field-AccountDeposit-member_id = Mitglied
+field-AccountDeposit-amount = Betrag
+field-AccountDeposit-by_bank = Per Überweisung, nicht bar
+field-AccountDeposit-paid_out = Abziehen: Es wurde ausgezahlt oder irrtümlich gebucht
+field-AccountCorrect-site_id = Standort
+field-AccountCorrect-member_id = Mitglied
+field-AccountCorrect-amount = Betrag der Korrektur
+    .help = Eine Korrektur ändert den Kassenstand nicht. Für irrtümlich gebuchtes Bargeld nimm „Ein- oder auszahlen“.
+field-AccountCorrect-subtract = Vom Guthaben abziehen
+field-AccountCorrect-reason = Grund
+    .help = Das Mitglied sieht das auf dem Kontoauszug.
+field-AccountOpen-site_id = Standort
+field-AccountOpen-member_id = Mitglied
+field-AccountOpen-amount = Anfangsguthaben
+field-AccountOpen-owes = Das Mitglied schuldet diesen Betrag
+field-AccountLimit-site_id = Standort
+field-AccountLimit-member_id = Mitglied
+field-AccountLimit-credit_limit = Eigenes Kreditlimit
+    .help = Lass es leer, damit dasselbe Limit wie für alle Mitglieder gilt.
+field-AccountConvert-site_id = Standort
+field-AccountConvert-amount = Betrag
+field-AccountPayDues-member_id = Mitglied
+field-AccountPayDues-amount = Betrag
+field-AccountPayShare-site_id = Standort
+field-AccountPayShare-member_id = Gezahlt an
+field-AccountPayShare-amount = Gezahlter Betrag
+field-AccountPayShare-by_bank = Per Überweisung, nicht bar
+field-Invoicing-name = Offizieller Name
+    .help = Lass das Feld leer, um den Namen des Standorts zu nehmen.
+field-Invoicing-address = Anschrift
+field-Invoicing-tax_number = Steuernummer oder USt-IdNr.
+field-Invoicing-footer = Fußzeile
+    .help = Etwa euer Eintrag im Vereinsregister oder der Grund, warum ihr keine Umsatzsteuer berechnet.
+field-Invoicing-number_prefix = Präfix der Rechnungsnummern
+    .help = Bis zu 12 Buchstaben, Ziffern und Bindestriche. Mit LAB- ist LAB-2027-0001 die erste Nummer des Jahres 2027.
+field-Invoicing-creditor_id = Gläubiger-Identifikationsnummer
+    .help = Du brauchst sie für SEPA-Lastschriften. In Deutschland vergibt sie die Bundesbank, anderswo die Zentralbank oder deine Bank.
+field-Invoicing-debit_notice_days = Frist der Vorabankündigung in Tagen
+    .help = 14, wenn eure Mandate keine kürzere Frist vereinbaren.
+
+## Error messages
+
+refusal-account-opening = Dieses Konto hat schon ein Anfangsguthaben, oder es hat keines, das sich zurücknehmen lässt. Buche stattdessen eine Korrektur.
+refusal-account-reason = Gib für die Korrektur einen Grund an.
+refusal-account-shares = Das ist mehr, als der Standort diesem Mitglied schuldet.
+
+## Recorded sentences
+
+recorded-invoicing-prefix = Ein Präfix hat bis zu 12 Buchstaben, Ziffern und Bindestriche.
+recorded-invoicing-creditor-id = Diese Gläubiger-Identifikationsnummer enthält einen Tippfehler. Sie hat die Form DE98ZZZ09999999999.
+recorded-invoicing-notice-days = Die Frist der Vorabankündigung beträgt 1 bis 60 Tage.

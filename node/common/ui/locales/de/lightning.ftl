@@ -1,0 +1,195 @@
+lightning-top-ups-only = Aufladungen und sonst nichts
+lightning-top-ups-and-machines = Aufladungen und die Automaten bei { $sites }
+lightning-node-takes-no-lightning = Knoten { $node } nimmt kein Lightning mehr an
+lightning-node-takes-lightning-for = Knoten { $node } nimmt Lightning an, für { $purposes }; { $operator } darf dafür bis zu { $most } schulden
+lightning-nothing-now = zurzeit nichts
+lightning-payments-up-to = Zahlungen bis { $most }
+lightning-node-takes-for-owed = Knoten { $name } nimmt { $takes } an, für { $purposes }. { $operator } schuldet { $owed } von höchstens { $most }.
+lightning-node-key = Schlüssel dieses Knotens:
+lightning-machine-has-dispensed-and = Automat { $machine } hat die Ware ausgegeben, und der Käufer hat die { $price } zurückbekommen. { $loss } Den Preis schuldet { $operator }.
+lightning-is-off = Lightning ist ausgeschaltet
+lightning-is-starting = Es startet gerade. Aktualisiere diese Seite in ein paar Sekunden.
+lightning-introduction = Mit Lightning zahlt man eine Dose in einer Sekunde und fast ohne Gebühren. Dieser Server kann einen eigenen Lightning-Knoten betreiben. Du brauchst etwas Bitcoin und einen Anbieter, der ihm einen Kanal verkauft, über den Zahlungen eingehen.
+lightning-switch-on = Lightning einschalten
+lightning-provider = Knoten des Anbieters
+lightning-provider-hint = KEY@HOST:PORT eines Lightning-Anbieters (LSP), der LSPS1 unterstützt, von seiner Website. Wähle einen, dem du vertraust, denn du zahlst im Voraus. Du kannst ihn später eintragen.
+lightning-token = Zugangscode
+lightning-token-hint = Nur falls der Anbieter dir einen gegeben hat.
+lightning-not-running = Lightning läuft noch nicht
+lightning-refresh = Aktualisieren
+lightning-can-receive = Kann empfangen
+lightning-at-once = bis zu { $sats } auf einmal
+lightning-yours-in-channels = Dein Anteil in Kanälen
+lightning-coming-back = { $sats } kommen noch aus geschlossenen Kanälen zurück
+lightning-in-wallet = Im Wallet des Knotens
+lightning-reserved = und { $sats } als Reserve zum Schließen von Kanälen
+lightning-you-owe = Du schuldest dem Verbund
+lightning-of-limit = von höchstens { $sats }
+lightning-steps = Schritte zum Empfang von Zahlungen
+lightning-step-done = Erledigt
+lightning-step-words = Schreib die Wiederherstellungswörter auf
+lightning-step-words-detail = Die Sicherungen des Servers lassen den Lightning-Knoten aus.
+lightning-step-fund = Zahl in das Wallet des Knotens ein
+lightning-step-fund-detail = Es hält für jeden Kanal { $reserve } in Reserve. Rechne die Gebühr des Anbieters dazu, wenn du sie nicht aus einem anderen Wallet zahlst.
+lightning-step-buy = Kauf Empfangskapazität
+lightning-step-buy-detail = Gegen eine Gebühr öffnet ein Anbieter mit eigenem Geld einen Kanal. So viel kann man darüber an dich zahlen.
+lightning-step-allow = Lass die Betreiber dein Limit festlegen
+lightning-step-allow-detail = Zahlungen landen in deinem Knoten, also schuldest du sie dem Verbund. Am Limit pausiert Lightning, bis du zahlst.
+lightning-show-words = Wörter anzeigen
+lightning-recovery-words = Wiederherstellungswörter
+lightning-words-explained = Schreib diese Wörter auf Papier und zeig sie niemandem. In jedem Bitcoin-Wallet holen sie die Coins aus dem Wallet dieses Knotens zurück. Geht die Platte verloren, heb sie auf und bitte deine Gegenstellen, die Kanäle zu schließen: Mit den Wörtern lässt sich dann auch dein Anteil finden.
+lightning-add-funds = Einzahlen
+lightning-address-explained = Sende Bitcoin an diese Adresse. Sie gehört deinem eigenen Lightning-Knoten, nicht dem Verbund. Das Geld erscheint nach einem Block, meist binnen einer halben Stunde.
+lightning-choose-provider = Anbieter wählen
+lightning-buy-capacity = Kapazität kaufen
+lightning-asking-is-free = Du siehst den Preis, bevor du zahlst.
+lightning-capacity = Kapazität in Sats
+lightning-capacity-hint = Etwa so viel, wie du verkaufst, bis du den Kanal leerst.
+lightning-days = Tage
+lightning-days-hint = Mindestens so lange hält der Anbieter den Kanal offen.
+lightning-days-unreadable = Schreib die Tage als ganze Zahl, etwa 90.
+lightning-ask-for-price = Preis anfragen
+lightning-offer-made = Der Anbieter hat ein Angebot gemacht.
+lightning-your-order = Deine Bestellung
+lightning-your-debt = Was du schuldest
+lightning-order-for = { $sats } Empfangskapazität für { $days } Tage
+lightning-order-price-on-chain = Sie kostet on-chain { $sats } und die Netzwerkgebühr.
+lightning-order-price-by-lightning = { $sats } aus einem Lightning-Wallet zahlen
+lightning-order-paid = Die Bestellung ist bezahlt.
+lightning-order-waits = Sie ist bezahlt. Der Anbieter öffnet den Kanal, sobald die Zahlung bestätigt ist; das kann eine Stunde dauern. Lass diesen Server laufen.
+lightning-order-refunded = Der Anbieter konnte den Kanal nicht öffnen und zahlt dein Geld zurück. Du kannst neu bestellen.
+lightning-order-expired = Dieses Angebot ist abgelaufen. Frag einen neuen Preis an.
+lightning-pay-from-wallet = Aus dem Wallet des Knotens zahlen
+lightning-pay-invoice = Rechnung bezahlen
+lightning-pay-explained = Bezahle eine Rechnung deines eigenen Wallets, um deine Einnahmen abzuheben. Der Kanal kann dann wieder so viel empfangen.
+lightning-lnd-is-yours = Dieser Server nutzt dein eigenes LND. Verwalte sein Wallet und seine Kanäle mit lncli.
+lightning-channels = Kanäle
+lightning-no-channel-yet = Es gibt keinen Kanal.
+lightning-peer = Gegenstelle
+lightning-yours = Dein Anteil
+lightning-buyers-fee = Gebühr des Käufers für { $sats }
+lightning-channel-opening = Wird geöffnet
+lightning-channel-usable = In Betrieb
+lightning-channel-closes = Der Kanal wird geschlossen. Dein Anteil kommt nach einigen Blöcken im Wallet des Knotens an.
+lightning-close-channel = Kanal schließen
+lightning-close-explained = Deine { $sats } gehen ins Wallet des Knotens, und die Kapazität des Kanals ist verloren.
+lightning-close-by-force = Ohne die Gegenstelle schließen, was mehr kostet und Tage dauert
+lightning-close-costs = Die Netzwerkgebühr kostet dich etwa { $fee }.
+lightning-close-last = Das ist dein einziger Kanal. Ohne ihn nimmt dieser Knoten keine Lightning-Zahlungen an.
+lightning-close = Schließen
+lightning-invoice = Lightning-Rechnung
+lightning-invoice-paid = { $sats } und eine Gebühr von { $fee } sind bezahlt.
+lightning-payment-pending = Die Zahlung ist noch unterwegs.
+lightning-withdraw = Aus dem Wallet abheben
+lightning-amount = Betrag in Sats
+lightning-withdraw-hint = Lass das Feld leer, um den Betrag aus einem eingefügten Zahlungslink zu senden, sonst alles außer der Reserve.
+lightning-sent = { $sats } in der Transaktion { $txid } gesendet.
+lightning-where-codes-are = Um Codes für die Fächer zu drucken, öffne einen Automaten und wähle „Lightning-Codes“.
+lightning-debt-explained = Deine Anteile an Verkäufen tilgen das zuerst. Für den Rest lade unter „Meine Seite“ dein Guthaben über die Blockchain auf und zahle davon. An diese Adresse kannst du auch die Coins des Knotens auszahlen.
+lightning-limit-allows = aber dein Limit erlaubt nur { $sats }
+lightning-sent-all = Alles außer der Reserve in der Transaktion { $txid } gesendet.
+lightning-server-restarts = Der Server startet neu, wenn du das speicherst.
+status-lightning-being-made = wird erstellt
+status-lightning-open = offen
+status-lightning-held = gehalten
+status-lightning-being-claimed = wird eingelöst
+status-lightning-claimed = eingelöst
+status-lightning-being-returned = wird zurückgezahlt
+status-lightning-returned = zurückgezahlt
+status-lightning-closed = geschlossen
+lnurl-whole-sats = Der Betrag muss eine ganze Zahl von Sats sein.
+lnurl-price-has-changed = Der Preis ist jetzt { $sats }. Scanne den Code noch einmal.
+lnurl-no-such-slot = Dieser Automat hat kein solches Fach.
+lnurl-no-such-address = Diese Lightning-Adresse gibt es nicht.
+lnurl-machine-takes-none = Dieser Automat kann gerade kein Lightning annehmen. Es wurde nichts abgebucht.
+lnurl-address-takes-none = Diese Adresse kann gerade keine Zahlungen annehmen. Versuch es später noch einmal.
+lnurl-too-many = Es wurden zu viele Rechnungen angefordert. Versuch es in einer Stunde noch einmal.
+
+## Actions
+
+action-lightning-dismiss = Unbezahlten Verkauf abhaken
+    .done = Der Verkauf steht nicht mehr auf der To-do-Liste.
+action-lightning-prove = Lightning-Zahlung nachweisen
+    .done = Die Zahlung zählt jetzt.
+action-lightning-settle = Lightning-Schulden begleichen
+    .done = Du hast { $sats } deiner Lightning-Schulden beglichen.
+action-lightning-top-up = Per Lightning aufladen
+    .done = Eine Lightning-Rechnung über { $sats } ist angefordert.
+action-lightning-address = Lightning-Adresse ein- oder ausschalten
+    .done = Die Einstellung für deine Lightning-Adresse ist gespeichert.
+summary-lightning-prove = Mit dem Zahlungsnachweis aus deinem Wallet eine Aufladung einfordern, die ein Knoten angenommen, aber nicht gemeldet hat.
+
+## Form labels
+
+field-LightningTerms-node = Knoten
+field-LightningTerms-operator_id = Betreiber, der die Einnahmen des Knotens schuldet
+field-LightningTerms-sites = Standorte, deren Automaten er bedient
+field-LightningTerms-debt_sats_max = Höchste erlaubte Schuld des Betreibers
+    .help = Gib 0 ein, um Lightning auszuschalten.
+field-LightningProve-preimage = Zahlungsnachweis
+    .help = Die 64 Zeichen, die dein Wallet „Preimage“ nennt.
+field-LightningSettle-sats = Betrag
+field-LightningDismiss-invoice_id = Verkauf
+
+## A member's copy of their data
+
+data-section-lightning = Lightning-Zahlungen
+
+## Error messages
+
+refusal-lightning-address = Diese Lightning-Adresse gibt es nicht.
+refusal-lightning-asked = Du hast in dieser Stunde zu viele Lightning-Rechnungen angefordert. Versuch es später noch einmal.
+refusal-lightning-bolt11 = Die Lightning-Rechnung ist ungültig oder passt nicht zu dieser Zahlung.
+refusal-lightning-busy = Es wurden zu viele Rechnungen angefordert. Versuch es in einer Stunde noch einmal.
+refusal-lightning-deadline = Eine zurückgehaltene Zahlung braucht eine Frist.
+refusal-lightning-debt = Das ist mehr, als du schuldest. Nimm einen kleineren Betrag.
+refusal-lightning-hash = Dieser Zahlungs-Hash wurde schon benutzt.
+refusal-lightning-invoice = Diese Lightning-Rechnung gibt es nicht, oder der Zahlungsnachweis gehört zu keiner deiner Aufladungen.
+refusal-lightning-loss = Das steht nicht auf der Liste der Betreiber.
+refusal-lightning-node = Ein Knoten kann nur über seine eigenen Lightning-Rechnungen berichten.
+refusal-lightning-operator = Dieses Mitglied ist kein Betreiber.
+refusal-lightning-ordered = Der Automat hat den Auftrag schon. Warte, bis er fertig ist.
+refusal-lightning-room = So viel geht per Lightning gerade nicht. Lade weniger oder per Bitcoin-Adresse auf; hast du schon bezahlt, heb den Zahlungsnachweis auf und sag den Betreibern Bescheid.
+refusal-lightning-state = Die Lightning-Rechnung ist schon gutgeschrieben oder in einem Zustand, in dem das nicht geht.
+refusal-lightning-terms = Die Betreiber haben Lightning für diesen Knoten nicht beschlossen, oder der Beschluss nennt zu viele Standorte oder ein zu hohes Limit.
+
+## Recorded: Lightning invoices
+
+recorded-lightning-goes-back = Die Zahlung geht zurück.
+recorded-lightning-gone-back = Die Zahlung ist von selbst zurückgegangen.
+recorded-lightning-replaced = Eine andere Rechnung hat sie ersetzt.
+recorded-lightning-machine-silent = Automat { $id } hat nicht geantwortet.
+recorded-lightning-node-silent = Der Knoten hat nicht geantwortet.
+recorded-lightning-time-over = Die Zeit ist abgelaufen.
+recorded-lightning-cannot-take = Über Lightning geht das gerade nicht.
+recorded-lightning-would-run-out = Die Zahlung würde verfallen, bevor sie angenommen werden kann.
+recorded-lightning-not-taken = Der Knoten hat die Zahlung nicht rechtzeitig angenommen.
+recorded-lightning-too-uncertain = An diesem Automaten waren heute zu viele Verkäufe unklar.
+recorded-lightning-paid-at-machine = Es wurde am Automaten bezahlt.
+recorded-lightning-purchase-over = Der Kauf ist beendet.
+recorded-lightning-came-on-chain = Das Geld kam über die Blockchain.
+recorded-lightning-receipt-late = Die Bestätigung des Automaten kam zu spät.
+recorded-lightning-no-preimage = Der Automat hat das Preimage nicht herausgegeben.
+recorded-lightning-operator-owes = Der Betreiber schuldet dem Verbund schon so viel, wie erlaubt ist.
+recorded-lightning-no-channel = Kein Kanal nimmt gerade so viel an.
+
+## Recorded: alerts about Lightning, most of which follow "Lightning: "
+
+recorded-lightning-restarted = Lightning wurde beendet und wird neu gestartet: { $why }
+recorded-lightning-away = Der Lightning-Knoten antwortet nicht: { $error }
+recorded-lightning-chain-only = Beim letzten Kauf konnte nur über die Blockchain bezahlt werden. { $why }
+recorded-lightning-closing = Ein Kanal ist geschlossen, und { $amount } warten auf Blöcke. Sie kommen von selbst ins Wallet zurück.
+recorded-lightning-undecided = Dieser Knoten nimmt keine Zahlungen an, bis die Betreiber es erlauben. Schlag das auf der Lightning-Seite vor oder mit `dctrl decisions propose-lightning`.
+recorded-lightning-owes = { $id } schuldet { $owed }, und ab { $most } gibt es keine Rechnungen mehr. Zahle es auf der Lightning-Seite oder mit `dctrl lightning settle`.
+recorded-lightning-behind = Der Knoten hinkt der Blockchain hinterher und erstellt keine Rechnungen. Prüfe, ob das Bitcoin-Backend läuft und aktuell ist.
+recorded-lightning-dry = Die Kanäle sind fast erschöpft: Nur noch { $amount } können eingehen. Zahle eine Rechnung daraus oder kauf mehr Kapazität, auf der Lightning-Seite oder mit `dctrl lightning`.
+recorded-lightning-no-peer = Keine Gegenstelle eines Kanals ist verbunden, daher gibt es keine Rechnungen. Prüfe die Internetverbindung dieses Servers und frag dann die Gegenstelle.
+recorded-lightning-no-estimates = Das Bitcoin-Backend hat noch keine Gebührenschätzungen. Nach dem ersten Start oder nach 60 Stunden offline muss bitcoind erst einige Blöcke beobachten. Mit `blocksonly` hat es nie welche.
+recorded-lightning-no-offer = Der Anbieter hat kein Angebot gemacht. Prüfe seine Adresse und welche Größen und Laufzeiten er verkauft. { $error }
+recorded-lightning-none-open = Kein Kanal ist offen, daher gibt es keine Rechnungen. Kauf einen bei einem Anbieter, auf der Lightning-Seite oder mit `dctrl lightning buy`.
+recorded-lightning-waits = Lightning kann noch nicht starten und versucht es weiter: { $why }
+recorded-lightning-opening = Ein Kanal wird geöffnet. Nach einigen Blöcken kann man darüber zahlen.
+recorded-lightning-needs-funds = Das Wallet des Knotens hat { $has } und braucht dafür { $needs }. Zahl etwas ein und warte auf einen Block.
+recorded-lightning-last-order = Die letzte Bestellung ist bezahlt, und ihr Kanal ist noch nicht offen. Warte erst darauf.
+recorded-lightning-order-over = Diese Bestellung ist schon bezahlt oder abgelaufen.
+recorded-lightning-order-unsure = Der Anbieter bestätigt nicht, dass diese Bestellung noch unbezahlt ist, daher wurde nichts gesendet. Schau in einer Minute noch einmal nach.

@@ -1,0 +1,107 @@
+report-income = Einnahmen
+report-members = Mitglieder
+report-balances = Guthaben
+report-aging = Offene Beiträge nach Alter
+report-groups = Gruppen
+report-stock = Bestand
+report-cash = Bargeld in Automaten
+report-chores = Dienste
+report-books = Buchhaltung des Standorts
+report-settlement = Abrechnung zwischen Betreibern
+report-column-came = Eingetreten
+report-column-went = Ausgetreten
+report-column-pending-payment = Erste Zahlung offen
+report-column-grace = Verspätet
+report-column-sales = Verkäufe
+report-column-dues-in-bitcoin = In Bitcoin gezahlte Beiträge
+report-column-dues-at-the-bank = An den Verein gezahlte Beiträge
+report-column-dues-billed = Berechnete Beiträge
+report-column-shares = Anteile
+report-column-owed-by-sites = Von Standorten geschuldete Anteile
+report-of-rows = { $shown } von { $count } Zeilen
+report-sats = { $column } (Sats)
+report-each-amount-is-in = Jeder Betrag steht in der Währung, in der er gezahlt wurde oder geschuldet wird.
+report-total = Summe
+report-reports-numbers = Die Zahlen des Berichts
+report-this-shows-rows-export = Hier stehen { $shown } Zeilen. Der Export enthält alle { $count }.
+menu-reports = Berichte
+reports-whole-federation = Ganzer Verbund
+reports-report = Bericht
+reports-from = Von
+reports-until = Bis
+reports-only-this-group = Nur diese Gruppe
+reports-there-is-nothing-to = Für diese Monate gibt es nichts zu berichten.
+report-column-month = Monat
+report-column-machine = Automat
+report-column-slot = Fach
+report-column-product = Produkt
+report-column-put-in = Aufgefüllt
+report-column-sold = Verkauft
+report-column-missing = Fehlmenge
+report-column-left = Übrig
+report-column-currency = Währung
+report-column-taken-out = Entnommen
+report-column-difference = Differenz
+report-column-account = Konto
+report-column-opening = Anfangssaldo
+report-column-change = Veränderung
+report-column-closing = Endsaldo
+report-column-member = Mitglied
+report-column-standing = Status
+report-column-tab = Bitcoin-Guthaben
+report-column-balance = Guthaben
+report-column-dues-in-advance = Beiträge im Voraus
+report-column-dues-open = Offene Beiträge
+report-column-dues-paid = Bezahlte Beiträge
+report-column-not-late = Nicht verspätet
+report-column-up-to-30-days = Bis 30 Tage
+report-column-up-to-60-days = Bis 60 Tage
+report-column-up-to-90-days = Bis 90 Tage
+report-column-longer = Länger
+report-column-kind = Art
+report-column-name = Name
+report-column-members = Mitglieder
+report-column-site = Standort
+report-column-rewards = Belohnungen
+report-column-chores = Dienste
+report-column-shares-earned = Verdiente Anteile
+report-column-shares-unpaid = Offene Anteile
+report-column-holds-by-lightning = Hält in Lightning
+report-column-holds-in-cash = Hält in bar
+report-column-is-owed = Hat Anspruch auf
+report-column-active = Aktiv
+report-column-overdue = Überfällig
+report-column-locked = Gesperrt
+report-column-suspended = Ausgesetzt
+report-column-applied = Beantragt
+report-row-plan = Beitragsart
+report-row-group = Gruppe
+report-row-family = (Familie)
+
+## Emails
+
+mail-kind-report = Bericht
+email-kind-report =
+    .subject = die Monatsberichte
+
+## Error messages
+
+refusal-report-height = Diesen Block hat dieser Knoten noch nicht.
+refusal-report-kind = Diesen Bericht gibt es nicht, oder nicht für diese Auswahl von Standort und Gruppe.
+refusal-report-month = Schreib den Monat so: 2027-01.
+refusal-report-range = Der erste Monat muss vor dem letzten liegen, um höchstens hundert Jahre.
+
+## Recorded: the notes of reports
+
+recorded-report-as-of = Stand: { $day }.
+recorded-report-books = Was ein Standort hat, ist positiv; was er schuldet oder eingenommen hat, ist negativ.
+recorded-report-cash = Münzen und Scheine in Automaten. Sie gehören dem Standort und stehen nicht im Bericht über seine Einnahmen.
+recorded-report-members = Mitglieder am Ende jedes Monats.
+recorded-report-stock = In Stück; der Restbestand gilt für den { $day }.
+recorded-report-income = In Sats, wo keine Währung genannt ist. Beiträge zählen zum Kurs ihrer Rechnung; Erlassenes ist vom Berechneten abgezogen.
+recorded-report-accounts = In Sats: Was der Verbund hat, ist positiv; was er schuldet oder eingenommen hat, ist negativ.
+recorded-report-balances = In Sats, am { $day }.
+recorded-report-aging = Offene Beiträge in Sats, nach ihrem Rückstand am { $day }.
+recorded-report-groups = Beiträge in Sats, nach den Beitragsarten und Gruppen der Mitglieder am { $day }.
+recorded-report-settlement = In Sats, am { $day }. Wer einen negativen Anspruch hat, schuldet dem Verbund etwas.
+recorded-report-chores = In Sats. Gezählt werden nur Dienste mit Belohnung.

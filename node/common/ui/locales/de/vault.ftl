@@ -1,0 +1,29 @@
+## Error messages
+
+refusal-lease-accessor = Kein Lease hat diesen Accessor.
+refusal-lease-count = Es gibt zu viele Leases, oder sie sind zu tief verschachtelt. Widerrufe zuerst einige.
+refusal-lease-max-ttl = Dieses Lease hat seine längste Laufzeit erreicht und lässt sich nicht verlängern.
+refusal-lease-path = Dieses Lease darf das mit diesem Pfad nicht tun.
+refusal-lease-terms = Ein Lease braucht Pfade und eine Laufzeit innerhalb seiner Höchstdauer von höchstens einem Jahr.
+refusal-lease-unknown = Dieses Lease gibt es nicht, oder es ist abgelaufen oder widerrufen.
+refusal-vault-ahead = Der Knoten hat seinen Tresor noch nicht eingeholt. Versuch es gleich noch einmal.
+refusal-vault-audit = Das Prüfprotokoll des Tresors ist beschädigt oder unvollständig. Wenn du den Grund kennst, öffne den Tresor mit --restored.
+refusal-vault-behind = Der Tresor wurde neu geöffnet und muss erst alle Datenschlüssel durchgehen. Versuch es gleich noch einmal.
+refusal-vault-busy = Der Knoten ist gerade ausgelastet. Versuch es gleich noch einmal.
+refusal-vault-damaged = Die Datei des Tresors ist beschädigt. Stell sie aus einer Sicherung wieder her.
+refusal-vault-disk = Der Tresor kann seine Dateien nicht nutzen. Der Betreiber des Knotens muss das prüfen.
+refusal-vault-exists = Es gibt schon einen Tresor.
+refusal-vault-full = Der Tresor ist voll. Er fasst höchstens 32 MiB.
+refusal-vault-key-file = Andere können auf die Schlüsseldatei des Tresors zugreifen. Schütze sie mit chmod 600.
+refusal-vault-none = Dieser Knoten hat keinen Tresor und deshalb keine Passwörter. Melde dich anders an.
+refusal-vault-old = Die Datei des Tresors ist eine alte Kopie. Wenn du den Grund kennst, öffne den Tresor mit --restored.
+refusal-vault-passphrase = Die Passphrase oder der Schlüssel ist zu kurz.
+refusal-vault-path = Ein Pfad sieht aus wie mail/password: bis zu 128 Buchstaben, Ziffern, Bindestriche, Unterstriche und Schrägstriche.
+refusal-vault-sealed = Passwörter funktionieren hier erst, wenn der Betreiber dieses Knotens den Tresor geöffnet hat. Melde dich anders an oder sag ihm Bescheid.
+refusal-vault-secret = Dieses Geheimnis oder diese Version gibt es nicht.
+refusal-vault-share = Das ist kein gültiger Schlüsselteil. Er besteht aus den Zeichen 0 bis 9 und a bis f und muss vollständig sein.
+refusal-vault-shares = Zum Öffnen müssen mindestens zwei Schlüsselteile nötig sein, und nicht mehr, als es gibt.
+refusal-vault-tries = Das war zu oft falsch. Warte eine Weile und versuch es dann noch einmal.
+refusal-vault-value = Ein Geheimnis darf nicht leer und höchstens 16 KiB groß sein.
+refusal-vault-version = Eine Version ist eine Zahl.
+refusal-vault-wrong = Damit lässt sich der Tresor nicht öffnen. Beginne noch einmal.

@@ -1,0 +1,70 @@
+wallet-set-up-this-servers = Backend dieses Servers einrichten
+wallet-to-change-copayers-or = Um die Mitzeichner oder die Zahl der Signaturen zu ändern, ersetze das Wallet in diesen Schritten.
+wallet-wallet-can-be-replaced = Ein Wallet lässt sich später ersetzen, aber nie entfernen.
+wallet-choose-bitcoin-network = Wähle das Bitcoin-Netzwerk.
+wallet-choose-whose-each-key = Wähle zu jedem Schlüssel, wem er gehört.
+wallet-key-of-is-private = Der Schlüssel von { $name } ist ein privater Schlüssel. Da er nicht mehr geheim ist, muss die Person einen neuen erzeugen und darf nur den öffentlichen Schlüssel schicken.
+wallet-key-of-cannot-be = Der Schlüssel von { $name } ist nicht lesbar. Er muss mit Fingerabdruck und Pfad in eckigen Klammern beginnen, gefolgt vom erweiterten öffentlichen Schlüssel.
+wallet-key-of-is-for = Der Schlüssel von { $name } ist für ein anderes Netzwerk.
+wallet-or-their-key-is = { $name } oder der zugehörige Schlüssel steht doppelt in der Liste. Jeder Mitzeichner braucht einen eigenen Schlüssel.
+wallet-wallet-needs-at-least = Ein Wallet braucht mindestens zwei Mitzeichner.
+wallet-payout-can-need-1 = Für eine Auszahlung können 1 bis { $all } Signaturen verlangt werden.
+wallet-replace-wallet = Wallet und Mitzeichner
+wallet-add-bitcoin-wallet = Bitcoin-Wallet hinzufügen
+wallet-download-descriptor = Deskriptor herunterladen
+wallet-current-wallet = Das aktuelle Wallet
+wallet-signatures-for-payout = Signaturen pro Auszahlung
+wallet-first-address = Erste Adresse
+wallet-bitcoin-with-real-money = Bitcoin, mit echtem Geld
+wallet-signet-for-testing = Signet, zum Testen
+wallet-testnet4-for-testing = Testnet4, zum Testen
+wallet-regtest-on-your-own = Regtest, auf deinem eigenen Computer
+wallet-each-copayer-makes-multisignature = Jeder Mitzeichner erzeugt im eigenen Wallet, etwa Sparrow oder einem Hardware-Wallet, einen Multisig-Schlüssel (Native SegWit, P2WSH) und schickt dir den öffentlichen Teil. Wer kein Wallet-Programm hat, kann „dctrl wallet seed“ ausführen. Füge die Schlüssel hier ein und lass die übrigen Zeilen leer.
+wallet-before-you-propose-wallet = Bevor du das Wallet vorschlägst, muss jeder Betreiber auf seinem Knoten ein Bitcoin-Backend und eine Quelle für Wechselkurse einstellen. Adressen werden erst ausgegeben, wenn die Knoten die Bitcoin-Blöcke sehen.
+wallet-network = Netzwerk
+wallet-copayer = Mitzeichner { $number }
+wallet-public-key-of-copayer = Öffentlicher Schlüssel von Mitzeichner { $number }
+wallet-signatures-that-payout-needs = Nötige Signaturen pro Auszahlung
+wallet-show-first-address = Erste Adresse zeigen
+wallet-step-1-of-4 = Schritt 1 von 4: Schlüssel der Mitzeichner sammeln
+wallet-every-copayer-sees-this = Jeder Mitzeichner sieht diese Adresse im eigenen Wallet
+wallet-of-these-copayers-will = Jede Auszahlung muss dann von { $needed } dieser Mitzeichner signiert werden: { $names }.
+wallet-with-one-signature-any = Bei nur einer Signatur kann jeder Mitzeichner allein das ganze Geld nehmen.
+wallet-if-single-copayer-loses = Verliert auch nur ein Mitzeichner seinen Schlüssel, ist das Geld verloren.
+wallet-each-of-them-imports = Jeder von ihnen importiert diesen Deskriptor ins eigene Wallet und bewahrt eine Kopie auf. Ohne ihn reichen die Schlüssel nicht, um wieder an das Geld zu kommen.
+wallet-as-qr-code = Als QR-Code
+wallet-descriptor-as-qr-code = Der Deskriptor als QR-Code
+wallet-their-wallet-then-has = Jedes dieser Wallets muss dann diese Adresse als erste zeigen. Vergleicht sie persönlich oder am Telefon. Ein Mitzeichner mit Seed-Datei prüft, ob der Deskriptor den öffentlichen Schlüssel enthält, den „dctrl wallet seed“ ausgegeben hat.
+wallet-wallet-is-used-as = Das Wallet wird verwendet, sobald mehr als die Hälfte der Betreiber auf der Seite „Verbund“ zugestimmt hat. Zahlungen an ältere Adressen zählen weiterhin.
+wallet-propose-this-wallet = Dieses Wallet vorschlagen
+wallet-step-2-of-4 = Schritt 2 von 4: Erste Adresse vergleichen
+wallet-step-3-of-4 = Schritt 3 von 4: Zustimmen
+wallet-change-keys = Schlüssel ändern
+wallet-are-still-in-earlier = { $sats } liegen noch in einem früheren Wallet und stehen dort nicht für Auszahlungen bereit. Ein Übertrag holt sie herüber. Er braucht Zustimmung wie jede Auszahlung, und die Mitzeichner des alten Wallets signieren ihn.
+wallet-propose-sweep = Übertrag vorschlagen
+wallet-step-4-of-4 = Schritt 4 von 4: Alte Coins übertragen
+wallet-new-wallet-cannot-be = Das neue Wallet ist nicht lesbar.
+
+## Error messages
+
+refusal-wallet-changes = Das Wallet lässt sich nicht noch öfter wechseln.
+refusal-wallet-copayer = Wer sich nicht anmelden kann, kann kein Mitzeichner sein.
+refusal-wallet-copayers = Das jetzige Wallet hat keine Mitzeichner, also könnte niemand das Geld übertragen. Zuerst müssen seine Regeln für Auszahlungen beschlossen werden.
+refusal-wallet-network = Der Verbund nutzt ein anderes Bitcoin-Netzwerk.
+refusal-wallet-none = Dieser Verbund hat kein Bitcoin-Wallet.
+refusal-wallet-same = Das ist schon das jetzige Wallet.
+refusal-wallet-unwatched = Die Knoten sehen die Bitcoin-Blöcke noch nicht und würden eine Zahlung verpassen. Versuch es später noch einmal.
+
+## Recorded: faults in a wallet's descriptor
+
+recorded-descriptor-no-checksum = Der Deskriptor hat keine Prüfsumme.
+recorded-descriptor-invalid = Der Deskriptor ist ungültig: { $error }.
+recorded-descriptor-kind = Der Deskriptor ist nicht wsh(sortedmulti(…)).
+recorded-descriptor-too-many = Es sind mehr als { $count } Mitzeichner.
+recorded-descriptor-several = Die Deskriptoren gehören zu mehr als einem Wallet.
+recorded-descriptor-key-network = Schlüssel { $id } gehört zu einem anderen Netzwerk.
+recorded-descriptor-key-origin = Bei Schlüssel { $id } fehlt die Herkunft [fingerprint/path].
+recorded-descriptor-key-hardened = Schlüssel { $id } hat unter seinem öffentlichen Schlüssel einen gehärteten Schritt, den niemand ableiten kann.
+recorded-descriptor-key-end = Schlüssel { $id } endet nicht auf /*.
+recorded-descriptor-key-kind = Schlüssel { $id } ist kein einzelner erweiterter öffentlicher Schlüssel.
+recorded-descriptor-key-twice = Schlüssel { $id } kommt doppelt vor.

@@ -1,0 +1,46 @@
+offline-there-is-no-connection = There is no connection, and nothing can be sold without it. Try again later.
+offline-there-is-no-connection-and = There is no connection, and this fob cannot pay without it.
+offline-there-is-no-connection-and-this = There is no connection, and this product cannot be sold without it.
+offline-there-is-no-connection-until = There is no connection. Until it is back, this fob can spend { $left } more.
+basket-page-take-it = Take it
+basket-page-pay-with-your-phone = Pay with your phone.
+basket-page-your-balance-is-now = Your balance is now { $balance }.
+basket-page-it-is-booked-to = It is booked to your balance when the connection is back.
+basket-page-fob-is-read-one = The fob is read. One moment.
+basket-page-scan-or-tap-each = Scan or tap each empty bottle. You get back at most the deposits that you have paid.
+basket-page-scan-barcode-or-tap = Scan a barcode, or tap a product.
+basket-page-choose-product = Choose a product.
+basket-page-hold-your-fob-to = Hold your fob to the reader to pay.
+basket-page-nothing-can-be-paid = Nothing can be paid here yet: this site keeps no balances.
+basket-page-return-empty-bottles = Return empty bottles
+basket-page-what-are-you-taking = What are you taking?
+basket-page-there-is-no-connection = There is no connection. You can still pay with your fob.
+basket-page-your-basket = Your basket
+basket-page-there-is-nothing-in = There is nothing in here yet.
+basket-page-back-to-products = Back to the products
+basket-page-includes-deposit = includes { $deposit } deposit
+basket-page-remove-one = Remove one: { $name }
+basket-page-qr-code-to-pay = A QR code to pay with your phone
+basket-page-or-scan-this-code = Or scan this code with your phone.
+basket-page-pay-with-bitcoin = Pay with bitcoin
+basket-page-back = { $amount } back
+basket-page-done = Done
+basket-page-undo = Undo
+shopping-purchase-is-undone-please = The purchase is undone. Please put the goods back.
+shopping-there-is-no-deposit = There is no deposit on this product.
+shopping-this-barcode-is-not = This barcode is not known yet, and the staff are told. Please tap the product instead.
+shopping-machine-is-busy-try = The machine is busy. Try again.
+shopping-choose-something-first-then = Choose something first, then hold your fob to the reader.
+fridge-you-get-back-at = You get back at most the deposits that you have paid: { $amount }.
+fridge-there-is-no-such = There is no such fridge.
+fridge-show-total = Show the total
+fridge-get-deposit-back = Get the deposit back
+fridge-pay = Pay { $amount }
+fridge-choose-something-else = Choose something else
+
+## Actions
+
+action-sale-take = Pay for goods from a fridge
+    .done = It is booked to your balance.
+action-sale-undo = Undo a purchase
+    .done = The purchase is undone, and the money is back on the balance.

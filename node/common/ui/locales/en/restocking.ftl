@@ -1,0 +1,41 @@
+pick-list-there-is-no-machine = There is no machine that you fill.
+pick-list-nothing-all-slots-are = Nothing: all slots are full.
+pick-list-routes = Routes
+pick-list-all-machines = All machines
+pick-list-not-all-machines-fit = Not all machines fit on one list. Choose a route.
+pick-list-take-along = Take along
+pick-list-to-put-in = { $bring } to put in
+pick-list-to-put-in-past = { $bring } to put in, { $expired } past their date
+pick-list-short-name-such-as = Short name, such as monday
+pick-list-stop = Stop { $number }
+pick-list-use-name-of-route = Use the name of a route to change it. A route without stops is removed.
+pick-list-plan-route = Plan a route
+restock-you-fill-no-such = You fill no such machine.
+restock-that-was-last-slot = That was the last slot.
+restock-in-machine = In the machine
+restock-last-counts = Last counts
+restock-back-to-pick-list = Back to the pick list
+restock-fill = Fill { $machine }
+restock-expected-of = Expected: { $expected } of { $capacity }.
+restock-are-held-for-purchases = { $count } are held for purchases that have not ended. Count them as there.
+restock-past-their-date-take = Past their date: { $count }. Take them out.
+restock-save-and-go-on = Save and go on
+stock-of-lot = { $units } of lot { $name }
+stock-without-date = { $what } without a date
+stock-best-before = { $what }, best before { $day }
+stock-missing = { $count } missing
+stock-too-many = { $count } too many
+stock-taken-out = { $count } taken out
+stock-put-in = { $count } put in
+stock-counted = { $units } counted
+
+## Actions
+
+action-route-set = Save a restocking route
+    .done = Saved the route { $id }.
+action-slot-visit = Count and fill a slot
+    .done = Updated the stock in slot { $slot } of { $machine_id }.
+action-stock-receive = Receive goods
+    .done = Put the goods into slot { $slot } of { $machine_id }.
+action-stock-send = Send goods to another site
+    .done = The goods are on their way to { $to_site_id }.

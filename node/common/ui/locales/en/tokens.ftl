@@ -1,0 +1,4 @@
+## Actions
+
+action-token-revoke = Revoke a token or session
+    .done = It can no longer be used.
