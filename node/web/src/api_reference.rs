@@ -9,8 +9,9 @@ use maud::html;
 
 use crate::{AppState, common::response};
 
-/// `GET /api`
-pub(crate) async fn page(State(app): State<Arc<AppState>>) -> Response {
+register! { public("/api", get(page)).help("developers/api"); }
+
+async fn page(State(app): State<Arc<AppState>>) -> Response {
     let title = t!("api-reference-api");
     let frame = Page {
         title: &title,

@@ -1,7 +1,7 @@
 //! Renders a node's web pages.
 //!
-//! The folders are features. Each lists its routes in `mod.rs`, and has one file for each page or
-//! part of a page, which holds both the handler and the HTML.
+//! Each page or part of a page has one file, which holds its handler and its HTML, and declares its
+//! routes and menu entries with `register!` (see `registry`). The folders group the files by subject:
 //!
 //! - `identity`: signing in, keys, invitations, sites and personal data.
 //! - `money`: balances, top-ups and payouts.
@@ -22,6 +22,10 @@
 
 #[macro_use]
 extern crate dctrl_ui;
+
+// First, so that all other modules can use its macro.
+#[macro_use]
+mod registry;
 
 mod admin;
 mod api_reference;
@@ -46,7 +50,6 @@ use axum::{
     http::{HeaderName, HeaderValue, Uri, header},
     middleware::{from_fn, from_fn_with_state, map_request_with_state, map_response_with_state},
     response::{IntoResponse, Response},
-    routing::get,
 };
 use dctrl_api::{Service, rest};
 use dctrl_auth::Identity;
@@ -61,10 +64,9 @@ use dctrl_ui::components::{
 use dctrl_vault::VaultHandle;
 use tokio::sync::watch;
 
-use common::{
-    assets, email_limits::EmailLimits, error::ErrorPage, memory::Memory, posted_form::File,
-};
+use common::{email_limits::EmailLimits, error::ErrorPage, memory::Memory, posted_form::File};
 use identity::{pairing::PairingRequests, session, sign_in};
+use registry::REGISTRY;
 use vending::open_quotes::OpenQuotes;
 
 pub use admin::fresh_id;
@@ -163,31 +165,10 @@ pub fn router(site: Site, manual: Router) -> Router {
         directories: admin::directory::Directories::default(),
         site,
     });
-    let member_routes = Router::new()
-        .route("/start", get(admin::overview::start))
-        .route("/desk", get(admin::overview::page))
-        .route("/me/actions", get(forms::all_actions::list))
-        .route("/me/actions/{action}", get(forms::all_actions::page))
-        .merge(my_pages::member_routes())
-        .merge(signing::member_routes())
-        .merge(money::member_routes())
-        .merge(identity::member_routes())
-        .merge(vending::member_routes())
-        .merge(club::member_routes())
-        .merge(community::member_routes())
-        .merge(hosting::member_routes())
-        .merge(federation::member_routes())
-        .merge(server::member_routes())
-        .route_layer(from_fn_with_state(Arc::clone(&app), session::authenticate));
+    let authenticate = from_fn_with_state(Arc::clone(&app), session::authenticate);
     Router::new()
-        .route("/api", get(api_reference::page))
-        .merge(identity::public_routes())
-        .merge(vending::public_routes())
-        .merge(club::public_routes())
-        .merge(hosting::public_routes())
-        .merge(federation::public_routes())
-        .merge(assets::routes())
-        .merge(member_routes)
+        .merge(REGISTRY.public_routes.clone())
+        .merge(REGISTRY.member_routes.clone().route_layer(authenticate))
         .fallback(not_found)
         .layer(from_fn(common::help::choose))
         .layer(from_fn_with_state(

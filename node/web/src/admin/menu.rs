@@ -1,161 +1,40 @@
 //! The side bar of the admin pages. It lists only what the user may open and the site has.
 
-use dctrl_proto::{
-    site::{Permission, is_admin_role},
-    v1::{ProductSet, SlotVisit},
-};
+use dctrl_proto::site::is_admin_role;
 use maud::{Markup, html};
 
 use super::Admin;
 use crate::{
     common::{current_user::CurrentUser, help},
     identity::session::sign_out_button,
+    registry::REGISTRY,
 };
 
-/// An entry: its path, its name, whether it is offered, and further paths that belong to it.
-type Entry = (&'static str, String, bool, &'static [&'static str]);
-
-#[expect(
-    clippy::too_many_lines,
-    reason = "it is one table, with an entry for each page"
-)]
-fn groups(admin: &Admin) -> [(String, Vec<Entry>); 6] {
-    let (is_officer, club) = (admin.caller.is_officer(), admin.club());
-    let reads = admin.can(Permission::Read) || (is_officer && admin.site_id.is_empty());
-    let (has_club, has_bank) = (
-        club.is_some(),
-        club.is_some_and(|club| !club.currency.is_empty()),
-    );
-    let has_settings = admin.can(Permission::Invite) || admin.is("operator");
-    let people: [Entry; 2] = [
-        (
-            "/desk/members",
-            t!("menu-members"),
-            reads,
-            &["/desk/import", "/desk/selected", "/desk/sign-in"],
-        ),
-        (
-            "/desk/email",
-            t!("menu-email"),
-            has_club && admin.can(Permission::People),
-            &[],
-        ),
-    ];
-    let money: [Entry; 7] = [
-        ("/desk/dues", t!("menu-dues"), has_club && reads, &[]),
-        (
-            "/desk/bank",
-            t!("menu-bank"),
-            has_bank && admin.can(Permission::Cash),
-            &[],
-        ),
-        (
-            "/desk/debits",
-            t!("menu-direct-debit"),
-            club.is_some_and(|club| club.currency == "EUR") && admin.can(Permission::Cash),
-            &[],
-        ),
-        (
-            "/desk/balances",
-            t!("menu-balances"),
-            admin.terms.is_some() && reads,
-            &[],
-        ),
-        (
-            "/desk/bitcoin",
-            t!("menu-bitcoin"),
-            is_officer && admin.site().has_wallet(),
-            &["/desk/wallet"],
-        ),
-        (
-            "/desk/lightning",
-            t!("cover-lightning"),
-            admin.owns_server() && admin.site().has_wallet(),
-            &[],
-        ),
-        (
-            "/desk/reports",
-            t!("menu-reports"),
-            reads || is_officer,
-            &[],
-        ),
-    ];
-    let shop: [Entry; 2] = [
-        (
-            "/desk/products",
-            t!("menu-products"),
-            admin.may_sign::<ProductSet>(),
-            &["/desk/prices"],
-        ),
-        (
-            "/desk/machines",
-            t!("menu-machines"),
-            reads || admin.may_sign::<SlotVisit>(),
-            &["/desk/stock", "/desk/pair"],
-        ),
-    ];
-    let access: [Entry; 2] = [
-        (
-            "/desk/doors",
-            t!("menu-doors"),
-            admin.can(Permission::Read),
-            &[],
-        ),
-        (
-            "/desk/fobs",
-            t!("menu-fobs"),
-            admin.can(Permission::Read),
-            &[],
-        ),
-    ];
-    let more: [Entry; 3] = [
-        (
-            "/desk/federation",
-            t!("menu-federation"),
-            is_officer,
-            &["/desk/partners", "/desk/log", "/chain"],
-        ),
-        (
-            "/desk/settings",
-            t!("common-settings"),
-            has_settings,
-            &[
-                "/desk/people",
-                "/desk/invite",
-                "/desk/programs",
-                "/desk/addons",
-                "/desk/releases",
-                "/desk/webhooks",
-                "/desk/move",
-            ],
-        ),
-        (
-            "/desk/server",
-            t!("menu-this-server"),
-            admin.is("operator") || admin.owns_server(),
-            &[],
-        ),
-    ];
-    [
-        (
-            String::new(),
-            vec![("/desk", t!("menu-overview"), true, &[])],
-        ),
-        (t!("menu-people"), people.into()),
-        (t!("menu-money"), money.into()),
-        (t!("menu-shop"), shop.into()),
-        (t!("menu-access"), access.into()),
-        (t!("menu-more"), more.into()),
-    ]
+/// The heading under which an entry is listed.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Group {
+    Top,
+    People,
+    Money,
+    Shop,
+    Access,
+    More,
 }
 
 pub(super) fn side_bar(admin: &Admin) -> Markup {
-    let is_current = |(path, _, _, others): &Entry| match *path {
-        "/desk" => admin.path == *path,
-        _ => others
-            .iter()
-            .chain([path])
-            .any(|start| admin.path.starts_with(start)),
+    let groups = [
+        (Group::Top, String::new()),
+        (Group::People, t!("menu-people")),
+        (Group::Money, t!("menu-money")),
+        (Group::Shop, t!("menu-shop")),
+        (Group::Access, t!("menu-access")),
+        (Group::More, t!("menu-more")),
+    ];
+    let is_current = |path: &str| {
+        let mut children = REGISTRY.parents.iter().filter(|it| it.1 == path);
+        admin.path == path
+            || (path != "/desk" && admin.path.starts_with(path))
+            || children.any(|(child, _)| admin.path.starts_with(child))
     };
     let rows = admin
         .caller
@@ -173,10 +52,11 @@ pub(super) fn side_bar(admin: &Admin) -> Markup {
                 @for id in others { a href={"/desk?site=" (id)} { (admin.own.name_of(id)) } }
             }
         }
-        @for (heading, entries) in groups(admin) {
-            @if !heading.is_empty() && entries.iter().any(|entry| entry.2) { span { (heading) } }
-            @for entry in entries.iter().filter(|entry| entry.2) {
-                a href=(entry.0) aria-current=[is_current(entry).then_some("page")] { (entry.1) }
+        @for (group, heading) in groups {
+            @let entries = Vec::from_iter(REGISTRY.admin_menu.values().filter(|(_, own, _, is_shown)| *own == group && is_shown(admin)));
+            @if !heading.is_empty() && !entries.is_empty() { span { (heading) } }
+            @for (path, _, name, _) in entries {
+                a href=(path) aria-current=[is_current(path).then_some("page")] { (name()) }
             }
         }
     };

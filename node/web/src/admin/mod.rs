@@ -182,6 +182,11 @@ impl Admin {
         self.has(permission, &self.site_id)
     }
 
+    /// Whether the user may read the current site's records, or is an officer who has no site.
+    pub(crate) fn may_read(&self) -> bool {
+        self.can(Permission::Read) || (self.caller.is_officer() && self.site_id.is_empty())
+    }
+
     /// Refuses what the ledger does not check itself, such as sending an email.
     pub(crate) fn require(&self, permission: Permission) -> Result<(), Refusal> {
         let message = t!("admin-your-role-at-does", site = self.site_name());

@@ -23,6 +23,12 @@ use crate::{
 /// How many entries of the to-do list are shown before the rest is folded away.
 const SHOWN_MAX: usize = 8;
 
+register! {
+    member("/start", get(start));
+    member("/desk", get(page)).help("club/admin-pages")
+        .menu(Group::Top, 10, || t!("menu-overview"), |_| true);
+}
+
 /// The income of one month, in the club's currency.
 struct Month {
     name: String,
@@ -34,7 +40,7 @@ struct Month {
 }
 
 /// `GET /start`, where a sign-in link leads.
-pub(crate) async fn start(user: CurrentUser) -> Response {
+async fn start(user: CurrentUser) -> Response {
     redirect(if user.has_admin_access() {
         "/desk"
     } else {
@@ -42,8 +48,7 @@ pub(crate) async fn start(user: CurrentUser) -> Response {
     })
 }
 
-/// `GET /desk`
-pub(crate) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
+async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let todos = todo::list::<CurrentUser>(&admin, Some(&admin.caller), now_ms()).await?;
     let status = admin.own_status().await?;
     let (people, months) = (

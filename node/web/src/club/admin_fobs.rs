@@ -35,6 +35,12 @@ use crate::{
 /// How many fobs that were held to a reader are offered.
 const UNKNOWN_MAX: usize = 5;
 
+register! {
+    member("/desk/fobs", get(page)).help("club/fobs")
+        .menu(Group::Access, 20, || t!("menu-fobs"), |it| it.can(Permission::Read));
+    member("/desk/do/fob", composed(give_by_number));
+}
+
 /// The fobs that the current site has given out.
 pub(super) async fn issued(admin: &Admin) -> Result<Vec<Fob>, Refusal> {
     let mut request = ListFobsRequest {
@@ -79,7 +85,7 @@ pub(super) fn block(admin: &Admin, fob: &Fob, owner: &str) -> Markup {
 }
 
 /// `GET /desk/fobs`. The query can name a `member` who is to get one.
-pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
+async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     if !admin.caller.is_officer() {
         admin.require(Permission::Read)?;
     }
@@ -212,8 +218,7 @@ async fn give(admin: &Admin, people: &People, fobs: &[Held<'_>]) -> Result<Marku
     Ok(parts::card(&title, &buttons, &content))
 }
 
-/// `POST /desk/do/fob`
-pub(super) async fn give_by_number(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
+async fn give_by_number(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
     let key = fob_key::find(&admin)
         .await
         .ok_or_else(|| invalid(t!("admin-fobs-this-node-does-not")))?;

@@ -45,6 +45,11 @@ const LINK_MS: u64 = 48 * 60 * 60 * 1000;
 /// Longer first names are cut, where other members see them.
 const FIRST_NAME_CHARS_MAX: usize = 32;
 
+register! {
+    public("/club/{site}/apply", get(page).post(send));
+    public("/apply/{ticket}", get(ask).post(confirm)).help("members/join");
+}
+
 /// What the link in the email stands for. The id makes it work only once.
 #[derive(Serialize, Deserialize)]
 struct Application {
@@ -112,8 +117,7 @@ fn form_page(
     response
 }
 
-/// `GET /club/{site}/apply`
-pub(super) async fn page(
+async fn page(
     State(app): State<Arc<AppState>>,
     Path(site_id): Path<SiteId>,
 ) -> Result<Response, ErrorPage> {
@@ -157,7 +161,7 @@ fn read(reply: &ClubReply, posted: &PostedForm) -> Result<Application, Refusal> 
 }
 
 /// `POST /club/{site}/apply`. It does not look whether the address is a member's, so it cannot tell.
-pub(super) async fn send(
+async fn send(
     State(app): State<Arc<AppState>>,
     Extension(client): Extension<Client>,
     Path(site_id): Path<SiteId>,
@@ -231,7 +235,7 @@ fn received(club: &ClubReply) -> Response {
 }
 
 /// `GET /apply/{ticket}`. It only asks, because mail scanners open links by themselves.
-pub(super) async fn ask(
+async fn ask(
     State(app): State<Arc<AppState>>,
     Path(ticket): Path<String>,
     visitor: Visitor,
@@ -325,7 +329,7 @@ async fn submit(site: &Site, application: Application, key: &[u8]) -> Result<Clu
 
 /// `POST /apply/{ticket}`. A script shows the browser's own key, which becomes the applicant's
 /// first. A browser without scripts gets an everyday key.
-pub(super) async fn confirm(
+async fn confirm(
     State(app): State<Arc<AppState>>,
     Path(ticket): Path<String>,
     mut request: Parts,

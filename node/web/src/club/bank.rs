@@ -46,6 +46,17 @@ use crate::{
 const FORMATS: &str =
     ".csv,.txt,.xml,.zip,.sta,.mt940,.940,.swi,.ofx,.qfx,.xlsx,.xls,.ods,text/csv,text/xml";
 
+register! {
+    member("/desk/bank", with_file(get(page).post(upload::receive)))
+        .help("treasurers/bank-statement")
+        .menu(Group::Money, 20, || t!("menu-bank"), |it| {
+            it.club().is_some_and(|club| !club.currency.is_empty()) && it.can(Permission::Cash)
+        });
+    member("/desk/bank/{upload}", get(review));
+    member("/desk/do/book", composed(book));
+    member("/desk/do/undo-statement", composed(undo));
+}
+
 /// A statement, matched to the club's members.
 struct Matched {
     people: std::sync::Arc<People>,
@@ -58,8 +69,7 @@ struct Matched {
     protocol_version: u32,
 }
 
-/// `GET /desk/bank`
-pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
+async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let club = admin.require_club()?;
     let until = date::day(&club.statement_until);
     let complete = admin.form::<DuesStatement>(
@@ -136,8 +146,7 @@ fn remembered(admin: &Admin, all: &[BankColumns]) -> Markup {
     html! { @if !rows.0.is_empty() { (parts::card(&t!("bank-remembered-columns"), &html! {}, &rows)) } }
 }
 
-/// `POST /desk/do/undo-statement`
-pub(super) async fn undo(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
+async fn undo(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
     let (reader, people): (&CurrentUser, _) = (&admin, admin.people().await?);
     let imports = admin.bank_overview(admin.site_id.clone()).await?.imports;
     let import = imports
@@ -220,8 +229,7 @@ async fn matched(
     })
 }
 
-/// `GET /desk/bank/{upload}`
-pub(super) async fn review(admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorPage> {
+async fn review(admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorPage> {
     let (file, params) = (upload::find(&admin, &id)?, &admin.params);
     let (options, known) = options(&admin, &file.bytes, params).await?;
     let read = matched(&admin, &file.bytes, &options, known.debits, &[]).await;
@@ -258,8 +266,7 @@ pub(super) async fn review(admin: Admin, Path(id): Path<String>) -> Result<Respo
     ))
 }
 
-/// `POST /desk/do/book`
-pub(super) async fn book(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
+async fn book(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
     let file = upload::find(&admin, posted.text("upload"))?;
     let (options, known) = options(
         &admin,

@@ -30,8 +30,14 @@ use crate::{
     signing::Plan,
 };
 
-/// `GET /desk/debits`
-pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
+register! {
+    member("/desk/debits", get(page)).help("treasurers/direct-debit")
+        .menu(Group::Money, 30, || t!("menu-direct-debit"),
+            |it| it.club().is_some_and(|club| club.currency == "EUR") && it.can(Permission::Cash));
+    member("/desk/do/debit", composed(start));
+}
+
+async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     admin.require(Permission::Cash)?;
     let issuer = admin.issuer(&admin.require_club()?.site_id).await?;
     let debits = admin.bank_overview(admin.site_id.clone()).await?.debits;
@@ -161,8 +167,7 @@ fn started(admin: &Admin, debits: &[DirectDebit], members: &[MembershipView]) ->
     parts::card(&t!("debits-announced"), &html! {}, &content)
 }
 
-/// `POST /desk/do/debit`
-pub(super) async fn start(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
+async fn start(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
     let ids = posted
         .all("invoice")
         .into_iter()

@@ -30,6 +30,11 @@ use crate::{
     vending::machines::status_tag,
 };
 
+register! {
+    member("/desk/doors", get(page)).help("club/doors")
+        .menu(Group::Access, 10, || t!("menu-doors"), |it| it.can(Permission::Read));
+}
+
 /// All entries that are kept for these machines, each with the machine's name, the newest first.
 pub(super) async fn log(
     admin: &Admin,
@@ -57,7 +62,7 @@ pub(super) async fn log(
 }
 
 /// `GET /desk/doors`. The parameter `show` is `today`, `yesterday` or a day.
-pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
+async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     if !admin.params.text("member").is_empty() {
         return Ok(redirect(&format!("/desk/fobs?{}", admin.params.with(&[]))));
     }

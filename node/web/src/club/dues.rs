@@ -28,6 +28,12 @@ use crate::{
     signing::Plan,
 };
 
+register! {
+    member("/desk/dues", get(page)).help("treasurers/dues")
+        .menu(Group::Money, 10, || t!("menu-dues"), |it| it.club().is_some() && it.may_read());
+    member("/desk/do/plan", composed(save_plan));
+}
+
 /// What a plan costs, such as `€23.50 a month`.
 pub(super) fn price(admin: &Admin, plan: &DuesPlan) -> String {
     let amount = admin.money(plan.amount);
@@ -55,8 +61,7 @@ pub(super) fn invoice_tag(invoice: &DuesInvoice) -> (Tone, String) {
     }
 }
 
-/// `GET /desk/dues`
-pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
+async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let (club, people, today) = (
         admin.require_club()?,
         admin.people().await?,
@@ -212,8 +217,7 @@ fn plans(admin: &Admin, club: &Club, people: &People) -> Markup {
     )
 }
 
-/// `POST /desk/do/plan`
-pub(super) async fn save_plan(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
+async fn save_plan(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
     let mut club = admin.require_club()?.clone();
     let before = club.plan(posted.text("plan")).cloned();
     if forms::version(&before) != posted.text("seen") {

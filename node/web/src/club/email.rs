@@ -31,8 +31,13 @@ const KINDS: [MailKind; 6] = [
     MailKind::Reopened,
 ];
 
-/// `GET /desk/email`
-pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
+register! {
+    member(PATH, get(page).post(preview)).help("club/email")
+        .menu(Group::People, 20, || t!("menu-email"),
+            |it| it.club().is_some() && it.can(Permission::People));
+}
+
+async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     admin.require(Permission::People)?;
     let (reply, people) = (
         admin.club_reply(&admin.site_id).await?,
@@ -86,7 +91,7 @@ fn editor(admin: &Admin, news: &MailNews, people: &People) -> Markup {
 }
 
 /// `POST /desk/email`. It sends a test email if the form has `test_to`.
-pub(super) async fn preview(admin: Admin, posted: PostedForm) -> Result<Response, ErrorPage> {
+async fn preview(admin: Admin, posted: PostedForm) -> Result<Response, ErrorPage> {
     admin.require(Permission::People)?;
     let (reply, people) = (
         admin.club_reply(&admin.site_id).await?,

@@ -10,6 +10,8 @@ use dctrl_vault::{Asker, Secret};
 use super::admin_fobs;
 use crate::{admin::Admin, common::error::invalid};
 
+register! { rare_action::<v1::FobRekey>(100); }
+
 fn path(admin: &Admin) -> String {
     format!("fob-keys/{}", admin.site_id)
 }

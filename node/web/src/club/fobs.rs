@@ -14,6 +14,10 @@ use crate::common::{confirm, current_user::CurrentUser, error::ErrorPage, time};
 
 const PATH: &str = "/me/fobs";
 
+register! {
+    member(PATH, get(page).post(submit)).help("members/doors").tab(30, || t!("menu-doors"));
+}
+
 async fn own(user: &CurrentUser) -> Result<FobList, Refusal> {
     let request = ListFobsRequest {
         member_id: user.member.id.clone(),
@@ -36,8 +40,7 @@ pub(crate) async fn summary(user: &CurrentUser) -> Result<Markup, Refusal> {
     })
 }
 
-/// `GET /me/fobs`
-pub(crate) async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
+async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
     let list = own(&user).await?;
     let main = html! {
         h1 data-still { (t!("fobs-doors-and-fobs")) }

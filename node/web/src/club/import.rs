@@ -42,6 +42,14 @@ use crate::{
 
 const FORMATS: &str = ".csv,.tsv,.txt,.xlsx,.ods,.xls,.vcf,text/csv";
 
+register! {
+    member("/desk/import", with_file(get(page).post(upload::receive)))
+        .help("treasurers/import-members")
+        .under("/desk/members");
+    member("/desk/import/{upload}", get(review));
+    member("/desk/do/import", composed(run));
+}
+
 /// One row of the file, and what importing it does.
 struct Row {
     name: String,
@@ -49,8 +57,7 @@ struct Row {
     actions: Actions,
 }
 
-/// `GET /desk/import`
-pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
+async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let has_plans = !admin.require_club()?.plans.is_empty();
     // The upload reports it if the members cannot be read.
     let last = undo_import::card(&admin).await.unwrap_or_default();
@@ -164,8 +171,7 @@ fn kind(effect: Effect) -> (&'static str, Tone, String) {
     }
 }
 
-/// `GET /desk/import/{upload}`
-pub(super) async fn review(admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorPage> {
+async fn review(admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorPage> {
     let (file, params) = (upload::find(&admin, &id)?, &admin.params);
     let columns = members::columns(
         &file.bytes,
@@ -220,8 +226,7 @@ pub(super) async fn review(admin: Admin, Path(id): Path<String>) -> Result<Respo
     Ok(admin.show_below(&t!("import-check-this-list"), &subtitle, &buttons, &content))
 }
 
-/// `POST /desk/do/import`
-pub(super) async fn run(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
+async fn run(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
     let file = upload::find(&admin, posted.text("upload"))?;
     let (rows, _) = rows(
         &admin,

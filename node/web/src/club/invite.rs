@@ -20,6 +20,8 @@ use crate::{
 /// For how many days the links work.
 const DAYS: u64 = 30;
 
+register! { member("/desk/do/invite", composed(send)); }
+
 pub(super) fn can_be_invited(one: &Person) -> bool {
     one.status().runs() && !one.view.has_key && !one.email().is_empty()
 }
@@ -69,8 +71,7 @@ fn wording(name: &str, club: &str, link: String) -> EmailReason {
     }
 }
 
-/// `POST /desk/do/invite`
-pub(super) async fn send(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
+async fn send(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
     admin.site().require_mail()?;
     let (people, chosen) = (admin.people().await?, posted.all("member"));
     let is_chosen = |one: &&Person| chosen.is_empty() || chosen.contains(&one.id.as_str());

@@ -33,6 +33,12 @@ use crate::{
     signing::Plan,
 };
 
+register! {
+    member("/desk/members", get(page)).help("club/members")
+        .menu(Group::People, 10, || t!("menu-members"), Admin::may_read);
+    member("/desk/do/add-member", composed(add));
+}
+
 /// A filter's value in the query, its name, and whom it shows.
 type Filter = (&'static str, String, fn(&Person) -> bool);
 
@@ -61,8 +67,7 @@ fn filters() -> [Filter; 8] {
     ]
 }
 
-/// `GET /desk/members`
-pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
+async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let (people, rates) = (admin.people().await?, admin.own_status().await?.rates);
 
     let mut filters = Vec::from(filters());
@@ -268,8 +273,7 @@ fn add_form(admin: &Admin) -> Markup {
     .dialog(&title, &title, &t!("members-add"))
 }
 
-/// `POST /desk/do/add-member`
-pub(super) async fn add(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
+async fn add(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
     let details = forms::read("PersonalDetails", &posted, &PersonalDetails::default())?;
     let name = details.name.clone();
     if name.is_empty() {

@@ -20,8 +20,17 @@ use crate::{
 use file::ClubFile;
 use plan::Part;
 
-/// `GET /desk/move`
-pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
+register! {
+    member("/desk/move", with_file(get(page).post(upload::receive))).help("club/move")
+        .under("/desk/settings")
+        .setting(60, || t!("moving-move-club"), || t!("settings-take-everything-along-to"),
+            |it| it.can(Permission::Manage) && it.club().is_some());
+    member("/desk/export", get(export));
+    member("/desk/move/{upload}", get(review));
+    member("/desk/do/move", composed(run));
+}
+
+async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     admin.require(Permission::Manage)?;
     admin.require_club()?;
     let leave = html! {
@@ -37,8 +46,7 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     Ok(admin.show(&t!("moving-move-club"), &html! {}, &content))
 }
 
-/// `GET /desk/export`
-pub(super) async fn export(admin: Admin) -> Result<Response, ErrorPage> {
+async fn export(admin: Admin) -> Result<Response, ErrorPage> {
     let name = format!("{}-{}.json", admin.site_id, admin.today());
     Ok(download(
         &name,
@@ -63,8 +71,7 @@ async fn next(
     Ok(None)
 }
 
-/// `GET /desk/move/{upload}`
-pub(super) async fn review(admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorPage> {
+async fn review(admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorPage> {
     let back = |refusal| ErrorPage::before_payment(refusal, "/desk/move");
     let file = ClubFile::read(&upload::find(&admin, &id)?.bytes).map_err(back)?;
     let (steps, done) = (
@@ -106,8 +113,7 @@ pub(super) async fn review(admin: Admin, Path(id): Path<String>) -> Result<Respo
     ))
 }
 
-/// `POST /desk/do/move`
-pub(super) async fn run(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
+async fn run(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
     let (id, at) = (
         posted.text("upload"),
         posted.text("part").parse().unwrap_or(0),

@@ -20,8 +20,14 @@ use crate::{
     money::{tab::tab_of, top_up},
 };
 
+register! {
+    member("/me/dues", get(page).post(submit)).help("members/pay-dues");
+    section(MyPage::Home, 30, |user| Box::pin(summary(user)));
+    section(MyPage::Club, 10, |user| Box::pin(summary(user)));
+}
+
 /// The section on the member's own page.
-pub(crate) async fn summary(user: &CurrentUser) -> Result<Markup, Refusal> {
+async fn summary(user: &CurrentUser) -> Result<Markup, Refusal> {
     let reply = user.membership(&user.member.id, false).await?;
     let view = reply.view.unwrap_or_default();
     let has_clubs = reply.club.is_some() || user.sees_any("club").await?;
@@ -44,8 +50,7 @@ pub(crate) async fn summary(user: &CurrentUser) -> Result<Markup, Refusal> {
     })
 }
 
-/// `GET /me/dues`
-pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Response, ErrorPage> {
+async fn page(user: CurrentUser, params: QueryParams) -> Result<Response, ErrorPage> {
     let tab = tab_of(&user).await?;
     let reply = user.membership(&user.member.id, false).await?;
     let (view, its) = (

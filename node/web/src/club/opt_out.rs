@@ -16,6 +16,8 @@ use crate::{AppState, common::error::ErrorPage};
 
 pub(crate) const ROUTE: &str = "/mail/off/{member}/{code}";
 
+register! { public(ROUTE, get(page).post(self::submit)); }
+
 fn code(node: &Identity, member_id: &MemberId) -> String {
     invitation::code(node, format!("/mail/off/{member_id}").as_bytes())
 }
@@ -38,7 +40,7 @@ fn member(app: &AppState, (id, presented): (MemberId, String)) -> Result<MemberI
 }
 
 /// Only asks for confirmation, because email scanners follow links.
-pub(crate) async fn page(
+async fn page(
     State(app): State<Arc<AppState>>,
     Path(path): Path<(MemberId, String)>,
 ) -> Result<Response, ErrorPage> {
@@ -52,7 +54,7 @@ pub(crate) async fn page(
 }
 
 /// Unsubscribes the member. An email program may post here directly.
-pub(crate) async fn submit(
+async fn submit(
     State(app): State<Arc<AppState>>,
     Path(path): Path<(MemberId, String)>,
 ) -> Result<Response, ErrorPage> {

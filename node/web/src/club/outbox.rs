@@ -22,8 +22,12 @@ use crate::{
 
 pub(super) const PATH: &str = "/desk/email/outbox";
 
-/// `GET /desk/email/outbox`
-pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
+register! {
+    member(PATH, get(page));
+    rare_action::<v1::MailBounce>(90);
+}
+
+async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     admin.require(Permission::Read)?;
     let request = GetClubRequest {
         site_id: admin.site_id.clone(),

@@ -31,6 +31,12 @@ const PDF: &str = "application/pdf";
 /// Begins the name of the field with a plan's tax rate.
 const TAX: &str = "tax-";
 
+register! {
+    member("/desk/reports/year", get(of_year));
+    member("/me/papers/{kind}/{id}", get(of_member));
+    member("/desk/do/invoicing", composed(save_details));
+}
+
 impl ClubReader for CurrentUser {
     type Error = Refusal;
 
@@ -87,7 +93,7 @@ pub(crate) fn links(invoice: &DuesInvoice) -> Markup {
 }
 
 /// `GET /me/papers/{kind}/{id}`, for a member and for those who may read their personal data.
-pub(super) async fn of_member(
+async fn of_member(
     user: CurrentUser,
     Path((kind, id)): Path<(String, String)>,
 ) -> Result<Response, ErrorPage> {
@@ -143,8 +149,7 @@ pub(super) fn year_card(admin: &Admin) -> Markup {
     parts::card(&t!("papers-annual-report-and-books"), &html! {}, &content)
 }
 
-/// `GET /desk/reports/year`
-pub(super) async fn of_year(admin: Admin) -> Result<Response, ErrorPage> {
+async fn of_year(admin: Admin) -> Result<Response, ErrorPage> {
     let (club, reader): (_, &CurrentUser) = (admin.require_club()?, &admin);
     let year = admin
         .params
@@ -222,8 +227,7 @@ pub(super) async fn details_form(admin: &Admin) -> Result<Markup, Refusal> {
         .dialog(&title, &title, &t!("common-save")))
 }
 
-/// `POST /desk/do/invoicing`
-pub(super) async fn save_details(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
+async fn save_details(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
     let (club, before) = (admin.require_club()?, admin.invoicing().await?);
     if before.version.to_string() != posted.text("seen") {
         return Err(changed_meanwhile());

@@ -29,6 +29,12 @@ use crate::{
 const LOGO: &str = "logo";
 const LOGO_SIDE: u32 = 512;
 
+register! {
+    public("/", get(home));
+    public("/club/{site}", get(page)).help("members/join");
+    member("/desk/do/public-page", with_file(composed(save)));
+}
+
 impl Site {
     /// Whether this node is one of a club's data custodians.
     pub(crate) fn is_custodian(&self, club: &ClubReply) -> bool {
@@ -67,7 +73,7 @@ pub(super) fn show(club: &ClubReply, title: &str, main: &Markup) -> Response {
 }
 
 /// `GET /`: the page of this node's club, a list if it has several, or else the machines.
-pub(super) async fn home(State(app): State<Arc<AppState>>) -> Result<Response, ErrorPage> {
+async fn home(State(app): State<Arc<AppState>>) -> Result<Response, ErrorPage> {
     let site = &app.site;
     match &site.own_clubs().await?[..] {
         [] => shop::machines(State(app)).await,
@@ -86,8 +92,7 @@ pub(super) async fn home(State(app): State<Arc<AppState>>) -> Result<Response, E
     }
 }
 
-/// `GET /club/{site}`
-pub(super) async fn page(
+async fn page(
     State(app): State<Arc<AppState>>,
     Path(site_id): Path<SiteId>,
 ) -> Result<Response, ErrorPage> {
@@ -158,8 +163,7 @@ pub(super) async fn card(admin: &Admin) -> Result<Markup, Refusal> {
     Ok(parts::card(&t!("public-page-public-page"), &link, &content))
 }
 
-/// `POST /desk/do/public-page`
-pub(super) async fn save(admin: Admin, mut posted: PostedForm) -> Result<Plan, Refusal> {
+async fn save(admin: Admin, mut posted: PostedForm) -> Result<Plan, Refusal> {
     let site_id = admin.site_id.clone();
     let mut page = forms::read("ClubPageSet", &posted, &ClubPageSet::default())?
         .page

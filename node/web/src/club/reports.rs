@@ -22,8 +22,13 @@ use crate::{
 /// The value of the parameter `of` for the whole federation.
 const WHOLE: &str = "federation";
 
-/// `GET /desk/reports`
-pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
+register! {
+    member("/desk/reports", get(page)).help("treasurers/reports")
+        .menu(Group::Money, 70, || t!("menu-reports"),
+            |it| it.may_read() || it.caller.is_officer());
+}
+
+async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let param = |name| admin.params.text(name).to_lowercase();
     let (is_officer, has_wallet) = (admin.caller.is_officer(), admin.site().has_wallet());
     let kinds = report::KINDS.into_iter().filter(|(kind, ..)| match kind {

@@ -17,8 +17,13 @@ use crate::{
 
 const LIST: &str = "/desk/members";
 
+register! {
+    member("/desk/selected", get(page)).help("club/members").under("/desk/members");
+    member("/desk/do/selected", composed(change));
+}
+
 /// `GET /desk/selected`. The query has each `member`, and what to `do`.
-pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
+async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let (people, what) = (admin.people().await?, admin.params.text("do"));
     let is_selected = |one: &&Person| admin.params.pairs().any(|pair| pair == ("member", &one.id));
     let selected = people.all().filter(is_selected);
@@ -65,8 +70,7 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     Ok(admin.show(&title, &parts::link(&t!("common-cancel"), LIST), &content))
 }
 
-/// `POST /desk/do/selected`
-pub(super) async fn change(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
+async fn change(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
     let (people, chosen, mut plan) = (admin.people().await?, posted.all("member"), Plan::default());
     for one in people.all().filter(|one| chosen.contains(&one.id.as_str())) {
         let mut terms = one

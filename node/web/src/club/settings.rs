@@ -17,6 +17,7 @@ use crate::{
         posted_form::PostedForm,
     },
     forms::{self, Choices},
+    registry::REGISTRY,
     signing::Plan,
 };
 
@@ -28,6 +29,14 @@ const PAYING: [&str; 4] = [
     "club.reminder_days",
 ];
 const PRIVACY: [&str; 3] = ["club.keepers", "club.retention_days", "club.quiet_"];
+
+register! {
+    member("/desk/settings", get(page))
+        .menu(Group::More, 20, || t!("common-settings"),
+            |it| it.can(Permission::Invite) || it.is("operator"));
+    member("/desk/do/create-club", composed(create));
+    member("/desk/do/club", composed(save));
+}
 
 /// The button that creates a site together with its club.
 pub(crate) fn new_club(admin: &Admin) -> Markup {
@@ -55,8 +64,7 @@ fn in_sats(admin: &Admin) -> Markup {
     html! { @if admin.site().has_wallet() { p class="quiet" { (t!("settings-to-count-in-bitcoin")) } } }
 }
 
-/// `GET /desk/settings`
-pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
+async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let choices = Choices {
         nodes: admin.node_choices().await?,
         ..admin.choices()
@@ -83,54 +91,9 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
 
 /// The list of further settings pages.
 fn links(admin: &Admin) -> Markup {
-    let manages = admin.can(Permission::Manage);
-    let links = [
-        (
-            t!("menu-balances"),
-            t!("settings-what-members-have-paid"),
-            "/desk/balances",
-            manages,
-        ),
-        (
-            t!("common-people-and-roles"),
-            t!("settings-who-is-treasurer-or"),
-            "/desk/people",
-            true,
-        ),
-        (
-            t!("common-webhooks"),
-            t!("settings-send-what-happens-here"),
-            "/desk/webhooks",
-            manages,
-        ),
-        (
-            t!("common-pricing-scripts"),
-            t!("settings-your-own-rules-for"),
-            "/desk/programs",
-            manages,
-        ),
-        (
-            t!("common-add-ons"),
-            t!("settings-services-that-node-runs"),
-            "/desk/addons",
-            manages,
-        ),
-        (
-            t!("moving-move-club"),
-            t!("settings-take-everything-along-to"),
-            "/desk/move",
-            manages && admin.club().is_some(),
-        ),
-        (
-            t!("common-more-actions"),
-            t!("settings-rare-steps-for-experts"),
-            "/me/actions",
-            true,
-        ),
-    ];
     html! {
-        ul class="rows" { @for (name, detail, path, _) in links.iter().filter(|link| link.3) {
-            li { span class="what" { a href=(path) { (name) } small { (detail) } } }
+        ul class="rows" { @for (path, name, detail, is_shown) in REGISTRY.settings.values() {
+            @if is_shown(admin) { li { span class="what" { a href=(path) { (name()) } small { (detail()) } } } }
         } }
     }
 }
@@ -217,8 +180,7 @@ fn read(admin: &Admin, posted: &PostedForm, before: &Club) -> Result<ClubSet, Re
     Ok(ClubSet { club: Some(club) })
 }
 
-/// `POST /desk/do/club`
-pub(super) async fn save(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
+async fn save(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
     if seen(admin.club()) != posted.text("seen") {
         return Err(changed_meanwhile());
     }
@@ -229,8 +191,7 @@ pub(super) async fn save(admin: Admin, posted: PostedForm) -> Result<Plan, Refus
     Ok(Plan::of(&read(&admin, &posted, &before)?))
 }
 
-/// `POST /desk/do/create-club`
-pub(super) async fn create(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
+async fn create(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
     let mut site = forms::read("SiteSet", &posted, &SiteSet::default())?
         .site
         .unwrap_or_default();

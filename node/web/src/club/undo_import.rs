@@ -23,6 +23,8 @@ use crate::{
 /// What undoing a larger import would do is worked out only on request.
 const CHECKED_MAX: usize = 200;
 
+register! { member("/desk/do/undo-import", composed(run)); }
+
 async fn rows(
     admin: &Admin,
     present: &[MembershipView],
@@ -89,8 +91,7 @@ pub(super) async fn card(admin: &Admin) -> Result<Markup, Refusal> {
     Ok(parts::card(&t!("undo-last-import"), &button, &content))
 }
 
-/// `POST /desk/do/undo-import`
-pub(super) async fn run(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
+async fn run(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
     admin.require(Permission::People)?;
     let present = present(&admin).await?;
     // A second click must not undo the import before it.

@@ -3,10 +3,8 @@
 use std::sync::Arc;
 
 use axum::{
-    Router,
     extract::{Path, State},
     response::{IntoResponse, Response},
-    routing::get,
 };
 use dctrl_ui::components::{
     page::{
@@ -21,6 +19,19 @@ use crate::AppState;
 
 /// How long a browser may cache the stylesheet, scripts and pictures.
 const CACHE_CONTROL: &str = "max-age=300";
+
+register! {
+    public(STYLE_PATH, get(style_file));
+    public(SCRIPT_PATH, get(script));
+    public(KEY_PATH, get(|| file("text/javascript", KEY)));
+    public(PASSKEY_PATH, get(|| file("text/javascript", PASSKEY)));
+    public(APP_ICON_PATH, get(|| file("image/png", APP_ICON)));
+    public(MANIFEST_PATH, get(manifest));
+    public(LATER_PATH, get(|| file("text/javascript", LATER)));
+    public(OFFLINE_PATH, get(|| file("text/javascript", OFFLINE)));
+    public(ICON_PATH, get(|| file("image/svg+xml", ICON)));
+    public(&format!("{}{{product}}", pictures::PATH), get(picture));
+}
 
 pub(crate) async fn file(kind: &'static str, text: impl IntoResponse) -> Response {
     (
@@ -68,19 +79,4 @@ async fn manifest(State(app): State<Arc<AppState>>) -> Result<Response, ErrorPag
         "icons": [{"src": APP_ICON_PATH, "sizes": "512x512", "type": "image/png", "purpose": "any maskable"}],
     });
     Ok(file("application/manifest+json", manifest.to_string()).await)
-}
-
-/// The routes of all static files.
-pub(crate) fn routes() -> Router<Arc<AppState>> {
-    Router::new()
-        .route(STYLE_PATH, get(style_file))
-        .route(SCRIPT_PATH, get(script))
-        .route(KEY_PATH, get(|| file("text/javascript", KEY)))
-        .route(PASSKEY_PATH, get(|| file("text/javascript", PASSKEY)))
-        .route(APP_ICON_PATH, get(|| file("image/png", APP_ICON)))
-        .route(MANIFEST_PATH, get(manifest))
-        .route(LATER_PATH, get(|| file("text/javascript", LATER)))
-        .route(OFFLINE_PATH, get(|| file("text/javascript", OFFLINE)))
-        .route(ICON_PATH, get(|| file("image/svg+xml", ICON)))
-        .route(&format!("{}{{product}}", pictures::PATH), get(picture))
 }

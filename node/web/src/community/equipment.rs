@@ -24,11 +24,15 @@ const PAGE_SIZE: u32 = 50;
 /// Of more machines than this, one is chosen before goods are sent from it.
 const MACHINES_MAX: usize = 5;
 
+register! {
+    member(PATH, get(page).post(submit)).help("members/equipment")
+        .community(30, "things", || t!("equipment-things"));
+}
+
 /// Pairs of site id and name.
 type Sites<'s> = [(&'s str, &'s str)];
 
-/// `GET /me/things`
-pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Response, ErrorPage> {
+async fn page(user: CurrentUser, params: QueryParams) -> Result<Response, ErrorPage> {
     let request = GetInventoryRequest {
         limit: PAGE_SIZE,
         after: params.text("after").to_owned(),

@@ -22,8 +22,13 @@ use crate::common::{current_user::CurrentUser, error::ErrorPage, query::QueryPar
 pub(crate) const PATH: &str = "/me/messages";
 const PAGE_SIZE: u32 = 30;
 
+register! {
+    member(PATH, get(page).post(submit)).help("members/messages")
+        .community(20, "messages", || t!("messages-messages"));
+}
+
 /// `GET /me/messages`. The query can name a `site`, and a time `before` which to list.
-pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Response, ErrorPage> {
+async fn page(user: CurrentUser, params: QueryParams) -> Result<Response, ErrorPage> {
     let (records, sites) = (
         user.own_sites([params.text("site").into()].into()).await?,
         user.sites(Permission::Tab).collect::<Vec<_>>(),

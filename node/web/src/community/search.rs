@@ -11,6 +11,10 @@ use crate::common::{current_user::CurrentUser, error::ErrorPage, query::QueryPar
 pub(crate) const PATH: &str = "/me/search";
 const PAGE_SIZE: u32 = 20;
 
+register! {
+    member(PATH, get(page)).help("club/search").community(60, "search", || t!("search-title"));
+}
+
 /// `GET /me/search`. The query has the words in `q`, and optionally a `kind` and an offset `from`.
 pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Response, ErrorPage> {
     let (query, kind, offset) = (

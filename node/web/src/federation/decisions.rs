@@ -22,6 +22,8 @@ use dctrl_proto::v1::{Decision, MemberChange, Refusal};
 /// For how many days a proposal from these pages can be approved.
 pub(crate) const PROPOSAL_DAYS: u64 = 7;
 
+register! { member("/desk/do/federation-role", composed(change_role)); }
+
 /// The button that proposes a decision of one kind, such as `release`.
 pub(crate) fn propose(admin: &Admin, kind: &str, title: &str, choices: &Choices) -> Markup {
     propose_with(admin, kind, &json!({}), title, choices)
@@ -153,7 +155,7 @@ fn role_form(admin: &Admin, choices: &Choices) -> Markup {
 }
 
 /// `POST /desk/do/federation-role`. It proposes to give or take one role, and keeps the others.
-pub(super) async fn change_role(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
+async fn change_role(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
     let (people, role) = (admin.federation_people().await?, posted.text("role"));
     let person = people.all().find(|one| one.id == *posted.text("member"));
     let person = person.ok_or_else(|| invalid(t!("roles-choose-member")))?;

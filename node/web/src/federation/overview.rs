@@ -13,8 +13,14 @@ use crate::{
     forms::Choices,
 };
 
-/// `GET /desk/federation`
-pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
+register! {
+    member("/desk/federation", get(page)).help("operators/decisions")
+        .menu(Group::More, 10, || t!("menu-federation"), |it| it.caller.is_officer());
+    rare_action::<v1::ChainsCreate>(110);
+    rare_action::<v1::ChainsClose>(120);
+}
+
+async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let (records, status) = (
         admin.records(&["decision", "rules", "site"]).await?,
         admin.own_status().await?,

@@ -15,8 +15,11 @@ use crate::{
     common::error::ErrorPage,
 };
 
-/// `GET /desk/partners`
-pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
+register! {
+    member("/desk/partners", get(page)).help("operators/partners").under("/desk/federation");
+}
+
+async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let partners = admin.records_with_sites(&["partner"]).await?.partners;
     let content = html! {
         @if partners.is_empty() {

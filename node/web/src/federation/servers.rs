@@ -40,6 +40,14 @@ const PAGE: &str = "/desk/federation";
 /// A request with the longest names and addresses is shorter.
 const REQUEST_BYTES_MAX: usize = 8 << 10;
 
+register! {
+    member("/desk/federation/invite", get(invite)).help("operators/add-server");
+    member("/desk/federation/servers", post(change));
+    public(crate::server::JOIN_PATH, get(explain).post(ask_to_join)).help("operators/add-server");
+    rare_action::<v1::NodePropose>(130);
+    rare_action::<v1::NodeWithdraw>(140);
+}
+
 /// A button that explains a step with this node's key, and asks first.
 fn step(button: &str, style: &str, (step, subject): (&str, &str), explanation: &Markup) -> Markup {
     forms::dialog(
@@ -243,8 +251,7 @@ fn proposal(view: &NodeProposalView, roster: &NodeRoster, own_seat: Option<u32>)
     )
 }
 
-/// `GET /desk/federation/invite`
-pub(super) async fn invite(owner: Owner) -> Response {
+async fn invite(owner: Owner) -> Response {
     let content = html! { section {
         p { (t!("servers-send-this-link-to")) }
         code class="code" id="invitation" { (owner.site().server.invitation(&owner.origin)) }
@@ -258,8 +265,7 @@ pub(super) async fn invite(owner: Owner) -> Response {
     )
 }
 
-/// `POST /desk/federation/servers`
-pub(super) async fn change(owner: Owner, posted: PostedForm) -> Result<Response, ErrorPage> {
+async fn change(owner: Owner, posted: PostedForm) -> Result<Response, ErrorPage> {
     let subject = posted.text("subject");
     let bytes = hex::decode(subject).unwrap_or_default();
     let change = match posted.text("step") {
@@ -273,7 +279,7 @@ pub(super) async fn change(owner: Owner, posted: PostedForm) -> Result<Response,
 }
 
 /// `GET /join-server`, for somebody who has opened an invitation in their browser.
-pub(super) async fn explain(State(app): State<Arc<AppState>>) -> Response {
+async fn explain(State(app): State<Arc<AppState>>) -> Response {
     let title = t!("servers-invitation-to-run-server");
     let main = html! {
         h1 { (title) }
@@ -283,10 +289,7 @@ pub(super) async fn explain(State(app): State<Arc<AppState>>) -> Response {
 }
 
 /// `POST /join-server`, which an invited server repeats until it is accepted.
-pub(super) async fn ask_to_join(
-    State(app): State<Arc<AppState>>,
-    body: Bytes,
-) -> Result<Vec<u8>, Problem> {
+async fn ask_to_join(State(app): State<Arc<AppState>>, body: Bytes) -> Result<Vec<u8>, Problem> {
     let request = body.get(..REQUEST_BYTES_MAX).unwrap_or(&body);
     Ok(app.site.server.answer_join(request).map_err(invalid)?)
 }

@@ -16,6 +16,11 @@ pub(crate) const PATH: &str = "/me/visits";
 const BALANCE_SATS: Sats = Sats(5_000);
 const DAY_SATS: Sats = Sats(15_000);
 
+register! {
+    member(PATH, get(page).post(submit)).help("members/guest");
+    section(MyPage::Club, 20, |user| Box::pin(summary(user)));
+}
+
 /// The notice on a guest's own page. `None` for a member of this federation.
 pub(crate) async fn of_guest(user: &CurrentUser) -> Result<Option<Markup>, Refusal> {
     let member_id = user.member.id.clone();
@@ -32,7 +37,7 @@ pub(crate) async fn of_guest(user: &CurrentUser) -> Result<Option<Markup>, Refus
 }
 
 /// The section on the member's own page.
-pub(crate) async fn summary(user: &CurrentUser) -> Result<Markup, Refusal> {
+async fn summary(user: &CurrentUser) -> Result<Markup, Refusal> {
     let records = user.records(&["reciprocal"]).await?;
     Ok(
         html! { @if records.reciprocal.iter().any(|one| one.in_force) {
@@ -46,10 +51,7 @@ pub(crate) async fn summary(user: &CurrentUser) -> Result<Markup, Refusal> {
 
 /// `GET /me/visits`. The invitation code is derived from a value in the URL, so that it is still
 /// the same after the form has been sent.
-pub(crate) async fn page(
-    user: CurrentUser,
-    RawQuery(query): RawQuery,
-) -> Result<Response, ErrorPage> {
+async fn page(user: CurrentUser, RawQuery(query): RawQuery) -> Result<Response, ErrorPage> {
     let query = query.unwrap_or_default();
     let Some(occasion) = field(query.as_bytes(), "occasion")
         .filter(|it| it.bytes().all(|byte| byte.is_ascii_hexdigit()))

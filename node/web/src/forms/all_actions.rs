@@ -2,38 +2,30 @@
 
 use axum::{extract::Path, response::Response};
 use dctrl_proto::{
-    action::{self, Description, Payload},
+    action::{self, Description},
     site::Permission,
-    v1,
 };
 use dctrl_ui::{features::actions, text};
 use maud::html;
 use serde_json::json;
 
 use super::{Choices, Form};
-use crate::common::{
-    current_user::CurrentUser,
-    error::{ErrorPage, not_found},
+use crate::{
+    common::{
+        current_user::CurrentUser,
+        error::{ErrorPage, not_found},
+    },
+    registry::REGISTRY,
 };
 
 pub(crate) const PATH: &str = "/me/actions";
 
-const RARE: [&Description; 14] = [
-    v1::RefundRequest::ACTION,
-    v1::RefundWithdraw::ACTION,
-    v1::LightningProve::ACTION,
-    v1::SiteLeave::ACTION,
-    v1::MemberLeave::ACTION,
-    v1::TokenRevoke::ACTION,
-    v1::ReleasePublish::ACTION,
-    v1::ReleaseUndo::ACTION,
-    v1::MailBounce::ACTION,
-    v1::FobRekey::ACTION,
-    v1::ChainsCreate::ACTION,
-    v1::ChainsClose::ACTION,
-    v1::NodePropose::ACTION,
-    v1::NodeWithdraw::ACTION,
-];
+register! {
+    member(PATH, get(list)).help("reference/actions").under("/me/account")
+        .setting(70, || t!("common-more-actions"), || t!("settings-rare-steps-for-experts"),
+            |_| true);
+    member("/me/actions/{action}", get(page));
+}
 
 fn is_offered(user: &CurrentUser, action: &Description) -> bool {
     if action.needs_wallet() && !user.site().has_wallet() {
@@ -48,13 +40,12 @@ fn is_offered(user: &CurrentUser, action: &Description) -> bool {
     }
 }
 
-/// `GET /me/actions`
-pub(crate) async fn list(user: CurrentUser) -> Response {
+async fn list(user: CurrentUser) -> Response {
     let title = t!("common-more-actions");
     let main = html! {
         h1 data-still { (title) }
         section { ul class="rows" {
-            @for action in RARE.into_iter().filter(|action| is_offered(&user, action)) {
+            @for action in REGISTRY.rare_actions.values().filter(|action| is_offered(&user, action)) {
                 li { a href={(PATH) "/" (action.name)} { (actions::title(action)) } }
             }
         } }
@@ -62,12 +53,11 @@ pub(crate) async fn list(user: CurrentUser) -> Response {
     user.page(&title, &main)
 }
 
-/// `GET /me/actions/{action}`
-pub(crate) async fn page(
-    user: CurrentUser,
-    Path(name): Path<String>,
-) -> Result<Response, ErrorPage> {
-    let action = RARE.into_iter().find(|action| action.name == name);
+async fn page(user: CurrentUser, Path(name): Path<String>) -> Result<Response, ErrorPage> {
+    let action = REGISTRY
+        .rare_actions
+        .values()
+        .find(|action| action.name == name);
     let action = action.ok_or_else(|| not_found(t!("all-actions-there-is-no-such")))?;
     let sites = user.own_sites([].into()).await?.sites.into_iter();
     let choices = Choices {

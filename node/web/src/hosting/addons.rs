@@ -18,8 +18,19 @@ use crate::{
     forms::Choices,
 };
 
-/// `GET /desk/addons`
-pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
+register! {
+    member("/desk/addons", get(page)).help("developers/add-ons").under("/desk/settings")
+        .setting(50, || t!("common-add-ons"), || t!("settings-services-that-node-runs"),
+            |it| it.can(Permission::Manage));
+    member("/desk/addons/{site}/{id}", get(log));
+    member("/desk/releases/{publisher}/{addon}/{number}", get(build_log))
+        .help("developers/add-ons")
+        .under("/desk/settings");
+    rare_action::<v1::ReleasePublish>(70);
+    rare_action::<v1::ReleaseUndo>(80);
+}
+
+async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let records = admin.records_with_sites(&["addon", "release"]).await?;
     let mut cards = Vec::new();
     for addon in &records.addons {
@@ -98,8 +109,7 @@ fn release(admin: &Admin, it: &Release) -> Markup {
     }
 }
 
-/// `GET /desk/addons/SITE/ID`
-pub(super) async fn log(
+async fn log(
     admin: Admin,
     Path((site_id, id)): Path<(SiteId, String)>,
 ) -> Result<Response, ErrorPage> {
@@ -110,8 +120,7 @@ pub(super) async fn log(
     Ok(text(&admin, &title, &log.text))
 }
 
-/// `GET /desk/releases/PUBLISHER/ADDON/NUMBER`
-pub(super) async fn build_log(
+async fn build_log(
     user: crate::common::current_user::CurrentUser,
     Path((publisher_id, addon_id, number)): Path<(MemberId, String, u64)>,
 ) -> Result<Response, ErrorPage> {

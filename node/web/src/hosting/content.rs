@@ -15,8 +15,13 @@ use crate::{
     common::{error::ErrorPage, query::field},
 };
 
+register! {
+    public("/files/{site}/{name}", get(file));
+    public("/addons/{*rest}", any(addon));
+}
+
 /// `GET /files/SITE/NAME`, with a ticket or a token, and `?side=` for a thumbnail.
-pub(crate) async fn file(
+async fn file(
     State(app): State<Arc<AppState>>,
     Path((site_id, name)): Path<(SiteId, String)>,
     method: Method,
@@ -50,7 +55,7 @@ pub(crate) async fn file(
 }
 
 /// `/addons/SITE/ID/TICKET/…`
-pub(crate) async fn addon(State(app): State<Arc<AppState>>, request: Request) -> Response {
+async fn addon(State(app): State<Arc<AppState>>, request: Request) -> Response {
     match app.site.hosting.forward(request).await {
         Ok(response) => response,
         Err(mut refusal) if refusal.rule == "addon.runtime" => {

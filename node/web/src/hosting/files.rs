@@ -27,11 +27,13 @@ pub(crate) const PATH: &str = "/me/files";
 /// How many files fit on one page. Each thumbnail costs a request.
 const FILES_MAX: usize = 60;
 
-/// `GET /me/files`
-pub(crate) async fn page(
-    user: CurrentUser,
-    RawQuery(query): RawQuery,
-) -> Result<Response, ErrorPage> {
+register! {
+    member(PATH, get(page).post(submit)).help("operators/files")
+        .community(50, "files", || t!("community-files"));
+    member("/me/do/file", with_file(composed(put)));
+}
+
+async fn page(user: CurrentUser, RawQuery(query): RawQuery) -> Result<Response, ErrorPage> {
     let mut records = user.records_with_sites(&["file", "addon"]).await?;
     records
         .files
@@ -115,8 +117,7 @@ fn upload(user: &CurrentUser, records: &Records) -> Markup {
     html! { @if !sites.is_empty() { div class="acts" { (form.titled()) } } }
 }
 
-/// `POST /me/do/file`
-pub(super) async fn put(user: CurrentUser, mut posted: PostedForm) -> Result<Plan, Refusal> {
+async fn put(user: CurrentUser, mut posted: PostedForm) -> Result<Plan, Refusal> {
     let file = posted
         .file
         .take()

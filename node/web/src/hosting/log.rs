@@ -10,6 +10,8 @@ use crate::{admin::Admin, common::error::ErrorPage};
 pub(crate) const PATH: &str = "/desk/log";
 const LINES: u32 = 50;
 
+register! { member(PATH, get(page)).help("operators/monitoring").under("/desk/federation"); }
+
 fn link(filter: &str, before: u64) -> String {
     let mut query = form_urlencoded::Serializer::new(String::new());
     format!(
@@ -21,8 +23,7 @@ fn link(filter: &str, before: u64) -> String {
     )
 }
 
-/// `GET /desk/log`
-pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
+async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let filter = admin.params.text("filter").to_owned();
     let request = LogRequest {
         filter: filter.clone(),

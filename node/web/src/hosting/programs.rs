@@ -14,8 +14,13 @@ use crate::{
     common::error::ErrorPage,
 };
 
-/// `GET /desk/programs`
-pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
+register! {
+    member("/desk/programs", get(page)).help("developers/pricing-scripts").under("/desk/settings")
+        .setting(40, || t!("common-pricing-scripts"), || t!("settings-your-own-rules-for"),
+            |it| it.can(Permission::Manage));
+}
+
+async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let records = admin.records_with_sites(&["program"]).await?;
     let content = html! {
         @if records.programs.is_empty() {

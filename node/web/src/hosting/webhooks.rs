@@ -17,8 +17,14 @@ use crate::{
     signing::Plan,
 };
 
-/// `GET /desk/webhooks`
-pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
+register! {
+    member("/desk/do/webhook", composed(save));
+    member("/desk/webhooks", get(page)).help("developers/webhooks").under("/desk/settings")
+        .setting(30, || t!("common-webhooks"), || t!("settings-send-what-happens-here"),
+            |it| it.can(Permission::Manage));
+}
+
+async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let mut all = Vec::new();
     for site_id in admin.sites(Permission::Manage).cloned().collect::<Vec<_>>() {
         all.extend(admin.site_webhooks(&site_id).await?);
@@ -38,8 +44,7 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     ))
 }
 
-/// `POST /desk/do/webhook`
-pub(super) async fn save(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
+async fn save(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
     let mut set = forms::read(
         "WebhookSet",
         &posted,

@@ -11,6 +11,8 @@ use crate::common::{
 
 pub(crate) const PATH: &str = "/me/data";
 
+register! { member(PATH, get(page)).help("members/your-data").under("/me/account"); }
+
 /// Leads to the page, for the member or for their club's staff.
 pub(crate) fn link(user: &CurrentUser, member_id: &MemberId) -> Markup {
     html! {

@@ -14,9 +14,11 @@ use crate::{
     common::{error::ErrorPage, response::redirect, service::reply_or_refusal, time},
 };
 
+register! { member("/desk/invite", get(page)).help("club/roles").under("/desk/settings"); }
+
 /// `GET /desk/invite`. It shows the invitation to sign, and afterwards its link. The code is
 /// derived from the node's key and the user, so that nobody can plant their own code in the URL.
-pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
+async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let (site, params) = (admin.site(), &admin.params);
     if params.text("occasion").is_empty() {
         return Ok(redirect(

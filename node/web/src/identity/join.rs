@@ -25,6 +25,8 @@ use crate::{
     },
 };
 
+register! { public("/join/{code}", get(page).post(accept)).help("members/join"); }
+
 /// The role that an invitation grants, such as `staff`.
 pub(crate) fn granted_role(invitation: &Invitation) -> String {
     match invitation.site_id.as_str() {
@@ -39,8 +41,7 @@ pub(crate) fn granted_role(invitation: &Invitation) -> String {
     }
 }
 
-/// `GET /join/{code}`
-pub(crate) async fn page(
+async fn page(
     State(app): State<Arc<AppState>>,
     Path(code): Path<String>,
     visitor: Visitor,
@@ -125,7 +126,7 @@ fn accepting(key: &[u8; 32], inside: &Markup) -> Markup {
 }
 
 /// `POST /join/{code}`. Signs the browser's acceptance with the invitation's key, and submits it.
-pub(crate) async fn accept(
+async fn accept(
     State(app): State<Arc<AppState>>,
     Path(code): Path<String>,
     body: Bytes,

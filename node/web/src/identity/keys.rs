@@ -17,6 +17,11 @@ use crate::{
     signing,
 };
 
+register! {
+    rare_action::<v1::TokenRevoke>(60);
+    section(MyPage::Account, 10, |user| Box::pin(everyday_limit(user)));
+}
+
 pub(crate) fn has_passkey(member: &Member) -> bool {
     member.keys.iter().any(|one| one.kind() == KeyKind::Passkey)
 }
@@ -199,7 +204,7 @@ fn key_file(user: &CurrentUser) -> Markup {
 }
 
 /// States what email links and staff can spend in the member's name, and lets them change it.
-pub(crate) async fn everyday_limit(user: &CurrentUser) -> Result<Markup, Refusal> {
+async fn everyday_limit(user: &CurrentUser) -> Result<Markup, Refusal> {
     let is_officer = user
         .member
         .roles

@@ -8,8 +8,10 @@ use serde_json::json;
 
 use crate::common::{current_user::CurrentUser, time};
 
+register! { section(MyPage::Home, 10, |user| Box::pin(to_answer(user))); }
+
 /// The offers that the user has to answer.
-pub(crate) async fn to_answer(user: &CurrentUser) -> Result<Markup, Refusal> {
+async fn to_answer(user: &CurrentUser) -> Result<Markup, Refusal> {
     let own = [format!("{}/", user.member.id)].into();
     let offers = user.records_by_id("offer", own).await?.offers;
     Ok(html! {

@@ -39,6 +39,8 @@ const WAITING_PER_ADDRESS_MAX: usize = 50;
 /// The ledger's limit on the length of an id.
 const ID_BYTES_MAX: usize = 32;
 
+register! { public("/me/knock", post(create)); }
+
 /// A request to add a key to a member.
 #[derive(Clone, Debug)]
 pub(crate) struct PairingRequest {
@@ -142,8 +144,7 @@ pub(crate) struct RequestBody {
     proof: String,
 }
 
-/// `POST /me/knock`
-pub(crate) async fn create(
+async fn create(
     State(app): State<Arc<AppState>>,
     Extension(client): Extension<Client>,
     Json(body): Json<RequestBody>,

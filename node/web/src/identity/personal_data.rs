@@ -24,8 +24,14 @@ use crate::{
 
 const PATH: &str = "/me/details";
 
+register! {
+    public("/me/seal", post(seal_for_program));
+    member(PATH, get(page).post(submit)).help("members/your-data").under("/me/account");
+    member("/me/do/details", composed(save));
+}
+
 /// `GET /me/details`. It has no live updates, because every read is audited.
-pub(crate) async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
+async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
     let (reply, title) = (
         user.membership(&user.member.id, true).await?,
         t!("personal-data-my-details"),
@@ -108,8 +114,7 @@ fn sections(reply: &MembershipReply) -> Markup {
     }
 }
 
-/// `POST /me/do/details`
-pub(crate) async fn save(user: CurrentUser, posted: PostedForm) -> Result<Plan, Refusal> {
+async fn save(user: CurrentUser, posted: PostedForm) -> Result<Plan, Refusal> {
     let member_id = posted.text("member").into();
     let reply = user.membership(&member_id, true).await?;
     let view = reply.view.unwrap_or_default();
@@ -129,7 +134,7 @@ struct Unsealed {
 }
 
 /// `POST /me/seal` encrypts details for a program that signs `person.set` itself.
-pub(crate) async fn seal_for_program(user: CurrentUser, body: Bytes) -> Result<Response, Problem> {
+async fn seal_for_program(user: CurrentUser, body: Bytes) -> Result<Response, Problem> {
     let Unsealed { member_id, plain } = json::read(&body)?;
     let custodians = user.membership(&member_id, false).await?.keepers;
     let details = sealed::seal(&member_id, plain, &custodians)?;

@@ -21,13 +21,20 @@ use crate::{
     signing::Plan,
 };
 
+register! {
+    member("/desk/people", get(page)).help("club/roles").under("/desk/settings")
+        .setting(20, || t!("common-people-and-roles"), || t!("settings-who-is-treasurer-or"),
+            |_| true);
+    member("/desk/do/hand-over", composed(hand_over));
+    rare_action::<v1::SiteLeave>(40);
+}
+
 /// What each role allows.
 pub(crate) fn explanation() -> String {
     t!("roles-treasurer-sees-all-members")
 }
 
-/// `GET /desk/people`
-pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
+async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let people = admin.people().await?;
     let choices = Choices {
         members: admin.picker(&people, &[]),
@@ -92,7 +99,7 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
 
 /// `POST /desk/do/hand-over`. It gives a `role` `to` a member, and takes it `from` another, if the
 /// form names one.
-pub(super) async fn hand_over(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
+async fn hand_over(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
     let (people, role) = (admin.people().await?, posted.text("role").to_owned());
     let find = |field| people.all().find(|one| one.id == *posted.text(field));
     let to = find("to").ok_or_else(|| invalid(t!("roles-choose-member")))?;

@@ -38,6 +38,8 @@ const REFRESH: &str = "dctrl-refresh";
 /// A token with less time left is renewed.
 const LEFT_MIN: Duration = Duration::from_secs(3 * 60);
 
+register! { public("/sign-out", post(sign_out)); }
+
 /// The refresh token, attached to every request that belongs to a session.
 #[derive(Clone)]
 pub(crate) struct Session(pub(crate) Secret);
@@ -173,7 +175,7 @@ fn with_token(mut request: Request, token: &Secret, refresh: Secret) -> Request 
 }
 
 /// `POST /sign-out`. The cookies are removed even if the vault fails.
-pub(crate) async fn sign_out(
+async fn sign_out(
     State(app): State<Arc<AppState>>,
     Extension(client): Extension<Client>,
     headers: HeaderMap,

@@ -3,12 +3,10 @@
 use std::sync::Arc;
 
 use axum::{
-    Router,
     body::Bytes,
     extract::{FromRequestParts, Path, RawQuery},
     http::{header, request::Parts},
     response::Response,
-    routing::{get, post},
 };
 use dctrl_proto::v1::{Refusal, RefusalCode};
 use dctrl_vault::{Asker, Secret, Unsealed, VaultHandle};
@@ -23,11 +21,10 @@ use crate::{
     },
 };
 
-pub(crate) fn routes() -> Router<Arc<AppState>> {
-    Router::new()
-        .route("/vault/secrets/{*path}", get(read).put(write))
-        .route("/vault/renew", post(renew))
-        .route("/vault/leases", post(derive))
+register! {
+    public("/vault/secrets/{*path}", get(read).put(write));
+    public("/vault/renew", post(renew));
+    public("/vault/leases", post(derive));
 }
 
 /// A caller, with the lease that they present. The vault has not checked it yet.

@@ -33,8 +33,17 @@ use crate::{
     signing::Plan,
 };
 
-/// `GET /desk/balances`
-pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
+register! {
+    member("/desk/balances", get(page)).help("treasurers/balances")
+        .menu(Group::Money, 40, || t!("menu-balances"), |it| it.terms.is_some() && it.may_read())
+        .setting(10, || t!("menu-balances"), || t!("settings-what-members-have-paid"),
+            |it| it.can(Permission::Manage));
+    member("/desk/balances/{member}", get(statement));
+    member("/desk/do/balances", composed(save_terms));
+    member_card(10, |admin, person| Box::pin(card(admin, &person.id, person.owes())));
+}
+
+async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let title = t!("menu-balances");
     let Some(terms) = &admin.terms else {
         let text = t!("accounts-members-can-have-balance");
@@ -199,7 +208,7 @@ pub(crate) fn settings(admin: &Admin) -> Markup {
 }
 
 /// `POST /desk/do/balances`. Amounts are read in the currency that the same form may name.
-pub(super) async fn save_terms(admin: Admin, mut posted: PostedForm) -> Result<Plan, Refusal> {
+async fn save_terms(admin: Admin, mut posted: PostedForm) -> Result<Plan, Refusal> {
     let typed = posted.text("terms.currency").to_uppercase();
     let currency = if typed.is_empty() {
         admin.choices().currency
@@ -255,11 +264,7 @@ fn summary(admin: &Admin, terms: &AccountTerms, account: &SiteAccount) -> Markup
 }
 
 /// The card on a member's page.
-pub(crate) async fn card(
-    admin: &Admin,
-    member_id: &MemberId,
-    owes: u64,
-) -> Result<Markup, Refusal> {
+async fn card(admin: &Admin, member_id: &MemberId, owes: u64) -> Result<Markup, Refusal> {
     let Some(terms) = admin.terms.as_ref().filter(|_| admin.can(Permission::Read)) else {
         return Ok(html! {});
     };
@@ -275,11 +280,7 @@ pub(crate) async fn card(
     ))
 }
 
-/// `GET /desk/balances/{member}`
-pub(super) async fn statement(
-    admin: Admin,
-    Path(id): Path<MemberId>,
-) -> Result<Response, ErrorPage> {
+async fn statement(admin: Admin, Path(id): Path<MemberId>) -> Result<Response, ErrorPage> {
     let statement = Statement::load(&admin, &admin.site_id, &id).await?;
     let statement = statement.ok_or_else(|| not_found(t!("accounts-this-site-keeps-no")))?;
     let people = admin.people().await?;

@@ -27,6 +27,13 @@ use crate::{
     signing::Plan,
 };
 
+register! {
+    member("/desk/bitcoin", get(page)).help("treasurers/payouts")
+        .menu(Group::Money, 50, || t!("menu-bitcoin"),
+            |it| it.caller.is_officer() && it.site().has_wallet());
+    member("/desk/do/payout", composed(propose));
+}
+
 pub(super) fn state_tag(payout: &Payout) -> (Tone, String) {
     let tone = match payout.state() {
         PayoutState::Proposed | PayoutState::Approved | PayoutState::Signing => Tone::Warning,
@@ -54,8 +61,7 @@ pub(super) fn title(payout: &Payout) -> String {
     }
 }
 
-/// `GET /desk/bitcoin`
-pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
+async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     if !admin.site().has_wallet() {
         return Ok(crate::common::response::redirect("/desk/wallet"));
     }
@@ -134,8 +140,7 @@ fn buttons(admin: &Admin) -> Markup {
     }
 }
 
-/// `POST /desk/do/payout`
-pub(super) async fn propose(_: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
+async fn propose(_: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
     let kind = posted.text("kind");
     let wanted = PayoutPropose {
         refunds: kind == "refunds",

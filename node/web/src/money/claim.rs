@@ -15,8 +15,12 @@ use crate::{
     signing::Plan,
 };
 
-/// `GET /me/claim`
-pub(super) async fn page(user: CurrentUser) -> Response {
+register! {
+    member("/me/claim", get(page)).help("members/buy").under("/me/account");
+    member("/me/do/claim", composed(redeem));
+}
+
+async fn page(user: CurrentUser) -> Response {
     let title = t!("common-redeem-claim-code");
     let fields = html! { (form::id(&t!("claim-purchase"), "vend_id")) (form::id(&t!("claim-claim-code"), "code")) };
     let form = Form::new::<ClaimRedeem>("/me", json!({})).to("/me/do/claim".to_owned());
@@ -27,8 +31,7 @@ pub(super) async fn page(user: CurrentUser) -> Response {
     )
 }
 
-/// `POST /me/do/claim`
-pub(super) async fn redeem(user: CurrentUser, posted: PostedForm) -> Result<Plan, Refusal> {
+async fn redeem(user: CurrentUser, posted: PostedForm) -> Result<Plan, Refusal> {
     let vend_id = posted.text("vend_id").trim().to_lowercase();
     let secret = hex::decode(
         posted

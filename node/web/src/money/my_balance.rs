@@ -33,6 +33,11 @@ use crate::{
 pub(super) const SUMMARY_ROWS: u32 = 4;
 const PAGE_ROWS: u32 = 50;
 
+register! {
+    member("/me/balance/{site}", get(page)).help("members/balance").under("/me");
+    section(MyPage::Home, 40, |user| Box::pin(summary(user)));
+}
+
 fn path(site_id: &SiteId) -> String {
     format!("/me/balance/{site_id}")
 }
@@ -75,7 +80,7 @@ fn balance(Statement { terms, account, .. }: &Statement) -> Markup {
 }
 
 /// A section for each site at which the member has an account.
-pub(crate) async fn summary(user: &CurrentUser) -> Result<Markup, Refusal> {
+async fn summary(user: &CurrentUser) -> Result<Markup, Refusal> {
     let all = user.accounts(&SiteId::NONE, &user.member.id).await?.terms;
     let sites = user
         .own_sites(all.iter().map(|it| it.site_id.clone()).collect())
@@ -103,8 +108,7 @@ pub(crate) async fn summary(user: &CurrentUser) -> Result<Markup, Refusal> {
     Ok(html! { @for section in sections { (section) } })
 }
 
-/// `GET /me/balance/{site}`
-pub(super) async fn page(
+async fn page(
     user: CurrentUser,
     Path(site_id): Path<SiteId>,
     RawQuery(query): RawQuery,

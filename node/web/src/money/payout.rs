@@ -20,6 +20,8 @@ use crate::{
     common::error::ErrorPage,
 };
 
+register! { member("/desk/bitcoin/{payout}", get(page)); }
+
 pub(super) async fn load(admin: &Admin, id: &str) -> Result<Payout, Refusal> {
     let reply = admin
         .call(GetPayoutRequest { id: id.to_owned() }, |api, it| {
@@ -29,8 +31,7 @@ pub(super) async fn load(admin: &Admin, id: &str) -> Result<Payout, Refusal> {
     Ok(reply.payout.unwrap_or_default())
 }
 
-/// `GET /desk/bitcoin/{payout}`
-pub(super) async fn page(admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorPage> {
+async fn page(admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorPage> {
     let (payout, people) = (load(&admin, &id).await?, admin.federation_people().await?);
     let names = &people.names;
     let (tone, word) = bitcoin::state_tag(&payout);

@@ -26,6 +26,11 @@ use crate::{
     signing::Plan,
 };
 
+register! {
+    member("/desk/bitcoin/{payout}/psbt", get(file));
+    member("/desk/do/sign-payout", with_file(composed(hand_in)));
+}
+
 fn ordered(payout: &Payout) -> Result<Psbt, Refusal> {
     let bytes = payout
         .versions
@@ -56,8 +61,7 @@ async fn for_signers(admin: &Admin, payout: &Payout) -> Result<Vec<u8>, Refusal>
         .unwrap_or_else(|| plain.serialize()))
 }
 
-/// `GET /desk/bitcoin/{payout}/psbt`
-pub(super) async fn file(admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorPage> {
+async fn file(admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorPage> {
     let payout = payout::load(&admin, &id).await?;
     Ok(download(
         &format!("{}.psbt", payout.id),
@@ -106,7 +110,7 @@ pub(super) async fn card(admin: &Admin, payout: &Payout) -> Result<Markup, Refus
 }
 
 /// `POST /desk/do/sign-payout`. Only the signatures are taken from what the wallet gave back.
-pub(super) async fn hand_in(admin: Admin, mut posted: PostedForm) -> Result<Plan, Refusal> {
+async fn hand_in(admin: Admin, mut posted: PostedForm) -> Result<Plan, Refusal> {
     let payout = payout::load(&admin, posted.text("payout")).await?;
     let bytes = posted
         .file

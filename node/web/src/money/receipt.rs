@@ -14,6 +14,11 @@ use crate::common::{
     error::{ErrorPage, not_found},
 };
 
+register! {
+    member("/me/balance/{site}/{entry}", get(of_entry));
+    member("/me/dues/{invoice}", get(of_invoice));
+}
+
 /// Who has paid whom, when, and what for.
 pub(crate) async fn section(
     user: &CurrentUser,
@@ -45,8 +50,7 @@ fn show(user: &CurrentUser, title: &str, receipt: &Markup, back: &str) -> Respon
     user.page(title, &html! { h1 { (title) } (receipt) div class="acts" { a class="act second" href=(back) { (t!("common-back")) } } })
 }
 
-/// `GET /me/balance/{site}/{entry}`
-pub(super) async fn of_entry(
+async fn of_entry(
     user: CurrentUser,
     Path((site_id, number)): Path<(SiteId, String)>,
 ) -> Result<Response, ErrorPage> {
@@ -87,11 +91,7 @@ pub(super) async fn of_entry(
     ))
 }
 
-/// `GET /me/dues/{invoice}`
-pub(super) async fn of_invoice(
-    user: CurrentUser,
-    Path(id): Path<String>,
-) -> Result<Response, ErrorPage> {
+async fn of_invoice(user: CurrentUser, Path(id): Path<String>) -> Result<Response, ErrorPage> {
     let invoices = user.membership(&user.member.id, false).await?.invoices;
     let invoice = invoices
         .iter()

@@ -14,6 +14,11 @@ use super::{my_balance::SUMMARY_ROWS, tab_statement, top_up};
 use crate::common::{current_user::CurrentUser, error::ErrorPage, query::QueryParams};
 use crate::forms::{Choices, Form};
 
+register! {
+    rare_action::<v1::RefundRequest>(10);
+    rare_action::<v1::RefundWithdraw>(20);
+}
+
 pub(crate) async fn tab_of(user: &CurrentUser) -> Result<TabReply, Refusal> {
     let request = GetTabRequest {
         member_id: user.member.id.clone(),

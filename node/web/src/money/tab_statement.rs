@@ -15,6 +15,8 @@ use crate::{
 pub(super) const PATH: &str = "/me/tab";
 const PAGE_ROWS: u32 = 50;
 
+register! { member(PATH, get(page)).help("members/balance").under("/me"); }
+
 /// The tab with up to `entries` entries that are older than `before`, unless that is 0.
 pub(super) async fn load(
     user: &CurrentUser,
@@ -92,8 +94,7 @@ fn described(text: &str) -> String {
     text
 }
 
-/// `GET /me/tab`
-pub(super) async fn page(user: CurrentUser, params: QueryParams) -> Result<Response, ErrorPage> {
+async fn page(user: CurrentUser, params: QueryParams) -> Result<Response, ErrorPage> {
     let (reply, title) = (
         load(&user, PAGE_ROWS, params.number("before", 0)?).await?,
         t!("tab-my-tab"),

@@ -19,6 +19,8 @@ use crate::{
     vending::lnurl,
 };
 
+register! { rare_action::<v1::LightningProve>(30); }
+
 /// Shows the latest top-up, a form for a new one, and the member's Lightning address.
 pub(crate) fn section(user: &CurrentUser, reply: &TabReply, params: &QueryParams) -> Markup {
     // No script updates the page then.

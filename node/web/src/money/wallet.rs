@@ -32,6 +32,10 @@ const PATH: &str = "/desk/wallet";
 /// Rows that the form has for further copayers.
 const SPARE_ROWS: usize = 2;
 
+register! {
+    member(PATH, get(page).post(compare)).help("treasurers/wallet").under("/desk/bitcoin");
+}
+
 /// What the form says, as it was typed.
 struct Draft {
     network: String,
@@ -142,8 +146,7 @@ fn title(admin: &Admin) -> String {
     }
 }
 
-/// `GET /desk/wallet`
-pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
+async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let current = wallet::current(&admin.site().service.gateway().wallets());
     if let Some(descriptor) = current
         .as_ref()
@@ -208,7 +211,7 @@ fn keys(admin: &Admin, draft: &Draft, people: &People, fault: &str) -> Markup {
 }
 
 /// `POST /desk/wallet`. It signs nothing yet.
-pub(super) async fn compare(admin: Admin, posted: PostedForm) -> Result<Response, ErrorPage> {
+async fn compare(admin: Admin, posted: PostedForm) -> Result<Response, ErrorPage> {
     let (draft, people) = (Draft::posted(&posted), admin.federation_people().await?);
     let (new, copayers) = match draft.wallet(&people) {
         Ok(read) => read,

@@ -19,15 +19,21 @@ use crate::{
     identity::{
         data_copy, keys,
         pairing::{self, PairingRequest},
-        sign_in::sessions,
     },
+    registry::MyPage,
     signing::Plan,
 };
 
 pub(crate) const PATH: &str = "/me/account";
 
+register! {
+    member(PATH, get(page).post(submit)).help("members/sign-in").tab(50, || t!("account-account"));
+    member("/me/do/language", composed(save_language));
+    rare_action::<v1::MemberLeave>(50);
+}
+
 /// `GET /me/account`. With the `code` that a new device shows, it asks whether to let that in.
-pub(super) async fn page(user: CurrentUser, params: QueryParams) -> Result<Response, ErrorPage> {
+async fn page(user: CurrentUser, params: QueryParams) -> Result<Response, ErrorPage> {
     let (member, code, title) = (&user.member, params.text("code"), t!("account-account"));
     let request = user
         .app
@@ -58,8 +64,7 @@ pub(super) async fn page(user: CurrentUser, params: QueryParams) -> Result<Respo
         }
         (language_section(&user).await?)
         (keys::devices(&user, &user.zone().await?))
-        (keys::everyday_limit(&user).await?)
-        (sessions::section(&user).await)
+        (super::sections(MyPage::Account, &user).await?)
         @if !user.is_limited() { (pairing::enter_code(!code.is_empty())) }
         div class="acts" {
             (data_copy::link(&user, &member.id))
@@ -96,8 +101,7 @@ async fn language_section(user: &CurrentUser) -> Result<Markup, Refusal> {
     })
 }
 
-/// `POST /me/do/language`
-pub(super) async fn save_language(user: CurrentUser, posted: PostedForm) -> Result<Plan, Refusal> {
+async fn save_language(user: CurrentUser, posted: PostedForm) -> Result<Plan, Refusal> {
     let (member_id, chosen) = (
         user.member.id.clone(),
         Language::find(posted.text("chosen")).unwrap_or_default(),

@@ -2,58 +2,50 @@
 
 mod account;
 
-use std::sync::Arc;
-
-use axum::{Router, response::Response, routing::get};
-use dctrl_proto::v1::{Member, MemberStatus};
+use axum::response::Response;
+use dctrl_proto::v1::{Member, MemberStatus, Refusal};
 use maud::{Markup, html};
 
 use crate::{
-    AppState,
-    club::{fobs, my_dues},
+    club::fobs,
     common::{current_user::CurrentUser, error::ErrorPage, query::QueryParams, response::redirect},
-    community::{self, contracts},
+    community,
     federation::visits,
-    identity::{keys, offers, recovery},
-    money::{my_balance, tab},
-    signing::{self, composed},
+    identity::{keys, recovery},
+    money::tab,
+    registry::{MyPage, REGISTRY},
     vending::purchases,
 };
 
 pub(crate) use account::PATH as ACCOUNT;
 
-pub(crate) fn member_routes() -> Router<Arc<AppState>> {
-    Router::new()
-        .route("/me", get(home).post(signing::submit))
-        .route("/me/club", get(club))
-        .route(account::PATH, get(account::page).post(signing::submit))
-        .route("/me/do/language", composed(account::save_language))
+register! {
+    member("/me", get(home).post(submit)).tab(10, || t!("my-pages-home"));
+    member("/me/club", get(club)).tab(40, || t!("application-club"));
 }
 
 /// The menu, with the tab marked that the page at `path` belongs to.
 pub(crate) fn tabs(path: &str) -> Markup {
-    let current = match path.split('/').nth(2).unwrap_or_default() {
-        "" | "balance" | "tab" | "sign" => "/me",
-        "buy" | "fridge" | "purchase" => "/me/buy",
-        "fobs" => "/me/fobs",
-        "account" | "details" | "data" | "actions" | "claim" => ACCOUNT,
-        _ => "/me/club",
-    };
-    let all = [
-        ("/me", t!("my-pages-home")),
-        ("/me/buy", t!("tabs-buy")),
-        ("/me/fobs", t!("menu-doors")),
-        ("/me/club", t!("application-club")),
-        (ACCOUNT, t!("account-account")),
-    ];
+    let page = format!("/me/{}", path.split('/').nth(2).unwrap_or_default());
+    let tabs = REGISTRY.tabs.values().map(|(path, _)| (*path, *path));
+    let current = tabs
+        .chain(REGISTRY.parents.iter().copied())
+        .find(|(path, _)| *path == page.trim_end_matches('/'))
+        .map_or("/me/club", |(_, tab)| tab);
     html! {
         nav class="tabs" aria-label=(t!("menu-my-page")) {
-            @for (path, name) in all { a href=(path) aria-current=[(path == current).then_some("true")] { (name) } }
+            @for (path, name) in REGISTRY.tabs.values() { a href=(path) aria-current=[(*path == current).then_some("true")] { (name()) } }
         }
     }
 }
 
-/// `GET /me`
+/// Renders the sections that features have registered for `page`.
+async fn sections(page: MyPage, user: &CurrentUser) -> Result<Markup, Refusal> {
+    Ok(
+        html! { @for (own, render) in REGISTRY.sections.values() { @if *own == page { (render(user).await?) } } },
+    )
+}
+
 async fn home(user: CurrentUser, params: QueryParams) -> Result<Response, ErrorPage> {
     user.app.pairings.forget(&user.key);
     // Released versions take a new device's code here.
@@ -67,10 +59,7 @@ async fn home(user: CurrentUser, params: QueryParams) -> Result<Response, ErrorP
         (status_notice(&user.member))
         @if user.has_admin_access() { div class="acts" { a class="act second" href="/desk" { (t!("menu-admin-pages")) } } }
         @for open in recovery::of(&user).await? { (recovery::objection(&open, &zone, user.everyday_key.is_some())) }
-        (offers::to_answer(&user).await?)
-        (contracts::to_sign(&user).await?)
-        (my_dues::summary(&user).await?)
-        (my_balance::summary(&user).await?)
+        (sections(MyPage::Home, &user).await?)
         @if user.site().has_wallet() { (tab::section(&user, guest.is_some(), &params).await?) }
         (purchases::section(&user, &zone).await?)
         (fobs::summary(&user).await?)
@@ -88,15 +77,13 @@ fn status_notice(member: &Member) -> Markup {
     html! { p class="fault" role="status" { (sentence) } }
 }
 
-/// `GET /me/club`
 async fn club(user: CurrentUser) -> Result<Response, ErrorPage> {
     let title = t!("application-club");
     let main = html! {
         h1 { (title) }
         @if let Some(notice) = visits::of_guest(&user).await? { (notice) } @else {
             (community::navigation(""))
-            (my_dues::summary(&user).await?)
-            (visits::summary(&user).await?)
+            (sections(MyPage::Club, &user).await?)
         }
     };
     Ok(user.page(&title, &main))

@@ -33,6 +33,13 @@ use crate::{
 
 pub(super) const PATH: &str = "/desk/lightning";
 
+register! {
+    member(PATH, get(show)).help("operators/lightning")
+        .menu(Group::Money, 60, || t!("cover-lightning"),
+            |it| it.owns_server() && it.site().has_wallet());
+    member("/desk/lightning/{what}", post(change));
+}
+
 /// What the page knows of a Lightning node that runs.
 struct Running {
     liquidity: Liquidity,
@@ -77,8 +84,7 @@ fn dialog(title: &str, what: &str, inside: &Markup, button: &str) -> Markup {
     )
 }
 
-/// `GET /desk/lightning`
-pub(super) async fn show(admin: Admin) -> Result<Response, ErrorPage> {
+async fn show(admin: Admin) -> Result<Response, ErrorPage> {
     let (title, status) = (t!("cover-lightning"), admin.own_status().await?);
     let nodes = admin.records_with_sites(&["lightning."]).await?.lightning;
     if !admin.owns_server() {
@@ -196,8 +202,7 @@ fn command(what: &str, posted: &PostedForm) -> Result<Option<Command>, String> {
     }))
 }
 
-/// `POST /desk/lightning/{what}`
-pub(super) async fn change(
+async fn change(
     owner: Owner,
     Path(what): Path<String>,
     posted: PostedForm,

@@ -11,11 +11,9 @@ pub mod wizard;
 use std::{ops::Deref, path::PathBuf, sync::Arc};
 
 use axum::{
-    Router,
     extract::FromRequestParts,
     http::request::Parts,
     response::{IntoResponse, Response},
-    routing::{get, post},
 };
 use dctrl_lightning::{
     ldk::Provider,
@@ -300,14 +298,4 @@ async fn blocking<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) 
     let language = Language::current();
     let done = tokio::task::spawn_blocking(move || language.apply(work)).await;
     done.unwrap_or_else(|error| std::panic::resume_unwind(error.into_panic()))
-}
-
-/// The routes for members who are signed in.
-pub(crate) fn member_routes() -> Router<Arc<AppState>> {
-    Router::new()
-        .route(page::PATH, get(page::show))
-        .route(lightning::PATH, get(lightning::show))
-        .route("/desk/lightning/{what}", post(lightning::change))
-        .route("/desk/server/backup", get(page::download))
-        .route("/desk/server/change/{what}", post(page::change))
 }

@@ -31,6 +31,14 @@ pub(super) const PATH: &str = "/desk/server";
 /// A restart takes less, unless there are blocks to replay.
 const RESTART_S: u32 = 5;
 
+register! {
+    member(PATH, get(show)).help("operators/backups")
+        .menu(Group::More, 30, || t!("menu-this-server"),
+            |it| it.is("operator") || it.owns_server());
+    member("/desk/server/backup", get(download));
+    member("/desk/server/change/{what}", post(change));
+}
+
 pub(super) fn only_owner() -> String {
     t!("page-only-person-who-runs")
 }
@@ -79,8 +87,7 @@ fn grave(title: &str, what: &str, inside: &Markup) -> Markup {
     })
 }
 
-/// `GET /desk/server`
-pub(super) async fn show(admin: Admin) -> Result<Response, ErrorPage> {
+async fn show(admin: Admin) -> Result<Response, ErrorPage> {
     let (title, status) = (t!("menu-this-server"), admin.own_status().await?);
     if !admin.owns_server() {
         let content = html! { section { div class="list" { (backup_row(&admin, &status)) } p class="quiet" { (only_owner()) } } };
@@ -167,8 +174,7 @@ fn bitcoin(admin: &Admin, now: &BitcoinSettings) -> Markup {
     )
 }
 
-/// `POST /desk/server/change/{what}`
-pub(super) async fn change(
+async fn change(
     owner: Owner,
     Path(what): Path<String>,
     posted: PostedForm,
@@ -209,8 +215,7 @@ pub(super) fn restarting(owner: &Owner, text: &str, back: &str) -> Response {
         .into_response()
 }
 
-/// `GET /desk/server/backup`
-pub(super) async fn download(owner: Owner) -> Result<Response, ErrorPage> {
+async fn download(owner: Owner) -> Result<Response, ErrorPage> {
     let missing = || not_found(t!("page-there-is-no-backup"));
     let last = owner.site().server.last_backup().ok_or_else(missing)?;
     let file = tokio::fs::File::open(&last.path)

@@ -27,6 +27,8 @@ use crate::{
 /// What the path of the one-time link begins with.
 pub const PATH: &str = "/setup/";
 
+register! { path("/setup").help("operators/set-up"); }
+
 /// What the wizard asks for.
 #[derive(Clone, Debug, Default)]
 pub struct Answers {
@@ -138,7 +140,6 @@ fn is_known(installer: &dyn Installer, code: &str) -> bool {
     })
 }
 
-/// `GET /setup/{code}`
 async fn ask(State(installer): Shared, Path(code): Path<String>, request: Request) -> Response {
     if !is_known(&*installer, &code) {
         return for_strangers();
@@ -194,7 +195,6 @@ fn form(answers: &Answers, fault: &str) -> Response {
     show(&t!("wizard-set-up-this-server"), &content)
 }
 
-/// `POST /setup/{code}`
 async fn install(
     State(installer): Shared,
     Path(code): Path<String>,

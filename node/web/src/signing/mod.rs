@@ -14,7 +14,7 @@ use axum::{
     extract::{DefaultBodyLimit, FromRequestParts, Path},
     http::Uri,
     response::{IntoResponse, Response},
-    routing::{MethodRouter, get, post},
+    routing::{MethodRouter, post},
 };
 use dctrl_auth::fresh_request_id;
 use dctrl_host::clock::now_ms;
@@ -41,7 +41,7 @@ pub(crate) use batch::{Batch, Notice, notice, say};
 
 /// Where a form that names its own action is sent.
 pub(crate) const PATH: &str = "/me/sign";
-/// Released versions send such forms to the admin page that they are on.
+/// Released versions send such forms to the admin page that they are on. New pages need no entry.
 const ADMIN_PATHS: [&str; 13] = [
     "/desk",
     "/desk/addons",
@@ -63,19 +63,13 @@ pub(crate) const SUBJECT: &str = "{subject}";
 const PAGE_LIFE_MS: u64 = 60 * 60 * 1000;
 /// The field for the second factor.
 const CODE: &str = "_code";
+/// The largest request that can carry the signatures of a batch, in bytes.
+const SIGNATURES_LIMIT: DefaultBodyLimit = DefaultBodyLimit::max(4 << 20);
 
-pub(crate) fn member_routes() -> Router<Arc<AppState>> {
-    let paths = ADMIN_PATHS.into_iter().chain([PATH]);
-    paths
-        .fold(Router::new(), |router, path| {
-            router.route(path, post(submit))
-        })
-        .route(
-            "/me/sign/{batch}",
-            get(pages::progress)
-                .post(finish)
-                .layer(DefaultBodyLimit::max(4 << 20)),
-        )
+register! {
+    member(PATH, post(submit)).under("/me");
+    member("/me/sign/{batch}", get(pages::progress).post(finish).layer(SIGNATURES_LIMIT));
+    member_router(ADMIN_PATHS.iter().fold(Router::new(), |all, it| all.route(it, post(submit))));
 }
 
 /// The actions that a form asks for, in order.

@@ -19,6 +19,8 @@ use crate::{
 /// What a shelf of a fridge holds, unless somebody says otherwise.
 const CAPACITY: u32 = 100;
 
+register! { member("/desk/do/barcode", composed(assign)); }
+
 /// The fields that a product's form has if the site has a fridge.
 pub(super) fn fields(admin: &Admin, product: &Product) -> Markup {
     let deposit = product.deposit.clone().map(|it| {
@@ -118,7 +120,7 @@ pub(super) fn unknown(admin: &Admin, view: &MachineView, products: &[Product]) -
 
 /// `POST /desk/do/barcode`. It gives a product the barcode, and puts it into the fridge if it is not
 /// there yet.
-pub(super) async fn assign(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
+async fn assign(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
     let product = products::all(&admin)
         .await?
         .into_iter()

@@ -25,6 +25,12 @@ const FULL: &str = "vend.open_quotes";
 /// The size limit of a posted form.
 const FORM_BYTES_MAX: usize = 4 * 1024;
 
+register! {
+    public("/m/{machine}/buy", post(choose));
+    public("/pay/{vend}/cancel", post(cancel));
+    public("/pay/{vend}/play", post(play));
+}
+
 /// Keeps other sites from buying on behalf of their visitors.
 fn require_same_origin(headers: &HeaderMap) -> Result<(), Refusal> {
     if is_from_here(headers) {
@@ -35,7 +41,7 @@ fn require_same_origin(headers: &HeaderMap) -> Result<(), Refusal> {
 }
 
 /// Requests a quote for the chosen slot, with a new claim code, and redirects to the checkout.
-pub(crate) async fn choose(
+async fn choose(
     State(app): State<Arc<AppState>>,
     Path(machine_id): Path<MachineId>,
     headers: HeaderMap,
@@ -87,7 +93,7 @@ pub(super) async fn quote_for_guest(app: &AppState, quote: &VendQuote) -> Result
 
 /// Cancels a vend, so that others can buy the product at once. The checkout page stays available in
 /// case the guest has just paid.
-pub(crate) async fn cancel(
+async fn cancel(
     State(app): State<Arc<AppState>>,
     Path(id): Path<String>,
     RawQuery(query): RawQuery,
@@ -114,7 +120,7 @@ pub(crate) fn purchase(id: &str, query: Option<&str>) -> String {
 }
 
 /// Pays for a vend on the simulated bitcoin network.
-pub(crate) async fn play(
+async fn play(
     State(app): State<Arc<AppState>>,
     Path(id): Path<String>,
     RawQuery(query): RawQuery,

@@ -20,6 +20,11 @@ use crate::common::{current_user::CurrentUser, error::ErrorPage, service::produc
 /// With more machines than this, a member first chooses one.
 const MACHINES_MAX: usize = 5;
 
+register! {
+    member("/me/buy", get(page).post(submit)).help("members/buy").tab(20, || t!("tabs-buy"));
+    member("/me/buy/{machine}", get(page).post(submit));
+}
+
 /// Replaces the public prices with the member's own.
 pub(super) async fn own_prices(
     user: &CurrentUser,
@@ -60,10 +65,7 @@ fn choice(machines: &[MachineView]) -> Markup {
 }
 
 /// `GET /me/buy` and `GET /me/buy/{machine}`
-pub(crate) async fn page(
-    user: CurrentUser,
-    machine: Option<Path<String>>,
-) -> Result<Response, ErrorPage> {
+async fn page(user: CurrentUser, machine: Option<Path<String>>) -> Result<Response, ErrorPage> {
     let (site, member) = (user.site(), &user.member);
     let id = machine.map(|Path(id)| id).unwrap_or_default();
     let mut machines = user.machines(&id).await?;

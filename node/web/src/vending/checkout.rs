@@ -34,6 +34,8 @@ use crate::{
 const AGAIN_S: u32 = 3;
 const AGAIN_LATE_S: u32 = 60;
 
+register! { public("/pay/{vend}", get(page)).help("members/buy"); }
+
 /// The claim code in the query string, if it belongs to this vend.
 fn code_of(query: Option<&str>, vend: &Vend) -> Option<String> {
     let code = field(query.unwrap_or_default().as_bytes(), "code")?;
@@ -41,8 +43,7 @@ fn code_of(query: Option<&str>, vend: &Vend) -> Option<String> {
     (ClaimKey::new(&secret)?.public() == vend.claim_key).then_some(code)
 }
 
-/// `GET /pay/{vend}`
-pub(crate) async fn page(
+async fn page(
     State(app): State<Arc<AppState>>,
     Path(id): Path<String>,
     RawQuery(query): RawQuery,

@@ -28,6 +28,8 @@ use crate::{
     forms::Form,
 };
 
+register! { member("/me/fridge/{machine}", get(page)).help("members/buy").under("/me/buy"); }
+
 /// A fridge with one unit of each product, at the member's prices.
 struct Fridge {
     view: MachineView,
@@ -102,8 +104,7 @@ fn basket<'f>(fridge: &'f Fridge, params: &QueryParams) -> Vec<(&'f str, BasketL
         .collect()
 }
 
-/// `GET /me/fridge/{machine}`
-pub(super) async fn page(
+async fn page(
     user: CurrentUser,
     Path(id): Path<String>,
     RawQuery(query): RawQuery,

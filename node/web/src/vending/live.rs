@@ -12,6 +12,8 @@ use dctrl_proto::v1::{Refusal, RefusalCode, Vend};
 
 use crate::{AppState, common::error::ErrorPage};
 
+register! { public("/pay/{vend}/live", get(changes)); }
+
 /// A string that changes whenever the vend's page would.
 fn version(vend: &Vend) -> String {
     let (received, credited) = (vend.received_sats, vend.credited_sats);

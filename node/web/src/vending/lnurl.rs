@@ -41,6 +41,11 @@ use crate::{
 /// How long a scanned code keeps its product reserved, unless the wallet asks for the invoice.
 const SCAN_LIFE: Duration = Duration::from_secs(90);
 
+register! {
+    public("/m/{machine}/{slot}/lnurl", get(slot));
+    public("/.well-known/lnurlp/{member}", get(address));
+}
+
 /// The link that makes a wallet ask this URL.
 fn link(url: &str) -> String {
     let encoded = bech32::encode::<Bech32>(Hrp::parse_unchecked("lnurl"), url.as_bytes());
@@ -115,8 +120,7 @@ fn hash(metadata: &str) -> Vec<u8> {
     digest(&SHA256, metadata.as_bytes()).as_ref().to_vec()
 }
 
-/// `GET /m/{machine}/{slot}/lnurl`
-pub(super) async fn slot(
+async fn slot(
     State(app): State<Arc<AppState>>,
     Path((machine_id, slot)): Path<(MachineId, String)>,
     params: QueryParams,
@@ -259,8 +263,7 @@ async fn release(app: &AppState, vend_id: String) {
     }
 }
 
-/// `GET /.well-known/lnurlp/{member}`
-pub(super) async fn address(
+async fn address(
     State(app): State<Arc<AppState>>,
     Path(name): Path<String>,
     params: QueryParams,

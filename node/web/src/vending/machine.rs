@@ -28,8 +28,9 @@ use crate::{
     forms::Form,
 };
 
-/// `GET /desk/machines/{machine}`
-pub(super) async fn page(mut admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorPage> {
+register! { member("/desk/machines/{machine}", get(page)); }
+
+async fn page(mut admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorPage> {
     let view = admin
         .machines(&id)
         .await?

@@ -20,6 +20,12 @@ use crate::{
     common::error::ErrorPage,
 };
 
+register! {
+    member("/desk/machines", get(page)).help("installers/troubleshooting")
+        .menu(Group::Shop, 20, || t!("menu-machines"),
+            |it| it.may_read() || it.may_sign::<v1::SlotVisit>());
+}
+
 pub(crate) fn status_tag(view: &MachineView) -> (Tone, String) {
     match (view.not_sellable.is_empty(), &view.door) {
         _ if view.machine.iter().any(|machine| !machine.enabled) => {
@@ -32,8 +38,7 @@ pub(crate) fn status_tag(view: &MachineView) -> (Tone, String) {
     }
 }
 
-/// `GET /desk/machines`
-pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
+async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let mut machines = admin.site_machines().await?;
     machines.retain(|view| view.door.is_none());
     let mut table = Table::new(&[

@@ -41,6 +41,12 @@ use dctrl_proto::v1::SiteId;
 /// A request with all the slots that a machine can have is shorter.
 const REQUEST_BYTES_MAX: usize = 8 << 10;
 
+register! {
+    public(dctrl_auth::machine_pairing::PATH, post(announce));
+    member("/desk/pair", get(page)).help("installers/pair").under("/desk/machines");
+    member("/desk/do/pair", composed(pair));
+}
+
 pub(crate) struct Pairings {
     /// The agents that wait, by their code.
     waiting: Memory<Request>,
@@ -58,10 +64,7 @@ impl Default for Pairings {
 }
 
 /// `POST /pair`, which an agent repeats until the answer names its machine.
-pub(super) async fn announce(
-    State(app): State<Arc<AppState>>,
-    body: Bytes,
-) -> Result<Response, Problem> {
+async fn announce(State(app): State<Arc<AppState>>, body: Bytes) -> Result<Response, Problem> {
     if body.len() > REQUEST_BYTES_MAX {
         return Err(invalid("The request is too long.").into());
     }
@@ -107,8 +110,7 @@ fn find(admin: &Admin, code: &str) -> Result<Arc<Request>, Refusal> {
     request.ok_or_else(|| invalid(t!("pairing-no-machine-shows-this", url = admin.origin)))
 }
 
-/// `GET /desk/pair`
-pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
+async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let code = admin.params.text("code");
     let content = match find(&admin, code) {
         Ok(request) => {
@@ -160,8 +162,7 @@ pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     ))
 }
 
-/// `POST /desk/do/pair`
-pub(super) async fn pair(mut admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
+async fn pair(mut admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
     let (request, machines) = (
         find(&admin, posted.text("code"))?,
         admin.machines("").await?,

@@ -16,6 +16,8 @@ use crate::{
     },
 };
 
+register! { public("/m/{machine}/photos", get(of_machine)); }
+
 /// The paths of small pictures, by product id.
 pub(crate) type Photos = BTreeMap<String, String>;
 
@@ -59,7 +61,7 @@ impl Site {
 }
 
 /// `GET /m/{machine}/photos`, from which a machine's screen learns of them.
-pub(super) async fn of_machine(
+async fn of_machine(
     State(app): State<std::sync::Arc<AppState>>,
     Path(id): Path<String>,
 ) -> Result<Response, Problem> {

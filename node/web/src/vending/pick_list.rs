@@ -22,6 +22,8 @@ pub(super) const PATH: &str = "/desk/stock";
 /// How many stops the form for a route has.
 const STOPS_MAX: usize = 20;
 
+register! { member(PATH, get(page)).help("club/restock").under("/desk/machines"); }
+
 /// Loads the stops that the user may restock. The API may return more.
 pub(super) async fn own(admin: &Admin, request: GetPickListRequest) -> Result<PickList, Refusal> {
     let mut list = admin.call(request, |api, it| api.get_pick_list(it)).await?;
@@ -39,8 +41,7 @@ pub(super) async fn own(admin: &Admin, request: GetPickListRequest) -> Result<Pi
     Ok(list)
 }
 
-/// `GET /desk/stock`
-pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
+async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let route = admin.params.text("route");
     let list = own(
         &admin,

@@ -29,6 +29,11 @@ use crate::{
     signing::Plan,
 };
 
+register! {
+    member("/desk/prices", get(page)).help("club/products").under("/desk/products");
+    member("/desk/do/prices", composed(save));
+}
+
 type Products = BTreeMap<String, Product>;
 
 /// The site's lists, and the products that its machines sell or that a list names.
@@ -51,8 +56,7 @@ async fn load(admin: &Admin) -> Result<(Vec<PriceList>, Products), Refusal> {
     Ok((lists, admin.site().products(ids).await?))
 }
 
-/// `GET /desk/prices`
-pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
+async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let title = t!("common-price-lists");
     if admin.site_id.is_empty() {
         return Ok(admin.show(
@@ -143,8 +147,7 @@ fn editor(admin: &Admin, list: &PriceList, products: &Products) -> Form {
         .with(&fields)
 }
 
-/// `POST /desk/do/prices`
-pub(super) async fn save(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
+async fn save(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
     let (lists, products) = load(&admin).await?;
     let before = lists
         .iter()

@@ -35,6 +35,13 @@ use crate::{
 /// An uploaded photo is scaled down to so many pixels.
 const PHOTO_SIDE: u32 = 1024;
 
+register! {
+    member("/desk/products", get(page)).help("club/products")
+        .menu(Group::Shop, 10, || t!("menu-products"), Admin::may_sign::<ProductSet>);
+    member("/desk/products/{product}", get(one));
+    member("/desk/do/product", with_file(composed(save)));
+}
+
 pub(super) async fn all(admin: &Admin) -> Result<Vec<Product>, Refusal> {
     let mut all = all_pages!(admin, list_products, products);
     all.sort_by_cached_key(|product| sort_key(&product.name));
@@ -69,8 +76,7 @@ fn slots_of<'m>(
     all.filter(move |(_, slot)| slot.product_id == id)
 }
 
-/// `GET /desk/products`
-pub(super) async fn page(admin: Admin) -> Result<Response, ErrorPage> {
+async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let (products, machines) = (all(&admin).await?, admin.site_machines().await?);
     let ids = products.iter().map(|product| product.id.clone()).collect();
     let photos = admin.site().photos(&admin.site_id, ids).await?;
@@ -215,8 +221,7 @@ fn slot_fields(admin: &Admin, machines: &[MachineView]) -> Markup {
     }
 }
 
-/// `GET /desk/products/{product}`
-pub(super) async fn one(admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorPage> {
+async fn one(admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorPage> {
     let product = admin
         .site()
         .products([id.clone()].into())
@@ -285,7 +290,7 @@ pub(super) fn read_price(text: &str, currency: &str) -> Result<Price, Refusal> {
 }
 
 /// `POST /desk/do/product`. It saves whichever of product, photo and slot the form has.
-pub(super) async fn save(admin: Admin, mut posted: PostedForm) -> Result<Plan, Refusal> {
+async fn save(admin: Admin, mut posted: PostedForm) -> Result<Plan, Refusal> {
     let (known, mut plan) = (all(&admin).await?, Plan::default());
     let before = known
         .iter()

@@ -25,6 +25,8 @@ const SEARCHED_MAX: u32 = 200;
 /// For so long after it has come out, a product is still to be taken.
 const TAKE_MS: u64 = 2 * 60 * 1000;
 
+register! { member("/me/purchase/{vend}", get(page)).help("members/buy").under("/me/buy"); }
+
 pub(crate) fn path(vend_id: &str) -> String {
     format!("/me/purchase/{vend_id}")
 }
@@ -102,8 +104,7 @@ async fn paid(user: &CurrentUser, vend: &Vend) -> Result<String, Refusal> {
     ))
 }
 
-/// `GET /me/purchase/{vend}`
-pub(super) async fn page(user: CurrentUser, Path(id): Path<String>) -> Result<Response, ErrorPage> {
+async fn page(user: CurrentUser, Path(id): Path<String>) -> Result<Response, ErrorPage> {
     let found = user
         .call(GetVendRequest { id }, |api, it| api.get_vend(it))
         .await?

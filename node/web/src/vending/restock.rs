@@ -18,12 +18,14 @@ use crate::{
 
 const VISITS_SHOWN: usize = 20;
 
+register! { member("/desk/stock/{machine}", get(page)); }
+
 fn name(one: &PickSlot) -> &str {
     one.slot.as_ref().map_or("", |slot| &slot.slot)
 }
 
 /// `GET /desk/stock/{machine}`. An empty `slot` means that all slots are done.
-pub(super) async fn page(admin: Admin, Path(id): Path<MachineId>) -> Result<Response, ErrorPage> {
+async fn page(admin: Admin, Path(id): Path<MachineId>) -> Result<Response, ErrorPage> {
     let mut list = pick_list::own(
         &admin,
         GetPickListRequest {

@@ -16,7 +16,11 @@ use crate::{
     common::{error::ErrorPage, response::redirect, service::product_ids},
 };
 
-/// `GET /shop`
+register! {
+    public("/shop", get(machines)).help("members/buy");
+    public("/m/{machine}", get(machine)).help("members/buy");
+}
+
 pub(crate) async fn machines(State(app): State<Arc<AppState>>) -> Result<Response, ErrorPage> {
     let site = &app.site;
     let mut machines = site.machines("").await?;
@@ -88,8 +92,7 @@ pub(crate) fn goods(
     slots.map(|slot| (slot.clone(), good(slot))).collect()
 }
 
-/// `GET /m/{machine}`
-pub(crate) async fn machine(
+async fn machine(
     State(app): State<Arc<AppState>>,
     Path(id): Path<String>,
 ) -> Result<Response, ErrorPage> {

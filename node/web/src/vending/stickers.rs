@@ -13,8 +13,9 @@ use crate::{
     },
 };
 
-/// `GET /desk/machines/{machine}/codes`
-pub(super) async fn page(admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorPage> {
+register! { member("/desk/machines/{machine}/codes", get(page)); }
+
+async fn page(admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorPage> {
     let mut view = admin
         .machines(&id)
         .await?

@@ -44,41 +44,25 @@ fn read_all(folder: &Path, extension: &str) -> Vec<(PathBuf, String)> {
     files
 }
 
-/// The value of a constant such as `contracts::PATH` that the source file `file` names.
-fn constant(path: &str, file: &Path, sources: &[(PathBuf, String)]) -> String {
-    let (module, name) = path.rsplit_once("::").unwrap_or(("", path));
-    let own_module = module_of(file);
-    let wanted = own_module.join(module.replace("::", "/"));
-    let source = sources.iter().find(|(file, _)| module_of(file) == wanted);
-    let definition = format!("const {name}: &str = \"");
-    let value = source.and_then(|(_, text)| text.split_once(&definition)?.1.split('"').next());
-    value
-        .unwrap_or_else(|| panic!("cannot find {path} below {}", own_module.display()))
-        .to_owned()
-}
-
-/// A module's path as a folder: `a/b` for both `a/b.rs` and `a/b/mod.rs`.
-fn module_of(file: &Path) -> PathBuf {
-    if file.ends_with("mod.rs") || file.ends_with("lib.rs") {
-        file.parent().unwrap().to_owned()
-    } else {
-        file.with_extension("")
-    }
+/// The value of a constant such as `PATH` that `source` defines.
+fn constant<'a>(name: &str, source: &'a str) -> Option<&'a str> {
+    let (_, rest) = source.split_once(&format!("const {name}: &str = \""))?;
+    rest.split('"').next()
 }
 
 fn get_routes(sources: &[(PathBuf, String)]) -> Vec<String> {
+    // A statement of `register!`, or a route of a separate router such as the explorer's.
+    let route = r#"(?:[{;\n] *(?:member|public)|\.route)\(\s*("[^"]*"|[\w:]+),\s*(.*)"#;
+    let route = Regex::new(route).unwrap();
     let mut routes = Vec::new();
     for (file, source) in sources {
-        for call in source.split(".route(").skip(1) {
-            let (path, handlers) = call.trim_start().split_once(',').unwrap();
-            let handlers = handlers.trim_start().lines().next().unwrap();
+        for call in route.captures_iter(source) {
+            let (path, handlers) = (&call[1], &call[2]);
             // Style, scripts and pictures have their paths in constants of `dctrl-ui`.
-            let is_asset = path.ends_with("_PATH") || path.starts_with("&format!");
-            if handlers.contains("get(") && !is_asset {
-                routes.push(match path.strip_prefix('"') {
-                    Some(literal) => literal.trim_end_matches('"').to_owned(),
-                    None => constant(path, file, sources),
-                });
+            if handlers.contains("get(") && !path.ends_with("_PATH") {
+                let value = path.split('"').nth(1).or_else(|| constant(path, source));
+                let value = value.unwrap_or_else(|| panic!("{file:?} does not define {path}"));
+                routes.push(value.to_owned());
             }
         }
     }
@@ -138,7 +122,8 @@ fn every_action_that_people_sign_has_a_form() {
             format!("composed::<{payload}>("),
             format!("Form::new::<{payload}>("),
             // An entry of the list "More actions".
-            format!("v1::{payload}::ACTION,"),
+            format!("rare_action::<v1::{payload}>("),
+            format!("rare_action::<{payload}>("),
         ];
         // These have buttons on public pages, for which the node builds the action.
         ["invitation.accept", "recovery.request", "vend.cancel"].contains(name)

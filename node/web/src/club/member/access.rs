@@ -20,6 +20,8 @@ use crate::{
 };
 use dctrl_proto::v1::{Member, MemberStatus, MemberSuspend, Standing};
 
+register! { member("/desk/do/recover", composed(recover)); }
+
 pub(super) fn fobs(admin: &Admin, Profile { person, fobs, .. }: &Profile) -> Markup {
     let give = html! {
         @if admin.can(Permission::Invite) { (parts::link(&t!("common-give-out-fob"), &format!("/desk/fobs?member={}", person.id))) }
@@ -111,7 +113,6 @@ pub(super) fn keys(admin: &Admin, Profile { person, member, .. }: &Profile) -> M
     parts::card(&t!("access-signing-in"), &html! {}, &content)
 }
 
-/// `POST /desk/do/recover`
 pub(in crate::club) async fn recover(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
     let (member_id, code) = (posted.text("member").into(), posted.text("code"));
     let pairing = admin

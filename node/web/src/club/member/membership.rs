@@ -18,6 +18,8 @@ use crate::{
     signing::Plan,
 };
 
+register! { member("/desk/do/terms", composed(save_terms)); }
+
 pub(super) async fn card(admin: &Admin, profile: &Profile) -> Result<Markup, Refusal> {
     let (names, one) = (
         &profile.names,
@@ -114,7 +116,6 @@ async fn terms_form(admin: &Admin, profile: &Profile, one: &Membership) -> Resul
     })
 }
 
-/// `POST /desk/do/terms`
 pub(in crate::club) async fn save_terms(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
     let member_id = posted.text("member").into();
     let view = admin.membership(&member_id, false).await?.view;

@@ -24,7 +24,10 @@ use crate::{
     },
     common::{error::ErrorPage, service::or_empty},
     identity::{data_copy, personal_data},
+    registry::REGISTRY,
 };
+
+register! { member("/desk/members/{member}", get(page)); }
 
 /// All that the page shows.
 struct Profile {
@@ -113,11 +116,7 @@ impl Profile {
     }
 }
 
-/// `GET /desk/members/{member}`
-pub(super) async fn page(
-    mut admin: Admin,
-    Path(id): Path<MemberId>,
-) -> Result<Response, ErrorPage> {
+async fn page(mut admin: Admin, Path(id): Path<MemberId>) -> Result<Response, ErrorPage> {
     let profile = Profile::load(&mut admin, id).await?;
     let (admin, person) = (&admin, &profile.person);
     let tags = html! {
@@ -128,7 +127,7 @@ pub(super) async fn page(
         div class="columns" {
             div class="stack" {
                 @if admin.club().is_some() { (membership::card(admin, &profile).await?) (money::invoices(admin, &profile)) }
-                (crate::money::accounts::card(admin, &person.id, person.owes()).await?)
+                @for card in REGISTRY.member_cards.values() { (card(admin, person).await?) }
                 @if admin.site().has_wallet() { (money::balance(admin, &profile)) }
                 (money::history(admin, &profile).await?)
             }

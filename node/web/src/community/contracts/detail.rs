@@ -18,6 +18,8 @@ use crate::{
     community::{contracts, navigation},
 };
 
+register! { member("/me/contracts/{id}", get(page).post(submit)); }
+
 /// Lists each term with its name.
 pub(crate) fn terms(all: &[(String, String)]) -> Markup {
     html! { dl { @for (name, words) in all { dt { (name) } dd { (words) } } } }
@@ -34,7 +36,7 @@ fn version(version: &ContractVersion) -> Markup {
 }
 
 /// `GET /me/contracts/{id}`, with the versions up to `version`.
-pub(crate) async fn page(
+async fn page(
     user: CurrentUser,
     Path(id): Path<String>,
     params: QueryParams,

@@ -35,9 +35,11 @@ const SHARES_MAX: usize = 20;
 /// How many empty rows the form offers.
 const SHARES_MORE: usize = 2;
 
+register! { member(PATH, get(page).post(submit)); }
+
 /// `GET /me/contracts/new`. The query gives the `kind` of a new contract, or the contract that this
 /// is a version `of`.
-pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Response, ErrorPage> {
+async fn page(user: CurrentUser, params: QueryParams) -> Result<Response, ErrorPage> {
     let mut before = Contract::default();
     if !params.text("of").is_empty() {
         let request = GetContractRequest {

@@ -16,6 +16,12 @@ use crate::common::{current_user::CurrentUser, error::ErrorPage, query::QueryPar
 
 pub(crate) const PATH: &str = "/me/contracts";
 
+register! {
+    member(PATH, get(page)).help("club/contracts")
+        .community(40, "contracts", || t!("contracts-contracts"));
+    section(MyPage::Home, 20, |user| Box::pin(to_sign(user)));
+}
+
 fn kind_name(kind: ContractKind) -> String {
     match kind {
         ContractKind::Membership | ContractKind::Unspecified => t!("contracts-membership"),
@@ -50,7 +56,7 @@ async fn names_in(user: &CurrentUser, contracts: &[Contract]) -> Result<Names, R
 }
 
 /// The contracts that the user has yet to sign, for their own page and the admin start page.
-pub(crate) async fn to_sign(user: &CurrentUser) -> Result<Markup, Refusal> {
+async fn to_sign(user: &CurrentUser) -> Result<Markup, Refusal> {
     let member_id = if user.has_admin_access() {
         MemberId::NONE
     } else {
@@ -74,8 +80,7 @@ pub(crate) async fn to_sign(user: &CurrentUser) -> Result<Markup, Refusal> {
     })
 }
 
-/// `GET /me/contracts`
-pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Response, ErrorPage> {
+async fn page(user: CurrentUser, params: QueryParams) -> Result<Response, ErrorPage> {
     let member_id = if user.has_admin_access() {
         MemberId::NONE
     } else {

@@ -25,6 +25,8 @@ use crate::{
 /// How many tasks of each section fit on one page.
 const SHOWN_MAX: usize = 50;
 
+register! { member("/me/lists/{list}", get(page).post(submit)); }
+
 /// The members whom a list and its tasks name.
 fn involved<'l>(list: &'l PromiseList, tasks: &[&'l Promise]) -> Vec<&'l MemberId> {
     let mut ids = Vec::from_iter(list.member_ids.iter().chain([&list.owner_id]));
@@ -55,7 +57,7 @@ fn gone(user: &CurrentUser, refusal: &Refusal) -> Response {
 }
 
 /// `GET /me/lists/{list}`. The query can name a `tag`, and an offset `from`.
-pub(crate) async fn page(
+async fn page(
     user: CurrentUser,
     Path(id): Path<String>,
     params: QueryParams,

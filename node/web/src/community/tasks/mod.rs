@@ -19,8 +19,12 @@ use crate::common::{current_user::CurrentUser, error::ErrorPage, records::Record
 
 pub(crate) const PATH: &str = "/me/lists";
 
-/// `GET /me/lists`
-pub(crate) async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
+register! {
+    member(PATH, get(page).post(submit)).help("members/tasks")
+        .community(10, "lists", || t!("community-lists"));
+}
+
+async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
     let request = ListPromiseListsRequest {
         member_id: user.member.id.clone(),
     };

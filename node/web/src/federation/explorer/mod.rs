@@ -40,6 +40,11 @@ const EVENTS_MAX: u64 = 200;
 /// How many of the latest events are searched for an id.
 const EVENTS_SEARCHED: u32 = 2_000;
 
+register! {
+    member_router(routes());
+    path("/chain").help("operators/audit").under("/desk/federation");
+}
+
 type PageResult = Result<Response, Refusal>;
 
 pub(crate) fn routes<S: Clone + Send + Sync + 'static>() -> Router<S>

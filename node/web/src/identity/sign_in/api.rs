@@ -16,6 +16,8 @@ use serde::Deserialize;
 
 use crate::{AppState, common::json, identity::session};
 
+register! { public("/auth/{step}", post(step)); }
+
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 struct Credentials {
@@ -26,8 +28,7 @@ struct Credentials {
     refresh: Secret,
 }
 
-/// `POST /auth/{step}`
-pub(super) async fn step(
+async fn step(
     State(app): State<Arc<AppState>>,
     Extension(client): Extension<Client>,
     Path(step): Path<String>,

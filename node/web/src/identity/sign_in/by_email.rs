@@ -36,6 +36,11 @@ use crate::{
 pub(super) const PATH: &str = "/sign-in/email";
 const VAULT_WAIT_MAX: Duration = Duration::from_secs(5);
 
+register! {
+    public(PATH, post(request));
+    public("/sign-in/email/{ticket}", get(open).post(accept));
+}
+
 /// What a link stands for.
 #[derive(Serialize, Deserialize)]
 struct Link {
@@ -62,7 +67,7 @@ pub(super) fn form(site: &Site, then: &str) -> Markup {
 
 /// `POST /sign-in/email`. It answers before the address is looked up, so that neither its words nor
 /// its time tell whether that is a member's.
-pub(super) async fn request(
+async fn request(
     State(app): State<Arc<AppState>>,
     Extension(client): Extension<Client>,
     posted: PostedForm,
@@ -211,7 +216,7 @@ pub(super) fn confirmation(site: &Site, visitor: &Visitor, name: &str, then: &st
 }
 
 /// `GET /sign-in/email/{ticket}`. It only asks, because mail scanners open links by themselves.
-pub(super) async fn open(
+async fn open(
     State(app): State<Arc<AppState>>,
     Path(ticket): Path<String>,
     visitor: Visitor,
@@ -220,8 +225,7 @@ pub(super) async fn open(
     Ok(confirmation(&app.site, &visitor, &link.name, &link.then))
 }
 
-/// `POST /sign-in/email/{ticket}`
-pub(super) async fn accept(
+async fn accept(
     State(app): State<Arc<AppState>>,
     Extension(client): Extension<Client>,
     Path(ticket): Path<String>,

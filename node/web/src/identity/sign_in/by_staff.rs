@@ -28,6 +28,12 @@ use crate::{
     signing::Plan,
 };
 
+register! {
+    member("/desk/sign-in/{id}", get(code)).under("/desk/members");
+    member("/desk/do/sign-in", composed(issue));
+    public("/sign-in/staff/{id}", get(open).post(accept));
+}
+
 /// An everyday key that waits for the member's browser.
 pub(crate) struct Handover {
     member_id: MemberId,
@@ -47,7 +53,6 @@ pub(crate) fn button(admin: &Admin, member_id: &MemberId, name: &str) -> Markup 
         )
 }
 
-/// `POST /desk/do/sign-in`
 pub(in crate::identity) async fn issue(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
     let (member_id, key): (MemberId, _) = (posted.text("member").into(), everyday::fresh_key());
     let name = admin
@@ -82,7 +87,6 @@ fn gone() -> Refusal {
     not_found(t!("by-staff-this-code-has-been"))
 }
 
-/// `GET /desk/sign-in/{id}`
 pub(in crate::identity) async fn code(
     admin: Admin,
     Path(id): Path<String>,
@@ -109,8 +113,7 @@ pub(in crate::identity) async fn code(
     ))
 }
 
-/// `GET /sign-in/staff/{id}`
-pub(super) async fn open(
+async fn open(
     State(app): State<Arc<AppState>>,
     Path(id): Path<String>,
     visitor: Visitor,
@@ -123,8 +126,7 @@ pub(super) async fn open(
     ))
 }
 
-/// `POST /sign-in/staff/{id}`
-pub(super) async fn accept(
+async fn accept(
     State(app): State<Arc<AppState>>,
     Extension(client): Extension<Client>,
     Path(id): Path<String>,

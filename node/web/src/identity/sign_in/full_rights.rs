@@ -30,11 +30,9 @@ use crate::{
 
 pub(crate) const PATH: &str = "/sign-in/full-rights";
 
-/// `GET /sign-in/full-rights`
-pub(super) async fn page(
-    State(app): State<Arc<AppState>>,
-    mut request: Parts,
-) -> Result<Response, ErrorPage> {
+register! { public(PATH, get(page).post(request)); }
+
+async fn page(State(app): State<Arc<AppState>>, mut request: Parts) -> Result<Response, ErrorPage> {
     let own_key = match Visitor::from_request_parts(&mut request, &app).await? {
         Visitor::Member(user) if user.has_own_key() => return Ok(redirect("/me/account")),
         Visitor::UnknownKey(key) => Some(key),
@@ -101,7 +99,7 @@ async fn status(
 }
 
 /// `POST /sign-in/full-rights`, by the page's script, which shows the browser's own key.
-pub(super) async fn request(
+async fn request(
     State(app): State<Arc<AppState>>,
     mut request: Parts,
 ) -> Result<Response, Problem> {

@@ -26,6 +26,8 @@ use crate::{
 /// How often the link's key tries to revoke itself while the federation does not answer.
 const REVOKE_TRIES: usize = 10;
 
+register! { public("/sign-in/link/{code}", get(page).post(accept)); }
+
 fn read(code: &str) -> Result<SignInLink, Refusal> {
     let link = SignInLink::parse(code).ok_or_else(|| not_found(t!("link-this-is-no-sign")))?;
     if link.expires_at_ms <= now_ms() {
@@ -35,7 +37,7 @@ fn read(code: &str) -> Result<SignInLink, Refusal> {
 }
 
 /// `GET /sign-in/link/{code}`. It only asks, because chat programs open links by themselves.
-pub(super) async fn page(
+async fn page(
     State(app): State<Arc<AppState>>,
     Path(code): Path<String>,
     visitor: Visitor,
@@ -79,7 +81,7 @@ struct BrowserKey {
 }
 
 /// `POST /sign-in/link/{code}`. The link's key adds the browser's, and then revokes itself.
-pub(super) async fn accept(
+async fn accept(
     State(app): State<Arc<AppState>>,
     Path(code): Path<String>,
     body: Bytes,

@@ -1,4 +1,4 @@
-//! All ways to sign in. This file has the routes, and the password with its one-time code, which
+//! All ways to sign in. This file handles the password with its one-time code, which
 //! needs no scripts.
 
 mod api;
@@ -13,13 +13,7 @@ mod set_up;
 
 use std::sync::Arc;
 
-use axum::{
-    Extension, Router,
-    extract::State,
-    http::HeaderMap,
-    response::Response,
-    routing::{get, post},
-};
+use axum::{Extension, extract::State, http::HeaderMap, response::Response};
 use dctrl_http::{Client, problem};
 use dctrl_proto::v1::{Refusal, RefusalCode};
 use dctrl_ui::{
@@ -44,32 +38,9 @@ const THEN_BYTES_MAX: usize = 300;
 /// The error code that asks for a one-time code. It is not shown as an error.
 pub(crate) const CODE_NEEDED: &str = "factor.needed";
 
-pub(crate) fn routes() -> Router<Arc<AppState>> {
-    Router::new()
-        .route("/sign-in", get(first).post(password))
-        .route("/sign-in/code", post(code).get(first))
-        .route("/sign-in/new", get(set_up::first).post(set_up::begin))
-        .route("/sign-in/set-up", get(set_up::step).post(set_up::confirm))
-        .route("/sign-in/forgot", get(reset::first).post(reset::forgot))
-        .route("/sign-in/reset", get(reset::linked).post(reset::reset))
-        .route("/sign-in/link/{code}", get(link::page).post(link::accept))
-        .route("/sign-in/passkey", post(options::with_passkey))
-        .route("/sign-in/lost", get(options::lost))
-        .route(by_email::PATH, post(by_email::request))
-        .route(
-            "/sign-in/email/{ticket}",
-            get(by_email::open).post(by_email::accept),
-        )
-        .route(
-            "/sign-in/staff/{id}",
-            get(by_staff::open).post(by_staff::accept),
-        )
-        .route(
-            full_rights::PATH,
-            get(full_rights::page).post(full_rights::request),
-        )
-        .route("/sign-out", post(session::sign_out))
-        .route("/auth/{step}", post(api::step))
+register! {
+    public("/sign-in", get(first).post(password)).help("members/sign-in");
+    public("/sign-in/code", post(code).get(first));
 }
 
 /// The page to show after signing in: `wanted` if that is one for members, so that no link leads to
@@ -228,13 +199,11 @@ fn code_page(site: &Site, ticket: &str, by_mail: bool, refusal: Option<&Refusal>
     page(site, &t!("sign-in-one-more-step"), refusal, &main)
 }
 
-/// `GET /sign-in`
 async fn first(State(app): State<Arc<AppState>>) -> Result<Response, ErrorPage> {
     app.site.sign_in(|_| Ok(())).await?;
     Ok(password_page(&app.site, "", None))
 }
 
-/// `POST /sign-in`
 async fn password(
     State(app): State<Arc<AppState>>,
     Extension(client): Extension<Client>,
@@ -257,7 +226,6 @@ async fn password(
     }
 }
 
-/// `POST /sign-in/code`
 async fn code(
     State(app): State<Arc<AppState>>,
     Extension(client): Extension<Client>,

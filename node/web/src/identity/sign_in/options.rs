@@ -17,6 +17,11 @@ use crate::{
     identity::pairing,
 };
 
+register! {
+    public("/sign-in/passkey", post(with_passkey));
+    public("/sign-in/lost", get(lost)).help("members/lost-phone");
+}
+
 /// Stands in for the page at `uri`. `key` is the browser's own, once its script has shown that.
 pub(crate) fn page(app: &AppState, uri: &Uri, key: Option<&[u8; 32]>) -> Response {
     let (site, title) = (&app.site, t!("common-sign-in"));
@@ -50,11 +55,7 @@ pub(super) fn passkey_button(then: &str, class: &str) -> Markup {
     }
 }
 
-/// `POST /sign-in/passkey`
-pub(super) async fn with_passkey(
-    State(app): State<Arc<AppState>>,
-    body: Bytes,
-) -> Result<Response, Problem> {
+async fn with_passkey(State(app): State<Arc<AppState>>, body: Bytes) -> Result<Response, Problem> {
     json::answer(
         app.site
             .submit_as_node(&json::read::<PasskeySignIn>(&body)?)
@@ -62,8 +63,7 @@ pub(super) async fn with_passkey(
     )
 }
 
-/// `GET /sign-in/lost`
-pub(super) async fn lost(State(app): State<Arc<AppState>>) -> Response {
+async fn lost(State(app): State<Arc<AppState>>) -> Response {
     let (site, title) = (&app.site, t!("options-lost-your-phone"));
     let main = html! {
         div class="narrow" {

@@ -18,8 +18,12 @@ use crate::{
     common::{posted_form::PostedForm, query::field},
 };
 
-/// `GET /sign-in/forgot`
-pub(super) async fn first(State(app): State<Arc<AppState>>) -> Response {
+register! {
+    public("/sign-in/forgot", get(first).post(forgot));
+    public("/sign-in/reset", get(linked).post(reset));
+}
+
+async fn first(State(app): State<Arc<AppState>>) -> Response {
     let main = html! {
         @if app.site.has_mail {
             form method="post" {
@@ -34,7 +38,7 @@ pub(super) async fn first(State(app): State<Arc<AppState>>) -> Response {
 
 /// `POST /sign-in/forgot`. It answers at once, so that its timing reveals nothing about the
 /// account.
-pub(super) async fn forgot(
+async fn forgot(
     State(app): State<Arc<AppState>>,
     Extension(client): Extension<Client>,
     posted: PostedForm,
@@ -68,16 +72,12 @@ fn choose(site: &Site, ticket: &str, refusal: Option<&Refusal>) -> Response {
 
 /// `GET /sign-in/reset`. It does not use up the ticket, because email programs open links by
 /// themselves.
-pub(super) async fn linked(
-    State(app): State<Arc<AppState>>,
-    RawQuery(query): RawQuery,
-) -> Response {
+async fn linked(State(app): State<Arc<AppState>>, RawQuery(query): RawQuery) -> Response {
     let ticket = field(query.unwrap_or_default().as_bytes(), "ticket");
     choose(&app.site, &ticket.unwrap_or_default(), None)
 }
 
-/// `POST /sign-in/reset`
-pub(super) async fn reset(
+async fn reset(
     State(app): State<Arc<AppState>>,
     Extension(client): Extension<Client>,
     posted: PostedForm,

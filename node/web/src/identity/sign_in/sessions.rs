@@ -7,8 +7,10 @@ use serde_json::json;
 
 use crate::common::{current_user::CurrentUser, time::LocalZone};
 
+register! { section(MyPage::Account, 20, |user| Box::pin(async { Ok(section(user).await) })); }
+
 /// It is empty if the node has no vault.
-pub(crate) async fn section(user: &CurrentUser) -> Markup {
+async fn section(user: &CurrentUser) -> Markup {
     if user.site().vault.is_none() {
         return html! {};
     }

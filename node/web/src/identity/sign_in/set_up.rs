@@ -25,6 +25,11 @@ use crate::{
 const TICKET: &str = "dctrl-set-up";
 const PATH: &str = "/sign-in/set-up";
 
+register! {
+    public("/sign-in/new", get(first).post(begin));
+    public(PATH, get(step).post(confirm));
+}
+
 /// `typed` gives what a field is to show.
 fn choose<'t>(site: &Site, typed: impl Fn(&str) -> &'t str, refusal: Option<&Refusal>) -> Response {
     let factors = [
@@ -52,8 +57,7 @@ fn choose<'t>(site: &Site, typed: impl Fn(&str) -> &'t str, refusal: Option<&Ref
     page(site, &t!("sessions-set-up-password"), refusal, &main)
 }
 
-/// `GET /sign-in/new`
-pub(super) async fn first(
+async fn first(
     State(app): State<Arc<AppState>>,
     params: QueryParams,
 ) -> Result<Response, ErrorPage> {
@@ -61,8 +65,7 @@ pub(super) async fn first(
     Ok(choose(&app.site, |name| params.text(name), None))
 }
 
-/// `POST /sign-in/new`
-pub(super) async fn begin(
+async fn begin(
     State(app): State<Arc<AppState>>,
     Extension(client): Extension<Client>,
     posted: PostedForm,
@@ -84,8 +87,7 @@ pub(super) async fn begin(
     }
 }
 
-/// `GET /sign-in/set-up`
-pub(super) async fn step(
+async fn step(
     State(app): State<Arc<AppState>>,
     Extension(client): Extension<Client>,
     headers: HeaderMap,
@@ -166,8 +168,7 @@ fn first_code(label: &str) -> Markup {
     }
 }
 
-/// `POST /sign-in/set-up`
-pub(super) async fn confirm(
+async fn confirm(
     State(app): State<Arc<AppState>>,
     Extension(client): Extension<Client>,
     headers: HeaderMap,
