@@ -130,7 +130,7 @@ struct AppState {
     email_limits: EmailLimits,
     /// One entry for each invoice that a network address has asked a Lightning address for.
     address_invoices: Memory<()>,
-    /// The same for the codes of slots. A whole club may share one network address.
+    /// One entry for each scan of a slot's code. A whole club may share one network address.
     scans: Memory<()>,
     /// Keys with which staff sign members in.
     handovers: Memory<sign_in::by_staff::Handover>,

@@ -29,7 +29,7 @@ const MONTH_MIN: usize = 3;
 /// What a cell holds, so that it can be written as what it is.
 #[derive(Clone, Debug)]
 pub enum Field {
-    /// An id, or words of people.
+    /// An id, or text that somebody has typed.
     Text(String),
     /// An amount, a height or a number.
     Number(i128),

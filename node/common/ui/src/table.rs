@@ -205,7 +205,7 @@ impl Table {
         self.html_with(|_, heading| html! { (heading) })
     }
 
-    /// The same with other markup for each heading, such as a link that sorts.
+    /// Renders the table with custom markup for each heading, such as a link that sorts.
     #[must_use]
     pub fn html_with(&self, heading: impl Fn(usize, &str) -> Markup) -> Markup {
         let class = |at: usize| self.right[at].then_some("number");

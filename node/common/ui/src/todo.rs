@@ -32,10 +32,10 @@ pub const TOPICS: [&str; 7] = [
     "faults",
 ];
 
-/// Something that needs somebody.
+/// Something that needs somebody's attention.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Todo {
-    /// What the matter is.
+    /// A short description.
     pub title: String,
     /// More about it; may be empty.
     pub detail: String,

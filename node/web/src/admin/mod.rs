@@ -56,7 +56,7 @@ pub(crate) struct Admin {
     pub(crate) own: Records,
     /// The site that they work at now. Empty if they have none.
     pub(crate) site_id: SiteId,
-    /// Those of the accounts that pay at that site, if there are any.
+    /// The terms of the accounts that pay at that site, if there are any.
     pub(crate) terms: Option<AccountTerms>,
     pub(crate) path: String,
     pub(crate) params: QueryParams,
@@ -249,7 +249,7 @@ impl Admin {
         self.machines_here(false).await
     }
 
-    /// Those of them that are doors, or to which a fob was held.
+    /// The site's doors, and its machines that have read a fob.
     pub(crate) async fn fob_readers(&self) -> Result<Vec<MachineView>, Refusal> {
         self.machines_here(true).await
     }
@@ -314,7 +314,7 @@ impl Admin {
         }
     }
 
-    /// The same as a cell, which shows sats if there is no rate.
+    /// [`Self::worth`] as a table cell, which shows sats if there is no rate.
     pub(crate) fn worth_cell(&self, sats: i64, rates: &[Rate]) -> Cell {
         let in_sats = || Cell::new(Field::Decimal(sats, 0), money::local("", 0, sats));
         self.worth(sats, rates)
@@ -326,7 +326,7 @@ impl Admin {
         self.show_below(title, &html! {}, buttons, content)
     }
 
-    /// The same with a line below the title.
+    /// Like [`Self::show`], with a line below the title.
     pub(crate) fn show_below(
         &self,
         title: &str,
@@ -353,7 +353,7 @@ impl Admin {
     }
 }
 
-/// An id for something new that is called `name`, and that no other has yet.
+/// Derives an unused id from `name`, adding a number if necessary.
 pub fn fresh_id(name: &str, is_taken: impl Fn(&str) -> bool) -> String {
     /// The ledger allows 32 characters, and a number may be added.
     const LENGTH_MAX: usize = 24;

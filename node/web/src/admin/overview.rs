@@ -34,7 +34,7 @@ struct Month {
     name: String,
     billed: i64,
     dues: i64,
-    /// With what was paid in bitcoin, at today's rate.
+    /// Includes what was paid in bitcoin, at today's rate.
     sales: i64,
     sales_sats: i64,
 }

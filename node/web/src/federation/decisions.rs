@@ -29,7 +29,7 @@ pub(crate) fn propose(admin: &Admin, kind: &str, title: &str, choices: &Choices)
     propose_with(admin, kind, &json!({}), title, choices)
 }
 
-/// The same for the terms on which a node takes Lightning payments, with the present ones filled in.
+/// The form that proposes a node's terms for Lightning payments, with the current ones filled in.
 pub(crate) async fn propose_lightning(
     admin: &Admin,
     node: &str,

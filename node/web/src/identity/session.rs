@@ -216,7 +216,8 @@ pub(crate) fn device(headers: &HeaderMap) -> String {
     }
 }
 
-/// For somebody for whom this node signs. A browser with its own key signs out on the account page.
+/// The sign-out button for a user for whom this node signs.
+/// A browser with its own key signs out on the account page.
 pub(crate) fn sign_out_button(user: &CurrentUser) -> Markup {
     html! {
         @if !user.has_own_key() {

@@ -51,9 +51,9 @@ pub struct EmailSettings {
     pub host: String,
     /// `starttls`, `tls` or `none`.
     pub security: String,
-    /// May be empty.
+    /// The user name, which may be empty.
     pub user: String,
-    /// Empty to keep the present one.
+    /// The new password, or empty to keep the current one.
     pub password: Secret,
     /// The sender's address.
     pub from: String,
@@ -68,9 +68,9 @@ pub struct EmailSettings {
 pub struct EmailUsage {
     /// Emails in the last 24 hours.
     pub used: u32,
-    /// News waits from so many on.
+    /// Newsletters are held back once this many emails have been sent.
     pub news_limit: u32,
-    /// What the provider accepts.
+    /// The provider's daily limit.
     pub limit: u32,
 }
 
@@ -84,7 +84,7 @@ impl EmailUsage {
 /// Which Lightning node a server has.
 #[derive(Clone, Debug)]
 pub enum LightningSetup {
-    /// None.
+    /// Lightning is switched off.
     Off,
     /// The built-in one, which may have a provider of channels.
     BuiltIn(Option<Provider>),
@@ -95,15 +95,15 @@ pub enum LightningSetup {
 /// Where a server learns about bitcoin.
 #[derive(Clone, Debug, Default)]
 pub struct BitcoinSettings {
-    /// As `chain.backend` names it.
+    /// The kind of backend, as `chain.backend` names it.
     pub kind: String,
-    /// The backend's.
+    /// The backend's URL.
     pub url: String,
-    /// May be empty.
+    /// The user name, which may be empty.
     pub user: String,
-    /// Empty to keep the present one.
+    /// The new password, or empty to keep the current one.
     pub password: Secret,
-    /// In which prices are needed.
+    /// The currency in which prices are needed.
     pub currency: String,
     /// What one bitcoin costs. Empty to ask exchanges.
     pub fixed_rate: String,
@@ -112,7 +112,7 @@ pub struct BitcoinSettings {
 /// An encrypted backup that was read back.
 #[derive(Clone, Debug)]
 pub struct BackupFile {
-    /// Where it is.
+    /// The file's path.
     pub path: PathBuf,
     /// When it was written.
     pub time_ms: u64,
@@ -123,21 +123,21 @@ pub struct BackupFile {
 /// What the server's page shows.
 #[derive(Debug, Default)]
 pub struct ServerView {
-    /// Without the password.
+    /// The current settings, without the password.
     pub email: EmailSettings,
-    /// Without the password.
+    /// The current settings, without the password.
     pub bitcoin: BitcoinSettings,
-    /// As people reach it.
+    /// The server's public address.
     pub address: Address,
     /// Where backups go.
     pub backup_folder: PathBuf,
-    /// Whether they would be lost together with the data.
+    /// Whether the backups would be lost together with the data.
     pub is_same_disk: bool,
-    /// Opens them.
+    /// The key that decrypts the backups.
     pub recovery_key: Secret,
     /// What taking over would do, if it is possible now.
     pub take_over: Option<Vec<String>>,
-    /// The same for dropping what is dated in the future.
+    /// What dropping the data dated in the future would do, if it is possible now.
     pub rewind: Option<Vec<String>>,
     /// Whether it is cut off, and may ask to join again.
     pub may_rejoin: bool,
@@ -170,11 +170,11 @@ pub enum Change {
     Bitcoin(BitcoinSettings),
     /// Switches the built-in Lightning node on. An empty address means no provider.
     Lightning(Provider),
-    /// Also tells the other nodes.
+    /// Changes the server's address, and tells the other nodes.
     Address(Address),
     /// Makes a backup now, and from now on in this folder if one is named.
     BackUp(Option<PathBuf>),
-    /// Goes on as the only voter.
+    /// Continues as the only voter.
     TakeOver,
     /// Drops what is dated in the future.
     Rewind,
@@ -193,9 +193,9 @@ pub enum Change {
 /// What a change has done.
 #[derive(Debug)]
 pub struct Changed {
-    /// For the operator.
+    /// The message for the operator.
     pub text: String,
-    /// The server is away for some seconds.
+    /// Whether the server restarts, which takes a few seconds.
     pub restarts: bool,
 }
 
@@ -203,7 +203,7 @@ pub struct Changed {
 pub trait Server: Send + Sync {
     /// The first key of the member who runs this server.
     fn owner(&self) -> Option<[u8; 32]>;
-    /// What that person waits for, while they are no member yet.
+    /// What the server's owner is waiting for, if they are not a member yet.
     fn waiting(&self) -> Option<String>;
     /// Whether the node serves its pages over TLS by itself, besides their local address.
     fn has_https(&self) -> bool;
@@ -211,11 +211,11 @@ pub trait Server: Send + Sync {
     fn is_self_signed(&self) -> bool;
     /// The settings, and what can be done now.
     fn view(&self) -> ServerView;
-    /// Nothing if it sends no email, or has no daily limit.
+    /// The use of the daily email limit. `None` if the server sends no email or has no limit.
     fn email_usage(&self) -> Option<EmailUsage>;
     /// Which Lightning node it has.
     fn lightning(&self) -> LightningSetup;
-    /// Has that node do something, and blocks until it is done.
+    /// Runs a command on the Lightning node, and blocks until it is done.
     ///
     /// # Errors
     /// What has gone wrong, for the operator.
@@ -229,9 +229,9 @@ pub trait Server: Send + Sync {
     /// Takes note of an invited server's request, and answers it.
     ///
     /// # Errors
-    /// Why the invitation does not count.
+    /// Why the invitation is not valid.
     fn answer_join(&self, request: &[u8]) -> Result<Vec<u8>, String>;
-    /// Blocks until it is done.
+    /// Applies a change, and blocks until it is done.
     ///
     /// # Errors
     /// What has gone wrong, for the operator.
@@ -280,7 +280,7 @@ impl FromRequestParts<Arc<AppState>> for Owner {
 }
 
 impl Owner {
-    /// Has the server do something, and leads back to the page at `back`.
+    /// Applies a change to the server, and redirects to the page at `back`.
     pub(crate) async fn change(&self, change: Change, back: &str) -> Result<Response, ErrorPage> {
         let server = Arc::clone(&self.site().server);
         let changed = blocking(move || server.change(change)).await;

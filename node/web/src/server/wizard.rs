@@ -34,11 +34,11 @@ register! { path("/setup").help("operators/set-up"); }
 pub struct Answers {
     /// The club's name. It also names the server.
     pub club: String,
-    /// Only for a new club.
+    /// The currency, if a new club is started.
     pub currency: String,
-    /// Only for a new club.
+    /// The time zone, if a new club is started.
     pub zone: String,
-    /// The name of who runs the server.
+    /// The name of the person who runs the server.
     pub admin: String,
     /// Where the server is reached.
     pub address: Address,
@@ -55,9 +55,9 @@ pub struct Installed {
     pub url: String,
     /// Paths that each sign the administrator in once.
     pub sign_in: [String; 2],
-    /// Opens its backups.
+    /// The key that decrypts its backups.
     pub recovery_key: Secret,
-    /// What the operator who has invited it compares.
+    /// The code to compare with the operator who sent the invitation.
     pub join_code: Option<String>,
 }
 
@@ -65,7 +65,7 @@ pub struct Installed {
 pub trait Installer: Send + Sync {
     /// The secret at the end of the one-time link. `None` once it is used.
     fn code(&self) -> Option<Secret>;
-    /// The answers to begin with, for a browser that has come by this host.
+    /// The default answers for a browser that has reached the server at `host`.
     fn suggestions(&self, host: &str) -> Answers;
     /// Checks the answers, and writes all files. It blocks.
     ///

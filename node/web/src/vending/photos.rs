@@ -52,7 +52,7 @@ impl Site {
         Ok(all)
     }
 
-    /// The same for the products in a machine.
+    /// The photos of the products in a machine.
     pub(crate) async fn photos_in(&self, view: &MachineView) -> Result<Photos, Refusal> {
         let site_id = view.machine.clone().unwrap_or_default().site;
         self.photos(&site_id, product_ids(std::slice::from_ref(view)))

@@ -20,7 +20,7 @@ struct Colour([u8; 3]);
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Accent(Colour);
 
-/// This is no colour.
+/// The error for text that is not a colour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 #[error("a colour is `#` and six hexadecimal digits, such as #0b5d4b")]
 pub struct NoColour;

@@ -12,9 +12,9 @@ const SMALL_SATS: Sats = Sats(100_000);
 /// What a wallet is asked to pay.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PaymentRequest {
-    /// Of the federation's wallet.
+    /// An address of the federation's wallet.
     pub address: String,
-    /// What is still missing.
+    /// The amount that remains to be paid.
     pub sats: Sats,
     /// The Lightning invoice, if there is one.
     pub invoice: Option<String>,
@@ -87,11 +87,11 @@ impl PaymentRequest {
 /// The payment that a vend is waiting for.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Checkout {
-    /// With an address for this vend alone.
+    /// What to pay. Its address is used for this vend only.
     pub request: PaymentRequest,
-    /// The price in a currency, if it is one.
+    /// The price in a currency, unless it is set in sats.
     pub price: Option<String>,
-    /// Until nobody should pay any more.
+    /// The seconds that are left to pay.
     pub left_s: u64,
 }
 

@@ -92,7 +92,7 @@ pub fn button(action: &str, body: &Value, word: &str) -> Markup {
     )
 }
 
-/// What is sent along.
+/// A hidden field.
 #[must_use]
 pub fn hidden(name: &str, value: &str) -> Markup {
     html! { input type="hidden" name=(name) value=(value); }
@@ -171,7 +171,7 @@ pub fn note(label: &str, name: &str) -> Markup {
     line(label, name, "")
 }
 
-/// The same with what it is now.
+/// An optional line of text, filled in with `value`.
 #[must_use]
 pub fn line(label: &str, name: &str, value: &str) -> Markup {
     html! { label { (label) input name=(name) value=(value) autocomplete="off"; } }
@@ -203,7 +203,7 @@ pub fn later(key: &str, words: &str) -> Markup {
     html! { (hidden("_later", key)) (hidden("_words", words)) }
 }
 
-/// One of some values, each with its words. The first one is chosen.
+/// A choice among labelled values. The first one is preselected.
 #[must_use]
 pub fn choice(label: &str, name: &str, values: &[(&str, &str)]) -> Markup {
     html! {

@@ -9,11 +9,11 @@ use crate::{components::pictures, format::money};
 /// One slot of a machine, as people see it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Good {
-    /// Such as `A1`, which a customer types on a keypad.
+    /// The slot's name, such as `A1`, which a customer types on a keypad.
     pub slot: String,
-    /// The product's.
+    /// The product's name.
     pub name: String,
-    /// In the currency in which it is sold.
+    /// The price, in the currency in which the product is sold.
     pub price: String,
     /// About as much in satoshi, or why there is none.
     pub note: String,
@@ -59,7 +59,7 @@ impl Good {
         }
     }
 
-    /// The same for a buyer who can pay in the currency, and so needs no exchange rate.
+    /// Adapts the offer to a buyer who can pay in the currency, and so needs no exchange rate.
     #[must_use]
     pub fn in_currency(self) -> Self {
         Self {
@@ -80,7 +80,7 @@ impl Good {
         }
     }
 
-    /// The same, but it cannot be bought for a reason, unless that is empty.
+    /// Marks the product as unavailable for the reason `missing`, unless that is empty.
     #[must_use]
     pub fn but(mut self, missing: &str) -> Self {
         if !missing.is_empty() {
@@ -112,7 +112,7 @@ pub fn list(goods: &[Good], action: &str, marked: Option<&str>) -> Markup {
     }
 }
 
-/// What is shown of one.
+/// Renders the contents of one product's tile.
 #[must_use]
 pub fn inside(good: &Good) -> Markup {
     html! {

@@ -25,7 +25,7 @@ pub const OFFLINE: &str = include_str!("../../assets/offline.js");
 /// The favicon.
 pub const ICON: &str = include_str!("../../assets/icon.svg");
 
-/// The same for a phone's home screen.
+/// The icon for a phone's home screen.
 pub const APP_ICON: &[u8] = include_bytes!("../../assets/icon.png");
 
 /// Where a page finds its style, script and icon.
@@ -75,24 +75,24 @@ pub fn policy(others: &[String]) -> String {
     )
 }
 
-/// What a page is.
+/// The frame around a page's content: its title, menus and live updates.
 #[derive(Clone, Debug, Default)]
 pub struct Page<'a> {
-    /// In the window's title, before the site's name.
+    /// Shown in the window's title, before the site's name.
     pub title: &'a str,
-    /// The federation's or the machine's.
+    /// The name of the federation or the machine.
     pub site: &'a str,
     /// The URL that notifies the page of changes. Empty for a static page.
     pub live: &'a str,
-    /// The same page elsewhere, for when this address is gone.
+    /// This page's URLs on other nodes, for when this node is down.
     pub others: &'a [String],
     /// Seconds after which a browser without scripts reloads; 0 for never.
     pub again_s: u32,
-    /// For a machine's own screen, read at arm's length.
+    /// Whether the page is for a machine's own screen, which is read at arm's length.
     pub is_screen: bool,
-    /// For who has a key: the federation's identity in hexadecimal. Else empty.
+    /// The federation's identity in hexadecimal if the visitor has a key, and otherwise empty.
     pub cluster: &'a str,
-    /// With `cluster`: the node's key in hexadecimal, for which the browser signs its cookie.
+    /// The node's key in hexadecimal, for which the browser signs its cookie. Set with `cluster`.
     pub node: &'a str,
     /// The side bar of an admin page, which takes the place of the usual header.
     pub side_bar: Option<&'a Markup>,
@@ -103,7 +103,7 @@ pub struct Page<'a> {
 }
 
 impl Page<'_> {
-    /// The whole document.
+    /// Renders the whole document around `main`.
     #[must_use]
     pub fn with(&self, main: &Markup) -> Markup {
         let live = Some(self.live).filter(|live| !live.is_empty());

@@ -39,15 +39,15 @@ pub enum PictureError {
     /// The folder or a file in it cannot be read.
     #[error("cannot read {path}: {source}")]
     Io {
-        /// Which.
+        /// The path that could not be read.
         path: PathBuf,
-        /// What the system said.
+        /// The operating system's error.
         source: io::Error,
     },
     /// A file is longer than pages should load.
     #[error("{0} is longer than {PICTURE_BYTES_MAX} bytes: make the picture smaller")]
     Long(PathBuf),
-    /// There are too many.
+    /// The folder has too many pictures.
     #[error("{0} has more than {PICTURES_MAX} pictures")]
     Many(PathBuf),
 }
@@ -94,7 +94,7 @@ impl Pictures {
         self.0.read().is_ok_and(|all| all.contains_key(product_id))
     }
 
-    /// Its media type and bytes.
+    /// The media type and bytes of a product's picture.
     #[must_use]
     pub fn get(&self, product_id: &str) -> Option<Picture> {
         self.0.read().ok()?.get(product_id).cloned()

@@ -6,20 +6,20 @@ use maud::{Markup, html};
 
 use super::icon;
 
-/// Where a purchase stands.
+/// The progress of a purchase.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Step {
-    /// It waits for money.
+    /// The purchase is waiting for payment.
     Pay,
     /// Money is on its way.
     Seen,
-    /// The machine is at work.
+    /// The machine is dispensing.
     Coming,
-    /// It came out.
+    /// The product was dispensed.
     Take,
-    /// It did not, or nobody knows yet: the money is the payer's.
+    /// Dispensing failed or its outcome is unknown. The money still belongs to the payer.
     Held,
-    /// Nothing was paid, and nothing comes.
+    /// The purchase ended without a payment.
     Over,
 }
 
@@ -28,7 +28,7 @@ pub enum Step {
 pub struct Stage {
     /// Decides the icon and the colour.
     pub step: Step,
-    /// In a word or two.
+    /// A label of one or two words.
     pub word: String,
     /// What happened, whether money moved, and what to do now.
     pub sentence: String,

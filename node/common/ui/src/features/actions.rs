@@ -12,7 +12,7 @@ fn id(action: &Description) -> String {
     format!("action-{}", action.name.replace(['.', '_'], "-"))
 }
 
-/// Such as `Refill a slot`.
+/// An action's title, such as `Refill a slot`.
 #[must_use]
 pub fn title(action: &Description) -> String {
     text::find(&id(action), &[]).unwrap_or_else(|| action.summary.to_owned())

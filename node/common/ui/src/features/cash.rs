@@ -8,7 +8,7 @@ use crate::{
 use dctrl_proto::currency::decimals;
 use dctrl_proto::v1::{CashBox, Condition, FiatPrice, Vend, VendState};
 
-/// Of the currency's smallest unit.
+/// Formats an amount that is given in the currency's smallest unit.
 #[must_use]
 pub fn amount(currency: &str, minor_units: u64) -> String {
     money::fiat(&FiatPrice {
@@ -37,7 +37,7 @@ pub fn price(vend: &Vend) -> String {
     }
 }
 
-/// What should be in a machine.
+/// Describes the cash that should be in a machine.
 #[must_use]
 pub fn inside(it: &CashBox) -> String {
     let signed = |units: i64| {

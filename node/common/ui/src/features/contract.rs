@@ -11,19 +11,19 @@ use crate::{
     text::recorded,
 };
 
-/// `12.5 %`, of thousandths.
+/// Formats thousandths as a percentage, such as `12.5 %`.
 #[must_use]
 pub fn percent(per_mille: u32) -> String {
     format!("{}\u{a0}%", decimal(per_mille.into(), 1))
 }
 
-/// All that the ledger carries out, each with its name.
+/// The terms that the ledger enforces, each with its label.
 #[must_use]
 pub fn terms(terms: &ContractTerms) -> Vec<(String, String)> {
     [money_terms(terms), time_terms(terms, false)].concat()
 }
 
-/// The same of a version: nobody can give notice of one that the operators have decided.
+/// The terms of a version. Nobody can give notice of one that the operators have decided.
 #[must_use]
 pub fn of_version(version: &ContractVersion) -> Vec<(String, String)> {
     let terms = version.says();
@@ -125,7 +125,7 @@ pub fn signing(version: &ContractVersion) -> String {
     sentences.join(" ")
 }
 
-/// Where it stands.
+/// A contract's state.
 #[must_use]
 pub fn state(contract: &Contract) -> Stage {
     let (step, word, sentence) = match contract.state() {

@@ -104,7 +104,7 @@ pub fn part(part: FederationPart) -> &'static str {
     }
 }
 
-/// The same for use in a sentence.
+/// The translated name of a part of the federation, for use in a sentence.
 #[must_use]
 pub fn part_name(part: FederationPart) -> String {
     match part {

@@ -53,7 +53,7 @@ pub fn log_entry(one: &Passage) -> String {
     }
 }
 
-/// For whoever stands there, who may have found the fob: nothing of a person.
+/// The verdict as a reader shows it. It has nothing personal, because a stranger may hold the fob.
 #[must_use]
 pub fn at_the_reader(verdict: Verdict) -> String {
     match verdict {
@@ -104,7 +104,7 @@ pub fn hours(hours: &DoorHours) -> String {
     }
 }
 
-/// The same for one of a door's opening hours, with a warning if they change nothing.
+/// Describes one of a door's opening hours, with a warning if they change nothing.
 #[must_use]
 pub fn hours_at(door: &Door, one: &DoorHours) -> String {
     if one.group != "guest" && door.roles_at_any_time().any(|role| role == "member") {
@@ -144,7 +144,7 @@ pub fn policy(door: &Door) -> String {
     [t!("door-for", who = who), how, offline].join(" ")
 }
 
-/// What it can do.
+/// Says what a fob can be used for.
 #[must_use]
 pub fn fob(fob: &Fob) -> String {
     let (day, with_pin) = (sats(fob.day_sats), sats(fob.pin_day_sats));

@@ -48,7 +48,7 @@ fn in_currency(currency: &str, decimals: u32, units: u64) -> String {
     }
 }
 
-/// What an invoice is for in all.
+/// An invoice's total amount.
 #[must_use]
 pub fn billed(invoice: &DuesInvoice) -> String {
     in_currency(&invoice.currency, invoice.decimals, invoice.amount)

@@ -5,7 +5,7 @@ use dctrl_proto::v1::{Asset, PriceList, Reservation, Shipment};
 use crate::features::names::Names;
 use crate::format::date::day;
 
-/// Where it is.
+/// Says where a piece of equipment is.
 #[must_use]
 pub fn whereabouts(asset: &Asset, names: &Names) -> String {
     match (
@@ -25,7 +25,7 @@ pub fn whereabouts(asset: &Asset, names: &Names) -> String {
     }
 }
 
-/// Whose it is, and for which days.
+/// Says who has made a reservation, and for which days.
 #[must_use]
 pub fn reservation(it: &Reservation, names: &Names) -> String {
     let until = if it.until_on == it.from_on {
@@ -41,7 +41,7 @@ pub fn reservation(it: &Reservation, names: &Names) -> String {
     )
 }
 
-/// What is on its way, and where to.
+/// Describes a shipment's contents and destination.
 #[must_use]
 pub fn shipment(it: &Shipment) -> String {
     let units: u32 = it.lots.iter().map(|lot| lot.units).sum();
@@ -54,7 +54,7 @@ pub fn shipment(it: &Shipment) -> String {
     )
 }
 
-/// For whom it is, and when.
+/// Says to whom a price list applies, and when.
 #[must_use]
 pub fn price_list(list: &PriceList) -> String {
     let whom = match list.class.as_str() {

@@ -29,7 +29,7 @@ pub fn terms(it: &LightningTerms) -> String {
     }
 }
 
-/// How a node stands.
+/// Describes a Lightning node's state.
 #[must_use]
 pub fn node(it: &LightningNode) -> String {
     let takes = match it.inbound_sats.min(it.room_sats()) {
@@ -49,7 +49,7 @@ pub fn node(it: &LightningNode) -> String {
     )
 }
 
-/// How an invoice stands.
+/// Describes a Lightning invoice's state.
 #[must_use]
 pub fn invoice(it: &LightningInvoice) -> String {
     let state = match it.state() {

@@ -37,7 +37,7 @@ pub fn agree(agree: &PartnerAgree) -> Vec<String> {
     ]
 }
 
-/// How the contract stands.
+/// Describes the state of the contract with a partner.
 #[must_use]
 pub fn state(it: &Partner) -> String {
     match &it.theirs {
@@ -106,7 +106,7 @@ pub fn rows(it: &Partner) -> Vec<(String, String)> {
     rows
 }
 
-/// What needs a person.
+/// Lists what needs somebody's attention at a partner.
 #[must_use]
 pub fn needs(it: &Partner, now_ms: u64) -> Vec<String> {
     let (waiting, silent_ms) = (

@@ -89,7 +89,7 @@ const CODES: [&str; 12] = [
 pub struct Shown {
     /// What the reader sees.
     pub text: String,
-    /// It is a technical name, such as that of an account or an action, and is not translated.
+    /// Whether this is a technical name, such as an account's, which is not translated.
     pub is_code: bool,
 }
 
@@ -102,11 +102,11 @@ impl fmt::Display for Shown {
 /// One kind of data.
 #[derive(Debug)]
 pub struct Section {
-    /// Such as `Door entries`.
+    /// The heading, such as `Door entries`.
     pub title: String,
     /// Each record, as its fields' names and values.
     pub items: Vec<Vec<(String, Shown)>>,
-    /// It is one of those that people look for, and no technical detail.
+    /// Whether people usually look for this section, as opposed to technical details.
     pub is_main: bool,
 }
 

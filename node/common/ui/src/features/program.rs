@@ -6,7 +6,7 @@ use dctrl_proto::v1::{
 
 use crate::text::recorded;
 
-/// What operators approve.
+/// Describes a script's deployment to the operators who approve it.
 #[must_use]
 pub fn deploy(it: &ProgramDeploy) -> Vec<String> {
     let digest = hex::encode(dctrl_proto::program::digest(&it.module));
@@ -21,7 +21,7 @@ pub fn deploy(it: &ProgramDeploy) -> Vec<String> {
     ]
 }
 
-/// What a version may do.
+/// Says what a version of a script may do.
 #[must_use]
 pub fn terms(it: &ProgramTerms) -> String {
     let mut words = t!(
@@ -53,7 +53,7 @@ pub fn terms(it: &ProgramTerms) -> String {
     words
 }
 
-/// What runs, in a sentence.
+/// Describes a script's state in a sentence.
 #[must_use]
 pub fn state(it: &Program) -> String {
     it.running().map_or_else(
@@ -106,7 +106,7 @@ pub fn is_unwell(it: &Addon) -> bool {
     )
 }
 
-/// How an add-on fares.
+/// Describes an add-on's health.
 #[must_use]
 pub fn health(it: &Addon) -> String {
     let (release, node) = (it.release, &it.node);

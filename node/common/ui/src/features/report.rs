@@ -30,7 +30,7 @@ const ROWS_MAX: usize = 500;
 /// Bars; of more rows, the longest.
 const BARS_MAX: usize = 36;
 
-/// Its rows, without their sums.
+/// A report's rows as CSV, without the totals.
 #[must_use]
 pub fn csv(report: &Report, dialect: Dialect) -> String {
     let headings: Vec<&str> = report
@@ -59,7 +59,7 @@ pub fn csv(report: &Report, dialect: Dialect) -> String {
     dialect.table(&headings, report.rows.iter().map(cells))
 }
 
-/// The same for a person who is handed it as a file.
+/// A report as a CSV file for a spreadsheet.
 #[must_use]
 pub fn spreadsheet(report: &Report) -> String {
     csv(
@@ -78,7 +78,7 @@ pub fn signed(units: i64, decimals: u32) -> String {
     format!("{}{}{part}", sign.replace('-', "−"), number::grouped(whole))
 }
 
-/// Those of a row or the totals, for people.
+/// Formats the numbers of a row or of the totals.
 #[must_use]
 pub fn numbers(report: &Report, row: &[i64]) -> Vec<String> {
     row.iter()

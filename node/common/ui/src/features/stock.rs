@@ -3,7 +3,7 @@
 use crate::format::date::day;
 use dctrl_proto::v1::{Lot, SlotVisit};
 
-/// Such as `4 of lot L7, best before 31 January 2027`.
+/// Describes a lot, such as `4 of lot L7, best before 31 January 2027`.
 #[must_use]
 pub fn lot(lot: &Lot) -> String {
     let what = match lot.name.as_str() {
@@ -16,7 +16,7 @@ pub fn lot(lot: &Lot) -> String {
     }
 }
 
-/// What was found and done.
+/// Describes what a restocker found and did at a slot.
 #[must_use]
 pub fn visit(said: &SlotVisit) -> String {
     let (expected, counted) = (said.expected(), said.counted.unwrap_or(said.expected()));

@@ -104,7 +104,7 @@ fn value(field: &str, fields: &PromiseFields) -> (String, String) {
     }
 }
 
-/// Both sides of it.
+/// Describes both of two conflicting edits to a task.
 #[must_use]
 pub fn conflict(task: &Promise, conflict: &PromiseConflict, names: &Names) -> String {
     let (name, there) = value(&conflict.field, task.says());

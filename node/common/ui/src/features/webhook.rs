@@ -27,7 +27,7 @@ pub fn state(hook: &Webhook) -> String {
     }
 }
 
-/// What it sends, and who does.
+/// Says what a webhook sends, and who sends it.
 #[must_use]
 pub fn scope(hook: &Webhook) -> String {
     let topics = if hook.topics.is_empty() {

@@ -37,7 +37,7 @@ fn with_point(fraction: &str) -> String {
     }
 }
 
-/// `1.50 EUR`, `500 JPY`.
+/// Formats a price like `1.50 EUR` or `500 JPY`.
 #[must_use]
 pub fn fiat(price: &FiatPrice) -> String {
     let (whole, fraction) = split(price.minor_units, decimals_of(price));
@@ -71,7 +71,7 @@ pub fn local(currency: &str, decimals: u32, units: i64) -> String {
     }
 }
 
-/// The same for an amount in the smallest unit that the currency has.
+/// Formats an amount that is given in the currency's smallest unit.
 #[must_use]
 pub fn amount(currency: &str, units: i64) -> String {
     local(currency, dctrl_proto::currency::decimals(currency), units)
@@ -87,7 +87,7 @@ pub fn worth(sats: i64, rate: &Rate, decimals: u32) -> i64 {
     i64::try_from(rounded).unwrap_or(i64::MAX)
 }
 
-/// In sats or in its currency.
+/// Formats a cost in sats or in its currency.
 #[must_use]
 pub fn cost(cost: &Cost) -> String {
     cost.fiat.as_ref().map_or_else(|| sats(cost.sats), fiat)
@@ -130,14 +130,14 @@ pub fn uri(address: &str, amount: Sats) -> String {
     format!("bitcoin:{address}?amount={whole}.{part:08}")
 }
 
-/// The same with a Lightning invoice, if there is one. A wallet takes the way that it knows.
+/// A payment URI with a Lightning invoice, if there is one. A wallet uses the method it supports.
 #[must_use]
 pub fn unified(address: &str, amount: Sats, invoice: Option<&str>) -> String {
     let invoice = invoice.map(|text| format!("{LIGHTNING}{text}"));
     uri(address, amount) + &invoice.unwrap_or_default()
 }
 
-/// The same for a QR code, which is smaller in upper case. The scheme stays in lower case, because
+/// The URI for a QR code, which is smaller in upper case. The scheme stays in lower case, because
 /// Android hands no other to a wallet.
 #[must_use]
 pub fn scanned(uri: &str) -> String {

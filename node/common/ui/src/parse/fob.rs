@@ -3,7 +3,7 @@
 /// How to read a number that consists of digits only.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Digits {
-    /// Typed from a fob, which has ten.
+    /// The ten digits that are printed on a fob.
     Printed,
     /// From a spreadsheet, which drops leading zeros.
     Listed,

@@ -12,14 +12,14 @@ pub enum Part {
     /// All of them.
     #[default]
     All,
-    /// So many from the left.
+    /// This many bits from the left.
     First(u32),
-    /// So many from the right.
+    /// This many bits from the right.
     Last(u32),
 }
 
 impl Part {
-    /// Those that readers are known to pass on, the widest first.
+    /// The parts that readers are known to pass on, the widest first.
     pub const USUAL: [Self; 5] = [
         Self::All,
         Self::Last(32),
@@ -57,7 +57,7 @@ impl fmt::Display for Part {
 /// Takes a part of a number, and then perhaps reverses the bytes of that part.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Conversion {
-    /// What is kept.
+    /// The bits that are kept.
     pub part: Part,
     /// Whether its last byte comes first.
     pub is_reversed: bool,
@@ -97,7 +97,7 @@ impl Conversion {
 pub struct FobFormat {
     /// What its digits mean.
     pub digits: Digits,
-    /// From its number to that of the readers.
+    /// Converts the written number to the one that the readers report.
     pub conversion: Conversion,
 }
 

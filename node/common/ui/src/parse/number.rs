@@ -10,16 +10,16 @@ const GROUP: usize = 3;
 pub(super) struct Number {
     /// The digits before the decimal mark.
     pub(super) whole: String,
-    /// Those behind it; empty without one.
+    /// The digits after the decimal mark, if there is one.
     pub(super) fraction: String,
 }
 
-/// Why text is no number.
+/// Why a text cannot be read as a number.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Unclear {
-    /// Something else than digits and separators in their places.
+    /// It has other characters than digits and correctly placed separators.
     NoNumber,
-    /// The one mark in it can part thousands, or be the decimal one.
+    /// Its only separator could be a thousands mark or a decimal mark.
     TwoWays {
         /// The first reading.
         whole: String,

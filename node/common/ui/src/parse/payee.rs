@@ -17,7 +17,7 @@ const BECH32: [&str; 3] = ["bc1", "tb1", "bcrt1"];
 pub struct Payee {
     /// The address, as it is written in the state: bech32 in small letters.
     pub address: String,
-    /// What a URI asks for.
+    /// The amount that a URI asks for.
     pub sats: Option<Sats>,
 }
 
@@ -84,7 +84,7 @@ pub fn payee(text: &str) -> Result<Payee, String> {
     })
 }
 
-/// The address of what may be a URI.
+/// Extracts the address from a payment URI or a plain address.
 ///
 /// # Errors
 /// As [`payee`].

@@ -33,13 +33,13 @@ register! { member("/desk/members/{member}", get(page)); }
 struct Profile {
     person: Person,
     reply: MembershipReply,
-    /// Has their keys, if the user may see those.
+    /// Includes their keys, if the user may see those.
     member: Member,
     tab: TabView,
     rates: Vec<Rate>,
     protocol_version: u32,
     fobs: Vec<Fob>,
-    /// Of everybody whom their membership and invoices name.
+    /// The names of everybody whom their membership and invoices name.
     names: Names,
 }
 

@@ -9,7 +9,7 @@ use crate::common::{current_user::CurrentUser, time::LocalZone};
 
 register! { section(MyPage::Account, 20, |user| Box::pin(async { Ok(section(user).await) })); }
 
-/// It is empty if the node has no vault.
+/// The account page's section on password sessions. It is empty if the node has no vault.
 async fn section(user: &CurrentUser) -> Markup {
     if user.site().vault.is_none() {
         return html! {};
