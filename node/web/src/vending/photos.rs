@@ -16,6 +16,8 @@ use crate::{
     },
 };
 
+register! { public("/m/{machine}/photos", get(of_machine)); }
+
 /// The paths of small pictures, by product id.
 pub(crate) type Photos = BTreeMap<String, String>;
 
@@ -50,7 +52,7 @@ impl Site {
         Ok(all)
     }
 
-    /// The same for the products in a machine.
+    /// The photos of the products in a machine.
     pub(crate) async fn photos_in(&self, view: &MachineView) -> Result<Photos, Refusal> {
         let site_id = view.machine.clone().unwrap_or_default().site;
         self.photos(&site_id, product_ids(std::slice::from_ref(view)))
@@ -59,7 +61,7 @@ impl Site {
 }
 
 /// `GET /m/{machine}/photos`, from which a machine's screen learns of them.
-pub(super) async fn of_machine(
+async fn of_machine(
     State(app): State<std::sync::Arc<AppState>>,
     Path(id): Path<String>,
 ) -> Result<Response, Problem> {

@@ -25,19 +25,22 @@ use crate::{
     },
     common::{error::ErrorPage, service::or_empty},
     identity::{data_copy, personal_data},
+    registry::REGISTRY,
 };
+
+register! { member("/desk/members/{member}", get(page)); }
 
 /// All that the page shows.
 struct Profile {
     person: Person,
     reply: MembershipReply,
-    /// Has their keys, if the user may see those.
+    /// Includes their keys, if the user may see those.
     member: Member,
     tab: TabView,
     rates: Vec<Rate>,
     protocol_version: u32,
     fobs: Vec<Fob>,
-    /// Of everybody whom their membership and invoices name.
+    /// The names of everybody whom their membership and invoices name.
     names: Names,
 }
 
@@ -114,11 +117,7 @@ impl Profile {
     }
 }
 
-/// `GET /desk/members/{member}`
-pub(super) async fn page(
-    mut admin: Admin,
-    Path(id): Path<MemberId>,
-) -> Result<Response, ErrorPage> {
+async fn page(mut admin: Admin, Path(id): Path<MemberId>) -> Result<Response, ErrorPage> {
     let profile = Profile::load(&mut admin, id).await?;
     let (admin, person) = (&admin, &profile.person);
     let tags = html! {
@@ -129,7 +128,7 @@ pub(super) async fn page(
         div class="columns" {
             div class="stack" {
                 @if admin.club().is_some() { (membership::card(admin, &profile).await?) (money::invoices(admin, &profile)) }
-                (crate::money::accounts::card(admin, &person.id, person.owes()).await?)
+                @for card in REGISTRY.member_cards.values() { (card(admin, person).await?) }
                 @if admin.site().has_wallet() { (money::balance(admin, &profile)) }
                 (money::history(admin, &profile).await?)
             }
