@@ -70,7 +70,7 @@ pub struct Config {
     pub fob_key: Option<PathBuf>,
     /// The key that protects PINs, if it is not the machine's own.
     pub pin_key: Option<PathBuf>,
-    /// The further chain that takes its readings.
+    /// The side chain that takes its readings.
     pub chain: Option<String>,
     /// Programs that speak with vendors' boards.
     pub driver: Vec<DriverConfig>,

@@ -1,4 +1,4 @@
-//! Sensors' readings for a further chain. The main one still hears of each alarm and its end at
+//! Sensors' readings for a side chain. The main one still hears of each alarm and its end at
 //! once, and of the last value now and then.
 //!
 //! Readings wait in memory only, and one node's word that it has them is enough: nothing is sold or

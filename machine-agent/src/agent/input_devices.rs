@@ -116,7 +116,7 @@ impl Agent {
         Ok(())
     }
 
-    /// [`Self::report`] for what sensors say, of which a further chain may take the most.
+    /// [`Self::report`] for what sensors say, of which a side chain may take the most.
     pub(super) fn measured(
         &mut self,
         reports: impl IntoIterator<Item = Report>,

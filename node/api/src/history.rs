@@ -29,10 +29,10 @@ const STEP_ROWS: usize = 64;
 const READERS_MAX: usize = 2;
 const READER_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// The store of a further chain, by its name, if this node has it. Called on a blocking thread.
+/// The store of a side chain, by its name, if this node has it. Called on a blocking thread.
 pub type SideStores = Arc<dyn Fn(&str) -> Option<Store> + Send + Sync>;
 
-struct Past {
+struct HistoryService {
     service: Arc<Service>,
     chains: SideStores,
     readers: Arc<Semaphore>,
@@ -41,14 +41,14 @@ struct Past {
 /// Adds the service to `routes`. If it is not `closed`, whoever reaches it reads everything.
 #[must_use]
 pub fn with_history(routes: Routes, gateway: Gateway, closed: bool, chains: SideStores) -> Routes {
-    routes.add_service(HistoryServer::new(Past {
+    routes.add_service(HistoryServer::new(HistoryService {
         service: Arc::new(Service::new(gateway, closed, watch::channel(false).1)),
         chains,
         readers: Arc::new(Semaphore::new(READERS_MAX)),
     }))
 }
 
-impl Past {
+impl HistoryService {
     async fn require_officer<R>(&self, request: &Request<R>) -> Result<(), Status> {
         let asker = self.service.asker_for("", request)?;
         read(self.service.gateway(), move |state| {
@@ -124,7 +124,7 @@ fn rows(
 }
 
 #[tonic::async_trait]
-impl History for Past {
+impl History for HistoryService {
     async fn get_blocks(
         &self,
         request: Request<GetBlocksRequest>,

@@ -12,7 +12,7 @@ use dctrl_proto::v1::{Genesis, Refusal};
 use dctrl_store::{Store, StoreError};
 use thiserror::Error;
 
-use crate::{membership::Membership, pipeline::Past};
+use crate::{membership::Membership, pipeline::StoredBlocks};
 
 /// Why the node's data cannot be used.
 #[derive(Debug, Error)]
@@ -139,8 +139,8 @@ pub fn restore_core(
     let records = store.records()?;
     let records = records.map(|record| record.map(|(number, bytes)| Record { number, bytes }));
     let now = Timestamp::from_millis(clock::now_ms());
-    let past = Past(store.snapshot());
-    restore(&past, records, config, signer, now).map_err(|error| match error {
+    let stored = StoredBlocks(store.snapshot());
+    restore(&stored, records, config, signer, now).map_err(|error| match error {
         Unusable::Disk(error) => error.into(),
         Unusable::Block { height, reason } => BootError::Header { height, reason },
         Unusable::Log(error) => error.into(),

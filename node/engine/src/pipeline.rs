@@ -19,10 +19,10 @@ mod execute;
 mod gate;
 mod listen;
 mod meter;
-mod past;
 mod permits;
 mod publish;
 mod states;
+mod storage;
 
 use std::sync::{
     Arc,
@@ -47,10 +47,10 @@ pub(crate) use command::{Command, pool_full};
 pub(crate) use driver::Driver;
 pub use execute::{LedgerApplication, applied};
 pub use meter::{Meter, Meters};
-pub(crate) use past::Past;
 pub use publish::Publisher;
 pub(crate) use states::States;
 pub use states::Worth;
+pub(crate) use storage::StoredBlocks;
 
 /// Why the pipeline ended although nobody asked it to. Each is fatal: the
 /// process stops and is started anew.

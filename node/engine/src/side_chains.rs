@@ -1,4 +1,4 @@
-//! The further chains that this node is part of: each an engine with a store and threads of its
+//! The side chains that this node is part of: each an engine with a store and threads of its
 //! own, so that the main one waits for none of them.
 
 mod engine;

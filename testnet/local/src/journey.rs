@@ -1,5 +1,5 @@
 //! Journeys: what people do with the product, with real processes and, if they see pages,
-//! a real browser; each with its failure twin.
+//! a real browser; each with its failure cases.
 //!
 //! [`browser`] is a Chromium that looks at each page with axe, too. A journey prints one
 //! JSON object: `ok`, `journey` and what was seen.
@@ -58,51 +58,51 @@ use browser::Studio;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Name {
-    /// A club starts alone in the browser, and later moves. Twins: a stranger; a wrong SMTP password; a lost disk
+    /// A club starts alone in the browser, and later moves. Failure cases: a stranger; a wrong SMTP password; a lost disk
     Setup,
-    /// One server becomes four, and takes up bitcoin. Twins: a newcomer never arrives; the founder's server dies
+    /// One server becomes four, and takes up bitcoin. Failure cases: a newcomer never arrives; the founder's server dies
     Grow,
-    /// Volunteers found and run a club in the browser. Twins: a banned treasurer; two people edit one record
+    /// Volunteers found and run a club in the browser. Failure cases: a banned treasurer; two people edit one record
     Admin,
-    /// Strangers apply, pay, buy, lose their phones and leave, in English and German. Twins: an expired link; an impostor
+    /// Strangers apply, pay, buy, lose their phones and leave, in English and German. Failure cases: an expired link; an impostor
     Join,
-    /// A member list, invoices, a direct debit, the annual report and the books. Twins: a debit comes back; one statement in two formats
+    /// A member list, invoices, a direct debit, the annual report and the books. Failure cases: a debit comes back; one statement in two formats
     Treasurer,
     /// Every admin page of the demo's club, which has a year of history
     Tour,
-    /// Somebody buys at the machine's screen. Twins: the motor jams; a node lies
+    /// Somebody buys at the machine's screen. Failure cases: the motor jams; a node lies
     Kiosk,
-    /// Somebody buys with a phone, also without scripts. Twin: the site's node dies
+    /// Somebody buys with a phone, also without scripts. Failure case: the site's node dies
     Phone,
-    /// Somebody pays by Lightning. Twins: a jam, and the money is back; no channel; the node dies
+    /// Somebody pays by Lightning. Failure cases: a jam, and the money is back; no channel; the node dies
     Lightning,
-    /// Somebody is invited, buys on the tab, and lets a second browser in. Twin: a browser that was signed out
+    /// Somebody is invited, buys on the tab, and lets a second browser in. Failure case: a browser that was signed out
     Member,
-    /// An invitation, a password and a code. Twins: a sealed vault; a forgotten password
+    /// An invitation, a password and a code. Failure cases: a sealed vault; a forgotten password
     SignIn,
-    /// Invoice, reminder, lock, pay, unlock. Twins: a stale price locks nobody; a sender of mail dies
+    /// Invoice, reminder, lock, pay, unlock. Failure cases: a stale price locks nobody; a sender of mail dies
     Dues,
-    /// A fob opens, also with the network down, and pays. Twins: a blocked fob; a list that is too old
+    /// A fob opens, also with the network down, and pays. Failure cases: a blocked fob; a list that is too old
     Door,
-    /// Without bitcoin: scan, tap, pay from a balance in euros, undo. Twin: the internet is down for an hour
+    /// Without bitcoin: scan, tap, pay from a balance in euros, undo. Failure case: the internet is down for an hour
     Fridge,
-    /// Coins buy; pick list, count, fill. Twins: fewer than expected; a driver dies; a warm fridge
+    /// Coins buy; pick list, count, fill. Failure cases: fewer than expected; a driver dies; a warm fridge
     Restock,
-    /// A second-hand machine behind a Qibixx adapter: choose on it, then pay. Twins: coins; no adapter
+    /// A second-hand machine behind a Qibixx adapter: choose on it, then pay. Failure cases: coins; no adapter
     Mdb,
-    /// A contract's shares become a payout, signed with Electrum and `dctrl`. Twin: a changed PSBT
+    /// A contract's shares become a payout, signed with Electrum and `dctrl`. Failure case: a changed PSBT
     Split,
-    /// A chore list on two phones, one offline; the reward is on the tab. Twin: a claim comes too late
+    /// A chore list on two phones, one offline; the reward is on the tab. Failure case: a claim comes too late
     Chores,
-    /// A price rule in WebAssembly is decided on and sells. Twin: it loops, and the list price holds
+    /// A price rule in WebAssembly is decided on and sells. Failure case: it loops, and the list price holds
     Program,
-    /// A member of one federation taps and buys at another. Twins: hers falls silent; it ends the contract
+    /// A member of one federation taps and buys at another. Failure cases: hers falls silent; it ends the contract
     GuestMember,
-    /// A stranger checks log, a tab and the coins from a read-only node. Twin: one byte was changed
+    /// A stranger checks log, a tab and the coins from a read-only node. Failure case: one byte was changed
     Audit,
-    /// Four operators found a federation and sell. Twins: another genesis; a clock an hour off
+    /// Four operators found a federation and sell. Failure cases: another genesis; a clock an hour off
     Found,
-    /// Nodes are upgraded one by one, through each release. Twin: one operator is late
+    /// Nodes are upgraded one by one, through each release. Failure case: one operator is late
     Upgrade,
     /// The manual's tutorials, word for word, with the package on clean Debian systems. Needs root
     Tutorials,

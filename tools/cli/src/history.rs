@@ -1,4 +1,4 @@
-//! Clients of what nodes have kept: blocks, states and the readings of further chains.
+//! Clients of what nodes have kept: blocks, states and the readings of side chains.
 
 use dctrl_proto::{
     bearer::Bearer,

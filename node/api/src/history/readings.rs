@@ -1,4 +1,4 @@
-//! The readings in a further chain, and the way from one of them to its anchor.
+//! The readings in a side chain, and the way from one of them to its anchor.
 
 use dctrl_consensus::merkle;
 use dctrl_ledger::{StateRead, audience::Reader, query, side};

@@ -17,7 +17,7 @@ use dctrl_pipeline::{Archive, Clock, Disk, Network, Question, Watch};
 use dctrl_store::{Snapshot, Store};
 use tokio::sync::Notify;
 
-use super::{BatchWriter, Meters, PipelineError, States, gate::Gate, past::Filling};
+use super::{BatchWriter, Meters, PipelineError, States, gate::Gate, storage::Filling};
 use crate::checker;
 
 /// What the pipeline shows of itself.

@@ -29,7 +29,7 @@ use dctrl_store::{
     CheckedState, InstallError, Retention, Seal, StateExport, StateInstall, Store, StoreError,
 };
 
-use super::{Past, PipelineHandle};
+use super::{PipelineHandle, StoredBlocks};
 
 /// Questions of peers that wait for an answer.
 const QUESTIONS_MAX: usize = 64;
@@ -206,8 +206,8 @@ impl Server {
         while let Ok((to, question)) = asked.recv() {
             let answer = match question {
                 Question::Blocks { index, offset } => {
-                    let past = Past(self.store.snapshot());
-                    blocks.answer(&past, index, offset, &Limits::default())
+                    let stored = StoredBlocks(self.store.snapshot());
+                    blocks.answer(&stored, index, offset, &Limits::default())
                 }
                 Question::State(question) => self
                     .answer(question)

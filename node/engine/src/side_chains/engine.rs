@@ -1,4 +1,4 @@
-//! Starts the engine of one further chain.
+//! Starts the engine of one side chain.
 
 use std::{path::Path, sync::Arc};
 

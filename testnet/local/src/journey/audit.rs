@@ -1,5 +1,5 @@
 //! A stranger checks log, books, a tab and the coins from a read-only node, and a machine's reading
-//! from a further chain. The twins: one byte was changed; a coin is gone; a node is down.
+//! from a side chain. Failure cases: one byte was changed; a coin is gone; a node is down.
 
 mod readings;
 

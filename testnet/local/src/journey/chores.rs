@@ -1,5 +1,6 @@
 //! A site's chores on two phones, of which one has no network for a while; the reward is on the
-//! tab. The twins: a claim comes too late; a list that is shared no more is gone from the phone.
+//! tab. Failure cases: a claim comes too late; a list that is shared no more is gone from the
+//! phone.
 
 mod around;
 

@@ -1,5 +1,5 @@
 //! A fob is given out, opens a door and pays; it opens with the network down, and after a power
-//! cut. The twins: a blocked fob, a list that is too old, a dead battery clock, a forced door.
+//! cut. Failure cases: a blocked fob, a list that is too old, a dead battery clock, a forced door.
 
 pub(super) mod front;
 mod hours;

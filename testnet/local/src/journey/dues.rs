@@ -1,6 +1,6 @@
 //! Six weeks of a club: its list is imported; an invoice, a reminder, grace, a warning and the
-//! lock; a payment, and the tab is open again. Twins: the price is stale on the day, and nobody is
-//! locked; a sender of mail dies.
+//! lock; a payment, and the tab is open again. Failure cases: the price is stale on the day, and
+//! nobody is locked; a sender of mail dies.
 
 mod biller;
 mod custodians;

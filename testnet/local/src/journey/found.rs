@@ -1,9 +1,9 @@
 //! Four operators found a federation: each on a computer of its own, with keys that nobody
-//! else sees. They swap cards, compare a digest, start, and sell a can. The twins: one clock is
+//! else sees. They swap cards, compare a digest, start, and sell a can. Failure cases: one clock is
 //! an hour off, and one operator gathers by other rules.
 
+mod failures;
 mod papers;
-mod twins;
 
 use std::{path::Path, process::Command, time::Duration};
 

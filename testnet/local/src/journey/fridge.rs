@@ -1,5 +1,5 @@
 //! A club without bitcoin runs a fridge. A member scans, taps, pays from her balance in euros and
-//! undoes it. The twin: the internet is down for an hour, and the power fails meanwhile.
+//! undoes it. Failure case: the internet is down for an hour, and the power fails meanwhile.
 
 use anyhow::{Context, Result, ensure};
 use dctrl_proto::v1::AccountList;

@@ -1,5 +1,5 @@
-//! A member of one federation opens a door and buys at another, and the two settle on the chain. The
-//! twins: her federation falls silent; it ends the contract.
+//! A member of one federation opens a door and buys at another, and the two settle on the chain.
+//! Failure cases: her federation falls silent; it ends the contract.
 
 mod contract;
 

@@ -1,5 +1,5 @@
 //! Somebody touches a product on the machine's screen, pays the QR code and takes the can.
-//! The twins: the motor jams, and the screen gives a claim code; a node lies, and its
+//! Failure cases: the motor jams, and the screen gives a claim code; a node lies, and its
 //! address is never shown.
 
 use std::{fs, time::Duration};

@@ -1,10 +1,10 @@
-//! Somebody pays the machine's QR code from a real Lightning node, and takes the can; a member
-//! tops up, and the operator settles. What goes wrong is in [`twins`], and [`newcomer`] has the same
+//! Somebody pays the machine's QR code from a real Lightning node, and takes the can; a member tops
+//! up, and the operator settles. What goes wrong is in [`failures`], and [`newcomer`] has the same
 //! with an independent wallet.
 
 mod electrum;
+mod failures;
 mod newcomer;
-mod twins;
 
 use std::time::Duration;
 
@@ -42,7 +42,7 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     federation.start().await?;
     story.step("Without a channel there is no invoice, and the operator is told");
     Lightning::allow(federation, 1_000_000).await?;
-    twins::no_invoice(federation, "no channel is open").await?;
+    failures::no_invoice(federation, "no channel is open").await?;
     story.step("The buyer's node opens a channel to the site's");
     lightning.open(federation).await?;
 
@@ -73,14 +73,14 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     ensure!(cans == TIMED + 2, "{cans} pulses");
 
     story.step("The motor jams: the money is back in the wallet");
-    let returned_sats = twins::jam(federation, lightning, &screen).await?;
+    let returned_sats = failures::jam(federation, lightning, &screen).await?;
     screen.close().await?;
     story.step("A code is paid after its purchase was cancelled: the money is back");
-    twins::cancelled(federation, lightning).await?;
+    failures::cancelled(federation, lightning).await?;
     story.step("The site's node dies while the can falls: it claims when it is back");
-    twins::node_dies(federation, lightning, false).await?;
+    failures::node_dies(federation, lightning, false).await?;
     story.step("It stays away for too long: the money is back, and the operators are told");
-    twins::node_dies(federation, lightning, true).await?;
+    failures::node_dies(federation, lightning, true).await?;
 
     story.step("The operator tops up by Lightning, and settles at the desk");
     let admin_browser = studio.browser(PHONE).await?;

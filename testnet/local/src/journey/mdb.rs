@@ -1,5 +1,6 @@
-//! A second-hand vending machine behind a simulated Qibixx adapter. People choose on the machine, or
-//! on the screen, and pay by phone or fob. The twins: a change of mind, coins, and a missing adapter.
+//! A second-hand vending machine behind a simulated Qibixx adapter. People choose on the machine,
+//! or on the screen, and pay by phone or fob. Failure cases: a change of mind, coins, and a missing
+//! adapter.
 
 use std::{fs, os::unix::fs::symlink};
 

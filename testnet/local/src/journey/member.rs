@@ -1,5 +1,5 @@
-//! Somebody accepts an invitation with a phone, buys on the tab, and lets a second browser in. The
-//! twin: the second browser is signed out, and can do nothing any more.
+//! Somebody accepts an invitation with a phone, buys on the tab, and lets a second browser in.
+//! Failure case: the second browser is signed out, and can do nothing any more.
 
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};

@@ -1,5 +1,5 @@
 //! Somebody scans the sticker on the machine, chooses, pays and takes; then once more
-//! without scripts. The twin: the site's node dies during the payment, and the page comes
+//! without scripts. Failure case: the site's node dies during the payment, and the page comes
 //! back from another one.
 
 use anyhow::{Context, Result, ensure};

@@ -1,5 +1,5 @@
-//! A price rule, built from the template in C, is decided on and sells. The twin: its next version
-//! loops, is cut off, and the list price holds. Around it: files, an add-on and the log.
+//! A price rule, built from the template in C, is decided on and sells. Failure case: its next
+//! version loops, is cut off, and the list price holds. Around it: files, an add-on and the log.
 
 mod around;
 

@@ -1,5 +1,5 @@
-//! Somebody takes the pick list of a route, and counts and fills a machine, with a phone. The
-//! twin: there are fewer than expected, which is shrinkage and needs a reason.
+//! Somebody takes the pick list of a route, and counts and fills a machine, with a phone. Failure
+//! case: there are fewer than expected, which is shrinkage and needs a reason.
 
 mod coins;
 

@@ -1,4 +1,4 @@
-//! A contract's shares become a payout, which the command line and Electrum sign. The twin: one
+//! A contract's shares become a payout, which the command line and Electrum sign. Failure case: one
 //! returns a changed PSBT.
 
 use std::path::PathBuf;

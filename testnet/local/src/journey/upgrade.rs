@@ -1,6 +1,6 @@
 //! A federation of the first release is upgraded through each later one to today's programs.
 //! Each time, its nodes are replaced one by one while people buy, and then the new protocol
-//! version is taken up. The twin: one operator is late. That node stops taking part and says
+//! version is taken up. Failure case: one operator is late. That node stops taking part and says
 //! why, the others go on, and with the new program it comes back.
 
 mod shopper;

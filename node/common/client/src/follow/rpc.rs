@@ -240,7 +240,7 @@ impl RpcClient {
         }
     }
 
-    /// Hands in readings for a further chain; whether that node says that they are kept.
+    /// Hands in readings for a side chain; whether that node says that they are kept.
     ///
     /// # Errors
     /// A refusal, or no answer within `timeout`.

@@ -1,4 +1,4 @@
-//! A further chain of two nodes.
+//! A side chain of two nodes.
 
 use anyhow::{Context, Result, ensure};
 use serde_json::Value;

@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 
 use super::{
     electrum::{self, Electrum},
-    twins,
+    failures,
 };
 use crate::{
     ElectrumX, Story,
@@ -71,7 +71,7 @@ pub(super) async fn go(
     set_up(federation, &board, &provider).await?;
 
     story.step("The buyer pays for a can over two hops");
-    twins::restart_agent(federation, &[twins::SENSOR]).await?;
+    failures::restart_agent(federation, &[failures::SENSOR]).await?;
     let (screen, before) = (studio.browser(KIOSK).await?, buyer.sats().await?);
     screen
         .open_until(&federation.screen_url(), "What would you like")
@@ -369,7 +369,7 @@ async fn top_up(federation: &Federation, board: &Browser<'_>, buyer: &Electrum) 
 
 /// Returns what has gone back.
 async fn jam(federation: &mut Federation, buyer: &Electrum, link: &str) -> Result<u64> {
-    twins::restart_agent(federation, &[twins::SENSOR, twins::JAM]).await?;
+    failures::restart_agent(federation, &[failures::SENSOR, failures::JAM]).await?;
     let before = buyer.sats().await?;
     let answer = buyer.ask(json!(["lnurl", link, CAN_SATS])).await?;
     ensure!(

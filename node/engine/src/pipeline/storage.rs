@@ -1,10 +1,10 @@
-//! The store as the pipeline knows it: what fills, and what is durable.
+//! Implements the pipeline's storage traits, `Batch` and `History`, for the store.
 
 use dctrl_ledger::ChangeSet;
 use dctrl_pipeline::{Batch, History, Part};
 use dctrl_store::{Snapshot, StoreError};
 
-/// A batch that fills.
+/// The batch that the pipeline is currently filling.
 pub(crate) struct Filling(pub(super) dctrl_store::Batch);
 
 impl Batch for Filling {
@@ -48,9 +48,9 @@ impl Batch for Filling {
 }
 
 /// The blocks that are durable.
-pub(crate) struct Past<'s>(pub(crate) Snapshot<'s>);
+pub(crate) struct StoredBlocks<'s>(pub(crate) Snapshot<'s>);
 
-impl History for Past<'_> {
+impl History for StoredBlocks<'_> {
     type Error = StoreError;
 
     fn height(&self) -> Result<u64, StoreError> {
