@@ -16,27 +16,26 @@
 //! - A *judge* is the paper's (unique) *famous witness*: a *candidate* (the paper's *witness*, a
 //!   node's first event in a layer) that was elected. The judges decide the order.
 //!
-//! What flows where: bytes → [`message`] (decode), [`Verifier`] → `orphans` (parents
-//! there? else `repair`) → `dag` (insert, ancestry, forks) → `election` (layers,
-//! candidates, judges) → `order` (received rounds, times, blocks) → driver executes →
-//! `finality` (header signatures) → [`Certificate`]. `emit` decides when this
-//! node makes an event of its own.
+//! Data flow: bytes → [`message`] (decode), [`Verifier`] → `orphans` (`repair` fetches missing
+//! parents) → `dag` (insert, ancestry, forks) → `election` (layers, candidates, judges) → `order`
+//! (received rounds, times, blocks) → driver executes → `finality` (header signatures) →
+//! [`Certificate`]. `emit` decides when this node makes an event of its own.
 //!
 //! Invariants
-//! - An own event or block signature is sent only after its record is synced,
-//!   so a restarted node never contradicts itself. After a start it makes no
-//!   event before a quorum has confirmed that its log is not older than that.
+//! - A node sends its own event or block signature only after the record is synced, so a restarted
+//!   node never contradicts itself. After a start it makes no event before a quorum has confirmed
+//!   that its log is not older than that.
 //! - Validity, layers, judges and order are functions of an event's ancestry
 //!   only, never of arrival order or local time.
-//! - No recursion over the graph, and a named bound on all that peers can grow.
+//! - Nothing recurses over the graph, and everything that peers can grow has a named limit.
 //!
-//! - A graph lives for one epoch: a block that changes the members seals it, and
-//!   so does the first one behind a bound of layers or bytes. So memory is
-//!   bounded by the epoch (payload included), and no quorum spans two rosters.
+//! - A graph lives for one epoch: a block that changes the members seals it, and so does the first
+//!   one past a limit on layers or bytes. So memory is bounded by the epoch (payload included), and
+//!   no quorum spans two rosters.
 //!
-//! - A node that was away comes back by one of three ways: events of the same
-//!   epoch, final blocks with their certificates, or the state of a seal that a
-//!   quorum has signed ([`snapshot`]).
+//! - A node that was away catches up in one of three ways: from events of the same epoch, final
+//!   blocks with their certificates, or the state of a seal that a quorum has signed
+//!   ([`snapshot`]).
 //!
 //! - A sole voter may have standbys, one of which can take over ([`recovery`]).
 //!

@@ -1,20 +1,19 @@
-//! Actuate one machine: obey certified orders, report what happened.
+//! Controls one machine: carries out certified orders and reports the results.
 //!
-//! The agent trusts the federation and no single node. It pulses a line at
-//! most once for an order, whatever is killed or cut off at whatever moment,
-//! and says what happened in a receipt that it signs once.
+//! The agent trusts the federation, but no single node. It pulses a line at most once per order,
+//! even across crashes and outages, and reports the result in a receipt that it signs once.
 //!
 //! Where to look
 //! - [`machine`]: the decisions, a pure state machine `step(now, input) -> effects`.
 //! - [`journal`]: what survives a power cut; written and synced before the operation.
 //! - [`actuator`]: the outputs, a closed set: GPIO line, local program, driver, fake.
 //! - [`sensor`]: door, drop and tilt, debounced and numbered.
-//! - [`alarms`]: what their values mean.
+//! - [`alarms`]: turns sensor values into alarms.
 //! - [`door`]: the decisions of a door, also without a network.
 //! - [`reader`]: fobs and keypads, by Wiegand, as a keyboard or on a serial port.
 //! - [`screen`]: what people see and press; it gives no orders to the machine.
-//! - [`stopping`]: the phases of an orderly end, and how a pulse is cut short.
-//! - [`check`]: what the settings do to the goods, in words.
+//! - [`stopping`]: the phases of an orderly shutdown, and how a pulse is cut short.
+//! - [`check`]: describes how the settings affect the goods.
 //! - [`agent`]: the loop that performs effects, with the two threads that talk
 //!   to the federation.
 //!
@@ -22,8 +21,8 @@
 //! dies, but nothing does if the agent or the kernel hangs. The motor must be behind
 //! a hardware one-shot or watchdog relay that bounds its on-time.
 //!
-//! Deliberately absent: any retry of a pulse, and prices, members and payments wherever
-//! goods are moved.
+//! By design, a pulse is never retried, and the code that dispenses goods knows nothing about
+//! prices, members or payments.
 
 pub mod actuator;
 pub mod agent;

@@ -1,21 +1,14 @@
 //! Define the wire messages.
 //!
-//! The `.proto` files under `proto/` are the contract; this crate holds the
-//! generated types ([`v1`]) and the few rules about bytes that every party
-//! shares: which actions there are and what is signed ([`action`], [`claim`]), how topics match
-//! ([`topic`]), which digests a machine's answers, an approval and a block name
-//! ([`order`], [`proposal`], [`receipt`]), what a new key signs ([`member_key`]), how many decimals a currency has
-//! ([`currency`]), by which protocol version a federation works ([`protocol_version`]), how decimal numbers
-//! are read ([`decimal`]), what the roles at a [`site`] permit, when a club's days begin
-//! ([`calendar`]), what an email may say ([`email_template`]), how a [`fob`] proves itself, whom a [`door`]
-//! lists, what the parties of a [`contract`] sign, how a device keeps a list of tasks
-//! ([`task_list`]), how a [`position`] in the log is written, where a [`webhook`] may lead, how a
-//! row's [`proof`] is checked, what a [`partner`] and a [`side`] chain are known by, what an encrypted
-//! [`text`] looks like, and how
-//! messages look in JSON.
+//! The `.proto` files under `proto/` are the contract; this crate holds the generated types
+//! ([`v1`]) and the few rules that all parties share. They cover signing ([`action`], [`claim`],
+//! [`member_key`], [`fob`], [`contract`]), digests and proofs ([`order`], [`proposal`],
+//! [`receipt`], [`proof`]), numbers and dates ([`currency`], [`decimal`], [`calendar`]), [`topic`]
+//! matching, the [`protocol_version`], [`site`] roles, [`door`] access lists, [`email_template`]s,
+//! a device's [`task_list`], log [`position`]s, allowed [`webhook`] URLs, the ids of [`partner`]s
+//! and [`side`] chains, encrypted [`text`], and the JSON form of messages.
 //!
-//! Deliberately absent: any decision. Nothing here verifies a signature or
-//! knows a state.
+//! This crate makes no decisions: it verifies no signatures and holds no state.
 
 pub mod account;
 pub mod action;
@@ -84,7 +77,7 @@ pub mod v1 {
     include!(concat!(env!("OUT_DIR"), "/dctrl.v1.rs"));
 }
 
-/// The encoded `FileDescriptorSet` of all that, with its comments and options.
+/// The encoded `FileDescriptorSet` of the `.proto` files, with their comments and options.
 pub const DESCRIPTORS: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/descriptors.bin"));
 
 mod refusal;

@@ -4,7 +4,7 @@
 //! the caller. So a caller that is slow to listen holds up neither a vend nor
 //! the watch for hangs. Nothing that a driver writes is trusted.
 //!
-//! Deliberately absent: a disk. What must outlive the agent is the caller's.
+//! This crate writes nothing to disk. The caller stores whatever must survive a restart.
 
 mod fault;
 mod log;
@@ -23,10 +23,10 @@ use std::time::{Duration, Instant};
 
 use queues::{Progress, Shared, Vend};
 
-/// How long an order may lie until it is seen.
+/// The longest that a queued order waits before it is noticed.
 const POLL_INTERVAL: Duration = Duration::from_millis(10);
-/// How long a drop waits for the threads. Only a `emit` that blocks, or a
-/// process that the kernel cannot kill, takes longer.
+/// How long a drop waits for the threads. Only an `emit` that blocks, or a process that the kernel
+/// cannot kill, takes longer.
 const STOP_MAX: Duration = Duration::from_millis(1500);
 /// The longest timeout that a frame can carry.
 const VEND_MAX: Duration = Duration::from_millis(u32::MAX as u64);
@@ -34,13 +34,13 @@ const VEND_MAX: Duration = Duration::from_millis(u32::MAX as u64);
 /// A driver's program. It is run without a shell, with an empty environment.
 #[derive(Debug, Clone)]
 pub struct Program {
-    /// What the log calls it.
+    /// The driver's name in the log.
     pub name: String,
     /// The executable file.
     pub path: PathBuf,
     /// Its arguments.
     pub arguments: Vec<String>,
-    /// It hangs if it owes a sign of life for longer.
+    /// The driver counts as hung if a sign of life is outstanding for longer than this.
     pub silence_max: Duration,
 }
 
@@ -53,12 +53,12 @@ pub enum Event {
     /// A coin or note is in the machine for good. It may come while nothing is
     /// due, and while the machine is degraded.
     CashIn {
-        /// Its worth in minor units, not 0.
+        /// The value in minor units. Never 0.
         minor: u32,
     },
-    /// The end of a [`Driver::pay_out`]. There is none if the driver died in it.
+    /// A [`Driver::pay_out`] has finished. Not sent if the driver died during the payout.
     CashOut {
-        /// What was really given, in minor units: no more than was asked.
+        /// The amount paid out, in minor units. Never more than was requested.
         minor: u32,
     },
     /// Somebody wants their money back.
@@ -99,9 +99,9 @@ pub enum Event {
 pub enum Vended {
     /// The goods came out.
     Dispensed,
-    /// Certainly nothing came out, and why.
+    /// It is certain that nothing came out. Holds the reason.
     Failed(String),
-    /// Nobody knows, and why.
+    /// The goods may or may not have come out. Holds the reason.
     Unknown(String),
 }
 
@@ -116,7 +116,7 @@ impl Driver {
     /// own. It may block, and may call this driver.
     ///
     /// # Errors
-    /// If a thread cannot be made. All else is an [`Event::Health`].
+    /// If a thread cannot be spawned. Other failures are reported as [`Event::Health`].
     pub fn start(program: Program, emit: Box<dyn Fn(Event) + Send>) -> std::io::Result<Self> {
         let mut driver = Self {
             shared: Arc::default(),
@@ -133,10 +133,10 @@ impl Driver {
         Ok(driver)
     }
 
-    /// Whether driver and board work now.
+    /// Checks whether the driver and the board are currently working.
     ///
     /// # Errors
-    /// Why not, for people; also before the first result.
+    /// A readable reason if they are not, or if the driver has not reported yet.
     pub fn health(&self) -> Result<(), String> {
         self.shared.lock().health()
     }
@@ -150,8 +150,8 @@ impl Driver {
         queues.due_sent = false;
     }
 
-    /// Gives out cash, at most once, and answers with [`Event::CashOut`]: of 0
-    /// if no driver runs. Does not block.
+    /// Pays out cash at most once, without blocking. [`Event::CashOut`] reports the amount, which
+    /// is 0 if no driver is running.
     pub fn pay_out(&self, minor: u32) {
         self.shared.change(|queues| queues.order_payout(minor));
     }
@@ -164,9 +164,9 @@ impl Driver {
         queues.decline |= queues.connected && queues.vends.is_empty();
     }
 
-    /// Moves the goods at most once, and waits for the result. A driver that
-    /// has none within `timeout` is restarted, so that it does not vend later.
-    /// The driver can extend the wait once, to at most 45 s from the moment it asks.
+    /// Dispenses at most once, and waits for the result. A driver that does not answer within
+    /// `timeout` is restarted, so that it does not vend later. The driver can extend the wait once,
+    /// to at most 45 s from the moment it asks.
     pub fn vend(&self, slot: &str, timeout: Duration) -> Vended {
         if !wire::is_word(slot) {
             return Vended::Failed(format!("{slot:?} is not the name of a slot"));
@@ -209,7 +209,7 @@ impl Drop for Driver {
                 thread::sleep(POLL_INTERVAL);
             }
             if thread.is_finished() {
-                // A panic has been printed if it happened.
+                // If the thread panicked, the panic has already been printed.
                 let _ = thread.join();
             }
         }

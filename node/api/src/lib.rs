@@ -1,14 +1,13 @@
-//! Show state to people and programs: one service, over gRPC, REST, WebSocket and TLS frames.
+//! The node's API: one service, offered over gRPC, REST, WebSocket and TLS frames.
 //!
-//! Every answer about state is read from one store snapshot and names its
-//! height. Nothing here changes state: a signed action is handed to the node
-//! through [`Gateway::submit`], and its fate is read back from the store.
-//! The health service and reflection (v1) are served with it on gRPC; [`rest`] has the same
-//! service over HTTP and JSON, and [`sockets`] over connections that stay open.
+//! Every answer about state is read from one store snapshot and names its height. Nothing here
+//! changes state: a signed action is handed to the node through [`Gateway::submit`], and its result
+//! is read back from the store. The health service and reflection (v1) are served with it on gRPC;
+//! [`rest`] has the same service over HTTP and JSON, and [`sockets`] over connections that stay
+//! open.
 //!
-//! Times are milliseconds since the Unix epoch, amounts satoshi.
-//! Deliberately absent: the pipeline itself (the node hands in closures),
-//! and any decision about who may do or see what, which is the ledger's.
+//! Times are milliseconds since the Unix epoch, and amounts are in satoshi. The node passes in
+//! closures that reach the pipeline, and the ledger decides who may do or see what.
 
 mod acknowledge;
 mod asker;

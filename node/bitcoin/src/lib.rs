@@ -1,15 +1,14 @@
-//! Speak with bitcoin for the federation: watch payments, broadcast payouts.
+//! Connects the federation to bitcoin: watches for payments and broadcasts payouts.
 //!
-//! [`ChainAdaptor`] asks the first healthy one of a node's [`Backends`] (a real
-//! bitcoind, an Electrum or Esplora server, or the simulated chain of [`model`] that [`server`] serves), and a
-//! [`Board`] keeps what is known of each; [`notifier`] follows the bus to learn
-//! which addresses matter and reports what it sees of them as signed actions. What
-//! of that needs no socket is [`sight`], which the simulator drives, too.
+//! [`ChainAdaptor`] asks the first healthy one of a node's [`Backends`] (a real bitcoind, an
+//! Electrum or Esplora server, or the simulated chain of [`model`] that [`server`] serves), and a
+//! [`Board`] tracks the status of each. [`notifier`] follows the bus to learn which addresses
+//! matter and reports payments to them as signed actions. Its logic is in [`sight`], which needs no
+//! socket, so the simulator can run it too.
 //!
-//! [`payout`] broadcasts what copayers have signed, and says what becomes of it.
+//! [`payout`] broadcasts the transactions that copayers have signed, and reports their progress.
 //!
-//! Notifications of the backend are hints; the truth is always asked for. Amounts are
-//! satoshi.
+//! A backend's notifications are only hints, which a query always confirms. Amounts are in satoshi.
 
 mod adaptor;
 mod agreed;

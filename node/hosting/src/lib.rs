@@ -31,36 +31,36 @@ pub use files::{PIECE_BYTES, file_path};
 pub use ticket::Shown;
 use ticket::Tickets;
 
-/// Gets so many bytes with this digest from other nodes, the named one first. Called on a thread of
-/// its own.
+/// Fetches the file with this digest and size from other nodes, trying the named node first. Called
+/// on a dedicated thread.
 pub type Fetch = Arc<dyn Fn(&Digest, u64, &str) -> Option<Vec<u8>> + Send + Sync>;
 
-/// What the node lends.
+/// The dependencies that the node supplies.
 pub struct Parts {
     /// Identifies the caller.
     pub service: Service,
     /// The node's public key.
     pub key: [u8; 32],
-    /// The bytes of files.
+    /// Stores the contents of files.
     pub shelf: Shelf,
-    /// How many of them the node keeps.
+    /// The most bytes of files that the node stores.
     pub shelf_bytes_max: u64,
     /// Whether the disk is down to its reserve.
     pub is_full: Arc<dyn Fn() -> bool + Send + Sync>,
-    /// Those that it lacks.
+    /// Fetches files that this node does not have.
     pub fetch: Fetch,
     /// The add-ons.
     pub runtimes: Runtimes,
 }
 
-/// One node's own things.
+/// The service for this node's files, add-ons and log.
 pub struct Hosting {
-    /// What they are made of.
+    /// The dependencies that the node supplied.
     pub parts: Parts,
     tickets: Tickets,
-    /// An upload holds a whole file in memory.
+    /// Limits concurrent uploads, because each holds a whole file in memory.
     uploads: Arc<Semaphore>,
-    /// By site, so that one cannot take all places.
+    /// One lock per site, so that no site can take all upload permits.
     uploading: std::sync::Mutex<BTreeMap<String, Arc<Mutex<()>>>>,
     fetching: Arc<Mutex<fetch::Failures>>,
     handed_in: log::Allowances,
@@ -68,7 +68,7 @@ pub struct Hosting {
 }
 
 impl Hosting {
-    /// Tickets of an earlier one count no more.
+    /// Creates the service. Tickets issued by an earlier instance are no longer valid.
     #[must_use]
     pub fn new(parts: Parts) -> Arc<Self> {
         Arc::new(Self {
@@ -90,7 +90,7 @@ impl Hosting {
         )
     }
 
-    /// What the roster calls this node now.
+    /// This node's current name in the roster.
     async fn name(&self) -> Result<String, Refusal> {
         let (key, otherwise) = (
             self.parts.key,

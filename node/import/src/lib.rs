@@ -34,21 +34,21 @@ pub use words::folded;
 /// The largest file that is read: many years of a large club's statements.
 pub const BYTES_MAX: usize = 32 << 20;
 
-/// What a file cannot say by itself.
+/// Information for reading a file that the file itself does not contain.
 #[derive(Clone, Debug)]
 pub struct Options {
     /// Decides the century of a year with two digits.
     pub today: jiff::civil::Date,
     /// How to read 01/02/2027. Without it, the other dates of the file decide.
     pub dates: Option<DateOrder>,
-    /// Pairs of field and header, which go before guessing. An empty header leaves the field out.
+    /// Pairs of field and header, which override the guesses. An empty header leaves the field out.
     pub columns: Vec<(String, String)>,
 }
 
 /// How one column of a file was read.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Reading {
-    /// As the file has it.
+    /// The header as written in the file.
     pub header: String,
     /// The field that it holds, as [`Options::columns`] names it. `None` if it was not read.
     pub field: Option<&'static str>,

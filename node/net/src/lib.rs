@@ -1,12 +1,11 @@
 //! The node's transport: gossip and the pub/sub bus over ZeroMQ with CURVE, and TLS links in
 //! addition to it.
 //!
-//! Three services, each started from a plain config, and each frees its ports
-//! when it stops:
+//! There are three services. Each starts from a plain config and frees its ports when it stops:
 //!
 //! - [`zap`] decides which CURVE keys may connect at all, on a thread of its own;
-//! - [`gossip`] carries consensus messages between the nodes, on the thread of
-//!   whoever polls it, with one of its own for handshakes;
+//! - [`gossip`] carries consensus messages between the nodes, on the polling thread, with a
+//!   separate thread for handshakes;
 //! - [`bus`] fans certified frames out and answers requests at the RPC socket, on
 //!   threads of its own.
 //!
@@ -16,10 +15,9 @@
 //! what cannot be used is counted by reason and dropped. Units are bytes and
 //! milliseconds.
 //!
-//! Deliberately absent: meaning. Nothing here decodes a consensus message or a
-//! bus frame, knows a height, or retries: consensus and subscribers notice a
-//! loss themselves and ask again. One limit is libzmq's own and not ours to
-//! set: an authenticated peer may send a message of very many parts.
+//! Payloads are opaque. Nothing here decodes a consensus message or a bus frame, knows a height, or
+//! retries: consensus and subscribers notice a loss themselves and ask again. libzmq leaves one
+//! thing that we cannot limit: an authenticated peer may send a message of very many parts.
 
 pub mod bus;
 mod crowd;

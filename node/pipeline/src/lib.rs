@@ -1,21 +1,17 @@
-//! Order, execute and keep: what one node does, over any clock, network and
-//! disk.
+//! Orders, executes and stores a node's blocks, over any clock, network and disk.
 //!
-//! [`Pipeline`] owns the consensus core. It performs what the core asks for,
-//! executes ordered blocks, and collects everything that follows in one batch.
-//! One sync serves everything that waits, and nothing waits for a disk but what
-//! must. Only after its batch is durable may the world know of something: own
-//! events and block signatures are released, and the application is notified.
+//! [`Pipeline`] owns the consensus core. It performs what the core asks for, executes ordered
+//! blocks, and collects the resulting writes in one batch. One sync covers all pending writes, and
+//! only work that needs durability waits for it. The node releases its own events and block
+//! signatures, and notifies the application, only after their batch is durable.
 //!
-//! What flows where: an input → [`Pipeline::step`] → outputs →
-//! [`Pipeline::settle`], which performs them (`perform`, `execute`), sends what
-//! is to be sent (`outgoing`), and hands the batch to the disk when it is due
-//! (`pending`).
+//! Data flow: an input → [`Pipeline::step`] → outputs → [`Pipeline::settle`], which performs them
+//! (`perform`, `execute`), sends messages (`outgoing`), and hands the batch to the disk when it is
+//! due (`pending`).
 //!
-//! What is around it are the small traits of `surroundings`. There are two of
-//! each: those of a node, with threads and sockets, and those of the simulator,
-//! which so drives the code that nodes run. What the ordered bytes mean is the
-//! business of an [`Application`].
+//! The pipeline reaches its environment through the small traits in `surroundings`. The node
+//! implements them with threads and sockets. The simulator implements them too, so it tests the
+//! code that real nodes run. An [`Application`] interprets the ordered bytes.
 //!
 //! Deliberately absent: threads, sockets, files, clocks, and any inspection of what
 //! peers sent before the core sees it.
@@ -46,7 +42,7 @@ pub use pipeline::{Pipeline, Rules};
 pub use restore::{Restored, restore};
 pub use surroundings::{Archive, Batch, Clock, Disk, Network, Part, Question, Surroundings, Watch};
 
-/// f+1 nodes signed another block than this one computed.
+/// f+1 nodes signed a block that differs from the one this node computed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error(
     "this node's block {index} differs from the one that at least one honest node signed; \

@@ -1,4 +1,4 @@
-//! Keep everything on disk.
+//! Stores a node's consensus records, blocks and state on disk.
 //!
 //! A journal holds the consensus records and the blocks; one RocksDB holds
 //! headers, outputs and certificates, the ledger's state, and the cursors of
@@ -8,11 +8,10 @@
 //! nothing; RocksDB needs no log of its own. A [`Snapshot`] reads all of it
 //! at one height.
 //!
-//! Invariants. Record numbers, executed heights and certificates have no gaps:
-//! a batch that would make one is refused whole. What `commit` returned `Ok`
-//! for survives a power cut. After a failed write nothing is accepted until
-//! the folder is opened anew. A torn last write is normal after a power cut
-//! and is dropped; damage before it refuses to open.
+//! Invariants. Record numbers, executed heights and certificates have no gaps: a batch that would
+//! make one is refused whole. What `commit` returned `Ok` for survives a power cut. After a failed
+//! write nothing is accepted until the folder is reopened. A torn last write is normal after a
+//! power cut and is dropped; earlier damage prevents the store from opening.
 //!
 //! Integrity of single values rests on RocksDB: every block of a file and every
 //! entry of the write-ahead log has a checksum, which is verified on each
@@ -20,19 +19,17 @@
 //! this crate: headers name each other, certificates sign them, and the state
 //! digest covers the state.
 //!
-//! The state of a seal can be kept aside for peers ([`Store::checkpoint`]) and
-//! that of a peer taken over ([`Store::install`]).
+//! [`Store::checkpoint`] keeps the state at the end of an epoch for peers to fetch, and
+//! [`Store::install`] installs a state fetched from a peer.
 //!
-//! An open store can be held still for a backup ([`Store::hold`]).
+//! An open store can be paused for a backup ([`Store::hold`]).
 //!
-//! A closed store can be checked as a whole ([`check`]), and set aside if
-//! it is damaged ([`set_aside`]). An open one is read through a little at a time
-//! ([`Scrub`]).
+//! A closed store can be checked as a whole ([`check`]), and set aside if it is damaged
+//! ([`set_aside`]). An open one is checked incrementally ([`Scrub`]).
 //!
-//! Deliberately absent: knowledge of what the bytes mean, except the topic of
-//! an output and, in [`check`], what proves a block; any decision about what may
-//! be pruned; and any mending. A node whose disk is damaged is rebuilt from its
-//! peers.
+//! The store does not interpret the bytes, except for an output's topic and, in [`check`], a
+//! block's proof. It does not decide what may be pruned, and repairs nothing: a node with a damaged
+//! disk is rebuilt from its peers.
 
 mod aside;
 mod batch;

@@ -1,13 +1,13 @@
-//! Keep secrets sealed, and open sessions for who knows a password.
+//! Keeps secrets encrypted, and opens sessions for people who sign in with a password.
 //!
-//! A [`Vault`] is one file under AES-256-GCM and an audit log next to it. It holds secrets by
-//! path, the leases by which programs read them, the keys to personal data, and the accounts of
-//! members who sign in at this node ([`sign_in`]). Nothing is answered before the log has it on
-//! disk. One thread touches all of that, and the others ask its [`VaultHandle`].
+//! A [`Vault`] is one file under AES-256-GCM and an audit log next to it. It holds secrets by path,
+//! the leases by which programs read them, the keys to personal data, and the accounts of members
+//! who sign in at this node ([`sign_in`]). A request is answered only after its audit entry is on
+//! disk. One thread owns the vault, and other threads use a [`VaultHandle`].
 //!
-//! Times are seconds since the Unix epoch, and an argument.
+//! Times are in seconds since the Unix epoch, and the caller passes them in.
 //!
-//! Deliberately absent: any right. A password opens a key whose limits the ledger enforces.
+//! The vault grants no permissions. A password unlocks a key, whose limits the ledger enforces.
 
 mod audit;
 mod cipher;

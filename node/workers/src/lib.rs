@@ -27,5 +27,5 @@ mod start;
 pub use crash::CRASH_POINTS;
 pub use start::StartError;
 
-/// How long an email or a webhook event that is on its way may delay a stop, to be reported.
+/// How long shutdown waits for an email or webhook in flight, so that its result is reported.
 const STOP_GRACE: std::time::Duration = std::time::Duration::from_secs(2);

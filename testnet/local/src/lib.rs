@@ -1,17 +1,15 @@
 //! Drive real processes, a real bitcoind and faults.
 //!
-//! One harness serves `cargo xtask demo`, the benchmarks in `benches` and the
-//! system tests: a [`Federation`] is made with `dctrl testnet init`, its nodes,
-//! chain and agent are processes of ours, and everything is asked through the
-//! entry points that the outside has: gRPC, the `dctrl` command line, and the pin
-//! trace of the agent.
+//! One harness serves `cargo xtask demo`, the benchmarks in `benches` and the system tests: a
+//! [`Federation`] is made with `dctrl testnet init`, its nodes, chain and agent are child
+//! processes, and tests use only the public entry points: gRPC, the `dctrl` command line, and the
+//! pin trace of the agent.
 //!
 //! Invariants: every wait has a deadline; every process is stopped by its own
 //! id, at the latest when its owner is dropped; ports are free ones, so that
 //! several federations can run side by side.
 //!
-//! Deliberately absent: any crate of the node. What is driven here is what is
-//! shipped.
+//! The harness links none of the node's crates, so that it tests the programs as shipped.
 
 #![cfg_attr(
     not(feature = "scenarios"),

@@ -1,13 +1,12 @@
 //! A model of the layered election, for a checker to explore.
 //!
-//! Three views of the same rules. [`votes`] forgets the graph and is explored
-//! exhaustively, for any number of voting steps. [`layers`] enumerates graphs
-//! of four creators, one of them a liar, up to equal futures ([`key`]).
-//! [`random`] samples graphs far larger than that. The rules themselves are
-//! written in [`graph`] and [`election`] as the design defines them, with every
-//! threshold a parameter ([`rules`]), so that errors can be planted.
+//! There are three views of the same rules. [`votes`] ignores the graph and is explored
+//! exhaustively, for any number of voting steps. [`layers`] enumerates graphs of four creators, one
+//! of them Byzantine, up to equal futures ([`key`]). [`random`] samples graphs far larger than
+//! that. The rules themselves are written in [`graph`] and [`election`] as the design defines them,
+//! with every threshold a parameter ([`rules`]), so that errors can be planted.
 //!
-//! What is claimed and what is not is in `docs/contributors/model-checking.md`.
+//! `docs/contributors/model-checking.md` explains what the model does and does not show.
 //!
 //! Deliberately absent: the order of events, blocks, payloads, signatures,
 //! time, and everything about when a node makes an event.

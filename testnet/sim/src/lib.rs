@@ -1,20 +1,17 @@
 //! Simulate a whole federation deterministically.
 //!
-//! The pipelines of real nodes run in virtual time over a network that loses,
-//! doubles, replays, delays, clogs and cuts, on disks that forget what was not
-//! synced, with clocks that are years off, among nodes that lie. A seed decides
-//! everything, so a failing seed is a bug report.
+//! The pipelines of real nodes run in virtual time over a network that loses, duplicates, replays,
+//! delays, congests and partitions, on disks that forget what was not synced, with clocks that are
+//! years off, among nodes that lie. A seed decides everything, so a failing seed is a bug report.
 //!
-//! What flows where: `scenario` (all that a seed stands for) → `world` (time and
-//! happenings) → `process` (a node's pipeline, and what is around it) and `actors`
-//! (the liars, with a bare core in `engine`) → `checks` (what must hold) →
-//! [`Report`] → [`Campaign`].
+//! Data flow: `scenario` (generated from the seed) → `world` (time and events) → `process` (a
+//! node's pipeline and its environment) and `actors` (the liars, with a bare core in `engine`) →
+//! `checks` (what must hold) → [`Report`] → [`Campaign`].
 //!
-//! There are several worlds. The smallest one replaces the ledger by a hash and has
-//! all lies that can be told within consensus; [`full`] has the real ledger,
-//! machines with their agents, a chain and people; [`payouts`] has the ledger
-//! without consensus, and all that can happen to money on its way out; [`insiders`]
-//! has the ledger with a dishonest operator and a dishonest member.
+//! There are several worlds. The smallest one replaces the ledger by a hash and covers Byzantine
+//! behaviour in consensus; [`full`] has the real ledger, machines with their agents, a chain and
+//! people; [`payouts`] has the ledger without consensus, and everything that can happen to a
+//! payout; [`insiders`] has the ledger with a dishonest operator and a dishonest member.
 //!
 //! Absent: real sockets and disks. Signatures are real in a few runs only; in
 //! the others messages are taken as verified, and liars keep to their own keys.

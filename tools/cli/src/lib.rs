@@ -1,13 +1,11 @@
 //! The command line of operators, copayers and members.
 //!
-//! Every query asks the configured nodes in order until one answers, and says
-//! which. What a node calls final is checked against the genesis file's
-//! roster. Results go to standard output, for people or as one JSON object a
-//! line; everything else goes to standard error.
+//! Every query asks the configured nodes in order until one answers, and names that node. A claim
+//! of finality is checked against the genesis file's roster. Results go to standard output, as text
+//! or as one JSON object per line; everything else goes to standard error.
 //!
-//! Amounts are satoshi, times ISO 8601 in UTC.
-//! Deliberately absent: state of its own, and any decision of the ledger but
-//! whether a new genesis is sound.
+//! Amounts are in satoshi, and times are ISO 8601 in UTC. The command line keeps no state. It
+//! leaves all decisions to the nodes, except for validating a new genesis.
 
 // First, so that its macros apply to all other modules.
 #[macro_use]
@@ -59,7 +57,7 @@ use output::Output;
 /// Runs one command line.
 ///
 /// # Errors
-/// Why it did not do what it was asked.
+/// If the command fails.
 pub async fn run(cli: Cli) -> Result<(), Failure> {
     let global = cli.global;
     let asked = match cli.command {

@@ -1,10 +1,9 @@
 //! Build the libzmq that the crate `zmq` links, with CURVE.
 //!
-//! `zmq-sys` compiles libzmq by the crate `zeromq-src`, without libsodium and thus
-//! without CURVE. The workspace puts this crate in its place. It compiles a later
-//! libzmq, by the later `zeromq-src`, with the libsodium of the system: 4.3.4, which
-//! Debian 12 has, uses memory that it has freed where a subscriber of an XPUB in manual
-//! mode leaves early.
+//! `zmq-sys` compiles libzmq with the crate `zeromq-src`, without libsodium and thus without CURVE.
+//! The workspace puts this crate in its place. It compiles a newer libzmq, using a newer
+//! `zeromq-src`, with the libsodium of the system: 4.3.4, which Debian 12 has, has a use-after-free
+//! when a subscriber of an XPUB in manual mode leaves early.
 
 use std::{env, fs, os::unix::fs::PermissionsExt, path::PathBuf};
 
@@ -63,13 +62,13 @@ fn wrap_compiler() -> Option<()> {
 pub struct Build;
 
 impl Build {
-    /// Nothing is chosen yet.
+    /// Creates a builder.
     #[must_use]
     pub fn new() -> Self {
         Self
     }
 
-    /// Changes nothing: libsodium is always that of the system.
+    /// Does nothing, because the system's libsodium is always used.
     pub fn with_libsodium(&mut self, _: Option<()>) -> &mut Self {
         self
     }
@@ -91,7 +90,7 @@ impl Build {
                 flags.push_str(&format!(" -D{name}=1"));
             }
         }
-        // Assertions name their file, but not in whose folder it was compiled.
+        // Keep the build folder out of the file names in assertions.
         let cargo =
             env::var("CARGO_HOME").or_else(|_| env::var("HOME").map(|home| home + "/.cargo"));
         if let Ok(folder) = cargo {

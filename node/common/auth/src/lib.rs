@@ -1,17 +1,15 @@
-//! Decide who holds which right.
+//! Stores keys, and creates and verifies tokens and signed messages.
 //!
-//! This crate holds the keys of one party ([`Identity`]): an Ed25519 seed
-//! that signs actions, events and blocks, and a CurveZMQ secret that opens the
-//! wire. By [`token`]s the holder of a key shows who asks, and by a [`key_code`] people say which
-//! key they mean. Nodes, agents and tools all keep theirs in the same kind of file
-//! ([`key_file`]). What a key may do is decided by the ledger, never here.
+//! This crate holds the keys of one party ([`Identity`]): an Ed25519 seed that signs actions,
+//! events and blocks, and a CurveZMQ secret for connections. A [`token`] authenticates a request,
+//! and a [`key_code`] lets people identify a key. Nodes, agents and tools all keep their keys in
+//! the same kind of file ([`key_file`]). What a key may do is decided by the ledger, never here.
 //!
-//! [`scopes`] narrow a token, [`proxy`] binds one to each message, and [`seen`] knows what has
-//! come before. An [`invitation`] is a key that follows from a code. Personal data is [`sealed`].
+//! [`scopes`] restrict a token, [`proxy`] binds one to each message, and [`seen`] detects replays.
+//! An [`invitation`] is a key derived from a code. [`sealed`] encrypts personal data.
 //!
-//! Deliberately absent: verification of action signatures (the ledger does it
-//! under ZIP-215 rules, so that every node has one verdict), and any secret in
-//! a `Debug` text.
+//! Action signatures are verified by the ledger, under ZIP-215 rules so that all nodes agree.
+//! `Debug` output never contains a secret.
 
 mod identity;
 pub mod invitation;

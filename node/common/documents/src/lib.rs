@@ -79,7 +79,7 @@ impl From<ClubReply> for Issuer {
     }
 }
 
-/// A tax rate for people, such as `7.7`.
+/// Formats a tax rate for display, such as `7.7`.
 #[must_use]
 pub fn percent(basis_points: u32) -> String {
     let text = dctrl_ui::format::number::decimal(basis_points.into(), 2);
@@ -95,7 +95,7 @@ pub fn percent(basis_points: u32) -> String {
 /// Reads a typed tax rate, such as `19`, `7,7` or `5.5 %`, in hundredths of a percent.
 ///
 /// # Errors
-/// Says how to write one.
+/// If the text is not a valid rate. The message explains the format.
 pub fn parse_percent(typed: &str) -> Result<u32, String> {
     let typed = typed.trim().trim_end_matches('%').trim();
     let (whole, part) = typed.split_once(['.', ',']).unwrap_or((typed, ""));

@@ -1,15 +1,15 @@
-//! Serve HTTP to strangers within limits, and configure outgoing requests.
+//! Serves public HTTP within limits, and configures outgoing requests.
 //!
-//! Whoever brings routes gets a server that no single client can hold up: a time for
-//! each part of a request ([`limits`]), as much for one address as for another
-//! ([`rate`], [`capacity`]), and TLS wherever somebody could listen ([`tls`]). What is
-//! refused is a problem after RFC 9457 ([`problem`]); pages hear of changes by [`live`].
-//! Other protocols get the same by [`serve_streams`], by [`mutual`] TLS, or an [`Entrance`] alone.
+//! The caller supplies the routes and gets a server that no single client can block. Each part of a
+//! request has a timeout ([`limits`]), all addresses get the same allowance ([`rate`],
+//! [`capacity`]), and [`tls`] is required except on loopback. Refusals follow RFC 9457
+//! ([`problem`]), and [`live`] notifies pages of changes. Other protocols get the same protection
+//! from [`serve_streams`], [`mutual`] TLS, or a bare [`Entrance`].
 //!
 //! Requests to other servers are configured by [`outgoing`]; [`pinned`] trusts a server's own
 //! certificate.
 //!
-//! Deliberately absent: routes.
+//! This crate defines no routes of its own.
 
 mod capacity;
 mod certificates;
@@ -47,7 +47,7 @@ use limits::Timeouts;
 pub use rate::Rates;
 pub use streams::{Stream, serve_streams};
 
-/// Where a server listens, and as whom.
+/// A server's listening address and TLS certificate.
 #[derive(Clone, Debug)]
 pub struct Endpoint {
     /// Port 0 takes any free one.
@@ -58,7 +58,7 @@ pub struct Endpoint {
 }
 
 impl Endpoint {
-    /// Checks all but the address.
+    /// Checks the TLS settings without binding the address.
     ///
     /// # Errors
     /// TLS is missing where it is needed, or its files cannot be used.
@@ -93,15 +93,15 @@ fn bind(listen: SocketAddr, tls: Option<TlsAcceptor>) -> Result<Opened, HttpErro
 /// Why a server could not be opened, or ended early.
 #[derive(Debug, Error)]
 pub enum HttpError {
-    /// Addresses to pay to would cross the network in clear, for anybody to exchange.
+    /// TLS is missing on a non-loopback address, so an attacker could replace payment addresses.
     #[error("{0} is not a loopback address, so it needs TLS: set a certificate and a key")]
     PlainOutside(SocketAddr),
-    /// The address is taken or not ours.
+    /// The address is in use, or does not belong to this host.
     #[error("cannot listen on {listen}")]
     Bind {
         /// The address asked for.
         listen: SocketAddr,
-        /// What the system said.
+        /// The operating system's error.
         source: io::Error,
     },
     /// A TLS file cannot be read, or holds no certificate or key.
@@ -112,7 +112,7 @@ pub enum HttpError {
         /// What is wrong with it.
         problem: String,
     },
-    /// Certificate and key do not fit each other.
+    /// The certificate does not match the key.
     #[error("the TLS certificate or key is not valid")]
     Tls(#[source] rustls::Error),
     /// The server's task panicked or was aborted.
@@ -134,7 +134,7 @@ impl Http {
         self.address
     }
 
-    /// Waits until the server has ended after its shutdown future did.
+    /// Waits for the server to stop, which it does after its shutdown future completes.
     ///
     /// # Errors
     /// If its task panicked.
@@ -143,8 +143,8 @@ impl Http {
     }
 }
 
-/// Serves these routes until `shutdown` ends. Answers that never end by themselves have to
-/// end then, too.
+/// Serves these routes until `shutdown` completes. The caller must also end any endless responses
+/// at that point.
 ///
 /// # Errors
 /// [`HttpError`], for everything that can be wrong before the first request.
@@ -156,7 +156,7 @@ pub async fn serve(
     serve_with(endpoint, routes, limits::TIMEOUTS, shutdown).await
 }
 
-/// The same over TLS with a certificate that may change.
+/// Serves these routes over TLS, with a certificate that can be replaced while running.
 ///
 /// # Errors
 /// As [`serve`].
@@ -234,13 +234,13 @@ async fn accept(
     let _ = timeout(limits::SHUTDOWN_GRACE, closing.closed()).await;
 }
 
-/// Comes with each request. The shutdown waits a while for who keeps it.
+/// A guard attached to each request. Shutdown waits a limited time for it to be dropped.
 #[derive(Clone)]
 pub struct Awaited {
     _watcher: Watcher,
 }
 
-/// Changes at the shutdown, which waits for all that hold one.
+/// Signals the shutdown, which then waits until all watchers are dropped.
 type Watcher = watch::Receiver<()>;
 
 impl ServerState {

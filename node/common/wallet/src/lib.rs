@@ -1,13 +1,12 @@
 //! Build, check and finish the transactions of the federation's wallet.
 //!
-//! The wallet is `wsh(sortedmulti(m, …))` over the copayers' extended public
-//! keys (BIP-380, BIP-383, BIP-48, BIP-67). From the same coins and terms
-//! [`plan`] makes the same PSBT (BIP-174) on every machine, byte for byte;
-//! [`Wallet::for_signers`] and [`add_previous`] add what signers want to it,
-//! [`take_signatures`] takes the signatures out of what they gave back, nodes
-//! take them by [`check_returned`], and [`finish`] makes the transaction of them.
-//! [`read_psbt`] also understands version 2 (BIP-370). Nodes use this to order
-//! payouts, copayers to check them without trusting a node.
+//! The wallet is `wsh(sortedmulti(m, …))` over the copayers' extended public keys (BIP-380,
+//! BIP-383, BIP-48, BIP-67). From the same coins and terms [`plan`] makes the same PSBT (BIP-174)
+//! on every machine, byte for byte; [`Wallet::for_signers`] and [`add_previous`] add the data that
+//! signers need, [`take_signatures`] extracts the signatures from a signer's PSBT, nodes verify
+//! them with [`check_returned`], and [`finish`] builds the final transaction. [`read_psbt`] also
+//! understands version 2 (BIP-370). Nodes use this to order payouts, copayers to check them without
+//! trusting a node.
 //!
 //! Amounts are in satoshi, fee rates in satoshi for 1000 virtual bytes; all
 //! arithmetic is on integers and checked.
@@ -55,11 +54,11 @@ use bitcoin::OutPoint;
 /// An unspent output of the wallet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Coin {
-    /// Where it is.
+    /// The transaction id and output number.
     pub outpoint: OutPoint,
-    /// What it is worth.
+    /// The value in satoshi.
     pub sats: u64,
-    /// Of payments or of change.
+    /// Whether the address is a payment address or a change address.
     pub chain: Chain,
     /// Index of its address.
     pub index: u32,

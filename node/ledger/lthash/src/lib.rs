@@ -24,7 +24,7 @@ const LANES: usize = 1024;
 pub struct Accumulator([u16; LANES]);
 
 impl Accumulator {
-    /// Of a state without entries.
+    /// The accumulator of an empty state.
     pub const EMPTY: Self = Self([0; LANES]);
 
     /// Reads what [`Self::to_bytes`] wrote. Returns nothing if the length is wrong.
@@ -78,7 +78,7 @@ fn expand(key: &[u8], value: &[u8]) -> [[u8; 2]; LANES] {
 fn derive(parts: &[&[u8]], bytes: &mut [u8]) {
     static KEY: LazyLock<ContextKey> =
         LazyLock::new(|| hash_derive_key_context("dctrl 2026 state entry"));
-    // With AVX-512 the crate is faster.
+    // With AVX-512, the `blake3` crate is faster than `wide`.
     #[cfg(target_arch = "x86_64")]
     if !std::arch::is_x86_feature_detected!("avx512vl") && wide::derive(&KEY, parts, bytes) {
         return;

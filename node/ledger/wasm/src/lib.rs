@@ -1,10 +1,10 @@
-//! Run members' WebAssembly with fuel and without any power.
+//! Runs members' WebAssembly in a sandbox, with a fuel limit.
 //!
-//! The same module and the same [`World`] give the same outcome on every node. Each run has a
-//! fresh instance, so that nothing is left of the one before.
+//! The same module and the same [`World`] give the same outcome on every node. Each run has a fresh
+//! instance, so that nothing carries over from the previous run.
 //!
-//! Deliberately absent: floats, clocks, randomness, and the interpreter's own words, which would
-//! stand in the ledger.
+//! Floats, clocks and randomness are not available. The interpreter's own error messages are never
+//! returned, because they would end up in the ledger.
 
 mod fault;
 mod host;
