@@ -26,8 +26,8 @@ pub struct Origin {
     pub time: Timestamp,
 }
 
-/// The transactions of one event of a block: they stand at the end of its
-/// record, each behind its length as u32, big-endian.
+/// The transactions of one event of a block: they are stored at the end of its record, each
+/// prefixed with its length as u32, big-endian.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Piece {
     /// The event's [`Record::number`](crate::Record::number).
@@ -49,8 +49,8 @@ pub struct Block {
     pub time: Timestamp,
     /// At least one, in the final order.
     pub transactions: Vec<Transaction>,
-    /// Where the transactions stand in the log, in their order. Empty in a
-    /// block that was fetched.
+    /// Where the transactions are stored in the log, in their order. Empty in a block that was
+    /// fetched.
     pub pieces: Vec<Piece>,
     /// The Merkle root of the transactions' bytes.
     pub payload_root: Digest,
@@ -60,8 +60,8 @@ pub struct Block {
 }
 
 impl Block {
-    /// The header that says what executing this block led to. `previous` is
-    /// the hash of the header before, [`Digest::ZERO`] for the first block.
+    /// Builds the header from the outcome of executing this block. `previous` is the hash of the
+    /// header before, [`Digest::ZERO`] for the first block.
     #[must_use]
     pub fn header(
         &self,

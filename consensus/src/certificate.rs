@@ -45,7 +45,7 @@ pub struct BlockHeader {
     pub payload_root: Digest,
     /// The digest of the state after the block.
     pub state_digest: Digest,
-    /// The Merkle root of what execution put out.
+    /// The Merkle root of the block's outputs.
     pub outputs_root: Digest,
     /// The hash of the roster that signs.
     pub roster: Digest,
@@ -55,7 +55,7 @@ pub struct BlockHeader {
 }
 
 impl BlockHeader {
-    /// The one encoding: the fields in order, [`HEADER_BYTES`] bytes.
+    /// The canonical encoding: the fields in order, [`HEADER_BYTES`] bytes.
     #[must_use]
     pub fn encode(&self) -> Vec<u8> {
         let mut out = Writer::with_capacity(HEADER_BYTES);
@@ -169,16 +169,16 @@ pub enum CertificateError {
     /// A signer is not in the roster.
     #[error("signer {0} is not in the roster")]
     Stranger(NodeIndex),
-    /// A signature does not hold.
+    /// A signature is invalid.
     #[error("the signature of {0} does not hold")]
     Signature(NodeIndex),
-    /// Whoever takes over is no standby of this roster, or has not signed.
+    /// The node that takes over is not a standby of this roster, or has not signed.
     #[error("no standby of the roster has signed this takeover")]
     Standby,
 }
 
 impl Certificate {
-    /// The one encoding: header, count, then signer and signature each.
+    /// The canonical encoding: header, count, then signer and signature each.
     #[must_use]
     pub fn encode(&self) -> Vec<u8> {
         let mut out = Writer::with_capacity(HEADER_BYTES + 4 + self.signatures.len() * 66);
@@ -228,15 +228,15 @@ impl Certificate {
     /// Checks that a quorum of distinct members of this roster signed.
     ///
     /// # Errors
-    /// The first reason why it proves nothing; one bad signature voids it all.
+    /// The first check that fails. A single bad signature invalidates the certificate.
     pub fn verify(&self, roster: &Roster, cluster: &ClusterId) -> Result<(), CertificateError> {
         self.verify_by(Scheme::Ed25519, roster, cluster)
     }
 
-    /// The same in a federation that signs by this scheme.
+    /// Like `verify`, for a federation that uses this signature scheme.
     ///
     /// # Errors
-    /// The first reason why it proves nothing; one bad signature voids it all.
+    /// The first check that fails. A single bad signature invalidates the certificate.
     pub fn verify_by(
         &self,
         scheme: Scheme,
@@ -246,8 +246,7 @@ impl Certificate {
         self.verify_pinned(scheme, roster, cluster, &[])
     }
 
-    /// The same for a reader whose operator has `pinned` the hashes of some headers, which then
-    /// need no quorum.
+    /// Like `verify_by`, but a header whose hash the operator has `pinned` needs no quorum.
     ///
     /// # Errors
     /// As [`Certificate::verify_by`].

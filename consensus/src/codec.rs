@@ -14,7 +14,7 @@ pub enum DecodeError {
     /// The bytes end in the middle of a value.
     #[error("the bytes end too early")]
     Short,
-    /// Bytes are left over behind the value.
+    /// Bytes are left over after the value.
     #[error("{0} bytes are left over behind the value")]
     Trailing(usize),
     /// The format version is not known here.

@@ -15,8 +15,8 @@ use crate::id::{Digest, PublicKey, Signature};
 
 pub use batch::{Check, EQUATION_SIGNATURES_MAX, PreparedKey, all_hold, verify_batch};
 
-/// SHA-256 over a domain and the parts behind it. Each caller's parts have
-/// fixed lengths or carry their own, so that no two inputs join to one string.
+/// SHA-256 over a domain followed by the parts. Each caller's parts have fixed lengths or carry
+/// their own, so that no two inputs join to one string.
 #[must_use]
 pub fn sha256(domain: &[u8], parts: &[&[u8]]) -> Digest {
     let mut context = Context::new(&SHA256);
@@ -41,8 +41,7 @@ pub(crate) fn sha256_each<'m, const N: usize>(
     messages.by_ref().map(|parts| sha256(&[], &parts)).collect()
 }
 
-/// Whoever holds this node's key. Two implementations exist: the real one and
-/// the simulator's.
+/// Signs with this node's key. Two implementations exist: the real one and the simulator's.
 pub trait Signer: Send {
     /// The key that others verify with.
     fn public_key(&self) -> PublicKey;

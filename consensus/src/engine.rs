@@ -1,8 +1,8 @@
 //! Graph, election and order of one epoch, driven together.
 //!
-//! This is all that decides: what else the core does (waiting for parents,
-//! asking peers, signing blocks) changes no decision. It is a function of the
-//! events inserted, whatever their order.
+//! All ordering decisions are made here. Whatever else the core does (waiting for parents, asking
+//! peers, signing blocks) changes no decision. It is a function of the events inserted, whatever
+//! their order.
 
 use crate::block::Block;
 use crate::dag::{Dag, Slot};
@@ -15,8 +15,8 @@ use crate::order::{Floor, Order, Ordered};
 use crate::ordering::Ordering;
 use crate::weights::Weights;
 
-/// One graph and all that follows from it: for tools and measurements. A node
-/// runs a [`Core`](crate::Core).
+/// One graph with its election and order, for tools and measurements. A node runs a
+/// [`Core`](crate::Core).
 #[derive(Debug)]
 pub struct Engine {
     pub(crate) dag: Dag,
@@ -101,7 +101,7 @@ impl Engine {
     /// decides.
     ///
     /// # Errors
-    /// Why the event is not taken.
+    /// If the event is refused.
     pub fn feed(&mut self, event: Event) -> Result<Progress, RefusalReason> {
         let (_, done) = self.insert(event)?;
         let blocks = done.iter().filter_map(|decided| decided.block.as_ref());

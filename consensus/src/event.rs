@@ -70,7 +70,7 @@ pub enum EventProblem {
     /// Its creator or a parent's creator is not in the roster.
     #[error("node {0} is not in the roster")]
     Stranger(NodeIndex),
-    /// Its signature does not hold.
+    /// Its signature is invalid.
     #[error("the signature of {0} does not hold")]
     Signature(NodeIndex),
 }
@@ -306,15 +306,15 @@ impl Event {
     /// Checks that a member of this federation made and signed the event.
     ///
     /// # Errors
-    /// The first reason why it did not.
+    /// The first check that fails.
     pub fn verify(&self, roster: &Roster) -> Result<(), EventProblem> {
         self.verify_by(Scheme::Ed25519, roster)
     }
 
-    /// The same in a federation that signs by this scheme.
+    /// Like `verify`, for a federation that uses this signature scheme.
     ///
     /// # Errors
-    /// The first reason why it did not.
+    /// The first check that fails.
     pub fn verify_by(&self, scheme: Scheme, roster: &Roster) -> Result<(), EventProblem> {
         verify_header(&self.header, self.signed_bytes(), scheme, roster)
     }

@@ -19,10 +19,10 @@ pub struct FinalBlock {
     pub transactions: Vec<Bytes>,
 }
 
-/// Why a block of a peer is not taken.
+/// Why a peer's block is rejected.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, thiserror::Error)]
 pub enum BlockProblem {
-    /// Its bytes are no block.
+    /// Its bytes do not decode as a block.
     #[error("its bytes are no block")]
     Malformed,
     /// It is unusually long, and too few peers have said so yet.
@@ -40,7 +40,7 @@ pub enum BlockProblem {
 }
 
 impl FinalBlock {
-    /// The one encoding: length, certificate, transactions.
+    /// The canonical encoding: length, certificate, transactions.
     #[must_use]
     pub fn encode(&self) -> Vec<u8> {
         let payload: usize = self.transactions.iter().map(|each| each.len() + 4).sum();
@@ -96,10 +96,9 @@ impl FinalBlock {
     }
 }
 
-/// The answer to [`Output::ServeBlocks`](crate::Output::ServeBlocks), as one
-/// encoded message: of the blocks' stream the part from `offset` on. `blocks`
-/// are the final ones from `index` on, ascending without gaps; as many are
-/// taken from the iterator as one message holds.
+/// The answer to [`Output::ServeBlocks`](crate::Output::ServeBlocks), as one encoded message: the
+/// part of the block stream from `offset` on. `blocks` are the final ones from `index` on,
+/// ascending without gaps; as many are taken from the iterator as one message holds.
 #[must_use]
 pub fn blocks_answer(
     index: u64,

@@ -40,7 +40,7 @@ pub struct ForkProof {
 }
 
 impl ForkProof {
-    /// The proof that these two events make; `None` if they exclude nothing.
+    /// Builds a proof from two events, or returns `None` if they do not conflict.
     #[must_use]
     pub fn new(a: &Event, b: &Event) -> Option<Self> {
         Self::of(a.signed_header(), b.signed_header()).ok()
@@ -69,7 +69,7 @@ impl ForkProof {
         self.creator
     }
 
-    /// In which epoch, whose roster names the creator.
+    /// The epoch of the fork. Its roster identifies the creator.
     #[must_use]
     pub fn epoch(&self) -> u64 {
         self.epoch
@@ -84,7 +84,7 @@ impl ForkProof {
     /// Checks both signatures.
     ///
     /// # Errors
-    /// If one does not hold or is of another federation.
+    /// If a signature is invalid or belongs to another federation.
     pub fn verify(&self, roster: &Roster) -> Result<(), EventProblem> {
         self.verify_by(Scheme::Ed25519, roster)
     }
@@ -105,7 +105,7 @@ impl ForkProof {
         Ok([read(&self.halves[0])?, read(&self.halves[1])?])
     }
 
-    /// The one encoding of the proof.
+    /// The canonical encoding of the proof.
     #[must_use]
     pub fn encode(&self) -> Vec<u8> {
         let mut out = Writer::default();

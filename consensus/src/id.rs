@@ -10,7 +10,7 @@ use std::fmt;
 pub struct Digest(pub [u8; 32]);
 
 impl Digest {
-    /// The digest of nothing: what precedes the first block.
+    /// The all-zero digest, which stands for the predecessor of the first block.
     pub const ZERO: Self = Self([0; 32]);
 }
 

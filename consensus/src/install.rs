@@ -1,4 +1,4 @@
-//! What a driver does to take over a state, and what it says about it.
+//! The steps by which a driver installs a peer's state, and its progress reports.
 
 use bytes::Bytes;
 
@@ -25,17 +25,15 @@ pub enum Install {
         /// The chunk.
         bytes: Bytes,
     },
-    /// All chunks are kept: make a state of them next to the present one, and
-    /// see whether it has the digest that the manifest says. If it has not,
-    /// forget all of it. Answer: [`InstallProgress::Checked`].
+    /// All chunks are stored. Build a state from them next to the current one, and compare its
+    /// digest with the manifest's. Discard it on a mismatch. Answer: [`InstallProgress::Checked`].
     Check {
         /// The manifest's digest.
         manifest: Digest,
     },
-    /// In one synced write, behind all that was put out before: the checked
-    /// state becomes the present one, with this certificate, these steps and
-    /// this record. No answer; if it fails, the driver stops, and the next
-    /// start finds all of it or nothing.
+    /// In one synced write, after all earlier outputs: the checked state becomes the present one,
+    /// with this certificate, these steps and this record. No answer; if it fails, the driver
+    /// stops, and the next start finds all of it or nothing.
     Finish(Box<Finish>),
 }
 
@@ -44,16 +42,15 @@ pub enum Install {
 pub struct Finish {
     /// The manifest's digest.
     pub manifest: Digest,
-    /// Of the block that led to the state.
+    /// The certificate of the block that produced the state.
     pub certificate: Certificate,
-    /// Changes of membership behind the roster that this node knew, oldest
-    /// first, up to the block.
+    /// Changes of membership after the roster that this node knew, oldest first, up to the block.
     pub steps: Vec<RosterStep>,
-    /// From which the core is restored: no record before it is needed.
+    /// The record from which the core is restored. No earlier record is needed.
     pub record: Record,
 }
 
-/// What a driver says of an [`Install`].
+/// A driver's progress report on an [`Install`].
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum InstallProgress {
     /// It has begun, and these chunks are missing, ascending.
@@ -68,7 +65,7 @@ pub enum InstallProgress {
     },
     /// All chunks were checked.
     Checked {
-        /// Whether they make the state.
+        /// Whether they form the state with the expected digest.
         holds: bool,
     },
 }

@@ -26,15 +26,15 @@ pub struct Config {
     /// The members of the first epoch. A node whose key is not among them
     /// follows until a later roster names it.
     pub roster: Roster,
-    /// Which disk this node speaks from. It is a member only if the roster
-    /// names the same one; see [`RosterMember::instance`](crate::RosterMember).
+    /// Identifies this node's disk. The node is a member only if the roster names the same one; see
+    /// [`RosterMember::instance`](crate::RosterMember).
     pub instance: u64,
     /// The secret from which this node's coin bits are derived. Chosen at
     /// random once per node and kept: a restarted node tosses the same coins.
     pub coin_seed: [u8; 32],
     /// Bounds, equal on all nodes.
     pub limits: Limits,
-    /// Local pace.
+    /// Timing settings, which may differ between nodes.
     pub pace: Pace,
     /// The ordering rules, equal on all nodes.
     pub ordering: Ordering,
@@ -64,11 +64,10 @@ pub enum Input {
     /// A transaction of this node's users. Refused if the pool is full;
     /// see [`Core::admits`](crate::Core::admits).
     Submit(Bytes),
-    /// As many [`Input::Submit`] in one step, so that no event is made between them.
+    /// Several [`Input::Submit`] in one step, so that no event is made between them.
     SubmitAll(Vec<Bytes>),
-    /// A transaction of this node that makes no events itself, because the
-    /// roster names another disk of its: a member is asked to submit it. It
-    /// may get lost, so say it again until its effect is seen.
+    /// Asks a member to submit a transaction, because the roster names a different disk for this
+    /// node and so it cannot make events. The request may be lost: repeat it until it takes effect.
     Entrust(Bytes),
     /// A message that the transport says came from this node.
     Receive {
@@ -91,7 +90,7 @@ pub enum Input {
     Executed {
         /// The block's index; blocks are executed in order.
         index: u64,
-        /// What it led to.
+        /// The result of executing it.
         outcome: Outcome,
     },
     /// How far an [`Install`] of this manifest has come.
@@ -103,7 +102,7 @@ pub enum Input {
     },
 }
 
-/// What executing a block led to; equal on all honest nodes.
+/// The result of executing a block, which is the same on all honest nodes.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Outcome {
     /// The digest of the state after the block.
@@ -120,7 +119,7 @@ pub struct Outcome {
 pub struct Record {
     /// From 1, without gaps.
     pub number: u64,
-    /// What [`Core::restore`](crate::Core::restore) takes back.
+    /// The bytes to pass to [`Core::restore`](crate::Core::restore).
     pub bytes: Vec<u8>,
 }
 
@@ -161,8 +160,8 @@ pub enum Output {
     /// A new epoch begins: the graph starts empty, and peers' messages are to
     /// be checked by this roster. The block that sealed the one before is final.
     Epoch(EpochStart),
-    /// Records up to and including this number are not needed any more. Those
-    /// behind it restore the core alone.
+    /// Records up to and including this number are not needed any more. The later ones are enough
+    /// to restore the core.
     Prune {
         /// A [`Record::number`].
         through: u64,
@@ -177,8 +176,8 @@ pub enum Output {
         /// How many bytes of the answer the peer has.
         offset: u64,
     },
-    /// A member that makes no events asks this node to submit a transaction.
-    /// Check it as one of a stranger, and hand it in if it is good.
+    /// A member that makes no events asks this node to submit a transaction. Validate it as
+    /// untrusted input, and submit it if it passes.
     Entrusted {
         /// Who asks.
         from: PublicKey,
@@ -190,7 +189,7 @@ pub enum Output {
     ServeState {
         /// Who asks.
         to: PublicKey,
-        /// What.
+        /// The peer's question.
         question: StateQuestion,
     },
     /// Take over the state of a seal, step by step.
@@ -218,18 +217,18 @@ pub enum Output {
         /// The sequence number of the unknown event.
         seq: u64,
     },
-    /// Something was not taken.
+    /// An input was refused.
     Refused {
-        /// Whose it was; this node for [`Input::Submit`].
+        /// Its sender, which is this node for [`Input::Submit`].
         from: PublicKey,
         /// Why.
         reason: RefusalReason,
     },
-    /// Call with [`Input::Wake`] at this time. Replaces the wake before.
+    /// Call with [`Input::Wake`] at this time. Replaces the previous wake-up time.
     WakeAt(Timestamp),
 }
 
-/// Why a transaction, an event or a signature was not taken.
+/// Why a transaction, an event or a signature was refused.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, thiserror::Error)]
 pub enum RefusalReason {
     /// The pool of waiting transactions is full: try again later.
@@ -256,7 +255,7 @@ pub enum RefusalReason {
     /// The event is not later than its self-parent.
     #[error("the event is not later than its self-parent")]
     NotLater,
-    /// The event knows that its own creator forked.
+    /// The event's ancestry shows that its own creator forked.
     #[error("the event descends from a fork of its own creator")]
     OwnFork,
     /// The event has a parent by a creator that its self-parent knows to fork.
@@ -271,16 +270,16 @@ pub enum RefusalReason {
     /// The signer signed another header for this block before.
     #[error("the signer signed another header for the same block")]
     SignedTwice,
-    /// An answer of the driver does not fit what was asked.
+    /// The driver's answer does not match any request.
     #[error("the answer does not fit what was asked")]
     Unasked,
     /// The event is bound to another history than this node's.
     #[error("the event is of another epoch or federation")]
     OtherEpoch,
-    /// A final block that a peer sent does not hold what it claims.
+    /// A final block from a peer failed verification.
     #[error("a block of a peer does not hold: {0}")]
     Block(#[from] crate::final_block::BlockProblem),
-    /// What a peer said about the state of a seal does not hold.
+    /// A peer's answer about a sealed state failed verification.
     #[error("what a peer says of a state does not hold: {0}")]
     State(#[from] crate::snapshot::StateProblem),
 }
@@ -302,7 +301,7 @@ pub enum RestoreError {
     Gap {
         /// The last record before the gap; 0 for none.
         last: u64,
-        /// The first one behind it.
+        /// The first record after the gap.
         found: u64,
     },
     /// A record is damaged or of another federation.
@@ -313,7 +312,7 @@ pub enum RestoreError {
         /// What is wrong with it.
         problem: RecordProblem,
     },
-    /// Blocks were executed, but the last header is missing or another one.
+    /// Blocks were executed, but the last header is missing or does not match.
     #[error("the header of executed block {0} is missing")]
     Header(u64),
 }
@@ -383,7 +382,7 @@ pub struct Summary {
     pub own_time: Timestamp,
     /// The last summary from each peer, whether it votes or not.
     pub contacts: BTreeMap<PublicKey, Contact>,
-    /// What proves the forks, as far as this node has it.
+    /// The fork proofs that this node has.
     pub proofs: Vec<ForkProof>,
     /// The last block put out for execution.
     pub ordered: u64,

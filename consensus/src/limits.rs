@@ -1,9 +1,9 @@
 //! Every bound of the core, by name, with its unit and its reason, and the
 //! relations between them.
 //!
-//! [`Limits`] are consensus-relevant where they bound what is valid (event and
-//! transaction sizes): all nodes of a federation use the same. [`Pace`] is
-//! local taste and may differ between nodes.
+//! [`Limits`] are consensus-relevant where they bound what is valid (event and transaction sizes):
+//! all nodes of a federation use the same. [`Pace`] only affects timing and may differ between
+//! nodes.
 
 use crate::roster::ROSTER_MEMBERS_MAX;
 
@@ -35,8 +35,8 @@ pub struct Limits {
     /// one other creator need them. An honest one needs a few: one for each
     /// node of the roster that was sent a different history.
     pub branches_brought_max: usize,
-    /// Branches of one creator that the graph ever holds: the wall behind the
-    /// shares of all members.
+    /// The most branches of one creator that the graph ever holds: a hard cap on top of the
+    /// members' individual allowances.
     pub branches_max: usize,
     /// Events of one creator in one layer, as a rule of validity: layers need a
     /// quorum, so nobody can flood the graph faster than others move.
@@ -58,8 +58,8 @@ pub struct Limits {
     /// Bytes of transactions ordered in one epoch at which it is sealed.
     /// Bounds the payload in memory.
     pub seal_bytes: usize,
-    /// Bytes of one final block that are taken on one peer's word. Honest nodes order
-    /// less between two decisions. A longer block is taken once f+1 peers offer it.
+    /// The largest final block, in bytes, that is fetched when only one peer offers it. Honest
+    /// nodes order less between two decisions. A longer block is taken once f+1 peers offer it.
     pub fetch_block_bytes_max: usize,
     /// Nanoseconds by which an event may be ahead of this node's clock to be
     /// taken now; one further ahead is left for later. It is never invalid.
@@ -134,7 +134,7 @@ impl Limits {
 /// When to make events and when to tell peers what is known here. Nanoseconds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Pace {
-    /// Between two own events at least: bounds the rate on a fast network.
+    /// The minimum time between this node's events. Limits their rate on a fast network.
     pub min_event_interval: u64,
     /// The shortest wait for live nodes once a quorum is there.
     pub hold_min: u64,
@@ -143,18 +143,17 @@ pub struct Pace {
     /// How long an own block signature waits for the next own event, to go with
     /// it, if one is expected.
     pub signature_hold: u64,
-    /// Between two summaries while there is progress. Without progress the
-    /// interval doubles up to the idle one.
+    /// The time between summaries while there is progress. Without progress the interval doubles up
+    /// to the idle one.
     pub busy_summary_interval: u64,
-    /// Between two summaries while nothing moves.
+    /// The time between summaries while there is no progress.
     pub idle_summary_interval: u64,
-    /// Until missing events are asked for: they may be on their way.
+    /// The wait before requesting missing events, which may still be in transit.
     pub request_grace: u64,
-    /// Until missing events are asked for again, from the next peer.
+    /// The wait before requesting missing events again, from the next peer.
     pub request_retry: u64,
-    /// Blocks, no time: a node that is further behind than this takes over the
-    /// state of a seal if it can, though peers keep the blocks. `u64::MAX`
-    /// if it shall have all blocks that peers keep.
+    /// A number of blocks. A node that is further behind installs a sealed state if it can, even if
+    /// peers still have the blocks. Use `u64::MAX` to fetch all blocks that peers keep.
     pub snapshot_gap: u64,
 }
 

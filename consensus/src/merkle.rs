@@ -58,7 +58,7 @@ impl Tree {
     }
 }
 
-/// The root of the leaves; of no leaves, the digest of a domain of its own.
+/// The Merkle root of the leaves. An empty list hashes to a digest in a separate domain.
 #[must_use]
 pub fn root(leaves: &[impl AsRef<[u8]>]) -> Digest {
     root_above(hash_leaves(leaves))

@@ -1,8 +1,8 @@
-//! What nodes say to each other, and how it is checked.
+//! The messages between nodes, and their verification.
 //!
-//! Decoding is a pure function of bytes and limits; verifying of the message and
-//! the epoch with its roster. Both may run on any thread, before the core.
-//! The sender is not in the message: the transport authenticates it.
+//! Decoding is a pure function of bytes and limits, and verifying is a pure function of the message
+//! and the epoch with its roster. Both may run on any thread, before the core. The sender is not in
+//! the message: the transport authenticates it.
 
 use bytes::Bytes;
 
@@ -24,7 +24,7 @@ pub const MESSAGE_VERSION: u8 = 2;
 /// A message from one node to others.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Message {
-    /// Events, each behind its parents if the sender can arrange it.
+    /// Events, with parents before their children where possible.
     Events(Vec<Event>),
     /// What the sender knows: tiny, sent now and then, answered by requests.
     Known(Known),
@@ -43,9 +43,9 @@ pub enum Message {
     Entrusted(Bytes),
     /// The blocks that the receiver wanted are not kept any more.
     BlocksGone(BlocksGone),
-    /// Something about the state of a seal that the sender wants.
+    /// A question about a sealed state.
     StateRequest(StateQuestion),
-    /// What was asked about the state of a seal.
+    /// The answer to a question about a sealed state.
     State(StateAnswer),
     /// Transactions of a standby's users, for a voter to submit.
     Forwarded(Vec<Bytes>),
@@ -53,16 +53,16 @@ pub enum Message {
     Recovery(Box<Certificate>),
 }
 
-/// How far a node has come.
+/// A summary of a node's progress.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Known {
     /// The epoch that the sender is in, and that the counts are about.
     pub epoch: u64,
     /// For each node, how many events of its chain are known without a gap.
     pub counts: Vec<u64>,
-    /// The sender has just started and wants the same from the receiver, who
-    /// repeats this number in `answers`: it was drawn for this start, so that
-    /// nothing from before it is taken for an answer.
+    /// Set when the sender has just started and wants the receiver's summary. The receiver repeats
+    /// the number in `answers`. It is new for each start, so that older messages cannot be mistaken
+    /// for an answer.
     pub asks: Option<u64>,
     /// The number in the question that this answers.
     pub answers: Option<u64>,
@@ -70,8 +70,8 @@ pub struct Known {
     pub signed: u64,
     /// The last block up to which the sender holds all certificates.
     pub final_index: u64,
-    /// Whom the sender knows to have forked, ascending. Who can prove more
-    /// sends the proof.
+    /// The nodes that the sender knows to have forked, ascending. A receiver that can prove other
+    /// forks sends the proofs.
     pub forked: Vec<NodeIndex>,
 }
 
@@ -80,10 +80,9 @@ pub struct Known {
 pub struct Request {
     /// The epoch whose events are meant.
     pub epoch: u64,
-    /// Creator, first sequence number, and the one behind the last. Ascending
-    /// by creator.
+    /// Creator, first sequence number, and exclusive end. Ascending by creator.
     pub ranges: Vec<(NodeIndex, u64, u64)>,
-    /// Events of which the id is known: the way to the other branch of a fork.
+    /// Events requested by id, which is how the other branch of a fork is fetched.
     pub ids: Vec<Digest>,
 }
 
@@ -98,16 +97,16 @@ pub struct BlockSignature {
     pub header: Digest,
     /// Who signed.
     pub signer: NodeIndex,
-    /// Over the hash; see [`signing_bytes`].
+    /// The signature over the hash; see [`signing_bytes`].
     pub signature: Signature,
 }
 
-/// Final blocks, from one on.
+/// A request for the final blocks from a given index on.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct BlockRequest {
     /// The index of the first block wanted.
     pub index: u64,
-    /// How many bytes of the stream that begins with it are there already.
+    /// How many bytes of the stream from that block on the sender already has.
     pub offset: u64,
 }
 
@@ -135,14 +134,14 @@ pub struct BlocksGone {
 /// Why a decoded message must not reach the core.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum VerifyError {
-    /// An event or one half of a fork's proof.
+    /// An event, or one half of a fork proof, is invalid.
     #[error("{0}")]
     Event(#[from] EventProblem),
     /// It is about an epoch that is over here, or whose roster is not known
     /// yet: nobody is to blame.
     #[error("the message is about another epoch")]
     OtherEpoch,
-    /// A block signature.
+    /// This node's block signature is invalid.
     #[error("the block signature of {0} does not hold")]
     BlockSignature(NodeIndex),
     /// A summary for another number of nodes, or a node outside the roster.
@@ -183,21 +182,21 @@ impl Message {
         }
     }
 
-    /// Checks every signature and every node named, by the roster of this
-    /// epoch. What is of the next epoch is taken if the roster is the same.
-    /// Blocks and states prove themselves, and are checked where they are used. Many
-    /// messages are checked for less by a [`Verifier`](crate::Verifier).
+    /// Checks every signature and every node named, by the roster of this epoch. A message of the
+    /// next epoch is accepted if the roster is the same. Blocks and states prove themselves, and
+    /// are checked where they are used. Batches are cheaper to check with a
+    /// [`Verifier`](crate::Verifier).
     ///
     /// # Errors
-    /// The first thing that does not hold; then none of the message is used.
+    /// The first check that fails. The whole message is then discarded.
     pub fn verify(self, epoch: &EpochStart) -> Result<VerifiedMessage, VerifyError> {
         self.verify_by(Scheme::Ed25519, epoch)
     }
 
-    /// The same in a federation that signs by this scheme.
+    /// Like `verify`, for a federation that uses this signature scheme.
     ///
     /// # Errors
-    /// The first thing that does not hold; then none of the message is used.
+    /// The first check that fails. The whole message is then discarded.
     pub fn verify_by(
         self,
         scheme: Scheme,

@@ -1,8 +1,8 @@
 //! Which rules turn the graph into an order: genesis parameters, equal on all
 //! nodes of a federation.
 //!
-//! Both profiles and both orders work on one graph. What each rule is exactly
-//! stands where it is built: `election` for the profiles, `order` for the orders.
+//! Both profiles and both orders work on one graph. Each rule is documented with its code:
+//! `election` for the profiles, `order` for the orders.
 
 /// How candidates are found and judges are elected.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
@@ -39,7 +39,7 @@ pub struct Ordering {
     /// nodes are known and agree, instead of one step later. Layered only: the
     /// classic profile is kept as published.
     pub unanimity: bool,
-    /// Every how many voting steps the coin is tossed; above 2.
+    /// The number of voting steps between coin tosses. Must be above 2.
     pub coin_frequency: u32,
 }
 

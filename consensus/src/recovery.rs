@@ -1,6 +1,6 @@
-//! Going on when the voters cannot: a standby takes over, or a sole voter returns from a backup.
+//! Recovery from lost voters: a standby takes over, or a sole voter restores a backup.
 //!
-//! An operator makes one *recovery block* by hand, behind the last block that their node has. No
+//! An operator makes one *recovery block* by hand, after the last block that their node has. No
 //! graph orders it. It ends the epoch and names a roster in which that node votes alone. Blocks
 //! that the old roster made after that point are abandoned.
 //!
@@ -32,7 +32,7 @@ pub struct StandbyProof {
     pub standbys: Vec<PublicKey>,
     /// The one that takes over.
     pub signer: PublicKey,
-    /// Over the header's hash.
+    /// The signature over the header's hash.
     pub signature: Signature,
 }
 

@@ -10,9 +10,9 @@ use crate::codec::{DecodeError, Reader, Writer};
 use crate::crypto::{acceptable_key, sha256};
 use crate::id::{Digest, NodeIndex, PublicKey};
 
-/// Members at most: sets of nodes are kept as 128-bit masks.
+/// The maximum number of members, because sets of nodes are 128-bit masks.
 pub const ROSTER_MEMBERS_MAX: usize = 128;
-/// Bytes in a member's name at most.
+/// The maximum length of a member's name, in bytes.
 pub const MEMBER_NAME_BYTES_MAX: usize = 64;
 
 /// Separates a sole voter's name from the commitment to its standbys.
@@ -28,10 +28,9 @@ pub struct RosterMember {
     pub name: String,
     /// The key that signs its events and blocks, unique in the roster.
     pub key: PublicKey,
-    /// From which of the node's disks this key speaks: 0 for its first one,
-    /// else the number drawn for it. Whoever holds the key with another disk,
-    /// such as a restored backup or a copy, does not know what was signed, and
-    /// is no member.
+    /// Identifies the disk that may use this key: 0 for the node's first disk, otherwise a number
+    /// drawn for it. Whoever holds the key with another disk, such as a restored backup or a copy,
+    /// does not know what was signed, and is not a member.
     pub instance: u64,
 }
 
@@ -42,7 +41,7 @@ impl RosterMember {
         self.name.split(COMMITMENT_MARK).next().unwrap_or_default()
     }
 
-    /// A member that speaks from its first disk.
+    /// A member that runs on its first disk.
     pub fn new(name: impl Into<String>, key: PublicKey) -> Self {
         Self {
             name: name.into(),
@@ -61,7 +60,7 @@ pub struct Roster {
     pub members: Vec<RosterMember>,
 }
 
-/// Why members do not make a roster.
+/// Why a list of members is not a valid roster.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum RosterError {
     /// There is no member, or there are too many.
@@ -161,7 +160,7 @@ impl Roster {
         u16::try_from(position).ok().map(NodeIndex)
     }
 
-    /// The index of the node with this key that speaks from this disk.
+    /// The index of the member with this key, if the roster names this disk for it.
     #[must_use]
     pub fn seat_of(&self, key: &PublicKey, instance: u64) -> Option<NodeIndex> {
         self.index_of(key)
@@ -187,8 +186,7 @@ impl Roster {
         sha256(b"dctrl/roster/2\0", &[&self.encode()])
     }
 
-    /// The one encoding: number, count, then name, key and instance of each
-    /// member.
+    /// The canonical encoding: number, count, then name, key and instance of each member.
     #[must_use]
     pub fn encode(&self) -> Vec<u8> {
         let mut out = Writer::default();

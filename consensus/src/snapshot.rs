@@ -1,29 +1,25 @@
-//! The state of a seal, as nodes hand it to each other.
+//! Transfers the state at the end of an epoch (a seal) between nodes.
 //!
-//! A node that was away for longer than its peers keep blocks takes over the
-//! state behind a block that sealed an epoch. What travels proves itself: the
-//! certificate of that block holds the state's digest, roster steps lead from
-//! a roster that the taker trusts to the one that signed, a manifest names the
-//! digest of every chunk, and more peers than may lie must name the same
-//! manifest. So each bad chunk names its sender.
+//! A node that was away for longer than its peers keep blocks takes over the state after a block
+//! that sealed an epoch. Everything transferred can be verified: the certificate of that block
+//! holds the state's digest, roster steps lead from a roster that the receiver trusts to the one
+//! that signed, a manifest names the digest of every chunk, and at least f+1 peers must name the
+//! same manifest. So each bad chunk exposes its sender.
 //!
-//! What flows: [`StateQuestion::Offers`] → the seals that a peer keeps →
-//! [`StateQuestion::Steps`] until the certificate can be checked →
-//! [`StateQuestion::Manifest`] → [`StateQuestion::Chunk`] of all who vouched, in
-//! parallel. Each question takes one answer, [`StateQuestion`] and
-//! [`StateAnswer`] are what a liar's answers are made of. Who decides is
-//! `take_over`; who reads and writes is the driver: it answers
-//! [`Output::ServeState`](crate::Output::ServeState) with a [`StateAnswer`] made
-//! by one of the functions here, and performs
+//! The sequence is: [`StateQuestion::Offers`] → the seals that a peer keeps →
+//! [`StateQuestion::Steps`] until the certificate can be checked → [`StateQuestion::Manifest`] →
+//! [`StateQuestion::Chunk`] in parallel from all peers that offered the manifest. Each
+//! [`StateQuestion`] gets one answer. `take_over` makes the decisions, and the driver does the
+//! reading and writing: it answers [`Output::ServeState`](crate::Output::ServeState) with a
+//! [`StateAnswer`] made by one of the functions here, and performs
 //! [`Output::Install`](crate::Output::Install).
 //!
-//! A driver, a simulated one too, has to do this: keep the state behind a
-//! sealing block with its certificate when [`Output::Final`](crate::Output::Final)
-//! names it; keep a [`RosterStep`](crate::RosterStep) for each change of
-//! membership; answer questions about what it keeps, and
-//! [`BlocksGone`](crate::message::BlocksGone) if a block is asked for that it
-//! has dropped; perform [`Install`](crate::Install) and say how it went. A liar
-//! is whoever answers otherwise: `consensus/tests/consensus/take_over.rs` has twelve.
+//! Every driver, even a simulated one, must keep the state after a sealing block with its
+//! certificate when [`Output::Final`](crate::Output::Final) names it; keep a
+//! [`RosterStep`](crate::RosterStep) for each change of membership; answer questions about what it
+//! keeps, and [`BlocksGone`](crate::message::BlocksGone) if a block is asked for that it has
+//! dropped; perform [`Install`](crate::Install) and report the result.
+//! `consensus/tests/consensus/take_over.rs` tests twelve kinds of dishonest peer.
 //!
 //! Units: bytes. Deliberately absent: what a state consists of. A driver cuts
 //! it into chunks of one length, so that all nodes come to the same manifest.
@@ -39,8 +35,7 @@ pub use wire::{
 };
 pub(crate) use wire::{part_bytes, read_answer, read_question, write_answer, write_question};
 
-/// Why an answer of a peer is not taken, and the peer not asked again in this
-/// take-over.
+/// Why a peer's answer is rejected. That peer is not asked again during this transfer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, thiserror::Error)]
 pub enum StateProblem {
     /// The certificate of the seal that it offered does not hold.

@@ -1,10 +1,8 @@
 //! Checking peers' messages, many at once.
 //!
-//! What costs nothing comes first: epoch and roster. Then all
-//! signatures of all messages go into one batch. If it does not hold, it is
-//! halved by message until the bad ones stand alone, so that nobody's message
-//! falls with another's, and every message gets the verdict that
-//! [`Message::verify`] gives it alone.
+//! The cheap checks of epoch and roster come first. Then the signatures of all messages are
+//! verified as one batch. If that fails, the batch is bisected until the bad messages are isolated,
+//! so every message gets the same result as from [`Message::verify`].
 //!
 //! An event that was verified here before is not verified again. The id of an
 //! event does not cover its signature, so that both must be as they were: a

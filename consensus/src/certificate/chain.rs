@@ -4,12 +4,12 @@
 //! of each roster vouches for the one after it. Whoever starts from the
 //! genesis and takes every step needs no other trust.
 //!
-//! A roster answers for the blocks from the one after its own step up to the
-//! one that ends it. A certificate of it over any other block proves nothing,
-//! however many signed: keys that were removed may fall into any hands.
+//! A roster is valid for the blocks from the one after its own step up to the one that ends it. Its
+//! certificate for any other block proves nothing, however many signed, because removed keys may
+//! have been compromised.
 //!
-//! Deliberately absent: fetching and keeping. A chain in bytes is what its
-//! reader trusts, so it must come from the reader's own disk.
+//! This module neither fetches nor stores chains. A decoded chain is trusted without verification,
+//! so it must come from the reader's own disk.
 
 use std::collections::VecDeque;
 
@@ -21,7 +21,7 @@ use crate::crypto::{Scheme, sha256};
 use crate::id::{ClusterId, Digest};
 use crate::roster::Roster;
 
-/// Rosters that a chain remembers; older ones prove no more history. A
+/// The most rosters that a chain keeps. Blocks of older ones can no longer be verified. A
 /// federation that changes its members every week reaches this in 19 years.
 pub const ROSTERS_KEPT_MAX: usize = 1024;
 /// The format of chains written here.
@@ -32,14 +32,14 @@ const DIGEST_BYTES: usize = 32;
 /// One change of membership, as a node keeps and serves it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RosterStep {
-    /// The certificate of the block that sealed, by the roster before.
+    /// The certificate of the sealing block, signed by the previous roster.
     pub certificate: Certificate,
     /// The roster that the block's header names.
     pub next: Roster,
 }
 
 impl RosterStep {
-    /// The one encoding: the certificate, then the roster.
+    /// The canonical encoding: the certificate, then the roster.
     #[must_use]
     pub fn encode(&self) -> Vec<u8> {
         let mut out = Writer::default();
@@ -120,7 +120,7 @@ struct Link {
     after: u64,
 }
 
-/// The rosters of one federation that are known to be true, oldest first.
+/// The verified rosters of one federation, oldest first.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RosterChain {
     cluster: ClusterId,
@@ -130,7 +130,7 @@ pub struct RosterChain {
     pinned: Vec<Digest>,
 }
 
-/// Why a certificate or a step is not believed.
+/// Why a certificate or a step is rejected.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum RosterChainError {
     /// The certificate does not hold under the roster that it names.
@@ -140,12 +140,12 @@ pub enum RosterChainError {
     /// to be fetched, or none at all.
     #[error("no known roster has the hash {0}")]
     Unknown(Digest),
-    /// The roster did not answer for this block.
+    /// The roster was not in force at this block.
     #[error("the roster answers for blocks {first} to {last}, not for block {index}")]
     Outside {
         /// The certified block.
         index: u64,
-        /// The first block that the roster answers for.
+        /// The first block for which the roster is valid.
         first: u64,
         /// The last one, `u64::MAX` while it has no successor.
         last: u64,
@@ -190,7 +190,8 @@ impl RosterChain {
         }
     }
 
-    /// The same chain, which also believes the headers with these hashes; see [`recovery`](crate::recovery).
+    /// Makes the chain also accept the headers with these hashes; see
+    /// [`recovery`](crate::recovery).
     #[must_use]
     pub fn pinning(self, pinned: Vec<Digest>) -> Self {
         Self { pinned, ..self }
@@ -208,7 +209,7 @@ impl RosterChain {
         &self.last().roster
     }
 
-    /// The block that sealed the newest roster in; 0 for that of the genesis.
+    /// The block that introduced the newest roster, or 0 for the genesis roster.
     #[must_use]
     pub fn newest_after(&self) -> u64 {
         self.last().after
@@ -232,7 +233,7 @@ impl RosterChain {
     /// roster, is over a later block that seals and names `next`.
     ///
     /// # Errors
-    /// Why this is not the next step; the chain is then as it was.
+    /// If this is not the next step. The chain is then unchanged.
     pub fn advance(
         &mut self,
         certificate: &Certificate,
@@ -252,12 +253,11 @@ impl RosterChain {
         Ok(())
     }
 
-    /// Checks a certificate under the roster that it names, which must have
-    /// answered for its block. For history: a roster that has a successor
-    /// proves what happened in its time.
+    /// Checks a certificate against the roster that it names, which must have been in force at its
+    /// block. Use this for history, because it also accepts superseded rosters.
     ///
     /// # Errors
-    /// Why it proves nothing. [`RosterChainError::Unknown`] asks for steps.
+    /// If verification fails. On [`RosterChainError::Unknown`], fetch more steps.
     pub fn verify(&self, certificate: &Certificate) -> Result<&Roster, RosterChainError> {
         let header = &certificate.header;
         if header.cluster != self.cluster {
@@ -282,8 +282,8 @@ impl RosterChain {
         Ok(&link.roster)
     }
 
-    /// Checks a certificate that something is to be done for: only the newest
-    /// known roster can order it.
+    /// Checks a certificate that the caller is going to act on. Only the newest known roster is
+    /// accepted.
     ///
     /// # Errors
     /// As [`RosterChain::verify`], and where the roster has a successor.
@@ -300,7 +300,7 @@ impl RosterChain {
         self.verify(certificate)
     }
 
-    /// The one encoding, closed by a check digest against damage on disk.
+    /// The canonical encoding, followed by a checksum that detects damage on disk.
     #[must_use]
     pub fn encode(&self) -> Vec<u8> {
         let mut out = Writer::default();
@@ -320,7 +320,7 @@ impl RosterChain {
     /// Reads a chain that this program has written itself.
     ///
     /// # Errors
-    /// If the bytes are damaged or no chain.
+    /// If the bytes are damaged or not a chain.
     pub fn decode(bytes: &[u8]) -> Result<Self, DecodeError> {
         let cut = bytes
             .len()

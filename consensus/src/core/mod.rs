@@ -167,9 +167,9 @@ impl Core {
         restore::restore(config, signer, records, executed, now)
     }
 
-    /// From the next epoch on this node speaks from that disk, if the roster
-    /// names it. For a disk that proved to be older than what was sent from it
-    /// ([`Output::Amnesia`]): as another one it may ask for its seat again.
+    /// Makes the node use this disk instance from the next epoch on, if the roster names it. A disk
+    /// that was rolled back ([`Output::Amnesia`]) needs a new instance number before the node can
+    /// ask for its seat again.
     pub fn speak_from(&mut self, instance: u64) {
         self.config.instance = instance;
     }
@@ -199,8 +199,8 @@ impl Core {
         self.unsent.iter().any(is_event)
     }
 
-    /// Whether an own event will be made as soon as the others allow it. Not a
-    /// promise: they may be gone.
+    /// Whether this node will make an event as soon as its peers allow it. That may never happen,
+    /// because they may be down.
     #[must_use]
     pub fn expects_event(&self) -> bool {
         let epoch = &self.epoch;
@@ -212,7 +212,7 @@ impl Core {
     /// Whether a transaction of this many bytes would be taken now.
     ///
     /// # Errors
-    /// Why it would not.
+    /// The reason why it would be refused.
     pub fn admits(&self, transaction_bytes: usize) -> Result<(), RefusalReason> {
         if self.stop.is_some() || (self.epoch.me().is_none() && !self.is_standby) {
             return Err(RefusalReason::Stopped);

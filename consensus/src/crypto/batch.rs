@@ -1,4 +1,4 @@
-//! Verifying many signatures for less than each alone.
+//! Batch verification of signatures, which is cheaper than verifying each one.
 //!
 //! A batch checks one random combination of all equations instead of each
 //! equation; Bernstein, Duif, Lange, Schwabe and Yang, "High-speed high-security
@@ -24,8 +24,8 @@ use ring::digest::{Context, SHA512};
 use super::sha256;
 use crate::id::{Digest, PublicKey, Signature};
 
-/// Signatures in one equation at most: beyond, a signature costs no less, and
-/// one bad signature spoils more good ones.
+/// The most signatures in one equation. A larger batch is no cheaper per signature, and one bad
+/// signature would force more good ones to be checked again.
 pub const EQUATION_SIGNATURES_MAX: usize = 1024;
 
 /// Parts of a spoilt batch this small are checked one by one.
@@ -141,7 +141,7 @@ fn judge(checks: &[Check], verdicts: &mut Vec<bool>) {
     }
 }
 
-/// Whether every signature holds: the cheapest question about many.
+/// Whether all signatures are valid. This is the cheapest check for a batch.
 #[must_use]
 pub fn all_hold(checks: &[Check]) -> bool {
     checks

@@ -1,9 +1,9 @@
-//! Why a graph is no graph.
+//! Errors for malformed graphs.
 
 use super::graph::GRAPH_EVENTS_MAX;
 use crate::roster::ROSTER_MEMBERS_MAX;
 
-/// Why a graph is refused. Whatever is wrong with an event names it.
+/// Why a graph is refused. An error about an event names that event.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum GraphError {
     /// There is no validator, or there are too many.
@@ -12,7 +12,7 @@ pub enum GraphError {
     /// Two validators have one id.
     #[error("validator {0} is listed twice")]
     ValidatorTwice(u64),
-    /// Their weights are nothing, or more than can be counted.
+    /// The validators' total weight is zero or too large.
     #[error("the weights of the validators add up to nothing, or to 2^30 or more")]
     Weights,
     /// A set of validators is not usable.
@@ -45,19 +45,19 @@ pub enum GraphError {
 /// What is wrong with a set of validators.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum SetProblem {
-    /// Its member is no validator.
+    /// A member of the set is not a validator.
     #[error("names {0}, which is no validator")]
     Stranger(u64),
     /// Its member is named twice.
     #[error("names {0} twice")]
     Twice(u64),
-    /// Nobody counts in it.
+    /// The set has no member with any weight.
     #[error("has no weight")]
     Empty,
     /// The sets do not begin at round 0 and rise.
     #[error("is out of order: the first begins at round 0, and each later than the one before")]
     Order,
-    /// Layers have one set a graph.
+    /// The layered profile allows only one set per graph.
     #[error("is one too many: the layered profile has one set for the whole graph")]
     Layered,
 }
@@ -68,7 +68,7 @@ pub enum EventProblem {
     /// Another event has the same name.
     #[error("its id is taken by another event")]
     Twice,
-    /// Its creator is no validator.
+    /// Its creator is not a validator.
     #[error("its creator {0} is no validator")]
     Stranger(u64),
     /// A parent is not in the graph.
@@ -102,7 +102,7 @@ pub enum EventProblem {
         /// What its self-parent says.
         expected: u64,
     },
-    /// Its time is outside what the engine counts.
+    /// Its timestamp is out of range.
     #[error("its time is beyond what is counted")]
     Time,
 }

@@ -22,7 +22,7 @@ pub struct EventExplanation {
     pub level: u64,
     /// Whether it is the first event of its creator there, and so stands for election.
     pub witness: bool,
-    /// Whether it is famous; `None` while undecided and for what is no witness.
+    /// Whether it is famous; `None` while undecided and for non-witnesses.
     pub famous: Option<bool>,
     /// Whether it is ordered.
     pub ordered: bool,
@@ -32,7 +32,7 @@ pub struct EventExplanation {
     pub lamport: u64,
     /// Its position among all ordered events, from 0.
     pub order: Option<u64>,
-    /// Ids of the validators of whom its ancestors hold a fork.
+    /// The ids of the validators that are seen to fork among its ancestors.
     pub forked_creators_seen: Vec<u64>,
     /// Whether another event has its creator and its position in the chain.
     pub twin: bool,

@@ -1,4 +1,4 @@
-//! A graph as it is written down: names, parents, and nothing that follows.
+//! The description of a graph: names and parents, without any derived data.
 //!
 //! What a file, a drawing or a running node hands over before anything is
 //! checked. An event may name parents that are not there: [`super::explain`]
@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 
 use crate::ordering::{Ordering, Profile};
 
-/// Events of one graph at most: about as many as one epoch ever holds.
+/// The maximum number of events in a graph: about as many as one epoch ever holds.
 pub const GRAPH_EVENTS_MAX: usize = 100_000;
 
 /// Events, who may make them, and by which rules they are read.
@@ -24,7 +24,7 @@ pub struct Graph {
     pub variant: Variant,
 }
 
-/// One member and its say.
+/// One member and its voting weight.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Validator {
     /// Its number in the file; need not be its position.
@@ -68,7 +68,7 @@ pub struct GraphEvent {
 pub struct Variant {
     /// Profile, order, coin frequency.
     pub ordering: Ordering,
-    /// The coins of events by name; one that is not here says yes.
+    /// The coin bits by event name. An event that is not listed has `true`.
     pub coin_bits: BTreeMap<String, bool>,
     /// Babble's rule: an event is received in a round after its own, and only
     /// if the judges are a quorum.

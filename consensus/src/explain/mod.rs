@@ -12,7 +12,7 @@
 //! equal in all times, their order follows from their names and contents,
 //! never from their position in the file.
 //!
-//! Deliberately absent: JSON and files, which are the command line's.
+//! The command line handles JSON and files.
 
 mod check;
 mod error;

@@ -10,10 +10,9 @@
 //! A1'~: [A0]                    a twin; its coin says no
 //! ```
 //!
-//! An event's name begins with its creator, as [`NodeIndex`] is displayed:
-//! `A` to `Z`, and `N26.` and so on with a dot behind. The rest is free. All
-//! behind a `#` is a comment. Without a line `nodes`, the nodes are those that
-//! the names need, with one weight each.
+//! An event's name begins with its creator, as [`NodeIndex`] is displayed: `A` to `Z`, and `N26.`
+//! and so on with a trailing dot. The rest is free. Everything after a `#` is a comment. Without a
+//! line `nodes`, the nodes are those that the names need, with one weight each.
 //!
 //! Deliberately absent: transactions.
 
@@ -21,7 +20,7 @@ use super::graph::{Graph, GraphEvent, Validator, ValidatorSet, Variant};
 use crate::id::NodeIndex;
 use crate::ordering::{OrderRule, Profile};
 
-/// Why a text is no graph.
+/// Why a text cannot be parsed as a graph.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("line {line}: {problem}")]
 pub struct NotationError {
@@ -34,13 +33,13 @@ pub struct NotationError {
 /// What is wrong with a line.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum NotationProblem {
-    /// There is no colon, or no list in brackets behind it.
+    /// There is no colon, or no list in brackets after it.
     #[error("an event is written as A1: [A0, B0]")]
     Shape,
     /// A name does not begin with a creator.
     #[error("{0:?} does not begin with a node, A to Z or N26. and so on")]
     Name(String),
-    /// A time or a number is none.
+    /// A time or a number cannot be parsed.
     #[error("{0:?} is no number")]
     Number(String),
     /// An unknown word in a line of rules.
@@ -51,7 +50,7 @@ pub enum NotationProblem {
 /// Reads a graph. What the names mean is not checked here: see [`super::explain`].
 ///
 /// # Errors
-/// The first line that is not of the notation.
+/// The first line that cannot be parsed.
 pub fn parse(text: &str) -> Result<Graph, NotationError> {
     let mut graph = Graph::default();
     for (number, line) in (1..).zip(text.lines()) {

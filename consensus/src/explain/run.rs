@@ -16,7 +16,7 @@ use crate::id::{Digest, NodeIndex, PublicKey};
 use crate::limits::Limits;
 use crate::weights::Weights;
 
-/// What one event may have to do with another.
+/// A relation between two events.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Relation {
     /// The second is the first, or an ancestor of it.

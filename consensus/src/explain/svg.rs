@@ -1,8 +1,8 @@
 //! Graphs drawn as SVG: one picture, nothing to load, the same bytes for the
 //! same graph.
 //!
-//! Time goes upwards, a column for each validator, a band for each round or
-//! layer. What a mark means stands in the legend at the foot.
+//! Time goes upwards, a column for each validator, a band for each round or layer. A legend at the
+//! bottom explains the marks.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;

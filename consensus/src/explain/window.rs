@@ -11,7 +11,7 @@ use crate::id::NodeIndex;
 use crate::order::Order;
 use crate::ordering::Ordering;
 
-/// Events of one window at most: what a picture can still show.
+/// The maximum number of events in a window, chosen so that a picture can still show them.
 pub const WINDOW_EVENTS_MAX: usize = 2000;
 
 /// The latest events of a graph. Names are those of the notation; a parent

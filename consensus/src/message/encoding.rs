@@ -1,4 +1,4 @@
-//! The bytes of messages.
+//! The wire encoding of messages.
 
 use bytes::Bytes;
 
@@ -28,7 +28,7 @@ pub fn decode(bytes: &[u8], limits: &Limits) -> Result<Message, DecodeError> {
 /// [`decode`] without a copy: the message keeps the memory of `bytes`.
 ///
 /// # Errors
-/// As there.
+/// The same as for `decode`.
 pub fn decode_shared(bytes: Bytes, limits: &Limits) -> Result<Message, DecodeError> {
     if bytes.len() > limits.message_bytes_max {
         return Err(DecodeError::TooLarge {
@@ -167,7 +167,7 @@ fn read_signatures(
 }
 
 impl Message {
-    /// The one encoding of the message.
+    /// The canonical encoding of the message.
     #[must_use]
     pub fn encode(&self) -> Bytes {
         let mut out = Writer::default();

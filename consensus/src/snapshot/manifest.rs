@@ -6,12 +6,12 @@ use crate::codec::{DecodeError, Reader, Writer};
 use crate::crypto::sha256;
 use crate::id::Digest;
 
-/// Length of a chunk at most: one fits into a message with what is around it.
+/// The maximum length of a chunk, chosen so that it fits into a message with its framing.
 pub const STATE_CHUNK_BYTES_MAX: usize = 768 << 10;
-/// Chunks of a state at most, which makes 12 GiB; their digests fit into one
-/// message between nodes.
+/// The maximum number of chunks in a state, which makes 12 GiB; their digests fit into one message
+/// between nodes.
 pub const STATE_CHUNKS_MAX: usize = 16 << 10;
-/// Bytes of an encoded manifest at most.
+/// The maximum size of an encoded manifest.
 pub const MANIFEST_BYTES_MAX: usize = HEAD_BYTES + STATE_CHUNKS_MAX * 32;
 
 /// The format version. 1 had no length of chunks.
@@ -36,7 +36,7 @@ pub struct StateManifest {
 }
 
 impl StateManifest {
-    /// The one encoding: version, then the fields in order.
+    /// The canonical encoding: version, then the fields in order.
     #[must_use]
     pub fn encode(&self) -> Vec<u8> {
         let mut out = Writer::with_capacity(HEAD_BYTES + self.chunks.len() * 32);
@@ -53,7 +53,7 @@ impl StateManifest {
     /// Reads an encoded manifest.
     ///
     /// # Errors
-    /// If the bytes are not one, or its numbers contradict each other.
+    /// If the bytes are not a manifest, or its numbers are inconsistent.
     pub fn decode(bytes: &[u8]) -> Result<Self, DecodeError> {
         let mut input = Reader::new(Bytes::copy_from_slice(bytes));
         let version = input.u16()?;

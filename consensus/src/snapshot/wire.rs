@@ -1,4 +1,4 @@
-//! Questions and answers about states, and their bytes.
+//! The questions and answers of a state transfer, and their encoding.
 
 use bytes::Bytes;
 
@@ -9,9 +9,9 @@ use crate::id::Digest;
 use crate::limits::Limits;
 use crate::roster::Roster;
 
-/// Seals that one node offers at most: the newest ones that it keeps.
+/// The most seals that a node offers. It offers the newest that it keeps.
 pub const SEALS_OFFERED_MAX: usize = 4;
-/// Roster steps in one answer at most.
+/// The maximum number of roster steps in one answer.
 pub const STEPS_ANSWERED_MAX: usize = 256;
 
 /// What a node that takes over a state asks.
@@ -19,7 +19,7 @@ pub const STEPS_ANSWERED_MAX: usize = 256;
 pub enum StateQuestion {
     /// Which seals do you keep?
     Offers,
-    /// The changes of membership behind this roster number.
+    /// The changes of membership after this roster number.
     Steps {
         /// The number of the newest roster that the asker knows.
         after: u64,
@@ -43,7 +43,7 @@ pub enum StateQuestion {
 /// A seal whose state a node keeps.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SealOffer {
-    /// Of the block that sealed.
+    /// The certificate of the sealing block.
     pub certificate: Certificate,
     /// The digest of the state's manifest.
     pub manifest: Digest,
@@ -57,34 +57,34 @@ pub enum StateAnswer {
     /// To [`StateQuestion::Steps`]: at most [`STEPS_ANSWERED_MAX`], oldest
     /// first; see [`steps_answer`].
     Steps {
-        /// As asked.
+        /// Repeated from the question.
         after: u64,
         /// The steps.
         steps: Vec<RosterStep>,
     },
     /// To [`StateQuestion::Manifest`]; see [`manifest_answer`].
     Manifest {
-        /// As asked.
+        /// Repeated from the question.
         manifest: Digest,
-        /// As asked.
+        /// Repeated from the question.
         offset: u32,
         /// Bytes of the whole manifest.
         total: u32,
-        /// As many as one message holds.
+        /// As much of the manifest as fits into one message.
         bytes: Bytes,
     },
     /// To [`StateQuestion::Chunk`].
     Chunk {
-        /// As asked.
+        /// Repeated from the question.
         manifest: Digest,
-        /// As asked.
+        /// Repeated from the question.
         index: u32,
-        /// All of it.
+        /// The whole chunk.
         bytes: Bytes,
     },
     /// The state with this manifest is not kept any more.
     Gone {
-        /// As asked.
+        /// Repeated from the question.
         manifest: Digest,
     },
 }
@@ -111,8 +111,7 @@ pub fn manifest_answer(manifest: &StateManifest, offset: u32, limits: &Limits) -
     }
 }
 
-/// As many of the steps behind roster `after` as one message holds. They are
-/// oldest first.
+/// Answers with as many of the steps following roster `after` as fit into a message, oldest first.
 #[must_use]
 pub fn steps_answer(
     after: u64,
