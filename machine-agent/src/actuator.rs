@@ -1,10 +1,9 @@
 //! The machine's actuators. The set is closed, because each one moves a motor.
 //!
-//! Whatever the kind, a pulse is bounded ([`PULSE_MS_MAX`]), the line is at rest
-//! from the start, after every pulse and when the agent stops or panics, and
-//! a pulse that fails before the line was switched on is FAILED, after that UNKNOWN
-//! unless a drop sensor decides. High and low say what the line sees; which of them
-//! is at rest, the settings say.
+//! Whatever the kind, a pulse is bounded ([`PULSE_MS_MAX`]), the line is at rest from the start,
+//! after every pulse and when the agent stops or panics, and a pulse that fails before the line was
+//! switched on is FAILED, after that UNKNOWN unless a drop sensor decides. High and low are
+//! electrical levels, and the settings say which one is the rest level.
 //!
 //! When the process is killed in the middle of a pulse, a second one puts the GPIO
 //! lines to rest: see [`stand_guard`].
@@ -48,10 +47,10 @@ pub enum ActuatorError {
     Gpio {
         /// Chip and line.
         what: String,
-        /// What the kernel said.
+        /// The kernel's error.
         message: String,
     },
-    /// Nobody would put the lines to rest if the agent died.
+    /// The guard process, which puts the lines to rest if the agent dies, could not be started.
     #[error("the guard of the GPIO lines does not start: {0}")]
     Guard(std::io::Error),
     /// The local program cannot be run.
@@ -59,7 +58,7 @@ pub enum ActuatorError {
     Program {
         /// Its path.
         path: std::path::PathBuf,
-        /// What the operating system said.
+        /// The operating system's error.
         source: std::io::Error,
     },
     /// The trace file of the fake cannot be written.
@@ -67,7 +66,7 @@ pub enum ActuatorError {
     Trace {
         /// Its path.
         path: std::path::PathBuf,
-        /// What the operating system said.
+        /// The operating system's error.
         source: std::io::Error,
     },
 }
@@ -102,7 +101,7 @@ impl Actuator {
     /// Whether a vend could be carried out now.
     ///
     /// # Errors
-    /// Why not, for people.
+    /// A readable reason if it could not.
     pub fn self_test(&mut self) -> Result<(), String> {
         match self {
             Self::Gpio(gpio) => gpio.self_test(),
@@ -138,7 +137,7 @@ impl Actuator {
     /// on; [`Actuator::make_safe`] and the end of the agent switch it off.
     ///
     /// # Errors
-    /// A line that the actuator was not opened with or cannot reach; any line of a program.
+    /// If the line was not opened or cannot be reached, or this kind of actuator cannot hold lines.
     pub fn hold(&mut self, line: u32, on: bool) -> Result<(), String> {
         match self {
             Self::Gpio(gpio) => gpio.hold(line, on),
@@ -149,10 +148,10 @@ impl Actuator {
         }
     }
 
-    /// What a drop sensor that remembers says, after a restart.
+    /// Reads a latching drop sensor after a restart.
     ///
-    /// A kind whose sensor remembers has to clear it before each pulse: else it tells
-    /// of the order before, and an agent that died in a pulse reports DISPENSED.
+    /// An actuator with such a sensor must clear it before each pulse. Otherwise it still shows the
+    /// previous order, and an agent that died during a pulse reports DISPENSED.
     pub fn latch(&mut self) -> Option<bool> {
         match self {
             // A light barrier shows the present, not the past.

@@ -75,14 +75,14 @@ impl Gauge {
     }
 }
 
-/// All sensors, readers and drivers of a machine. The reports that it makes lack their time.
+/// The alarm state of a machine's sensors, readers and drivers. Its reports have no timestamp yet.
 pub struct Alarms {
     gauges: BTreeMap<String, Gauge>,
     reported: BTreeMap<String, Report>,
 }
 
 impl Alarms {
-    /// By the rows of `[[sensor]]`.
+    /// Creates the alarms from the rows of `[[sensor]]`.
     #[must_use]
     pub fn new(rows: &[SensorConfig]) -> Self {
         let usual = USUAL.map(|name| SensorConfig {
@@ -105,7 +105,7 @@ impl Alarms {
         }
     }
 
-    /// What a sensor means by what it shows.
+    /// Converts a raw reading to its logical value, inverting it for an active-low sensor.
     #[must_use]
     pub fn meant(&self, sensor: &str, shown: i64) -> i64 {
         if self
@@ -119,7 +119,7 @@ impl Alarms {
         }
     }
 
-    /// A sensor means a value. One with decimals is reported when it has moved by a whole unit.
+    /// Records a logical value. One with decimals is reported once it has moved by a whole unit.
     pub fn feed(&mut self, now_ms: u64, sensor: &str, value: i64) -> Option<Report> {
         let is_watched = |gauge: &&mut Gauge| {
             !gauge.is_plain() || gauge.row.stops_sales || USUAL.contains(&sensor)
@@ -158,7 +158,7 @@ impl Alarms {
             .collect()
     }
 
-    /// How a part is that has no value, such as a sensor that cannot be read.
+    /// Reports the status of a part without a value, such as a sensor that cannot be read.
     pub fn says(&mut self, part: &str, alarm: bool, words: String) -> Option<Report> {
         if let Some(gauge) = self.gauges.get_mut(part) {
             gauge.value = None;
@@ -177,7 +177,7 @@ impl Alarms {
         (before.as_ref() != Some(&report)).then_some(report)
     }
 
-    /// The last report of each.
+    /// The last report of each part.
     #[must_use]
     pub fn all(&self) -> Vec<Report> {
         self.reported.values().cloned().collect()
@@ -186,7 +186,7 @@ impl Alarms {
     /// Whether the machine may move.
     ///
     /// # Errors
-    /// The words of an alarm that stops sales.
+    /// The message of an alarm that stops sales.
     pub fn interlock(&self) -> Result<(), String> {
         let locks = self.gauges.values().filter(|gauge| gauge.row.stops_sales);
         let alarm = locks

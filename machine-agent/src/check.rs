@@ -1,5 +1,5 @@
-//! What the settings do to the goods, in words, and whether the machine could do it:
-//! `dctrl-agent --check`.
+//! `dctrl-agent --check`: describes how the settings affect the goods, and checks that the hardware
+//! is ready.
 //!
 //! No line of a GPIO chip is driven here, because people check before they trust
 //! their settings: a level that is set the wrong way round would switch motors on.

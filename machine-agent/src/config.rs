@@ -40,7 +40,7 @@ pub struct Config {
     pub machine: MachineId,
     /// Folder of the journal.
     pub journal: PathBuf,
-    /// Length at which a journal file is exchanged, bytes.
+    /// The size in bytes at which a journal file is rotated.
     pub journal_bytes_max: u64,
     /// Names of the nodes to talk to.
     #[serde(default)]
@@ -54,7 +54,7 @@ pub struct Config {
     pub heartbeat_lease: bool,
     /// Least pause between two pulses, milliseconds.
     pub spacing_ms: u64,
-    /// How long a sensor is not listened to after a change, milliseconds.
+    /// How long a sensor is ignored after a change, milliseconds.
     pub debounce_ms: u64,
     /// FIFO or file of sensor lines.
     pub sensor_lines: Option<PathBuf>,
@@ -76,11 +76,11 @@ pub struct Config {
     pub driver: Vec<DriverConfig>,
     /// The lock, if the machine is a door.
     pub door: DoorConfig,
-    /// What people see.
+    /// The kind of screen.
     pub screen: ScreenKind,
-    /// The code of the language in which they see it.
+    /// The code of the screen's language.
     pub language: String,
-    /// Where a browser on the machine finds it.
+    /// The address at which the screen's page is served to a browser on the machine.
     pub screen_listen: SocketAddr,
     /// The site's colour.
     pub screen_accent: Option<String>,
@@ -94,7 +94,7 @@ pub struct Config {
     pub button_lines: Option<PathBuf>,
 }
 
-/// What people see.
+/// The kind of screen that the machine has.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum ScreenKind {
@@ -149,10 +149,10 @@ pub struct SlotConfig {
     pub active_low: Option<bool>,
 }
 
-/// Why a configuration is of no use.
+/// Why a configuration is invalid.
 #[derive(Debug, thiserror::Error)]
 pub enum ConfigError {
-    /// Values, names, or the file.
+    /// The file cannot be read, or has invalid names or values.
     #[error(transparent)]
     Settings(#[from] SettingsError),
     /// The genesis file cannot be used.
@@ -175,10 +175,10 @@ pub enum ConfigError {
         "a slot has no line: name each one's in its [[slot]], or one for all as `actuator.line`"
     )]
     NoLine,
-    /// Two slots say of one line that different levels switch it on.
+    /// Two slots give different active levels for the same line.
     #[error("line {0} is of two slots, of which one says `active_low` and the other does not")]
     Levels(u32),
-    /// A line cannot be pulsed and listened to.
+    /// A line is used as both an output and an input.
     #[error("line {0} is a slot's or door's, and a sensor's, button's or reader's, too")]
     LineOfBoth(u32),
     /// A language without a translation file.
@@ -187,7 +187,7 @@ pub enum ConfigError {
     /// Settings that do not fit together.
     #[error("{0}")]
     Misfits(String),
-    /// A setting that this kind of actuator needs.
+    /// A setting that this kind of actuator needs is missing.
     #[error("`actuator.{0}` is required for this kind of actuator")]
     Needed(&'static str),
     /// The actuator cannot be opened.
@@ -254,7 +254,7 @@ impl Config {
     /// Reads the genesis.
     ///
     /// # Errors
-    /// A file that is missing, too long or no genesis.
+    /// If the file is missing, too long or not a valid genesis.
     pub fn read_genesis(&self) -> Result<Genesis, ConfigError> {
         Ok(read_genesis(&self.genesis)?)
     }

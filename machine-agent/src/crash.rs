@@ -1,5 +1,4 @@
-//! Where a test kills the agent. What a crash point is, and how one is chosen,
-//! says `dctrl_host::crash`.
+//! The crash points at which a test can kill the agent. See `dctrl_host::crash`.
 
 /// Every crash point, in the order in which a vend passes them.
 pub const CRASH_POINTS: &[&str] = &[

@@ -24,13 +24,13 @@ const SIGN_MS: u64 = 200;
 /// How long things take, milliseconds.
 #[derive(Clone, Copy, Debug)]
 pub struct Times {
-    /// The lock gives way.
+    /// How long the lock is released.
     pub open_ms: u64,
-    /// The federation's answer is awaited.
+    /// How long to wait for the federation's answer.
     pub ask_ms: u64,
-    /// The door may stand open; 0 for ever.
+    /// How long the door may stand open, or 0 for no limit.
     pub held_ms: u64,
-    /// Whether the lock may give way for hours.
+    /// Whether the lock can stay released for hours.
     pub can_stay_unlocked: bool,
 }
 
@@ -43,13 +43,13 @@ pub enum Input {
     Order(DoorOrder),
     /// A certified list that is newer than all before.
     List(DoorList),
-    /// Anything else of the federation.
+    /// Any other message from the federation.
     Heard,
     /// Whether the exit button is pressed.
     Exit(bool),
     /// Whether the door stands open.
     Contact(bool),
-    /// Nothing but time.
+    /// Time has passed.
     Tick,
 }
 
@@ -58,16 +58,16 @@ pub enum Input {
 pub enum Effect {
     /// Ask the federation.
     AccessRequest {
-        /// About which fob.
+        /// The fob that was read.
         fob_id: Vec<u8>,
-        /// By which the answer is known.
+        /// Matches the answer to this request.
         nonce: u64,
         /// The node that was asked last has not answered.
         another: bool,
     },
-    /// Report, and show.
+    /// Report and display an access log entry.
     Passed(Passage),
-    /// How the door stands now: forced, held open, or in order.
+    /// The door's current status: forced, held open, or normal.
     Stands(Option<Verdict>),
     /// The door is to be open to everyone, or no longer.
     Unlocked(bool),
@@ -78,7 +78,7 @@ struct Asked {
     until_ms: u64,
 }
 
-/// A door's decisions, and what they rest on.
+/// The state machine of a door.
 pub struct Doorkeeper {
     times: Times,
     list: Option<DoorList>,
@@ -119,7 +119,7 @@ impl Doorkeeper {
         }
     }
 
-    /// Whether the lock gives way, and whether the signal is on.
+    /// Whether the lock is released, and whether the signal is on.
     #[must_use]
     pub fn lines(&self, now_ms: u64) -> [bool; 2] {
         let (from, until) = self.signs_ms;
@@ -143,7 +143,8 @@ impl Doorkeeper {
         self.asked.is_none() && now_ms > self.open_until_ms.max(self.signs_ms.1) + LATE_MS
     }
 
-    /// `now_ms` is by the clock that nobody can set. The federation's time is `time_ms` at the latest.
+    /// Processes an input. `now_ms` is monotonic time, and `time_ms` is an upper bound on the
+    /// federation's time.
     pub fn step(&mut self, now_ms: u64, time_ms: Option<u64>, input: Input) -> Vec<Effect> {
         let mut out = Vec::new();
         // First, so that a late answer opens nothing for whoever stands there then.

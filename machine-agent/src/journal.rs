@@ -54,12 +54,12 @@ struct Summary {
 /// Why the journal cannot be used.
 #[derive(Debug, thiserror::Error)]
 pub enum JournalError {
-    /// The disk or the path.
+    /// A file or folder could not be read or written.
     #[error("journal {path}: {source}")]
     Io {
         /// File or folder.
         path: PathBuf,
-        /// What the operating system said.
+        /// The operating system's error.
         source: io::Error,
     },
     /// A record before the last one is damaged: what it said is lost.
@@ -67,7 +67,7 @@ pub enum JournalError {
     Damaged {
         /// The file.
         path: PathBuf,
-        /// Where.
+        /// The byte offset of the damage.
         offset: usize,
     },
     /// Another agent holds it.
@@ -98,11 +98,11 @@ pub struct Journal {
 const NAMES: [&str; 2] = ["a.journal", "b.journal"];
 
 impl Journal {
-    /// Opens or creates the journal in `folder`; the file in use is exchanged
-    /// once it is longer than `bytes_max`.
+    /// Opens or creates the journal in `folder`; the file in use is rotated once it is longer than
+    /// `bytes_max`.
     ///
     /// # Errors
-    /// The disk, another agent, or damage that is not a torn end.
+    /// If the disk fails, another agent holds the journal, or it is damaged before its end.
     pub fn open(folder: &Path, bytes_max: u64) -> Result<(Self, Durable), JournalError> {
         fs::create_dir_all(folder).map_err(at(folder))?;
         let lock = lock(folder)?;
@@ -185,7 +185,7 @@ impl Journal {
     /// Appends a record and syncs it.
     ///
     /// # Errors
-    /// The disk; then, and ever after, the journal is of no use.
+    /// If the disk fails. The journal then refuses all further writes.
     pub fn append(&mut self, record: &Record) -> Result<(), JournalError> {
         if self.failed {
             return Err(JournalError::Failed);

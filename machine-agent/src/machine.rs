@@ -75,7 +75,7 @@ pub struct MachineSettings {
     pub nonce_seed: [u8; 32],
 }
 
-/// Which line a slot hangs on, and how long it is pulsed.
+/// Which line a slot is wired to, and how long it is pulsed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct SlotLine {
     /// Offset of the line on the chip.
@@ -104,7 +104,7 @@ pub struct Pulse {
 pub struct PulseEnd {
     /// DISPENSED, FAILED or UNKNOWN.
     pub outcome: Outcome,
-    /// Why, for people; empty if all went well.
+    /// A readable reason. Empty on success.
     pub reason: String,
     /// Pulses that the line saw.
     pub pulses: u32,
@@ -117,8 +117,8 @@ pub enum Input {
     Frame(Box<Verified>),
     /// Everything up to here has been handed in as frames, or was skipped.
     CaughtUp(Position),
-    /// A quorum of nodes has forgotten what stands up to here and was not handed
-    /// in; what follows comes.
+    /// A quorum of nodes has pruned the undelivered frames up to here. Delivery resumes after this
+    /// position.
     Skipped(Position),
     /// The result of the actuator's self-test.
     Ready(Result<(), String>),
@@ -128,7 +128,7 @@ pub enum Input {
     Latched(Option<bool>),
     /// A debounced change of a sensor.
     Sensed(Box<Report>),
-    /// Nothing but time.
+    /// Time has passed.
     Tick,
 }
 
@@ -158,14 +158,14 @@ pub struct Sending {
     pub name: &'static str,
     /// The action.
     pub action: SignedAction,
-    /// What was said before had no effect yet: the node that took it may not
-    /// have passed it on, so another one is asked.
+    /// Whether to try another node. The previous attempt has had no effect, so the node that took
+    /// it may not have passed it on.
     pub another: bool,
     /// What a heartbeat says, if it may be enough to tell that to every node.
     pub sign_of_life: Option<v1::MachineHeartbeat>,
 }
 
-/// The agent's decisions and what they rest on.
+/// The agent's state machine.
 pub struct Machine {
     settings: MachineSettings,
     identity: Arc<Identity>,
@@ -269,7 +269,7 @@ impl Machine {
             && !self.beat.is_wanted()
     }
 
-    /// Takes in what happened and says what to do.
+    /// Processes an input, and returns the effects to perform.
     pub fn step(&mut self, now: Now, input: Input) -> Vec<Effect> {
         let mut out = Vec::new();
         match input {

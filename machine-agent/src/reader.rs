@@ -1,7 +1,7 @@
 //! Readers of fobs, and keypads: by Wiegand, as a keyboard, on a serial port, or by PC/SC.
 //!
-//! Each reader has a thread, which sleeps until its device speaks, and opens a device
-//! that is missing again. The decoders are pure; time is their argument.
+//! Each reader has a thread, which sleeps until its device has data, and reopens the device if it
+//! goes missing. The decoders are pure; time is their argument.
 //!
 //! A fob's number and a PIN open doors, so neither is in any log, error or `Debug`.
 //!
@@ -66,18 +66,18 @@ pub(crate) fn number_of(uid: &[u8]) -> u128 {
         .fold(0, |number, byte| number << 8 | u128::from(*byte))
 }
 
-/// Why a row of `[[reader]]` is of no use.
+/// Why a row of `[[reader]]` is invalid.
 #[derive(Debug, thiserror::Error)]
 pub enum ReaderError {
-    /// A setting that this kind needs.
+    /// A setting that this kind of reader needs is missing.
     #[error("[[reader]]: `{0}` is required for this kind of reader")]
     Needed(&'static str),
-    /// Zeros and ones cannot be told apart.
+    /// Both data lines are the same, so zeros and ones cannot be told apart.
     #[error("[[reader]]: `d0` and `d1` are both line {0}")]
     OneLine(u32),
 }
 
-/// Takes what was read; false if nobody wants any more.
+/// Receives what was read. Returns false to stop the reader.
 pub type Deliver = Box<dyn Fn(Read) -> bool + Send>;
 
 /// Checks a row, and says if its device is missing. No device is taken from a running agent.

@@ -64,28 +64,28 @@ pub use terminal::restore as restore_terminal;
 /// Why there is no screen.
 #[derive(Debug, thiserror::Error)]
 pub enum ScreenError {
-    /// The federation's wallet cannot be derived from.
+    /// No addresses can be derived from the federation's wallet.
     #[error("the genesis describes no wallet: {0}")]
     Wallet(String),
-    /// The colour.
+    /// The accent colour is invalid.
     #[error("`screen_accent`: {0}")]
     Accent(#[from] NoColour),
-    /// The pictures.
+    /// The product pictures cannot be loaded.
     #[error("`screen_pictures`: {0}")]
     Pictures(#[from] PictureError),
-    /// The page.
+    /// The page cannot be served.
     #[error("`screen_listen`: {0}")]
     Http(#[from] dctrl_http::HttpError),
-    /// The system gives no thread, or no events.
+    /// A thread or an event source could not be created.
     #[error("the screen cannot be started: {0}")]
     Io(#[from] std::io::Error),
-    /// The bus.
+    /// The bus cannot be followed.
     #[error(transparent)]
     Start(#[from] StartError),
-    /// The key for PINs.
+    /// The PIN key cannot be read.
     #[error("`pin_key`: {0}")]
     PinKey(#[from] dctrl_auth::key_file::KeyFileError),
-    /// A key's line.
+    /// A button's line cannot be read.
     #[error("a key: {0}")]
     Key(#[from] SensorError),
 }

@@ -49,20 +49,20 @@ pub enum Source {
 /// Why a source cannot be read.
 #[derive(Debug, thiserror::Error)]
 pub enum SensorError {
-    /// The FIFO or file.
+    /// The FIFO or file cannot be read.
     #[error("sensor source {path}: {source}")]
     Io {
         /// Its path.
         path: PathBuf,
-        /// What the operating system said.
+        /// The operating system's error.
         source: std::io::Error,
     },
-    /// The GPIO line.
+    /// The GPIO line cannot be read.
     #[error(transparent)]
     Line(#[from] ActuatorError),
 }
 
-/// Takes a report; false if nobody wants any more.
+/// Receives a report. Returns false to stop the source.
 pub type Deliver = Box<dyn Fn(Report) -> bool + Send>;
 
 /// Reads a source on a thread of its own until `stop` is set.

@@ -1,9 +1,8 @@
-//! How a stop goes on, for whoever waits for its end.
+//! Tracks the progress of a shutdown, for the thread that waits for it.
 //!
-//! The agent ends in phases: no order is taken any more; the pulse that is on
-//! goes to its end and is journalled; what the sensors still had to say is
-//! journalled; the receipt is handed in if a node takes it; the threads end.
-//! Each phase says its name first, so that one which does not end can be named.
+//! The agent stops in phases: it refuses new orders, finishes and journals the current pulse,
+//! journals the remaining sensor reports, submits the receipt if a node accepts it, and ends its
+//! threads. Each phase records its name first, so that a stuck one can be reported.
 
 mod cut;
 
@@ -12,14 +11,14 @@ use std::time::Duration;
 
 pub use cut::Cut;
 
-/// Exit code if a part of the agent did not stop in its time.
+/// Exit code if a part of the agent did not stop in time.
 pub const UNSTOPPED: u8 = 4;
 
-/// How long a stop may take: the longest pulse, what sensors and RPC calls may take
-/// behind it, and a little more.
+/// How long a stop may take: the longest pulse, what sensors and RPC calls may take after it, and a
+/// little more.
 pub const STOP_MAX: Duration = Duration::from_secs(15);
 
-/// The phase at work. Clones are not needed: it is shared behind an `Arc`.
+/// The current phase of the shutdown. Share it with an `Arc`.
 #[derive(Debug, Default)]
 pub struct Phase {
     at: Mutex<At>,
@@ -48,7 +47,7 @@ impl Phase {
         self.lock().name = name;
     }
 
-    /// By which a pulse is ended before the process is.
+    /// The handle that cuts a pulse short before the process exits.
     #[must_use]
     pub fn cut(&self) -> &Cut {
         &self.cut
@@ -60,7 +59,7 @@ impl Phase {
         self.ended.notify_all();
     }
 
-    /// Waits for the end; the phase that is still at work after `patience`.
+    /// Waits for the shutdown to end. Returns the phase that is still running after `timeout`.
     #[must_use]
     pub fn outlasts(&self, timeout: Duration) -> Option<&'static str> {
         let at = self.lock();

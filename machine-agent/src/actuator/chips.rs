@@ -11,7 +11,7 @@ const FIRST: &str = "/dev/gpiochip0";
 /// The device that the setting `actuator.chip` means: a path, a label, or `auto`.
 ///
 /// # Errors
-/// A sentence with the labels that there are, if no chip has this one.
+/// If no chip has this label. The message lists the available labels.
 pub fn find_chip(setting: &Path) -> Result<PathBuf, String> {
     let labelled = |path: PathBuf| Some((GpioActuator::name_of(&path)?, path));
     among(setting, || {

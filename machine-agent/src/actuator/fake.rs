@@ -1,7 +1,7 @@
-//! A motor that is a file: for tests, demonstrations and dry runs.
+//! A fake motor that writes to a file, for tests, demonstrations and dry runs.
 //!
-//! Each change of the line is one synced line of JSON. The physics of a bad
-//! machine can be had too: jams, late drops, a sensor that never rests.
+//! Each change of the line is one synced line of JSON. It can also simulate faults: jams, late
+//! drops, a sensor that never rests.
 
 use std::collections::BTreeSet;
 use std::fs::{File, OpenOptions};

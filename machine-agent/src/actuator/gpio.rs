@@ -195,8 +195,8 @@ impl GpioActuator {
             .map(|info| info.label)
     }
 
-    /// Checks whether all lines could be had, and the drop sensor rests. The outputs
-    /// are not requested: a level that is set wrongly must not move the goods.
+    /// Checks whether all lines are available, and the drop sensor is idle. The outputs are not
+    /// requested: a level that is set wrongly must not move the goods.
     ///
     /// # Errors
     /// A chip or line that is missing, or that somebody else holds.

@@ -22,7 +22,7 @@ impl Level {
         if active_low { Self::Low } else { Self::High }
     }
 
-    /// The other one: if this one switches on, the one at rest.
+    /// The opposite level. For the active level, that is the rest level.
     #[must_use]
     pub const fn other(self) -> Self {
         match self {

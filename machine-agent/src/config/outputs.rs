@@ -77,7 +77,7 @@ impl Config {
     /// The GPIO lines of `slots` or of the door, each with the level that switches it on.
     ///
     /// # Errors
-    /// A line of which two slots say different things, or which a sensor has.
+    /// If two slots disagree about a line, or a sensor uses it too.
     pub fn lines(
         &self,
         slots: &BTreeMap<String, SlotLine>,

@@ -140,13 +140,13 @@ pub struct DoorConfig {
 }
 
 impl Config {
-    /// Whether the machine gives way instead of a can.
+    /// Whether the agent controls a door lock.
     #[must_use]
     pub fn is_door(&self) -> bool {
         self.door.lock_line.is_some()
     }
 
-    /// Of the cash that the machine takes.
+    /// The currency of the cash that the machine accepts.
     #[must_use]
     pub fn currency(&self) -> Option<String> {
         self.driver

@@ -81,7 +81,7 @@ impl TryFrom<String> for FobBits {
 }
 
 impl FobBits {
-    /// Together with the setting `reversed`.
+    /// Combines this with the setting `reversed`.
     #[must_use]
     pub fn conversion(self, is_reversed: bool) -> Conversion {
         Conversion {
@@ -126,7 +126,7 @@ pub enum ReaderKind {
 pub enum ReaderFormat {
     /// Each line is a fob's number.
     Decimal,
-    /// The same to the base of 16.
+    /// Each line is a fob's number in hexadecimal.
     Hex,
     /// Each character is a key that somebody has pressed.
     Keys,

@@ -1,6 +1,5 @@
 //! What an agent keeps for when it is offline: a door's list or a machine's allowance as the nodes
-//! have signed it, and the time.
-//! What is damaged is as if it were not there.
+//! have signed it, and the time. A damaged file is treated as missing.
 
 use dctrl_client::follow::Position;
 use dctrl_client::follow::verify::Verifier;
@@ -53,7 +52,7 @@ pub fn clocks(battery: &Path) -> Clocks {
     }
 }
 
-/// Both files.
+/// The files that hold the signed list and the time.
 pub struct Memory {
     folder: PathBuf,
     battery: PathBuf,
@@ -65,7 +64,7 @@ pub struct Memory {
 }
 
 impl Memory {
-    /// With the list that was kept, if a quorum has signed it for this door.
+    /// Opens the files. Also returns the stored list, if a quorum has signed it for this door.
     ///
     /// # Errors
     /// The folder cannot be written.
@@ -130,7 +129,7 @@ impl Memory {
         Ok(true)
     }
 
-    /// How late it is at most: `certified` if a beacon has come, else by the last mark.
+    /// An upper bound on the time: `certified` if a beacon has come, or else from the last mark.
     ///
     /// # Errors
     /// The folder cannot be written.

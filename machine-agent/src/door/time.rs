@@ -1,8 +1,8 @@
-//! How late it is at most, for a door that starts without a network.
+//! Computes an upper bound on the time, for a door that starts without a network.
 //!
-//! A certified time is written down with the readings of two clocks. In the same boot the kernel's
-//! counts on from it, after a power cut the battery clock, and else nothing. The system's time of
-//! day is never asked: without a battery it begins where it was switched off.
+//! A certified time is saved with the readings of two clocks. The elapsed time comes from the
+//! kernel's clock within the same boot, and from the battery clock, if any, after a power cut. The
+//! system time is never used, because without a battery it resumes where it was switched off.
 
 use serde::{Deserialize, Serialize};
 
@@ -19,13 +19,13 @@ const BATTERY_STEP_MS: u64 = 1_000;
 pub struct Clocks {
     /// The kernel's name of this boot; empty if the kernel gives none.
     pub boot: String,
-    /// Since then.
+    /// The time since boot.
     pub boot_ms: u64,
-    /// Since the Unix epoch.
+    /// The battery clock's time since the Unix epoch.
     pub battery_ms: Option<u64>,
 }
 
-/// The federation's time was not later than this when the clocks stood so.
+/// An upper bound on the federation's time, with the clock readings at that moment.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Mark {
     time_ms: u64,
@@ -33,7 +33,7 @@ pub struct Mark {
 }
 
 impl Mark {
-    /// Of this moment.
+    /// Creates a mark. The battery clock is ignored if it is too far off.
     #[must_use]
     pub fn new(time_ms: u64, mut clocks: Clocks) -> Self {
         clocks
@@ -42,7 +42,7 @@ impl Mark {
         Self { time_ms, clocks }
     }
 
-    /// The same for now, if a clock can tell.
+    /// The upper bound at the current moment, if a clock can measure the elapsed time.
     #[must_use]
     pub fn latest(&self, now: &Clocks) -> Option<u64> {
         let passed_ms = if now.boot == self.clocks.boot && !now.boot.is_empty() {

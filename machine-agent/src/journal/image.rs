@@ -1,5 +1,4 @@
-//! The bytes of a journal file, without a file: what is written for each record,
-//! and what such bytes say.
+//! An in-memory journal file, which encodes and reads records without a disk.
 //!
 //! [`Journal`](super::Journal) writes the same bytes; a simulated disk keeps,
 //! tears and damages them here, and asks what the agent would make of it.
@@ -38,11 +37,11 @@ impl Image {
         })
     }
 
-    /// What a start finds in these bytes; the second is whether the last line
-    /// was torn, so that the file must not be written on.
+    /// Reads the bytes as the agent would at start-up. Also returns whether the last line was torn,
+    /// in which case the file must not be appended to.
     ///
     /// # Errors
-    /// The offset of damage that is no torn end.
+    /// The offset of damage other than a torn end.
     pub fn read(mut bytes: Vec<u8>) -> Result<(Self, bool), usize> {
         let found = file::read(&bytes)?;
         bytes.truncate(usize::try_from(found.length).unwrap_or(usize::MAX));

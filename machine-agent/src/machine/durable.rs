@@ -33,13 +33,13 @@ impl OrderInHand {
     }
 }
 
-/// Where the order in hand stands.
+/// The stage of the current order.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]
 pub enum Stage {
     /// There is none.
     #[default]
     Idle,
-    /// Taken on; certainly not pulsed.
+    /// The order is accepted, and has certainly not been pulsed.
     Armed(Box<OrderInHand>),
     /// Perhaps pulsed; never to be pulsed again.
     Firing(Box<OrderInHand>),
@@ -98,16 +98,16 @@ pub struct Report {
     pub value: i64,
     /// By the wall clock, milliseconds since the Unix epoch.
     pub observed_at_ms: u64,
-    /// For people; may be empty.
+    /// A readable description. May be empty.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub words: String,
     /// Whether somebody should come.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub alarm: bool,
-    /// Of a fob, or of a door.
+    /// The access log entry, for a fob or a door.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub passage: Option<Passage>,
-    /// Of coins and notes.
+    /// The coins and notes that were moved.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cash: Option<CashMoved>,
     /// A sale that was made offline.
@@ -139,10 +139,10 @@ pub struct LogPosition {
 /// Blocks that were never read, because the nodes had forgotten them.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Skip {
-    /// The last one.
+    /// The last skipped position.
     pub to: LogPosition,
-    /// The present incarnation was adopted without them: orders of it may stand in
-    /// them that were meant for a journal that is lost.
+    /// Whether the current incarnation was adopted without these blocks, which may then contain
+    /// orders that were meant for a lost journal.
     pub blind: bool,
 }
 
@@ -246,7 +246,7 @@ pub struct Durable {
     pub reports: VecDeque<Report>,
     /// Where to follow on after a start.
     pub followed: LogPosition,
-    /// Blocks were skipped, and how the machine is behind them is not known yet.
+    /// Set if blocks were skipped, and the machine's status after them is not known yet.
     #[serde(default)]
     pub skipped: Option<Skip>,
 }

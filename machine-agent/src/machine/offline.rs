@@ -48,7 +48,7 @@ impl Machine {
         })
     }
 
-    /// That pulse is over.
+    /// Records that the pulse of an offline sale has ended.
     pub fn pulsed_offline(&mut self, now: Now) {
         self.pulse_end_ms = Some(now.boot_ms);
     }

@@ -38,7 +38,7 @@ pub struct TimeBase {
 }
 
 impl TimeBase {
-    /// Consensus time is not later than this.
+    /// An upper bound on the consensus time.
     #[must_use]
     pub fn latest(&self, now: Now) -> u64 {
         let elapsed = now.boot_ms.saturating_sub(self.sent_boot_ms);
@@ -82,14 +82,14 @@ impl Machine {
         self.on_first_beacon(beacon.time_ms, out);
     }
 
-    /// Consensus time is not later than this; nothing before a beacon.
+    /// An upper bound on the consensus time, or `None` before the first beacon.
     #[must_use]
     pub fn time_ms(&self, now: Now) -> Option<u64> {
         self.time.map(|time| time.latest(now))
     }
 
-    /// Whether an order that has no sequence may be carried out. One from behind the first beacon
-    /// of this run was not seen by an earlier run, so that no journal is needed to do it once.
+    /// Whether an order that has no sequence may be carried out. One issued after this run's first
+    /// beacon was not seen by an earlier run, so it runs only once without a journal.
     #[must_use]
     pub fn is_fresh(&self, now: Now, order: &Verified, life_ms: u64) -> bool {
         let issued_ms = order.body.time_ms;

@@ -27,7 +27,7 @@ pub struct Debouncer {
 }
 
 impl Debouncer {
-    /// A contact is not listened to for `quiet_ms` after a change.
+    /// Creates a debouncer that ignores a contact for `quiet_ms` after each change.
     #[must_use]
     pub fn new(quiet_ms: u64) -> Self {
         Self {
@@ -60,7 +60,7 @@ impl Debouncer {
         unsettled.map(|contact| contact.quiet_until_ms).min()
     }
 
-    /// The sensors that rest at another value now that they are listened to again.
+    /// The sensors whose value has changed by the end of their quiet period.
     pub fn settle(&mut self, now_ms: u64) -> Vec<(String, i64)> {
         let quiet_ms = self.quiet_ms;
         self.contacts

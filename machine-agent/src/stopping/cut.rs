@@ -1,4 +1,4 @@
-//! The end of a pulse before its time, if the process ends at once.
+//! Cuts a pulse short when the process must exit immediately.
 //!
 //! Whoever ends the process must not leave a motor running: nobody would switch it
 //! off. So it ends the pulse first, and waits until the line is at rest.
@@ -9,7 +9,7 @@ use std::time::Duration;
 /// How long a line may take to come to rest.
 const REST_MAX: Duration = Duration::from_secs(1);
 
-/// Stands between the thread that pulses and the one that ends the process.
+/// Coordinates the thread that pulses with the one that ends the process.
 #[derive(Debug, Default)]
 pub struct Cut {
     at: Mutex<At>,
@@ -51,8 +51,7 @@ impl Cut {
         self.lock().cut
     }
 
-    /// Ends the pulse that is on and lets no other one begin; whether the line is at
-    /// rest.
+    /// Ends the current pulse and prevents new ones. Returns whether the line is at rest.
     pub fn now(&self) -> bool {
         let mut at = self.lock();
         at.cut = true;

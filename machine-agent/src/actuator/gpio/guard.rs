@@ -6,8 +6,8 @@
 //! at rest, lets it go and ends: the lines are as an orderly stop leaves them, and free
 //! for the next agent.
 //!
-//! Deliberately absent: settings, key and journal. And the guard cannot take a line from
-//! an agent that hangs but lives: that is left to the one-shot behind the line.
+//! The guard uses no settings, key or journal. It cannot take a line from an agent that hangs but
+//! lives: that is left to the one-shot behind the line.
 
 use std::io::{self, BufRead, Read, Write};
 use std::os::unix::process::CommandExt;
@@ -87,7 +87,7 @@ fn brief(process: &mut Child, duty: &Duty) -> io::Result<()> {
     from.read_exact(&mut [0])
 }
 
-/// All that the guard does: `dctrl-agent --guard`.
+/// The guard's entry point, for `dctrl-agent --guard`.
 ///
 /// # Errors
 /// It was not started by an agent, or a line cannot be put to rest.

@@ -37,7 +37,7 @@ pub(crate) enum Purpose {
     Output(Level),
 }
 
-/// The version of the kernel's interface that is to be spoken.
+/// Which version of the kernel's GPIO interface to use.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Interface {
