@@ -28,7 +28,7 @@ impl CashBus {
     /// Switches both peripherals on.
     ///
     /// # Errors
-    /// If there is no pseudo-terminal or thread to be had.
+    /// If a pseudo-terminal or thread cannot be created.
     pub fn start() -> io::Result<Self> {
         let line = Line::open()?;
         let path = line.path.clone();
@@ -41,7 +41,7 @@ impl CashBus {
         Ok(Self { path, bus, thread })
     }
 
-    /// For the example program.
+    /// The arguments for the example program.
     pub fn arguments(&self) -> Vec<String> {
         let options = ["--escaped", "--notes", "--answer-ms", "4000"];
         ["cash", &self.path]
@@ -132,7 +132,7 @@ impl CashBus {
         lock(&self.bus).mishaps.0.extend(mishaps);
     }
 
-    /// What the driver has done against MDB, and mishaps that had no occasion.
+    /// The driver's violations of MDB, and the planned mishaps that never happened.
     pub fn faults(&self) -> Vec<String> {
         let bus = lock(&self.bus);
         let spared = bus

@@ -23,7 +23,7 @@ impl Controller {
         Line::open().map(|line| Self { line })
     }
 
-    /// For the example program, which also needs a `--slot`.
+    /// The arguments for the example program, which also needs a `--slot`.
     pub fn arguments(&self) -> Vec<String> {
         ["cashless", &self.line.path, "--escaped"]
             .map(str::to_owned)

@@ -41,7 +41,7 @@ pub fn build_example(dir: &Path) -> io::Result<PathBuf> {
 /// As [`build_example`], with further flags for `cc`.
 ///
 /// # Errors
-/// As there.
+/// The same as for `build_example`.
 pub fn build_example_with(dir: &Path, flags: &[&str]) -> io::Result<PathBuf> {
     let dir = std::path::absolute(dir)?;
     fs::create_dir_all(dir.join("include"))?;

@@ -49,7 +49,7 @@ impl QibixxMachine {
     /// Starts a machine of level 3, on which buyers can choose at any time.
     ///
     /// # Errors
-    /// If there is no pseudo-terminal or thread to be had.
+    /// If a pseudo-terminal or thread cannot be created.
     pub fn start() -> io::Result<Self> {
         Self::with(true)
     }
