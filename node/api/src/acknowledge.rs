@@ -7,8 +7,8 @@
 //! block's time is not before the expiry and that there is no receipt: the
 //! ledger lets nothing take effect from then on, so it stays like that.
 //!
-//! What a node cannot know is said as such: if only the id is asked for it
-//! cannot tell an action that expired from one that never was.
+//! Given only an id, a node cannot tell an expired action from one that never existed, and says
+//! that it does not know.
 
 use dctrl_consensus::certificate::Certificate;
 use dctrl_ledger::{query, receipts};
@@ -39,7 +39,7 @@ pub struct Question {
     pub expires_at_ms: u64,
     /// Its name in the registry; empty if that is not known.
     pub name: String,
-    /// Add what proves the end.
+    /// Whether to include a proof of the final result.
     pub prove: bool,
 }
 
@@ -64,7 +64,7 @@ impl TryFrom<&GetActionRequest> for Question {
 /// was taken.
 ///
 /// # Errors
-/// A disk that cannot be read; an answer that has been forgotten.
+/// If the disk cannot be read, or the result is no longer stored.
 pub fn acknowledge(
     snapshot: &Snapshot<'_>,
     question: &Question,

@@ -1,4 +1,4 @@
-//! Who asks, and which part of an answer is for them.
+//! Identifies the caller, and limits answers to what they may see.
 
 use std::{sync::LazyLock, time::SystemTime};
 

@@ -45,7 +45,7 @@ impl<'s> Decryptor<'s> {
         }
     }
 
-    /// What is in an encrypted text.
+    /// Decrypts one text.
     ///
     /// # Errors
     /// The note that the reader sees instead.

@@ -1,4 +1,4 @@
-//! What the node lends to its API.
+//! The handles that the node passes to its API.
 
 use std::{fmt, sync::Arc};
 
@@ -20,23 +20,23 @@ pub type Submit = Arc<dyn Fn(SignedAction) -> Result<Submitted, Refusal> + Send 
 /// Whether the action with this id was taken by this node and is not ordered.
 pub type Waiting = Arc<dyn Fn(&[u8; 32]) -> bool + Send + Sync>;
 
-/// Asks for a block behind this consensus time, which has passed by this node's
-/// clock, so that what expired is seen to have expired.
+/// Requests a block later than this consensus time, which this node's clock has already passed, so
+/// that an expiry becomes visible.
 pub type Expire = Arc<dyn Fn(u64) + Send + Sync>;
 
 /// Reports what the pipeline is doing at this moment.
 pub type Live = Arc<dyn Fn() -> LiveStatus + Send + Sync>;
 
-/// Shows so many of the latest events of the graph. Called on a blocking
-/// thread; answers within seconds.
+/// Returns this many of the latest events of the graph. Called on a blocking thread; answers within
+/// seconds.
 pub type ShowWindow = Arc<dyn Fn(usize) -> Result<Window, Refusal> + Send + Sync>;
 
 /// Gives these transactions, raw, from the node's bitcoin backend, or says that it
 /// does not have all of them. Called on a blocking thread, a few at a time.
 pub type Transactions = Arc<dyn Fn(&[PayoutOrigin]) -> Result<Vec<Vec<u8>>, Refusal> + Send + Sync>;
 
-/// Opens personal data, and notes for whom; nothing if the node has no key to it. Called on a
-/// blocking thread.
+/// Decrypts personal data and records who read it. Returns `None` if the node has no key to it.
+/// Called on a blocking thread.
 pub type Details =
     Arc<dyn Fn(String, Vec<Person>) -> Result<Vec<Option<PersonalDetails>>, Refusal> + Send + Sync>;
 
@@ -56,9 +56,9 @@ pub struct Gateway {
     pub store: Store,
     /// What never changes while the node runs.
     pub identity: Arc<NodeIdentity>,
-    /// The way in for actions.
+    /// Submits actions.
     pub submit: Submit,
-    /// What this node has taken and not ordered.
+    /// Tells whether an action was admitted here and is not ordered yet.
     pub waiting: Waiting,
     /// Lets consensus time move on.
     pub expire: Expire,
@@ -71,7 +71,7 @@ pub struct Gateway {
     pub window: ShowWindow,
     /// The node's bitcoin backend.
     pub transactions: Transactions,
-    /// The tokens for one request that were shown, over whichever transport.
+    /// The single-use tokens that have been used, over any transport.
     pub seen: Arc<Seen>,
     /// Who follows an inbox, over whichever transport.
     pub presence: Arc<Presence>,
@@ -135,11 +135,11 @@ pub struct LiveStatus {
     pub undecided_events: u32,
     /// The other nodes, as this one sees them.
     pub peers: Vec<PeerStatus>,
-    /// Sentences about what needs a person.
+    /// Alerts that need a person's attention.
     pub alerts: Vec<String>,
-    /// How each of the node's bitcoin backends stands, one sentence each.
+    /// The status of each of the node's bitcoin backends, one sentence each.
     pub chain_backends: Vec<String>,
-    /// What follows the blocks inside the node.
+    /// How far each of the node's block followers lags behind.
     pub actors: Vec<ActorLag>,
 
     /// Whether it votes in the present epoch, from this disk.

@@ -31,14 +31,14 @@ pub struct Portion {
     pub reached: Cursor,
     /// There is more in the store.
     pub more: bool,
-    /// What lay before `reached` is forgotten at this node; there are no events then.
+    /// This node has pruned the events before `reached`. `events` is then empty.
     pub is_lost: bool,
 }
 
-/// What concerns `owner` behind a cursor, of these topics.
+/// Reads the events for `owner` after a cursor, on these topics.
 ///
 /// # Errors
-/// The disk.
+/// If the store cannot be read.
 pub fn portion(
     snapshot: &Snapshot<'_>,
     owner: &Owner,

@@ -1,4 +1,4 @@
-//! Who follows an inbox at this node. It stands in memory only.
+//! Tracks who follows an inbox at this node, in memory only.
 
 use std::{
     collections::BTreeMap,

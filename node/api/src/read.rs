@@ -19,10 +19,10 @@ pub enum ReadError {
     /// The disk cannot be read.
     #[error("the store cannot be read")]
     Store(#[from] StoreError),
-    /// What the store holds is not what the node once wrote.
+    /// Stored consensus data does not decode.
     #[error("what is stored cannot be decoded")]
     Header(#[from] DecodeError),
-    /// As above, for protobuf.
+    /// A stored protobuf message does not decode.
     #[error("what is stored cannot be decoded")]
     Message(#[from] prost::DecodeError),
     /// The temporary file of the search cannot be used.

@@ -1,11 +1,10 @@
 //! REST below `/api/v1`: HTTP and JSON over the same service as gRPC.
 //!
-//! Every read is a row of [`reads`], every action one of the contract's table; the
-//! OpenAPI page ([`openapi`]) is made from both. A refusal is the same as on gRPC, as a
-//! problem after RFC 9457.
+//! Every read is a row of [`reads`], every action one of the contract's table; the OpenAPI page
+//! ([`openapi`]) is made from both. A refusal is the same as on gRPC, as RFC 9457 problem details.
 //!
-//! Deliberately absent: keys. An action comes signed; [`actions`] makes the bytes that
-//! its signer signs, for programs without protobuf.
+//! This module holds no keys. Actions arrive signed; [`actions`] makes the bytes that its signer
+//! signs, for programs without protobuf.
 
 mod actions;
 pub mod asyncapi;
@@ -35,14 +34,14 @@ use crate::service::Service;
 use problem::problem;
 use reads::READS;
 
-/// Where all of it stands.
+/// The path prefix of all REST routes.
 pub const ROOT: &str = "/api/v1";
 
 /// Longest body of a request, bytes: an action has at most 64 KiB, twice that in
 /// hexadecimal digits.
 const BODY_BYTES_MAX: usize = 256 * 1024;
 
-/// All routes below [`ROOT`]. What else is asked for there is [`unknown`].
+/// All routes below [`ROOT`]. Other paths there get [`unknown`].
 pub fn router(service: Arc<Service>) -> Router {
     let mut routes = Router::new();
     for read in READS {
@@ -110,7 +109,7 @@ async fn json_body(headers: &HeaderMap, body: Body) -> Result<Bytes, Response> {
         })
 }
 
-/// What is answered if there is nothing.
+/// The response for an unknown path.
 #[must_use]
 pub fn unknown(uri: &Uri) -> Response {
     let path = uri.path();

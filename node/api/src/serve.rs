@@ -19,8 +19,8 @@ pub struct ApiConfig {
     pub listen: SocketAddr,
     /// Needed if `listen` is not a loopback address.
     pub tls: Option<TlsFiles>,
-    /// Whether people's records are shown only to whom they concern, by the tokens of
-    /// their keys. Otherwise whoever reaches the API may read everything.
+    /// Whether personal records are shown only to authorised callers, identified by their tokens.
+    /// Otherwise anybody who reaches the API may read everything.
     pub closed: bool,
 }
 
@@ -39,12 +39,12 @@ pub enum ServeError {
     /// Requests and answers would cross the network in clear.
     #[error("{0} is not a loopback address, so the API needs TLS: set a certificate and a key")]
     PlainOutside(SocketAddr),
-    /// The address is taken or not ours.
+    /// The address is in use, or does not belong to this host.
     #[error("cannot listen on {listen}")]
     Bind {
         /// The address asked for.
         listen: SocketAddr,
-        /// What the system said.
+        /// The operating system's error.
         source: io::Error,
     },
     /// A TLS file cannot be read.
@@ -52,10 +52,10 @@ pub enum ServeError {
     TlsFile {
         /// The file at fault.
         path: PathBuf,
-        /// What the system said.
+        /// The operating system's error.
         source: io::Error,
     },
-    /// The TLS files are no valid certificate and key.
+    /// The TLS files are not a valid certificate and key.
     #[error("the TLS certificate or key is not valid")]
     Tls(#[source] tonic::transport::Error),
     /// The reflection service could not be made from the descriptors.
@@ -83,10 +83,10 @@ impl Api {
         self.address
     }
 
-    /// Waits until the server has ended after its shutdown future did.
+    /// Waits for the server to stop, which it does after its shutdown future completes.
     ///
     /// # Errors
-    /// What made it end otherwise.
+    /// If the server stopped for any other reason.
     pub async fn join(self) -> Result<(), ServeError> {
         self.task.await.map_err(ServeError::Task)?
     }

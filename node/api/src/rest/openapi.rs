@@ -1,5 +1,5 @@
-//! The OpenAPI 3.1 description, made from the tables of reads and actions and from the
-//! `.proto` files, so that it cannot say anything else than they do.
+//! The OpenAPI 3.1 description, made from the tables of reads and actions and from the `.proto`
+//! files, so that it cannot drift from them.
 
 use std::sync::LazyLock;
 
@@ -22,12 +22,12 @@ const REFUSALS: [u16; 13] = [
     400, 401, 403, 404, 405, 409, 413, 415, 422, 429, 500, 503, 504,
 ];
 
-/// An operation for people.
+/// A readable summary of one operation.
 #[derive(Clone, Debug)]
 pub struct Operation {
     /// `GET` or `POST`.
     pub method: &'static str,
-    /// With the root.
+    /// The full path, including the root.
     pub path: String,
     /// One sentence or more.
     pub summary: String,

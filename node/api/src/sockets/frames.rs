@@ -1,4 +1,4 @@
-//! TLS frames: each message behind its length, in four bytes, the highest first.
+//! TLS frames: each message is prefixed with its length as a big-endian u32.
 
 use std::{io, sync::Arc};
 
@@ -20,7 +20,7 @@ const BUFFER_BYTES: usize = 1024;
 /// Listens until the service stops.
 ///
 /// # Errors
-/// The address, or the files of TLS.
+/// If the address cannot be bound, or the TLS files cannot be used.
 pub fn serve_frames(endpoint: &Endpoint, service: Arc<Service>) -> Result<Http, HttpError> {
     let (mut stopped, shared) = (service.stopped(), Shared::new(service));
     let talk = move |stream, client| {

@@ -38,11 +38,11 @@ use super::{
 };
 use crate::{Service, refusal::wrong_field, watched::Watched};
 
-/// Where it is, at the address of the pages.
+/// The WebSocket's path on the listener that serves the pages.
 pub const PATH: &str = "/api/v1/socket";
 /// The subprotocol in protobuf.
 pub const BINARY: &str = "dctrl.v1.proto";
-/// The subprotocol in JSON, which a client gets that names none.
+/// The JSON subprotocol, which is the default if the client names none.
 pub const JSON: &str = "dctrl.v1.json";
 
 /// What an idle connection keeps for reading.
