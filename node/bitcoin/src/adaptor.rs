@@ -1,14 +1,12 @@
 //! One way to ask a bitcoin chain, whichever backend answers.
 //!
-//! Of several backends the first healthy one in the order of preference is
-//! followed. Which one that is, is decided when the tip is asked, with which
-//! every poll of the chain begins; until then one poll asks one backend. A
-//! backend that fails ends the poll, and the next one asks another; when a
-//! preferred one has recovered it is followed again.
+//! The adaptor follows the first healthy backend in order of preference. It chooses when the tip is
+//! requested, which starts every poll, so one poll uses one backend. If that backend fails, the
+//! poll ends and the next one uses another. A preferred backend is followed again once it has
+//! recovered.
 //!
-//! What is the same wherever it is found (a block by its hash, a transaction by its
-//! id), and where a transaction may be handed in, any other backend is asked for as
-//! well when the followed one does not have it or refuses.
+//! Lookups whose result does not depend on the backend (a block by hash, a transaction by id) and
+//! broadcasts fall back to the other backends if the followed one lacks the data or refuses.
 
 use std::{
     collections::BTreeSet,
@@ -86,11 +84,11 @@ impl ChainAdaptor {
         &self.board
     }
 
-    /// Refuses a backend of another network, from now on as well.
+    /// Checks that the backends are on this network, and keeps enforcing that afterwards.
     ///
     /// # Errors
-    /// [`ChainError::WrongChain`] of the first that is of another network, or
-    /// that no backend gives an answer.
+    /// [`ChainError::WrongChain`] for the first backend on another network, or an error if none
+    /// answers.
     pub fn check_genesis(&self, expected: Hash) -> Result<(), ChainError> {
         self.expect(expected);
         let mut failure = None;
@@ -241,11 +239,10 @@ impl ChainAdaptor {
         first
     }
 
-    /// Hands a signed transaction in, to be passed on. Handing it in again does
-    /// no harm.
+    /// Broadcasts a signed transaction. It is safe to repeat.
     ///
     /// # Errors
-    /// No backend takes it: what the followed one says.
+    /// If no backend accepts it. The error is that of the followed backend.
     pub fn broadcast(&self, raw: &[u8]) -> Result<Sent, ChainError> {
         self.anyone(|_, client| client.broadcast(raw), Result::is_ok)
     }

@@ -12,13 +12,13 @@ use super::{
     types::ChainError,
 };
 
-/// Backends of one node: each is asked for its tip again and again.
+/// The most backends of one node. Each is polled for its tip continually.
 pub const BACKENDS_MAX: usize = 8;
 
 /// Blocks and transactions need a while from one backend to another.
 const GRACE: Duration = Duration::from_secs(60);
 
-/// Where the chain is asked.
+/// A source of bitcoin chain data.
 #[derive(Clone, Debug)]
 pub enum Backend {
     /// A real bitcoind, pruned or not.
@@ -35,7 +35,7 @@ pub enum Backend {
 }
 
 impl Backend {
-    /// Kind and endpoint, for people; no secret.
+    /// The backend's kind and endpoint, for display. Contains no secret.
     #[must_use]
     pub fn describe(&self) -> String {
         match self {
@@ -86,10 +86,10 @@ pub struct Backends {
 }
 
 impl Backends {
-    /// Of backends with the settings that name them, such as `chain.backend[1]`.
+    /// Takes the backends, each with the name of its setting, such as `chain.backend[1]`.
     ///
     /// # Errors
-    /// None, or more than [`BACKENDS_MAX`].
+    /// If there are none, or more than [`BACKENDS_MAX`].
     pub fn new(list: Vec<(String, Backend)>) -> Result<Self, ChainError> {
         if list.is_empty() || list.len() > BACKENDS_MAX {
             return Err(ChainError::Config {
@@ -105,7 +105,7 @@ impl Backends {
         })
     }
 
-    /// For so long two backends may differ before payouts are held.
+    /// Sets how long two backends may disagree before payouts are held.
     #[must_use]
     pub fn with_grace(mut self, grace: Duration) -> Self {
         self.grace = grace;
@@ -121,7 +121,7 @@ impl Backends {
         self.list.len() > 1
     }
 
-    /// What is known of them.
+    /// The shared status of the backends.
     #[must_use]
     pub fn board(&self) -> Board {
         self.board.clone()

@@ -41,12 +41,12 @@ const MISC_ERROR: i64 = -1;
 /// bytes. The federation's rules have bounded the fee: any rate is taken.
 const ANY_FEE_RATE: u8 = 0;
 
-/// Where bitcoind is and how it knows us.
+/// The address and credentials of a bitcoind.
 #[derive(Clone, Debug)]
 pub struct BitcoindConfig {
-    /// The setting that holds what follows, such as `chain.backend[1]`.
+    /// The name of this backend's setting, such as `chain.backend[1]`.
     pub key: String,
-    /// Of the RPC server, such as `http://127.0.0.1:8332`.
+    /// The RPC server's URL, such as `http://127.0.0.1:8332`.
     pub url: String,
     /// Cookie file, or user and password.
     pub credentials: Credentials,

@@ -1,8 +1,8 @@
-//! What is known of a node's backends, shared by all who ask them: which
-//! answer, which one is followed, and in what they contradict each other.
+//! The shared status of a node's backends: which respond, which one is followed, and where they
+//! disagree.
 //!
-//! Deliberately absent: any decision about money. Who votes and who sends
-//! money asks [`Board::held`] first.
+//! This module makes no decisions about money. Code that votes or sends money checks
+//! [`Board::held`] first.
 
 use std::{
     collections::BTreeMap,
@@ -15,7 +15,7 @@ use super::{ChainError, Tip};
 /// A backend that failed is asked again after this.
 pub(super) const RETRY_AFTER: Duration = Duration::from_secs(10);
 
-/// How one backend stands.
+/// The status of one backend.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum BackendStatus {
     /// It has not been asked.
@@ -66,8 +66,7 @@ impl Board {
         })))
     }
 
-    /// How each backend stands, in order of preference: the setting that names
-    /// it, and its status.
+    /// Each backend's setting name and status, in order of preference.
     #[must_use]
     pub fn standings(&self) -> Vec<(String, BackendStatus)> {
         let inner = self.lock();
@@ -104,7 +103,7 @@ impl Board {
         .collect()
     }
 
-    /// What needs a person: backends that fail, and contradictions.
+    /// The problems that need attention: failing backends, and disagreements.
     #[must_use]
     pub fn troubles(&self) -> Vec<String> {
         let held = self.held().map(|why| format!("payouts are held: {why}"));
@@ -116,7 +115,7 @@ impl Board {
         bad.chain(held).collect()
     }
 
-    /// Why payouts are held: in what the backends contradict each other.
+    /// Why payouts are held, if they are: the backends disagree or have not been compared yet.
     #[must_use]
     pub fn held(&self) -> Option<String> {
         let inner = self.lock();

@@ -11,7 +11,7 @@ use super::{Block, ChainError, Hash, Hints, Sent, Tip, Transaction};
 /// and one of 2 GB fits.
 pub(super) const MEMPOOL_BYTES_MAX: u64 = 128 << 20;
 
-/// Who can be asked about a chain. Every answer is the present one.
+/// A source of bitcoin chain data. Every answer reflects the current state.
 ///
 /// The backends answer over the network, and so does a
 /// [`ChainAdaptor`](super::ChainAdaptor) with the first healthy one of them; a
@@ -20,7 +20,7 @@ pub trait ChainSource {
     /// The newest block.
     ///
     /// # Errors
-    /// There is no answer, or whoever is asked says that it has not caught up.
+    /// There is no answer, or the backend says that it has not caught up.
     fn tip(&self) -> Result<Tip, ChainError>;
 
     /// The hash of the block at a height of the present chain.
@@ -29,9 +29,8 @@ pub trait ChainSource {
     /// There is no answer, or the chain is not that high.
     fn hash_at(&self, height: u32) -> Result<Hash, ChainError>;
 
-    /// The block `hash`, which stands at `height`. Backends that index by script
-    /// show of its transactions those that concern what they were told by
-    /// [`Self::follow`].
+    /// The block `hash` at `height`. Backends that index by script include only the transactions
+    /// for the scripts passed to [`Self::follow`].
     ///
     /// # Errors
     /// There is no answer, or no such block, or it has been pruned.
@@ -44,30 +43,28 @@ pub trait ChainSource {
     /// There is no answer.
     fn knows_block(&self, block: Tip) -> Result<bool, ChainError>;
 
-    /// The ids of the transactions that wait for a block, at least of those
-    /// that concern what was told by [`Self::follow`].
+    /// The ids of the transactions in the mempool, or at least of those for the scripts passed to
+    /// [`Self::follow`].
     ///
     /// # Errors
     /// There is no answer.
     fn mempool(&self) -> Result<Vec<Hash>, ChainError>;
 
-    /// What speaks against a transaction that waits for a block; `None` if it
-    /// does not wait.
+    /// The reasons to distrust an unconfirmed transaction, or `None` if it is not in the mempool.
     ///
     /// # Errors
     /// There is no answer.
     fn in_mempool(&self, txid: Hash) -> Result<Option<PaymentDoubts>, ChainError>;
 
-    /// A transaction that waits for a block; `None` when it no longer does.
+    /// A transaction from the mempool, or `None` if it is no longer there.
     ///
     /// # Errors
     /// There is no answer.
     fn mempool_transaction(&self, txid: Hash) -> Result<Option<Transaction>, ChainError>;
 
-    /// The whole bytes of a transaction, which hash to its id, as signers want
-    /// them of what they spend. It waits for a block, or stands in `block`, which
-    /// spares an index of all transactions. `None` if nobody has it, and of the
-    /// simulated chain, whose transactions have no bytes.
+    /// The raw bytes of a transaction, which signers need for the coins that they spend. It must be
+    /// in the mempool or in `block`, so that no transaction index is needed. `None` if no backend
+    /// has it, and on the simulated chain, whose transactions have no bytes.
     ///
     /// # Errors
     /// There is no answer, or the block has been pruned.
@@ -80,9 +77,9 @@ pub trait ChainSource {
         Ok(None)
     }
 
-    /// What waits for a block and spends any of these outputs, each named once;
-    /// nothing if whoever is asked cannot tell. Backends that index by script
-    /// show it of what they were told by [`Self::watch_coins`].
+    /// The distinct mempool transactions that spend any of these outputs, or none if the backend
+    /// cannot tell. Backends that index by script cover only the coins passed to
+    /// [`Self::watch_coins`].
     ///
     /// # Errors
     /// There is no answer.
@@ -91,8 +88,8 @@ pub trait ChainSource {
         Ok(Vec::new())
     }
 
-    /// What spends these coins must be shown in blocks and mempool from now on.
-    /// A backend that shows whole blocks can ignore this.
+    /// Transactions that spend these coins must be shown in blocks and mempool from now on. A
+    /// backend that shows whole blocks can ignore this.
     ///
     /// # Errors
     /// There is no answer.
@@ -101,14 +98,13 @@ pub trait ChainSource {
         Ok(())
     }
 
-    /// From now on these scripts matter as well. The answer is the lowest block that
-    /// must be asked for again, since it may have been shown without what concerns
-    /// a script: one of these, or an older one of which whoever is asked has heard too
-    /// late. A backend that shows whole blocks can ignore this.
+    /// Adds scripts to watch. Returns the lowest block that must be fetched again, because it may
+    /// have lacked transactions for one of these scripts, or for an older one that the backend
+    /// learned of too late. A backend that returns whole blocks can ignore this.
     ///
     /// # Errors
-    /// There is no answer, or they are too many. An adaptor keeps them and tells
-    /// them by itself again.
+    /// If there is no answer, or there are too many scripts. An adaptor remembers them and retries
+    /// by itself.
     fn follow(&self, scripts: &[Vec<u8>]) -> Result<Option<u32>, ChainError> {
         let _ = scripts;
         Ok(None)

@@ -1,14 +1,12 @@
 //! A server of the Electrum protocol (1.4 to 1.6) as a backend.
 //!
-//! Such a server indexes by script: it is told which scripts matter, and a
-//! block shows of its transactions those in the scripts' histories. Each is
-//! proven by its Merkle branch to a header that costs what its height demands
-//! and links to the one below. That a history is complete is the server's word,
-//! which a second backend checks, and so is what waits for a block.
+//! Such a server indexes by script: it is told which scripts matter, and a block includes only the
+//! transactions in the scripts' histories. Each is proven by its Merkle branch to a header that has
+//! the required proof of work and links to the one below. The server is trusted for the mempool and
+//! for the completeness of a history, which a second backend checks.
 //!
-//! A server announces a new block and what it holds of ours one after the other. So a
-//! block may be shown before all of it is known; [`ChainSource::follow`] says then that
-//! it must be asked for again.
+//! A server announces a new block and our transactions in it separately. So a block may be shown
+//! before all of it is known; [`ChainSource::follow`] says then that it must be asked for again.
 //!
 //! The crate `electrum-client` is not used. It reads lines of any length and queues any number of
 //! header notifications, so a hostile server could fill the node's memory. Its timeout is for one
@@ -52,7 +50,7 @@ const TRANSACTIONS_MAX: usize = 10_000;
 /// Where the server is.
 #[derive(Clone, Debug)]
 pub struct ElectrumConfig {
-    /// The setting that holds what follows, such as `chain.backend[1]`.
+    /// The name of this backend's setting, such as `chain.backend[1]`.
     pub key: String,
     /// `ssl://HOST:PORT` with TLS, or `tcp://HOST:PORT` without.
     pub url: String,
@@ -61,7 +59,7 @@ pub struct ElectrumConfig {
     pub certificate: Option<PathBuf>,
 }
 
-/// One who asks an Electrum server, over a connection that others share.
+/// A client of an Electrum server, over a shared connection.
 #[derive(Debug)]
 pub struct Electrum {
     link: Arc<Link>,

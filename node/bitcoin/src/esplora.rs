@@ -1,12 +1,11 @@
 //! A server of the Esplora HTTP API as a backend.
 //!
-//! It is asked for whole blocks, which prove themselves: the header must cost
-//! what its height demands and link to the one below, and all transactions
-//! together must make its Merkle root, so that none can be left out or made up.
-//! What waits for a block is the server's word.
+//! It is asked for whole blocks, which prove themselves: the header must have the required proof of
+//! work and link to the one below, and all transactions together must make its Merkle root, so that
+//! none can be left out or made up. The server is trusted for the mempool.
 //!
-//! The API pushes nothing. New blocks are met when the tip is asked, and the
-//! mempool is compared every few seconds.
+//! The API pushes nothing. New blocks are found by polling the tip, and the mempool is compared
+//! every few seconds.
 //!
 //! The crate `esplora-client` is not used. It reads a response of any length into memory and follows
 //! redirects, and its blocking client has no setting for either. Here `http` limits the length and
@@ -40,12 +39,12 @@ const MEMPOOL_EVERY: Duration = Duration::from_secs(10);
 /// Parents of a waiting transaction that are looked at; with more it is doubted.
 const PARENTS_MAX: usize = 20;
 
-/// Where the server is and how it knows us.
+/// The address and credentials of an Esplora server.
 #[derive(Clone, Debug)]
 pub struct EsploraConfig {
-    /// The setting that holds what follows, such as `chain.backend[1]`.
+    /// The name of this backend's setting, such as `chain.backend[1]`.
     pub key: String,
-    /// Of the API, such as `http://127.0.0.1:3000` or `https://…/api`.
+    /// The API's URL, such as `http://127.0.0.1:3000` or `https://…/api`.
     pub url: String,
     /// User and password, if the server asks for them.
     pub login: Option<(String, String)>,
@@ -295,7 +294,7 @@ impl Client for Esplora {
     }
 }
 
-/// A clock that asks for a poll of the mempool.
+/// A timer that triggers polls of the mempool.
 #[derive(Debug)]
 pub struct EsploraHints {
     bell: Bell,

@@ -30,7 +30,7 @@ pub fn genesis_hash() -> Hash {
 /// Why the model refuses. Each names the field at fault.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum SimError {
-    /// Nothing, or more than there is.
+    /// The amount is zero, or more than all bitcoin.
     #[error("an amount is 1 to {AMOUNT_SATS_MAX} sats, not {0}")]
     Amount(u64),
     /// Only what waits in the mempool can be replaced.
@@ -47,13 +47,13 @@ pub enum SimError {
         /// What there is.
         max: u32,
     },
-    /// It waits, or is in a block.
+    /// The transaction is already in the mempool or in a block.
     #[error("transaction {0} is known already")]
     Known(Hash),
     /// An input is not there, or a block has another transaction that spends it.
     #[error("input {0}:{1} is missing or spent")]
     Spent(Hash, u32),
-    /// Another transaction that waits spends an input and pays no less fee.
+    /// A mempool transaction spends the same input and pays at least the same fee.
     #[error("transaction {0} spends an input and pays as much fee")]
     Fee(Hash),
     /// Too many transactions wait.
@@ -143,7 +143,7 @@ impl SimChain {
             .or_else(|| self.stale.get(hash))
     }
 
-    /// What waits for a block, in the order of arrival.
+    /// The mempool, in order of arrival.
     #[must_use]
     pub fn mempool(&self) -> &[Transaction] {
         &self.mempool
@@ -167,7 +167,7 @@ impl SimChain {
         Ok(transaction)
     }
 
-    /// Replaces what waits under `txid` by a payment elsewhere (BIP-125).
+    /// Replaces the mempool transaction `txid` by a payment elsewhere (BIP-125).
     ///
     /// # Errors
     /// The transaction does not wait in the mempool, or the amount is out of range.
@@ -186,8 +186,8 @@ impl SimChain {
         Ok(transaction)
     }
 
-    /// Takes in a transaction that spends outputs of the chain or of what waits;
-    /// what waits and spends the same with less fee makes way (BIP-125).
+    /// Accepts a transaction that spends confirmed or unconfirmed outputs. It replaces conflicting
+    /// mempool transactions with a lower fee (BIP-125).
     ///
     /// # Errors
     /// It is known, or cannot be mined, or pays too little fee to replace.

@@ -1,15 +1,12 @@
-//! ChainNotifier: says what this node's backend shows of payments to the
-//! federation, and which block is its newest.
+//! ChainNotifier: reports the payments to the federation that this node's backend sees, and the
+//! backend's newest block.
 //!
-//! It learns from its node's records and from the bus (`vend.`, `topup`, `payment`,
-//! `chain`) which addresses were issued and what it has said in earlier runs. An
-//! address that it learns of late, because its node is behind the federation, has
-//! it scan the blocks again that were mined since. It says only what has
-//! changed: `payment.observe`
-//! for a payment that is somewhere else than it last said, `chain.observe` for
-//! a new newest block, and of many blocks at once only the last. Should the
-//! bus not report an earlier view, it is said once more, which is harmless:
-//! an observation states what is, not what happened.
+//! It learns from its node's records and from the bus (`vend.`, `topup`, `payment`, `chain`) which
+//! addresses were issued and what it reported in earlier runs. If it learns of an address late,
+//! because its node is behind, it rescans the blocks mined since. It reports only changes:
+//! `payment.observe` when a payment's status changes, and `chain.observe` for a new tip (only the
+//! last, if several blocks arrive together). If the bus does not show an earlier observation, it is
+//! repeated. That is harmless, because an observation describes a state.
 //!
 //! While the backend is down, lags, or lacks a block that the federation has
 //! agreed on, the node abstains: it says nothing, and its health says why.
@@ -63,7 +60,7 @@ const QUIET_MAX: Duration = Duration::from_secs(60);
 /// How the notifier works.
 #[derive(Clone, Debug)]
 pub struct ChainNotifierConfig {
-    /// Where the chain is asked.
+    /// The bitcoin backends.
     pub backends: Backends,
     /// The network whose addresses the federation shows.
     pub network: Network,
@@ -81,7 +78,7 @@ pub struct ChainNotifierConfig {
 }
 
 impl ChainNotifierConfig {
-    /// With the usual times, for a backend.
+    /// A configuration with the default intervals.
     #[must_use]
     pub fn new(backends: impl Into<Backends>, network: Network, genesis_hash: Hash) -> Self {
         Self {

@@ -1,24 +1,21 @@
 //! The worker for PayoutMgr: it broadcasts what copayers have signed, and reports what the
 //! bitcoin chain shows of it.
 //!
-//! The ledger names the nodes in the order in which they broadcast; the first
-//! acts at once, each other one only while the transaction is not seen a while
-//! later. Who was held up or has just started waits for its turn from then on,
-//! since the others may be back at the same moment. Broadcasting is idempotent by
-//! the transaction's id: a backend that knows it already is as good as one that
-//! takes it. So it does no harm when two nodes act, or one acts again after a
-//! restart.
+//! The ledger names the nodes in the order in which they broadcast; the first acts at once, each
+//! other one only while the transaction is not seen a while later. A node that was delayed or has
+//! just started waits for its turn from then on, since the others may be back at the same moment.
+//! Broadcasting is idempotent by the transaction's id: a backend that knows it already is as good
+//! as one that takes it. So it does no harm when two nodes act, or one acts again after a restart.
 //!
-//! What spends a payout's inputs is looked for in the blocks since it was
-//! proposed and in the mempool, and in blocks also what has replaced the
-//! transactions that made them; it is said as `payout.observe` when it changes.
-//! The backend's fee rate is said as `fee.observe`.
+//! The worker searches the mempool, and the blocks since a payout was proposed, for transactions
+//! that spend its inputs. In blocks it also looks for replacements of the inputs' transactions. It
+//! reports changes as `payout.observe`, and the backend's fee rate as `fee.observe`.
 //!
 //! While several backends of this node contradict each other it neither
 //! broadcasts nor votes on payouts.
 //!
-//! Deliberately absent: keys, any choice of what is paid, and a memory: all is
-//! learned from the node's records, the bus and the backend at each start.
+//! The worker holds no keys and does not choose what is paid. It stores nothing: at each start it
+//! learns everything from the node's records, the bus and the backend.
 
 mod lineage;
 mod locate;
@@ -51,16 +48,16 @@ const FEE_BLOCKS: u16 = 6;
 /// How payouts are broadcast.
 #[derive(Clone, Debug)]
 pub struct PayoutConfig {
-    /// Where the chain is asked.
+    /// The bitcoin backends.
     pub backends: Backends,
     /// Block 0 of the federation's chain.
     pub genesis_hash: Hash,
-    /// How much later than the one before each next node acts.
+    /// How long each node waits after the previous one before it broadcasts.
     pub take_over_ms: u64,
 }
 
 impl PayoutConfig {
-    /// With the usual times.
+    /// A configuration with the default delay.
     #[must_use]
     pub fn new(backends: impl Into<Backends>, genesis_hash: Hash) -> Self {
         Self {
@@ -74,8 +71,8 @@ impl PayoutConfig {
 /// Starts the broadcaster.
 ///
 /// # Errors
-/// The configuration is unusable. A backend that does not answer yet is none:
-/// its network is checked before anything is said or sent.
+/// The configuration is unusable. A backend that does not answer yet is not an error: its network
+/// is checked before anything is reported or sent.
 pub fn start(common: Common, config: PayoutConfig) -> Result<Running, StartError> {
     let mut running = Running::new("payout", Health::default());
     let (adaptor, rpc) = (ChainAdaptor::new(&config.backends)?, common.rpc());

@@ -45,10 +45,10 @@ pub enum ServeError {
     Listen {
         /// The address.
         listen: SocketAddr,
-        /// What the system said.
+        /// The operating system's error.
         source: std::io::Error,
     },
-    /// The file of the chain.
+    /// The chain's file cannot be used.
     #[error("the chain cannot be kept in its file: {0}")]
     File(#[from] io::Error),
     /// The transport failed.
@@ -61,8 +61,7 @@ pub enum ServeError {
 /// new one.
 ///
 /// # Errors
-/// The address cannot be listened on, the file is none of a chain, or the
-/// transport fails.
+/// The address cannot be listened on, the file does not hold a chain, or the transport fails.
 pub async fn serve(
     listen: SocketAddr,
     block_every: Option<Duration>,

@@ -1,14 +1,13 @@
-//! What one node sees of the chain, and what of it the federation has not yet
-//! heard: everything of the notifier that needs no socket, thread or clock.
+//! One node's view of the bitcoin chain, and the changes that it has not reported yet. This is the
+//! part of the notifier that needs no socket, thread or clock.
 //!
-//! Frames of the bus and hints of a backend come in; [`Sight::refresh`] asks the
-//! backend for the truth; [`Sight::unsaid`] gives the observations that have
-//! changed since they were last said. Whoever carries them to the ledger says
-//! what became of them. The notifier does that with an outbox at a node's RPC socket,
-//! and the simulator does the same over a network that loses what it likes.
+//! Frames of the bus and hints of a backend come in; [`Sight::refresh`] asks the backend for the
+//! truth; [`Sight::unsaid`] gives the observations that have changed since they were last reported.
+//! The caller submits them and passes back the result. The notifier does that with an outbox at a
+//! node's RPC socket, and the simulator does the same over a lossy network.
 //!
-//! While the backend fails, lags, or lacks a block that the federation has
-//! agreed on, nothing is said.
+//! While the backend fails, lags, or lacks a block that the federation has agreed on, nothing is
+//! reported.
 
 use std::{collections::BTreeSet, str::FromStr};
 
@@ -53,8 +52,8 @@ pub enum Saying {
 }
 
 impl Saying {
-    /// Whether it says that something is not there that may have been said to
-    /// be: the ledger must have heard that first, or it refuses this.
+    /// Whether this retracts a payment that may have been reported. The ledger refuses the
+    /// retraction unless it has seen that report first.
     #[must_use]
     pub fn takes_back(&self) -> bool {
         matches!(self, Self::Payment(view) if view.view() == PaymentView::Absent)
@@ -79,8 +78,8 @@ pub struct Sight {
 }
 
 impl Sight {
-    /// Sees nothing yet. `cursor` is the last block that an earlier run had
-    /// dealt with; without it `rescan_blocks` are scanned.
+    /// Creates an empty view. `cursor` is the last block that an earlier run had dealt with;
+    /// without it `rescan_blocks` are scanned.
     #[must_use]
     pub fn new(network: Network, cursor: Option<Tip>, rescan_blocks: u32) -> Self {
         Self {
@@ -98,21 +97,21 @@ impl Sight {
         }
     }
 
-    /// The same on regtest.
+    /// Like `new`, on regtest.
     #[must_use]
     pub fn regtest(cursor: Option<Tip>, rescan_blocks: u32) -> Self {
         Self::new(Network::Regtest, cursor, rescan_blocks)
     }
 
-    /// Takes a frame; whether the backend should be asked for news. `own_seat`
-    /// is the seat by which the ledger names this node.
+    /// Applies a frame, and returns whether to poll the backend. `own_seat` is the seat by which
+    /// the ledger names this node.
     pub fn frame(&mut self, body: &BusBody, own_seat: Option<u32>) -> bool {
         // An address that is new here is new in this block.
         let since = self.agreed.at(body.height);
         self.take(body, own_seat, since)
     }
 
-    /// The same for a current record: what is so at some height, since whenever.
+    /// Like `frame`, for a current record, which does not say when it last changed.
     pub fn on_record(&mut self, body: &BusBody, own_seat: Option<u32>) -> bool {
         self.take(body, own_seat, None)
     }
@@ -180,7 +179,7 @@ impl Sight {
         }
     }
 
-    /// Takes a hint; whether the backend should be asked for news.
+    /// Applies a hint, and returns whether to poll the backend.
     pub fn hint(&mut self, hint: Hint) -> bool {
         match hint {
             Hint::Transaction(transaction) => {
@@ -212,8 +211,8 @@ impl Sight {
         self.scan
     }
 
-    /// Refuses a backend of another network; nothing is said until one of the
-    /// right network has answered.
+    /// Refuses a backend of another network; nothing is reported until one of the right network has
+    /// answered.
     ///
     /// # Errors
     /// [`ChainError::WrongChain`], or the backend gives no answer.
@@ -237,8 +236,7 @@ impl Sight {
     /// block and transaction; the poll ends early when it says no.
     ///
     /// # Errors
-    /// The backend gives no answer, or lags: nothing is said until it has
-    /// answered in full.
+    /// The backend gives no answer, or lags: nothing is reported until it has answered in full.
     pub fn refresh(
         &mut self,
         source: &dyn ChainSource,
@@ -291,7 +289,7 @@ impl Sight {
             .filter(|agreed| agreed.height > own.height + BEHIND_BLOCKS_MAX)
     }
 
-    /// What has changed since it was last said; nothing while the backend
+    /// The observations that have changed since they were last reported. Empty while the backend
     /// cannot be trusted.
     #[must_use]
     pub fn unsaid(&self) -> Vec<(Subject, Saying)> {
@@ -322,7 +320,7 @@ impl Sight {
         self.watch.below_tip(depth, agreed.height)
     }
 
-    /// The present view of a subject is on its way.
+    /// Marks the subject's current observation as submitted.
     pub fn said(&mut self, subject: &Subject) {
         match subject {
             Subject::Tip => self.said_tip = self.watch.tip(),
@@ -337,7 +335,7 @@ impl Sight {
         }
     }
 
-    /// The view never reached the ledger: it must be said again.
+    /// Marks the observation for resubmission, because it never reached the ledger.
     pub fn unsay(&mut self, subject: &Subject) {
         match subject {
             Subject::Tip => self.said_tip = None,

@@ -2,7 +2,7 @@
 
 use crate::ChainError;
 
-/// Why the notifier or the broadcaster did not start. Both are the operator's to mend.
+/// Why the notifier or the broadcaster did not start. The operator has to fix the cause.
 #[derive(Debug, thiserror::Error)]
 pub enum StartError {
     /// It cannot take part in the federation.

@@ -2,8 +2,8 @@
 
 use std::fmt;
 
-/// A transaction id or block hash in the order of display (big-endian), as
-/// everywhere in the federation's messages.
+/// A transaction id or block hash in display order (big-endian), as everywhere in the federation's
+/// messages.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct Hash(pub [u8; 32]);
 
@@ -20,13 +20,13 @@ impl fmt::Debug for Hash {
 }
 
 impl Hash {
-    /// Of bytes in the order of display; `None` when they are not 32.
+    /// Reads bytes in display order. Returns `None` unless there are exactly 32.
     #[must_use]
     pub fn from_slice(bytes: &[u8]) -> Option<Self> {
         bytes.try_into().ok().map(Self)
     }
 
-    /// Of bytes in the order in which bitcoin hashes them.
+    /// Reads bytes in the order in which bitcoin hashes them.
     #[must_use]
     pub fn from_internal(mut bytes: [u8; 32]) -> Self {
         bytes.reverse();
@@ -69,8 +69,7 @@ pub struct Transaction {
     pub txid: Hash,
     /// A block's reward, spendable only 100 blocks later.
     pub coinbase: bool,
-    /// The outputs that it spends: their transactions and positions. None of a
-    /// block's reward.
+    /// The outputs that it spends, as transaction id and index. Empty for a coinbase.
     pub inputs: Vec<(Hash, u32)>,
     /// What it pays, in order.
     pub outputs: Vec<Output>,
@@ -89,18 +88,18 @@ pub struct Block {
     pub transactions: Vec<Transaction>,
 }
 
-/// What a backend says to a transaction that it shall pass on.
+/// A backend's response to a broadcast.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Sent {
     /// It was new and is passed on.
     Accepted,
-    /// It waits or is in a block already: somebody else was faster.
+    /// It is already in the mempool or in a block, because another node was faster.
     Known,
     /// Its inputs are not there, or another transaction spends them.
     Conflict(String),
 }
 
-/// Something may have happened. The truth is asked for afterwards.
+/// A notification that something may have changed. A query then confirms it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Hint {
     /// A transaction entered the mempool or a block, or left a block.
@@ -116,7 +115,7 @@ pub enum Hint {
     },
 }
 
-/// Why the chain backend gave no answer, by who must mend it.
+/// Why the bitcoin backend gave no answer.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum ChainError {
     /// Nobody answers; it may come back.
@@ -161,7 +160,7 @@ pub enum ChainError {
         /// What is wrong.
         detail: String,
     },
-    /// What the backend shows is not proven by what it must be proven by.
+    /// The backend's data failed verification.
     #[error("the backend does not prove {what}: {detail}")]
     Unproven {
         /// The block or transaction.
@@ -176,7 +175,7 @@ pub enum ChainError {
         what: &'static str,
         /// Its error code.
         code: i64,
-        /// Its words.
+        /// Its error message.
         message: String,
     },
     /// The configuration is unusable.
@@ -190,8 +189,8 @@ pub enum ChainError {
 }
 
 impl ChainError {
-    /// Whether the backend as a whole failed, so that it is left alone for a while;
-    /// what it lacks or refuses is an answer.
+    /// Whether the backend itself failed, so that it should be avoided for a while. Missing data
+    /// and refusals are not failures.
     #[must_use]
     pub fn is_failure(&self) -> bool {
         !matches!(

@@ -18,7 +18,7 @@ const ANSWER_BYTES_MAX: u64 = 16 << 20;
 /// The answer that grows with the mempool, and its bound.
 const MEMPOOL: (&str, u64) = ("getrawmempool", MEMPOOL_BYTES_MAX);
 
-/// How bitcoind knows us.
+/// The credentials for bitcoind's RPC interface.
 #[derive(Clone)]
 pub enum Credentials {
     /// The file that bitcoind writes at each start.

@@ -18,7 +18,7 @@ const SLOW_DELAY: Duration = Duration::from_secs(1);
 /// Silence after which the server is asked for a sign of life.
 const LISTEN_MAX: Duration = Duration::from_secs(60);
 
-/// Who waits for a server's notices.
+/// A subscription to an Electrum server's notifications.
 #[derive(Debug)]
 pub struct ElectrumHints {
     link: Arc<Link>,

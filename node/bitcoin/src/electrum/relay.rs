@@ -1,4 +1,4 @@
-//! A relay on loopback for a library that speaks the Electrum protocol too plainly.
+//! A loopback relay for a library whose Electrum client is incomplete.
 //!
 //! ldk-node's client asks its first question without agreeing on a version, which ElectrumX refuses,
 //! and it cannot pin a certificate. The relay does both for it, and passes everything else on.
@@ -30,7 +30,7 @@ const IDLE_MS_MAX: i64 = 10 * 60 * 1000;
 /// Starts a relay to this server, which runs until the process ends. Returns its address.
 ///
 /// # Errors
-/// If no port can be had.
+/// If no port can be bound.
 pub fn relay(config: ElectrumConfig) -> io::Result<SocketAddr> {
     let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?;
     let (address, config) = (listener.local_addr()?, Arc::new(config));

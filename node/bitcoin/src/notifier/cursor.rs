@@ -14,8 +14,8 @@ struct Stored {
     hash: String,
 }
 
-/// What the file says; `None` when there is none or it is damaged, which only
-/// makes the next walk longer.
+/// Reads the cursor. `None` if the file is missing or damaged, which only makes the next scan
+/// longer.
 #[must_use]
 pub fn read(path: &Path) -> Option<Tip> {
     let stored: Stored = sealed::open(fs::read(path).ok()?.strip_suffix(b"\n")?)?;
@@ -25,7 +25,7 @@ pub fn read(path: &Path) -> Option<Tip> {
     })
 }
 
-/// Replaces the file as a whole. It is not synced: a lost one costs a walk.
+/// Replaces the file as a whole. It is not synced: losing it only costs a rescan.
 ///
 /// # Errors
 /// The file cannot be written.

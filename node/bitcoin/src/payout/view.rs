@@ -1,10 +1,8 @@
-//! The open payouts as the bus reports them, and what this node's backend shows
-//! of each: everything of the effect that needs no socket, thread or clock. The
-//! simulator drives it, too.
+//! The open payouts as the bus reports them, and what this node's backend shows of each: the part
+//! of the worker that needs no socket, thread or clock. The simulator drives it, too.
 //!
-//! A settled payout is watched until the chain can hardly undo it any more. While
-//! the chain has the block that the ledger found it in, no more of it is looked for,
-//! however long ago that was.
+//! A settled payout is watched until the chain can hardly undo it any more. While the chain has the
+//! block that the ledger found it in, no further search is made, however long ago that was.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -36,7 +34,7 @@ const AGAIN_MS: u64 = 30_000;
 pub struct Order {
     /// The payout's id.
     pub payout: String,
-    /// In the order of display.
+    /// The transaction id, in display order.
     pub txid: Vec<u8>,
     /// In bitcoin's own encoding, signed.
     pub transaction: Vec<u8>,
@@ -68,8 +66,7 @@ pub struct Payouts {
 }
 
 impl Payouts {
-    /// Knows of none yet. Each executor acts `take_over_ms` later than the one
-    /// before.
+    /// Creates an empty view. Each executor acts `take_over_ms` later than the previous one.
     #[must_use]
     pub fn new(seat: Seat, take_over_ms: u64) -> Self {
         Self {
@@ -164,8 +161,8 @@ impl Payouts {
         Ok(())
     }
 
-    /// Nothing can be seen or sent for now. All nodes may be able again at the
-    /// same moment, when all turns have come: each waits for its own anew.
+    /// Notes that this node cannot observe or broadcast for now. It then waits for its turn again,
+    /// because all nodes may recover at once, after all their turns have passed.
     pub fn interrupted(&mut self) {
         self.able_since_ms = None;
     }
@@ -195,7 +192,7 @@ impl Payouts {
         orders.collect()
     }
 
-    /// What has changed since it was last said.
+    /// The observations that have changed since they were last reported.
     #[must_use]
     pub fn unsaid(&self) -> Vec<(String, PayoutObserve)> {
         let changed = self.open.iter().filter(|(_, one)| one.seen != one.said);
@@ -204,14 +201,14 @@ impl Payouts {
             .collect()
     }
 
-    /// What is seen now is on its way.
+    /// Marks the payout's current observation as submitted.
     pub fn said(&mut self, id: &str) {
         if let Some(watched) = self.open.get_mut(id) {
             watched.said.clone_from(&watched.seen);
         }
     }
 
-    /// It never reached the ledger and must be said again.
+    /// Marks the observation for resubmission, because it never reached the ledger.
     pub fn unsay(&mut self, id: &str) {
         if let Some(watched) = self.open.get_mut(id) {
             // A location that is never seen, so that even an absence is news.
