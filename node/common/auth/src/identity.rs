@@ -33,7 +33,7 @@ pub enum IdentityError {
     /// The operating system gave no random bytes.
     #[error("the operating system gives no random bytes: {0}")]
     Randomness(getrandom::Error),
-    /// The seed makes no Ed25519 key.
+    /// The seed is not a valid Ed25519 key.
     #[error("the seed makes no Ed25519 key")]
     Seed,
 }
@@ -42,7 +42,7 @@ impl Identity {
     /// Makes a new identity from the operating system's random bytes.
     ///
     /// # Errors
-    /// If the operating system has none.
+    /// If the operating system provides no random bytes.
     pub fn generate() -> Result<Self, IdentityError> {
         let mut seed = Zeroizing::new([0; KEY_BYTES]);
         let mut curve_secret = Zeroizing::new([0; KEY_BYTES]);
@@ -69,7 +69,7 @@ impl Identity {
         })
     }
 
-    /// One that only signs: its CurveZMQ key is another one each time.
+    /// An identity for signing only. Its CurveZMQ key is random on each call.
     ///
     /// # Panics
     /// As [`random`].
@@ -82,7 +82,7 @@ impl Identity {
     /// Reads the identity from its key file.
     ///
     /// # Errors
-    /// A missing file, one that others may read, or one that is no key file.
+    /// If the file is missing, readable by others, or not a key file.
     pub fn load(path: &Path) -> Result<Self, KeyFileError> {
         Self::from_secrets(key_file::read(path)?).map_err(|_| KeyFileError::BadSeed {
             path: path.to_owned(),
@@ -110,7 +110,7 @@ impl Identity {
         *self.secrets.seed
     }
 
-    /// As a site's fob key: what a reader knows of the fob with this number.
+    /// Derives the key of the fob with this number, using this identity as the site's fob key.
     #[must_use]
     pub fn fob(&self, number: u128) -> Tap {
         let first = self
@@ -219,7 +219,7 @@ pub fn fresh_request_id() -> [u8; REQUEST_ID_BYTES] {
     random()
 }
 
-/// Bytes that nobody can guess.
+/// Cryptographically secure random bytes.
 ///
 /// # Panics
 /// If the operating system has no random bytes, which it grants to every

@@ -1,4 +1,4 @@
-//! The code of an invitation: 128 bits from which its key follows.
+//! Invitation codes: 128 bits from which the invitation's key is derived.
 
 use dctrl_proto::v1::{Refusal, RefusalCode};
 use ring::{
@@ -10,8 +10,8 @@ use crate::Identity;
 
 const CODE_BYTES: usize = 16;
 
-/// A code that only `maker` can derive from its occasion, and always the same: whoever repeats a
-/// request makes no second invitation.
+/// Derives a code from `maker`'s secret key and the occasion. The result is deterministic, so a
+/// repeated request does not create a second invitation.
 #[must_use]
 pub fn code(maker: &Identity, occasion: &[u8]) -> String {
     let key = hmac::Key::new(hmac::HMAC_SHA256, &maker.seed());
@@ -22,7 +22,7 @@ pub fn code(maker: &Identity, occasion: &[u8]) -> String {
 /// The key of a code or of a link that ends with one, as people paste them.
 ///
 /// # Errors
-/// INVALID for what is neither.
+/// INVALID if the text is neither a code nor such a link.
 pub fn key(pasted: &str) -> Result<Identity, Refusal> {
     let path = pasted.split(['?', '#']).next().unwrap_or_default();
     let path = path.trim_end_matches(|letter: char| !letter.is_ascii_alphanumeric());

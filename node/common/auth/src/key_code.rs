@@ -1,9 +1,9 @@
 //! Short codes by which people tell each other which key they mean, from one screen to the
 //! next.
 //!
-//! Eight characters of Crockford's base 32 follow from 40 bits of the key's digest. Whoever
-//! wants another key with the same code has to make some 2^40 of them while it is good, which
-//! is for some minutes.
+//! A code is 40 bits of the key's digest, as eight characters of Crockford's base 32. To find
+//! another key with the same code, an attacker must try about 2^40 keys in the few minutes for
+//! which it is valid.
 
 use ring::digest::{SHA256, digest};
 
@@ -32,7 +32,7 @@ pub fn of(key: &[u8; 32]) -> String {
     format!("{first}-{rest}")
 }
 
-/// A code of 80 bits, for a key that waits for days.
+/// An 80-bit code, for a key that stays pending for days.
 #[must_use]
 pub fn long(key: &[u8; 32]) -> String {
     let mut hashed = [0; 32];
@@ -40,8 +40,7 @@ pub fn long(key: &[u8; 32]) -> String {
     format!("{}-{}", of(key), of(&hashed))
 }
 
-/// A code as people type it, without what does not matter: case, gaps, and letters that look
-/// like digits.
+/// Normalises a typed code: its case, separators, and letters that look like digits.
 #[must_use]
 pub fn typed(text: &str) -> String {
     let letters = text.chars().filter(char::is_ascii_alphanumeric);

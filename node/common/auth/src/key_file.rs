@@ -15,7 +15,7 @@ use std::path::{Path, PathBuf};
 use serde::{Deserialize, Serialize};
 use zeroize::{Zeroize, Zeroizing};
 
-/// What `kind` must say.
+/// The required value of `kind`.
 pub const KIND: &str = "dctrl-key/1";
 
 /// Longest key file that is read, bytes: far above the 200 that one needs.
@@ -53,15 +53,15 @@ impl fmt::Debug for Secrets {
 /// Why a key file was not read or written.
 #[derive(Debug, thiserror::Error)]
 pub enum KeyFileError {
-    /// The disk or the path.
+    /// The file could not be read or written.
     #[error("key file {path}: {source}")]
     Io {
         /// The file.
         path: PathBuf,
-        /// What the operating system said.
+        /// The operating system's error.
         source: io::Error,
     },
-    /// A key file stands there already.
+    /// A key file already exists at this path.
     #[error("key file {path} exists and is never overwritten")]
     Exists {
         /// The file.
@@ -90,7 +90,7 @@ pub enum KeyFileError {
     WrongKind {
         /// The file.
         path: PathBuf,
-        /// What it says.
+        /// The file's `kind`.
         found: String,
     },
     /// A secret is not 64 hex digits.
@@ -101,7 +101,7 @@ pub enum KeyFileError {
         /// The field.
         field: &'static str,
     },
-    /// The seed makes no key.
+    /// The seed is not a valid key.
     #[error("key file {path}: the seed makes no Ed25519 key")]
     BadSeed {
         /// The file.
@@ -192,7 +192,7 @@ fn secret(
 /// power cut leaves either no key file or a whole one.
 ///
 /// # Errors
-/// An existing file, or the disk.
+/// If the file exists or cannot be written.
 pub fn write(path: &Path, secrets: &Secrets) -> Result<(), KeyFileError> {
     let io = |source| KeyFileError::Io {
         path: path.to_owned(),

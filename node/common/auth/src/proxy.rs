@@ -1,8 +1,8 @@
-//! AuthProxy as a library: vouch for messages that go out, and check those that come in.
+//! AuthProxy as a library: signs outgoing messages and verifies incoming ones.
 //!
-//! A message carries a token for its receiver, and a signature of the token's key over that
-//! token (which names federation and audience), the message's target, an id, the time and the
-//! payload. So whoever sees a message can use nothing of it again, or for anything else.
+//! A message carries a token for its receiver, and a signature of the token's key over that token
+//! (which names federation and audience), the message's target, an id, the time and the payload. So
+//! an eavesdropper can neither replay a message nor reuse any part of it.
 
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
@@ -15,10 +15,10 @@ use crate::seen::Seen;
 use crate::token::{self, SKEW_MAX, Terms, VALID, refusal};
 use crate::{Identity, fresh_request_id};
 
-/// What goes with a message.
+/// The credentials that accompany a message.
 #[derive(Clone)]
 pub struct Credentials {
-    /// Who sends.
+    /// The sender's token.
     pub token: String,
     /// `ID.TIME.SIGNATURE`, with the time in milliseconds and the others in hexadecimal.
     pub signature: String,
@@ -47,7 +47,7 @@ pub struct Sender {
 }
 
 impl Sender {
-    /// All its tokens are on these terms, so that one id revokes them.
+    /// Creates a sender whose tokens all use these terms, so that one id revokes them all.
     #[must_use]
     pub fn new(identity: Arc<Identity>, cluster: [u8; 32], terms: Terms) -> Self {
         Self {
@@ -74,7 +74,7 @@ impl Sender {
         kept.get_or_insert_with(fresh).1.clone()
     }
 
-    /// What goes with a message to `target`: a topic, or a method and a path.
+    /// Signs a message to `target`, which is a topic, or a method and a path.
     #[must_use]
     pub fn vouch(&self, target: &str, payload: &[u8], now: SystemTime) -> Credentials {
         let token = self.token(now);
@@ -104,7 +104,7 @@ pub struct Receiver {
 }
 
 impl Receiver {
-    /// One that takes what is signed from `now` on.
+    /// Creates a receiver that accepts messages signed from `now` on.
     #[must_use]
     pub fn new(cluster: [u8; 32], audience: String, now: SystemTime) -> Self {
         Self {
@@ -115,10 +115,11 @@ impl Receiver {
         }
     }
 
-    /// Who has sent a message. `whose` asks the federation about a token that is genuine.
+    /// Verifies a message and returns its sender. `whose` looks up a verified token in the
+    /// federation.
     ///
     /// # Errors
-    /// UNAUTH with the reason, or what `whose` says.
+    /// UNAUTH with the reason, or the error from `whose`.
     pub fn check(
         &self,
         shown: &Credentials,

@@ -15,13 +15,13 @@ const PATTERN_BYTES_MAX: usize = 128;
 #[serde(try_from = "Vec<String>")]
 pub struct Scopes(Vec<String>);
 
-/// Why some texts are no scopes.
+/// Why a list of patterns is invalid.
 #[derive(Debug, thiserror::Error)]
 pub enum ScopeError {
-    /// There are too many.
+    /// There are too many patterns.
     #[error("at most {PATTERNS_MAX} patterns can be named")]
     TooMany,
-    /// This one is wrong.
+    /// This pattern is malformed.
     #[error("{0:?} is no pattern, such as `tab`, `vend.`, `machine.*.status` or `!mail/`")]
     Pattern(String),
 }
@@ -49,7 +49,7 @@ impl TryFrom<Vec<String>> for Scopes {
     }
 }
 
-/// Whether it can stand between two separators of a name.
+/// Whether the text is a valid segment of a name.
 #[must_use]
 pub fn is_segment(text: &str) -> bool {
     let plain = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_');
@@ -57,19 +57,19 @@ pub fn is_segment(text: &str) -> bool {
 }
 
 impl Scopes {
-    /// Whether they hold nothing back.
+    /// Whether these scopes are unrestricted.
     #[must_use]
     pub fn is_all(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// Whether a name is allowed, or all that a pattern stands for.
+    /// Whether a name is allowed or, given a pattern, every name that it matches.
     #[must_use]
     pub fn allow(&self, asked: &str) -> bool {
         self.evaluate(asked, covers, meets)
     }
 
-    /// Whether something may be allowed of what a pattern stands for.
+    /// Whether some name that the pattern matches may be allowed.
     #[must_use]
     pub fn allow_some(&self, asked: &str) -> bool {
         self.evaluate(asked, meets, covers)

@@ -25,7 +25,7 @@ fn cipher(key: &Key, member_id: &str) -> (LessSafeKey, Aad<String>) {
 /// Seals a member's details under a fresh key, which only these data custodians can unwrap.
 ///
 /// # Errors
-/// What is wrong with the details, or that there is no data custodian.
+/// If the details are invalid, or there is no data custodian.
 pub fn seal(
     member_id: &str,
     details: PersonalDetails,
@@ -57,7 +57,7 @@ pub fn seal(
     })
 }
 
-/// Nothing for another key or member. Whoever sealed them may not have tidied them.
+/// Decrypts details, which may not be tidied. Returns `None` for the wrong key or member.
 #[must_use]
 pub fn open(member_id: &str, sealed: &[u8], key: &Key) -> Option<PersonalDetails> {
     let (nonce, rest) = sealed.split_first_chunk()?;
@@ -70,7 +70,7 @@ pub fn open(member_id: &str, sealed: &[u8], key: &Key) -> Option<PersonalDetails
         .map(PersonalDetails::tidied)
 }
 
-/// Nothing for a data custodian whose key is none.
+/// Encrypts a data key for a data custodian. Returns `None` if the custodian's key is invalid.
 #[must_use]
 pub fn wrap(key: &Key, custodian: &DataKeeper) -> Option<WrappedKey> {
     let mut wrapped = vec![0; 80];

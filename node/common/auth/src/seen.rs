@@ -1,4 +1,4 @@
-//! What may be shown once, remembered as long as it would count.
+//! Detects replays by remembering single-use ids until they expire.
 
 use std::collections::{HashMap, HashSet, VecDeque};
 use std::sync::{Mutex, PoisonError};
@@ -9,7 +9,7 @@ use dctrl_proto::v1::{Refusal, RefusalCode};
 /// Ids of one signer. None is forgotten early: beyond that, this signer alone is refused.
 const EACH_MAX: usize = 200_000;
 
-/// Ids by who signed them, who must be somebody of the federation.
+/// The used ids, by signer. Callers must only pass signers that the federation knows.
 #[derive(Debug, Default)]
 pub struct Seen(Mutex<HashMap<String, Ids>>);
 
@@ -21,10 +21,10 @@ struct Ids {
 }
 
 impl Seen {
-    /// Whether this id comes for the first time. It is remembered `until` then.
+    /// Whether this is the id's first use. The id is remembered up to the time `until`.
     ///
     /// # Errors
-    /// EXHAUSTED if the signer has shown too many.
+    /// EXHAUSTED if the signer has used too many ids.
     pub fn is_first(
         &self,
         signer: &str,

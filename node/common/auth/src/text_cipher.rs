@@ -152,7 +152,7 @@ impl Keyring {
             .find(|secret| check(secret, &owner) == key.check)
     }
 
-    /// The same, ready for use.
+    /// The cipher for a text key, if this vault was given its secret.
     #[must_use]
     pub fn cipher(&self, key: &TextKey) -> Option<TextCipher> {
         Some(TextCipher::new(key.id.clone(), &self.secret(key)?))

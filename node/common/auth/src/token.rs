@@ -1,5 +1,5 @@
-//! Tokens by which the holder of a key shows who asks: PASETO v4.public, signed by that
-//! key itself and good for some minutes. A node needs nothing but the ledger to verify one.
+//! Tokens that authenticate a key's holder: PASETO v4.public, signed by that key and valid for a
+//! few minutes. A node needs nothing but the ledger to verify one.
 //!
 //! `docs/developers/authentication.md` lists the claims.
 
@@ -20,7 +20,7 @@ use zeroize::Zeroizing;
 
 use crate::{Identity, fresh_request_id, identity::KEY_BYTES, scopes::Scopes};
 
-/// How long a token counts.
+/// How long a token is valid.
 pub const VALID: Duration = Duration::from_secs(15 * 60);
 /// How far the clocks of who asks and who answers may be apart.
 pub(crate) const SKEW_MAX: Duration = Duration::from_secs(60);
@@ -32,20 +32,20 @@ const ID_BYTES_MAX: usize = 32;
 /// What a token is for.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Terms {
-    /// By which it is revoked.
+    /// The id by which the token can be revoked.
     pub id: String,
     /// The name of a service; empty for the nodes.
     pub audience: String,
-    /// With which it is revoked; may be empty.
+    /// The session whose revocation also revokes the token. May be empty.
     pub session: String,
-    /// The topics that it reads, of those that its key may.
+    /// Restricts the token to some of the topics that its key may read.
     pub scopes: Scopes,
-    /// Each node takes it for one request.
+    /// Whether each node accepts the token for only one request.
     pub once: bool,
 }
 
 impl Terms {
-    /// With a new id, for all that the key may read at the nodes.
+    /// Terms with a new id that allow everything the key may read at the nodes.
     #[must_use]
     pub fn fresh() -> Self {
         Self {
@@ -125,24 +125,24 @@ fn signed(identity: &Identity, payload: &str, footer: &str, implicit: &str) -> S
 pub struct TokenOwner {
     /// The public key.
     pub key: [u8; 32],
-    /// The token counts until then.
+    /// When the token expires.
     pub until: SystemTime,
     /// What it is for.
     pub terms: Terms,
 }
 
-/// Who made a token for the nodes of this federation. Whether it is revoked, the ledger knows.
+/// Verifies a token for this federation's nodes. Revocation must be checked against the ledger.
 ///
 /// # Errors
-/// UNAUTH, with a rule that says what is wrong with it.
+/// UNAUTH, with an error code that says what is wrong with it.
 pub fn owner(token: &str, cluster: &[u8; 32], now: SystemTime) -> Result<TokenOwner, Refusal> {
     owner_for("", token, cluster, now)
 }
 
-/// [`holder`] of a token for the service with this name.
+/// Like [`owner`], for a token whose audience is the service with this name.
 ///
 /// # Errors
-/// As [`holder`].
+/// As [`owner`].
 pub fn owner_for(
     audience: &str,
     token: &str,

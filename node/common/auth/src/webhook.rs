@@ -10,7 +10,7 @@ use crate::{
     sealed::{self, Key},
 };
 
-/// What signs a webhook's messages.
+/// The secret that signs a webhook's messages.
 pub struct Secret(Zeroizing<Vec<u8>>);
 
 impl Secret {
@@ -23,7 +23,7 @@ impl Secret {
         Self(Zeroizing::new(hash.finish().as_ref().to_vec()))
     }
 
-    /// A new one, and the `senders` of its `webhook.set`.
+    /// Generates a secret, and wraps it for each node as the `senders` of `webhook.set`.
     #[must_use]
     pub fn fresh(site_id: &str, id: &str, nodes: &[Node]) -> (Self, Vec<WrappedKey>) {
         let key = Key::new(random());
@@ -43,13 +43,13 @@ impl Secret {
         )
     }
 
-    /// Nothing for a node that is none of its senders.
+    /// Unwraps the webhook's secret. Returns `None` if the node is not one of its senders.
     #[must_use]
     pub fn unwrapped(hook: &Webhook, node: &Identity) -> Option<Self> {
         Self::unwrap(hook, &hook.senders, node)
     }
 
-    /// The secret that this one has replaced, for as long as that signs, too.
+    /// The previous secret, for as long as messages are still signed with it too.
     #[must_use]
     pub fn previous(hook: &Webhook, node: &Identity, now_ms: u64) -> Option<Self> {
         Self::unwrap(hook, &hook.previous_senders, node).filter(|_| now_ms < hook.previous_until_ms)
@@ -63,7 +63,7 @@ impl Secret {
         Some(Self::of(&key, &hook.site_id, &hook.id))
     }
 
-    /// As the libraries of Standard Webhooks take it.
+    /// The secret in the format that Standard Webhooks libraries expect.
     #[must_use]
     pub fn text(&self) -> String {
         format!("whsec_{}", STANDARD.encode(&*self.0))
