@@ -6,20 +6,19 @@
 //! keys and move to the next node when one does not answer.
 //!
 //! Invariants
-//! - Nothing is handed out that a certificate of the roster and a Merkle path
-//!   do not cover ([`verify`]). A node that lies can only withhold.
+//! - Every delivered frame is covered by a certificate of the roster and a Merkle path
+//!   ([`verify`]). A dishonest node can only withhold frames.
 //! - The roster of today is reached from that of the genesis step by step, each
 //!   signed by a quorum of the one before ([`Rosters`]).
-//! - What one node withholds another one replays: a frame names the frame of
-//!   its topic before it, so a hole is seen and asked for by name.
-//! - Nothing is waited for that nobody has: if a quorum of those that are
-//!   followed has forgotten what comes next, [`Follower::forgotten`] says so and
-//!   from where on there is something. Whoever follows decides what to do:
+//! - If one node withholds a frame, another replays it. Each frame names the previous frame of its
+//!   topic, so the follower detects a gap and requests it.
+//! - The follower does not wait for pruned frames. If a quorum of the followed nodes has pruned the
+//!   next one, [`Follower::forgotten`] reports where it could resume. The caller may then call
 //!   [`Follower::skip_to`], after reading the records ([`RpcClient::facts`]) or without.
 //! - An event of any length is delivered. One that is too long for the bus is
 //!   replayed in several message parts, and verified like any other.
-//! - Every buffer is bounded. What finds no room is dropped and counted, and
-//!   comes back by replay.
+//! - Every buffer is bounded. A frame that does not fit is dropped and counted, and comes back by
+//!   replay.
 //!
 //! Deliberately absent: threads (the caller's thread drives [`Follower::next`]),
 //! storage of positions, and knowledge of any event's meaning.

@@ -1,9 +1,9 @@
 //! Waking a thread that waits on sockets.
 //!
-//! A thread that could check every now and then whether it shall stop would
-//! never let its machine sleep. Instead it waits for its bell too.
+//! Polling a stop flag would keep the computer from sleeping, so the thread waits on a bell along
+//! with its sockets.
 //!
-//! Deliberately absent: any message. Whoever is woken looks for the reason.
+//! A bell carries no message. The woken thread finds out the reason itself.
 
 use std::io::{Read, Write};
 use std::os::fd::{AsRawFd, RawFd};
@@ -13,7 +13,7 @@ use std::sync::{Arc, Weak};
 /// Rings taken at once; many rings are one.
 const RINGS: usize = 64;
 
-/// What a waiting thread listens to.
+/// A wake-up signal that a thread can poll.
 #[derive(Debug)]
 pub struct Bell {
     listen: UnixStream,
@@ -39,7 +39,7 @@ impl Bell {
         })
     }
 
-    /// What rings it.
+    /// A handle that rings this bell.
     #[must_use]
     pub fn waker(&self) -> Waker {
         Waker(Arc::downgrade(&self.ring))
@@ -52,7 +52,7 @@ impl Bell {
         zmq::PollItem::from_fd(descriptor, zmq::POLLIN)
     }
 
-    /// Whether it rang; it is silent then.
+    /// Returns whether the bell has rung, and resets it.
     pub fn take(&self) -> bool {
         let mut rings = [0; RINGS];
         let mut rang = false;
@@ -64,7 +64,7 @@ impl Bell {
 }
 
 impl Waker {
-    /// Ends the wait that is, or the next one.
+    /// Ends the current wait, or the next one if the thread is not waiting.
     pub fn wake(&self) {
         if let Some(ring) = self.0.upgrade() {
             // Where nothing more fits it rings already.

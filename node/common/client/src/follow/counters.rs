@@ -21,9 +21,8 @@ pub struct Counters {
     pub unanswered: u64,
     /// How often a node said that a topic may not be followed.
     pub refused: u64,
-    /// How often it was told to go on behind what the nodes have forgotten.
+    /// How often the caller skipped frames that the nodes had pruned.
     pub skips: u64,
-    /// Connections made anew, since nothing was heard of them or they took
-    /// nothing.
+    /// Connections that were redialled because they were silent or accepted no messages.
     pub dialled_again: u64,
 }

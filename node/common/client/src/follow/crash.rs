@@ -1,5 +1,5 @@
-//! Where a test stops a process that follows the bus. What a crash point is,
-//! and how one is chosen, says `dctrl_host::crash`.
+//! The crash points at which a test can stop a process that follows the bus. See
+//! `dctrl_host::crash`.
 
 /// The crash points of this crate: the file of changes of membership.
 pub const CRASH_POINTS: &[&str] = &[

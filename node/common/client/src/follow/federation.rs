@@ -10,24 +10,23 @@ pub(crate) const NODES_MAX: usize = 64;
 /// One node's sockets.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NodeEndpoint {
-    /// For people.
+    /// The node's display name.
     pub name: String,
     /// ZeroMQ endpoint of its bus.
     pub bus: String,
     /// ZeroMQ endpoint of its RPC socket.
     pub rpc: String,
-    /// Its CurveZMQ public key; another one is not talked to.
+    /// Its CurveZMQ public key. A server with any other key is rejected.
     pub curve_public: [u8; 32],
 }
 
-/// Who signed blocks at first, and where each node listens: what a genesis
-/// says. There `nodes` and the roster have the same order; whoever has the
-/// ledger knows where the present nodes are, see [`Federation::at_present`].
+/// The initial roster and each node's endpoints, as given by the genesis and in the same order. A
+/// caller that has the ledger can get the current endpoints with [`Federation::at_present`].
 #[derive(Debug, Clone)]
 pub struct Federation {
     /// Identity of the federation.
     pub cluster: [u8; 32],
-    /// Whose signatures make the first certificates.
+    /// The roster that signs the first certificates.
     pub roster: Roster,
     /// Where the nodes are.
     pub nodes: Vec<NodeEndpoint>,
@@ -49,7 +48,7 @@ pub enum FederationError {
         /// The field.
         field: &'static str,
     },
-    /// The nodes make no roster.
+    /// The nodes do not form a valid roster.
     #[error("the genesis nodes make no roster: {0}")]
     Roster(#[from] RosterError),
 }
@@ -84,9 +83,9 @@ impl Federation {
         })
     }
 
-    /// The same federation, with the nodes where the ledger's `roster` says
-    /// they are, in its order: those that joined later are among them, and those
-    /// that have gone are not. Whose certificates count stays as it was.
+    /// The same federation, with the nodes where the ledger's `roster` says they are, in its order:
+    /// those that joined later are among them, and those that have gone are not. The trusted roster
+    /// does not change.
     ///
     /// # Errors
     /// A key of the wrong length.

@@ -36,12 +36,12 @@ const TICK: Duration = Duration::from_millis(50);
 pub struct FollowerConfig {
     /// Shared by the sockets of one process.
     pub context: Context,
-    /// Where the nodes are, as long as the rosters know no better.
+    /// The nodes' endpoints, used until `rosters` learns of newer ones.
     pub federation: Federation,
-    /// Whose certificates count, and where the present nodes are.
+    /// The trusted rosters, and the endpoints of the current nodes.
     pub rosters: Rosters,
-    /// Positions in `federation.nodes` of those to connect to. Who names all of
-    /// them follows all that come later, too.
+    /// The positions in `federation.nodes` of the nodes to connect to. If all are listed, nodes
+    /// that join later are followed too.
     pub nodes: Vec<usize>,
     /// This client's CurveZMQ secret key.
     pub curve_secret: [u8; 32],
@@ -106,10 +106,10 @@ pub struct Follower {
 }
 
 impl Follower {
-    /// Connects and subscribes; nothing is waited for.
+    /// Connects and subscribes without blocking.
     ///
     /// # Errors
-    /// A node or topic that cannot be followed, or ZeroMQ.
+    /// If a node or topic is invalid, or ZeroMQ fails.
     pub fn start(config: FollowerConfig) -> Result<Self, FollowError> {
         if config.nodes.is_empty() {
             return Err(FollowError::NoNode);
@@ -262,23 +262,23 @@ impl Follower {
         }
     }
 
-    /// Every matching frame up to here has been handed out by [`Self::next`],
-    /// by the word of one honest node: a safe position to start from after a restart.
+    /// Every matching frame up to here has been handed out by [`Self::next`], according to at least
+    /// one honest node: a safe position to start from after a restart.
     #[must_use]
     pub fn settled(&self) -> Position {
         self.settled
     }
 
-    /// Whether everything that had happened when the follower started has been
-    /// handed out, by the word of one honest node.
+    /// Whether everything that had happened when the follower started has been handed out,
+    /// according to at least one honest node.
     #[must_use]
     pub fn caught_up(&self) -> bool {
         self.replays.caught_up() && !self.sequencer.has_gaps() && self.ready.is_empty()
     }
 
-    /// Whether the nodes that are followed have forgotten what comes next: then
-    /// nothing comes any more, until [`Self::skip_to`]. Asked when
-    /// [`Self::next`] had nothing; if something is ready it is nothing.
+    /// Reports whether the followed nodes have pruned the next frame. If so, nothing arrives until
+    /// [`Self::skip_to`]. Call this after [`Self::next`] returned nothing, because it is always
+    /// `None` while a frame is ready.
     #[must_use]
     pub fn forgotten(&self) -> Option<Forgotten> {
         if !self.ready.is_empty() {
@@ -292,8 +292,8 @@ impl Follower {
             .and_then(|height| self.replays.forgotten(height))
     }
 
-    /// Goes on behind `to`: what stands up to there and was not handed out is
-    /// never handed out. Does nothing if that is all behind already.
+    /// Resumes after `to`, dropping any undelivered frames up to there. Does nothing if they have
+    /// all been delivered.
     pub fn skip_to(&mut self, to: Position) {
         if to <= self.settled && !self.sequencer.has_gaps() {
             return;

@@ -1,13 +1,12 @@
-//! Where the present nodes listen, as the federation has said last.
+//! The endpoints of the current nodes, as last announced by the federation.
 //!
-//! A change of membership is announced in a certified frame of the topic `roster`.
-//! Whoever follows takes note of it, dials who has come, leaves who has gone,
-//! and keeps it in a file, so that after a restart it needs none of the nodes
-//! of the genesis.
+//! A change of membership is announced in a certified frame of the topic `roster`. A follower then
+//! dials the new nodes, disconnects from removed ones, and saves the list in a file, so that after
+//! a restart it needs none of the nodes of the genesis.
 //!
-//! The file holds no signatures: what it names is only dialled, and whoever
-//! answers there must have the key and show certificates. Behind the roster it
-//! holds a SHA-256 of it; one that is damaged is as good as none.
+//! The file needs no signatures: its endpoints are only dialled, and the node there must still have
+//! the right key and present certificates. A SHA-256 follows the roster, and a damaged file is
+//! ignored.
 
 use std::fs;
 use std::path::Path;

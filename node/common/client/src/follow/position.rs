@@ -1,4 +1,4 @@
-//! Where a frame stands in the order of the federation.
+//! A frame's position in the federation's order.
 
 use dctrl_proto::v1::{BusBody, BusFrame};
 
@@ -52,15 +52,15 @@ impl Position {
 /// A frame whose certificate and Merkle path have been checked.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Verified {
-    /// Where it stands.
+    /// The frame's position.
     pub position: Position,
-    /// What it says.
+    /// The frame's decoded body.
     pub body: BusBody,
     /// The frame itself, to be kept as evidence or forwarded.
     pub frame: BusFrame,
     /// The number of the roster that certified it.
     pub roster: u64,
-    /// When it was handed out, a later roster was known: what it says is
-    /// history, and nothing is to be done for it.
+    /// Whether a later roster was already known on delivery. If so, the frame is only history and
+    /// must not be acted on.
     pub superseded: bool,
 }

@@ -1,11 +1,9 @@
 //! What to ask which node for.
 //!
-//! Three needs: *catch up* with a node, from where it last claimed that we have
-//! everything to its newest height, *fill a gap* in one topic, and the *rosters*
-//! after the last known one, of a node that has used one; what it has to say is
-//! of no use before. A claim of
-//! completeness is one node's word, so it is kept per node; what f+1 nodes
-//! claim, an honest one claims.
+//! There are three kinds of request: *catch up* with a node to its newest height, *fill a gap* in
+//! one topic, and fetch newer *rosters* from a node that has used one, whose frames cannot be
+//! verified until then. Claims that we have everything are tracked per node, and trusted once f+1
+//! nodes agree, because one of those is honest.
 
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
@@ -52,11 +50,10 @@ pub(crate) struct Ask {
 pub struct Forgotten {
     /// The height that would come next, or in which a frame is missing.
     pub height: u64,
-    /// If there is something to follow again, behind what is lost: an honest
-    /// node keeps what comes after it.
+    /// The position to resume from. At least one honest node keeps the frames that come after it.
     pub go_on: Position,
-    /// As many nodes say so as any two sets of share an honest one (2f+1). One
-    /// who follows fewer nodes is told when all of those say it.
+    /// Whether a quorum (2f+1) of nodes reports this. A follower of fewer nodes is told when all of
+    /// those report it.
     pub by_quorum: bool,
 }
 

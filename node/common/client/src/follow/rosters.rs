@@ -1,11 +1,10 @@
 //! The chain of rosters that a process trusts, and the file that keeps it.
 //!
-//! Clones share one chain, and what is known of where the present nodes listen
-//! ([`NodeEndpoints`]). If it has a file, a step is on disk before it is
-//! believed: whoever has once obeyed a roster never falls back to the one
-//! before, whatever nodes show it after a restart.
+//! Clones share one chain, and what is known of where the present nodes listen ([`NodeEndpoints`]).
+//! If it has a file, a step is on disk before it is trusted, so a process never falls back to an
+//! earlier roster, whatever nodes show it after a restart.
 //!
-//! Absent: fetching. [`Follower`](crate::follow::Follower) asks for steps when a
+//! This module fetches nothing. [`Follower`](crate::follow::Follower) asks for steps when a
 //! certificate names a roster that the chain does not know.
 
 use std::collections::VecDeque;
@@ -48,10 +47,10 @@ pub enum RostersError {
     File {
         /// The file.
         path: PathBuf,
-        /// What the system said.
+        /// The operating system's error.
         source: io::Error,
     },
-    /// The file is damaged. Whoever deletes it trusts the genesis again.
+    /// The file is damaged. Deleting it resets the trust to the genesis.
     #[error("{} is damaged, restore it from a backup: {source}", path.display())]
     Damaged {
         /// The file.
@@ -67,7 +66,7 @@ pub enum RostersError {
     },
 }
 
-/// Why steps were not taken. What was taken before them is kept.
+/// Why steps were rejected. Any steps accepted before them are kept.
 #[derive(Debug, thiserror::Error)]
 pub enum StepError {
     /// Too many steps, or one that is too long.
@@ -104,7 +103,7 @@ struct Inner {
 }
 
 impl Rosters {
-    /// A chain that begins with the genesis and is forgotten at the end.
+    /// An in-memory chain that begins with the genesis.
     #[must_use]
     pub fn of(federation: &Federation) -> Self {
         let cluster = ClusterId(Digest(federation.cluster));
@@ -160,7 +159,8 @@ impl Rosters {
         })))
     }
 
-    /// The same for a node's own workers, which follow that node wherever the others are.
+    /// Ignores changes of endpoints. This is for a node's own workers, which always follow that
+    /// node.
     #[must_use]
     pub fn unmoving(self) -> Self {
         self.lock().is_unmoving = true;
@@ -202,9 +202,8 @@ impl Rosters {
         inner.node_endpoints.clone().filter(|_| !inner.is_unmoving)
     }
 
-    /// Takes note of where the nodes of a roster are that is believed; true
-    /// if it is a later one. If it cannot be kept it is known until the
-    /// end of the process.
+    /// Records the endpoints of a trusted roster, and returns true if it is newer than the known
+    /// one. If saving fails, they are still kept in memory.
     pub fn learn(&self, roster: &NodeRoster) -> bool {
         let mut inner = self.lock();
         let known = inner

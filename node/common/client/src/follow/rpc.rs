@@ -34,7 +34,7 @@ const ALL_TIMEOUT: Duration = Duration::from_secs(1);
 /// Why a call brought no answer.
 #[derive(Debug, thiserror::Error)]
 pub enum RpcError {
-    /// A node refused the request. That is one node's word.
+    /// A node refused the request. The refusal is not certified.
     #[error("refused: {0}")]
     Refused(Refusal),
     /// No node answered in time.
@@ -113,9 +113,8 @@ impl RpcClient {
         links.unwrap_or_else(PoisonError::into_inner).lost_after = lost_after;
     }
 
-    /// Talks to the present nodes from now on, as far as whoever follows them
-    /// with `rosters` learns of them. If all nodes were named those that come
-    /// later are among them.
+    /// Makes the client track the current nodes, as a follower that shares `rosters` learns of
+    /// them. If all nodes were listed, those that join later are included.
     #[must_use]
     pub fn among(self, rosters: Rosters) -> Self {
         let mut links = self
@@ -128,8 +127,8 @@ impl RpcClient {
         }
     }
 
-    /// Hands in an action. The answer is one node's promise to pass it on;
-    /// with a receipt, that node's word that it had been applied before.
+    /// Submits an action. The answer is one node's promise to pass it on; with a receipt, that
+    /// node's word that it had been applied before.
     ///
     /// # Errors
     /// A refusal, or no answer within `timeout`.
@@ -174,9 +173,8 @@ impl RpcClient {
         }
     }
 
-    /// How far an action has come, or nothing if the node does not know it.
-    /// The RPC socket waits a second at most for the stage that is asked for; whoever
-    /// has more timeout asks again.
+    /// How far an action has come, or nothing if the node does not know it. The RPC socket waits a
+    /// second at most for the stage that is asked for; to wait longer, ask again.
     ///
     /// # Errors
     /// Another refusal, or no answer within `timeout`.
@@ -229,7 +227,7 @@ impl RpcClient {
         }
     }
 
-    /// Bytes of a file from this offset on, for a node. Only their digest proves them.
+    /// Reads a piece of a file, for a node. The caller must verify the file's digest.
     ///
     /// # Errors
     /// A refusal, or no answer within `timeout`.
@@ -240,7 +238,7 @@ impl RpcClient {
         }
     }
 
-    /// Hands in readings for a side chain; whether that node says that they are kept.
+    /// Submits readings for a side chain, and returns whether the node says it has stored them.
     ///
     /// # Errors
     /// A refusal, or no answer within `timeout`.

@@ -61,21 +61,20 @@ impl Sequencer {
         self.last.get(topic).copied().unwrap_or(self.after)
     }
 
-    /// The last missing predecessor in `topic`, if one is known to be.
+    /// The position of the last missing predecessor in `topic`, if there is a known gap.
     pub fn missing(&self, topic: &str) -> Option<Position> {
         let (_, first) = self.held.get(topic)?.first_key_value()?;
         Some(Position::before(&first.body))
     }
 
-    /// Of the topics in which a predecessor is missing, the height of the
-    /// oldest that is known to be.
+    /// The height of the oldest predecessor that is known to be missing, over all topics.
     pub fn oldest_missing(&self) -> Option<u64> {
         let firsts = self.held.values().filter_map(BTreeMap::first_key_value);
         firsts.map(|(_, frame)| frame.body.previous_height).min()
     }
 
-    /// Frames up to and including `to` count as handed out from now on; what
-    /// was held for want of them is added to `ready`.
+    /// Frames up to and including `to` count as handed out from now on; frames that were waiting
+    /// for them are added to `ready`.
     pub fn skip(&mut self, to: Position, ready: &mut VecDeque<Verified>) {
         self.after = self.after.max(to);
         self.last.retain(|_, last| *last > to);

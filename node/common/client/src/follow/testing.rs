@@ -31,7 +31,7 @@ use node::{FakeNode, Shared};
 /// How one fake node misbehaves.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct Vice {
-    /// Of 1000 frames of the bus, so many are lost.
+    /// How many of 1000 frames on the bus are lost.
     pub lost_permille: u32,
     /// The RPC socket answers nothing.
     pub silent: bool,
@@ -224,7 +224,7 @@ impl FakeFederation {
         step
     }
 
-    /// Makes every node show these steps, whatever they are worth.
+    /// Makes every node show these steps, valid or not.
     pub fn show_steps(&self, steps: Vec<Vec<u8>>) {
         *self.shared.steps.lock().unwrap() = steps;
     }
@@ -291,7 +291,7 @@ impl FakeFederation {
         leaves.iter().enumerate().map(frame).collect()
     }
 
-    /// Puts a frame on every node's bus, whatever it is worth.
+    /// Puts a frame on every node's bus, valid or not.
     pub fn publish(&self, frame: &BusFrame) {
         let body = BusBody::decode(frame.body.as_slice()).unwrap_or_default();
         self.publish_as(&body.topic, &frame.encode_to_vec());

@@ -1,7 +1,7 @@
 //! Whether a frame is what the federation decided.
 //!
-//! A frame is true if its body is a leaf of the outputs of a block whose
-//! header 2f+1 nodes of its roster have signed.
+//! A frame is valid if its body is a leaf of the outputs of a block whose header 2f+1 nodes of its
+//! roster have signed.
 
 use dctrl_consensus::certificate::{BlockHeader, Certificate, CertificateError};
 use dctrl_consensus::{Digest, RosterChainError, merkle};
@@ -15,10 +15,10 @@ use crate::follow::rosters::Rosters;
 /// Longest Merkle path: a block has fewer than 2^32 outputs.
 const PATH_MAX: usize = 32;
 
-/// Why a frame is not believed. Always the sender's fault.
+/// Why a frame is rejected. Always the sender's fault.
 #[derive(Debug, thiserror::Error)]
 pub enum FrameError {
-    /// Not a frame, or its body is no body.
+    /// The frame or its body does not decode.
     #[error("the frame is malformed: {0}")]
     Malformed(#[from] prost::DecodeError),
     /// The certificate cannot be read.
@@ -30,10 +30,10 @@ pub enum FrameError {
     /// The certificate names a roster that is not known yet, or none at all.
     #[error("no known roster has the hash {0}")]
     UnknownRoster(Digest),
-    /// The roster did not answer for this block.
+    /// The roster was not in force at this block.
     #[error("the certificate does not hold: {0}")]
     Roster(RosterChainError),
-    /// The body is no leaf of the certified outputs.
+    /// The body is not a leaf of the certified outputs.
     #[error("the body is not among the certified outputs")]
     Proof,
     /// The body contradicts the certified header, or the topic it came under.

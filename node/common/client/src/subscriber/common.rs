@@ -12,8 +12,8 @@ use crate::worker::{Health, StartError, Stop};
 /// The present time, milliseconds since the Unix epoch.
 pub type Clock = Arc<dyn Fn() -> u64 + Send + Sync>;
 
-/// The seat by which the ledger names the identity's node, if it is one. It
-/// may be given while the workers run.
+/// Returns the ledger's seat for this identity, if it is a node. A seat may be assigned while the
+/// workers run.
 pub type Seat = Arc<dyn Fn() -> Option<u32> + Send + Sync>;
 
 /// What every subscriber needs to take part in the federation.
@@ -25,8 +25,7 @@ pub struct Common {
     pub federation: Federation,
     /// The rosters whose certificates count.
     pub rosters: Rosters,
-    /// Positions in `federation` of the nodes to follow and to submit to: usually the
-    /// own one alone.
+    /// Positions in `federation` of the nodes to follow and to submit to: usually just this node.
     pub nodes: Vec<usize>,
     /// Signs the actions; the node's own key for observations.
     pub identity: Arc<Identity>,

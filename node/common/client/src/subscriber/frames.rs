@@ -39,14 +39,14 @@ const GIVE_UP_AFTER: Duration = Duration::from_secs(10);
 /// One thing that a subscriber learns.
 #[derive(Debug)]
 pub enum Update {
-    /// A current record; its height is that of the state.
+    /// A current record; its height is the state's height.
     Record(BusBody),
-    /// What has happened.
+    /// A certified event.
     Frame(Verified),
 }
 
 impl Update {
-    /// What it says.
+    /// The update's body.
     #[must_use]
     pub fn body(&self) -> &BusBody {
         match self {
@@ -55,7 +55,7 @@ impl Update {
         }
     }
 
-    /// What it says, taken out.
+    /// Converts the update into its body.
     #[must_use]
     pub fn into_body(self) -> BusBody {
         match self {

@@ -1,10 +1,9 @@
 //! Hands signed actions in at a node's RPC socket until the ledger has them.
 //!
-//! One entry for each subject (a payment, the tip, a currency): a newer view
-//! of the same subject takes the place of the older one, so the queue is as
-//! short as the list of subjects. An action that was taken is asked for after
-//! a while and handed in again, the same bytes, until it has a receipt; the
-//! ledger answers a repeated request id with the first answer.
+//! One entry for each subject (a payment, the tip, a currency): a newer view of the same subject
+//! takes the place of the older one, so the queue is as short as the list of subjects. A submitted
+//! action is checked after a while, and resubmitted unchanged until it has a receipt; the ledger
+//! answers a repeated request id with the first answer.
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -36,7 +35,7 @@ pub enum Ended {
     Applied,
     /// A node or the ledger refused it for good.
     Refused(Refusal),
-    /// It was never ordered and is void now: the caller may say it again.
+    /// It was never ordered and is void now: the caller may submit it again.
     Expired,
 }
 
@@ -54,12 +53,12 @@ pub trait Submitter {
     /// Hands an action in; its receipt, if it was applied before.
     ///
     /// # Errors
-    /// The node's refusal, or that there is no node.
+    /// If the node refuses, or no node is reachable.
     fn submit(&self, action: &SignedAction) -> Result<Option<Receipt>, RpcError>;
     /// The receipt of an action, if it was applied.
     ///
     /// # Errors
-    /// That there is no node.
+    /// If no node is reachable.
     fn receipt(&self, id: &[u8; 32]) -> Result<Option<Receipt>, RpcError>;
 }
 
@@ -73,7 +72,7 @@ impl Submitter for RpcClient {
     }
 }
 
-/// Actions on their way.
+/// The actions that are still waiting for a receipt.
 #[derive(Debug)]
 pub struct Outbox<K> {
     entries: BTreeMap<K, Entry>,
@@ -106,7 +105,7 @@ impl<K: Ord + Clone> Outbox<K> {
         })
     }
 
-    /// [`Self::put`] for whoever signs otherwise: `sign` is given the expiry.
+    /// Like [`Self::put`], with a custom signer. `sign` receives the expiry time.
     pub fn put_signed(
         &mut self,
         subject: K,
@@ -128,9 +127,9 @@ impl<K: Ord + Clone> Outbox<K> {
         true
     }
 
-    /// Whether something said of `subject` may have been taken and has not
-    /// ended; it is asked for soon then. What takes it back must wait, since
-    /// it would be refused by a ledger that does not know it yet.
+    /// Whether an action about `subject` may have been accepted and is still pending. If so, its
+    /// next check is brought forward. A retraction must wait for it, because the ledger refuses to
+    /// retract what it has not seen yet.
     pub fn hurries(&mut self, subject: &K, now_ms: u64) -> bool {
         let entry = self.entries.get_mut(subject);
         let Some(entry) = entry.filter(|entry| entry.attempts > 0) else {
@@ -163,7 +162,7 @@ impl<K: Ord + Clone> Outbox<K> {
         self.entries.contains_key(subject)
     }
 
-    /// How many turns in a row found no RPC socket.
+    /// How many consecutive attempts could not reach an RPC socket.
     #[must_use]
     pub fn failures(&self) -> u32 {
         self.failures
@@ -176,7 +175,7 @@ impl<K: Ord + Clone> Outbox<K> {
         Some(earliest.max(self.closed_until_ms))
     }
 
-    /// Hands in what is due and returns what has ended.
+    /// Submits what is due and returns what has ended.
     pub fn work(&mut self, now_ms: u64, submitter: &dyn Submitter) -> Vec<(K, Ended)> {
         let mut ended = Vec::new();
         if now_ms < self.closed_until_ms {

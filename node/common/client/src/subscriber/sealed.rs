@@ -1,7 +1,7 @@
 //! JSON objects that reveal whether they have changed since they were written.
 //!
-//! The last field is `check`, the first eight bytes of a SHA-256 over the object
-//! without it, in hex. It finds what a disk does; it proves nothing about people.
+//! The last field is `check`, the first eight bytes of a SHA-256 over the object without it, in
+//! hex. It detects disk corruption, but not tampering.
 
 use dctrl_consensus::crypto::sha256;
 use serde::{Serialize, de::DeserializeOwned};
@@ -11,7 +11,7 @@ const FIELD: &[u8] = b",\"check\":\"";
 const CHECK_BYTES: usize = 8;
 const END: &[u8] = b"\"}";
 
-/// One line, without its end; the value must be an object with fields.
+/// Encodes a value as one line without a newline. It must be a non-empty JSON object.
 ///
 /// # Errors
 /// The value cannot be written as JSON.
@@ -23,7 +23,7 @@ pub fn seal<T: Serialize>(value: &T) -> Result<Vec<u8>, serde_json::Error> {
     Ok(line)
 }
 
-/// What was sealed; `None` if a line is anything else.
+/// Decodes a sealed line. Returns `None` if it is malformed or fails its check.
 #[must_use]
 pub fn open<T: DeserializeOwned>(line: &[u8]) -> Option<T> {
     let rest = line.strip_suffix(END)?;

@@ -43,7 +43,7 @@ impl Context {
     /// Runs a step that is async. A stop cancels it.
     ///
     /// # Errors
-    /// The step's own.
+    /// Any error that the step returns.
     pub fn block_on(&self, step: impl Future<Output = Result<Next, Error>>) -> Result<Next, Error> {
         self.block_on_with_grace(Duration::ZERO, step)
             .unwrap_or(Ok(Next::Idle))

@@ -21,7 +21,7 @@ impl Health {
         self.lock().values().cloned().collect()
     }
 
-    /// The same by their causes.
+    /// The current problems, by cause.
     #[must_use]
     pub fn causes(&self) -> BTreeMap<String, String> {
         self.lock().clone()
@@ -33,7 +33,7 @@ impl Health {
         self.lock().is_empty()
     }
 
-    /// Notes a trouble under `cause`; says it in the log only when it is news.
+    /// Records a problem under `cause`, and logs it if it is new or has changed.
     pub fn raise(&self, cause: &str, sentence: impl Into<String>) {
         let sentence = sentence.into();
         let before = self.lock().insert(cause.to_owned(), sentence.clone());

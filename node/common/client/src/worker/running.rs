@@ -105,7 +105,7 @@ impl Running {
     /// Runs a worker on a new thread, and returns what wakes it.
     ///
     /// # Errors
-    /// The system gives no thread.
+    /// If a thread cannot be spawned.
     pub fn start(&mut self, worker: impl Worker) -> Result<Waker, StartError> {
         self.run(worker, None)
     }
@@ -114,7 +114,7 @@ impl Running {
     /// frames. Its first step comes when it has caught up.
     ///
     /// # Errors
-    /// The bus cannot be followed, or the system gives no thread.
+    /// The bus cannot be followed, or a thread cannot be spawned.
     pub fn start_on_bus(
         &mut self,
         common: &Common,
@@ -129,7 +129,7 @@ impl Running {
     /// with each new block. Call it inside an async runtime.
     ///
     /// # Errors
-    /// The system gives no thread.
+    /// If a thread cannot be spawned.
     pub fn start_on_blocks<T: Send + Sync + 'static>(
         &mut self,
         mut blocks: watch::Receiver<T>,
@@ -163,7 +163,7 @@ impl Running {
     /// Adds a plain thread, for code that blocks on a socket, a device or a child process.
     ///
     /// # Errors
-    /// The system gives no thread.
+    /// If a thread cannot be spawned.
     pub fn spawn(&mut self, work: impl FnOnce() + Send + 'static) -> Result<(), StartError> {
         let is_unhurried = self.is_unhurried;
         let work = move || {
@@ -194,7 +194,7 @@ impl Drop for Running {
     }
 }
 
-/// A flag that can be waited for, and that wakes who waits for something else.
+/// A stop flag that threads can wait for. Setting it also interrupts other registered waits.
 #[derive(Default)]
 pub struct Stop {
     state: Mutex<Stopping>,
@@ -210,7 +210,7 @@ struct Stopping {
 }
 
 impl Stop {
-    /// From now on a thread that checks must end, and one that waits wakes.
+    /// Sets the flag and wakes all waiting threads.
     pub fn set(&self) {
         let mut state = self.lock();
         state.stopped = true;
@@ -236,8 +236,8 @@ impl Stop {
         self.lock().stopped
     }
 
-    /// A stop calls `wake`, which must not block. Of too many the oldest is
-    /// forgotten: it belongs to what was opened anew since.
+    /// Registers `wake` to be called on a stop. It must not block. If there are too many, the
+    /// oldest is dropped, because it belongs to something that has since been reopened.
     pub fn wakes(&self, wake: impl Fn() + Send + 'static) {
         let mut state = self.lock();
         if state.stopped {
@@ -250,7 +250,7 @@ impl Stop {
         state.wakes.push_back(Box::new(wake));
     }
 
-    /// A stop ends what this follower waits for.
+    /// Makes a stop interrupt this follower's wait.
     pub fn wakes_follower(&self, follower: &Follower) {
         let waker = follower.waker();
         self.wakes(move || waker.wake());
