@@ -134,7 +134,7 @@ pub struct AnnualReport {
 
 impl AnnualReport {
     /// # Errors
-    /// The reader's.
+    /// Any error from `reader`.
     pub async fn read<R: ClubReader>(
         reader: &R,
         site_id: &SiteId,

@@ -113,7 +113,7 @@ fn description(entry: &SiteEntry) -> String {
 
 impl Year {
     /// # Errors
-    /// The reader's.
+    /// Any error from `reader`.
     pub async fn read<R: ClubReader>(reader: &R, club: &Club, year: i16) -> Result<Self, R::Error> {
         let (zone, first) = (
             club.clocks(),

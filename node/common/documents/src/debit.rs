@@ -72,7 +72,7 @@ pub fn notice(issuer: &Issuer, view: &MembershipView, invoice: &DuesInvoice) -> 
 /// An open invoice of a member who has given a mandate.
 #[derive(Debug)]
 pub struct Collectable<'v> {
-    /// It is in no other direct debit.
+    /// The invoice, which is not part of any other direct debit.
     pub invoice: &'v DuesInvoice,
     /// The member gets no email, so the treasurer has to give the notice herself.
     pub lacks_email: bool,

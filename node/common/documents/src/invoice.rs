@@ -23,16 +23,16 @@ pub fn bank_code(issuer: &Issuer, membership: &Membership, amount: u64) -> Optio
     )
 }
 
-/// One invoice, with all that its paper says.
+/// An invoice with all the data needed to print it.
 #[derive(Debug)]
 pub struct Paper<'a> {
     /// With the details that the invoice was issued with.
     pub issuer: &'a Issuer,
     /// The member, with their personal data if those can be read.
     pub view: &'a MembershipView,
-    /// As it is now.
+    /// The invoice in its current state.
     pub invoice: &'a DuesInvoice,
-    /// It confirms the payment, and does not ask for it. The invoice has to be paid.
+    /// Whether to confirm the payment instead of requesting it. Only valid for a paid invoice.
     pub is_receipt: bool,
 }
 
@@ -213,7 +213,7 @@ impl Paper<'_> {
 /// The name and the bytes of the PDF of one of a member's invoices, or of its receipt.
 ///
 /// # Errors
-/// The outer one is the reader's. The inner one says why there is no such paper.
+/// The outer error comes from `reader`. The inner one says why there is no such document.
 pub async fn download<R: ClubReader>(
     reader: &R,
     member: &MembershipReply,
