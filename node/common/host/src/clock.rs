@@ -8,7 +8,7 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 static BEHIND_S: AtomicU64 = AtomicU64::new(0);
 
-/// Lets this process live in the past. For benchmarks, which write years of history in minutes.
+/// Sets this process's clock back. For benchmarks, which write years of history in minutes.
 pub fn set_behind(by: Duration) {
     BEHIND_S.store(by.as_secs(), Ordering::Relaxed);
 }

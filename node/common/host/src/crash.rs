@@ -7,7 +7,7 @@
 //! | --- | --- |
 //! | `NAME` | the process aborts when it first comes to that place, as if the power had gone |
 //! | `NAME@K` | it aborts at the K-th visit, from 1 |
-//! | `NAME!eio`, `NAME@K!enospc` | the write there fails so, if it can fail at all (a point that is passed with [`fallible`]) |
+//! | `NAME!eio`, `NAME@K!enospc` | the write there fails with that error, if it can fail at all (a point that is passed with [`fallible`]) |
 //! | `NAME!hang` | the thread that comes there never goes on, as where a device does not answer |
 //!
 //! A torn point ([`torn`]) writes half of what is to be written before it dies.
@@ -39,7 +39,7 @@ const ON: u8 = 2;
 static MODE: AtomicU8 = AtomicU8::new(UNKNOWN);
 static PLAN: OnceLock<Plan> = OnceLock::new();
 
-/// Dies here if that was asked for.
+/// Aborts or hangs here, if this crash point was selected.
 #[inline]
 pub fn point(name: &str) {
     if MODE.load(Ordering::Relaxed) == OFF {
@@ -52,7 +52,7 @@ pub fn point(name: &str) {
     }
 }
 
-/// Does half of a write and dies, if that was asked for.
+/// Writes half of the data and aborts, if this crash point was selected.
 #[inline]
 pub fn torn(name: &str, half: impl FnOnce()) {
     if MODE.load(Ordering::Relaxed) != OFF && visit(name) == Fate::Dies {
@@ -61,10 +61,10 @@ pub fn torn(name: &str, half: impl FnOnce()) {
     }
 }
 
-/// Dies here, or fails as a disk does, if either was asked for.
+/// Aborts, hangs or simulates a disk error here, if this crash point was selected.
 ///
 /// # Errors
-/// The one that was asked for.
+/// The simulated disk error.
 #[inline]
 pub fn fallible(name: &str) -> io::Result<()> {
     if MODE.load(Ordering::Relaxed) == OFF {

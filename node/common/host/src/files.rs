@@ -1,7 +1,7 @@
 //! Replace a file so that a crash at any moment leaves the old one or the new one.
 //!
-//! What is new is written next to the file, synced, and given its name; then the folder is
-//! synced, so that the name survives as well.
+//! The new content is written next to the file, synced, and renamed; then the folder is synced, so
+//! that the name survives as well.
 
 use std::fs::{self, File, OpenOptions};
 use std::io::{self, Write};
@@ -13,14 +13,14 @@ use std::path::{Path, PathBuf};
 pub struct Replacement {
     /// Crash points, in order: half written, whole, synced, in place.
     pub points: [&'static str; 4],
-    /// Permissions of the new one, less what the process's mask takes away.
+    /// The new file's permissions, before the umask is applied.
     pub mode: u32,
     /// Whether several processes may replace it at once: the last one wins.
     pub shared: bool,
 }
 
 impl Replacement {
-    /// Readable for all, and one process writes it.
+    /// A replacement for a world-readable file with a single writer.
     #[must_use]
     pub const fn new(points: [&'static str; 4]) -> Self {
         Self {
@@ -33,13 +33,13 @@ impl Replacement {
     /// Replaces `path` by `bytes`.
     ///
     /// # Errors
-    /// What the disk says. The old file is there then, unless the last step failed.
+    /// Any I/O error. The old file is then still in place, unless the last step failed.
     pub fn write(&self, path: &Path, bytes: &[u8]) -> io::Result<()> {
         self.write_with(path, |_| Ok(bytes.to_vec())).map(drop)
     }
 
-    /// [`Self::write`] of what `bytes` makes for the new file, which is handed back open
-    /// for more to be added.
+    /// Like [`Self::write`], but `bytes` computes the content from the new file. Returns that file,
+    /// still open for appending.
     ///
     /// # Errors
     /// As [`Self::write`].

@@ -1,7 +1,7 @@
-//! What each of our programs owes to the system that it runs on: a log, a word to the
-//! service manager, and a manual of its command line.
+//! System integration that all our programs share: logging, notifying the service manager, and
+//! generating man pages.
 //!
-//! Deliberately absent: signals. What is to be done at a stop differs.
+//! Signals are not handled here, because each program stops differently.
 
 mod log;
 mod manual;

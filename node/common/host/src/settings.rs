@@ -57,7 +57,7 @@ pub fn load<T: DeserializeOwned>(
     fill(schema, file, read(file), env_prefix, env)
 }
 
-/// The same if there is no file: the environment and the defaults are all.
+/// Like `load` without a file: uses only the environment and the defaults.
 ///
 /// # Errors
 /// Every problem of the environment at once.

@@ -9,7 +9,7 @@ use tracing_subscriber::{
     prelude::*,
 };
 
-/// Logs from now on, as JSON lines or for people. `RUST_LOG` says how much.
+/// Starts logging, as JSON lines or plain text. `RUST_LOG` sets the level.
 ///
 /// # Panics
 /// If the process logs already.
@@ -17,7 +17,7 @@ pub fn log_to_stderr(json: bool) {
     log_through(json, std::io::stderr, Identity::new());
 }
 
-/// As [`log_to_stderr`], through a writer of one's own, and to one more layer.
+/// Like [`log_to_stderr`], with a custom writer and an additional layer.
 ///
 /// # Panics
 /// If the process logs already.

@@ -10,7 +10,7 @@ use clap_complete::Shell;
 /// folder. What lies below `~/.local/share` is found, too.
 ///
 /// # Errors
-/// If the disk refuses.
+/// If a file cannot be written.
 pub fn write_manual(program: Command, share: &Path) -> io::Result<()> {
     let name = program.get_name().to_owned();
     for (shell, folder, file) in [

@@ -8,18 +8,18 @@ use sd_notify::NotifyState;
 /// So many signs of life there are in the time after which the manager takes us for dead.
 const SIGNS: u32 = 3;
 
-/// The program does its work from now on.
+/// Reports that the program has started and is ready.
 pub fn ready() {
     notify_manager(NotifyState::Ready);
 }
 
-/// The program ends, which may take a while.
+/// Reports that the program is shutting down, which may take a while.
 pub fn stopping() {
     notify_manager(NotifyState::Stopping);
 }
 
-/// Shows that a loop still turns. A manager that hears nothing for too long ends the
-/// process and starts it anew.
+/// Reports that a loop is still running. The service manager restarts a process that stays silent
+/// for too long.
 #[derive(Debug)]
 pub struct Watchdog {
     /// `None` if nobody asks.
@@ -38,7 +38,7 @@ impl Default for Watchdog {
 }
 
 impl Watchdog {
-    /// The loop has turned once more. Most calls cost no more than reading the clock.
+    /// Call this on each iteration. Most calls cost no more than reading the clock.
     pub fn turn(&mut self) {
         if self.is_due() {
             self.notified_at = Instant::now();

@@ -1,8 +1,8 @@
-//! Where to dial instead of where the federation says that somebody listens.
+//! Overrides for the endpoints at which other nodes are dialled.
 //!
-//! The ledger names one endpoint for each listener of each node, and everybody
-//! dials it. Behind a NAT, a tunnel or a relay another one leads there; whoever
-//! answers proves its key in any case, so a detour needs no trust.
+//! The ledger names one endpoint for each listener of each node, and everybody dials it. Behind a
+//! NAT, a tunnel or a relay a different endpoint is needed. The peer proves its key in any case, so
+//! a detour needs no trust.
 
 use std::collections::BTreeMap;
 

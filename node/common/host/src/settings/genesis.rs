@@ -1,7 +1,7 @@
-//! The federation's genesis file, in every spelling of [`crate::settings::spelling`].
+//! Reads the federation's genesis file, in any encoding of [`crate::settings::spelling`].
 //!
-//! Everybody who needs it reads it here. What it says is the caller's type:
-//! this crate knows no message.
+//! All programs read it here. The caller supplies the type, because this crate does not know the
+//! protobuf messages.
 
 use std::{
     io,
@@ -29,16 +29,16 @@ pub struct GenesisError {
 /// What is wrong with a genesis file, as a sentence without its subject.
 #[derive(Debug, Error)]
 pub enum GenesisFault {
-    /// The system says why.
+    /// The file cannot be read.
     #[error("cannot be read: {0}")]
     Unreadable(#[from] io::Error),
     /// Larger than any genesis.
     #[error("has {0} bytes, more than {BYTES_MAX}")]
     TooLong(u64),
-    /// In an encoding that nobody can tell.
+    /// The text encoding is not recognised.
     #[error("is no text: save it as UTF-8")]
     NoText,
-    /// No genesis; with line and column.
+    /// The text is not a valid genesis. The error gives the line and column.
     #[error("is not valid: {0}")]
     Malformed(#[from] serde_json::Error),
 }
@@ -46,7 +46,7 @@ pub enum GenesisFault {
 /// Reads a genesis file.
 ///
 /// # Errors
-/// A file that is missing, too long or no genesis.
+/// If the file is missing, too long or not a valid genesis.
 pub fn read_genesis<T: DeserializeOwned>(file: &Path) -> Result<T, GenesisError> {
     read(file).map_err(|fault| GenesisError {
         file: file.to_owned(),

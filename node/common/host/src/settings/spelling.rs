@@ -1,25 +1,24 @@
-//! Text as the programs of people write it into files: UTF-8 with or without
-//! a byte-order mark, and UTF-16 of either byte order, such as PowerShell's
-//! `>` and the older Notepad write; with the line ends of any system.
+//! Decodes text files as common editors save them: UTF-8 with or without a byte-order mark, and
+//! UTF-16 of either byte order, such as PowerShell's `>` and the older Notepad write; with the line
+//! ends of any system.
 //!
-//! Deliberately absent: the one-byte codes of old systems, in which the same
-//! byte is another letter from one country to the next.
+//! Legacy single-byte encodings are not supported, because the same byte means different letters in
+//! different countries.
 
 use thiserror::Error;
 
 /// The byte-order mark, as a character.
 const MARK: char = '\u{feff}';
 
-/// Bytes that are no text in any of these encodings.
+/// The bytes are not text in any supported encoding.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 #[error("this is no text: it is neither UTF-8 nor UTF-16")]
 pub struct NoText;
 
-/// The text that these bytes spell: without its byte-order mark, and with `\n`
-/// for every line end.
+/// Decodes the bytes, removes any byte-order mark, and converts all line ends to `\n`.
 ///
 /// # Errors
-/// They spell none.
+/// If the bytes are not text in a supported encoding.
 pub fn text(bytes: &[u8]) -> Result<String, NoText> {
     let text = match encoding(bytes) {
         Encoding::Utf8 => String::from_utf8(bytes.to_vec()).map_err(|_| NoText)?,
