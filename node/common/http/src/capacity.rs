@@ -1,4 +1,4 @@
-//! How many things there may be at one time, in all and of each address.
+//! Limits concurrency, both in total and per client address.
 
 use std::{
     collections::HashMap,
@@ -6,7 +6,7 @@ use std::{
     sync::{Arc, Mutex, MutexGuard, PoisonError},
 };
 
-/// Room for connections, requests or streams.
+/// A limit on concurrent connections, requests or streams.
 #[derive(Clone)]
 pub struct Capacity {
     all_max: usize,
@@ -21,14 +21,14 @@ struct Taken {
     each: HashMap<Option<IpAddr>, usize>,
 }
 
-/// One of them; its room is free again when this is dropped.
+/// One unit of capacity, which is released on drop.
 pub struct Ticket {
     capacity: Capacity,
     address: Option<IpAddr>,
 }
 
 impl Capacity {
-    /// For so many in all, and of each address.
+    /// Allows `all_max` tickets in total, and `each_max` per address.
     #[must_use]
     pub fn new(all_max: usize, each_max: usize) -> Self {
         Self {
@@ -38,8 +38,8 @@ impl Capacity {
         }
     }
 
-    /// Room for one more, if there is any. Programs of this computer have their operator to
-    /// answer to.
+    /// Takes a ticket if one is free. Local programs (`None`) are exempt from the limit per
+    /// address, because the operator controls them.
     #[must_use]
     pub fn enter(&self, address: Option<IpAddr>) -> Option<Ticket> {
         let mut taken = self.lock();

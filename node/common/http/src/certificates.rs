@@ -42,7 +42,7 @@ fn fill(slot: &Slot, pem: &str) -> Result<(), HttpError> {
 }
 
 impl Certificates {
-    /// Shows the chain in this PEM text from now on, which also holds its key.
+    /// Serves the certificate chain in this PEM text from now on. The text must include the key.
     ///
     /// # Errors
     /// If it holds no usable key.
@@ -50,7 +50,7 @@ impl Certificates {
         fill(&self.shown, pem)
     }
 
-    /// The same for a certificate authority's check.
+    /// Sets the certificate that answers a certificate authority's challenge.
     ///
     /// # Errors
     /// As [`Self::show`].

@@ -1,4 +1,4 @@
-//! Whose request it is, as far as limits go.
+//! Identifies the client of a request, for applying limits.
 
 use std::net::{IpAddr, Ipv6Addr};
 
@@ -7,8 +7,7 @@ use axum::http::HeaderMap;
 /// Bits of an IPv6 address that a household or a server has for itself.
 const OWN_BITS: u32 = 64;
 
-/// Who asks, for handlers with limits of their own: an address, or nothing for programs of
-/// this computer.
+/// The client's address, or `None` for a local program. For handlers that apply their own limits.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Client(pub Option<IpAddr>);
 
@@ -25,8 +24,7 @@ impl Client {
     }
 }
 
-/// Whether a form was sent from these pages, so that other sites cannot press anything for their
-/// readers.
+/// Whether a form was sent from this site. This protects against cross-site request forgery.
 #[must_use]
 pub fn is_from_here(headers: &HeaderMap) -> bool {
     match headers.get("sec-fetch-site") {
@@ -35,7 +33,8 @@ pub fn is_from_here(headers: &HeaderMap) -> bool {
     }
 }
 
-/// The same, but not even from another host in the same domain, to which browsers send cookies too.
+/// Like `is_from_here`, but also rejects other hosts in the same domain, for which browsers send
+/// cookies too.
 #[must_use]
 pub fn is_same_origin(headers: &HeaderMap) -> bool {
     match headers.get("sec-fetch-site") {

@@ -1,5 +1,5 @@
-//! Take connections as long as there is room: of the address, of the listener, and among the files
-//! that the process may open, which its store needs, too.
+//! Accepts connections within three limits: per address, per listener, and the process's open
+//! files, which the store needs too.
 
 use std::{
     io,
@@ -33,7 +33,7 @@ pub struct Entrance {
     capacity: Capacity,
 }
 
-/// A connection; its room is free again when this is dropped.
+/// An accepted connection. Dropping it releases its capacity.
 pub struct Admitted {
     stream: TcpStream,
     /// Where it comes from.
@@ -42,10 +42,10 @@ pub struct Admitted {
 }
 
 impl Entrance {
-    /// For `each_max` connections of one address.
+    /// Binds a listener that allows `each_max` connections per address.
     ///
     /// # Errors
-    /// The address is taken or not ours.
+    /// The address is in use, or does not belong to this host.
     pub fn bind(listen: SocketAddr, each_max: usize) -> io::Result<Self> {
         let socket = if listen.is_ipv4() {
             TcpSocket::new_v4()
@@ -66,12 +66,12 @@ impl Entrance {
     /// The address it really listens on.
     ///
     /// # Errors
-    /// The system does not say.
+    /// If the operating system cannot report it.
     pub fn address(&self) -> io::Result<SocketAddr> {
         self.listener.local_addr()
     }
 
-    /// The next that finds room. The others are hung up on, so that they do not wait in vain.
+    /// Accepts the next connection within the limits. Others are closed instead of left waiting.
     pub async fn next(&self) -> Admitted {
         loop {
             match self.listener.accept().await {

@@ -12,9 +12,9 @@ use tokio_stream::{Stream, wrappers::ReceiverStream};
 /// Proxies close connections on which nothing comes for a minute.
 const ALIVE_EVERY: Duration = Duration::from_secs(15);
 
-/// An event `change` each time that `read_version` says something else than before, at first than
-/// `seen`. It is asked whenever `progress` moves. The stream ends when `read_version` says nothing,
-/// the page is closed, or `stopped` becomes true.
+/// Sends a `change` event whenever `read_version` returns a new version, starting from `seen`. It
+/// is called each time `progress` changes. The stream ends when `read_version` returns `None`, the
+/// page is closed, or `stopped` becomes true.
 pub fn changes<P, F>(
     mut progress: watch::Receiver<P>,
     mut stopped: watch::Receiver<bool>,
@@ -50,7 +50,7 @@ where
     stream_of(ReceiverStream::new(stream))
 }
 
-/// Events as an answer that proxies pass on at once.
+/// Turns events into a response that proxies do not buffer.
 pub fn stream_of<S>(events: S) -> Response
 where
     S: Stream<Item = Result<Event, Infallible>> + Send + 'static,

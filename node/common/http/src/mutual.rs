@@ -1,7 +1,7 @@
 //! TLS 1.3 in which both ends show a bare Ed25519 key (RFC 7250), and no authority is asked.
 //!
-//! The handshake proves that the other end holds its key. **Whether that key is anybody's is for the
-//! caller to say**, before it sends or believes anything.
+//! The handshake proves that the other end holds its key. **The caller must check whose key that
+//! is** before sending or trusting anything.
 
 use std::{future::Future, io, net::SocketAddr, sync::Arc};
 
@@ -37,7 +37,7 @@ const PRIVATE: &[u8] = b"\x30\x2e\x02\x01\x00\x30\x05\x06\x03\x2b\x65\x70\x04\x2
 /// A connection, and the key that its other end holds.
 pub type Met = (Box<dyn Stream>, [u8; 32]);
 
-/// One end.
+/// One end of a mutual TLS connection, as client or server.
 #[derive(Clone)]
 pub struct Mutual {
     server: TlsAcceptor,
@@ -134,7 +134,7 @@ fn key_of(connection: &CommonState) -> io::Result<[u8; 32]> {
 }
 
 impl Mutual {
-    /// Of the key with this seed, which shows this public half.
+    /// Sets up TLS to sign with this seed and present this public key.
     ///
     /// # Errors
     /// If TLS cannot be set up.
@@ -170,10 +170,10 @@ impl Mutual {
         })
     }
 
-    /// Calls `HOST:PORT`. The caller limits the time.
+    /// Connects to `HOST:PORT`. The caller must apply a timeout.
     ///
     /// # Errors
-    /// If nobody is there, or shows no key.
+    /// If the connection fails, or the peer presents no key.
     pub async fn connect(&self, endpoint: &str) -> io::Result<Met> {
         let stream = TcpStream::connect(endpoint).await?;
         stream.set_nodelay(true)?;
@@ -188,7 +188,7 @@ impl Mutual {
     /// Hands each connection to `talk` until `shutdown` ends, which cuts them off.
     ///
     /// # Errors
-    /// If the address cannot be had.
+    /// If the address cannot be bound.
     pub fn serve<F: Future<Output = ()> + Send + 'static>(
         &self,
         listen: SocketAddr,

@@ -1,4 +1,4 @@
-//! Refusals over HTTP: problems after RFC 9457.
+//! Refusals over HTTP, as RFC 9457 problem details.
 
 use axum::{
     body::Body,

@@ -1,4 +1,4 @@
-//! How much each may ask: a bucket of requests that fills up again.
+//! Limits the request rate of each address with a token bucket.
 
 use std::{
     collections::HashMap,
@@ -12,7 +12,7 @@ use crate::{
     limits::{ADDRESSES_MAX, AT_ONCE, PER_SECOND},
 };
 
-/// What is left to each address.
+/// The remaining allowance of each address.
 #[derive(Default)]
 pub struct Rates(Mutex<HashMap<IpAddr, Bucket>>);
 
@@ -22,7 +22,7 @@ struct Bucket {
 }
 
 impl Rates {
-    /// Whether one more request is taken.
+    /// Counts a request, and returns whether it is allowed.
     #[must_use]
     pub fn allow(&self, client: Client) -> bool {
         client

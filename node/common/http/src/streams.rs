@@ -1,4 +1,4 @@
-//! Connections that speak no HTTP, within the same limits.
+//! Serves protocols other than HTTP, within the same limits.
 
 use std::{
     future::Future,
