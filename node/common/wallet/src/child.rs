@@ -1,5 +1,5 @@
-//! A child that pays for its parent (CPFP): it spends the change of a
-//! transaction that waits, back to the wallet, with a fee that lifts both.
+//! A child that pays for its parent (CPFP): it spends the change of an unconfirmed transaction,
+//! back to the wallet, with a fee that lifts both.
 
 use crate::size::{Sizes, fee_sats, virtual_size};
 use crate::{Coin, Plan, PlanError, Terms, Wallet, plan_over};
@@ -9,16 +9,15 @@ use crate::{Coin, Plan, PlanError, Terms, Wallet, plan_over};
 pub struct Parent {
     /// Its output that comes back to us.
     pub change: Coin,
-    /// What it pays.
+    /// The fee that it pays.
     pub fee_sats: u64,
-    /// As it was planned: an upper bound.
+    /// Its planned size, which is an upper bound.
     pub virtual_size: u64,
 }
 
-/// The child with which both together pay `terms.fee_rate`; none if the
-/// parent pays as much by itself. Of the terms, recipients do not matter: all
-/// goes to `change_index`. It never pays less than that rate for itself, since
-/// nodes would then have no reason to mine it with the parent.
+/// Plans a child that brings the fee rate of both to `terms.fee_rate`, or `None` if the parent
+/// already pays that. Recipients are ignored: everything goes to `change_index`. The child itself
+/// never pays less than that rate, or miners would have no reason to include it.
 ///
 /// # Errors
 /// The change is too little for the fee, or the fee is out of bounds.

@@ -3,9 +3,9 @@
 use crate::size::Sizes;
 use crate::{Coin, Plan, PlanError, Terms, Wallet, plan_over};
 
-/// The smallest of `coins`, as many as one transaction may spend, back to the
-/// wallet as one. Those that are not worth what it costs to spend them are left
-/// alone. Of the terms, recipients do not matter: all goes to `change_index`.
+/// Sends the smallest of `coins`, as many as one transaction may spend, back to the wallet as one
+/// coin. Those that are not worth what it costs to spend them are left alone. Recipients are
+/// ignored: everything goes to `change_index`.
 ///
 /// # Errors
 /// Fewer than two are worth their fee, together they are dust, or the fee is
@@ -26,8 +26,8 @@ pub fn consolidate(wallet: &Wallet, coins: &[Coin], terms: &Terms) -> Result<Pla
     plan_over(wallet, &smallest, &[], &terms)
 }
 
-/// The largest of `coins`, as many as one transaction may spend, to `change_index` as one coin.
-/// Those that are not worth what it costs to spend them are left alone.
+/// Sends the largest of `coins`, as many as one transaction may spend, to `change_index` as one
+/// coin. Those that are not worth what it costs to spend them are left alone.
 ///
 /// # Errors
 /// None is worth its fee, together they are dust, or the fee is out of bounds.

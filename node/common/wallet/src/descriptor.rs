@@ -63,10 +63,10 @@ pub enum WalletError {
     /// Two descriptors that are not the two chains of one wallet.
     #[error("There are descriptors of more than one wallet.")]
     Another,
-    /// One of its keys, counted from 1.
+    /// One of its keys is invalid.
     #[error("Key {number} {fault}.")]
     Key {
-        /// From 1.
+        /// The key's number, from 1.
         number: usize,
         /// What is wrong with it.
         fault: &'static str,
@@ -76,9 +76,9 @@ pub enum WalletError {
 /// One key of the wallet: a copayer's account.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Key {
-    /// Of the master key.
+    /// The master key's fingerprint.
     pub fingerprint: Fingerprint,
-    /// From the master key to the account.
+    /// The derivation path from the master key to the account.
     pub path: DerivationPath,
     /// The account.
     pub xpub: Xpub,

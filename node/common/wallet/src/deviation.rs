@@ -2,14 +2,14 @@
 
 use bitcoin::bip32::Fingerprint;
 
-/// Longest PSBT that is looked at, bytes: what is handed to signers carries
-/// whole transactions, and comes back with them. Coldcards read as much.
+/// The largest PSBT that is read, in bytes. PSBTs to and from signers carry whole previous
+/// transactions. Coldcards have the same limit.
 pub const PSBT_BYTES_MAX: usize = 2 * 1024 * 1024;
 
 /// Why a returned PSBT is not taken.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Deviation {
-    /// Not even read.
+    /// The PSBT is too long to be read.
     #[error("A PSBT has at most {PSBT_BYTES_MAX} bytes, not {0}.")]
     TooLong(usize),
     /// Not a PSBT, or cut off.
@@ -18,7 +18,7 @@ pub enum Deviation {
     /// A newer version (BIP-370); [`crate::read_psbt`] makes it into this one.
     #[error("This is a PSBT of version {0}; hand it in as version 0.")]
     Version(u32),
-    /// A signature's type is none that there is.
+    /// A signature has an unknown type.
     #[error("A signature cannot be read: {0}.")]
     Signature(String),
     /// Other or changed outputs.
@@ -46,20 +46,20 @@ pub enum Deviation {
         /// Its name.
         field: &'static str,
     },
-    /// The key is none of the wallet's.
+    /// The key does not belong to the wallet.
     #[error("Input {input} is signed by {key}, which is no key of the wallet.")]
     UnknownKey {
-        /// Which.
+        /// The input's index.
         input: usize,
         /// In hexadecimal.
         key: String,
     },
-    /// The signature does not fit.
+    /// The signature is invalid.
     #[error("The signature of {fingerprint} on input {input} is not valid.")]
     Invalid {
-        /// Which.
+        /// The input's index.
         input: usize,
-        /// Of the key that is said to have signed.
+        /// The fingerprint of the key that supposedly signed.
         fingerprint: Fingerprint,
     },
     /// Some inputs are signed by a key and others are not.
@@ -71,7 +71,7 @@ pub enum Deviation {
 }
 
 impl Deviation {
-    /// Such as `payout.sighash`: for programs.
+    /// The error code, such as `payout.sighash`.
     #[must_use]
     pub fn rule(&self) -> &'static str {
         match self {

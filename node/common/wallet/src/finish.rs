@@ -1,4 +1,4 @@
-//! From enough signatures to the transaction.
+//! Builds the final transaction once there are enough signatures.
 
 use bitcoin::bip32::Fingerprint;
 use bitcoin::{Psbt, PublicKey, Transaction, Witness, ecdsa};
@@ -6,19 +6,19 @@ use bitcoin::{Psbt, PublicKey, Transaction, Witness, ecdsa};
 /// One key's signature of one input.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PartialSignature {
-    /// Which.
+    /// The input's index.
     pub input: usize,
-    /// Of the master key.
+    /// The master key's fingerprint.
     pub fingerprint: Fingerprint,
-    /// That has signed.
+    /// The key that signed.
     pub key: PublicKey,
     /// With its sighash type.
     pub signature: ecdsa::Signature,
 }
 
-/// The signed transaction, if every input has `threshold` signatures. Of
-/// more, those of the first keys in the script's order are taken, so that the
-/// order in which they came does not matter. They must have been checked.
+/// The signed transaction, if every input has `threshold` signatures. If there are more, those of
+/// the first keys in the script's order are taken, so that the order in which they came does not
+/// matter. They must have been checked.
 #[must_use]
 pub fn finish(
     ordered: &Psbt,

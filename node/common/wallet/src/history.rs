@@ -34,13 +34,13 @@ impl Wallets {
         all.collect::<Result<_, _>>().map(Self)
     }
 
-    /// The one that new addresses belong to.
+    /// The wallet that new addresses belong to.
     #[must_use]
     pub fn current(&self) -> Option<&Wallet> {
         self.0.last()?.0.as_ref()
     }
 
-    /// The one that an address belongs to.
+    /// The wallet that an address belongs to.
     #[must_use]
     pub fn of(&self, chain: Chain, index: u32) -> Option<&Wallet> {
         let side = usize::from(chain == Chain::Change);

@@ -16,10 +16,10 @@ const DESCRIPTORS_MAX: usize = 8;
 const TEMPLATE: &str = "/**";
 
 impl Wallet {
-    /// The wallet that all of these describe, or one chain of it.
+    /// Imports a wallet from descriptors, each of which describes it or one of its chains.
     ///
     /// # Errors
-    /// One of them cannot be read, is no wallet of ours, or is of another one.
+    /// If a descriptor is unreadable, of an unsupported kind, or belongs to a different wallet.
     pub fn import(texts: &[&str], network: Network) -> Result<Self, Vec<WalletError>> {
         let mut all = Vec::new();
         for text in texts.iter().take(DESCRIPTORS_MAX) {

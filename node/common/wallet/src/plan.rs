@@ -15,24 +15,24 @@ const BPS: u64 = 10_000;
 /// Who is paid.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Recipient {
-    /// Of the output.
+    /// The output's script.
     pub script: ScriptBuf,
-    /// What it gets.
+    /// The output's amount.
     pub sats: u64,
 }
 
 /// What a transaction must do.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Terms {
-    /// Nobody if everything goes back to the wallet.
+    /// Empty if everything goes back to the wallet.
     pub recipients: Vec<Recipient>,
     /// Satoshi for 1000 virtual bytes.
     pub fee_rate: u64,
-    /// The fee is at least this: what replacing another transaction takes.
+    /// The minimum fee, as needed to replace another transaction.
     pub fee_sats_min: u64,
-    /// The fee is at most this,
+    /// The maximum fee.
     pub fee_sats_max: u64,
-    /// and at most this part of what recipients get, in basis points.
+    /// The maximum fee as a share of what the recipients get, in basis points.
     pub fee_bps_max: u32,
     /// Where change goes.
     pub change_index: u32,
@@ -40,7 +40,7 @@ pub struct Terms {
     pub lock_time: u32,
 }
 
-/// Why there is no such transaction.
+/// Why no transaction can be planned.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum PlanError {
     /// The descriptor's keys do not end in `/0/*`.
@@ -62,7 +62,7 @@ pub enum PlanError {
         /// What is needed.
         least: u64,
     },
-    /// Not enough, or in too many pieces.
+    /// The wallet has too little, or it is spread over too many coins.
     #[error(
         "The wallet can spend {have} sats in at most {coins_max} coins, {need} and the fee are needed."
     )]
@@ -74,7 +74,7 @@ pub enum PlanError {
         /// What recipients get.
         need: u64,
     },
-    /// There is nothing to make one coin of.
+    /// There are not enough coins to consolidate.
     #[error(
         "Fewer than two coins are worth more than the {input_fee} sats that spending one costs."
     )]
@@ -85,9 +85,9 @@ pub enum PlanError {
     /// The fee is out of bounds.
     #[error("The fee would be {fee} sats, {most} are the most.")]
     Fee {
-        /// What it would be.
+        /// The calculated fee.
         fee: u64,
-        /// What it may be.
+        /// The highest allowed fee.
         most: u64,
     },
     /// Its PSBT with one copayer's signatures does not fit into an action.
@@ -102,9 +102,9 @@ pub struct Plan {
     pub psbt: Psbt,
     /// Known before anybody signs: all inputs are segwit.
     pub txid: Txid,
-    /// In their order.
+    /// The coins to spend, in input order.
     pub inputs: Vec<Coin>,
-    /// What comes back, and as which output.
+    /// The change amount and its output index.
     pub change: Option<(u64, u32)>,
     /// Inputs less outputs.
     pub fee_sats: u64,
@@ -134,7 +134,7 @@ pub fn parse_address(text: &str, network: Network) -> Result<ScriptBuf, PlanErro
 /// Pays `terms` from `coins`.
 ///
 /// # Errors
-/// There is no such transaction.
+/// If no transaction meets the terms.
 pub fn plan(wallet: &Wallet, coins: &[Coin], terms: &Terms) -> Result<Plan, PlanError> {
     plan_over(wallet, &[], coins, terms)
 }
@@ -143,7 +143,7 @@ pub fn plan(wallet: &Wallet, coins: &[Coin], terms: &Terms) -> Result<Plan, Plan
 /// the result shares its inputs with whatever spends `must`.
 ///
 /// # Errors
-/// There is no such transaction.
+/// If no transaction meets the terms.
 pub fn plan_over(
     wallet: &Wallet,
     must: &[Coin],

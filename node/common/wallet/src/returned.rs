@@ -1,7 +1,7 @@
-//! What nodes take of a copayer: the same PSBT with signatures added, and
-//! nothing else. What is ordered is kept by all of them, and what they refuse
-//! is part of their state, so that this never changes; [`crate::take_signatures`]
-//! makes it of what signers really give back.
+//! Checks the PSBT that a copayer submits, which must be the ordered one with only signatures
+//! added. These rules can never change, because all nodes store what is ordered, and their refusals
+//! are part of the state. [`crate::take_signatures`] extracts the signatures from what real signers
+//! return.
 
 use bitcoin::bip32::Fingerprint;
 use bitcoin::psbt::{Input, Output};

@@ -1,10 +1,9 @@
-//! How many coins one transaction of a wallet may spend: so many that its PSBT
-//! (BIP-174) with the signatures of all copayers goes into one action. The more
-//! keys the wallet has, the fewer they are.
+//! How many coins one transaction of a wallet may spend: few enough that its PSBT (BIP-174) with
+//! the signatures of all copayers goes into one action. The more keys the wallet has, the fewer
+//! they are.
 //!
-//! A field of a PSBT is the length of its key, the key's type, what the key says
-//! more, the length of the value, and the value; an empty key ends each map.
-//! Each input brings
+//! A field of a PSBT is the length of its key, the key's type, the key's data, the length of the
+//! value, and the value; an empty key ends each map. Each input brings
 //!
 //! - its position in the unsigned transaction,
 //! - the output that it spends, the sighash type and the witness script, once,

@@ -24,7 +24,7 @@ use crate::Wallet;
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("Input {input} spends {outpoint}, which is not what the payout says of it.")]
 pub struct Contradiction {
-    /// Which.
+    /// The input's index.
     pub input: usize,
     /// What it spends.
     pub outpoint: bitcoin::OutPoint,
@@ -47,10 +47,9 @@ impl Wallet {
     }
 }
 
-/// Adds to each input the transaction that made it, of those in `raw`. Whoever
-/// gave them need not be trusted: each must have the id that the input names.
-/// Returned are those that are not among them; with any missing none is added,
-/// since a signer that wants one wants all.
+/// Adds to each input the transaction that made it, of those in `raw`. Their source need not be
+/// trusted: each must have the id that the input names. Returns the ids of missing transactions. If
+/// any is missing, none is added, because a signer that needs one needs all.
 ///
 /// # Errors
 /// One of them shows that the payout is wrong about what an input is worth.

@@ -76,8 +76,7 @@ fn weight_fee(weight: u64, rate: u64) -> u64 {
     fee_sats(virtual_size(weight), rate)
 }
 
-/// The fee of so many virtual bytes at a rate in satoshi for 1000 of them,
-/// rounded up.
+/// The fee for this virtual size, rounded up. The rate is in satoshi per 1000 virtual bytes.
 #[must_use]
 pub fn fee_sats(virtual_size: u64, rate: u64) -> u64 {
     virtual_size.saturating_mul(rate).div_ceil(1000)

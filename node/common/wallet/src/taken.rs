@@ -1,9 +1,9 @@
-//! What a signer gave back, as signers and their programs really write it.
+//! Extracts the signatures from a PSBT, as real signers and their programs write it.
 //!
-//! Only signatures are kept of it, and each is checked against what was ordered.
-//! So nothing else in it can do harm: an output may say whose it is, a program
-//! may leave notes of its own, an extended key may be written in another way, and
-//! an input may be finished already. Refused is what changes what is signed.
+//! Only signatures are kept, and each is checked against what was ordered. So nothing else in it
+//! can do harm: an output may say whose it is, a program may leave notes of its own, an extended
+//! key may be written in another way, and an input may be finished already. Any change to the
+//! signed data is refused.
 
 use bitcoin::Psbt;
 use bitcoin::sighash::EcdsaSighashType;
@@ -18,7 +18,7 @@ use crate::version::{VersionError, essence};
 /// key, each of them valid for `ordered`, and each key with one for every input.
 ///
 /// # Errors
-/// It is none, of another transaction, or has no signature that can be taken.
+/// If it is not a PSBT, is for another transaction, or has no usable signature.
 pub fn take_signatures(
     ordered: &Psbt,
     returned: &[u8],

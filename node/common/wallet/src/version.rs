@@ -25,13 +25,13 @@ use self::fields::{
 use crate::deviation::PSBT_BYTES_MAX;
 use crate::maps::{Map, Reader, number, write};
 
-/// Why bytes are no PSBT of version 0 or 2.
+/// Why bytes are not a PSBT of version 0 or 2.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum VersionError {
-    /// Not even read.
+    /// The PSBT is too long to be read.
     #[error("a PSBT has at most {PSBT_BYTES_MAX} bytes, not {0}")]
     TooLong(usize),
-    /// Something else altogether.
+    /// The bytes are not a PSBT at all.
     #[error("it does not begin as a PSBT does")]
     NoPsbt,
     /// Cut off.
@@ -40,10 +40,10 @@ pub enum VersionError {
     /// A length that is longer than it has to be.
     #[error("a length is not written in its shortest form")]
     Number,
-    /// Bytes behind the end.
+    /// There are trailing bytes.
     #[error("{0} bytes come after its end")]
     Trailing(usize),
-    /// A key that stands twice in one map.
+    /// A key that appears twice in one map.
     #[error("{place} has the key {key} twice")]
     Twice {
         /// Such as `input 0`.
@@ -121,7 +121,7 @@ fn old(bytes: &[u8]) -> Result<Vec<u8>, VersionError> {
     Ok(old)
 }
 
-/// A PSBT as version 2, which says the same.
+/// Encodes the PSBT as version 2.
 #[must_use]
 pub fn to_version_2(psbt: &Psbt) -> Vec<u8> {
     let bytes = psbt.serialize();
