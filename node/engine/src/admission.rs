@@ -1,5 +1,5 @@
-//! The way in for actions: the ledger's guard on the latest state, then the
-//! pipeline. The same for gRPC and for the RPC socket.
+//! Admits actions from gRPC and the RPC socket: checks them with the ledger's guard on the latest
+//! state, then passes them to the pipeline.
 //!
 //! An action that is submitted alone does not wait for others. Actions that are submitted at the
 //! same time are guarded as a batch, which costs less than half: one read of the state, and one
@@ -36,7 +36,7 @@ use throttle::Throttle;
 /// With so much room in the pool, actions that came together are checked, however long they are.
 const ROOM_BYTES_MAX: usize = 256 << 10;
 
-/// What became of an action that was handed in.
+/// The result of submitting an action.
 pub type Outcome = Result<Submitted, Refusal>;
 
 /// Admits actions on behalf of one node. Clones share the work.
@@ -55,8 +55,7 @@ pub struct Admission {
 }
 
 impl Admission {
-    /// Admits to `pipeline`, by the state in `store` and by what `signatures`
-    /// says.
+    /// Checks actions against `store` and `signatures`, and passes them to `pipeline`.
     #[must_use]
     pub fn new(store: Store, pipeline: PipelineHandle, signatures: ActionSignatures) -> Self {
         Self {
@@ -154,8 +153,7 @@ impl Admission {
             .collect()
     }
 
-    /// Takes no more actions, for this reason. Who hands in one that has ended is still
-    /// told how.
+    /// Refuses all new actions with this reason. A finished action still gets its result.
     pub fn close(&self, rule: &str, message: &str) {
         let refusal = Refusal::rule(RefusalCode::Unavailable, rule, message);
         // Whoever closed it first knows best.
@@ -175,7 +173,7 @@ impl Admission {
             .clone()
     }
 
-    /// Whether all that was taken here has ended.
+    /// Whether no admitted action is still waiting to be ordered.
     pub fn is_empty(&self) -> bool {
         self.waiting.is_empty()
     }

@@ -1,4 +1,4 @@
-//! From files to a restored core: what happens before the node can speak.
+//! Start-up: prepares the store and restores the consensus core from it.
 
 use dctrl_auth::Identity;
 use dctrl_consensus::{
@@ -45,10 +45,10 @@ pub enum BootError {
         /// What is wrong.
         reason: String,
     },
-    /// The system gives no channel to wake the pipeline.
+    /// The channel that wakes the pipeline could not be created.
     #[error("cannot make a wake-up channel: {0}")]
     Wake(#[from] std::io::Error),
-    /// The consensus log does not fit.
+    /// The core cannot be restored from the consensus log.
     #[error("the consensus log cannot be replayed: {0}")]
     Restore(#[from] RestoreError),
 }
@@ -91,7 +91,7 @@ pub fn prepare_store(store: &Store, membership: &Membership) -> Result<(), BootE
     Ok(())
 }
 
-/// The configuration of this member's core; it speaks from the disk `instance`.
+/// The configuration of this member's core, running on the disk `instance`.
 pub fn core_config(membership: &Membership, identity: &Identity, instance: u64) -> CoreConfig {
     CoreConfig {
         cluster: membership.cluster_id(),
@@ -130,7 +130,7 @@ fn ordering(genesis: &Genesis) -> Ordering {
 /// Replays the consensus log.
 ///
 /// # Errors
-/// A log or header that does not fit.
+/// If the log or the last header is inconsistent.
 pub fn restore_core(
     store: &Store,
     config: CoreConfig,

@@ -1,4 +1,4 @@
-//! A fault of the program is written down where it outlives the restart that hides it.
+//! Writes panics to a file, so that an automatic restart does not hide them.
 
 use std::{
     backtrace::Backtrace,
@@ -14,13 +14,13 @@ use dctrl_host::clock;
 pub struct CrashReport(PathBuf);
 
 impl CrashReport {
-    /// That of the node with this log folder.
+    /// The crash report in this log folder.
     #[must_use]
     pub fn in_folder(log: &Path) -> Self {
         Self(log.join("crash-report.txt"))
     }
 
-    /// From now on, a panic of any thread writes it.
+    /// Installs a hook that writes the report when any thread panics.
     pub fn watch(self) {
         let usual = std::panic::take_hook();
         std::panic::set_hook(Box::new(move |panic| {
@@ -40,7 +40,7 @@ impl CrashReport {
         )
     }
 
-    /// The alert, until somebody has taken the report away.
+    /// The alert to show for as long as the report file exists.
     pub fn trouble(&self) -> Option<String> {
         let path = self.0.display();
         self.0.exists().then(|| {

@@ -1,11 +1,10 @@
-//! Which disk this node speaks from, and whether it is still the same one.
+//! Identifies the node's disk, and detects when it was replaced, copied or restored.
 //!
-//! What a node has signed is on its disk alone, so a disk that was lost, came
-//! from a backup or is a copy does not know all of it, and must not speak for
-//! the node's seat before the others have ordered that it counts from now on
-//! (`renewal`). Two small files identify the disk: the *mark* in the data folder and the
-//! *guard* next to the key. Both name the instance, the number of the disk; the
-//! mark names its own inode and time of birth, too, which no copy takes along.
+//! Only a node's disk records what it has signed. A new, restored or copied disk may lack some of
+//! that, so it must not use the node's seat until the other nodes have accepted it (`renewal`). Two
+//! small files identify the disk: the *mark* in the data folder and the *guard* next to the key.
+//! Both name the instance, the number of the disk; the mark names its own inode and creation time
+//! too, which a copy does not preserve.
 //!
 //! | mark | guard | then |
 //! | --- | --- | --- |
@@ -13,10 +12,9 @@
 //! | none, and no data | none | a first disk: instance 0 |
 //! | else | | another disk: a number is drawn |
 //!
-//! A disk that was set back beneath the file system, as by a snapshot of a
-//! virtual machine, looks the same here. For that one the consensus core asks a
-//! quorum at each start what it knows of this node; if that is more than the
-//! disk holds, the disk is made another one, too.
+//! A disk that was rolled back beneath the file system, as by a snapshot of a virtual machine,
+//! looks the same here. For that one the consensus core asks a quorum at each start what it knows
+//! of this node; if that is more than the disk holds, the disk also gets a new instance number.
 
 use std::{
     ffi::OsStr,
@@ -114,7 +112,7 @@ pub struct Disk {
 }
 
 impl Disk {
-    /// Of the node with this data folder and key file.
+    /// The paths for the node with this data folder and key file.
     #[must_use]
     pub fn new(data: &Path, key: &Path) -> Self {
         let mut guard = key.as_os_str().to_owned();
@@ -125,8 +123,7 @@ impl Disk {
         }
     }
 
-    /// The instance to speak as. To be called before anything else touches the
-    /// data folder.
+    /// Returns the disk's instance number. Call this before anything else touches the data folder.
     ///
     /// # Errors
     /// If one of the files cannot be read or written.
@@ -150,7 +147,7 @@ impl Disk {
         Ok(instance)
     }
 
-    /// Makes this another disk than it was: the one with the number returned.
+    /// Gives the disk a new instance number, and returns it.
     ///
     /// # Errors
     /// If one of the files cannot be written.
@@ -159,7 +156,7 @@ impl Disk {
         self.write(instance).map(|()| instance)
     }
 
-    /// Makes this the disk with that number, whatever it was.
+    /// Sets the disk's instance number, replacing any previous one.
     ///
     /// # Errors
     /// If one of the files cannot be written.

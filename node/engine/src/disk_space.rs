@@ -1,14 +1,12 @@
-//! Refuse new work before the disk is full, and take it again by itself.
+//! Refuses new work before the disk is full, and resumes automatically once there is space.
 //!
-//! A node whose disk is full can neither finish nor say so, hence two lines of
-//! defence. Below the *reserve* the node takes no new work: `node.disk_full`,
-//! the same on every transport. It still follows, so the disk may go on
-//! filling; below half of the reserve the *ballast*, a file that is there for
-//! this, is removed. When a write fails in spite of both, the process ends
-//! (`pipeline::PipelineError::Store`) and nothing half done was acknowledged.
+//! A node whose disk is full can neither finish its work nor report the problem, hence two lines of
+//! defence. Below the *reserve* the node takes no new work: `node.disk_full`, the same on every
+//! transport. It still follows, so the disk may go on filling; below half of the reserve the
+//! *ballast*, a file that is there for this, is removed. When a write fails in spite of both, the
+//! process ends (`pipeline::PipelineError::Store`) and nothing half done was acknowledged.
 //!
-//! Units: bytes that this user may still write. Deliberately absent: removing
-//! anything of worth.
+//! Free space is measured in bytes that this user may still write. Real data is never deleted.
 
 use std::{
     fs::{self, File},
@@ -53,7 +51,7 @@ impl Space {
         self.0.full.load(Ordering::Relaxed)
     }
 
-    /// What a person should know, if anything.
+    /// The alert to show if the disk is nearly full.
     #[must_use]
     pub fn trouble(&self) -> Option<String> {
         let free = self.0.free.load(Ordering::Relaxed) >> 20;
@@ -87,7 +85,7 @@ pub struct DiskSpaceGuard {
 }
 
 impl DiskSpaceGuard {
-    /// Of the data folder, which must exist; polls once.
+    /// Creates a monitor for the data folder, which must exist, and polls once.
     ///
     /// # Errors
     /// If the file system does not say how full it is.
@@ -101,7 +99,7 @@ impl DiskSpaceGuard {
         Ok(disk_space)
     }
 
-    /// What it knows.
+    /// A shared handle to the latest measurement.
     pub fn space(&self) -> Space {
         self.space.clone()
     }

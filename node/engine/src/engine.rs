@@ -35,13 +35,13 @@ use crate::{
 /// Why the engine did not start, or ended by itself.
 #[derive(Debug, Error)]
 pub enum EngineError {
-    /// The data folder.
+    /// The data folder cannot be used.
     #[error(transparent)]
     Boot(#[from] BootError),
-    /// A ZeroMQ endpoint.
+    /// A ZeroMQ endpoint cannot be used.
     #[error(transparent)]
     Net(#[from] NetError),
-    /// The system gave no thread.
+    /// A thread could not be spawned.
     #[error("cannot start a thread: {0}")]
     Thread(#[from] std::io::Error),
     /// The pipeline stopped.
@@ -70,12 +70,12 @@ pub struct Network {
     pub check_threads: usize,
 }
 
-/// What is kept of the past, for this node's readers and for peers.
+/// How much history is kept, for this node's readers and for peers.
 #[derive(Debug, Clone, Copy)]
 pub struct Keeping {
     /// Which blocks.
     pub blocks: Retention,
-    /// States behind seals; `None` for none.
+    /// Which sealed states are kept. `None` keeps none.
     pub worth: Option<Worth>,
 }
 
@@ -89,7 +89,7 @@ impl Keeping {
     }
 }
 
-/// An engine whose history has been read, and that does not move yet.
+/// An engine that has been restored, but not started yet.
 pub struct Idle {
     store: Store,
     config: CoreConfig,
@@ -104,7 +104,7 @@ impl Idle {
     /// Replays the log in `store`.
     ///
     /// # Errors
-    /// A log or header that does not fit.
+    /// If the log or the last header is inconsistent.
     pub fn restore(
         store: Store,
         config: CoreConfig,
@@ -125,7 +125,7 @@ impl Idle {
         })
     }
 
-    /// The way in for what is to be ordered.
+    /// The handle for submitting transactions.
     pub fn handle(&self) -> PipelineHandle {
         self.handle.clone()
     }
@@ -140,11 +140,10 @@ impl Idle {
         Arc::clone(&self.roster)
     }
 
-    /// Connects to the peers and begins to work; `meters` note how long that
-    /// takes.
+    /// Connects to the peers and starts the threads, which record their timings in `meters`.
     ///
     /// # Errors
-    /// A port that is taken, or a system without threads.
+    /// If a port is in use, or a thread cannot be spawned.
     pub fn start(
         self,
         network: Network,
@@ -209,7 +208,7 @@ impl Idle {
     }
 }
 
-/// An engine at work.
+/// A running engine.
 pub struct Engine {
     handle: PipelineHandle,
     thread: JoinHandle<Result<Gossip, PipelineError>>,
@@ -231,7 +230,7 @@ impl Engine {
     /// Finishes what is queued, and leaves the network last.
     ///
     /// # Errors
-    /// Why it had ended by itself.
+    /// The error that had already stopped the engine, if any.
     pub fn stop(self) -> Result<(), EngineError> {
         self.handle.stop();
         match self.thread.join() {

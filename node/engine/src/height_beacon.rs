@@ -15,7 +15,7 @@ const EVERY: Duration = Duration::from_secs(1);
 /// How often it repeats one that stays: a hint wakes every subscriber.
 const EVERY_MAX: Duration = Duration::from_secs(4);
 
-/// Repeats it until the pipeline ends.
+/// Publishes the final height periodically until the pipeline ends.
 pub async fn repeat(bus: Arc<Bus>, store: Store, mut progress: watch::Receiver<Progress>) {
     let mut pause = EVERY;
     loop {

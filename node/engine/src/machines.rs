@@ -1,5 +1,5 @@
-//! Which keys may subscribe to the bus and call at the RPC socket, and what each may see:
-//! nodes everything, and the machines that the ledger knows what concerns them.
+//! Which keys may subscribe to the bus and call at the RPC socket, and what each may see: nodes see
+//! everything, and registered machines see the topics that concern them.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -14,7 +14,7 @@ use thiserror::Error;
 /// The federation as its genesis says, and which of its nodes this one is.
 #[derive(Debug, Clone)]
 pub struct Membership {
-    /// All of it.
+    /// The contents of the genesis file.
     pub genesis: Genesis,
     /// The federation's identity.
     pub cluster: [u8; 32],
@@ -27,15 +27,15 @@ pub struct Membership {
 /// Why the genesis cannot be used.
 #[derive(Debug, Error)]
 pub enum MembershipError {
-    /// The genesis file.
+    /// The genesis file cannot be read or parsed.
     #[error(transparent)]
     Genesis(#[from] GenesisError),
-    /// A node's key has not 32 bytes.
+    /// A node's key is not 32 bytes long.
     #[error("the key of node {name} has {length} bytes, not 32")]
     KeyLength {
         /// The node.
         name: String,
-        /// What it has.
+        /// The key's actual length.
         length: usize,
     },
     /// The roster breaks a rule of the consensus core.
@@ -47,9 +47,9 @@ pub enum MembershipError {
          A node that joins later says so with gossip.join = true"
     )]
     NotAMember {
-        /// Ours.
+        /// This node's public key.
         key: String,
-        /// Names of those that are.
+        /// The names of the nodes in the genesis.
         nodes: String,
     },
 }
@@ -83,7 +83,7 @@ impl Membership {
         })
     }
 
-    /// Of a program that has no seat.
+    /// The membership of a program that has no seat in the roster.
     pub fn of_stranger(genesis: Genesis) -> Result<Self, MembershipError> {
         Ok(Self {
             cluster: cluster_id(&genesis),

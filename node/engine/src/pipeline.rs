@@ -1,11 +1,10 @@
-//! The thread that drives the pipeline, and what is around it.
+//! The thread that drives the pipeline, and the pipeline's real environment.
 //!
-//! [`dctrl_pipeline::Pipeline`] says what follows from what. Here are its clock,
-//! its network, its disk and its other threads (`around`), and the loop that
-//! polls the network, takes commands and has the core step (`driver`). A short
-//! batch this thread syncs itself, because each change of threads costs a good
-//! part of a layer; a long one the batch writer's thread syncs while the next one
-//! fills. Final events go to the bus from a third thread (`publish`).
+//! [`dctrl_pipeline::Pipeline`] holds the logic. Here are its clock, its network, its disk and its
+//! other threads (`around`), and the loop that polls the network, takes commands and has the core
+//! step (`driver`). This thread syncs short batches itself, because a thread switch costs a good
+//! part of a layer. The batch writer's thread syncs long ones while the next batch fills. Final
+//! events go to the bus from a third thread (`publish`).
 //!
 //! Deliberately absent: any decision about business, which `execute` leaves to
 //! the ledger. What peers sent is checked by the checker before the core sees
@@ -75,7 +74,7 @@ pub enum PipelineError {
          {NEWEST}: install a newer version; nothing is lost"
     )]
     TooOld {
-        /// Their number.
+        /// The protocol version.
         rules: u32,
     },
     /// Applying a block panics, and voiding this step would help.
@@ -87,9 +86,9 @@ pub enum PipelineError {
         crate::void::mismatch(.approved)
     )]
     Panicked {
-        /// Of the block.
+        /// The block's height.
         height: u64,
-        /// Its name.
+        /// The step's name.
         step: String,
         /// What the operator has approved instead.
         approved: std::collections::BTreeSet<String>,
@@ -100,10 +99,10 @@ pub enum PipelineError {
          node's data with `dctrl db check`, and compare its version with the other nodes'"
     )]
     PanickedAlone {
-        /// Of the block.
+        /// The block's height.
         height: u64,
     },
-    /// f+1 nodes signed another block than this one computed.
+    /// f+1 nodes signed a block that differs from the one this node computed.
     #[error(transparent)]
     Diverged(#[from] Diverged),
     /// Another node has taken over.
@@ -111,7 +110,7 @@ pub enum PipelineError {
     Superseded(#[from] Superseded),
 }
 
-/// What a node orders for.
+/// An application that the engine can run.
 pub trait Ordered:
     Application<Peer = Peer, Error = PipelineError, Notice: Send> + Send + 'static
 {
@@ -125,7 +124,7 @@ impl<T> Ordered for T where
 /// A channel to a pipeline that does not run yet.
 ///
 /// # Errors
-/// If the system gives no way to wake it.
+/// If the wake-up channel cannot be created.
 pub fn channel(limits: &Limits) -> std::io::Result<(PipelineHandle, CommandsEnd)> {
     let (sender, receiver) = sync_channel(COMMANDS_MAX);
     let (waker, wake_end) = wake::pair()?;

@@ -18,13 +18,13 @@ use thiserror::Error;
 /// Why a node cannot go on alone.
 #[derive(Debug, Error)]
 pub enum RecoveryError {
-    /// The disk.
+    /// The store failed.
     #[error(transparent)]
     Store(#[from] StoreError),
-    /// A header or a roster of the store.
+    /// A stored header or roster is damaged.
     #[error("block {0} is damaged; `dctrl db check` says more")]
     Damaged(u64),
-    /// It has no right to.
+    /// This node is not entitled to take over.
     #[error("only a voter, or the standby of a sole voter, can take over")]
     NotEntitled,
 }

@@ -1,11 +1,10 @@
-//! Ask the others to let this node speak from its new disk.
+//! Asks the other nodes to accept this node's new disk.
 //!
-//! A node whose disk is not the one that the roster names makes no events
-//! (`disk` says why), so it entrusts a signed `node.renew` to the others, one
-//! after the other, until the roster names its disk. If another disk took
-//! its place after it, it says so and only follows. If the disk looked like
-//! the one of the roster, and proves at work to be older than what was sent from
-//! it, it becomes another one first.
+//! A node whose disk is not the one that the roster names makes no events (`disk` says why), so it
+//! entrusts a signed `node.renew` to the others, one after the other, until the roster names its
+//! disk. If a later disk has replaced this one, the node reports that and only follows. If the
+//! roster names this disk but it turns out to have been rolled back, it first gets a new instance
+//! number.
 
 use std::{sync::Arc, time::Duration};
 
@@ -55,7 +54,7 @@ enum DiskStatus {
     Superseded,
 }
 
-/// What is needed to ask.
+/// The task that requests the renewal.
 #[derive(Clone)]
 pub struct Renewal {
     /// The store.

@@ -52,7 +52,7 @@ pub struct RpcHandler {
 }
 
 impl RpcHandler {
-    /// To be made on a thread of the runtime, whose clock it uses.
+    /// Must be called on a thread of the async runtime, whose timer the handler uses.
     pub fn new(
         store: Store,
         admission: Admission,

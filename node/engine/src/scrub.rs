@@ -1,12 +1,11 @@
-//! Read the whole store through once a week, slowly, and say what is damaged.
+//! Slowly reads the whole store once a week, and reports any damage.
 //!
-//! A disk that rots says nothing until somebody reads, and by then the peers may
-//! have forgotten what it held. What is found is an alert in the node's status,
-//! by file or column, until a later pass finds it no more; the node works on,
-//! since what it reads for its work is checked then, too.
+//! Corruption goes unnoticed until the data is read, and by then peers may have pruned it. Each
+//! finding is an alert in the node's status, by file or column, until a later pass no longer finds
+//! it. The node keeps running, because its normal reads are checked as well.
 //!
-//! Deliberately absent: mending. `dctrl db repair` sets the damaged data of a
-//! stopped node aside, and its peers give them again.
+//! Nothing is repaired here. `dctrl db repair` sets a stopped node's damaged data aside, and the
+//! node then fetches it from its peers.
 
 use std::{
     collections::BTreeSet,
@@ -33,7 +32,7 @@ const FINDINGS_MAX: usize = 8;
 pub struct Findings(Arc<Mutex<BTreeSet<String>>>);
 
 impl Findings {
-    /// For people; empty if all is sound.
+    /// The findings as readable text. Empty if nothing is damaged.
     pub fn sentences(&self) -> Vec<String> {
         self.lock().iter().cloned().collect()
     }

@@ -26,7 +26,7 @@ pub use worker::SideChainWorker;
 /// The keys of `[chains]`.
 #[derive(Debug, Clone, Deserialize)]
 pub struct ChainsConfig {
-    /// Whether this node runs those that name it.
+    /// Whether this node runs the side chains that list it.
     pub run: bool,
 }
 
@@ -38,7 +38,7 @@ struct Entrance {
     pipeline: PipelineHandle,
 }
 
-/// By name: each that runs, or why it does not. Clones share them.
+/// The side chains by name, each either running or with the reason why not. Clones share them.
 #[derive(Clone)]
 pub struct Chains {
     folder: PathBuf,
@@ -46,7 +46,8 @@ pub struct Chains {
 }
 
 impl Chains {
-    /// They lie in the data folder, so that they are on the disk that the roster names.
+    /// Keeps the side chains in the data folder, so that they are on the disk that the roster
+    /// names.
     pub fn new(data: &std::path::Path) -> Self {
         Self {
             folder: data.join("chains"),
@@ -72,7 +73,7 @@ impl Chains {
         self.all().iter().filter_map(sentence).collect()
     }
 
-    /// One that does not run is opened for each question.
+    /// Looks up a side chain's store by name. A stopped chain's store is opened for each query.
     pub fn stores(&self) -> SideStores {
         let chains = self.clone();
         Arc::new(move |name| {
@@ -87,7 +88,7 @@ impl Chains {
         })
     }
 
-    /// Takes what a machine has signed, or says that it is kept.
+    /// Submits a machine's signed readings, or confirms that they are already stored.
     pub fn record(&self, asked: RecordReadings) -> Result<ReadingsRecorded, Refusal> {
         let unknown = || {
             Refusal::rule(

@@ -1,12 +1,12 @@
 //! Signatures of actions, checked once per node and together.
 //!
-//! A signature that holds holds for ever, so what was verified at admission or
-//! when a peer's event came in is not verified again when the block is applied.
-//! The cache is keyed by the hash of key, message and signature, and contains only signatures that
-//! were valid. So it changes no verdict and may be of any size on any node.
+//! A valid signature stays valid, so what was verified at admission or when a peer's event came in
+//! is not verified again when the block is applied. The cache is keyed by the hash of key, message
+//! and signature, and contains only signatures that were valid. So it changes no verdict and may be
+//! of any size on any node.
 //!
-//! What is not in it is checked in batches, large ones on all cores: a block's
-//! actions, and those that are admitted together.
+//! Uncached signatures are checked in batches, large ones on all cores: a block's actions, and
+//! those that are admitted together.
 //!
 //! Deliberately absent: any meaning of an action.
 

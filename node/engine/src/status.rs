@@ -29,7 +29,7 @@ pub struct LiveViews {
     pub me: PublicKey,
     /// The workers' alerts.
     pub alerts: Alerts,
-    /// How each bitcoin backend stands, one sentence each.
+    /// The status of each bitcoin backend, one sentence each.
     pub chain: Alerts,
     /// How far each worker lags behind.
     pub actors: Arc<dyn Fn() -> Vec<ActorLag> + Send + Sync>,
@@ -75,7 +75,7 @@ impl LiveViews {
     }
 }
 
-/// What a core says of itself and of the others.
+/// Builds the status of this node and its peers from the core's summary.
 pub fn seen(summary: &Summary, roster: &Roster, me: PublicKey) -> LiveStatus {
     let now_ms = clock::now_ms();
     // For a moment the one may be of another epoch than the other.

@@ -1,17 +1,17 @@
-//! An orderly end, in phases: each actor is asked in its turn and acknowledges,
-//! and one that does not stop in its time is named.
+//! Shuts the node down in phases. Each actor is asked to stop in turn, and any that does not
+//! acknowledge in time is reported.
 //!
 //! 1. *Intake*: actions are refused with `node.stopping`; all else is answered.
-//! 2. *In flight*: what was taken gets its order, its certificate and with that
-//!    its answer, if the federation gives them within [`IN_FLIGHT`].
+//! 2. *In flight*: admitted actions are ordered, certified and answered, if that happens within
+//!    [`IN_FLIGHT`].
 //! 3. *API*: calls that wait end, connections close.
 //! 4. *Followers*: each worker on the bus saves its position and ends.
 //! 5. *Pipeline*: all that was performed is made durable, the network is left.
 //! 6. *Bus and RPC socket*.
 //!
-//! An actor that is stuck keeps the phases behind it from nothing: the store is
-//! closed by whoever holds it last, and all that was acknowledged is on disk
-//! since then. A second signal ends the process at once, for the same reason.
+//! An actor that is stuck does not block the later phases: the store is closed by whoever holds it
+//! last, and all that was acknowledged is already on disk. A second signal ends the process at
+//! once, for the same reason.
 
 use std::time::{Duration, Instant};
 
@@ -21,11 +21,10 @@ use tokio::sync::watch;
 
 use crate::admission::Admission;
 
-/// Exit code if an actor did not stop in its time.
+/// Exit code if an actor did not stop in time.
 pub const UNSTOPPED: u8 = 4;
 
-/// How long what was taken may still come to its end: some blocks of a
-/// federation that works.
+/// How long admitted actions get to finish: a few blocks in a healthy federation.
 pub const IN_FLIGHT: Duration = Duration::from_secs(2);
 
 /// How long the API may take: its own grace for open streams and a little more.
@@ -34,15 +33,14 @@ pub const API: Duration = Duration::from_secs(7);
 /// How long each of the other actors may take.
 pub const ACTOR: Duration = Duration::from_secs(5);
 
-/// Who has been asked to stop, and who has not.
+/// Tracks the actors that did not stop in time.
 #[derive(Debug, Default)]
 pub struct Shutdown {
     late: Vec<String>,
 }
 
 impl Shutdown {
-    /// Asks an actor to stop, on a thread of its own, and waits for what it
-    /// acknowledges with; nothing if it does not within the timeout.
+    /// Calls `stop` on a separate thread and returns its result, or `None` on timeout.
     pub async fn ask<T: Send + 'static>(
         &mut self,
         actor: &str,
@@ -53,7 +51,7 @@ impl Shutdown {
         self.hear(actor, timeout, asked).await?.ok()
     }
 
-    /// [`Self::ask`] of an actor that is a future.
+    /// Like [`Self::ask`], for an actor that is a future.
     pub async fn hear<T>(
         &mut self,
         actor: &str,
@@ -80,14 +78,13 @@ impl Shutdown {
         }
     }
 
-    /// Those who did not stop in their time.
+    /// The actors that did not stop in time.
     pub fn late(self) -> Vec<String> {
         self.late
     }
 }
 
-/// Waits until everything that was taken has ended and is final, [`IN_FLIGHT`]
-/// at most; true if it has.
+/// Waits up to [`IN_FLIGHT`] for all admitted actions to be final, and returns whether they are.
 pub async fn finish(admission: &Admission, mut progress: watch::Receiver<Progress>) -> bool {
     let ended =
         progress.wait_for(|now| admission.is_empty() && now.final_height >= now.applied_height);

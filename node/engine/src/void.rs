@@ -19,7 +19,7 @@ use crate::pipeline::PipelineError;
 pub struct Approvals(PathBuf);
 
 impl Approvals {
-    /// Those of the node with this log folder.
+    /// The approvals in this log folder.
     pub fn in_folder(log: &Path) -> Self {
         Self(log.join("void.txt"))
     }

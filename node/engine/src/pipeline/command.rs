@@ -36,7 +36,7 @@ pub enum Command {
     Receive {
         from: PublicKey,
         message: Box<VerifiedMessage>,
-        /// Given back when the message was taken.
+        /// Released once the message has been processed.
         permit: Permit,
     },
     /// Show the latest events of the graph.
@@ -46,7 +46,7 @@ pub enum Command {
     },
     /// Ask another node to submit an action of this one.
     Entrust(Bytes),
-    /// Speak from the disk of this number from the next epoch on.
+    /// Use this disk instance from the next epoch on.
     SpeakFrom(u64),
     /// Finish what is in the queue and end.
     Stop,
@@ -63,7 +63,7 @@ impl Command {
     }
 }
 
-/// The way to the pipeline.
+/// A handle for sending commands to the pipeline.
 #[derive(Debug, Clone)]
 pub struct PipelineHandle {
     sender: SyncSender<Command>,
@@ -111,7 +111,7 @@ impl PipelineHandle {
         self.waker.wake();
     }
 
-    /// Hands in an admitted action.
+    /// Submits an admitted action.
     ///
     /// # Errors
     /// EXHAUSTED when the pool of consensus is full, UNAVAILABLE when the node

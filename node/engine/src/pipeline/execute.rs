@@ -144,7 +144,7 @@ impl Application for LedgerApplication {
     }
 }
 
-/// What the ledger makes of a block.
+/// Applies a block to the ledger's state.
 pub fn applied(
     block: &Block,
     state: &dyn StateRead,

@@ -11,17 +11,17 @@ use std::{
 /// Where the time of the engine goes.
 #[derive(Debug, Clone, Default)]
 pub struct Meters {
-    /// Each batch, until it is durable.
+    /// The time until each batch is durable.
     pub sync: Arc<Meter>,
-    /// Each batch of signatures that is checked.
+    /// The time to verify each batch of signatures.
     pub verify: Arc<Meter>,
-    /// Each event that its creator sent: from its making until the core has it.
+    /// The time from an event's creation until the core has it, if its creator sent it directly.
     pub arrival: Arc<Meter>,
     /// From one own event to the next, while there is work.
     pub layer: Arc<Meter>,
 }
 
-/// A count and the time that all of it took together, nanoseconds.
+/// A count of occurrences and their total duration, in nanoseconds.
 #[derive(Debug, Default)]
 pub struct Meter {
     count: AtomicU64,
@@ -29,7 +29,7 @@ pub struct Meter {
 }
 
 impl Meter {
-    /// Notes that it happened once more.
+    /// Records one occurrence and its duration.
     pub fn note(&self, took: Duration) {
         let took = u64::try_from(took.as_nanos()).unwrap_or(u64::MAX);
         self.count.fetch_add(1, Ordering::Relaxed);

@@ -1,12 +1,12 @@
 //! The threads that read for other nodes, and that take over a state: the
 //! pipeline waits for neither.
 //!
-//! `server` answers questions about blocks and states, one after the other; what
-//! comes while too many wait is dropped, and asked for again. `states` does what
-//! takes long: it cuts the state of a seal into chunks, keeps the chunks of a
-//! state that this node takes over, and checks the whole. Both notify the pipeline with commands.
+//! `server` answers questions about blocks and states, one after the other; if its queue is full, a
+//! question is dropped and the peer asks again. `states` does the slow work: it cuts the state of a
+//! seal into chunks, keeps the chunks of a state that this node takes over, and checks the whole.
+//! Both notify the pipeline with commands.
 //!
-//! Deliberately absent: what to believe, which consensus decides.
+//! Consensus decides which peers and states to trust.
 
 use std::{
     sync::{
@@ -411,9 +411,9 @@ impl Worker {
     }
 }
 
-/// Which seals are worth keeping their state aside: every one that changes the
-/// members, and the first of each stretch of time. All nodes with the same
-/// stretch keep the same ones, so that a peer finds enough that vouch.
+/// Chooses the seals whose state is kept: each one that changes the roster, and the first of each
+/// time interval. Nodes with the same interval keep the same states, so a peer finds enough nodes
+/// that vouch for one.
 #[derive(Debug, Clone, Copy)]
 pub struct Worth {
     /// Milliseconds of consensus time; 0 for every seal.
@@ -423,7 +423,7 @@ pub struct Worth {
 }
 
 impl Worth {
-    /// Goes on behind the newest state that the store keeps.
+    /// Resumes after the newest state that the store keeps.
     pub fn since(store: &Store, every_ms: u64) -> Result<Self, StoreError> {
         let newest = store.exports()?.last().copied();
         let header = match newest {

@@ -23,7 +23,7 @@ use crate::{
     pipeline::{Meters, PipelineError, Worth},
 };
 
-/// What each chain takes over from the main one.
+/// The settings that each side chain inherits from the main chain.
 pub struct Founder {
     /// The gossip endpoint, from which each side chain derives its own.
     pub listen: String,
