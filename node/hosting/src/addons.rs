@@ -122,7 +122,7 @@ impl Hosting {
     /// Passes on a request for `/addons/SITE/ID/TICKET/…`.
     ///
     /// # Errors
-    /// It is not for them; `addon.runtime` where it does not answer.
+    /// If the caller has no access, or `addon.runtime` if the add-on does not answer.
     pub async fn forward(&self, request: Request) -> Result<Response, Refusal> {
         let whole = request
             .uri()

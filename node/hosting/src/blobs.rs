@@ -1,10 +1,9 @@
 //! Stores files by their digest, and detects their type.
 //!
-//! What is uploaded passes [`examine`], which detects its type from its bytes and takes out
-//! of a picture all that says where and by whom it was made. A [`Shelf`] keeps bytes under
-//! their SHA-256, and [`respond`] hands them to a browser, whole, in part or as a
-//! thumbnail. The shelf is also filled by other nodes, so nothing that reads from it
-//! assumes that the bytes were examined.
+//! Each upload passes [`examine`], which detects its type from its bytes and strips a picture of
+//! metadata about where and by whom it was made. A [`Shelf`] keeps bytes under their SHA-256, and
+//! [`respond`] hands them to a browser, whole, in part or as a thumbnail. The shelf is also filled
+//! by other nodes, so nothing that reads from it assumes that the bytes were examined.
 //!
 //! Deliberately absent: names, quotas and rights, which the ledger has, and the network
 //! between nodes.

@@ -1,4 +1,4 @@
-//! What machines do, from the node's own blocks into the operator's database.
+//! Exports machines' events from the node's blocks to the operator's database.
 
 use std::{io, path::Path, sync::Arc};
 

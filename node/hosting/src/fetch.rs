@@ -22,7 +22,7 @@ const FAILURES_MAX: usize = 100_000;
 pub(crate) type Failures = BTreeMap<(Digest, u64), (Instant, Duration)>;
 
 impl Hosting {
-    /// Makes sure that the bytes are here.
+    /// Makes sure that this node has the file's content, fetching it if needed.
     ///
     /// # Errors
     /// UNAVAILABLE where no node gives them, or there is no space.

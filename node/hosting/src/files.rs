@@ -1,4 +1,4 @@
-//! The bytes of files: taken, fetched and served.
+//! Receives, fetches and serves the contents of files.
 
 use std::{collections::BTreeSet, sync::PoisonError, time::Duration};
 
@@ -24,7 +24,7 @@ use tonic::Streaming;
 
 use crate::{Hosting, Shown, blocking, disk, refused, ticket};
 
-/// Of one message, to clients and to other nodes.
+/// The size of the pieces in which files are sent to clients and other nodes.
 pub const PIECE_BYTES: usize = 512 << 10;
 /// Of uploads that no record names yet.
 const UNNAMED_BYTES_MAX: u64 = 512 << 20;
@@ -33,7 +33,7 @@ const UPLOAD_TIMEOUT: Duration = Duration::from_secs(15 * 60);
 /// For each of its pieces.
 const PIECE_TIMEOUT: Duration = Duration::from_secs(60);
 
-/// Where a node's pages have a file.
+/// The URL path at which a node serves a file.
 #[must_use]
 pub fn file_path(site_id: &SiteId, name: &str) -> String {
     let plain = |byte: u8| byte.is_ascii_alphanumeric() || b"._-".contains(&byte);
@@ -190,10 +190,10 @@ impl Hosting {
         Ok(())
     }
 
-    /// Of all files that are here.
+    /// The total size of the files on this node.
     ///
     /// # Errors
-    /// The disk.
+    /// If the disk cannot be read.
     pub async fn shelf_bytes(&self) -> Result<u64, Refusal> {
         let shelf = self.parts.shelf.clone();
         blocking(move || {
@@ -250,7 +250,7 @@ impl Hosting {
             .await
     }
 
-    /// Whose link to a file this is.
+    /// Identifies the caller from the ticket in a file's link.
     ///
     /// # Errors
     /// The node cannot read its state.
@@ -267,7 +267,7 @@ impl Hosting {
     /// A file, or its thumbnail with this longest side, over HTTP.
     ///
     /// # Errors
-    /// It is not for them, cannot be had, or is no picture.
+    /// If the caller has no access, or the file is unavailable or cannot have a thumbnail.
     pub async fn serve_file(
         &self,
         who: Who,

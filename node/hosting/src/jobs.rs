@@ -1,4 +1,4 @@
-//! The background jobs of hosting. No sale waits for them, and all that they owe is in the
+//! The background jobs of hosting. No sale waits for them, and all their pending work is in the
 //! ledger's state, so they need no files of their own to continue after a restart.
 
 pub mod addons;

@@ -1,8 +1,8 @@
 //! Run a site's add-ons in a sandbox: containers and micro-VMs.
 //!
-//! Whoever decides says what is wanted ([`Runtimes::want`]). What this node's [`Settings`] admit
-//! gets a supervisor, one task that makes it run, starts it again when it fails, and reports how it
-//! fares ([`Runtimes::conditions`]). Nothing here waits for an engine or a hypervisor.
+//! The caller lists the add-ons to run ([`Runtimes::want`]). Each one that this node's [`Settings`]
+//! admit gets a supervisor, one task that makes it run, starts it again when it fails, and reports
+//! its health ([`Runtimes::conditions`]). Nothing here waits for an engine or a hypervisor.
 //!
 //! Deliberately absent: signatures, rights and releases, which are the ledger's; and any way to
 //! ask for a privilege, a mount or a device.
@@ -31,23 +31,23 @@ pub use crate::runtimes::terms::{
 pub struct Runtimes(Arc<Roster>);
 
 impl Runtimes {
-    /// Begins to look for an engine and a hypervisor. Working files go into `folder`. Of an
-    /// engine's containers only those are touched that bear `owner`.
+    /// Begins to look for an engine and a hypervisor. Working files go into `folder`. Only
+    /// containers labelled with `owner` are touched.
     ///
     /// # Panics
-    /// Outside of tokio.
+    /// If called outside a tokio runtime.
     #[must_use]
     pub fn start(settings: Settings, folder: PathBuf, owner: String) -> Self {
         Self(Roster::start(settings, folder, owner, "/dev/kvm".into()))
     }
 
-    /// Says all that is to run, and returns at once. Nothing is removed before the first call.
-    /// Where the quota is short, what has a place keeps it; then the earlier goes first.
+    /// Sets the full list of add-ons to run, without blocking. Nothing is removed before the first
+    /// call. If the quota is short, admitted add-ons stay, and then earlier entries have priority.
     pub fn want(&self, specs: Vec<Spec>) {
         self.0.want(specs);
     }
 
-    /// How each wanted add-on fares, by its name.
+    /// The condition of each wanted add-on, by name.
     #[must_use]
     pub fn conditions(&self) -> BTreeMap<String, Condition> {
         self.0.conditions()
@@ -65,7 +65,7 @@ impl Runtimes {
     /// The last lines that an add-on wrote, over its restarts, without control characters.
     ///
     /// # Errors
-    /// If it is unknown or refused, or the engine is away.
+    /// If it is unknown or refused, or the engine is unreachable.
     pub async fn log(&self, name: &str, lines: u32) -> Result<String, RuntimeError> {
         let addon = self.0.admitted(name)?;
         let lines = lines.min(limits::LOG_LINES_MAX) as usize;
@@ -79,7 +79,7 @@ impl Runtimes {
     /// Runs a command in a container, as its user and within its limits.
     ///
     /// # Errors
-    /// If it is no running container, or too many commands run.
+    /// If it is not a running container, or too many commands run.
     pub async fn exec(&self, name: &str, command: Vec<String>) -> Result<Executed, RuntimeError> {
         let addon = self.0.admitted(name)?;
         self.0.engine.exec(&addon, command).await
@@ -88,13 +88,13 @@ impl Runtimes {
     /// Attaches to the serial console of a micro-VM.
     ///
     /// # Errors
-    /// If it is no micro-VM, or too many consoles are open.
+    /// If it is not a micro-VM, or too many consoles are open.
     pub fn console(&self, name: &str) -> Result<Console, RuntimeError> {
         machine::console(self.0.admitted(name)?, &self.0.runtime)
     }
 
     /// Passes a request to the pages of a container. `rest` is the path and query for it; it
-    /// hears of `prefix` as `X-Forwarded-Prefix` and of `member` as `X-Dctrl-Member`.
+    /// receives `prefix` as `X-Forwarded-Prefix` and `member` as `X-Dctrl-Member`.
     ///
     /// # Errors
     /// If it has no pages, does not answer in time, or has too many connections.
@@ -115,7 +115,7 @@ impl Runtimes {
         self.0.proxy.forward(addon, &visit, request).await
     }
 
-    /// Ends the micro-VMs and all keeping, for good. Containers go on.
+    /// Stops the micro-VMs and all supervision permanently. Containers keep running.
     pub async fn stop(&self) {
         for turn in self.0.stop() {
             drop(turn.lock().await);

@@ -1,6 +1,6 @@
-//! Links that say who follows them: a picture or a page of an add-on can show no token.
+//! Links that identify their user, since requests for pictures and add-on pages carry no token.
 //!
-//! A ticket proves a key for one thing at this node. What that key may do is asked at each use.
+//! A ticket authenticates a key for one resource at this node. Permissions are checked on each use.
 
 use dctrl_api::Who;
 use dctrl_ledger::{StateRead, query};

@@ -7,22 +7,22 @@ use crate::blobs::{BYTES_MAX, Digest, Unfit, digest_of};
 /// A file as it is to be kept.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Accepted {
-    /// What was sent; of a picture, without its metadata.
+    /// The uploaded bytes, without the metadata if it is a picture.
     pub bytes: Vec<u8>,
-    /// Of [`Self::bytes`].
+    /// The digest of [`Self::bytes`].
     pub digest: Digest,
-    /// What the bytes say that they are.
+    /// The media type detected from the bytes.
     pub media_type: &'static str,
-    /// Pixels as shown, so after turning; 0 for anything but JPEG, PNG, WebP and GIF.
+    /// The width in pixels after rotation; 0 for anything but JPEG, PNG, WebP and GIF.
     pub width: u32,
     /// As [`Self::width`].
     pub height: u32,
 }
 
-/// Detects what `bytes` are and cleans a picture. What it accepts, it accepts again unchanged.
+/// Detects what `bytes` are and cleans a picture. Examining the result again does not change it.
 ///
-/// Blocks: a picture is unpacked on trial, and one process unpacks one at a time. So the
-/// caller bounds how many uploads wait.
+/// This blocks, because it test-decodes pictures, one at a time per process. The caller must limit
+/// the number of waiting uploads.
 ///
 /// # Errors
 /// The first rule that the file breaks.

@@ -1,7 +1,7 @@
 //! Answer a request for a file, with the conditions and ranges of RFC 9110.
 //!
-//! A browser asks again each time, so that a right taken away holds at once, and is told
-//! that nothing has changed. It is never given a type that it would run.
+//! Browsers must revalidate on each use, so that revoking access takes effect immediately. A file
+//! is never served with a type that a browser would execute.
 
 use std::fs::File;
 use std::io::{self, Read, Seek, SeekFrom};
@@ -19,7 +19,7 @@ use crate::blobs::disposition::disposition;
 use crate::blobs::kind::{HEAD_BYTES, Kind};
 use crate::blobs::{Digest, READ_BYTES, Shelf, Unfit, digest_of_stream, thumbnail};
 
-/// Why a request has no answer with the file.
+/// Why a file cannot be served.
 #[derive(Debug, Error)]
 pub enum ServeError {
     /// It is not on the shelf.

@@ -1,8 +1,8 @@
 //! Keep bytes in a folder under their digest.
 //!
-//! A file's name is its digest in hexadecimal; its thumbnails are next to it as
-//! `DIGEST.SIDE`. Whatever has such a name is whole. One process opens a folder once, and
-//! clones the [`Shelf`].
+//! A file's name is its digest in hexadecimal; its thumbnails are next to it as `DIGEST.SIDE`. A
+//! file with such a name is always complete. One process opens a folder once, and clones the
+//! [`Shelf`].
 
 use std::fs::{self, File};
 use std::io::{self, ErrorKind, Read, Seek, SeekFrom};
@@ -51,7 +51,7 @@ pub struct Kept {
     pub digest: Digest,
     /// Its length, without thumbnails.
     pub bytes: u64,
-    /// Since it was last put; zero if the clock has been set back behind that.
+    /// The time since it was last put, or zero if the clock has been set back further than that.
     pub age: Duration,
 }
 
@@ -59,7 +59,7 @@ impl Shelf {
     /// Creates `folder` if need be, and removes what a crash left half written.
     ///
     /// # Errors
-    /// What the disk says.
+    /// Any I/O error.
     pub fn open(folder: &Path) -> io::Result<Self> {
         fs::create_dir_all(folder)?;
         // The files' names survive a loss of power only if the folder's does.
@@ -77,11 +77,10 @@ impl Shelf {
         })))
     }
 
-    /// Keeps `bytes` durably. Putting a file again mends it and makes its age zero.
+    /// Stores `bytes` durably. Putting a file again repairs it and resets its age.
     ///
     /// # Errors
-    /// `InvalidData` if they are not those of `digest` or more than [`BYTES_MAX`], or what
-    /// the disk says.
+    /// `InvalidData` if the bytes do not match `digest` or exceed [`BYTES_MAX`], or any I/O error.
     pub fn put(&self, digest: &Digest, bytes: &[u8]) -> io::Result<()> {
         let invalid = |problem| Err(io::Error::new(ErrorKind::InvalidData, problem));
         if bytes.len() > BYTES_MAX {
@@ -106,10 +105,10 @@ impl Shelf {
         self.0.folder.join(hex::encode(digest))
     }
 
-    /// At most `bytes_max` from `offset` on: fewer only at the end, none behind it.
+    /// Reads `bytes_max` bytes from `offset`. Returns fewer only at the end of the file.
     ///
     /// # Errors
-    /// `NotFound` if the file is not here, or what the disk says.
+    /// `NotFound` if the file is not here, or any I/O error.
     pub fn piece(&self, digest: &Digest, offset: u64, bytes_max: usize) -> io::Result<Vec<u8>> {
         let mut file = File::open(self.path(digest))?;
         let left = file.metadata()?.len().saturating_sub(offset);
@@ -125,7 +124,7 @@ impl Shelf {
     /// Whether the file is here and intact. A damaged one is removed, to be fetched again.
     ///
     /// # Errors
-    /// What the disk says.
+    /// Any I/O error.
     pub fn verify(&self, digest: &Digest) -> io::Result<bool> {
         let _alone = self.lock(digest);
         let Some(file) = if_there(File::open(self.path(digest)))? else {
@@ -141,7 +140,7 @@ impl Shelf {
     /// All files, in the order of their digests.
     ///
     /// # Errors
-    /// What the disk says.
+    /// Any I/O error.
     pub fn list(&self) -> io::Result<Vec<Kept>> {
         let mut all = Vec::new();
         for entry in fs::read_dir(&self.0.folder)? {
@@ -160,7 +159,7 @@ impl Shelf {
     /// Removes the file with its thumbnails, if it is here.
     ///
     /// # Errors
-    /// What the disk says.
+    /// Any I/O error.
     pub fn remove(&self, digest: &Digest) -> io::Result<()> {
         let _alone = self.lock(digest);
         self.unlink(digest)

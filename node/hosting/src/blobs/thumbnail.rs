@@ -1,7 +1,7 @@
 //! Make small, upright copies of pictures, one at a time, and keep them on the shelf.
 //!
-//! A thumbnail is a PNG if anything shows through it, and else a JPEG. Of an animation it
-//! is the first frame. It carries nothing but the profile that its colours need.
+//! A thumbnail is a PNG if it has transparency, and otherwise a JPEG. For an animation it is the
+//! first frame. It carries nothing but the profile that its colours need.
 
 use std::fs::File;
 use std::sync::Arc;

@@ -13,10 +13,10 @@ pub enum Unfit {
     /// More than [`BYTES_MAX`].
     #[error("the file is longer than {} MiB: make it smaller or split it", BYTES_MAX >> 20)]
     TooLong,
-    /// The name's ending says something else than the bytes.
+    /// The file's extension does not match its content.
     #[error("the name promises {promised}, but the content is {found}: give it its true ending")]
     Misnamed {
-        /// What the ending stands for.
+        /// The type that the extension implies.
         promised: &'static str,
         /// The media type of the bytes.
         found: &'static str,
@@ -33,9 +33,9 @@ pub enum Unfit {
     /// Too many pixels, too long a side, or too much memory once unpacked.
     #[error("a picture of {width} by {height} pixels is too large to unpack: scale it down")]
     Pixels {
-        /// As its header says.
+        /// The width according to its header.
         width: u32,
-        /// As its header says.
+        /// The height according to its header.
         height: u32,
     },
     /// A picture that is cut short or makes no sense.
@@ -44,7 +44,7 @@ pub enum Unfit {
 }
 
 impl Unfit {
-    /// The name of the rule that refuses, for programs.
+    /// The error code.
     #[must_use]
     pub fn rule(&self) -> &'static str {
         match self {

@@ -1,4 +1,4 @@
-//! Runs the add-ons that name this node, as far as its settings allow, and says how they fare.
+//! Runs the add-ons that name this node, as far as its settings allow, and reports their health.
 
 use std::{path::PathBuf, sync::Arc, time::Duration};
 

@@ -1,4 +1,4 @@
-//! Runs programs off-chain when it is this node's turn, and signs what they wish.
+//! Runs programs off-chain when it is this node's turn, and signs their results.
 
 use std::{
     collections::BTreeSet,

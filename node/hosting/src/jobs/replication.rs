@@ -1,4 +1,4 @@
-//! Keeps the files that are this node's to keep, and forgets those that nothing names.
+//! Fetches the files that this node should store, and deletes those that nothing refers to.
 
 use std::{
     collections::BTreeSet,

@@ -1,4 +1,4 @@
-//! What is asked of this crate, and what it answers.
+//! The settings, requests and results of the add-on runtimes.
 
 use std::{path::PathBuf, time::Instant};
 
@@ -17,15 +17,15 @@ pub struct Settings {
     pub images: Vec<String>,
     /// Whether add-ons may reach the outside.
     pub network: bool,
-    /// The program; looked for in `PATH` where unset. Taken where `/dev/kvm` is usable.
+    /// The Firecracker binary, found in `PATH` by default. Used if `/dev/kvm` is usable.
     pub firecracker: Option<PathBuf>,
     /// The program `qemu-system-x86_64`; looked for in `PATH` where unset.
     pub qemu: Option<PathBuf>,
     /// Whether `/dev/kvm` is used where it can be opened; true unless set.
     pub kvm: bool,
-    /// Of all add-ons together; 1024 unless set.
+    /// The memory limit for all add-ons together. The default is 1024.
     pub memory_mib_max: u32,
-    /// Of all add-ons together, 100 being one core; 200 unless set.
+    /// The CPU limit for all add-ons together, where 100 is one core. The default is 200.
     pub cpu_percent_max: u32,
 }
 
@@ -44,7 +44,7 @@ impl Default for Settings {
     }
 }
 
-/// An add-on that is to run. Any change makes it anew.
+/// An add-on that is to run. Any change recreates it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Spec {
     /// `SITE/ID`.
@@ -55,57 +55,57 @@ pub struct Spec {
     pub memory_mib: u32,
     /// Its share of the processor, 100 being one core.
     pub cpu_percent: u32,
-    /// What it is, and what holds it.
+    /// What to run, and in which kind of sandbox.
     pub sandbox: Sandbox,
 }
 
-/// What holds an add-on.
+/// The sandbox in which an add-on runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Sandbox {
     /// A container without privileges.
     Container {
         /// `REPOSITORY[:TAG]@sha256:HEX`. Of an image that was loaded by hand, `HEX` is its id.
         image: String,
-        /// Instead of the image's own, unless empty.
+        /// Overrides the image's command, unless empty.
         command: Vec<String>,
         /// Each `NAME=VALUE`.
         environment: Vec<String>,
-        /// Of its pages; 0 for none.
+        /// The port of its pages, or 0 for none.
         port: u16,
-        /// Where `GET` must give 2xx or 3xx. If empty, to run is to be healthy.
+        /// Where `GET` must give 2xx or 3xx. If empty, a running container counts as healthy.
         health_path: String,
         /// Whether it reaches the outside.
         network: bool,
     },
     /// A micro-VM without network and disk.
     Machine {
-        /// Linux.
+        /// The Linux kernel image.
         kernel: PathBuf,
-        /// All its files.
+        /// The initial RAM disk, which holds all its files.
         initrd: PathBuf,
         /// Added to the kernel's command line.
         arguments: String,
-        /// From its first start until it is stopped; 0 for no limit.
+        /// Its lifetime in seconds from its first start, or 0 for no limit.
         life_s: u32,
     },
 }
 
-/// How an add-on fares.
+/// The current condition of an add-on.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Condition {
-    /// Of the [`Spec`] that this is about.
+    /// The revision of the [`Spec`] that this describes.
     pub revision: u64,
-    /// In one word.
+    /// Its health.
     pub health: Health,
-    /// Of this health, without a restart.
+    /// Since when it has had this health without a restart.
     pub since: Instant,
-    /// Of this revision, since the node started.
+    /// How often this revision has been restarted since the node started.
     pub restarts: u32,
     /// One sentence of 200 bytes at most.
     pub words: String,
 }
 
-/// How an add-on fares, in one word.
+/// The health of an add-on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Health {
     /// It was neither healthy nor failing yet.
@@ -122,7 +122,7 @@ pub enum Health {
     Unavailable,
 }
 
-/// What a node has, or why not and the remedy; each in a sentence.
+/// The runtimes that a node has. Each is described in a sentence, or has a reason and a remedy.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Abilities {
     /// The engine.
@@ -131,7 +131,7 @@ pub struct Abilities {
     pub machines: Result<String, String>,
 }
 
-/// What came of a command.
+/// The result of a command.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Executed {
     /// Its exit code; -1 where it was cut and had none yet.
@@ -145,7 +145,7 @@ pub struct Executed {
 /// The serial console of a micro-VM.
 #[derive(Debug)]
 pub struct Console {
-    /// Begins with recent output and ends with the VM. What a slow reader lost is said in it.
+    /// Begins with recent output and ends with the VM. Gaps for a slow reader are marked.
     pub output: mpsc::Receiver<Bytes>,
     /// What is typed.
     pub input: mpsc::Sender<Bytes>,
@@ -160,10 +160,10 @@ pub enum RuntimeError {
     /// It does not run, or its engine is away.
     #[error("{0}")]
     Unavailable(String),
-    /// It cannot be asked of this add-on.
+    /// This add-on does not support the operation.
     #[error("{0}")]
     Wrong(String),
-    /// Too much of it at once.
+    /// There are too many concurrent operations.
     #[error("{0}")]
     Busy(String),
     /// The add-on or the engine answered badly.
