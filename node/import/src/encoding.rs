@@ -1,4 +1,4 @@
-//! Turn bytes into text, and name the files that are none.
+//! Decodes text, and identifies files that are not text.
 
 use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
 use unicode_normalization::UnicodeNormalization;

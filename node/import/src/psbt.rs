@@ -1,6 +1,6 @@
-//! A PSBT in every spelling in which signers and their owners hand it over:
-//! bytes, base64 as BIP-174 says, hexadecimal, the JSON of a program's answer, or
-//! the parts of QR codes; as text in any encoding, in quotes, with line ends.
+//! Reads a PSBT in any format that signers and their owners use: bytes, base64 as BIP-174 says,
+//! hexadecimal, the JSON of a program's answer, or the parts of QR codes; as text in any encoding,
+//! in quotes, with line ends.
 
 use bitcoin::{
     Transaction,
@@ -21,7 +21,7 @@ pub mod parts;
 pub struct PsbtError {
     /// The error code, such as `psbt.malformed`.
     pub rule: &'static str,
-    /// For people.
+    /// A readable description.
     pub message: String,
 }
 
@@ -40,7 +40,7 @@ const BASE_64: GeneralPurpose = GeneralPurpose::new(
 /// The bytes of a PSBT in any of its spellings.
 ///
 /// # Errors
-/// It is something else, which is named.
+/// If the input is not a PSBT. The error says what it is instead.
 pub fn decoded(bytes: Vec<u8>) -> Result<Vec<u8>, PsbtError> {
     let none = || malformed(t!("psbt-it-is-neither-bytes"));
     if let Some(found) = Found::of(bytes.clone()) {

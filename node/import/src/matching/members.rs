@@ -34,7 +34,7 @@ pub struct Importer<'c> {
     pub plan: Option<String>,
     /// The first day to bill. The default is the start of each plan's next period.
     pub billed_from: Option<String>,
-    /// Now, which names the import for its undo. 0 before [`super::undo::SINCE_VERSION`].
+    /// The current time, which identifies the import. 0 before [`super::undo::SINCE_VERSION`].
     pub import_ms: u64,
 }
 

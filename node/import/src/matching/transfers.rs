@@ -37,15 +37,15 @@ const QUERY_TRANSFERS_MAX: usize = 1_000;
 pub struct Matcher<'c> {
     /// Its settings.
     pub club: &'c Club,
-    /// With their personal data.
+    /// The members, with their personal data.
     pub members: Vec<MembershipView>,
     /// Whether members have balances at the club.
     pub has_accounts: bool,
     /// Its last direct debits.
     pub debits: Vec<DirectDebit>,
-    /// The federation's.
+    /// The federation's protocol version.
     pub protocol_version: u32,
-    /// It also identifies this import.
+    /// The current time, which also identifies this import.
     pub now_ms: u64,
 }
 
@@ -63,11 +63,11 @@ pub enum Step {
 pub struct Row {
     /// As the statement has it.
     pub transfer: Transfer,
-    /// For people.
+    /// The result to show to the user.
     pub outcome: Outcome,
-    /// There is one exactly if the effect is [`Effect::Pay`].
+    /// The action to submit. Present exactly if the effect is [`Effect::Pay`].
     pub step: Option<Step>,
-    /// It went out to somebody who is no member.
+    /// Whether the money went out to a non-member.
     pub is_expense: bool,
 }
 
@@ -100,7 +100,7 @@ impl Matcher<'_> {
     /// Decides about each transfer of a statement. `assigned` has people's decisions, by line.
     ///
     /// # Errors
-    /// The outer one is the reader's. The inner one says what is wrong with an assignment.
+    /// The outer error comes from `reader`. The inner one says what is wrong with an assignment.
     pub async fn review<R: ClubReader>(
         &self,
         reader: &R,
@@ -190,7 +190,7 @@ impl Matcher<'_> {
 /// The bookings of an import with the actions that undo them, in the order in which to do that.
 ///
 /// # Errors
-/// The reader's.
+/// Any error from `reader`.
 pub async fn undo<R: ClubReader>(
     reader: &R,
     site_id: &SiteId,

@@ -136,7 +136,7 @@ struct Undo<'a> {
     have_paid: BTreeSet<&'a MemberId>,
 }
 
-/// Plans the undo of one import, in the order in which to submit it. The lines only count.
+/// Plans the undo of one import, in the order in which to submit it. Line numbers are a counter.
 #[must_use]
 pub fn plan(records: &Records<'_>, import_ms: u64) -> Vec<(Outcome, Option<Reversal>)> {
     let open = records.present.iter().flat_map(|view| &view.open);

@@ -65,7 +65,7 @@ pub struct Row {
     pub joined_on: Option<Date>,
     /// The day of leaving, which may lie ahead.
     pub left_on: Option<Date>,
-    /// Whether a status says so. A day in `left_on` does not set it.
+    /// Whether a status column says that they have left. A day in `left_on` does not set it.
     pub has_left: bool,
     /// A status that says neither that they are a member nor that they have left.
     pub unclear_status: String,

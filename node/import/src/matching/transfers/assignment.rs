@@ -21,7 +21,7 @@ pub struct Assignment {
 pub struct Share {
     /// Whose it is.
     pub member_id: MemberId,
-    /// Without one it is the rest, or what fits their invoices.
+    /// The amount. Defaults to the remainder, or to what fits the member's invoices.
     pub amount: Option<u64>,
     /// It is for their balance, and not for dues.
     pub to_balance: bool,

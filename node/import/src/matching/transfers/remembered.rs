@@ -1,4 +1,4 @@
-//! A treasurer says only once what the columns of her bank's files hold.
+//! Remembers the column mapping of a bank's files, so that a treasurer chooses it only once.
 
 use dctrl_proto::v1::{BankColumn, BankColumns, BankColumnsSet, Club};
 
