@@ -3,59 +3,59 @@
 use thiserror::Error;
 use wasmi::TrapCode;
 
-/// Why a module is no program.
+/// Why a module is not accepted as a program.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum Unfit {
-    /// Its size.
+    /// It is too large.
     #[error(
         "The module has {0} bytes, and may have 49152: build it for size, without debug information."
     )]
     TooLong(usize),
-    /// Its first bytes.
+    /// It does not start with WebAssembly's magic bytes.
     #[error("This is no module of WebAssembly: take the .wasm file that the compiler has made.")]
     NoModule,
-    /// Its instructions or types.
+    /// It uses floating-point instructions or types.
     #[error("The module uses floating-point numbers: count in whole ones.")]
     Floats,
-    /// Its form.
+    /// It is damaged, has a start function, or uses unsupported features.
     #[error(
         "The module is damaged, has a start function, or uses more than WebAssembly 1.0 with sign extension, bulk memory and reference types."
     )]
     Invalid,
-    /// One of its functions.
+    /// One of its functions has too many locals.
     #[error("A function has more than 256 locals: build it with optimisation.")]
     Locals,
     /// `memory.grow` or `table.grow`.
     #[error("The module grows its memory or a table: do without an allocator that asks for more.")]
     Grows,
-    /// One of its imports.
+    /// One of its imports is not supported.
     #[error("The module imports {0:?}, which a program does not get, or not of this type.")]
     Import(String),
-    /// Its memory or tables.
+    /// Its memory or tables exceed the limits, or its data is out of bounds.
     #[error(
         "The module needs more than 256 KiB of memory or a table of 1024, or its data lie outside: give it a smaller stack."
     )]
     Memory,
-    /// Its exports.
+    /// It does not export its entry points with the required names and types.
     #[error(
         "The module must export `price`, `promotion`, `alert` or `beside`, each without arguments and with an i64 as its result."
     )]
     Entries,
 }
 
-/// Why a run has no answer.
+/// Why a run failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 pub enum Fault {
-    /// It loops.
+    /// It ran out of fuel, as in an endless loop.
     #[error("it ran out of fuel")]
     Fuel,
-    /// It recurses.
+    /// It overflowed its stack.
     #[error("its calls went too deep")]
     Stack,
     /// It reads or writes outside its memory.
     #[error("it went beyond its memory")]
     Memory,
-    /// By zero, or with an overflow.
+    /// It divided by zero, or a division overflowed.
     #[error("a division failed")]
     Division,
     /// It used an import against the rules.

@@ -18,15 +18,15 @@ pub(crate) const FUEL: u64 = 50_000;
 pub(crate) const FUEL_OFF_CHAIN: u64 = 20_000_000;
 /// What a call of the host costs.
 pub(crate) const CALL_FUEL: u64 = 100;
-/// Of a sensor or a memo.
+/// The maximum length of a sensor's or a memo's name.
 pub const NAME_BYTES_MAX: usize = 32;
 /// Of what it says.
 pub(crate) const WORDS_BYTES_MAX: usize = 200;
 /// Of a URL.
 pub(crate) const URL_BYTES_MAX: usize = 500;
-/// Of what the outside answers.
+/// The maximum size of the response to an off-chain request.
 pub const ANSWER_BYTES_MAX: usize = 64 << 10;
 /// Questions to the outside in one run.
 pub(crate) const ASKS_MAX: usize = 4;
-/// Numbers that it remembers.
+/// How many numbers a program can remember.
 pub const MEMOS_MAX: usize = 16;

@@ -1,4 +1,4 @@
-//! A module that was found fit, and its runs.
+//! Validates and runs modules.
 
 use wasmi::{CompilationMode, Config, Engine, ExternType, Instance, Linker, Store, ValType};
 use wasmparser::{Operator, Parser, Payload};
@@ -15,14 +15,14 @@ pub enum Entry {
     Promotion,
     /// Whether a machine needs somebody.
     Alert,
-    /// What runs at one node, and may ask the outside.
+    /// Runs on one node only, and may make HTTP requests.
     OffChain,
 }
 
 impl Entry {
     const ALL: [Self; 4] = [Self::Price, Self::Promotion, Self::Alert, Self::OffChain];
 
-    /// Of the export.
+    /// The name of the export.
     #[must_use]
     pub fn name(self) -> &'static str {
         ["price", "promotion", "alert", "beside"][self as usize]
@@ -91,7 +91,7 @@ fn check_code(bytes: &[u8]) -> wasmparser::Result<Result<(), Unfit>> {
 
 impl Module {
     /// # Errors
-    /// The first thing that a program may not have.
+    /// The first rule that the module breaks.
     pub fn new(bytes: &[u8]) -> Result<Self, Unfit> {
         if !bytes.starts_with(b"\0asm") {
             return Err(Unfit::NoModule);
@@ -139,7 +139,7 @@ impl Module {
         Ok(())
     }
 
-    /// Those that it has.
+    /// The entry points that the module exports.
     #[must_use]
     pub fn entries(&self) -> Vec<Entry> {
         let has = |entry: &Entry| self.module.get_export(entry.name()).is_some();
@@ -149,7 +149,7 @@ impl Module {
     /// Runs an entry in the ledger.
     ///
     /// # Errors
-    /// Why it has no answer.
+    /// The fault that ended the run.
     pub fn run(&self, entry: Entry, world: World) -> Result<Outcome, Fault> {
         self.call(entry, Host::new(world, None), limits::FUEL)
     }
@@ -157,7 +157,7 @@ impl Module {
     /// Runs [`Entry::OffChain`].
     ///
     /// # Errors
-    /// Why it has no answer.
+    /// The fault that ended the run.
     pub fn run_off_chain(&self, world: World, ask: Ask) -> Result<Outcome, Fault> {
         self.call(
             Entry::OffChain,

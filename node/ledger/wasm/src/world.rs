@@ -1,38 +1,38 @@
-//! What a run is given, and what comes of it.
+//! The inputs and outputs of a run.
 
 use std::collections::BTreeMap;
 
 /// What `number` returns. One that is not given is 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Number {
-    /// In satoshi or minor units.
+    /// The list price, in satoshi or minor units.
     ListPrice = 0,
-    /// In the slot; for an alert, in the machine.
+    /// The items in the slot or, for an alert, in the machine.
     Stock = 1,
-    /// Likewise.
+    /// The capacity of the slot or, for an alert, of the machine.
     Capacity = 2,
-    /// Of the machine.
+    /// The number of empty slots in the machine.
     EmptySlots = 3,
     /// 1 for Monday.
     Weekday = 4,
     /// 0 to 23.
     Hour = 5,
-    /// As 20261231.
+    /// The date as a number, such as 20261231.
     Date = 6,
-    /// By this member.
+    /// How many this member has bought.
     Bought = 7,
 }
 
 /// What `text` returns. One that is not given is empty.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Text {
-    /// Its id.
+    /// The product's id.
     Product = 0,
-    /// Of the list price; empty for satoshi.
+    /// The list price's currency. Empty for satoshi.
     Currency = 1,
-    /// Its id.
+    /// The machine's id.
     Machine = 2,
-    /// Its name.
+    /// The slot's name.
     Slot = 3,
 }
 
@@ -52,13 +52,13 @@ pub struct World {
     pub memos: BTreeMap<String, i64>,
 }
 
-/// Of a run that has ended by itself.
+/// The result of a run that finished normally.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Outcome {
     /// What the entry returned.
     pub answer: i64,
-    /// What it said last; one line.
+    /// The program's last message, on one line.
     pub words: String,
-    /// What it wishes to be remembered.
+    /// The values that the program wants to store.
     pub memos: BTreeMap<String, i64>,
 }
