@@ -1,4 +1,4 @@
-//! What is needed of a Lightning node.
+//! The interface to a Lightning node.
 
 use std::{fmt::Display, time::Duration};
 
@@ -14,10 +14,10 @@ pub(crate) const CALL_TIMEOUT: Duration = Duration::from_secs(3);
 /// Why something was not done.
 #[derive(Debug, thiserror::Error)]
 pub enum LightningError {
-    /// It may have been done all the same.
+    /// The Lightning node did not answer. The operation may still have happened.
     #[error("the Lightning node does not answer: {0}")]
     Away(String),
-    /// The node's or the system's words.
+    /// The operation failed, with this message from the node or the operating system.
     #[error("{0}")]
     Refused(String),
 }
@@ -30,7 +30,7 @@ pub fn refused(why: impl Display) -> LightningError {
 /// An invoice that is to be made.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Wanted {
-    /// Of a preimage that the Lightning node does not know.
+    /// The payment hash. The Lightning node does not know its preimage.
     pub hash: Hash,
     /// The amount.
     pub sats: Sats,
@@ -42,7 +42,7 @@ pub struct Wanted {
     pub expiry_s: u32,
 }
 
-/// How an invoice stands at the Lightning node.
+/// The state of an invoice at the Lightning node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Hold {
     /// Nobody has paid.
@@ -62,9 +62,9 @@ pub enum Hold {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ChannelState {
-    /// It waits for blocks.
+    /// The channel is waiting for confirmations.
     Opening,
-    /// They do.
+    /// The channel can carry payments.
     Usable,
     /// Its peer is not connected.
     Offline,
@@ -73,7 +73,7 @@ pub enum ChannelState {
 /// One channel.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Channel {
-    /// By which it is closed.
+    /// The id that is used to close the channel.
     pub id: String,
     /// The other node's key.
     pub peer: String,
@@ -81,15 +81,15 @@ pub struct Channel {
     pub state: ChannelState,
     /// What can still come in.
     pub inbound_sats: Sats,
-    /// The most of that in one payment.
+    /// The largest single payment that can come in.
     pub payment_sats_max: Sats,
-    /// This node's part of it.
+    /// This node's balance in the channel.
     pub own_sats: Sats,
     /// What can be paid through it.
     pub outbound_sats: Sats,
-    /// What the peer takes of payers: millisatoshi and millionths.
+    /// The peer's routing fee: a base in millisatoshi, and a rate in millionths.
     pub peer_fee: Option<(u32, u32)>,
-    /// What miners would take of this node if it were closed now.
+    /// The mining fee that this node would pay to close the channel now.
     pub closing_fee_sats: Sats,
 }
 
@@ -103,7 +103,7 @@ impl Channel {
     }
 }
 
-/// What a Lightning node has, and can take.
+/// A Lightning node's funds and inbound capacity.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Liquidity {
     /// Its key.
@@ -117,11 +117,11 @@ pub struct Liquidity {
     pub awaits_confirmations: bool,
     /// What its own wallet can spend.
     pub chain_sats: Sats,
-    /// What that keeps back to close channels with.
+    /// What its wallet reserves for closing channels.
     pub reserve_sats: Sats,
     /// What is on its way back from closed channels.
     pub closing_sats: Sats,
-    /// Those that are not closed.
+    /// The channels that are not closed.
     pub channels: Vec<Channel>,
 }
 
@@ -148,17 +148,17 @@ impl Liquidity {
     }
 }
 
-/// A Lightning node. Each call fails if it is away or refuses.
+/// A Lightning node. Each call fails if it is unreachable or refuses.
 pub trait Backend: Send {
     /// Makes an invoice (BOLT 11) whose payment is held. A hash that the node knows is refused,
     /// so that nobody gets at the operator's other invoices.
     fn invoice(&self, wanted: &Wanted) -> Result<String, LightningError>;
-    /// How an invoice stands.
+    /// The state of an invoice.
     fn held(&self, hash: &Hash) -> Result<Hold, LightningError>;
     /// Takes a held payment; only [`Self::held`] says whether that worked.
     fn claim(&self, preimage: &Hash) -> Result<(), LightningError>;
-    /// Returns what is held, and whatever comes later. It may be repeated.
+    /// Returns the held payment, and any later one, to the payer. It is safe to repeat.
     fn fail(&self, hash: &Hash) -> Result<(), LightningError>;
-    /// What it has, and can take.
+    /// The node's funds and inbound capacity.
     fn liquidity(&self) -> Result<Liquidity, LightningError>;
 }

@@ -1,7 +1,7 @@
 //! The worker between the ledger and the Lightning node.
 //!
-//! It keeps nothing. At each turn it compares the two, so that after a crash of either side it
-//! goes on where they stand.
+//! It is stateless. Each step compares the ledger with the Lightning node, so it resumes correctly
+//! after either has crashed.
 
 mod alerts;
 mod operation;
@@ -49,14 +49,14 @@ pub struct Config {
     pub kind: Kind,
     /// The federation's name, which wallets show.
     pub name: String,
-    /// The operator is alerted when less can come in.
+    /// The operator is alerted when the inbound capacity falls below this.
     pub low_sats: Sats,
 }
 
 /// Starts the worker, and the Lightning node if that is built in.
 ///
 /// # Errors
-/// The bus cannot be followed, or the system gives no thread.
+/// The bus cannot be followed, or a thread cannot be spawned.
 pub fn start(common: Common, config: Config) -> Result<Running, StartError> {
     let mut running = Running::new("lightning", Health::default());
     let (backend, poll, built_in): (Box<dyn Backend>, _, _) = match config.kind {

@@ -1,11 +1,11 @@
 //! The Lightning node that is built in: ldk-node, in a second process of the node's program.
 //!
 //! A kill in the middle of a payment can cost ldk-node its channel. In a process of its own it
-//! ends in order when the node dies, and its own end takes no vote from the federation.
+//! shuts down cleanly when the node dies, and its own crash does not cost the federation a vote.
 //!
-//! The node writes the [`Settings`] to its standard input and closes that to stop it. Each line
-//! on its standard output is news: an empty one of a payment, another one why it waits or ends. Everything
-//! else goes over a socket in its folder.
+//! The node writes the [`Settings`] to its standard input and closes that to stop it. An empty line
+//! on its standard output signals a payment, and any other line says why it is waiting or exiting.
+//! Everything else goes over a socket in its folder.
 
 pub mod peer;
 pub mod socket;
@@ -26,12 +26,12 @@ pub(crate) use supervisor::supervise;
 /// The command of the node's program that runs it.
 pub const COMMAND: &str = "lightning-process";
 
-/// How it runs.
+/// The settings of the built-in Lightning node.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct Settings {
-    /// Of its keys and channels.
+    /// The folder for its keys and channels.
     pub folder: PathBuf,
-    /// The federation's.
+    /// The federation's bitcoin network.
     pub network: Network,
     /// Where other Lightning nodes reach it.
     pub listen: Option<SocketAddr>,

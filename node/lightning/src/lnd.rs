@@ -29,11 +29,11 @@ pub struct Settings {
     pub macaroon: PathBuf,
 }
 
-/// Asks an LND. Outside of any runtime of tokio.
+/// A client for LND. Do not use it inside a tokio runtime.
 pub struct Lnd(Link);
 
 impl Lnd {
-    /// Nothing is read or asked yet.
+    /// Creates the client without reading files or connecting.
     #[must_use]
     pub fn new(settings: Settings) -> Self {
         Self(Link::new(settings))

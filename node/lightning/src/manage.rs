@@ -1,4 +1,4 @@
-//! What an operator does with the own Lightning node by hand, and how the result is shown.
+//! The operator's manual commands for their Lightning node, and how the results are shown.
 
 use std::fmt;
 
@@ -33,7 +33,7 @@ pub enum Command {
     Payment { invoice: String },
 }
 
-/// How a payment of this node stands.
+/// The state of an outgoing payment.
 #[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "state", rename_all = "snake_case")]
 pub enum Payment {
@@ -45,20 +45,20 @@ pub enum Payment {
     Paid {
         /// The amount.
         sats: Sats,
-        /// What the nodes between have taken.
+        /// The routing fees.
         fee_sats: Sats,
         /// The proof, in hexadecimal.
         preimage: String,
     },
 }
 
-/// What came of a command.
+/// The result of a command.
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Done {
     /// What the node has.
     Status(Liquidity),
-    /// Of its own wallet.
+    /// An address of its on-chain wallet.
     Address(String),
     /// Its seed.
     Words(String),
@@ -70,16 +70,17 @@ pub enum Done {
     Closing(String),
     /// The newest order for a channel, if there has been one.
     Order(Option<Order>),
-    /// Of a withdrawal.
+    /// The transaction id of a withdrawal.
     Txid(String),
-    /// How it stands.
+    /// The state of a payment.
     Payment(Payment),
 }
 
-/// Carries out a command. Outside of any runtime of tokio.
+/// Runs a command. Do not call this inside a tokio runtime.
 ///
 /// # Errors
-/// The node is away or refuses. LND is only read: its macaroon here need not spend.
+/// If the node is unreachable or refuses. LND is only read, so its macaroon need not allow
+/// spending.
 pub fn run(kind: &Kind, command: Command) -> Result<Done, LightningError> {
     let lnd = match kind {
         Kind::Ldk(settings) => return ldk::Client::new(&settings.folder).manage(command),

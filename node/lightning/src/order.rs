@@ -17,7 +17,7 @@ pub enum OrderState {
     Unpaid,
     /// The provider has still to open the channel.
     Paid,
-    /// It has.
+    /// The provider has opened the channel.
     Opened,
     /// The provider has given up, and returns the money.
     Refunded,

@@ -17,7 +17,7 @@ pub struct Provider {
 }
 
 impl Provider {
-    /// Reads the address, and calls nobody.
+    /// Validates the address without connecting.
     ///
     /// # Errors
     /// What is wrong with it.
@@ -29,7 +29,7 @@ impl Provider {
 /// Where a Lightning node listens unless it says otherwise.
 const PORT: u16 = 9735;
 
-/// In lower case, without the scheme, breaks of lines, and what is not seen.
+/// Converts to lower case, and removes the scheme, whitespace and invisible characters.
 #[must_use]
 pub fn plain(typed: &str) -> String {
     let unseen =

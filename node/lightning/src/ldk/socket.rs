@@ -44,7 +44,7 @@ fn short(folder: &File) -> String {
     format!("/proc/self/fd/{}/{SOCKET}", folder.as_raw_fd())
 }
 
-/// For the process that has taken the folder.
+/// Binds the socket, replacing any old one. The calling process must own the folder.
 pub fn listen(folder: &Path) -> io::Result<UnixListener> {
     if folder.join(SOCKET).try_exists()? {
         fs::remove_file(folder.join(SOCKET))?;
@@ -81,7 +81,7 @@ pub struct Client {
 }
 
 impl Client {
-    /// For the one with this folder, whenever it runs.
+    /// A client for the built-in node in this folder, which need not be running yet.
     #[must_use]
     pub fn new(folder: &Path) -> Self {
         Self {

@@ -1,4 +1,4 @@
-//! Where the built-in node reads the chain: where its node does.
+//! The bitcoin backend of the built-in Lightning node, which is the one that its node uses.
 
 use std::{fs, path::PathBuf};
 
@@ -9,7 +9,7 @@ use crate::{LightningError, backend::refused};
 /// A server of the chain, by its URL.
 #[derive(Clone, Serialize, Deserialize)]
 pub enum Source {
-    /// Its RPC.
+    /// A bitcoind's RPC interface.
     Bitcoind(String, Login),
     /// An Electrum server, and the only certificate that it may show.
     Electrum(String, Option<PathBuf>),
@@ -17,7 +17,7 @@ pub enum Source {
     Esplora(String, Option<Login>),
 }
 
-/// Who asks.
+/// The credentials for a backend.
 #[derive(Clone, Serialize, Deserialize)]
 pub enum Login {
     /// The file that bitcoind writes anew at each start.
