@@ -39,7 +39,7 @@ const STOP_MAX: Duration = Duration::from_secs(45);
 
 type End = Result<(), LightningError>;
 
-/// Runs until standard input ends or `signalled` returns. Outside of any runtime of tokio.
+/// Runs until standard input ends or `signalled` returns. Do not call it in a tokio runtime.
 ///
 /// # Errors
 /// Why it cannot start or go on; the node has been notified, too.
