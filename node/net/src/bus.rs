@@ -1,13 +1,12 @@
 //! Fan certified frames out, and answer requests at the RPC socket.
 //!
-//! The bus proper is an XPUB: part 0 is the topic in its wire form, part 1 an
-//! encoded `BusFrame`. Topics that say what is now (`machine.<id>.status`,
-//! `price.<currency>`, `chain`) are kept in a last-value cache and repeated
-//! when somebody subscribes; they then reach every subscriber of the topic,
-//! which recognises a repetition by its position.
+//! The bus proper is an XPUB: part 0 is the topic in its wire form, part 1 an encoded `BusFrame`.
+//! Topics that carry current state (`machine.<id>.status`, `price.<currency>`, `chain`) are kept in
+//! a last-value cache and repeated when somebody subscribes; they then reach every subscriber of
+//! the topic, which recognises a repetition by its position.
 //!
-//! Each subscriber has exactly the topics that the allow-list grants its key. What is
-//! refused is said at once on the subscriber's own topic ([`topic::own`]).
+//! Each subscriber has exactly the topics that the allow-list grants its key. A refusal is sent at
+//! once on the subscriber's own topic ([`topic::own`]).
 //!
 //! The RPC socket is a ROUTER: a caller sends one part, an encoded `DoorRequest`,
 //! and gets one part, an encoded `DoorReply`, for each. A reply that is too long

@@ -1,4 +1,4 @@
-//! What can go wrong when a service starts, by blame.
+//! Errors from starting a network service.
 
 use std::io;
 
@@ -14,12 +14,12 @@ pub enum NetError {
         /// As it was configured.
         endpoint: String,
     },
-    /// The operating system or another process keeps the port from us.
+    /// The port cannot be bound, for example because another process has it.
     #[error("cannot listen on {endpoint}: {source}")]
     Bind {
         /// As it was configured.
         endpoint: String,
-        /// What the system said.
+        /// The operating system's error.
         source: io::Error,
     },
     /// A peer's endpoint cannot be connected to.
@@ -27,7 +27,7 @@ pub enum NetError {
     Connect {
         /// As it was configured.
         endpoint: String,
-        /// What libzmq said.
+        /// libzmq's error.
         source: zmq::Error,
     },
     /// Another authenticator already serves this ZeroMQ context.

@@ -1,17 +1,16 @@
 //! Carry consensus messages between the nodes.
 //!
-//! A ROUTER listens, and one DEALER per peer sends, so each pair of nodes has
-//! a connection in each direction. The listener learns the sender from the
-//! CURVE key of the handshake; the dialler accepts only the holder of the
-//! peer's key. Peers are named by the keys that sign for them, because
-//! positions change with the roster, and come and go while the others talk on.
+//! A ROUTER listens, and one DEALER per peer sends, so each pair of nodes has a connection in each
+//! direction. The listener learns the sender from the CURVE key of the handshake; the dialler
+//! accepts only the holder of the peer's key. Peers are named by the keys that sign for them,
+//! because positions change with the roster, and can be added or removed without disturbing the
+//! others.
 //!
-//! A listener answers each connection now and then, so that the dialler notices
-//! one that leads nowhere (`hearing`). The answer offers a *TLS link* (`offer`): a
-//! TLS connection to the same port (`acceptor`), which carries the messages from
-//! then on. Its cipher is one that the processor helps with, and no thread of
-//! libzmq stands between it and its user. Without a TLS link, as with a peer whose
-//! program knows none, CURVE carries them.
+//! A listener answers each connection now and then, so that the dialler notices a dead one
+//! (`hearing`). The answer offers a *TLS link* (`offer`): a TLS connection to the same port
+//! (`acceptor`), which carries the messages from then on. Its cipher is hardware-accelerated, and
+//! it bypasses libzmq's threads. Without a TLS link, as with a peer whose program does not support
+//! them, CURVE carries them.
 //!
 //! A peer that cannot be dialled, such as one behind a home router, gets its messages on the
 //! connection that it has dialled itself: the *way back*.
@@ -19,9 +18,8 @@
 //! The owner of [`Gossip`] has the sockets and TLS links and polls them. Other
 //! threads have an [`Outlet`], and a [`Waker`] that ends the owner's sleep.
 //!
-//! Delivery is not promised. What waits for a slow or absent peer waits in a
-//! bounded queue that drops the oldest first: consensus asks for what it
-//! lacks, and what is newest helps it most.
+//! Delivery is not guaranteed. Messages for a slow or absent peer wait in a bounded queue that
+//! drops the oldest first: consensus requests what it lacks, and the newest messages help it most.
 
 mod acceptor;
 mod callers;
@@ -71,7 +69,7 @@ pub struct GossipConfig {
     /// How long a peer that [`Gossip::set_peers`] leaves out is still served,
     /// such as [`limits::LEAVING_MS`].
     pub linger: Duration,
-    /// A connection that owes an answer for so long is dialled anew, such as
+    /// How long a connection may go unanswered before it is redialled, such as
     /// [`limits::UNANSWERED_MS_MAX`].
     pub unanswered_max: Duration,
     /// Longest message, bytes, such as [`limits::FRAME_BYTES_MAX`].
@@ -94,7 +92,7 @@ pub struct Peer {
     pub is_shut_out: bool,
 }
 
-/// Who shall get a message.
+/// The recipients of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum To {
     /// Every peer that was not removed.
@@ -109,7 +107,7 @@ pub struct Gossip {
     pump: Pump,
 }
 
-/// A way to the peers for other threads than the owner of [`Gossip`].
+/// Lets threads other than the owner of [`Gossip`] send to peers.
 #[derive(Clone)]
 pub struct Outlet(Arc<Shared>);
 
@@ -175,7 +173,7 @@ impl Gossip {
         self.pump.endpoint()
     }
 
-    /// A way to the peers for other threads.
+    /// A handle with which other threads can send to peers.
     #[must_use]
     pub fn outlet(&self) -> Outlet {
         self.outlet.clone()
@@ -188,20 +186,19 @@ impl Gossip {
         self.outlet.0.push(to, message);
     }
 
-    /// Hands each peer as much of what waits as its connection takes now.
+    /// Sends each peer as many queued messages as its connection accepts now.
     pub fn flush(&mut self) {
         self.pump.flush();
     }
 
-    /// What goes by TLS links from now on is sealed with new keys, from which the old ones do not
-    /// follow.
+    /// Switches the TLS links to new keys, from which the old keys cannot be derived.
     pub fn renew_keys(&mut self) {
         self.pump.renew_keys();
     }
 
-    /// Sleeps until there is work, somebody wakes it, or so much time has
-    /// passed; hands `deliver` a bounded number of messages, each with its
-    /// proven sender, and flushes. With no timeout it does not sleep.
+    /// Sleeps until there is work, somebody wakes it, or `timeout` has passed; hands `deliver` a
+    /// bounded number of messages, each with its proven sender, and flushes. With a zero timeout it
+    /// does not sleep.
     ///
     /// # Errors
     /// If the context of the sockets is gone.
@@ -216,7 +213,7 @@ impl Gossip {
     /// See [`Outlet::set_peers`].
     ///
     /// # Errors
-    /// As there.
+    /// The same as for `Outlet::set_peers`.
     pub fn set_peers(&self, peers: Vec<Peer>) -> Result<(), NetError> {
         self.outlet.set_peers(peers)
     }

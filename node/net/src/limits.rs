@@ -24,8 +24,7 @@ pub(crate) const PROBE_IDLE_S: i32 = 5;
 pub(crate) const PROBE_EVERY_S: i32 = 5;
 pub(crate) const PROBES_MAX: i32 = 2;
 
-/// A gossip connection on which nothing was answered for so long is dialled
-/// anew, milliseconds.
+/// How long a gossip connection may go unanswered before it is redialled, in milliseconds.
 pub const UNANSWERED_MS_MAX: u64 = 15_000;
 
 /// How often a gossip connection is answered at most, as a part of the time
@@ -81,7 +80,7 @@ pub const PEER_QUEUE_FRAMES_MAX: usize = 1_000;
 /// Gossip bytes that wait for one peer before the oldest is dropped.
 pub const PEER_QUEUE_BYTES_MAX: usize = 16 * FRAME_BYTES_MAX;
 
-/// Gossip peers of one node; as many more may be leaving.
+/// The most gossip peers of one node. The same number again may be in the process of leaving.
 pub const PEERS_MAX: usize = 64;
 
 /// How long a node that was removed may fetch what it missed, milliseconds:

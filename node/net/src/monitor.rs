@@ -34,7 +34,7 @@ pub struct ConnectionStats {
 }
 
 impl ConnectionStats {
-    /// Established connections that ended: who was listened to before.
+    /// The number of connections that ended after a successful handshake.
     #[must_use]
     pub fn ended(&self) -> u64 {
         // Of a failed handshake its reason is counted first.

@@ -1,13 +1,12 @@
 //! Sockets with every limit set: libzmq's own defaults are unbounded or silent.
 //!
-//! No socket sends the heartbeats of ZMTP. libzmq up to 4.3.5 ends the process
-//! (`!_io_error`, its issue 4364) if a connection is reset whose receive queue
-//! is full, and then a heartbeat falls due on it, or one of the peer's is found
-//! among what it had read: neither side may send any if a queue can fill.
-//! A dead peer is noticed by TCP's own probes, and one behind a middlebox that
-//! answers these by the lack of answers (`gossip::hearing`, and the tip hints of
-//! the bus). A peer that holds an allowed key and sends heartbeats of its own
-//! into a full queue can still do it.
+//! No socket sends the heartbeats of ZMTP. libzmq up to 4.3.5 ends the process (`!_io_error`, its
+//! issue 4364) if a connection is reset whose receive queue is full, and then a heartbeat falls due
+//! on it, or one of the peer's is found among what it had read: neither side may send any if a
+//! queue can fill. A dead peer is noticed by TCP's own probes, and one behind a middlebox that
+//! answers these by the lack of answers (`gossip::hearing`, and the tip hints of the bus). A peer
+//! that holds an allowed key and sends heartbeats of its own into a full queue can still trigger
+//! the abort.
 
 use x25519_dalek::{X25519_BASEPOINT_BYTES, x25519};
 use zmq::{Context, Socket, SocketType};

@@ -26,7 +26,7 @@ pub struct WakeEnd {
 /// A new pair of ends.
 ///
 /// # Errors
-/// If the system gives no pair of sockets.
+/// If the socket pair cannot be created.
 pub fn pair() -> io::Result<(Waker, WakeEnd)> {
     let (near, far) = UnixStream::pair()?;
     near.set_nonblocking(true)?;

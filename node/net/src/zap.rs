@@ -109,7 +109,7 @@ impl Zap {
         &self.context
     }
 
-    /// The list it goes by; changes count from the next handshake on.
+    /// The allow list. Changes take effect from the next handshake.
     #[must_use]
     pub fn allowed(&self) -> &AllowList {
         &self.allowed

@@ -28,9 +28,9 @@ pub struct PublishStats {
     pub uncached: u64,
     /// Subscriptions received.
     pub subscriptions: u64,
-    /// Of these, subscriptions to what their key may not have.
+    /// Subscriptions refused because the key has no grant for the topic.
     pub refused: u64,
-    /// Messages of subscribers that are no subscription.
+    /// Messages from subscribers that were not subscriptions.
     pub malformed: u64,
     /// Times all subscribers were disconnected because a key was revoked.
     pub reopened: u64,
@@ -43,7 +43,7 @@ pub struct PublishStats {
 pub struct RpcStats {
     /// Requests that were handed to the node.
     pub accepted: u64,
-    /// Messages that were no request.
+    /// Messages that were not valid requests.
     pub malformed: u64,
     /// Requests refused because too many wait.
     pub busy: u64,

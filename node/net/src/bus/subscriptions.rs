@@ -1,8 +1,8 @@
 //! Which subscriber has which topics.
 //!
-//! libzmq reports who asks for what; what is granted is subscribed for exactly that
-//! subscriber. What is not is refused at once on the subscriber's own topic, which
-//! only it is subscribed to, and whoever has everything.
+//! libzmq reports each subscription request, and the granted topics are subscribed for that
+//! subscriber only. A refusal is sent immediately on the subscriber's own topic, which otherwise
+//! reaches only those who subscribe to everything.
 
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
@@ -84,8 +84,7 @@ impl Subscriptions {
     }
 }
 
-/// What a subscriber, or a caller of the RPC socket, receives if it may have nothing of what
-/// it asks for.
+/// The refusal for a subscriber or RPC caller that is granted none of the topics it asks for.
 #[must_use]
 pub fn refusal(asked: &str, grants: &[String]) -> Refusal {
     let message = format!(

@@ -16,9 +16,9 @@ pub struct GossipStats {
     pub unknown_sender: u64,
     /// Messages that were not exactly one payload part.
     pub malformed: u64,
-    /// Messages without a byte.
+    /// Empty messages.
     pub empty: u64,
-    /// Messages over the size limit of peers.
+    /// Messages from peers that were over the size limit.
     pub oversize: u64,
     /// Own messages over the size limit, not sent.
     pub own_oversize: u64,

@@ -37,7 +37,7 @@ pub struct RefusedConnections {
     pub unknown_key: u64,
     /// Not CURVE, or not with a key of 32 bytes.
     pub mechanism: u64,
-    /// The question itself was not understood.
+    /// The ZAP request was malformed.
     pub malformed: u64,
 }
 
