@@ -1,5 +1,5 @@
-//! What a federation orders for: the seam between the pipeline and whatever
-//! gives meaning to the ordered bytes, such as the ledger.
+//! The interface between the pipeline and the application that interprets the ordered bytes, such
+//! as the ledger.
 
 use std::any::Any;
 
@@ -15,13 +15,13 @@ pub trait Application {
     type Notice;
     /// Where a peer is reached.
     type Peer;
-    /// What makes the node stop.
+    /// A fatal error, which stops the node.
     type Error: From<Diverged> + From<Superseded>;
 
     /// Whether this program can execute the next block.
     ///
     /// # Errors
-    /// Why not, which makes the node stop.
+    /// If it cannot. The node then stops.
     fn can_execute(&self, _state: &dyn StateRead) -> Result<(), Self::Error> {
         Ok(())
     }
@@ -30,11 +30,11 @@ pub trait Application {
     /// on nothing else: all nodes have to come to the same digests.
     fn execute(&mut self, block: &Block, state: &dyn StateRead) -> Execution<Self::Notice>;
 
-    /// Executing `block` has panicked. Returns transactions to append to it, with which it will
-    /// not. Unless an application knows such a way out, the panic goes on.
+    /// Called when executing `block` has panicked. Returns transactions to append to the block that
+    /// avoid the panic. By default, the panic is resumed.
     ///
     /// # Errors
-    /// What makes the node stop.
+    /// Any error stops the node.
     fn recover(
         &mut self,
         _block: &Block,
@@ -44,12 +44,11 @@ pub trait Application {
         std::panic::resume_unwind(panic)
     }
 
-    /// The block at `height` and everything that follows from it is durable:
-    /// the world may know.
+    /// Called once the block at `height` and all its results are durable, and may be published.
     fn durable(&mut self, height: u64, notice: Self::Notice);
 
-    /// Where the nodes of the present roster are, in the state at its
-    /// beginning; `None` if the application does not know.
+    /// The addresses of the current roster's nodes, read from the state in which the roster began.
+    /// `None` if the application does not know them.
     fn peers(&self, _state: &dyn StateRead) -> Option<Vec<Self::Peer>> {
         None
     }
@@ -62,23 +61,22 @@ pub trait Application {
     /// A member that makes no events asks this node to submit a transaction.
     fn entrusted(&mut self, _from: PublicKey, _transaction: &[u8]) {}
 
-    /// The state is another one, that of this height, and all before it was
-    /// skipped.
+    /// Called when a peer's state at this height was installed, skipping the blocks up to it.
     fn taken_over(&mut self, height: u64, state: &dyn StateRead);
 
     /// The certificates of all blocks up to `height` are durable.
     ///
     /// # Errors
-    /// What makes the node stop.
+    /// Any error stops the node.
     fn certified(&mut self, height: u64) -> Result<(), Self::Error>;
 }
 
-/// What executing a block led to.
+/// The result of executing a block.
 #[derive(Debug)]
 pub struct Execution<N> {
     /// Changes of the state.
     pub changes: ChangeSet,
-    /// What the block puts out, in order; the header names their root.
+    /// The block's outputs, in order. The header contains their Merkle root.
     pub outputs: Vec<Vec<u8>>,
     /// The digest of the state with the changes.
     pub state_digest: Digest,

@@ -28,7 +28,7 @@ impl BlockServer {
     /// The part of the blocks' stream from `index` on that begins at `offset`.
     ///
     /// # Errors
-    /// A disk that cannot be read, or holds something else.
+    /// If the disk cannot be read or holds invalid data.
     pub fn answer<H: History>(
         &mut self,
         history: &H,
@@ -66,7 +66,7 @@ impl BlockServer {
 /// The part of the blocks' stream from `index` on that begins at `offset`.
 ///
 /// # Errors
-/// A disk that cannot be read, or holds something else.
+/// If the disk cannot be read or holds invalid data.
 pub fn serve_blocks<H: History>(
     history: &H,
     index: u64,

@@ -1,4 +1,4 @@
-//! Where a test stops a node between two of its operations.
+//! Crash points at which a test can stop a node between two operations.
 
 /// The crash points of this crate.
 pub const CRASH_POINTS: &[&str] = &[

@@ -1,12 +1,12 @@
 //! Several messages in one frame of gossip.
 //!
-//! What a node says to the same peers at once goes in one frame: an own event
-//! and the block signatures that go with it. A frame costs a wake-up and two sealed
-//! boxes at each end, far more than its bytes.
+//! Messages sent to the same peers at the same time share a frame, such as an event and the block
+//! signatures that go with it. A frame costs a wake-up and two sealed boxes at each end, far more
+//! than its bytes.
 //!
-//! A message alone is its own frame. Several are a byte that no message begins
-//! with, and each message behind its length as u32, big-endian. This module deliberately never
-//! inspects the messages.
+//! A single message is sent as it is. A frame of several starts with a byte that no message starts
+//! with, and prefixes each message with its length as a big-endian u32. This module deliberately
+//! never inspects the messages.
 
 use bytes::{BufMut, Bytes, BytesMut};
 use dctrl_consensus::{DecodeError, message::MESSAGE_VERSION};
@@ -17,7 +17,7 @@ const JOINED: u8 = 0;
 /// Bytes of a length.
 const LENGTH_BYTES: usize = 4;
 
-/// Messages in one frame: an event, its signatures, and what else was due.
+/// The most messages in one frame: enough for an event, its signatures and anything else due.
 pub const MESSAGES_MAX: usize = 8;
 
 const _: () = assert!(JOINED != MESSAGE_VERSION);

@@ -1,4 +1,4 @@
-//! What is durable of the blocks, as one node keeps it.
+//! Read access to the blocks that a node has stored.
 
 use dctrl_consensus::RestoreError;
 
@@ -10,7 +10,7 @@ pub trait History {
     /// The last block that was executed; 0 for none.
     ///
     /// # Errors
-    /// If the disk cannot be read, as with all of these.
+    /// If the disk cannot be read.
     fn height(&self) -> Result<u64, Self::Error>;
 
     /// The first height whose block is kept; more than [`History::height`]
@@ -45,13 +45,13 @@ pub trait History {
     fn certificate(&self, height: u64) -> Result<Option<Vec<u8>>, Self::Error>;
 }
 
-/// Why what is on a disk cannot be used.
+/// Why the stored data cannot be used.
 #[derive(Debug, thiserror::Error)]
 pub enum Unusable<E> {
     /// The disk cannot be read.
     #[error(transparent)]
     Disk(#[from] E),
-    /// It holds something else than a block there.
+    /// The stored block is invalid.
     #[error("block {height} is damaged: {reason}")]
     Block {
         /// Its height.
@@ -59,7 +59,7 @@ pub enum Unusable<E> {
         /// What is wrong.
         reason: String,
     },
-    /// The log of the core does not fit.
+    /// The core cannot be restored from its log.
     #[error("the consensus log cannot be replayed: {0}")]
     Log(RestoreError),
 }

@@ -1,11 +1,10 @@
-//! Where consensus (bytes, no business) and the ledger (business, no network)
-//! meet.
+//! Connects consensus, which orders opaque bytes, to the ledger, which interprets them.
 
 use dctrl_consensus::{Block, Roster};
 use dctrl_ledger::{Applied, BlockInput, Signatures, StateRead, apply_with};
 use dctrl_proto::v1::NodeRoster;
 
-/// What the ledger makes of a block.
+/// Applies a block to the ledger's state.
 pub fn apply(block: &Block, state: &dyn StateRead, signatures: &dyn Signatures) -> Applied {
     let transactions: Vec<&[u8]> = block
         .transactions
@@ -20,8 +19,8 @@ pub fn apply(block: &Block, state: &dyn StateRead, signatures: &dyn Signatures) 
     apply_with(state, &input, signatures)
 }
 
-/// The ledger's nodes as consensus counts them. The ledger admits no node that
-/// makes this fail; if it did, all nodes would keep the roster they have.
+/// Converts the ledger's roster to a consensus roster. The ledger admits no node that makes this
+/// fail; if it did, all nodes would keep the roster they have.
 pub fn roster_of(nodes: &NodeRoster) -> Option<Roster> {
     let roster = dctrl_ledger::replay::committed(nodes);
     if roster.is_none() {

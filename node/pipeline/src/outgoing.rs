@@ -6,7 +6,7 @@ use dctrl_consensus::Recipient;
 use crate::{Application, Network, Pipeline, Surroundings, frame};
 
 impl<A: Application, W: Surroundings<A>> Pipeline<A, W> {
-    /// Leaves a message for the next frame.
+    /// Queues a message for the next frame.
     pub fn send(&mut self, to: Recipient, message: Bytes) {
         self.outgoing.push((to, message));
     }

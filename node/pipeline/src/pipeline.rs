@@ -1,4 +1,4 @@
-//! The one owner of the consensus core and of what waits for the disk.
+//! The pipeline, which owns the consensus core and the pending writes.
 
 use std::time::Duration;
 
@@ -15,7 +15,7 @@ use crate::{
 /// Longest sleep if nothing waits.
 pub(crate) const IDLE_WAIT: Duration = Duration::from_secs(60);
 
-/// What is the same as long as the node runs.
+/// Parameters that are fixed while the node runs.
 #[derive(Debug, Clone, Copy)]
 pub struct Rules {
     /// The federation, which each header names.
@@ -24,7 +24,7 @@ pub struct Rules {
     pub frame_bytes_max: usize,
 }
 
-/// One node's consensus, and all that follows from it.
+/// Runs one node's consensus, and executes and stores the resulting blocks.
 pub struct Pipeline<A: Application, W: Surroundings<A>> {
     pub(crate) core: Core,
     pub(crate) application: A,
@@ -51,8 +51,8 @@ pub struct Pipeline<A: Application, W: Surroundings<A>> {
 }
 
 impl<A: Application, W: Surroundings<A>> Pipeline<A, W> {
-    /// Goes on from what the disk in `around` led to. Nothing moves before
-    /// [`Pipeline::start`].
+    /// Creates a pipeline from the state that was restored from the disk in `around`. It does
+    /// nothing until [`Pipeline::start`].
     pub fn new(restored: Restored, application: A, rules: Rules, around: &W) -> Self {
         Self {
             roster: restored.core.epoch().roster.clone(),
@@ -72,10 +72,10 @@ impl<A: Application, W: Surroundings<A>> Pipeline<A, W> {
         }
     }
 
-    /// Does what was not done before the last stop, and begins to work.
+    /// Completes the work left over from the last run, then starts.
     ///
     /// # Errors
-    /// What makes the node stop; nothing half done is visible.
+    /// Any error stops the node. No partial work is visible.
     pub fn start(&mut self, around: &mut W) -> Result<(), A::Error> {
         around.refresh(self.core.summary().final_index);
         self.note_standby(around);
@@ -85,13 +85,12 @@ impl<A: Application, W: Surroundings<A>> Pipeline<A, W> {
         self.settle(around, outputs)
     }
 
-    /// What the core knows.
+    /// The consensus core.
     pub fn core(&self) -> &Core {
         &self.core
     }
 
-    /// From the next epoch on the node speaks from this disk, if the roster
-    /// names it.
+    /// Uses this disk instance from the next epoch on, if the roster names it.
     pub fn speak_from(&mut self, instance: u64) {
         self.core.speak_from(instance);
     }
@@ -101,7 +100,7 @@ impl<A: Application, W: Surroundings<A>> Pipeline<A, W> {
         &self.roster
     }
 
-    /// Who executes the blocks.
+    /// The application that executes the blocks.
     pub fn application(&mut self) -> &mut A {
         &mut self.application
     }
@@ -113,7 +112,7 @@ impl<A: Application, W: Surroundings<A>> Pipeline<A, W> {
         self.core.step(now, input)
     }
 
-    /// The node's time: what the wall shows, but it never runs backwards.
+    /// The wall clock time, clamped so that it never runs backwards.
     pub fn now(&mut self, around: &W) -> Timestamp {
         self.now = self.now.max(around.wall());
         self.now
@@ -128,8 +127,7 @@ impl<A: Application, W: Surroundings<A>> Pipeline<A, W> {
         }
     }
 
-    /// How long there is nothing to do unless something comes, or the disk has
-    /// made a batch durable.
+    /// How long the caller may sleep, unless an input arrives or a batch becomes durable.
     pub fn timeout(&mut self, around: &W) -> Duration {
         let longest = match self.in_flight {
             Some(_) => IDLE_WAIT,

@@ -1,4 +1,4 @@
-//! From what is on a disk to a core that goes on from there.
+//! Restores the consensus core from disk.
 
 use dctrl_consensus::{
     BlockHeader, Config, Core, Digest, Executed, Output, Record, Signer, Timestamp,
@@ -6,21 +6,21 @@ use dctrl_consensus::{
 
 use crate::{History, Unusable};
 
-/// What a node goes on from.
+/// The state from which a node resumes.
 pub struct Restored {
     /// The core, as it was when the last record was written.
     pub core: Core,
     /// Hash of the last header.
     pub previous: Digest,
-    /// What was not done before the last stop.
+    /// The outputs that were still pending at the last stop.
     pub outputs: Vec<Output>,
 }
 
-/// Replays the log of the core, one record after the other: it is as long as
-/// the history, and the core keeps it once.
+/// Replays the core's log one record at a time. The log can be long, and streaming it avoids a
+/// second copy in memory.
 ///
 /// # Errors
-/// A disk that cannot be read, or a log or header that does not fit.
+/// If the disk cannot be read, or the log or header is inconsistent.
 pub fn restore<H: History>(
     history: &H,
     records: impl IntoIterator<Item = Result<Record, H::Error>>,

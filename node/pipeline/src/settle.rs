@@ -19,14 +19,14 @@ const BYTES_SHORT_MAX: usize = 128 << 10;
 const FINISHING_BATCHES: usize = 4;
 
 impl<A: Application, W: Surroundings<A>> Pipeline<A, W> {
-    /// Performs outputs and those that follow from them, and makes durable what
-    /// is awaited: at once if that is short, or else in parallel with the next turns.
-    /// Waits for the disk only when too much has come together.
+    /// Performs the outputs and any that they cause, and syncs the writes that something waits for.
+    /// A short batch is synced immediately, and a long one in the background. Otherwise it blocks
+    /// on the disk only when too much has accumulated.
     ///
-    /// Call it again, with nothing, when the disk has made a batch durable.
+    /// Call it again, with no outputs, when the disk has made a batch durable.
     ///
     /// # Errors
-    /// What makes the node stop; nothing half done is visible.
+    /// Any error stops the node. No partial work is visible.
     pub fn settle(&mut self, around: &mut W, outputs: Vec<Output>) -> Result<(), A::Error> {
         let mut queue = VecDeque::from(outputs);
         loop {
@@ -83,7 +83,7 @@ impl<A: Application, W: Surroundings<A>> Pipeline<A, W> {
     /// Waits until everything that has been performed is durable.
     ///
     /// # Errors
-    /// What makes the node stop; nothing half done is visible.
+    /// Any error stops the node. No partial work is visible.
     pub fn finish(&mut self, around: &mut W) -> Result<(), A::Error> {
         for _ in 0..FINISHING_BATCHES {
             self.keep(around, true)?;

@@ -1,5 +1,5 @@
-//! What a pipeline works in: its clock, network and disk, the archive that serves its peers, and an
-//! observer. A node and the simulator have one of each.
+//! The pipeline's environment: its clock, network and disk, the archive that serves its peers, and
+//! an observer. A node and the simulator have one of each.
 
 use std::time::Duration;
 
@@ -14,10 +14,10 @@ use crate::Application;
 
 /// Provides the time.
 pub trait Clock {
-    /// What the wall shows. It may be set back.
+    /// The wall clock time, which may jump backwards.
     fn wall(&self) -> Timestamp;
 
-    /// How long the process has run; nobody sets that.
+    /// The monotonic time since the process started.
     fn steady(&self) -> Duration;
 }
 
@@ -29,17 +29,16 @@ pub trait Network {
     /// Sends a frame of messages; see [`frame`](crate::frame).
     fn send(&mut self, to: Recipient, frame: Bytes);
 
-    /// Nothing more is sent for now.
+    /// Flushes the frames that were sent so far.
     fn flush(&mut self);
 
     /// These are the peers from now on.
     fn set_peers(&mut self, peers: Vec<Self::Peer>);
 }
 
-/// Keeps batches, one at a time. After a crash each is there wholly or not at
-/// all.
+/// Writes batches, one at a time. Each is atomic, even across a crash.
 pub trait Disk {
-    /// Why the disk, or what hears of it, cannot go on.
+    /// A fatal error of the disk, or of a component that it notifies.
     type Error;
     /// What becomes durable together.
     type Batch: Batch;
@@ -54,15 +53,15 @@ pub trait Disk {
     /// What is durable now.
     fn snapshot(&self) -> Self::Snapshot<'_>;
 
-    /// Begins to make a short batch durable, or has done so when it returns: a
-    /// change of threads and back costs more than a short write.
+    /// Starts writing a short batch. It may finish before returning, because switching threads
+    /// costs more than a short write.
     ///
     /// # Errors
     /// If the disk failed. Nothing is acknowledged then.
     fn keep(&mut self, batch: Self::Batch) -> Result<(), Self::Error>;
 
-    /// Begins to make a batch durable while others fill; with `checkpoint` the
-    /// state behind it is kept aside for peers.
+    /// Starts writing a batch in the background. With `checkpoint`, the resulting state is also
+    /// kept for peers to fetch.
     ///
     /// # Errors
     /// If the disk failed. Nothing is acknowledged then.
@@ -71,20 +70,20 @@ pub trait Disk {
     /// Whether the batch that was begun is durable.
     ///
     /// # Errors
-    /// If it will never be.
+    /// If the write failed.
     fn is_kept(&mut self) -> Result<bool, Self::Error>;
 
-    /// Waits until it is.
+    /// Waits until that batch is durable.
     ///
     /// # Errors
-    /// If it will never be.
+    /// If the write failed.
     fn wait(&mut self) -> Result<(), Self::Error>;
 
     /// The state that was taken over and checked becomes the present one, with
     /// its record, certificate and changes of members. Nothing is in flight.
     ///
     /// # Errors
-    /// If there is none, or the disk failed.
+    /// If there is no checked state, or the disk failed.
     fn take_over(&mut self, finish: &Finish) -> Result<(), Self::Error>;
 
     /// A named point where a test may stop the node.
@@ -94,13 +93,13 @@ pub trait Disk {
     fn passes(&mut self, point: &'static str) -> Result<(), Self::Error>;
 }
 
-/// The part of a block that one record of the core holds: its last bytes, which
-/// are transactions, each behind its length as u32, big-endian.
+/// The part of a block that one record of the core holds: its last bytes, which are transactions,
+/// each prefixed with its length as u32, big-endian.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Part {
     /// The record's number.
     pub record: u64,
-    /// How many of its last bytes.
+    /// The number of bytes at the end of the record.
     pub bytes: usize,
 }
 
@@ -115,7 +114,7 @@ pub trait Batch {
     /// Keeps a block, an encoded `BlockPayload`, and its header.
     fn block(&mut self, height: u64, payload: Vec<u8>, header: &[u8]);
 
-    /// Keeps a block whose transactions stand in records, and its header.
+    /// Stores a block whose transactions are already in records, and its header.
     fn block_of_records(
         &mut self,
         height: u64,
@@ -123,7 +122,7 @@ pub trait Batch {
         header: &[u8],
     );
 
-    /// Keeps what executing the block led to: the state is that of `height`.
+    /// Stores the results of executing a block, which advances the state to `height`.
     fn executed(&mut self, height: u64, changes: &ChangeSet, outputs: &[Vec<u8>]);
 
     /// Keeps a certificate: the height is final.
@@ -136,7 +135,7 @@ pub trait Batch {
 /// What a peer asks.
 #[derive(Debug)]
 pub enum Question {
-    /// The blocks from this one on, behind so many bytes of their stream.
+    /// The stream of blocks from this one on, starting at a byte offset.
     Blocks {
         /// The first block.
         index: u64,
@@ -149,20 +148,20 @@ pub enum Question {
 
 /// Reads for peers, and takes over a state, in parallel with the pipeline.
 pub trait Archive {
-    /// Answers when it can, or never.
+    /// Answers a peer's question asynchronously. The question may be dropped.
     fn serve(&mut self, to: PublicKey, question: Question);
 
-    /// Does a step of a take-over, and says so later.
+    /// Performs one step of installing a state, and reports the result asynchronously.
     fn install(&mut self, step: Install);
 
-    /// Whether the state behind this seal is worth keeping aside.
+    /// Whether to keep a checkpoint of the state after this seal.
     fn wants(&mut self, seal: &BlockHeader) -> bool;
 
-    /// A state may have been kept aside, and old blocks may be forgotten.
+    /// Called when there may be a new checkpoint, or old blocks to prune.
     fn refresh(&mut self, final_height: u64);
 }
 
-/// Observes the pipeline: for people, and for those who check what peers send.
+/// Observes the pipeline, for status reports and for the verification of peers' messages.
 pub trait Watch {
     /// All that followed from the last inputs has been done.
     fn settled(&mut self, core: &Core);
@@ -176,7 +175,7 @@ pub trait Watch {
     /// A quorum signed the header of a block that was executed here.
     fn certified(&mut self, certificate: &Certificate);
 
-    /// Something was not taken.
+    /// The core refused an input.
     fn refused(&mut self, from: PublicKey, reason: RefusalReason);
 
     /// A node signed two histories.
@@ -186,7 +185,7 @@ pub trait Watch {
     fn set_back(&mut self, seq: u64);
 }
 
-/// All of that, for one application.
+/// The whole environment of a pipeline for one application.
 pub trait Surroundings<A: Application>:
     Clock + Network<Peer = A::Peer> + Disk<Error = A::Error> + Archive + Watch
 {
