@@ -1,11 +1,11 @@
-//! Set damaged data aside, so that the next start begins anew.
+//! Moves damaged data aside, so that the next start begins without it.
 //!
-//! Nothing is deleted: what belongs to the store moves to a folder of its own
-//! in the data folder. The disk's mark goes first, so that wherever a crash
-//! stops this, the node knows that it may not speak from what is left.
+//! Nothing is deleted: what belongs to the store moves to a folder of its own in the data folder.
+//! The disk's mark is moved first, so that after a crash at any point the node knows that it must
+//! not sign with the remaining data.
 //!
-//! Deliberately absent: what comes after. A node without data fetches the blocks
-//! or the state of a seal from its peers, and asks them to let it speak again.
+//! Recovery happens elsewhere. A node without data fetches the blocks or the state of a seal from
+//! its peers, and asks them for its seat back.
 
 use std::fs::{self, File};
 use std::io;
@@ -37,8 +37,7 @@ pub enum Extent<'m> {
 /// Moves what is damaged out of the way; returns where it is now.
 ///
 /// # Errors
-/// If the folder is in use or a file cannot be moved. Called again it goes
-/// on.
+/// If the folder is in use or a file cannot be moved. Calling it again resumes.
 pub fn set_aside(folder: &Path, extent: Extent<'_>) -> Result<PathBuf, StoreError> {
     let _lock = lock(folder)?;
     let target = aside_folder(folder)?;

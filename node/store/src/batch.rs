@@ -1,4 +1,4 @@
-//! Collect what is to be written at once.
+//! Collects changes for one atomic write.
 
 use dctrl_ledger::{Cache, ChangeSet};
 use rocksdb::WriteBatch;
@@ -134,8 +134,8 @@ impl Batch {
         self.put(columns::META, columns::EXECUTED_KEY, &number_key(height))
     }
 
-    /// Keeps an ordered block whose transactions stand in records, and its
-    /// header: the block is not written a second time.
+    /// Keeps an ordered block whose transactions are already in records, and its header: the block
+    /// is not written a second time.
     pub fn block_of_records(&mut self, height: u64, parts: Vec<Part>, header: &[u8]) -> &mut Self {
         self.blocks_of_records.push((height, parts));
         self.put(columns::HEADERS, &number_key(height), header)
@@ -214,13 +214,13 @@ impl Batch {
     }
 }
 
-/// The part of a block that one record holds: its last bytes, which are the
-/// transactions, each behind its length as u32, big-endian.
+/// The part of a block that one record holds: its last bytes, which are the transactions, each
+/// prefixed with its length as u32, big-endian.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Part {
     /// The record's number.
     pub record: u64,
-    /// How many of its last bytes.
+    /// The number of bytes at the end of the record.
     pub bytes: usize,
 }
 

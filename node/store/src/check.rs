@@ -6,11 +6,11 @@
 //! under the rosters that the genesis leads to, the state has the digest that
 //! the last header names, and nothing is missing in between.
 //!
-//! The store is opened for it as at a start, so what the journal holds is
-//! brought into the database, and a torn last write is dropped.
+//! The store is opened as at a normal start, so the journal is replayed into the database, and a
+//! torn last write is dropped.
 //!
-//! Deliberately absent: mending. What is damaged is set aside
-//! ([`crate::set_aside`]) and comes again from peers.
+//! Nothing is repaired here. Damaged data is moved away by [`crate::set_aside`] and fetched again
+//! from peers.
 
 mod chain;
 mod physical;
@@ -24,14 +24,14 @@ use crate::error::{Blame, StoreError};
 use crate::options::Options;
 use crate::store::Store;
 
-/// Findings that are listed; if there are more, nothing is left to save.
+/// The most findings that are listed. A store with more is beyond saving.
 pub const FINDINGS_MAX: usize = 1000;
 
-/// Where the trust in certificates begins: the federation and the roster of its
-/// genesis, as the state says it. `None` leaves signatures unchecked.
+/// Reads the root of trust for certificates from the state: the federation's id and its genesis
+/// roster. `None` leaves signatures unchecked.
 pub type Trust<'t> = &'t dyn Fn(&dyn StateRead) -> Option<(ClusterId, Roster)>;
 
-/// One damage.
+/// One piece of damage that was found.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding {
     /// The file or the column family.
@@ -87,8 +87,8 @@ impl Report {
 /// those of its owner.
 ///
 /// # Errors
-/// If nothing can be said: there is no store, it is in use, of another
-/// version or program, or the disk fails.
+/// If the check cannot run: there is no store, it is in use, of another version or program, or the
+/// disk fails.
 pub fn check(folder: &Path, options: &Options, trust: Trust<'_>) -> Result<Report, StoreError> {
     if !folder.join("CURRENT").exists() && !folder.join("journal").exists() {
         return Err(StoreError::Folder {

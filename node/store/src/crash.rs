@@ -1,5 +1,5 @@
-//! Where a test stops a process that writes to the store. What a crash point
-//! is, and how one is chosen, says `dctrl_host::crash`.
+//! The crash points at which a test can stop a process that writes to the store. See
+//! `dctrl_host::crash`.
 
 /// Every crash point of this crate, by the write that it belongs to.
 pub const CRASH_POINTS: &[&str] = &[

@@ -1,4 +1,4 @@
-//! What can go wrong on disk, by blame.
+//! The store's errors, classified by cause.
 
 use std::io;
 use std::path::PathBuf;
@@ -26,9 +26,9 @@ pub enum StoreError {
     Schema {
         /// The folder.
         folder: PathBuf,
-        /// What it has.
+        /// The folder's schema version.
         found: u32,
-        /// What this program can read.
+        /// The schema version that this program can read.
         expected: u32,
     },
     /// The folder holds a database that is not a node's.
@@ -36,7 +36,7 @@ pub enum StoreError {
     Foreign {
         /// The folder.
         folder: PathBuf,
-        /// What gave it away.
+        /// How this was detected.
         problem: String,
     },
     /// The folder cannot be made or locked.
@@ -44,15 +44,15 @@ pub enum StoreError {
     Folder {
         /// The folder.
         folder: PathBuf,
-        /// What the operating system said.
+        /// The operating system's error.
         source: io::Error,
     },
-    /// RocksDB does not open the folder: damage, or rights.
+    /// RocksDB cannot open the folder, because of damage or permissions.
     #[error("{} does not open; if it is damaged, rebuild it from the peers: {source}", folder.display())]
     Open {
         /// The folder.
         folder: PathBuf,
-        /// What RocksDB said.
+        /// RocksDB's error.
         source: rocksdb::Error,
     },
     /// Something could not be read.
@@ -60,7 +60,7 @@ pub enum StoreError {
     Read {
         /// The column family.
         what: &'static str,
-        /// What RocksDB said.
+        /// RocksDB's error.
         source: rocksdb::Error,
     },
     /// The batch could not be written or synced. Nothing is accepted from now
@@ -73,7 +73,7 @@ pub enum StoreError {
     Journal {
         /// The file or folder.
         path: PathBuf,
-        /// What the operating system said.
+        /// The operating system's error.
         source: io::Error,
     },
     /// The batch was begun before the state was taken over from peers.
@@ -122,7 +122,7 @@ pub enum StoreError {
         path: PathBuf,
         /// Where the last whole batch before the damage ends.
         offset: u64,
-        /// What gave it away.
+        /// How the damage was detected.
         what: &'static str,
     },
     /// A value on disk is not what this crate writes.
@@ -135,7 +135,7 @@ pub enum StoreError {
     },
 }
 
-/// Who is to blame for a [`StoreError`].
+/// The cause of a [`StoreError`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Blame {
     /// The disk fails or is full. The process ends; a later start may succeed.
@@ -147,7 +147,7 @@ pub enum Blame {
 }
 
 impl StoreError {
-    /// Who is to blame.
+    /// Classifies the error by its cause.
     #[must_use]
     pub fn blame(&self) -> Blame {
         match self {

@@ -72,7 +72,7 @@ impl Store {
     /// in memory is flushed, so it takes as long as writing that does.
     ///
     /// # Errors
-    /// Before genesis, and if the disk fails.
+    /// Before genesis, or if the disk fails.
     pub fn checkpoint(&self) -> Result<u64, StoreError> {
         // Held so that no block is committed in between.
         let writer = self.writer();
@@ -115,8 +115,8 @@ impl Store {
         Ok(heights)
     }
 
-    /// The state that was kept at this height. The first call reads all of it
-    /// to make the manifest, so it is for a thread that nobody waits for.
+    /// The state that was kept at this height. The first call reads all of it to make the manifest,
+    /// so call it on a background thread.
     ///
     /// # Errors
     /// If none is kept, or it is damaged or cannot be read.
@@ -170,7 +170,7 @@ impl Store {
 }
 
 impl StateExport {
-    /// What it consists of.
+    /// The manifest that lists the state's chunks.
     #[must_use]
     pub fn manifest(&self) -> &StateManifest {
         &self.0.manifest
@@ -179,7 +179,7 @@ impl StateExport {
     /// A chunk; nothing if there is none with this index.
     ///
     /// # Errors
-    /// If the disk cannot be read or holds something else than the manifest.
+    /// If the disk cannot be read or does not match the manifest.
     pub fn chunk(&self, index: u32) -> Result<Option<Vec<u8>>, StoreError> {
         let inner = &*self.0;
         let position = usize::try_from(index).unwrap_or(usize::MAX);

@@ -96,8 +96,8 @@ impl Snapshot<'_> {
     /// block it reads only the pieces that hold one of the topics.
     ///
     /// # Errors
-    /// If frames after the position are not kept any more, and if the
-    /// disk cannot be read or holds something else.
+    /// If frames after the position are not kept any more, or if the disk cannot be read or holds
+    /// invalid data.
     pub fn frames(
         &self,
         after: (u64, u32),

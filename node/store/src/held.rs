@@ -1,8 +1,8 @@
-//! Hold the whole store still for a backup, while it goes on being written.
+//! Freezes a copy of the store for a backup, while writes continue.
 //!
-//! The held folder is the store at one moment. Most of it are hard links to files that do
-//! not change any more, so commits wait only while what is in memory is written, and while
-//! the journal's last segment is copied.
+//! The held folder is the store at one moment. It consists mostly of hard links to files that do
+//! not change any more, so commits wait only while what is in memory is written, and while the
+//! journal's last segment is copied.
 
 use std::fs::{self, File};
 use std::io::{self, Read};
@@ -25,7 +25,7 @@ pub struct Held {
 }
 
 impl Held {
-    /// Where it is.
+    /// The folder of the frozen copy.
     #[must_use]
     pub fn folder(&self) -> PathBuf {
         self.store.home().join(FOLDER)
@@ -48,11 +48,11 @@ impl Drop for Held {
 }
 
 impl Store {
-    /// Holds the store as it is now. Nothing that it consists of is overwritten or removed
-    /// until what is returned is dropped.
+    /// Freezes a copy of the store. None of its files is overwritten or removed until the returned
+    /// guard is dropped.
     ///
     /// # Errors
-    /// If it is held already, and if the disk fails.
+    /// If it is held already, or if the disk fails.
     pub fn hold(&self) -> Result<Held, StoreError> {
         let folder = self.home().join(FOLDER);
         if self.held().swap(true, Ordering::SeqCst) {

@@ -1,15 +1,13 @@
 //! Take over the state of a seal from peers.
 //!
-//! Chunks may come from anybody, in any order: each must have the digest that
-//! the manifest names, and outlives a restart (a crash may take the last ones). When all are there
-//! they become the other state, and its digest must be the one that a quorum
-//! has signed in the header of the seal. Then one synced write makes it the
-//! present one. Before that write a crash leaves the old state, after it the
-//! new one.
+//! Chunks may come from anybody, in any order: each must have the digest that the manifest names,
+//! and outlives a restart (a crash may lose the last ones). When all are there they are unpacked
+//! into a second state, and its digest must be the one that a quorum has signed in the header of
+//! the seal. Then one synced write makes it the present one. Before that write a crash leaves the
+//! old state, after it the new one.
 //!
-//! Deliberately absent: whom to ask, and who vouches for manifest and header.
-//! Callers have verified the certificate and agreed on the manifest with more
-//! peers than may lie.
+//! The caller chooses which peers to ask. It must have verified the certificate, and that at least
+//! f+1 peers agree on the manifest.
 
 use dctrl_consensus::snapshot::{StateManifest, chunk_digest};
 use dctrl_consensus::{BlockHeader, Digest};
@@ -32,8 +30,8 @@ pub struct Seal<'a> {
     /// Changes of membership up to and including the block that this store
     /// does not have, by the number of the roster that each begins.
     pub roster_steps: &'a [(u64, Vec<u8>)],
-    /// The consensus record that goes with it, by its number: what is recorded
-    /// from now on is of the epoch behind the seal.
+    /// The consensus record that goes with it, by its number: what is recorded from now on is of
+    /// the epoch after the seal.
     pub record: Option<(u64, &'a [u8])>,
 }
 
@@ -53,8 +51,8 @@ pub enum InstallError {
     /// The header is of another block or state than the manifest.
     #[error("the sealing header is not of the state in the manifest")]
     Header,
-    /// The chunks together are no state, or not the one that was certified:
-    /// those who vouched for the manifest lie. Nothing of it is kept.
+    /// The chunks do not form the certified state, so the peers that vouched for the manifest lied.
+    /// All chunks are discarded.
     #[error("the chunks do not make the state that was certified")]
     State,
     /// The store already has this state or a later one.
@@ -62,16 +60,16 @@ pub enum InstallError {
     Older {
         /// The height of the present state.
         have: u64,
-        /// That of the manifest.
+        /// The manifest's height.
         found: u64,
     },
-    /// The disk.
+    /// The store failed.
     #[error(transparent)]
     Store(#[from] StoreError),
 }
 
-/// A state on its way. Dropping it keeps what has come; beginning with another
-/// manifest forgets it.
+/// An installation in progress. Dropping it keeps the chunks received so far, and starting with
+/// another manifest discards them.
 pub struct StateInstall {
     store: Store,
     manifest: StateManifest,
@@ -83,7 +81,7 @@ impl Store {
     /// former process has stopped.
     ///
     /// # Errors
-    /// If the present state is not older, and if the disk fails.
+    /// If the present state is not older, or if the disk fails.
     pub fn install(&self, manifest: StateManifest) -> Result<StateInstall, InstallError> {
         let have = self.snapshot().executed()?;
         if let Some(have) = have.filter(|have| *have >= manifest.height) {
@@ -112,7 +110,7 @@ impl Store {
 }
 
 impl StateInstall {
-    /// What is taken over.
+    /// The manifest of the state that is being installed.
     #[must_use]
     pub fn manifest(&self) -> &StateManifest {
         &self.manifest
@@ -126,10 +124,10 @@ impl StateInstall {
             .map(|(index, _)| index)
     }
 
-    /// Keeps a chunk; whether it was new.
+    /// Stores a chunk, and returns whether it was new.
     ///
     /// # Errors
-    /// If it is not the one of the manifest, and if the disk fails.
+    /// If the chunk does not match the manifest, or the disk fails.
     pub fn put(&mut self, index: u32, chunk: &[u8]) -> Result<bool, InstallError> {
         let wrong = InstallError::Chunk { index };
         let position = usize::try_from(index).unwrap_or(usize::MAX);
@@ -171,7 +169,7 @@ impl StateInstall {
         Ok(CheckedState(self))
     }
 
-    /// Forgets what has come.
+    /// Discards the chunks received so far.
     ///
     /// # Errors
     /// If the disk fails.
@@ -269,16 +267,16 @@ impl StateInstall {
     }
 }
 
-/// A state that is the one of its manifest, and not the present one yet.
+/// A state that matches its manifest, but is not the current state yet.
 pub struct CheckedState(StateInstall);
 
 impl CheckedState {
-    /// Makes the state the present one, with the header and certificate of its
-    /// block, in one synced write. Blocks before it are forgotten: the store
-    /// goes on behind it. Batches begun before are outdated.
+    /// Makes the state the present one, with the header and certificate of its block, in one synced
+    /// write. Blocks before it are discarded, and the store continues after it. Batches begun
+    /// before are outdated.
     ///
     /// # Errors
-    /// If the header is of another state, and if the disk fails.
+    /// If the header is of another state, or if the disk fails.
     pub fn finish(self, seal: Seal<'_>) -> Result<(), InstallError> {
         let install = &self.0;
         let header = BlockHeader::decode(seal.header).map_err(|_| InstallError::Header)?;

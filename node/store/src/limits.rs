@@ -23,8 +23,8 @@ pub const FRAMES_MAX: usize = 512;
 /// should fit into one message of the network, 1 MiB. A longer frame is an answer of its own.
 pub const FRAMES_BYTES_MAX: usize = 512 * 1024;
 
-/// Heights that one answer scans. Of 20,000 blocks without a match a
-/// reader learns in five answers, none of which keeps others waiting.
+/// The most heights that one answer scans. Skipping 20,000 blocks without a match takes five
+/// answers, none of which keeps other readers waiting.
 pub const FRAMES_HEIGHTS_MAX: u64 = 4_096;
 
 /// Bytes of outputs after which an answer begins no further block.
@@ -37,8 +37,8 @@ pub const ROSTER_STEPS_MAX: usize = 256;
 /// less than 32 KiB.
 pub const ROSTER_STEPS_BYTES_MAX: usize = 512 * 1024;
 
-/// Length of every chunk of a state but the last, bytes: one fits into a message
-/// between nodes, with what is around it.
+/// Length of every chunk of a state but the last, bytes: one fits into a message between nodes,
+/// including its framing.
 pub const STATE_CHUNK_BYTES: usize = STATE_CHUNK_BYTES_MAX;
 
 /// Longest key of a state that is taken over, bytes.
@@ -58,11 +58,11 @@ const _: () = assert!(4 * OUTPUTS_PIECE_BYTES <= FRAMES_BYTES_MAX);
 /// what is read again after a crash, and what a flush is worth.
 pub(crate) const UNFLUSHED_SEGMENTS_MAX: usize = 8;
 
-/// Bytes of old blocks that are kept if nothing else is asked for: years of
-/// vending, minutes of a flood.
+/// The default for how many bytes of old blocks are kept. That is years of vending, or minutes
+/// under a flood.
 pub const HISTORY_BYTES: u64 = 8 << 30;
 
-/// Length of a segment of the journal, bytes, if nothing else is asked for.
+/// The default length of a journal segment, in bytes.
 pub const SEGMENT_BYTES: usize = 32 << 20;
 
 /// Length of a piece of a filter or an index, bytes: as long as a block.

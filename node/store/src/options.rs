@@ -20,8 +20,8 @@ pub struct Options {
     /// Changes kept in memory before they are flushed, bytes, for all column
     /// families together.
     pub write_buffer_bytes: usize,
-    /// Whether a commit returns only when it is on disk. Without it a crash of
-    /// the machine loses what was promised: for measurements only.
+    /// Whether a commit returns only when it is on disk. Without it a crash of the machine loses
+    /// acknowledged writes, so turn it off for measurements only.
     pub sync: bool,
     /// Bytes of old blocks that are kept; older ones are forgotten, except for
     /// their headers, certificates and outputs.

@@ -132,7 +132,7 @@ impl Snapshot<'_> {
     /// Everything that a block emitted, in order.
     ///
     /// # Errors
-    /// If the disk cannot be read or holds something else.
+    /// If the disk cannot be read or holds invalid data.
     pub fn outputs(&self, height: u64) -> Result<Option<Vec<Vec<u8>>>, StoreError> {
         let broken = || damaged(columns::OUTPUTS, height);
         let Some(row) = self.read(columns::OUTPUTS, &number_key(height))? else {

@@ -1,13 +1,13 @@
-//! Read everything that an open store holds, a little at a time, so that what
-//! rots is found while the peers still have it.
+//! Read everything that an open store holds, a little at a time, so that corruption is found while
+//! peers still have the data.
 //!
-//! Every row of every column by RocksDB's checksums, then every entry of every
-//! full segment of the journal. Blocks in memory are not read again from the
-//! disk, and pages that the kernel holds may not be either: what is found is
-//! damaged, and what is damaged is found when it has left memory.
+//! It checks every row of every column with RocksDB's checksums, then every entry of every full
+//! segment of the journal. Blocks in memory are not read again from the disk, and pages that the
+//! kernel holds may not be either. So every finding is real, but damage may only be found once the
+//! data has left the caches.
 //!
-//! Deliberately absent: the pace, the mending, and what the bytes mean, which [`crate::check`]
-//! verifies in a closed store.
+//! The caller sets the pace, and nothing is repaired. The meaning of the bytes is verified only by
+//! [`crate::check`], on a closed store.
 
 use rocksdb::{Direction, IteratorMode, ReadOptions};
 
@@ -28,7 +28,7 @@ pub struct Scrub {
 pub enum Scrubbed {
     /// There is more.
     Part,
-    /// That was the last.
+    /// The pass is complete.
     Whole,
 }
 
@@ -50,11 +50,10 @@ impl Default for Cursor {
 }
 
 impl Scrub {
-    /// Checks so many bytes more, or one segment, or the rest of a
-    /// column that is shorter.
+    /// Checks the next `bytes_max` bytes, or one segment, or the rest of a column that is shorter.
     ///
     /// # Errors
-    /// What is damaged; the next step goes on behind it.
+    /// The damage that was found. The next step continues after it.
     pub fn step(&mut self, store: &Store, bytes_max: usize) -> Result<Scrubbed, Finding> {
         let location = std::mem::take(&mut self.location);
         match location {

@@ -67,7 +67,7 @@ impl<'s> Snapshot<'s> {
     /// state of genesis, `None` a store without one.
     ///
     /// # Errors
-    /// If the disk cannot be read or holds something else.
+    /// If the disk cannot be read or holds invalid data.
     pub fn executed(&self) -> Result<Option<u64>, StoreError> {
         let Some(value) = self.read(columns::META, columns::EXECUTED_KEY)? else {
             return Ok(None);
@@ -79,7 +79,7 @@ impl<'s> Snapshot<'s> {
     /// As [`Snapshot::executed`], with 0 before genesis too.
     ///
     /// # Errors
-    /// If the disk cannot be read or holds something else.
+    /// If the disk cannot be read or holds invalid data.
     pub fn height(&self) -> Result<u64, StoreError> {
         Ok(self.executed()?.unwrap_or(0))
     }
@@ -88,7 +88,7 @@ impl<'s> Snapshot<'s> {
     /// [`Snapshot::height`] if the state was just taken over from peers.
     ///
     /// # Errors
-    /// If the disk cannot be read or holds something else.
+    /// If the disk cannot be read or holds invalid data.
     pub fn first_block(&self) -> Result<u64, StoreError> {
         let Some(value) = self.read(columns::META, columns::FIRST_BLOCK_KEY)? else {
             return Ok(1);
@@ -99,7 +99,7 @@ impl<'s> Snapshot<'s> {
     /// The last height with a certificate; 0 for none.
     ///
     /// # Errors
-    /// If the disk cannot be read or holds something else.
+    /// If the disk cannot be read or holds invalid data.
     pub fn final_height(&self) -> Result<u64, StoreError> {
         let what = columns::CERTIFICATES;
         let family = self.store.family(what);
@@ -121,7 +121,7 @@ impl<'s> Snapshot<'s> {
     /// A block as it was committed. Of very old ones only the header is kept.
     ///
     /// # Errors
-    /// If the disk cannot be read or holds something else.
+    /// If the disk cannot be read or holds invalid data.
     pub fn block(&self, height: u64) -> Result<Option<Vec<u8>>, StoreError> {
         match self.read(columns::BLOCKS, &number_key(height))? {
             Some(location) => self.store.read_block(height, &location),
@@ -141,7 +141,7 @@ impl<'s> Snapshot<'s> {
     /// committed; a bounded number of them.
     ///
     /// # Errors
-    /// If the disk cannot be read or holds something else.
+    /// If the disk cannot be read or holds invalid data.
     pub fn roster_steps(&self, after: u64) -> Result<RosterSteps, StoreError> {
         let mut answer = RosterSteps::default();
         let mut bytes = 0;

@@ -166,8 +166,8 @@ impl Store {
     /// have any size: what consensus has ordered cannot be refused.
     ///
     /// # Errors
-    /// If the batch would make a gap: then nothing happened.
-    /// Where the disk fails: then nothing more is written until a restart.
+    /// If the batch would leave a gap, in which case nothing is written. If the disk fails, in
+    /// which case all writes are refused until a restart.
     pub fn commit(&self, mut batch: Batch) -> Result<(), StoreError> {
         // Held while writing, so that two batches cannot both be the next one.
         let mut writer = self.writer();
@@ -361,8 +361,8 @@ impl Store {
         journal::read_block(&self.0.folder, height, &row)
     }
 
-    /// Everything as it is now, unmoved by later commits. A snapshot keeps old
-    /// versions on disk, so it is for one answer, not for long.
+    /// A consistent view that later commits do not change. A snapshot keeps old versions on disk,
+    /// so hold it only for one request.
     #[must_use]
     pub fn snapshot(&self) -> Snapshot<'_> {
         // Held so that the state does not change its name in between.

@@ -19,7 +19,7 @@ const EPOCH_BLOCKS_MAX: usize = 2 * Limits::STANDARD.seal_layers as usize;
 /// Which blocks a node keeps. A block may go as soon as it passes one of the limits.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Retention {
-    /// How many of the last ones; 0 for all.
+    /// How many of the newest blocks to keep, or 0 for all.
     pub blocks: u64,
     /// How much older than the newest one a block may be; 0 for any age.
     pub days: u64,
