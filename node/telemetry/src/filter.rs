@@ -49,7 +49,7 @@ impl Filter {
     /// `until:2026-12-01` and `FIELD=VALUE`.
     ///
     /// # Errors
-    /// For the first term that makes no sense.
+    /// The first invalid term.
     pub fn parse(text: &str, now_ms: u64) -> Result<Self, BadFilter> {
         let letters: Vec<char> = text.chars().take(CHARS_MAX + 1).collect();
         if letters.len() > CHARS_MAX {

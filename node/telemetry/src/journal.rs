@@ -35,9 +35,9 @@ const TIDY_EVERY: Duration = Duration::from_secs(5);
 /// How much of the log is kept: the oldest lines go when either is reached. 0 counts as 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Retention {
-    /// Their age.
+    /// The maximum age of a line.
     pub days: u32,
-    /// The size of the folder.
+    /// The maximum size of the folder.
     pub mib: u32,
 }
 
@@ -46,11 +46,11 @@ pub struct Retention {
 pub struct Counts {
     /// Written to the disk.
     pub kept: u64,
-    /// In floods, or since the disk did not take them.
+    /// Dropped during a flood, or because the write failed.
     pub left_out: u64,
 }
 
-/// A log. Its clones are the same one.
+/// A log. Clones share it.
 #[derive(Clone, Default)]
 pub struct Journal(Arc<Shared>);
 
@@ -63,14 +63,14 @@ struct Shared {
 }
 
 impl Journal {
-    /// That of this process.
+    /// The process-wide journal.
     #[must_use]
     pub fn global() -> &'static Self {
         static GLOBAL: LazyLock<Journal> = LazyLock::new(Journal::new);
         &GLOBAL
     }
 
-    /// One of its own, whose lines wait for [`Journal::keep_in`].
+    /// A separate journal, whose lines are queued until [`Journal::keep_in`].
     #[must_use]
     pub fn new() -> Self {
         Self::default()
@@ -82,7 +82,7 @@ impl Journal {
         layer::Lines(self.clone())
     }
 
-    /// Writes what waits and all that comes into `folder`, behind what is there.
+    /// Appends the queued lines and all later ones to the log in `folder`.
     ///
     /// # Errors
     /// If the folder cannot be made or read, or the journal has one already.
@@ -131,7 +131,7 @@ impl Journal {
         }
     }
 
-    /// Writes what waits, and how many lines were left out. It blocks.
+    /// Writes the queued lines and the count of dropped ones. It blocks.
     pub fn flush(&self) {
         self.0.write(true);
     }

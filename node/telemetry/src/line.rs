@@ -20,17 +20,17 @@ const OVERHEAD_BYTES: usize = 64;
 /// A line of the log.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Line {
-    /// Grows, also over restarts, and has gaps.
+    /// The line's number. It keeps increasing across restarts, and may have gaps.
     pub number: u64,
     /// Since 1970, by the node's clock.
     pub time_ms: u64,
-    /// How bad it is.
+    /// The severity.
     pub level: Level,
     /// The target in `tracing`, or who handed it in.
     pub source: String,
     /// What happened.
     pub message: String,
-    /// Its own, and those of its spans.
+    /// The fields of the event and of its spans.
     pub fields: BTreeMap<String, String>,
 }
 
@@ -91,13 +91,13 @@ pub(crate) fn shown(text: &str, bytes_max: usize) -> String {
     shown
 }
 
-/// How bad it is; the worst is the greatest.
+/// The severity of a line, in ascending order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Level {
     /// For developers. What `tracing` calls a trace is this, too.
     Debug,
-    /// All goes as it should.
+    /// Normal operation.
     Info,
     /// Somebody should look.
     Warn,
@@ -106,7 +106,7 @@ pub enum Level {
 }
 
 impl Level {
-    /// Its name in small letters.
+    /// The name in lower case.
     #[must_use]
     pub fn as_str(self) -> &'static str {
         match self {

@@ -25,20 +25,20 @@ const TICKS_PER_SECOND: f64 = 100.0;
 /// By name: those that were applied, and those that were refused.
 static ACTIONS: Mutex<BTreeMap<String, [u64; 2]>> = Mutex::new(BTreeMap::new());
 
-/// How a node stands at one moment.
+/// A snapshot of a node's metrics.
 #[derive(Clone, Debug, Default)]
 pub struct Figures {
     /// The last block that the ledger has applied.
     pub applied_height: u64,
     /// The last block that is final.
     pub final_height: u64,
-    /// Of the consensus.
+    /// The consensus round.
     pub round: u64,
     /// Actions that wait to be ordered.
     pub pool: u64,
     /// Events of the consensus that are not ordered yet.
     pub undecided_events: u64,
-    /// Those that are open.
+    /// The number of open alerts.
     pub alerts: u64,
     /// Name, whether it has forked, and seconds since it was heard.
     pub peers: Vec<(String, bool, u64)>,
@@ -52,11 +52,11 @@ pub struct Figures {
     pub readings: Vec<(String, String, f64)>,
     /// Name, whether it is healthy, and its restarts.
     pub addons: Vec<(String, bool, u64)>,
-    /// Of the files that this node holds.
+    /// The total size of the files that this node holds.
     pub file_bytes: u64,
-    /// Of the journal.
+    /// The journal's line counts.
     pub log: Counts,
-    /// Where there is a database.
+    /// The status of the database export, if there is one.
     pub sink: Option<SinkStatus>,
 }
 

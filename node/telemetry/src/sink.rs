@@ -30,7 +30,7 @@ const STOP_GRACE: Duration = Duration::from_secs(3);
 /// An event of the ledger, as a row.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Event {
-    /// Of its block.
+    /// The height of its block.
     pub height: u64,
     /// Its position there; no two events have the same.
     pub sub_index: u32,
@@ -38,13 +38,13 @@ pub struct Event {
     pub time_ms: u64,
     /// What it is published under.
     pub topic: String,
-    /// Empty if it is of none.
+    /// The machine that it concerns. May be empty.
     pub machine: String,
     /// What happened.
     pub kind: String,
     /// What a chart would show of it.
     pub value: Option<i64>,
-    /// All of it, in JSON.
+    /// The whole event as JSON.
     pub body: String,
 }
 
@@ -63,7 +63,7 @@ pub struct Events {
 /// It may block. If there is nothing new, `through` is what it was given.
 pub type EventSource = Arc<dyn Fn((u64, u32)) -> io::Result<Events> + Send + Sync>;
 
-/// How a sink fares; the counts are since its start.
+/// The status of a sink, with counts since it started.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SinkStatus {
     /// Why it does not write at present.
@@ -72,7 +72,7 @@ pub struct SinkStatus {
     pub lines_written: u64,
     /// Rows of `dctrl_events`.
     pub events_written: u64,
-    /// Taken by retention before they were written, or refused by the database.
+    /// Lines that retention deleted before they were written, or that the database refused.
     pub lines_lost: u64,
     /// Refused by the database.
     pub events_lost: u64,
@@ -83,7 +83,7 @@ pub struct SinkStatus {
 /// What is wrong with the settings of a database. None shows a password.
 #[derive(Debug, Error)]
 pub enum SinkError {
-    /// There is none to write to.
+    /// No database URL is set.
     #[error("no database is named: set database.url")]
     NoUrl,
     /// The error says no more, since any part of a wrong URL may be a password.
@@ -92,7 +92,7 @@ pub enum SinkError {
          with the password in database.password_file and certificates in database.authority"
     )]
     Url,
-    /// None of libpq's.
+    /// The `sslmode` is not one that libpq defines.
     #[error(
         "the sslmode in database.url is unknown: write disable, allow, prefer, require, verify-ca or verify-full"
     )]
@@ -107,7 +107,7 @@ pub enum SinkError {
         /// What is wrong with it.
         problem: String,
     },
-    /// The library of TLS refuses.
+    /// TLS could not be set up.
     #[error("TLS to the database cannot be set up")]
     Tls(#[source] tokio_rustls::rustls::Error),
     /// The folder of the cursors cannot be made.
@@ -115,7 +115,7 @@ pub enum SinkError {
     Folder {
         /// The folder.
         path: PathBuf,
-        /// What the system said.
+        /// The operating system's error.
         source: io::Error,
     },
 }
@@ -130,7 +130,7 @@ pub struct Sink {
 }
 
 impl Sink {
-    /// Begins to write as `node`, whether the database is there or not. `folder` is its own.
+    /// Starts writing as `node`, even if the database is down. `folder` is for this sink alone.
     ///
     /// # Errors
     /// As [`Database::check`], and if there is no URL or the folder cannot be made.
@@ -165,7 +165,7 @@ impl Sink {
         Ok(Self { status, stop, task })
     }
 
-    /// How it fares.
+    /// The sink's current status.
     #[must_use]
     pub fn status(&self) -> SinkStatus {
         lock(&self.status).clone()

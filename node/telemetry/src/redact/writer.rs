@@ -15,14 +15,14 @@ const TOO_LONG: &str = r#"{"level":"WARN","fields":{"message":"a line over 1 MiB
 pub struct Redacting<W>(W);
 
 impl<W> Redacting<W> {
-    /// Before the writers that `inner` makes.
+    /// Wraps the writers that `inner` makes.
     pub fn new(inner: W) -> Self {
         Self(inner)
     }
 }
 
 impl Redacting<fn() -> io::Stderr> {
-    /// Before standard error.
+    /// Wraps standard error.
     #[must_use]
     pub fn stderr() -> Self {
         Self(io::stderr)

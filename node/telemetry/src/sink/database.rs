@@ -20,7 +20,7 @@ pub struct Database {
     pub url: Option<String>,
     /// Holds the password. It is read for each connection.
     pub password_file: Option<PathBuf>,
-    /// PEM certificates of those who may vouch for the server, instead of the web's.
+    /// PEM certificates of the authorities to trust instead of the public ones.
     pub authority: Option<PathBuf>,
 }
 
@@ -47,7 +47,7 @@ impl Database {
     /// Looks at the URL and the files, without connecting. No setting at all is fine.
     ///
     /// # Errors
-    /// For the first setting that is unfit.
+    /// The first invalid setting.
     pub fn check(&self) -> Result<(), SinkError> {
         match (&self.url, &self.password_file, &self.authority) {
             (None, None, None) => Ok(()),
