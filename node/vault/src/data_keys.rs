@@ -52,11 +52,11 @@ pub struct CustodyWork {
 /// How to write to a member. The vault keeps these in memory, to find members by their address.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Contact {
-    /// Whose it is.
+    /// The member's id.
     pub member_id: MemberId,
     /// Their full name; may be empty.
     pub name: String,
-    /// As it is stored.
+    /// The email address, as stored.
     pub address: String,
     /// The code of their language; may be empty.
     pub language: String,
@@ -73,13 +73,13 @@ pub(crate) fn is_address(address: &str, typed: &str) -> bool {
 pub struct Custody {
     /// That height.
     pub height: u64,
-    /// This node; with nothing but its name before it has announced a key.
+    /// This node. Only its name is set until it has announced a key.
     pub custodian: DataKeeper,
     /// Everybody, with the data custodians that lack their key.
     pub persons: Vec<(Person, Vec<DataKeeper>)>,
     /// By owner: all their text keys.
     pub text_keys: BTreeMap<String, Vec<TextKeyCustody>>,
-    /// Whether these are only those who changed since the last time. The others' keys stay.
+    /// Whether this lists only the people who changed since last time. The others' keys are kept.
     pub is_partial: bool,
 }
 
@@ -190,12 +190,12 @@ impl Unsealed {
         Arc::clone(self.keyring.insert(keyring))
     }
 
-    /// Takes in the keys that the ledger gives this node, and destroys all others, with the
-    /// passwords of who was erased. Says which key is the vault's, and what to hand on.
+    /// Imports the keys that the ledger gives this node, and destroys all others along with the
+    /// passwords of erased members. Returns the vault's key to announce, and the keys to share.
     ///
     /// # Errors
-    /// The disk; or a state that is older than the vault, which would destroy what is needed;
-    /// or a partial list before a whole one, because the file may have been replaced.
+    /// If the disk fails. If the state is older than the vault, which would destroy needed keys. If
+    /// a partial list comes before a full one, because the file may have been replaced.
     pub fn keep_up(&mut self, custody: &Custody, now: u64) -> Result<CustodyWork, Refusal> {
         if custody.is_partial && !self.has_seen_all {
             let message = "The vault was opened again, and has to see all data keys first.";
@@ -309,7 +309,7 @@ impl Unsealed {
     /// The members who have this email address. A family can share one.
     ///
     /// # Errors
-    /// If that cannot be noted.
+    /// If the audit log cannot be written.
     pub fn with_address(&mut self, typed: &str, now: u64) -> Result<Vec<Contact>, Refusal> {
         let all = self
             .contacts
@@ -325,10 +325,10 @@ impl Unsealed {
         Ok(found)
     }
 
-    /// Opens personal data for `who`; nothing if this vault has no key to it.
+    /// Decrypts personal data for `who`. An entry is `None` if this vault has no key to it.
     ///
     /// # Errors
-    /// If that cannot be noted.
+    /// If the audit log cannot be written.
     pub fn details(
         &mut self,
         who: &str,

@@ -1,5 +1,5 @@
-//! The one thread that touches secrets and credentials. Whoever asks it gets an answer, or is
-//! informed in time that it is unavailable, which is never a "no".
+//! The only thread that touches secrets and credentials. If it cannot answer in time, the caller
+//! gets UNAVAILABLE, which must never be treated as a denial.
 
 use std::io;
 use std::sync::Arc;
@@ -64,7 +64,7 @@ impl Kept {
 
 type Question = Box<dyn FnOnce(&mut Kept, u64) + Send>;
 
-/// Asks the thread, which ends with the last clone.
+/// Sends requests to the vault's thread, which ends when the last clone is dropped.
 #[derive(Clone)]
 pub struct VaultHandle {
     questions: mpsc::Sender<Question>,
@@ -76,7 +76,7 @@ impl VaultHandle {
     /// Starts the thread.
     ///
     /// # Errors
-    /// If the system has no thread for it.
+    /// If the thread cannot be spawned.
     pub fn start(mut kept: Kept) -> io::Result<Self> {
         let (questions, mut asked) = mpsc::channel::<Question>(WAITING_MAX);
         let (trouble_sender, trouble) = watch::channel(kept.trouble());
@@ -103,16 +103,16 @@ impl VaultHandle {
         self.keyring.clone()
     }
 
-    /// What needs the operator.
+    /// The problem that needs the operator's attention, if any.
     #[must_use]
     pub fn trouble(&self) -> Option<String> {
         self.trouble.borrow().clone()
     }
 
-    /// Runs `work` on the thread, with the time.
+    /// Runs `work` on the vault's thread, passing it the current time.
     ///
     /// # Errors
-    /// What it says, or UNAVAILABLE.
+    /// The error from `work`, or UNAVAILABLE.
     pub async fn ask<T: Send + 'static>(
         &self,
         work: impl FnOnce(&mut Kept, u64) -> Result<T, Refusal> + Send + 'static,

@@ -1,7 +1,8 @@
-//! Leases: by which a program reads some secrets for some time.
+//! Leases, which give a program access to some secrets for a limited time.
 //!
-//! A lease counts while all from which it was derived do, and opens what all of them open. The
-//! vault keeps its *accessor* only, which names it in the log, revokes it, and opens nothing.
+//! A lease is valid only while all its ancestors are, and allows only what they all allow. The
+//! vault stores just its *accessor*, which identifies it for logs and revocation but grants
+//! nothing.
 
 use dctrl_auth::scopes::Scopes;
 use dctrl_proto::v1::Refusal;
@@ -19,7 +20,7 @@ const DEPTH_MAX: usize = 4;
 /// Longest life, seconds.
 const LIFE_MAX: u64 = 366 * 24 * 60 * 60;
 
-/// What a lease opens, and how long.
+/// What a lease gives access to, and for how long.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct LeaseTerms {
@@ -28,9 +29,9 @@ pub struct LeaseTerms {
     /// Whether it may write there, too.
     #[serde(default)]
     pub write: bool,
-    /// Seconds for which it counts without renewal.
+    /// How long it is valid without renewal, in seconds.
     pub ttl_s: u64,
-    /// Seconds beyond which no renewal takes it.
+    /// Its maximum lifetime including renewals, in seconds.
     pub max_ttl_s: u64,
 }
 
@@ -45,9 +46,9 @@ pub(crate) struct Lease {
 /// A new lease.
 #[derive(Debug, Serialize)]
 pub struct Granted {
-    /// What its owner shows.
+    /// The secret that the lease's owner presents.
     pub lease: Secret,
-    /// What others call it.
+    /// The lease's public id.
     pub accessor: String,
     /// When it ends without renewal.
     pub until: u64,
@@ -128,7 +129,8 @@ impl Unsealed {
     /// Makes a lease, or derives one from the asker's.
     ///
     /// # Errors
-    /// Terms that are wrong, an asker whose lease has ended, too many, or the disk.
+    /// If the terms are invalid, the asker's lease has ended, there are too many, or the disk
+    /// fails.
     pub fn lease(
         &mut self,
         asker: &Asker,
@@ -179,10 +181,10 @@ impl Unsealed {
         })
     }
 
-    /// Gives a lease its time to live anew, and says when it ends then.
+    /// Restarts a lease's time to live, and returns its new expiry.
     ///
     /// # Errors
-    /// One that has ended or has all of its longest life, or the disk.
+    /// If the lease has ended or reached its maximum lifetime, or the disk fails.
     pub fn renew(&mut self, shown: &Secret, now: u64) -> Result<u64, Refusal> {
         let mut lease = self.contents().shown(shown, now)?[0].clone();
         let last = lease.made + lease.terms.max_ttl_s;
@@ -223,10 +225,10 @@ impl Unsealed {
         })
     }
 
-    /// For the operator: all that count.
+    /// Lists all valid leases, for the operator.
     ///
     /// # Errors
-    /// If that cannot be noted.
+    /// If the audit log cannot be written.
     pub fn leases(&mut self, now: u64) -> Result<Vec<LeaseView>, Refusal> {
         self.note(OPERATOR, "list leases", now)?;
         let view = |(accessor, lease): (&String, &Lease)| LeaseView {

@@ -20,16 +20,16 @@ const SHARE_BYTES: usize = 33;
 #[derive(Debug, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Locking {
-    /// Somebody types this.
+    /// A passphrase that somebody types.
     Passphrase(Secret),
     /// Some people type a share each.
     Shares {
-        /// So many open it.
+        /// How many shares are needed to unseal the vault.
         needed: u8,
-        /// So many there are.
+        /// The total number of shares.
         of: u8,
     },
-    /// This is read from a file.
+    /// A key that is read from a file.
     Key(Secret),
 }
 

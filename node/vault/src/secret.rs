@@ -1,4 +1,4 @@
-//! Text that nobody is to find in a log or in freed memory.
+//! Secret text that must not end up in a log or in freed memory.
 
 use std::fmt;
 
@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use subtle::ConstantTimeEq;
 use zeroize::{Zeroize, Zeroizing};
 
-/// It is wiped when dropped, and compared in constant time.
+/// A string that is wiped on drop and compared in constant time.
 #[derive(Clone, Default, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct Secret(String);

@@ -56,7 +56,7 @@ impl Unsealed {
     /// A secret: this version, or the newest.
     ///
     /// # Errors
-    /// If there is none, the asker may not read it, or that cannot be noted.
+    /// If there is none, the asker may not read it, or the audit log cannot be written.
     pub fn get(
         &mut self,
         asker: &Asker,
@@ -72,7 +72,7 @@ impl Unsealed {
         found.cloned().ok_or_else(missing)
     }
 
-    /// Keeps a new version, and says its number.
+    /// Stores a new version, and returns its number.
     ///
     /// # Errors
     /// If it is too long, the asker may not write it, or the disk fails.
@@ -119,7 +119,7 @@ impl Unsealed {
     /// For the operator: all paths, with the number of the newest version.
     ///
     /// # Errors
-    /// If that cannot be noted.
+    /// If the audit log cannot be written.
     pub fn list(&mut self, now: u64) -> Result<Vec<(String, u64)>, Refusal> {
         self.note(OPERATOR, "list", now)?;
         let all = self.contents().secrets.iter();

@@ -1,8 +1,8 @@
 //! Sign in with a password and a second factor.
 //!
-//! A password signs nothing. It opens a key in this vault, which the member has added to their
-//! own with limits (`enrol`). Who shows both factors (`password`, `factor`) gets a session: tokens
-//! of that key, and its signature under what they ask for (`session`).
+//! A password signs nothing. It opens a key in this vault, which the member has added to their own
+//! with limits (`enrol`). A member who presents both factors (`password`, `factor`) gets a session:
+//! tokens of that key, and its signature on their actions (`session`).
 
 mod email;
 mod enrol;
@@ -30,25 +30,25 @@ const SHARING_MAX: usize = 4;
 /// For how long a revocation can be ordered, seconds.
 const ORDER_WITHIN: u64 = 60 * 60;
 
-/// The federation and the mail, as a node has them.
+/// The node's access to the federation and to email.
 pub trait Outside: Send {
     /// Identity of the federation.
     fn cluster(&self) -> [u8; 32];
-    /// Whether this is a key of the member's that counts now, and if so whether it has limits.
+    /// Whether this key has limits, or `None` if it is not a currently valid key of the member.
     fn has_limits(&self, member_id: &str, key: &[u8; 32]) -> Option<bool>;
     /// Whether the key's owner has revoked this session.
     fn is_revoked(&self, key: &[u8; 32], session: &str) -> bool;
     /// Refuses while sign-ins are paused.
     ///
     /// # Errors
-    /// Who has paused them, and why.
+    /// If they are paused. The refusal says by whom and why.
     fn require_running(&self) -> Result<(), Refusal>;
-    /// Hands in an action without waiting for it.
+    /// Submits an action without waiting for it.
     fn submit(&self, action: SignedAction);
     /// Refuses an address to which no email can be sent.
     ///
     /// # Errors
-    /// Why not.
+    /// The reason why the address cannot be used.
     fn check_address(&self, address: &str) -> Result<(), Refusal>;
     /// Sends an email without waiting for it, with the mail server's password if there is one.
     fn send_email(&self, email: AccountEmail, password: Option<Secret>);
@@ -57,9 +57,9 @@ pub trait Outside: Send {
 /// Something that happened to an account.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Access {
-    /// When.
+    /// When it happened.
     pub time: u64,
-    /// What, for people.
+    /// A readable description.
     pub what: String,
 }
 

@@ -40,7 +40,7 @@ pub(crate) const PRIVATE: Replacement = Replacement {
 /// Where a vault is.
 #[derive(Clone, Debug)]
 pub struct Files {
-    /// What it holds.
+    /// The file with the vault's contents.
     pub vault: PathBuf,
     /// Its audit log.
     pub audit: PathBuf,
@@ -194,10 +194,10 @@ impl Unsealed {
         Ok(open)
     }
 
-    /// Something else opens it from now on. Gives the shares, if there are some.
+    /// Changes how the vault is unlocked. Returns the new shares, if it uses shares.
     ///
     /// # Errors
-    /// A lock that is too weak, or the disk.
+    /// If the lock is too weak, or the disk fails.
     pub fn relock(&mut self, locking: &Locking, now: u64) -> Result<Vec<Secret>, Refusal> {
         let (lock, shares) = Lock::new(locking, &self.key)?;
         let before = std::mem::replace(&mut self.lock, lock);

@@ -1,4 +1,4 @@
-//! A vault from its making: sealed, unsealed, and sealed again.
+//! A vault's life cycle: creating, unsealing and sealing.
 
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
@@ -26,7 +26,7 @@ pub struct Vault {
 }
 
 impl Vault {
-    /// The one in these files, which need not be there yet.
+    /// A sealed vault in these files, which need not exist yet.
     #[must_use]
     pub fn new(files: Files) -> Self {
         Self {
@@ -38,10 +38,10 @@ impl Vault {
         }
     }
 
-    /// Makes it, unsealed. Gives the shares, if there are some.
+    /// Creates the vault and leaves it unsealed. Returns the shares, if it uses shares.
     ///
     /// # Errors
-    /// If there is one, the lock is too weak, or the disk fails.
+    /// If a vault exists, the lock is too weak, or the disk fails.
     pub fn init(&mut self, locking: &Locking, now: u64) -> Result<Vec<Secret>, Refusal> {
         if self.files.vault.exists() {
             return Err(Refusal::rule(
@@ -73,7 +73,7 @@ impl Vault {
     /// The key in a file; with `make`, a new one if there is no such file.
     ///
     /// # Errors
-    /// If it cannot be read, or everybody can.
+    /// If the file cannot be read, or is world-readable.
     pub fn key_in(file: &Path, make: bool) -> Result<Secret, Refusal> {
         let failed = |error| disk(file, error);
         if make && !file.exists() {
@@ -96,7 +96,7 @@ impl Vault {
     /// With `restored` the file counts although its audit log does not belong to it.
     ///
     /// # Errors
-    /// What does not open it, too many tries, and files that are not as they were left.
+    /// If the secret is wrong, there were too many attempts, or the files have been altered.
     pub fn unseal(&mut self, typed: Secret, restored: bool, now: u64) -> Result<usize, Refusal> {
         if self.unsealed.is_some() {
             return Ok(0);
@@ -142,7 +142,7 @@ impl Vault {
         }
     }
 
-    /// What it holds.
+    /// The vault's contents.
     ///
     /// # Errors
     /// UNAVAILABLE while it is sealed.

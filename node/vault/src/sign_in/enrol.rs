@@ -1,5 +1,5 @@
-//! How an account comes about. Anybody can begin one, but it is nothing until the member has
-//! signed that its key is theirs; only then is an email sent, or anything kept.
+//! Creates accounts. Anybody can start one, but nothing is stored and no email is sent until the
+//! member has signed that the account's key is theirs.
 
 use std::net::IpAddr;
 
@@ -27,11 +27,11 @@ pub struct Application {
     pub member_id: String,
     /// The password.
     pub password: Secret,
-    /// For email; may be empty.
+    /// The email address. May be empty.
     pub address: String,
     /// Whether codes come by email, and not from an app.
     pub by_mail: bool,
-    /// From where they ask.
+    /// The address that the request came from.
     pub from: Option<IpAddr>,
 }
 
@@ -50,7 +50,7 @@ pub enum Step {
         member_id: String,
         /// The public key.
         key: [u8; 32],
-        /// As `key.add` wants it.
+        /// The proof that `key.add` requires.
         proof: Vec<u8>,
     },
     /// They give a secret to their app, and show its first code.
@@ -68,7 +68,7 @@ impl SignIn<'_> {
     /// Begins an account, and gives the ticket for the next steps.
     ///
     /// # Errors
-    /// An id, password or address that is not fit; a pause; too many who wait.
+    /// If the id, password or address is invalid, sign-ins are paused, or too many are pending.
     pub fn enrol(&mut self, application: &Application) -> Result<Secret, Refusal> {
         self.outside.require_running()?;
         let (member_id, from) = (typed_id(&application.member_id), application.from);
@@ -124,10 +124,10 @@ impl SignIn<'_> {
             .ok_or_else(too_late)
     }
 
-    /// How far an account has come.
+    /// The next step of an enrolment.
     ///
     /// # Errors
-    /// A ticket that has ended; a key that was added without limits, and is revoked for that.
+    /// If the ticket has expired, or the key was added without limits, in which case it is revoked.
     pub fn step(&mut self, ticket: &Secret) -> Result<Step, Refusal> {
         let account = self.enrolment(ticket)?.account.clone();
         let (identity, member_id) = (account.identity(), account.member_id.clone());
@@ -161,11 +161,11 @@ impl SignIn<'_> {
         }
     }
 
-    /// Finishes an account with the first code, and gives its recovery codes. One that the member
-    /// had here ends, and its key is revoked.
+    /// Finishes an account with the first code, and gives its recovery codes. The member's previous
+    /// account here ends, and its key is revoked.
     ///
     /// # Errors
-    /// A wrong code, a key that is not the member's, or the disk.
+    /// If the code is wrong, the key is not the member's, or the disk fails.
     pub fn confirm(&mut self, ticket: &Secret, code: &str) -> Result<Vec<Secret>, Refusal> {
         let enrolment = self.enrolment(ticket)?;
         enrolment.tries += 1;

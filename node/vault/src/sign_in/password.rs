@@ -1,4 +1,4 @@
-//! The first factor, and how somebody who has forgotten it gets another one.
+//! Password checks and password resets.
 
 use std::collections::BTreeSet;
 use std::net::IpAddr;
@@ -71,12 +71,12 @@ impl Hashed {
     }
 }
 
-/// The password was right.
+/// The request for the second factor, after a correct password.
 #[derive(Debug, Serialize)]
 pub struct Challenge {
     /// To be shown with the code.
     pub ticket: Secret,
-    /// Whether that comes by email.
+    /// Whether the code is sent by email.
     pub by_mail: bool,
 }
 
@@ -85,7 +85,7 @@ impl SignIn<'_> {
     /// of the log, and is answered and locked alike whether it has an account or not.
     ///
     /// # Errors
-    /// UNAUTH; EXHAUSTED with the wait; a pause.
+    /// UNAUTH, EXHAUSTED with the time to wait, or a refusal because sign-ins are paused.
     pub fn password(
         &mut self,
         member_id: &str,
@@ -169,7 +169,7 @@ impl SignIn<'_> {
     /// Mails a link for a new password, if there is such an account.
     ///
     /// # Errors
-    /// The disk.
+    /// If the disk fails.
     pub fn forgot(&mut self, typed: &str) -> Result<(), Refusal> {
         let accounts = self.accounts_named(&typed_id(typed));
         accounts
@@ -195,11 +195,11 @@ impl SignIn<'_> {
         Ok(())
     }
 
-    /// Sets another password, by the link and a code that did not come by email, too. All sessions
-    /// end.
+    /// Sets a new password and ends all sessions. It needs the emailed link, and a code that did
+    /// not come by email.
     ///
     /// # Errors
-    /// A link that has ended, a wrong code, a password that is not fit.
+    /// If the link has expired, the code is wrong, or the password is not acceptable.
     pub fn reset(&mut self, ticket: &Secret, code: &str, password: &Secret) -> Result<(), Refusal> {
         self.outside.require_running()?;
         let id = ticket.expose().split('.').next().unwrap_or_default();
