@@ -1,5 +1,5 @@
-//! Ask an outside biller to collect an invoice. Only its plain word counts: an error, a timeout
-//! and an answer that is not understood are all silence.
+//! Asks an external biller to collect an invoice. Only a clear answer counts: errors, timeouts and
+//! unrecognised responses are all treated as no answer.
 
 mod worker;
 
@@ -22,9 +22,9 @@ const ANSWER_BYTES_MAX: u64 = 64 << 10;
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
 pub struct Biller {
-    /// Empty if there is none.
+    /// The biller's URL. Empty if there is no biller.
     pub url: String,
-    /// No other club can have its members charged there.
+    /// The only clubs whose members may be charged through this biller.
     pub sites: Vec<SiteId>,
 }
 
@@ -34,7 +34,7 @@ pub struct Biller {
 pub enum Answer {
     /// The club has the money.
     Paid,
-    /// It will not get it this way.
+    /// The biller will not collect this invoice.
     Refused,
     /// Ask again later.
     Pending,
@@ -43,13 +43,13 @@ pub enum Answer {
 /// Why there is no answer.
 #[derive(Debug, Error)]
 pub enum BillerError {
-    /// The setting.
+    /// The configured URL is not acceptable.
     #[error("biller.url begins with https://, or with http:// for this computer")]
     Url,
-    /// The way there.
+    /// The HTTP request failed.
     #[error("{0}")]
     Http(#[from] ureq::Error),
-    /// Its body.
+    /// The response body is not understood.
     #[error("what it says is no JSON with a `status` of paid, refused or pending")]
     Unclear,
     /// Neither a success nor 402.
@@ -74,10 +74,10 @@ impl Biller {
         }
     }
 
-    /// Asks once. Each time for one invoice it is the same request, with the same key.
+    /// Sends one request. Repeats for an invoice are identical, and use the same key.
     ///
     /// # Errors
-    /// Silence.
+    /// If there is no clear answer.
     pub fn ask(
         &self,
         cluster: &[u8; 32],

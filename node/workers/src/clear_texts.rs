@@ -37,7 +37,7 @@ impl Worker for ClearTextWorker {
 }
 
 impl ClearTextWorker {
-    /// One that begins with a pass.
+    /// Creates a worker that starts its first pass immediately.
     #[must_use]
     pub fn new(client: NodeClient) -> Self {
         Self {

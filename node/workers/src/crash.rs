@@ -1,5 +1,4 @@
-//! Where a test stops a process that runs effects. What a crash point is, and
-//! how one is chosen, says `dctrl_host::crash`.
+//! The crash points at which a test can stop a process that runs workers. See `dctrl_host::crash`.
 
 /// The crash points of this crate.
 pub const CRASH_POINTS: &[&str] = &[

@@ -17,7 +17,7 @@ use dctrl_proto::v1::TimeTick;
 
 use crate::StartError;
 
-/// How much later than the node before it a node ticks.
+/// The delay between the ticks of consecutive nodes.
 pub const STAGGER_MS: u64 = 500;
 /// A deadline that stands although this node ticked is ticked for again.
 const AGAIN_AFTER_MS: u64 = 5_000;
@@ -60,9 +60,8 @@ impl DeadlineHandle {
         }
     }
 
-    /// Asks for a block behind this consensus time, for somebody who waits to
-    /// see it pass. One such wish stands at a time, so that askers cannot make
-    /// the federation busier than a block after the other.
+    /// Requests a block later than this consensus time, for a caller that waits for it to pass.
+    /// Only one request is pending at a time, so callers can cause only one block at a time.
     pub fn want(&self, at_ms: u64) {
         let mut state = self.lock();
         if state.wanted_ms.is_none() {

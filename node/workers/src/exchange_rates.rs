@@ -1,20 +1,18 @@
 //! Watch exchanges for the price of a bitcoin.
 //!
-//! Sources are polled, compared ([`agree`]) and their median is said as
-//! `price.observe`; a fixed rate needs no source. The federation takes the
-//! median of all nodes; this module only keeps one node's view honest.
+//! Sources are polled, compared ([`agree`]) and their median is reported as `price.observe`; a
+//! fixed rate needs no source. The federation takes the median of all nodes; this module only keeps
+//! one node's view honest.
 //!
-//! Where a source's answers say of when their price is, that is its age; the
-//! others count from when they answered, so that one whose price stands still is
-//! noticed only once it stands apart from the rest.
+//! If a source dates its price, the age counts from that time. Otherwise it counts from the
+//! response, so a frozen price is noticed only once it deviates from the other sources.
 //!
 //! Rates are in hundredths of the currency's unit for one bitcoin, whatever the
 //! currency.
 //!
-//! A view is said when there is none yet, when it has moved by more than
-//! 0.1 %, and when what this node said last, or what the federation agreed on,
-//! is half as old as the policy allows. So an idle federation with fixed rates
-//! stays quiet for half of that age.
+//! A price is reported when there is none yet, when it has moved by more than 0.1 %, and when what
+//! this node reported last, or what the federation agreed on, is half as old as the policy allows.
+//! So an idle federation with fixed rates stays quiet for half of that age.
 
 mod agree;
 mod decimals;

@@ -44,7 +44,7 @@ const RECOVERY_ROSTERS: u64 = 16;
 pub struct Board(Arc<Mutex<Vec<Incident>>>);
 
 impl Board {
-    /// The gravest first.
+    /// The current incidents, most severe first.
     #[must_use]
     pub fn incidents(&self) -> Vec<Incident> {
         self.0

@@ -1,4 +1,4 @@
-//! Turn what machines say, and what they no longer say, into alerts.
+//! Turns machines' reports, and their silence, into alerts.
 //!
 //! Begins with the node's current records of `machine.` and `vend.`, so that its view of
 //! each machine is whole after every start; what a sensor reported last is no
@@ -6,8 +6,8 @@
 //! cleared once: both are lines of a JSON file, from which a restarted
 //! notifier also knows what it has raised before.
 //!
-//! Deliberately absent: any action. The ledger itself decides from whom it
-//! sells; this is for people.
+//! This module submits no actions. Alerts are for people, and the ledger decides for itself which
+//! machines may sell.
 
 mod alerts;
 mod notifier;

@@ -32,7 +32,7 @@ pub struct Readiness {
 }
 
 impl Readiness {
-    /// For the node that speaks from the disk `instance`.
+    /// Creates the worker for a node that runs on the disk `instance`.
     #[must_use]
     pub fn new(client: NodeClient, instance: u64) -> Self {
         Self {

@@ -1,6 +1,6 @@
 //! Why a worker does not start.
 
-/// Why a worker did not start. All of these are the operator's to mend.
+/// Why a worker did not start. The operator has to fix each of these.
 #[derive(Debug, thiserror::Error)]
 pub enum StartError {
     /// It cannot take part in the federation.
@@ -11,7 +11,7 @@ pub enum StartError {
     File {
         /// The file or folder.
         path: std::path::PathBuf,
-        /// What the system said.
+        /// The operating system's error.
         source: std::io::Error,
     },
     /// The log on disk does not verify, so nothing may be appended to it.

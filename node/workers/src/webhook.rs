@@ -20,15 +20,15 @@ use ureq::{Agent, Error, http::Uri, unversioned::transport::DefaultConnector};
 use public::OnlyPublic;
 pub use sender::WebhookSender;
 
-/// For the whole of one try.
+/// The timeout for one whole delivery attempt.
 pub const TIMEOUT: Duration = Duration::from_secs(15);
 
 /// The keys of `[webhooks]`.
 #[derive(Clone, Debug, Deserialize)]
 pub struct WebhookClient {
-    /// Whether this node sends any.
+    /// Whether this node sends webhooks.
     pub send: bool,
-    /// `HOST:PORT` of receivers that may be in the own network, and without TLS.
+    /// `HOST:PORT` of receivers that may be on the local network, or without TLS.
     #[serde(default)]
     pub private: Vec<String>,
 }
@@ -36,7 +36,7 @@ pub struct WebhookClient {
 /// What is posted.
 #[derive(Clone, Debug)]
 pub struct Message {
-    /// The same at each try, by whichever node.
+    /// The message's id, which is the same on every attempt and on every node.
     pub id: String,
     /// JSON.
     pub body: String,
@@ -45,14 +45,14 @@ pub struct Message {
 /// What a receiver has answered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Reply {
-    /// Of HTTP.
+    /// The HTTP status code.
     pub code: u16,
-    /// 0 if it names no seconds.
+    /// The seconds in `Retry-After`, or 0 if it gives none.
     pub retry_after_s: u32,
 }
 
 impl Message {
-    /// Of one event.
+    /// Builds the message for one event.
     #[must_use]
     pub fn new(hook: &Webhook, bus_body: &BusBody, frame: &BusFrame) -> Self {
         let (data, cluster) = (json!(bus_body), hex::encode(&bus_body.cluster));
@@ -104,7 +104,7 @@ impl WebhookClient {
         })
     }
 
-    /// Gets a URL for a program, from where a webhook may go. It follows no redirect.
+    /// Fetches a URL for a program, with the same restrictions as a webhook and without redirects.
     ///
     /// # Errors
     /// Why there is no answer, for the site's operators.
@@ -125,7 +125,7 @@ impl WebhookClient {
         body.map_err(|_| "the answer is too long or cut off")
     }
 
-    /// False if the URL alone says that this node does not.
+    /// False if the URL alone shows that this node will not connect to it.
     #[must_use]
     pub fn may_go(&self, url: &str) -> bool {
         self.agent(url).is_ok()

@@ -34,7 +34,7 @@ impl AccountMailer {
     /// `federation` is the name in subjects, and `url` the address of this node's pages.
     ///
     /// # Errors
-    /// The system gives no thread.
+    /// If a thread cannot be spawned.
     pub fn start(
         server: Server,
         federation: String,

@@ -65,7 +65,7 @@ impl Allowance {
         recent.len().try_into().unwrap_or(u32::MAX)
     }
 
-    /// Emails of this lane go out while fewer than so many have. Urgent ones are always tried.
+    /// The daily count at which this priority stops sending. Urgent emails are always tried.
     #[must_use]
     pub fn share(&self, lane: Lane) -> u32 {
         match lane {

@@ -21,7 +21,7 @@ use super::{Allowance, Unsent};
 /// How long the server may take for each step.
 const TIMEOUT: Duration = Duration::from_secs(15);
 
-/// How the way to the server is protected.
+/// How the connection to the server is protected.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Security {
@@ -34,19 +34,19 @@ pub enum Security {
     None,
 }
 
-/// Through which server email goes out.
+/// The settings of the outgoing mail server.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
 pub struct MailConfig {
-    /// Its name; empty if no email is sent.
+    /// The server's host name. Empty if no email is sent.
     pub host: String,
-    /// The usual one for its security if none is named.
+    /// Defaults to the standard port for `security`.
     pub port: Option<u16>,
-    /// How the way there is protected.
+    /// How the connection is protected.
     pub security: Security,
     /// PEM file of an authority in addition to the public ones.
     pub authority: Option<PathBuf>,
-    /// As whom the node signs in there.
+    /// The user name for signing in to the server.
     pub user: Option<String>,
     /// The sender.
     pub from: String,
@@ -65,16 +65,16 @@ pub struct MailConfig {
 /// Why no email can be sent with these settings.
 #[derive(Debug, Error)]
 pub enum MailError {
-    /// The sender.
+    /// The sender's address is invalid.
     #[error("mail.from: {0:?} is no sender, such as \"Mate <mate@example.org>\"")]
     From(String),
     /// Codes would cross the network in clear.
     #[error("mail.security: without TLS, mail goes only to a server on this computer")]
     Plain,
-    /// The authority's file.
+    /// The certificate authority's file cannot be read.
     #[error("mail.authority: {0}")]
     Authority(#[source] io::Error),
-    /// Its certificate.
+    /// The authority's certificate cannot be used for TLS.
     #[error("mail: {0}")]
     Tls(#[from] smtp::Error),
 }
@@ -82,13 +82,13 @@ pub enum MailError {
 /// Why an email has not gone out.
 #[derive(Debug, Error)]
 pub enum SendError {
-    /// The recipient.
+    /// The recipient's address is invalid.
     #[error("the recipient is no email address")]
     Address,
-    /// The credentials.
+    /// The server rejected the credentials.
     #[error("the mail server does not accept the user name and password")]
     Login,
-    /// Passwords as such.
+    /// The server does not accept passwords at all.
     #[error("the mail server accepts no passwords")]
     NoPasswords,
     /// Anything else.
@@ -105,13 +105,13 @@ pub(super) struct Mail<'m> {
     pub(super) password: Option<&'m str>,
 }
 
-/// Whether email can be addressed so.
+/// Whether the text is a valid email address.
 #[must_use]
 pub fn is_address(text: &str) -> bool {
     text.parse::<Address>().is_ok()
 }
 
-/// Settings that were found good.
+/// A mail server with validated settings.
 #[derive(Clone)]
 pub struct Server {
     transport: SmtpTransportBuilder,
@@ -155,7 +155,7 @@ impl Server {
     /// Sends one email at once, and waits for the server's answer. `password` is that of its user.
     ///
     /// # Errors
-    /// Why it was not taken.
+    /// Why the email was not accepted.
     pub fn send(
         &self,
         to: &str,

@@ -23,7 +23,7 @@ pub struct Gap {
     pub why: String,
 }
 
-/// What a line says. Its hash is not part of it: that follows it.
+/// The content of a line, without the hash that follows it.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Entry {
     /// From 1, without gaps, through all segments.

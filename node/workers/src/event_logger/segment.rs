@@ -26,7 +26,7 @@ pub enum LogError {
     File {
         /// The file or folder.
         path: PathBuf,
-        /// What the system said.
+        /// The operating system's error.
         source: io::Error,
     },
     /// The last segment is damaged before its end.
@@ -34,7 +34,7 @@ pub enum LogError {
     Damaged {
         /// The segment.
         path: PathBuf,
-        /// From 1.
+        /// The line number, from 1.
         line: usize,
         /// What is wrong.
         error: EntryError,

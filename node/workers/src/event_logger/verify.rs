@@ -36,7 +36,7 @@ pub enum VerifyError {
     File {
         /// The file or folder.
         path: PathBuf,
-        /// What the system said.
+        /// The operating system's error.
         source: io::Error,
     },
     /// Entries are not there.
@@ -50,11 +50,11 @@ pub enum VerifyError {
     /// An entry is damaged.
     #[error("entry {index} ({path}, line {line}) is bad: {error}")]
     BadEntry {
-        /// Of the entry.
+        /// The entry's index.
         index: u64,
         /// Its segment.
         path: PathBuf,
-        /// From 1.
+        /// The line number, from 1.
         line: usize,
         /// What is wrong.
         error: EntryError,
@@ -66,7 +66,7 @@ pub enum VerifyError {
         index: u64,
         /// Its segment.
         path: PathBuf,
-        /// From 1.
+        /// The line number, from 1.
         line: usize,
         /// What does not fit.
         field: &'static str,

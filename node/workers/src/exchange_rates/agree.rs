@@ -1,5 +1,5 @@
-//! One price of several sources: what is stale, jumps or stands apart is left
-//! out by name, and the median of the rest is taken. Pure.
+//! Combines several sources into one price: the median, after excluding and naming those that are
+//! stale, jump or are outliers. Pure.
 
 use std::collections::BTreeMap;
 
@@ -20,7 +20,7 @@ pub struct Quote {
     pub at_ms: Option<u64>,
 }
 
-/// What is believed.
+/// The limits within which a quote is accepted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limits {
     /// A source's last good answer counts this long, milliseconds: from the
@@ -36,9 +36,9 @@ pub enum Excluded {
     /// More than a doubling or halving since the source's last fresh price.
     #[error("jumped from {before} to {now} hundredths")]
     Jump {
-        /// The last good one.
+        /// The last accepted price.
         before: u64,
-        /// The one that is not believed.
+        /// The rejected price.
         now: u64,
     },
     /// Too far from the median of all.
@@ -49,13 +49,13 @@ pub enum Excluded {
         /// The one that is left out.
         now: u64,
     },
-    /// Its own time is too long ago: the source answers, and its price stands still.
+    /// The quote's timestamp is too old: the source answers, but its price is frozen.
     #[error("by its own time the quote is {age_ms} ms old")]
     Old {
         /// Its age.
         age_ms: u64,
     },
-    /// Its own time has not come yet.
+    /// The quote's timestamp is in the future.
     #[error("by its own time the quote is {ahead_ms} ms in the future")]
     Ahead {
         /// How far ahead of this node's clock.

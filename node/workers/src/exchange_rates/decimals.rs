@@ -5,10 +5,9 @@ use dctrl_proto::currency;
 /// Decimals of every rate, whatever the currency's own.
 pub(super) const RATE_DECIMALS: u8 = 2;
 
-/// By how many decimals a source's number is shifted to be a rate, where
-/// `stated` are set for the source: those of the currency, being the truth,
-/// change nothing, and others are for a source that counts otherwise, such as 0
-/// for one that answers in cents.
+/// The number of decimal places by which a source's number is shifted to get a rate. If `stated`
+/// equals the currency's decimals, the standard shift applies. Other values are for sources with
+/// another unit, such as 0 for one that answers in cents.
 #[must_use]
 pub fn rate_decimals(currency: &str, stated: u8) -> u8 {
     if u32::from(stated) == currency::decimals(currency) {

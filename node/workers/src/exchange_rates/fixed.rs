@@ -18,7 +18,7 @@ pub struct FixedRate {
 /// Why text is not a fixed rate.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum FixedRateError {
-    /// It is not written like one.
+    /// The text does not have the form of a rate.
     #[error(
         "{0:?} is not a rate: write what one bitcoin costs, such as EUR:60000.50 or JPY:10000000 \
      (EUR=6000050 is the same in hundredths)"

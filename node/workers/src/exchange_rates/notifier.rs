@@ -41,7 +41,7 @@ pub struct PriceNotifierConfig {
     pub sources: Vec<Source>,
     /// How often they are polled.
     pub poll_every: Duration,
-    /// What is believed of them.
+    /// The limits within which their quotes are accepted.
     pub limits: Limits,
     /// The policy's `price_age_ms_max`: an agreed price is void after it.
     pub agreed_age_ms_max: u64,

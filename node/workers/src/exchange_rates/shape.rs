@@ -1,9 +1,9 @@
-//! The shapes of public exchanges' tickers: how each names the pair, and where
-//! it says of when the price is.
+//! The shapes of public exchanges' tickers: how each names the pair, and where it puts the price's
+//! timestamp.
 //!
-//! Deliberately absent: a guess from answers that stay the same. Kraken's ticker
-//! and Coinbase's spot price have no time, and a price that does not move is not
-//! proof of one that stands still: a source may well be a fixed one.
+//! Staleness is not guessed from unchanged answers. Kraken's ticker and Coinbase's spot price have
+//! no time, and a price that does not move is not necessarily frozen: a source may well be a fixed
+//! one.
 
 use std::str::FromStr;
 
@@ -20,19 +20,19 @@ pub enum Shape {
     Bitstamp,
 }
 
-/// Where an answer says of when its price is.
+/// Where a response has the price's timestamp.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TimeAt {
     /// JSON pointer to a number, or a string of one, since the Unix epoch.
     pub pointer: String,
-    /// What it counts.
+    /// The timestamp's unit.
     pub unit: TimeUnit,
 }
 
-/// What a time counts.
+/// The unit of a timestamp.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TimeUnit {
-    /// Seconds; parts of one may follow the point.
+    /// Seconds, possibly with a fraction.
     Seconds,
     /// Milliseconds.
     Milliseconds,
@@ -60,19 +60,19 @@ impl FromStr for TimeUnit {
     }
 }
 
-/// Why settings make no shape.
+/// Why the settings do not describe a valid shape.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ShapeError {
-    /// The name of none.
+    /// The shape's name is unknown.
     #[error("shape: {0:?} is no known shape: pointer, kraken, coinbase or bitstamp")]
     Unknown(String),
-    /// The name of no unit.
+    /// The time unit is unknown.
     #[error("time_unit: {0:?} is no unit of time: s or ms")]
     Unit(String),
-    /// An exchange's answers have their time where they have it.
+    /// A timestamp location was given for an exchange whose format is fixed.
     #[error("time_pointer: it is for shape pointer; the others have a time of their own or none")]
     Time,
-    /// What does not begin with a slash leads nowhere.
+    /// The JSON pointer does not begin with a slash.
     #[error("time_pointer: {0:?} is no JSON pointer (RFC 6901): it begins with /")]
     Pointer(String),
 }
@@ -92,12 +92,11 @@ impl FromStr for Shape {
 }
 
 impl Shape {
-    /// Where the answer says of when its price is; `given` for the shape that
-    /// has no place of its own, and an empty pointer for none.
+    /// Where the response has the price's timestamp. Only the pointer shape uses `given`, in which
+    /// an empty pointer means that there is no timestamp.
     ///
     /// # Errors
-    /// A place is given for another shape, where nobody would look at it, or it
-    /// is no pointer.
+    /// If a location is given for a shape that would ignore it, or is not a valid JSON pointer.
     pub fn time(self, given: TimeAt) -> Result<Option<TimeAt>, ShapeError> {
         let is_given = !given.pointer.is_empty();
         match self {

@@ -22,7 +22,7 @@ const CALL_TIMEOUT: Duration = Duration::from_secs(5);
 /// Where a price is read.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Source {
-    /// For people; unique.
+    /// A unique display name.
     pub name: String,
     /// Answers a GET with JSON.
     pub url: String,
@@ -31,8 +31,7 @@ pub struct Source {
     /// For [`Shape::Pointer`]: JSON pointer to the price of one bitcoin in units
     /// of the currency, a number or a string.
     pub pointer: String,
-    /// Where the answer says of when its price is; `None` where it does not, so
-    /// that it counts from when it came.
+    /// Where the response has the price's timestamp. With `None`, the time of the response is used.
     pub time: Option<TimeAt>,
     /// ISO 4217.
     pub currency: String,
@@ -50,15 +49,15 @@ pub enum SourceError {
     /// HTTP 429: asked too often.
     #[error("rate limited, retry after {retry_after_s:?} s")]
     RateLimited {
-        /// What the source asks for.
+        /// How many seconds the source asks us to wait.
         retry_after_s: Option<u64>,
     },
     /// Any other HTTP status but 200.
     #[error("HTTP {status}{}", behind(words))]
     Status {
-        /// Which.
+        /// The HTTP status code.
         status: u16,
-        /// What the source says of it; empty for nothing.
+        /// The source's error message. May be empty.
         words: String,
     },
     /// The answer has no price, and says why in the source's own words.
@@ -73,23 +72,23 @@ pub enum SourceError {
     /// The pointer leads nowhere, or to no number.
     #[error("there is no number at {0}")]
     NoNumber(String),
-    /// The answer is about something else.
+    /// The response is for a different currency pair.
     #[error("the answer has {found:?} at {pointer}, not {expected:?}")]
     WrongPair {
-        /// Where it stands.
+        /// The JSON pointer to the value.
         pointer: String,
-        /// What should stand there.
+        /// The expected value.
         expected: String,
-        /// What does.
+        /// The actual value.
         found: String,
     },
-    /// The answer does not say of when its price is.
+    /// The response has no timestamp for its price.
     #[error("there is no time at {0}")]
     NoTime(String),
-    /// What stands there is no time.
+    /// The timestamp is invalid.
     #[error("the time of the quote: {0}")]
     Time(DecimalError),
-    /// The number is no price.
+    /// The number is not a valid price.
     #[error(transparent)]
     Decimal(#[from] DecimalError),
 }

@@ -52,7 +52,7 @@ pub struct Alert {
 }
 
 impl Alert {
-    /// For people.
+    /// The alert as a readable sentence.
     #[must_use]
     pub fn sentence(&self) -> String {
         let machine = &self.machine;
@@ -145,8 +145,8 @@ impl AlertFile {
         })
     }
 
-    /// The first line of a file that is not as it was written, from 1. What a
-    /// crash leaves of the last one is no damage.
+    /// The number of the first damaged line, from 1. A last line that a crash has torn does not
+    /// count.
     ///
     /// # Errors
     /// The file cannot be read.
