@@ -1,4 +1,4 @@
-//! What follows from site accounts, their entries and the baskets that they pay for.
+//! Calculations on site accounts, their entries and the baskets that they pay for.
 
 use crate::currency::{amount_in, cash_price};
 use crate::door::is_listed;
@@ -10,9 +10,9 @@ use crate::v1::{
 pub const SINCE_VERSION: u32 = 2;
 /// The largest amount of one entry or limit, in a currency's smallest unit.
 pub const AMOUNT_MAX: u64 = 100_000_000_000;
-/// The lines of one basket.
+/// The maximum number of lines in a basket.
 pub const LINES_MAX: usize = 20;
-/// The units of one line.
+/// The maximum number of units in a line.
 pub const COUNT_MAX: u32 = 99;
 /// For how long buyers can undo a purchase from a fridge on their own.
 pub const UNDO_MS: u64 = 5 * 60 * 1000;
@@ -39,11 +39,11 @@ pub mod books {
     pub const HELD: &str = "liability:held";
     /// Balances that were carried over from earlier records.
     pub const OPENING: &str = "equity:opening";
-    /// Earned by selling.
+    /// Income from sales.
     pub const SALES: &str = "income:sales";
-    /// Earned as dues.
+    /// Income from dues.
     pub const DUES: &str = "income:dues";
-    /// What contracts give others of the sales.
+    /// Shares of sales that go to others under a contract.
     pub const SHARED: &str = "expense:shares";
     /// Corrections of balances.
     pub const CORRECTIONS: &str = "expense:corrections";
@@ -52,9 +52,9 @@ pub mod books {
 
     /// What banks have charged for transfers and returned debits.
     pub const BANK_FEES: &str = "expense:bank-fees";
-    /// Such fees that members were charged.
+    /// Bank fees that were passed on to members.
     pub const FEES: &str = "income:fees";
-    /// All that belong to no member.
+    /// All accounts that do not belong to a member.
     pub const OWN: [&str; 12] = [
         CASH,
         BANK,
@@ -117,7 +117,7 @@ impl SiteEntry {
 }
 
 impl BasketLine {
-    /// Units of a product at the price that it has, or `None` if that is not in this currency.
+    /// A line at the product's current price, or `None` if that is not in this currency.
     #[must_use]
     pub fn of(slot: &str, product: &Product, currency: &str, count: u32) -> Option<Self> {
         let deposit = product
@@ -150,7 +150,7 @@ impl BasketLine {
         self.times(self.deposit) * if self.returned { -1 } else { 1 }
     }
 
-    /// Both together.
+    /// The cost of the goods plus the deposit.
     #[must_use]
     pub fn total(&self) -> i64 {
         self.goods() + self.deposits()

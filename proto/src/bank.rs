@@ -9,7 +9,7 @@ use crate::v1::{
 
 /// The protocol version that brought bookings, direct debits and invoice numbers.
 pub const SINCE_VERSION: u32 = 2;
-/// The parts of one booking, and the invoices of one direct debit.
+/// The maximum number of parts in a booking, and of invoices in a direct debit.
 pub const PARTS_MAX: usize = 1_000;
 /// The most that a member is charged for a returned debit.
 pub const CHARGED_FEE_MAX: u64 = 5_000;
@@ -19,7 +19,7 @@ pub const FEES_IN_A_ROW_MAX: usize = 4;
 pub const REOPENED_MAX: usize = 36;
 /// How far ahead the day of a direct debit can be.
 pub const DEBIT_AHEAD_DAYS_MAX: i64 = 90;
-/// With so many open invoices a member gets no more.
+/// A member with this many open invoices gets no new ones.
 pub const OPEN_MAX: usize = 16;
 
 /// Whether an IBAN without spaces has the right form and check digits.
@@ -118,7 +118,7 @@ impl DuesInvoice {
         self.plan_id == Self::FEE_PLAN
     }
 
-    /// What people know it by. Invoices from before protocol version 2 have only their id.
+    /// The number to display. Invoices from before protocol version 2 have only their id.
     #[must_use]
     pub fn number_or_id(&self) -> &str {
         if self.number.is_empty() {
@@ -157,7 +157,7 @@ impl DuesInvoice {
             .is_some_and(|(debited, day)| debited <= day.plus(1))
     }
 
-    /// Whose an invoice with this id would be.
+    /// Extracts the member's id from an invoice id.
     #[must_use]
     pub fn member_in(id: &str) -> MemberId {
         id.split('.').next().unwrap_or_default().into()
@@ -177,14 +177,14 @@ impl BankBooking {
 }
 
 impl DirectDebit {
-    /// What the bank knows one of its parts by, and names in the statement.
+    /// The id by which the bank identifies one item of this debit in its statement.
     #[must_use]
     pub fn end_to_end_id(&self, membership: &crate::v1::Membership, item: &DebitItem) -> String {
         let count = item.invoice_id.rsplit('.').next().unwrap_or_default();
         format!("{}-{count}-{}", membership.reference(), self.number)
     }
 
-    /// What it collects.
+    /// The total amount to collect.
     #[must_use]
     pub fn total(&self) -> u64 {
         self.items.iter().map(|item| item.amount).sum()
@@ -192,7 +192,7 @@ impl DirectDebit {
 }
 
 impl DebitItem {
-    /// Whose account it is collected from.
+    /// The member whose account is debited.
     #[must_use]
     pub fn member_id(&self) -> MemberId {
         DuesInvoice::member_in(&self.invoice_id)

@@ -1,4 +1,4 @@
-//! How a gRPC client shows who asks: `authorization: Bearer` and a token.
+//! Authenticates gRPC requests with a token in `authorization: Bearer`.
 
 use std::{fmt, sync::Arc};
 
@@ -11,12 +11,12 @@ use tonic::{
 const HEADER: &str = "authorization";
 const SCHEME: &str = "Bearer ";
 
-/// Puts a token on each request; nothing, if there is none.
+/// Adds a token to each request, if it has a source of tokens.
 #[derive(Clone, Default)]
 pub struct Bearer(Option<Arc<dyn Fn() -> String + Send + Sync>>);
 
 impl Bearer {
-    /// `token` makes a fresh one for each request.
+    /// Calls `token` to get a fresh token for each request.
     #[must_use]
     pub fn new(token: impl Fn() -> String + Send + Sync + 'static) -> Self {
         Self(Some(Arc::new(token)))

@@ -1,6 +1,6 @@
 //! Days, and when they begin in a club's time zone.
 //!
-//! A zone is a rule, never a name: tables of zones differ between computers and years.
+//! Zones are stored as rules, because time zone databases vary between computers and over time.
 
 use std::fmt;
 
@@ -14,20 +14,20 @@ const LAST_MS: u64 = 32_503_500_000_000;
 pub struct Day(pub Date);
 
 impl Day {
-    /// Of exactly the form `2027-01-31`, from 1900 to 3999.
+    /// Parses exactly the form `2027-01-31`, for the years 1900 to 3999.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         let day = Self(text.parse().ok()?);
         ((1900..4000).contains(&day.0.year()) && day.to_string() == text).then_some(day)
     }
 
-    /// So many days later, or earlier.
+    /// Adds a number of days, which may be negative.
     #[must_use]
     pub fn plus(self, days: impl Into<i64>) -> Self {
         Self(self.0.saturating_add(Span::new().days(days.into())))
     }
 
-    /// The first of the month that is so many later, or earlier.
+    /// The first day of the month that is `months` later, or earlier if negative.
     #[must_use]
     pub fn first(self, months: impl Into<i64>) -> Self {
         Self(
@@ -37,19 +37,19 @@ impl Day {
         )
     }
 
-    /// The same day so many months later, or the last of that month.
+    /// Adds months, clamping the day to the end of the resulting month.
     #[must_use]
     pub fn plus_months(self, months: impl Into<i64>) -> Self {
         Self(self.0.saturating_add(Span::new().months(months.into())))
     }
 
-    /// Days from here to there.
+    /// The number of days from this day to `other`.
     #[must_use]
     pub fn until(self, other: Self) -> i64 {
         self.0.duration_until(other.0).as_hours() / 24
     }
 
-    /// Such as `2027-01`.
+    /// The year and month, such as `2027-01`.
     #[must_use]
     pub fn month(self) -> String {
         format!("{:04}-{:02}", self.0.year(), self.0.month())
@@ -62,7 +62,7 @@ impl fmt::Display for Day {
     }
 }
 
-/// What the local clocks show.
+/// A time zone.
 #[derive(Clone, Debug)]
 pub struct Zone(TimeZone);
 
@@ -73,7 +73,7 @@ impl Default for Zone {
 }
 
 impl Zone {
-    /// Of a rule as POSIX writes it.
+    /// Parses a POSIX time zone rule.
     #[must_use]
     pub fn parse(rule: &str) -> Option<Self> {
         TimeZone::posix(rule).ok().map(Self)
@@ -93,7 +93,7 @@ impl Zone {
         (Day(shown.date()), shown.hour().unsigned_abs().into())
     }
 
-    /// The day.
+    /// The local day at this time.
     #[must_use]
     pub fn day(&self, time_ms: u64) -> Day {
         self.clock(time_ms).0

@@ -1,9 +1,9 @@
 //! Claim codes: how a guest shows that a credit is theirs.
 //!
-//! The code is a secret that only its holder knows. It makes an Ed25519 key,
-//! whose public half goes with the quote. Whoever redeems signs for whom with
-//! it, so that neither a node that sees the proof nor a machine that drew the
-//! quote can turn it to another's use.
+//! The code is a secret that only its holder knows. An Ed25519 key is derived from it, and the
+//! quote carries the public key. To redeem the credit, the holder signs the recipient with that
+//! key, so neither a node that sees the proof nor the machine that requested the quote can redirect
+//! it.
 
 use crate::v1::{MemberId, Sats};
 use ring::{
@@ -14,11 +14,11 @@ use ring::{
 /// Length of the secret in a claim code, bytes.
 pub const CLAIM_SECRET_BYTES: usize = 16;
 
-/// The key that a claim code makes.
+/// The signing key derived from a claim code.
 pub struct ClaimKey(Ed25519KeyPair);
 
 impl ClaimKey {
-    /// The key of a secret.
+    /// Derives the key from a claim code's secret.
     #[must_use]
     pub fn new(secret: &[u8; CLAIM_SECRET_BYTES]) -> Option<Self> {
         let seed = digest(&SHA256, &[b"dctrl/claim/1\0".as_slice(), secret].concat());
@@ -27,7 +27,7 @@ impl ClaimKey {
             .map(Self)
     }
 
-    /// What the quote carries.
+    /// The public key, which goes into the quote.
     #[must_use]
     pub fn public(&self) -> Vec<u8> {
         self.0.public_key().as_ref().to_vec()

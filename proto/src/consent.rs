@@ -1,4 +1,4 @@
-//! What an action did instead, if it needs somebody else's consent.
+//! The result of an action that needs somebody else's consent before it takes effect.
 
 /// The first protocol version in which one operator cannot act alone on what belongs to others.
 pub const SINCE_VERSION: u32 = 2;

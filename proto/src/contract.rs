@@ -1,4 +1,4 @@
-//! Which bytes the parties of a contract sign, and what follows from its record.
+//! The bytes that the parties of a contract sign, and queries on a contract's record.
 
 use ring::digest::{SHA256, digest as sha256};
 
@@ -10,7 +10,7 @@ pub const FEDERATION: &str = "federation";
 /// The whole of a site's earnings, in thousandths.
 pub const WHOLE: u32 = 1_000;
 
-/// What a signature names: one document, as one version of one contract of one federation.
+/// The digest to sign. It binds the document to a federation, a contract and a version.
 #[must_use]
 pub fn digest(cluster: &[u8], contract_id: &str, number: u32, document: &[u8]) -> Vec<u8> {
     let parts = [
@@ -25,7 +25,7 @@ pub fn digest(cluster: &[u8], contract_id: &str, number: u32, document: &[u8]) -
 }
 
 impl ContractKind {
-    /// Such as `revenue share`.
+    /// The display name, such as `revenue share`.
     #[must_use]
     pub fn words(self) -> String {
         self.as_str_name()
@@ -36,7 +36,7 @@ impl ContractKind {
 }
 
 impl ContractTerms {
-    /// The members whom they name.
+    /// The members named in these terms.
     pub fn member_ids(&self) -> impl Iterator<Item = &MemberId> {
         let sharers = self.shares.iter().map(|share| &share.member_id);
         sharers.chain([&self.member_id]).filter(|id| !id.is_empty())
@@ -58,7 +58,7 @@ impl ContractVersion {
         self.proposed_by.is_empty()
     }
 
-    /// Whether this member has.
+    /// Whether this member has signed this version.
     #[must_use]
     pub fn is_signed_by(&self, member_id: &MemberId) -> bool {
         self.signatures.iter().any(|one| one.member_id == member_id)
@@ -66,12 +66,12 @@ impl ContractVersion {
 }
 
 impl Contract {
-    /// The versions that all have signed: that which holds, and that for a later day.
+    /// The fully signed versions: the current one, and the one that takes effect later.
     pub fn agreed(&self) -> impl DoubleEndedIterator<Item = &ContractVersion> {
         self.current.iter().chain(&self.next)
     }
 
-    /// Those, and the one that is being signed.
+    /// The agreed versions, followed by the one that is still being signed.
     pub fn live(&self) -> impl DoubleEndedIterator<Item = &ContractVersion> {
         self.agreed().chain(&self.proposed)
     }
@@ -83,7 +83,7 @@ impl Contract {
         matches!(self.state(), Agreed | Active)
     }
 
-    /// Whether a day is not behind its last one.
+    /// Whether the contract has no last day, or `day` is on or before it.
     #[must_use]
     pub fn reaches(&self, day: &str) -> bool {
         self.last_on.is_empty() || day <= self.last_on.as_str()
@@ -104,7 +104,7 @@ impl Contract {
 }
 
 impl CallerReply {
-    /// Whether their signature would bring a contract nearer to being agreed.
+    /// Whether the contract is waiting for a signature that this caller can give.
     #[must_use]
     pub fn is_awaited(&self, contract: &Contract) -> bool {
         let own = self.principal.strip_prefix("member/").unwrap_or_default();

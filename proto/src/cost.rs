@@ -3,7 +3,7 @@
 use crate::v1::{Cost, Product, Sats, Slot, product::Price};
 
 impl Cost {
-    /// As a product has it.
+    /// Converts this cost to a product's price.
     #[must_use]
     pub fn price(&self) -> Price {
         self.fiat
@@ -28,7 +28,7 @@ impl From<Price> for Cost {
 }
 
 impl Product {
-    /// The same for another price, if there is one.
+    /// A copy of the product with its price replaced by `cost`, if given.
     #[must_use]
     pub fn at(&self, cost: Option<&Cost>) -> Self {
         Self {
@@ -39,7 +39,7 @@ impl Product {
 }
 
 impl Slot {
-    /// Its product, as everybody can buy it from here.
+    /// The product with this slot's price applied.
     #[must_use]
     pub fn offers(&self, product: &Product) -> Product {
         product.at(self.price.as_ref())

@@ -1,5 +1,4 @@
-//! How many decimals the currencies have (ISO 4217), and in what prices and
-//! rates are counted.
+//! How many decimals the currencies have (ISO 4217), and the units of prices and rates.
 //!
 //! A rate is in hundredths of the currency's unit for one bitcoin, whatever the
 //! currency. A price says how many decimals it has, and has two if it does
@@ -43,7 +42,7 @@ pub fn decimals_of(price: &FiatPrice) -> u32 {
 }
 
 impl Vend {
-    /// Whether coins and notes have paid for it, and no sats.
+    /// Whether the vend was paid with coins and notes instead of sats.
     #[must_use]
     pub fn is_paid_in_cash(&self) -> bool {
         self.cash.as_ref().is_some_and(|cash| cash.paid)

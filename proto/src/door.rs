@@ -6,13 +6,13 @@ use crate::calendar::Zone;
 use crate::site::{ROLES, is_admin_role};
 use crate::v1::{Door, DoorHours, DoorList, Verdict};
 
-/// How much of a fob's id stands on a list.
+/// How many bytes of a fob's id an access list stores.
 pub const LISTED_BYTES: usize = 8;
-/// The same for a fob with opening hours, which are listed behind it.
+/// The size of an entry with opening hours: the id prefix, followed by a bit mask of the hours.
 pub const TIMED_BYTES: usize = LISTED_BYTES + size_of::<u16>();
-/// The opening hours of one door: each has a bit in [`Times::During`].
+/// The most entries in a door's opening hours. Each has a bit in [`Times::During`].
 pub const HOURS_MAX: usize = u16::BITS as usize;
-/// As opening hours name them.
+/// The names of the weekdays in opening hours.
 pub const WEEKDAYS: [&str; 7] = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
 
 /// When somebody may enter.
@@ -25,15 +25,15 @@ pub enum Times {
 }
 
 impl Times {
-    /// Which of a door's opening hours these are.
+    /// The entries of a door's opening hours whose bits are set.
     pub fn among(self, hours: &[DoorHours]) -> impl Iterator<Item = &DoorHours> {
         let is_set = move |bit: usize| matches!(self, Self::During(bits) if bits >> bit & 1 == 1);
         let numbered = hours.iter().take(HOURS_MAX).enumerate();
         numbered.filter_map(move |(bit, one)| is_set(bit).then_some(one))
     }
 
-    /// Whether they include a moment. Hours go by what the clocks show, also on the days when the
-    /// clocks change.
+    /// Whether entry is allowed at this time. Opening hours are in local time, including on days
+    /// when the clocks change.
     #[must_use]
     pub fn verdict(self, hours: &[DoorHours], zone: &Zone, time_ms: u64) -> Verdict {
         let now = zone.local(time_ms);
@@ -76,7 +76,7 @@ impl DoorList {
         is_listed(&self.fobs, fob_id)
     }
 
-    /// What the list says about a fob at a moment before its end.
+    /// Decides whether a fob may enter at this time, assuming that the list has not expired.
     #[must_use]
     pub fn verdict(&self, fob_id: &[u8], time_ms: u64) -> Verdict {
         if self.has(fob_id) {

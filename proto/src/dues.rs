@@ -15,7 +15,7 @@ pub(crate) fn remainder(text: &str) -> Option<u32> {
 }
 
 impl Club {
-    /// Its present and former members: news and changes of the club go through them all.
+    /// The limit on current plus former members, as news and club changes iterate over them all.
     pub const LISTED_MAX: u32 = 10_000;
 
     /// Its time zone.
@@ -42,7 +42,7 @@ impl DuesPlan {
 }
 
 impl Standing {
-    /// Whether the membership was one, and is none any more; or never became one.
+    /// Whether the person has left or was banned, even if they never became a member.
     #[must_use]
     pub fn has_ended(self) -> bool {
         matches!(self, Self::Banned | Self::Left)
@@ -54,7 +54,7 @@ impl Standing {
         !self.has_ended() && !matches!(self, Self::Unspecified | Self::Applied)
     }
 
-    /// Such as `pending_payment`.
+    /// The status in lower case, such as `pending_payment`.
     #[must_use]
     pub fn word(self) -> String {
         self.as_str_name()
@@ -70,7 +70,7 @@ impl Membership {
         Self::creditor_reference(self.number_in_references())
     }
 
-    /// The same for a transfer that is to top up their site account.
+    /// The reference for a transfer that tops up the member's site account.
     #[must_use]
     pub fn top_up_reference(&self) -> String {
         Self::creditor_reference(90_000_000 + self.number_in_references())
@@ -92,13 +92,13 @@ impl Membership {
         format!("RF{check:02}{number}")
     }
 
-    /// Empty if another member pays.
+    /// The dues plan's id. Empty if another member pays.
     #[must_use]
     pub fn plan_id(&self) -> &str {
         self.terms.as_ref().map_or("", |terms| &terms.plan_id)
     }
 
-    /// Empty for who pays themselves.
+    /// The member who pays the dues. Empty for members who pay their own.
     #[must_use]
     pub fn payer_id(&self) -> &MemberId {
         self.terms
@@ -152,7 +152,7 @@ impl DuesInvoice {
         settled.into_iter().fold(self.sats, Sats::saturating_sub)
     }
 
-    /// The same in the club's currency. Parts that were paid at the bank add up to the cent.
+    /// The open amount in the club's currency. Partial bank payments add up to the cent.
     #[must_use]
     pub fn open_amount(&self) -> u64 {
         if !self.takes_bitcoin() {

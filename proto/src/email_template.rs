@@ -1,22 +1,22 @@
-//! The kinds of email, and the templates that give them words.
+//! The kinds of email and their templates.
 
 use crate::v1::{MailKind, MailTemplate, Person, Refusal, RefusalCode};
 
-/// For how long an email that a node has taken is that node's alone.
+/// How long a node has the exclusive right to send an email that it has claimed.
 pub const LEASE_MS: u64 = 60_000;
-/// Emails that are taken at once.
+/// The most emails that a node claims at once.
 pub const TAKEN_MAX: usize = 20;
 const SUBJECT_BYTES_MAX: usize = 200;
 const TEXT_BYTES_MAX: usize = 32 << 10;
 
-/// Which email goes first.
+/// The priority of an email.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Lane {
-    /// Somebody has to act; it knows no quiet hours.
+    /// Somebody has to act, so quiet hours do not apply.
     Urgent,
     /// For one member.
     Usual,
-    /// For many.
+    /// For many members.
     Bulk,
 }
 
@@ -26,15 +26,15 @@ pub fn message_id(cluster: &[u8; 32], id: u64) -> String {
     format!("<{id}.{}@dctrl.invalid>", hex::encode(&cluster[..8]))
 }
 
-/// Whether a status of RFC 3463 says that the address takes no email. Other refusals may be the
-/// sender's own fault, and must not mark everybody.
+/// Whether an RFC 3463 status means that the address cannot receive email. Other failures may be
+/// the sender's fault, and must not mark every recipient's address as dead.
 #[must_use]
 pub fn is_dead_address(status: &str) -> bool {
     ["5.1.1", "5.1.2", "5.1.3", "5.1.6", "5.1.10", "5.2.1"].contains(&status)
 }
 
 impl MailKind {
-    /// Such as `invoice`.
+    /// The kind in lower case, such as `invoice`.
     #[must_use]
     pub fn word(self) -> String {
         self.as_str_name()
@@ -48,7 +48,7 @@ impl MailKind {
         if self >= Self::LowBalance { 2 } else { 1 }
     }
 
-    /// Where it waits.
+    /// The priority of this kind of email.
     #[must_use]
     pub fn lane(self) -> Lane {
         match self {
@@ -74,7 +74,7 @@ impl MailKind {
         )
     }
 
-    /// Whether it is about an invoice. A club can give these its own words.
+    /// Whether it is about an invoice. A club can customise these templates.
     #[must_use]
     pub fn is_of_dues(self) -> bool {
         matches!(
@@ -88,7 +88,7 @@ impl MailKind {
         )
     }
 
-    /// What its template may name.
+    /// The placeholders that its template may use.
     #[must_use]
     pub fn placeholders(self) -> Vec<&'static str> {
         let own: &[&str] = match self {
@@ -109,7 +109,7 @@ impl MailKind {
 }
 
 impl Person {
-    /// Whether they can get such email, and want it.
+    /// Whether this person can receive email and has not opted out of this kind.
     #[must_use]
     pub fn gets(&self, kind: MailKind) -> bool {
         self.details.as_ref().is_some_and(|one| one.has_mail)
@@ -118,7 +118,7 @@ impl Person {
     }
 }
 
-/// A text with each `{placeholder}` replaced, once: what is put in stays text. `{{` is a brace.
+/// Replaces each `{placeholder}`. Inserted values are not expanded again. `{{` is a literal brace.
 ///
 /// # Errors
 /// The first placeholder that has no value.
@@ -164,7 +164,7 @@ impl MailTemplate {
     /// read as they are. Protocol version 1 accepts those.
     ///
     /// # Errors
-    /// INVALID.
+    /// INVALID if either check fails.
     pub fn check_placeholders(&self) -> Result<(), Refusal> {
         let single = Self {
             subject: single_braces(&self.subject),
@@ -200,7 +200,7 @@ impl MailTemplate {
     }
 
     /// # Errors
-    /// INVALID if it is empty or too long, or names what its kind does not know.
+    /// INVALID if the template is empty, too long, or uses a placeholder that its kind lacks.
     pub fn check(&self) -> Result<(), Refusal> {
         let known = self.kind().placeholders();
         for (field, text, most, breaks) in [

@@ -9,9 +9,9 @@ pub struct Field {
     pub path: &'static str,
     /// Its own message and name, such as `MembershipTerms-plan_id`. Translations use this.
     pub id: &'static str,
-    /// In English.
+    /// The label, in English.
     pub label: &'static str,
-    /// In English; may be empty.
+    /// The help text, in English. May be empty.
     pub help: &'static str,
     /// How it is typed or chosen. Never [`Kind::Automatic`].
     pub kind: Kind,

@@ -27,14 +27,14 @@ impl PinSecret {
         Self(Tap::derived(seed, b"dctrl/pin-secret/1\0", &[]))
     }
 
-    /// By which the ledger tells whether a PIN was chosen at a machine with this secret.
+    /// Lets the ledger tell whether a PIN was chosen at a machine with this secret.
     #[must_use]
     pub fn id(&self) -> Vec<u8> {
         self.0.id()[..PIN_SECRET_ID_BYTES].to_vec()
     }
 }
 
-/// What a reader knows of a fob that was held to it.
+/// The key that a reader derives from a fob when it is tapped.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Tap([u8; 32]);
 
@@ -45,7 +45,7 @@ impl std::fmt::Debug for Tap {
 }
 
 impl Tap {
-    /// Of the fob with this number.
+    /// Derives the key of the fob with this number.
     #[must_use]
     pub fn new(fob_key: &[u8; 32], number: u128) -> Self {
         Self::derived(fob_key, b"dctrl/fob/1\0", &number.to_be_bytes())
@@ -70,7 +70,7 @@ impl Tap {
         Ed25519KeyPair::from_seed_unchecked(&self.0).expect("any 32 bytes are a seed")
     }
 
-    /// By which the ledger knows the fob.
+    /// The fob's id in the ledger, which is its public key.
     #[must_use]
     pub fn id(&self) -> Vec<u8> {
         self.pair().public_key().as_ref().to_vec()
@@ -147,7 +147,7 @@ pub fn sale_bytes(cluster: &[u8], machine_id: &MachineId, sale_id: &str) -> Vec<
     )
 }
 
-/// As much of an id as people see.
+/// The short form of a fob id, for display.
 #[must_use]
 pub fn short(id: &[u8]) -> String {
     hex::encode(&id[..id.len().min(4)])

@@ -6,7 +6,7 @@ use ring::digest::{SHA256, digest};
 use crate::v1::{DepthRule, Genesis, MoneyPolicy, Policy, Sats};
 
 impl Genesis {
-    /// The same without the headers that were pinned later.
+    /// This genesis without the headers that were pinned later.
     #[must_use]
     pub fn as_founded(&self) -> Self {
         Self {
@@ -27,9 +27,9 @@ pub fn cluster_id(genesis: &Genesis) -> [u8; 32] {
     id
 }
 
-/// Hash of block 0 of the simulated chain, in display order: SHA-256 of its
-/// name. It stands in [`Genesis::chain_genesis_hash`] of a federation that
-/// runs on that chain, and in the answers of the chain itself.
+/// Hash of block 0 of the simulated chain, in display order: SHA-256 of its name. It appears in
+/// [`Genesis::chain_genesis_hash`] of a federation that runs on that chain, and in the answers of
+/// the chain itself.
 #[must_use]
 pub fn simulated_chain_genesis() -> [u8; 32] {
     let mut hash = [0; 32];

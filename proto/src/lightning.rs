@@ -8,10 +8,10 @@ use crate::v1::{InvoiceState, LightningInvoice, LightningNode, Sats, Vend};
 pub const NODES_TOPIC: &str = "lightning.node";
 /// The topic of their invoices.
 pub const INVOICES_TOPIC: &str = "lightning.invoice";
-/// How long machine and node may each take for their part, while somebody waits to pay.
+/// How long the machine and the node may each take to prepare an invoice while a buyer waits.
 pub const ANSWER_MS: u64 = 4_000;
 
-/// The preimage of an invoice, from the secret key of who invents it: no crash can lose it.
+/// Derives an invoice's preimage from its creator's secret key, so that a crash cannot lose it.
 #[must_use]
 pub fn preimage(secret: &[u8; 32], cluster: &[u8; 32], invoice_id: &str) -> [u8; 32] {
     let key = hmac::Key::new(hmac::HMAC_SHA256, secret);
@@ -34,7 +34,7 @@ pub fn payment_hash(preimage: &[u8]) -> [u8; 32] {
 }
 
 impl LightningInvoice {
-    /// Whether it pays onto a tab, and for no vend.
+    /// Whether the invoice tops up a tab instead of paying for a vend.
     #[must_use]
     pub fn is_top_up(&self) -> bool {
         self.machine_id.is_empty()
@@ -62,7 +62,7 @@ impl LightningInvoice {
         self.deadline_height > 0
     }
 
-    /// Whether it stands on the operators' list.
+    /// Whether the invoice has a loss that no operator has dismissed yet.
     #[must_use]
     pub fn needs_operator(&self) -> bool {
         !self.loss.is_empty() && !self.dismissed
@@ -79,7 +79,7 @@ impl LightningNode {
 }
 
 impl Vend {
-    /// Whether to wait a moment before it is shown for payment.
+    /// Whether its Lightning invoice is still being made, so the payment screen should wait.
     #[must_use]
     pub fn awaits_invoice(&self) -> bool {
         self.lightning.iter().any(LightningInvoice::is_awaited)

@@ -9,7 +9,7 @@ use ring::digest::{SHA256, digest};
 /// What an [`Order`](crate::v1::Order) names as its domain.
 pub const ORDER_DOMAIN: &str = "dctrl/vend/1";
 
-/// What a machine's first receipt names as the digest of the one before.
+/// The previous-receipt digest in a machine's first receipt.
 pub const NO_RECEIPT: [u8; 32] = [0; 32];
 
 /// Digest of an encoded [`Order`](crate::v1::Order).

@@ -1,4 +1,4 @@
-//! What ledger, nodes and people compute alike of another federation.
+//! Values about a partner federation that the ledger, nodes and clients must compute identically.
 
 use prost::Message;
 
@@ -8,7 +8,7 @@ use crate::v1::{MemberId, Partner, PartnerCard, PartnerTerms};
 /// Longest id of a member.
 const ID_BYTES_MAX: usize = 32;
 
-/// The key of the row that holds all that is said to a federation.
+/// The key of the row that holds all messages to a partner federation.
 #[must_use]
 pub fn dispatch_key(destination: &[u8]) -> String {
     format!("dispatch/{}", hex::encode(destination))
@@ -30,7 +30,7 @@ pub fn guest_id(partner_id: &str, home_id: &str) -> MemberId {
 }
 
 impl PartnerCard {
-    /// What the operators of both federations compare by another way.
+    /// The fingerprint that the operators of both federations compare out of band.
     #[must_use]
     pub fn fingerprint(&self) -> String {
         let digest = hash(&[b"dctrl/partner-card/1\0", &self.encode_to_vec()]);
@@ -40,7 +40,7 @@ impl PartnerCard {
 }
 
 impl PartnerTerms {
-    /// How long an answer is waited for.
+    /// How long to wait for the partner's answer.
     #[must_use]
     pub fn deadline_ms(&self) -> u64 {
         1000 * u64::from(if self.deadline_s == 0 {
@@ -50,7 +50,7 @@ impl PartnerTerms {
         })
     }
 
-    /// How long the partner's word for its members lasts.
+    /// How long the partner may be silent before its guarantee for its members lapses.
     #[must_use]
     pub fn silence_ms(&self) -> u64 {
         1000 * u64::from(if self.silence_s == 0 {
@@ -74,19 +74,19 @@ impl Partner {
         self.ended_by.is_empty() && self.theirs.as_ref().is_some_and(|it| !it.ended)
     }
 
-    /// Its identity.
+    /// The partner federation's id.
     #[must_use]
     pub fn cluster(&self) -> &[u8] {
         self.card.as_ref().map_or(&[], |card| &card.cluster)
     }
 
-    /// What it calls itself.
+    /// The name on the partner's card.
     #[must_use]
     pub fn name(&self) -> &str {
         self.card.as_ref().map_or("", |card| &card.name)
     }
 
-    /// This side's.
+    /// The terms that this federation has set.
     #[must_use]
     pub fn terms(&self) -> PartnerTerms {
         self.terms.unwrap_or_default()

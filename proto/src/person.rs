@@ -52,7 +52,7 @@ impl PersonalDetails {
         ]
     }
 
-    /// The same, each on one line, and the IBAN without spaces.
+    /// These details with each field on one line, and the IBAN without spaces.
     #[must_use]
     pub fn tidied(mut self) -> Self {
         let Self {
@@ -109,7 +109,7 @@ impl PersonalDetails {
     }
 
     /// # Errors
-    /// One INVALID that names all that is wrong.
+    /// A single INVALID refusal that lists every problem.
     pub fn check(&self) -> Result<(), Refusal> {
         let fault = |(field, text): (&'static str, &str)| {
             let most = if field == "notes" {

@@ -1,20 +1,20 @@
-//! A position in the ordered log, and how a cursor writes it.
+//! Positions in the ordered log, and their text form.
 
 use std::{fmt, str::FromStr};
 
 use crate::v1::BusBody;
 
-/// Behind one event. As text it is `HEIGHT.NUMBER`, or `HEIGHT` behind a whole block.
+/// The position after an event, written `HEIGHT.NUMBER`, or after a whole block, written `HEIGHT`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Cursor {
-    /// Of the block.
+    /// The block's height.
     pub height: u64,
-    /// In the block.
+    /// The event's index in the block.
     pub sub_index: u32,
 }
 
 impl Cursor {
-    /// Behind all events of a block.
+    /// The position after all events of a block.
     #[must_use]
     pub fn end_of(height: u64) -> Self {
         Self {
@@ -23,7 +23,7 @@ impl Cursor {
         }
     }
 
-    /// Behind this event.
+    /// The position after this event.
     #[must_use]
     pub fn of(body: &BusBody) -> Self {
         Self {

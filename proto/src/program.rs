@@ -1,8 +1,8 @@
-//! What ledger, nodes and people compute alike of a program.
+//! Values about a program that the ledger, nodes and clients must compute identically.
 
 use crate::v1::{AddonName, Memo, Program, ProgramTerms, ProgramVersion};
 
-/// How much later than the one before it a successor runs a program off-chain.
+/// How long each fallback node waits after the previous one before it runs a program off-chain.
 pub const TURN_MS: u64 = 10_000;
 /// Periods for which memos count.
 const MEMO_PERIODS: u64 = 3;
@@ -22,7 +22,7 @@ impl Program {
         self.versions.iter().find(|one| one.number == self.version)
     }
 
-    /// Those of the version that runs.
+    /// The terms of the running version.
     #[must_use]
     pub fn terms(&self) -> ProgramTerms {
         self.running()
@@ -30,13 +30,13 @@ impl Program {
             .unwrap_or_default()
     }
 
-    /// When its memos count no more.
+    /// When the program's memos expire.
     #[must_use]
     pub fn memos_end_ms(&self) -> u64 {
         self.memos_ms + MEMO_PERIODS * 1000 * u64::from(self.terms().every_s)
     }
 
-    /// The memos that count at this time.
+    /// The memos that are valid at this time.
     #[must_use]
     pub fn memos_at(&self, time_ms: u64) -> &[Memo] {
         if time_ms < self.memos_end_ms() {
@@ -48,7 +48,7 @@ impl Program {
 }
 
 impl ProgramTerms {
-    /// Whether the program may ask this URL. No path climbs out of a folder that is allowed.
+    /// Whether the program may request this URL. A path cannot escape from an allowed folder.
     #[must_use]
     pub fn allows(&self, url: &str) -> bool {
         let stays = |rest: &str| {
@@ -64,7 +64,7 @@ impl ProgramTerms {
 }
 
 impl AddonName {
-    /// Of a token that does this and nothing else at the node, whoever gets hold of it.
+    /// The audience that restricts a token to this one request at this node, even if it is stolen.
     #[must_use]
     pub fn audience(&self, node: &str, words: &[String]) -> String {
         let words = words.iter().map(String::as_str);

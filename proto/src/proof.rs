@@ -1,4 +1,4 @@
-//! The tree that proves rows, as far as whoever checks a proof needs it.
+//! The parts of the state's Merkle tree that are needed to verify the proof of a row.
 //!
 //! A row's path is the SHA-256 of its key, read four bits at a time. A cell is a leaf if it has
 //! one row below it, else a branch, and its hash is that of its bytes.
@@ -11,14 +11,14 @@ use crate::v1::RowProof;
 pub const LEAF: u8 = 0;
 /// First byte of a branch. For each child follow its four bits as a byte, and its hash.
 pub const BRANCH: u8 = 1;
-/// Of a leaf.
+/// The size of an encoded leaf.
 pub const LEAF_BYTES: usize = 65;
-/// Of a child in a branch.
+/// The size of one child entry in a branch.
 pub const CHILD_BYTES: usize = 33;
-/// Of a row's salt.
+/// The size of a row's salt.
 pub const SALT_BYTES: usize = 16;
 
-/// SHA-256 of the parts, one behind the other.
+/// SHA-256 of the concatenated parts.
 #[must_use]
 pub fn hash(parts: &[&[u8]]) -> [u8; 32] {
     let mut context = Context::new(&SHA256);
@@ -34,7 +34,7 @@ pub fn step(path: &[u8; 32], depth: usize) -> u8 {
     path[depth / 2] >> (4 * (1 - depth % 2)) & 0xf
 }
 
-/// What a leaf has of a value.
+/// The salted hash of a value, as stored in its leaf.
 #[must_use]
 pub fn commitment(salt: &[u8; SALT_BYTES], value: &[u8]) -> [u8; 32] {
     hash(&[salt, value])
@@ -47,7 +47,7 @@ pub fn state_digest(rest: &[u8; 32], root: &[u8; 32]) -> [u8; 32] {
 }
 
 impl RowProof {
-    /// The digest of the state that it speaks of; nothing if it contradicts itself.
+    /// The state digest that this proof leads to, or `None` if the proof is inconsistent.
     #[must_use]
     pub fn state_digest(&self) -> Option<[u8; 32]> {
         let path = hash(&[self.key.as_bytes()]);

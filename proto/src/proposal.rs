@@ -1,4 +1,4 @@
-//! The digests by which people approve: a change of the nodes, and a decision of operators.
+//! The digests that people sign to approve a roster change or an operators' decision.
 
 use prost::Message;
 use ring::digest::{SHA256, digest};
@@ -8,8 +8,8 @@ use crate::v1::{Decision, NodeChange};
 /// Digest of a proposed change in the federation `cluster`: SHA-256 of its
 /// domain, the cluster (32 bytes) and the change as this crate encodes it.
 ///
-/// Whoever approves computes it from the words in front of them, so that a
-/// node that lies about a proposal gets no approval for another one.
+/// Approvers compute it from the change that they are shown, so a node that lies about a proposal
+/// cannot obtain approval for a different one.
 #[must_use]
 pub fn proposal_digest(cluster: &[u8], change: &NodeChange) -> [u8; 32] {
     let change = change.encode_to_vec();
@@ -19,8 +19,8 @@ pub fn proposal_digest(cluster: &[u8], change: &NodeChange) -> [u8; 32] {
     hash
 }
 
-/// Id of a decision in the federation `cluster`, as [`proposal_digest`] makes it of a change
-/// of the nodes, in hexadecimal.
+/// The id of a decision in the federation `cluster`, in hexadecimal. It is computed in the same way
+/// as a [`proposal_digest`].
 #[must_use]
 pub fn decision_id(cluster: &[u8], decision: &Decision) -> String {
     let decision = decision.encode_to_vec();

@@ -1,10 +1,9 @@
-//! How a block vouches for the answers that its actions got.
+//! How a block commits to the receipts of its actions.
 //!
-//! The block's own frame (topic `block`) names one digest over the digests of
-//! all receipts that are kept for ever, in the order of their action ids. Who
-//! holds a receipt, that list and the certified frame needs to trust no node.
-//! The list is 32 bytes an action; blocks are small, and if they are not
-//! nobody who waits for one answer needs to ask for the proof.
+//! The block's own frame (topic `block`) names one digest over the digests of all receipts that are
+//! kept for ever, in the order of their action ids. A client with a receipt, that list and the
+//! certified frame does not have to trust any node. The list takes 32 bytes per action. Blocks are
+//! usually small, and asking for the proof is optional.
 
 use ring::digest::{Context, SHA256, digest};
 

@@ -1,5 +1,5 @@
-//! What the `.proto` files say of each message, for people: comments and fields,
-//! read from the compiled contract.
+//! Reads the comments and fields of each message from the compiled `.proto` files, for use in
+//! documentation.
 
 mod page;
 mod schema;
@@ -45,10 +45,10 @@ pub struct Field {
     pub doc: String,
 }
 
-/// The messages of package `dctrl.v1` by name, but for those within others.
+/// The messages of package `dctrl.v1` by name, excluding nested ones.
 ///
 /// # Panics
-/// Never: the build wrote what is read.
+/// Never, because the build generates the descriptors.
 #[must_use]
 pub fn messages() -> BTreeMap<String, Message> {
     let set = FileDescriptorSet::decode(DESCRIPTORS).expect("the build wrote it");

@@ -5,7 +5,7 @@ use std::fmt;
 use crate::v1::{Refusal, RefusalCode};
 
 impl Refusal {
-    /// A refusal by `rule`, which names no field.
+    /// A refusal with the error code `rule` that concerns no particular field.
     #[must_use]
     pub fn rule(code: RefusalCode, rule: &str, message: impl Into<String>) -> Self {
         Self {
@@ -16,7 +16,7 @@ impl Refusal {
         }
     }
 
-    /// A refusal by `rule` for what stands at `field`.
+    /// A refusal with the error code `rule` that concerns `field`.
     #[must_use]
     pub fn field(
         code: RefusalCode,

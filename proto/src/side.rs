@@ -1,4 +1,4 @@
-//! What ledger, nodes and machines compute alike of a side chain.
+//! Values about a side chain that the ledger, nodes and machines must compute identically.
 
 use prost::Message;
 
@@ -6,13 +6,13 @@ use crate::action::REQUEST_ID_BYTES;
 use crate::proof::hash;
 use crate::v1::{ActionBody, SideChain};
 
-/// The name of what a machine signs.
+/// The name of the side chain action that a machine signs.
 pub const READINGS: &str = "readings";
-/// The name of what a node signs.
+/// The name of the side chain action that a node signs.
 pub const MACHINE: &str = "machine";
-/// Readings that are signed at once.
+/// The maximum number of readings in one action.
 pub const READINGS_MAX: usize = 100;
-/// For how long what is signed can be ordered.
+/// How long a side chain action stays valid after it is signed.
 pub const LIFE_MS: u64 = 600_000;
 
 /// The identity of a federation's side chain with this name.
@@ -27,7 +27,7 @@ pub fn anchor_key(name: &str, height: u64) -> String {
     format!("anchor/{name}/{height:020}")
 }
 
-/// What is signed for a side chain at this time, encoded.
+/// Encodes the body of a side chain action that is signed at `now_ms`.
 #[must_use]
 pub fn body(chain: &[u8], name: &str, now_ms: u64, payload: &impl Message) -> Vec<u8> {
     let body = ActionBody {
@@ -41,7 +41,7 @@ pub fn body(chain: &[u8], name: &str, now_ms: u64, payload: &impl Message) -> Ve
 }
 
 impl SideChain {
-    /// Where a node is for this side chain, whose gossip is at `endpoint`.
+    /// A node's gossip endpoint for this side chain, given its main gossip `endpoint`.
     #[must_use]
     pub fn endpoint(&self, endpoint: &str) -> Option<String> {
         let (host, port) = endpoint.rsplit_once(':')?;
@@ -52,7 +52,7 @@ impl SideChain {
         Some(format!("{host}:{port}"))
     }
 
-    /// Those of its nodes.
+    /// The names of the side chain's nodes.
     #[must_use]
     pub fn names(&self) -> Vec<&str> {
         let rows = self.nodes.iter().filter_map(|one| one.node.as_ref());

@@ -39,7 +39,7 @@ pub fn is_admin_role(role: &str) -> bool {
 }
 
 impl CallerReply {
-    /// Whether they answer for the whole federation.
+    /// Whether the caller has an admin role for the whole federation.
     #[must_use]
     pub fn is_officer(&self) -> bool {
         self.roles.iter().any(|role| is_admin_role(role))
@@ -63,7 +63,7 @@ impl CallerReply {
 }
 
 impl Permission {
-    /// What people call it, such as `stock`.
+    /// The display name, such as `stock`.
     #[must_use]
     pub fn word(self) -> String {
         self.as_str_name().to_lowercase()

@@ -1,4 +1,4 @@
-//! What follows from a task's record, and a device's copy of a list.
+//! Queries on a task's record, and a device's copy of a task list.
 
 use std::collections::BTreeMap;
 
@@ -16,9 +16,9 @@ const MONTH_MS: u128 = 30 * 24 * 60 * 60 * 1000;
 pub struct Field {
     /// As in `PromiseFields`.
     pub name: &'static str,
-    /// Whether it says what is promised, so that not everybody may change it.
+    /// Whether the field is part of the commitment, so that not everybody may change it.
     pub binds: bool,
-    /// Gives the first the value of the second.
+    /// Copies this field from the second argument to the first.
     pub copy: fn(&mut PromiseFields, &PromiseFields),
 }
 
@@ -32,14 +32,14 @@ macro_rules! fields {
     };
 }
 
-/// All but the tags.
+/// All fields except the tags.
 pub static FIELDS: [Field; 8] = fields!(
     title true, notes false, due_on true, repeat true, remind_days false, sats true,
     month_sats true, cap_sats true
 );
 
 impl Field {
-    /// Nothing but this one of some fields.
+    /// A copy of `from` in which only this field is set.
     #[must_use]
     pub fn only(&self, from: &PromiseFields) -> PromiseFields {
         let mut only = PromiseFields::default();
@@ -48,17 +48,17 @@ impl Field {
     }
 }
 
-/// How long it takes a task to come again.
+/// The interval at which a task repeats.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Repeat {
-    /// So many.
+    /// A number of days.
     Days(u16),
-    /// So many, of the calendar.
+    /// A number of calendar months.
     Months(u16),
 }
 
 impl Repeat {
-    /// Of `P3D`, `P2W`, `P1M` or `P1Y`, up to ten years.
+    /// Parses `P3D`, `P2W`, `P1M` or `P1Y`, up to ten years.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         let digits = text.strip_prefix('P')?.strip_suffix(['D', 'W', 'M', 'Y'])?;
@@ -75,7 +75,7 @@ impl Repeat {
         matches!(repeat, Self::Days(..=3653) | Self::Months(..=120)).then_some(repeat)
     }
 
-    /// The first repetition of `anchor` that is behind `day`.
+    /// The first repetition of `anchor` after `day`.
     #[must_use]
     pub fn after(self, anchor: Day, day: Day) -> Day {
         let passed = anchor.until(day).max(0);
@@ -92,7 +92,7 @@ impl Repeat {
 }
 
 impl PromiseFields {
-    /// Whether a chore with these can cost the budget something.
+    /// Whether a chore with these fields can cost the budget something.
     #[must_use]
     pub fn pays(&self) -> bool {
         self.sats > Sats::ZERO || self.month_sats > Sats::ZERO
@@ -120,7 +120,7 @@ impl Promise {
         !self.is_trashed() && matches!(self.state(), PromiseState::Pending | PromiseState::Done)
     }
 
-    /// What it pays if it is kept at this time.
+    /// The reward if the task is completed at this time.
     #[must_use]
     pub fn worth_sats(&self, time_ms: u64) -> Sats {
         let fields = self.says();
@@ -140,7 +140,7 @@ impl Promise {
         }
     }
 
-    /// The edit that ends a conflict: with what was wanted, or with what is there.
+    /// The edit that resolves a conflict, with either the requested value or the current one.
     #[must_use]
     pub fn settle(&self, conflict: &PromiseConflict, as_wanted: bool) -> PromiseEdit {
         let field = FIELDS.iter().find(|field| field.name == conflict.field);
@@ -163,17 +163,17 @@ impl Promise {
     }
 }
 
-/// What a device knows of one list.
+/// A device's copy of one task list.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Replica {
-    /// By id, with those in the trash.
+    /// The tasks by id, including those in the trash.
     pub promises: BTreeMap<String, Promise>,
     /// The last answer, without its tasks.
     pub last: PromiseChanges,
 }
 
 impl Replica {
-    /// What to ask for next.
+    /// The request for the next changes.
     #[must_use]
     pub fn question(&self, list_id: &str) -> GetPromisesRequest {
         GetPromisesRequest {
@@ -183,7 +183,7 @@ impl Replica {
         }
     }
 
-    /// Takes in the answer, and says whether to ask again at once.
+    /// Applies a response, and returns whether to ask again immediately.
     pub fn hear(&mut self, mut changes: PromiseChanges) -> bool {
         if changes.anew {
             self.promises.clear();
@@ -198,7 +198,7 @@ impl Replica {
         self.last.more
     }
 
-    /// What is due first stands first, and what has no day by its title behind that.
+    /// The tasks by due date, followed by those without one, sorted by title.
     #[must_use]
     pub fn by_urgency(&self) -> Vec<&Promise> {
         let mut all: Vec<&Promise> = self.promises.values().collect();

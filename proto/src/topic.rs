@@ -15,7 +15,7 @@ pub const TOPIC_BYTES_MAX: usize = 64;
 /// Topic of the uncertified hint that names the last final height.
 pub const TIP_HINT: &str = "_tip";
 
-/// What a subscriber's own topic begins with; see [`own`].
+/// The prefix of a subscriber's private topic; see [`own`].
 pub const OWN: &str = "@me.";
 
 /// Whether `subscription` covers `topic`.
@@ -43,7 +43,7 @@ pub fn fits_any(patterns: &[String], topic: &str) -> bool {
     patterns.is_empty() || patterns.iter().any(|pattern| meets(pattern, topic))
 }
 
-/// Whether a pattern fits a topic, or one of those that begin so if it ends in `.`.
+/// Whether a pattern matches a topic. A topic that ends in `.` stands for any topic below it.
 #[must_use]
 pub fn meets(pattern: &str, topic: &str) -> bool {
     let mut segments = topic.split('.');
@@ -58,7 +58,7 @@ pub fn meets(pattern: &str, topic: &str) -> bool {
 }
 
 /// # Errors
-/// INVALID for too many patterns, or for what is none.
+/// INVALID if there are too many patterns, or one is malformed.
 pub fn check_patterns(patterns: &[String]) -> Result<(), Refusal> {
     let refuse = |field: &str, message: String| {
         Err(Refusal::field(
@@ -86,11 +86,10 @@ pub fn check_patterns(patterns: &[String]) -> Result<(), Refusal> {
     Ok(())
 }
 
-/// Subscriptions that a subscriber may have: what they cover, and nothing else.
+/// The subscriptions that a subscriber is allowed. It receives only topics that they cover.
 pub type Grants = std::sync::Arc<[String]>;
 
-/// What is left of the subscriptions that are asked for (none means all) within those
-/// that are granted.
+/// The intersection of the requested subscriptions (none means all) with the granted ones.
 #[must_use]
 pub fn within(asked: &[String], granted: &[String]) -> Vec<String> {
     let all = [String::new()];
@@ -122,8 +121,8 @@ pub fn wire_within(prefix: &[u8], granted: &[String]) -> Vec<Vec<u8>> {
     granted.iter().filter_map(narrower).collect()
 }
 
-/// The topic on which a subscriber learns what it may not have. No frame of the
-/// federation has it.
+/// The private topic on which a subscriber is told of refused subscriptions. No certified frame
+/// uses it.
 #[must_use]
 pub fn own(curve_key: &[u8; 32]) -> String {
     format!("{OWN}{}", hex::encode(curve_key))

@@ -6,7 +6,7 @@ use crate::v1::{Copayer, Genesis, Payout, WalletHistory};
 pub const HISTORY_KEY: &str = "wallet/history";
 
 impl Genesis {
-    /// Whether the federation has bitcoin. Ask the genesis as decisions have changed it.
+    /// Whether the federation has bitcoin. Call this on the genesis as amended by decisions.
     #[must_use]
     pub fn has_wallet(&self) -> bool {
         !self.descriptor.is_empty()

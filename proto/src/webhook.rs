@@ -1,18 +1,18 @@
-//! Where a webhook may lead, and how far it has come.
+//! Validates webhook URLs and tracks delivery progress.
 
 use crate::position::Cursor;
 use crate::v1::{Refusal, RefusalCode, Webhook, WebhookReport};
 
-/// For how long a webhook is one node's alone, from its taking or its last report on.
+/// How long one node holds a webhook exclusively, after claiming it or after its last report.
 pub const LEASE_MS: u64 = 30_000;
-/// How much later than the one before it a successor takes a webhook.
+/// How long each fallback node waits after the previous one before it claims a webhook.
 pub const TURN_MS: u64 = 3_000;
 const URL_BYTES_MAX: usize = 500;
 
-/// Whether a node really goes there is up to that node.
+/// Checks the form of a URL. Each node still decides for itself whether to connect to it.
 ///
 /// # Errors
-/// INVALID for what is no plain URL of HTTP.
+/// INVALID unless it is a plain HTTP or HTTPS URL.
 pub fn check_url(url: &str) -> Result<(), Refusal> {
     let rest = ["https://", "http://"]
         .iter()
@@ -41,7 +41,7 @@ pub fn check_url(url: &str) -> Result<(), Refusal> {
 }
 
 impl Webhook {
-    /// All up to here is dealt with.
+    /// The position up to which all events have been handled.
     #[must_use]
     pub fn cursor(&self) -> Cursor {
         Cursor {
@@ -50,7 +50,7 @@ impl Webhook {
         }
     }
 
-    /// Moves it on, and never back.
+    /// Advances the cursor to `to`. It never moves backwards.
     pub fn pass(&mut self, to: Cursor) {
         let to = to.max(self.cursor());
         (self.after_height, self.after_sub_index) = (to.height, to.sub_index);

@@ -1,4 +1,4 @@
-//! The messages as JSON Schema, in which OpenAPI 3.1 has them.
+//! The messages as JSON Schema, for OpenAPI 3.1.
 
 use prost::Message as _;
 use prost_types::{
@@ -21,7 +21,7 @@ const OPTIONS: &str = "dctrl/v1/options.proto";
 /// refers to one does so as `#/components/schemas/NAME`.
 ///
 /// # Panics
-/// Never: the build wrote what is read.
+/// Never, because the build generates the descriptors.
 #[must_use]
 pub fn schemas() -> Map<String, Value> {
     let set = FileDescriptorSet::decode(DESCRIPTORS).expect("the build wrote it");

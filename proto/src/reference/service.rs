@@ -20,18 +20,18 @@ const NAME: &str = "Dctrl";
 pub struct Method {
     /// The comment above it, as one paragraph.
     pub doc: String,
-    /// The message that answers.
+    /// The name of the response message.
     pub reply: String,
-    /// The message that asks.
+    /// The name of the request message.
     pub request: String,
-    /// Whether it is answered again and again.
+    /// Whether the response is a stream.
     pub streams: bool,
 }
 
 /// The methods of the node's service by name.
 ///
 /// # Panics
-/// Never: the build wrote what is read.
+/// Never, because the build generates the descriptors.
 #[must_use]
 pub fn methods() -> BTreeMap<String, Method> {
     let set = FileDescriptorSet::decode(DESCRIPTORS).expect("the build wrote it");
