@@ -1,5 +1,5 @@
-//! The bitcoin side of a federation of processes: the simulated chain or a
-//! real bitcoind on regtest, behind one face.
+//! The bitcoin side of a federation of processes: the simulated chain or a real bitcoind on
+//! regtest, behind one interface.
 
 mod bitcoind;
 mod simulated;
@@ -76,7 +76,7 @@ impl Chain {
     /// Pays an address; the transaction enters the mempool.
     ///
     /// # Errors
-    /// A refusal.
+    /// If the request is refused.
     pub async fn pay(&self, address: &str, sats: u64) -> Result<Txid> {
         match self {
             Self::Simulated(chain) => chain.prepaid_balance().pay(address, sats).await,
@@ -87,7 +87,7 @@ impl Chain {
     /// Mines blocks with all of the mempool in the first.
     ///
     /// # Errors
-    /// No answer.
+    /// If there is no answer.
     pub async fn mine(&self, blocks: u32) -> Result<u32> {
         match self {
             Self::Simulated(chain) => chain.prepaid_balance().mine(blocks).await,
@@ -98,7 +98,7 @@ impl Chain {
     /// Height of the best block.
     ///
     /// # Errors
-    /// No answer.
+    /// If there is no answer.
     pub async fn height(&self) -> Result<u32> {
         match self {
             Self::Simulated(chain) => chain.prepaid_balance().height().await,
@@ -109,7 +109,7 @@ impl Chain {
     /// Replaces an unconfirmed transaction by one that pays elsewhere.
     ///
     /// # Errors
-    /// A refusal.
+    /// If the request is refused.
     pub async fn replace(&self, txid: Txid, address: &str, sats: u64) -> Result<Txid> {
         match self {
             Self::Simulated(chain) => chain.prepaid_balance().replace(txid, address, sats).await,
@@ -146,7 +146,7 @@ impl Chain {
     }
 }
 
-/// Identity of a transaction, in the order of display.
+/// Identity of a transaction, in display order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Txid(pub [u8; 32]);
 

@@ -7,8 +7,8 @@
 //! the while ([`load`]) and remember every final answer ([`final_answers`]). In the
 //! end everything is asked again, of every node ([`checks`]).
 //!
-//! Federation and schedule follow from the seed; what processes make of the
-//! time does not, so a seed replays the faults, and not every interleaving.
+//! Federation and schedule follow from the seed; the processes' timing does not, so a seed replays
+//! the faults, and not every interleaving.
 //!
 //! Deliberately absent: inspecting a node. What is not shown at a public
 //! RPC socket or in the machine's trace is not judged.
@@ -108,8 +108,8 @@ pub(crate) fn own_network(story: &Story) -> Result<bool> {
 /// Runs a campaign to its end and prints what was found.
 ///
 /// # Errors
-/// If the federation cannot be made or started. What a campaign finds is no
-/// error but the exit code.
+/// If the federation cannot be made or started. The campaign's findings are reported in the exit
+/// code.
 pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
     let mut story = Story::new(arguments.json);
     let grounds = apart::prepare(arguments.disks, arguments.nets, &story)?;

@@ -15,7 +15,7 @@ use crate::wait::within;
 /// Longest run of one command.
 const COMMAND_LIMIT: Duration = Duration::from_secs(60);
 
-/// What a command said and how it ended.
+/// A command's output and exit code.
 #[derive(Debug, Clone)]
 pub struct Said {
     /// Exit code; -1 if a signal ended it.
@@ -105,7 +105,7 @@ impl Cli {
         .await
     }
 
-    /// [`Self::json`] of words without spaces, in the folder of the settings.
+    /// Like [`Self::json`] for a line that is split at spaces. Runs in the settings' folder.
     ///
     /// # Errors
     /// As [`Self::json`].

@@ -30,7 +30,7 @@ const TOKEN_REUSE_SECONDS: u64 = 10;
 /// Most rows that the lists here need.
 const ROWS: u32 = 1000;
 
-/// The generated client, which shows who asks.
+/// The generated client, with authentication.
 pub type Grpc = DctrlClient<InterceptedService<Channel, Bearer>>;
 
 /// The operator of the federation in `dir`, who may read everything.
@@ -72,7 +72,7 @@ impl Client {
     /// says who asks.
     ///
     /// # Errors
-    /// If `url` is none.
+    /// If `url` is not a valid URL.
     pub fn new(url: &str, bearer: Bearer) -> Result<Self> {
         let channel = Endpoint::from_shared(url.to_owned())
             .with_context(|| format!("{url} is not a URL"))?
@@ -84,10 +84,10 @@ impl Client {
         })
     }
 
-    /// How the node is.
+    /// The node's status.
     ///
     /// # Errors
-    /// No answer.
+    /// If there is no answer.
     pub async fn status(&self) -> Result<Status> {
         let answer = self.grpc.clone().get_status(GetStatusRequest {}).await?;
         Ok(answer.into_inner())
@@ -106,7 +106,7 @@ impl Client {
     /// The vends of a machine, at most a thousand.
     ///
     /// # Errors
-    /// No answer.
+    /// If there is no answer.
     pub async fn vends(&self, machine: &str) -> Result<Vec<Vend>> {
         let answer = self.grpc.clone().list_vends(rows(machine)).await?;
         Ok(answer.into_inner().vends)
@@ -115,7 +115,7 @@ impl Client {
     /// The payments, at most a thousand.
     ///
     /// # Errors
-    /// No answer.
+    /// If there is no answer.
     pub async fn payments(&self) -> Result<Vec<Payment>> {
         let answer = self.grpc.clone().list_payments(rows("")).await?;
         Ok(answer.into_inner().payments)
@@ -163,7 +163,7 @@ impl Client {
     /// The books: balance of every account by name, and the sum of all.
     ///
     /// # Errors
-    /// No answer.
+    /// If there is no answer.
     pub async fn balances(&self) -> Result<(Vec<(String, i64)>, i64)> {
         let request = GetBalancesRequest::default();
         let books = self.grpc.clone().get_balances(request).await?.into_inner();

@@ -2,12 +2,11 @@
 //! effects, its followers and an agent, come back, and nothing is lost or
 //! doubled.
 //!
-//! Four nodes, a simulated chain and a machine. For each point its occasion is
-//! made ([`occasion`]), one process is started so that it dies there, and is
-//! started again without that. A point at which nobody dies in time fails the
-//! campaign. In the end ([`checks`]) the states of all nodes are equal, the books
-//! hold, each paid vend has its one pulse or waits for an operator, and the event
-//! logs of all nodes, in which an effect's frames would be missing or twice, are
+//! Four nodes, a simulated chain and a machine. For each point the triggering situation is set up
+//! ([`occasion`]), one process is started so that it dies there, and is started again without that.
+//! A point at which nobody dies in time fails the campaign. In the end ([`checks`]) the states of
+//! all nodes are equal, the books hold, each paid vend has its one pulse or waits for an operator,
+//! and the event logs of all nodes, in which an effect's frames would be missing or duplicated, are
 //! the same line by line.
 //!
 //! Deliberately absent: the points of the store that need full segments, seals

@@ -19,7 +19,7 @@ use crate::{federation::Federation, process::tail, programs::Programs, story::St
 /// stopped in every case.
 ///
 /// # Errors
-/// If not even a folder for it can be made.
+/// If its temporary folder cannot be created.
 pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
     arguments.check()?;
     let mut story = Story::new(arguments.json);

@@ -14,12 +14,12 @@ use crate::{Bitcoind, Process, until};
 
 const START_LIMIT: Duration = Duration::from_secs(90);
 
-/// It speaks TLS with a certificate of its own, and ends when this is dropped.
+/// An ElectrumX process that serves TLS with its own certificate. It is killed on drop.
 pub struct ElectrumX {
     _process: Process,
-    /// On loopback.
+    /// Its port on loopback.
     pub port: u16,
-    /// A PEM file.
+    /// The PEM file of its certificate.
     pub certificate: PathBuf,
 }
 

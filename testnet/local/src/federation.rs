@@ -229,7 +229,7 @@ impl Federation {
         self.start_node_by(node, &command)
     }
 
-    /// Starts one node, which hands in so many actions itself.
+    /// Starts one node, which submits this many actions itself.
     ///
     /// # Errors
     /// If the program is missing.
@@ -258,8 +258,8 @@ impl Federation {
         Ok(())
     }
 
-    /// Puts words before the command of one node, which become its program
-    /// without another process: it starts within what they prepare.
+    /// Sets a wrapper command for one node. The wrapper prepares the environment, then executes the
+    /// node in the same process.
     pub fn prefix_node(&mut self, node: usize, words: Vec<OsString>) {
         self.prefixes.insert(node, words);
     }
@@ -421,7 +421,7 @@ impl Federation {
         self.nodes.len()
     }
 
-    /// Never: a federation has at least one node.
+    /// Always false, because a federation has at least one node.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.nodes.is_empty()

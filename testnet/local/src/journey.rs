@@ -144,10 +144,10 @@ struct Stage<'a> {
     story: &'a mut Story,
 }
 
-/// Goes on a journey to its end; whatever was started is stopped.
+/// Runs a journey to its end, then stops everything that it started.
 ///
 /// # Errors
-/// If not even a folder for it can be made.
+/// If its temporary folder cannot be created.
 pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
     let Some(name) = arguments.name.filter(|_| !arguments.list) else {
         return list();

@@ -10,7 +10,7 @@ use tokio::{
 /// What a server says when it has taken an email.
 pub const ACCEPTED: &str = "250 ok";
 
-/// Calls `keep` with the recipient and the whole message of each email. That gives the answer.
+/// Calls `keep` with the recipient and the whole message of each email. It returns the reply.
 pub async fn serve(
     listener: TcpListener,
     keep: impl Fn(&str, &str) -> &'static str + Clone + Send + 'static,

@@ -30,7 +30,7 @@ impl Wire {
     }
 }
 
-/// Each command of the operator.
+/// Runs each command as the operator.
 ///
 /// # Errors
 /// The first that fails.
@@ -41,10 +41,10 @@ pub async fn run(federation: &Federation, lines: &[&str]) -> Result<()> {
     Ok(())
 }
 
-/// Waits until a command prints some words for people.
+/// Waits until a command's text output contains `words`.
 ///
 /// # Errors
-/// It does not in time.
+/// If that does not happen in time.
 pub async fn prints(federation: &Federation, line: &str, words: &str) -> Result<()> {
     until(
         LIMIT,

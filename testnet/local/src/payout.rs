@@ -53,7 +53,7 @@ pub struct Arguments {
 /// Runs the demonstration to its end; whatever was started is stopped.
 ///
 /// # Errors
-/// If not even a folder for it can be made.
+/// If its temporary folder cannot be created.
 pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
     let mut story = Story::new(arguments.json);
     let temporary = tempfile::Builder::new().prefix("dctrl-payout-").tempdir()?;

@@ -46,8 +46,8 @@ const HELD: u16 = STEP - 1;
 /// How many bases are tried.
 const TRIES: u32 = 64;
 
-/// A base port from which on everything that a federation needs was free.
-/// Nobody else on this machine gets the same while this lives.
+/// A range of free ports for a federation. No other federation on this computer gets the same range
+/// until this is dropped.
 #[derive(Debug)]
 pub struct Ports {
     base: u16,

@@ -73,7 +73,7 @@ impl Process {
         })
     }
 
-    /// For people.
+    /// Its display name.
     #[must_use]
     pub fn name(&self) -> &str {
         &self.name
@@ -85,7 +85,7 @@ impl Process {
         self.child.id()
     }
 
-    /// The file with everything it said.
+    /// The file with all its output.
     #[must_use]
     pub fn log(&self) -> &Path {
         &self.log
@@ -173,8 +173,7 @@ impl Process {
         self.signal(Signal::SIGCONT);
     }
 
-    /// Waits until it has ended, or kills it after `limit`. Gives the status
-    /// of an end in time.
+    /// Waits until it has ended, or kills it after `limit`. Returns its status if it ended in time.
     pub async fn stopped(&mut self, limit: Duration) -> Option<ExitStatus> {
         let start = Instant::now();
         while start.elapsed() < limit {

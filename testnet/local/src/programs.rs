@@ -1,4 +1,4 @@
-//! Where the programs that are driven lie.
+//! Finds the programs under test.
 
 use std::{
     env,

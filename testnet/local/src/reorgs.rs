@@ -1,13 +1,12 @@
 //! `reorgs`: blocks of a real bitcoind are undone (`invalidateblock`) at each step
 //! of vends and payouts, and no satoshi is counted, credited or paid twice.
 //!
-//! One federation lives through a round for each depth. In a round customers stand
-//! at every step of a vend, twice at each ([`round`]): of each two payments, one
-//! comes back in another block and one is replaced by a transaction that gives
-//! the same coin back to its payer. Meanwhile payouts wait in the mempool, are in
-//! the newest block, and in the oldest one that is undone. Behind each round the
-//! books are compared with the coins that bitcoind itself finds for the wallet's
-//! descriptor ([`checks`]).
+//! One federation lives through a round for each depth. In a round customers stand at every step of
+//! a vend, twice at each ([`round`]): of each two payments, one comes back in another block and one
+//! is replaced by a transaction that gives the same coin back to its payer. Meanwhile payouts wait
+//! in the mempool, are in the newest block, and in the oldest one that is undone. After each round
+//! the books are compared with the coins that bitcoind itself finds for the wallet's descriptor
+//! ([`checks`]).
 //!
 //! Deliberately absent: payouts that spend a payment which is final and then is
 //! replaced, because six blocks deep the federation relies on it; and reorganisations

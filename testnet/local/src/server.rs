@@ -25,7 +25,7 @@ pub struct Server {
     programs: Programs,
     home: PathBuf,
     port: u16,
-    /// For all its commands.
+    /// The environment variables for all its commands.
     pub variables: Vec<(OsString, OsString)>,
     process: Option<Process>,
 }

@@ -1,4 +1,4 @@
-//! A client of `socket.proto`, over WebSocket and TLS frames, that can also say what is wrong.
+//! A client of `socket.proto`, over WebSocket and TLS frames, that can also send invalid data.
 
 use std::{
     io::{Read, Write},
@@ -47,18 +47,18 @@ pub enum Body {
 #[derive(Debug, Default, Deserialize)]
 #[serde(default)]
 pub struct Answer {
-    /// The call's.
+    /// The call's id.
     pub id: u64,
-    /// What was asked for.
+    /// The reply, on success.
     #[serde(skip)]
     pub reply: Option<Body>,
-    /// Or why not.
+    /// The refusal, on failure.
     pub refusal: Option<Refusal>,
-    /// It is not the last.
+    /// Whether more answers follow.
     pub more: bool,
 }
 
-/// Those of one node.
+/// The listeners of one node.
 #[derive(Clone, Debug)]
 pub struct Listeners {
     pages: SocketAddr,
@@ -104,15 +104,15 @@ impl Listeners {
     }
 
     /// # Errors
-    /// The node does not take it.
+    /// If the node refuses the connection.
     pub fn open(&self, kind: Kind) -> Result<Socket> {
         self.open_from(kind, None)
     }
 
-    /// As a browser does for a page of this origin.
+    /// Connects as a browser would for a page of this origin.
     ///
     /// # Errors
-    /// The node does not take it.
+    /// If the node refuses the connection.
     pub fn open_from(&self, kind: Kind, origin: Option<&str>) -> Result<Socket> {
         let mut stream = TcpStream::connect(self.address(kind))?;
         stream.set_nodelay(true)?;

@@ -1,4 +1,4 @@
-//! Waiting for other processes: by asking again, and never for ever.
+//! Waits for other processes by polling, always with a deadline.
 
 use std::{
     fmt::Display,
@@ -58,10 +58,10 @@ pub async fn until<T>(
     }
 }
 
-/// Bounds one operation.
+/// Runs one operation with a timeout.
 ///
 /// # Errors
-/// The operation's own, or that it took longer than `limit`.
+/// If the operation fails or takes longer than `limit`.
 pub async fn within<T>(
     limit: Duration,
     what: impl Display,

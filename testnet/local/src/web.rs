@@ -1,4 +1,4 @@
-//! HTTP as a program speaks it to our own processes. It blocks.
+//! A blocking HTTP client for the processes under test.
 
 use std::{io::Read, sync::LazyLock, time::Duration};
 
@@ -15,12 +15,12 @@ static AGENT: LazyLock<ureq::Agent> = LazyLock::new(|| {
         .into()
 });
 
-/// What a server has said.
+/// An HTTP response.
 #[derive(Debug)]
 pub struct Answer {
     /// Its status.
     pub status: u16,
-    /// Its body; as one text if it is no JSON.
+    /// The body as JSON, or as a single string if it is not JSON.
     pub body: Value,
 }
 
@@ -32,7 +32,7 @@ impl Answer {
     }
 }
 
-/// Asks, and gives the status and the body as it comes.
+/// Sends a request, and returns the status and the body as a stream.
 ///
 /// # Errors
 /// If no answer begins.
@@ -53,10 +53,10 @@ pub fn stream(
     Ok((answer.status().as_u16(), answer.into_body().into_reader()))
 }
 
-/// Asks, and reads the whole answer.
+/// Sends a request, and reads the whole response.
 ///
 /// # Errors
-/// If there is none.
+/// If there is no response.
 pub fn ask(method: &str, url: &str, headers: &[(&str, &str)], body: &str) -> Result<Answer> {
     let (status, body) = stream(method, url, headers, body)?;
     let text = std::io::read_to_string(body)?;

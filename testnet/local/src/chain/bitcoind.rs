@@ -157,8 +157,8 @@ impl Bitcoind {
         .await
     }
 
-    /// Leaves every other one, until it follows one again. When this returns, no
-    /// block comes from them any more.
+    /// Disconnects from all peers until it follows one again. No block arrives from them after this
+    /// returns.
     ///
     /// # Errors
     /// It takes too long.
@@ -179,7 +179,7 @@ impl Bitcoind {
         url(self.base_port)
     }
 
-    /// The file with which a node is let in.
+    /// The cookie file with which a node authenticates.
     #[must_use]
     pub fn cookie(&self) -> PathBuf {
         self.data.join(COOKIE)

@@ -76,7 +76,7 @@ impl Simulated {
         self.prepaid_balance.grpc.clone()
     }
 
-    /// What customers and miners have.
+    /// The client that pays and mines.
     #[must_use]
     pub fn prepaid_balance(&self) -> &Payer {
         &self.prepaid_balance
@@ -87,7 +87,7 @@ impl Payer {
     /// See [`super::Chain::pay`].
     ///
     /// # Errors
-    /// A refusal.
+    /// If the request is refused.
     pub async fn pay(&self, address: &str, sats: u64) -> Result<Txid> {
         let request = SimPayRequest {
             address: address.to_owned(),
@@ -110,7 +110,7 @@ impl Payer {
     /// See [`super::Chain::mine`].
     ///
     /// # Errors
-    /// No answer.
+    /// If there is no answer.
     pub async fn mine(&self, blocks: u32) -> Result<u32> {
         let request = SimMineRequest { blocks };
         Ok(self.grpc.clone().mine(request).await?.into_inner().height)

@@ -79,8 +79,8 @@ pub struct Arguments {
 /// Runs the campaign to its end and prints what was found.
 ///
 /// # Errors
-/// If the federation cannot be made or started. What the campaign finds is
-/// no error but the exit code.
+/// If the federation cannot be made or started. The campaign's findings are reported in the exit
+/// code.
 pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
     let mut story = Story::new(arguments.json);
     let seed = arguments.seed.unwrap_or_else(now_ms);

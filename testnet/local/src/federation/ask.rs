@@ -11,7 +11,7 @@ impl Federation {
     /// Asks for a quote with the command line, and gives the vend.
     ///
     /// # Errors
-    /// A refusal.
+    /// If the request is refused.
     pub async fn quote(&self, slot: &str) -> Result<Vend> {
         let answer = self
             .cli()

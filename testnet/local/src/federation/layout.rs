@@ -56,7 +56,7 @@ impl Federation {
         self.dir.join("dctrl.toml")
     }
 
-    /// The folder of everything.
+    /// The federation's root folder.
     #[must_use]
     pub fn dir(&self) -> &Path {
         &self.dir

@@ -11,7 +11,7 @@ impl Federation {
     /// Gives a node TLS frames from its next start on, with a certificate of its own.
     ///
     /// # Errors
-    /// The disk.
+    /// If a file cannot be written.
     pub fn with_frames(&self, node: u16) -> Result<Listeners> {
         let key = rcgen::KeyPair::generate_for(&rcgen::PKCS_ECDSA_P256_SHA256)?;
         let cert = rcgen::CertificateParams::new(["localhost".to_owned()])?.self_signed(&key)?;
@@ -29,7 +29,7 @@ impl Federation {
     /// Adds a table to a node's settings.
     ///
     /// # Errors
-    /// The disk.
+    /// If the file cannot be written.
     pub fn add_settings(&self, node: u16, table: &str) -> Result<()> {
         let mut file = fs::File::options()
             .append(true)

@@ -1,7 +1,7 @@
 //! `campaign lightning`: node, agent and Lightning process are killed while people pay.
 //!
 //! Each [`round`] has several payments under way, and one kill. The [`verdict`] believes only the
-//! machine's line and the buyers' wallet, and holds the ledger against them.
+//! machine's line and the buyers' wallet, and compares the ledger with them.
 
 mod round;
 mod verdict;

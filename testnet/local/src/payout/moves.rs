@@ -29,7 +29,7 @@ pub(crate) const RECIPIENTS: [&str; 2] = [
 ];
 
 impl Federation {
-    /// Sells once for more than the price, and buries the payment.
+    /// Sells once for more than the price, and mines blocks to confirm the payment.
     ///
     /// # Errors
     /// A refusal, or it takes too long.
@@ -71,7 +71,7 @@ impl Federation {
     /// Copayer 1 proposes to pay one or two recipients.
     ///
     /// # Errors
-    /// A refusal.
+    /// If the request is refused.
     pub async fn propose_payout(&self, sats: &[u64]) -> Result<Payout> {
         let recipients = RECIPIENTS.iter().zip(sats);
         let recipients: Vec<_> = recipients
@@ -83,7 +83,7 @@ impl Federation {
     /// Copayer 1 proposes to pay these addresses.
     ///
     /// # Errors
-    /// A refusal.
+    /// If the request is refused.
     pub async fn propose_payout_to(&self, recipients: &[(String, u64)]) -> Result<Payout> {
         let mut arguments = vec!["payout".to_owned(), "propose".to_owned()];
         for (address, sats) in recipients {
@@ -93,11 +93,11 @@ impl Federation {
         self.make_payout(arguments).await
     }
 
-    /// Copayer 1 lifts a payout that waits by a child that pays this rate for
-    /// both, satoshi for 1000 virtual bytes; the child.
+    /// Copayer 1 bumps an unconfirmed payout with a child that pays this rate for both, in satoshi
+    /// per 1000 virtual bytes. Returns the child.
     ///
     /// # Errors
-    /// A refusal.
+    /// If the request is refused.
     pub async fn lift_payout(&self, id: &str, fee_rate: u64) -> Result<Payout> {
         let rate = fee_rate.to_string();
         let arguments = ["payout", "bump", id, "--child", "--fee-rate", &rate];
@@ -125,20 +125,20 @@ impl Federation {
         said.ok().context("`dctrl payout review` failed")
     }
 
-    /// A copayer approves with the own member key.
+    /// A copayer approves with their own member key.
     ///
     /// # Errors
-    /// A refusal.
+    /// If the request is refused.
     pub async fn approve_payout(&self, id: &str, copayer: u8) -> Result<()> {
         let key = self.copayer_file(copayer, "key");
         let arguments = ["payout", "approve", id, "--key", &key];
         self.cli().json(&arguments).await.map(drop)
     }
 
-    /// A copayer signs with the own seed file.
+    /// A copayer signs with their own seed file.
     ///
     /// # Errors
-    /// A refusal.
+    /// If the request is refused.
     pub async fn sign_payout(&self, id: &str, copayer: u8) -> Result<()> {
         let (key, seed) = (
             self.copayer_file(copayer, "key"),
@@ -239,7 +239,7 @@ impl Federation {
     /// One payout as a node shows it.
     ///
     /// # Errors
-    /// No answer.
+    /// If there is no answer.
     pub async fn payout(&self, id: &str) -> Result<Payout> {
         let request = GetPayoutRequest { id: id.to_owned() };
         let reply = self.client()?.grpc().get_payout(request).await?;
@@ -265,7 +265,7 @@ impl Federation {
         .await
     }
 
-    /// Waits until the books count it.
+    /// Waits until the payout is settled in the books.
     ///
     /// # Errors
     /// It takes too long.
@@ -277,8 +277,8 @@ impl Federation {
         .await
     }
 
-    /// Hands the transaction in once more, as a second node that races would;
-    /// what the backend says to that.
+    /// Broadcasts the transaction again, as a racing second node would, and returns the backend's
+    /// response.
     ///
     /// # Errors
     /// The backend takes it as new.
@@ -323,7 +323,7 @@ impl Federation {
     /// Whether the books balance and say that the payout has left the wallet.
     ///
     /// # Errors
-    /// No answer.
+    /// If there is no answer.
     pub async fn books_balance(&self, payout: &Payout) -> Result<bool> {
         let (accounts, sum) = self.client()?.balances().await?;
         let balance = |name: &str| {
