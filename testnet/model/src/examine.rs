@@ -23,14 +23,14 @@ pub struct Findings {
     /// Candidates of the hostile part that nobody decided although their
     /// elections reached no coin step.
     pub undecided: usize,
-    /// The same with coins, whose luck may last.
+    /// Undecided candidates whose elections did reach a coin step, which may just be bad luck.
     pub unlucky: usize,
     /// Elections that reached a coin step.
     pub coins: usize,
 }
 
 impl Findings {
-    /// Whether nothing that must not be was found.
+    /// Whether no violation was found.
     #[must_use]
     pub fn is_clean(&self) -> bool {
         self.splits + self.plain_splits + self.twins_seen + self.undecided == 0

@@ -36,7 +36,7 @@ pub struct Layers {
     pub product: bool,
 }
 
-/// A graph, known by its future.
+/// A graph, identified by its possible continuations.
 #[derive(Debug, Clone)]
 pub struct State {
     /// The graph that stands for all those with this future.

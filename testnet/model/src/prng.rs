@@ -27,7 +27,7 @@ impl Prng {
         usize::try_from(self.word() % bound).unwrap_or(0)
     }
 
-    /// True in so many of a hundred cases.
+    /// Returns true with this probability, in percent.
     pub fn percent(&mut self, share: usize) -> bool {
         self.below(100) < share
     }

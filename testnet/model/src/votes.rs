@@ -58,9 +58,9 @@ pub struct State {
 /// What happens.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Action {
-    /// An honest creator votes so in the next step.
+    /// An honest creator casts this vote in the next step.
     Cast(bool),
-    /// A liar does.
+    /// A liar casts this vote in the next step.
     LiarCast(bool),
     /// The next step becomes the present one, and whether the step after it
     /// takes coins.
