@@ -10,7 +10,7 @@ use crate::rules::Rules;
 use crate::runner::{Run, Runner};
 use crate::simulate;
 
-/// Runs below which nobody can expect that every mark was met.
+/// The number of runs from which every mark is expected to be hit.
 pub const RUNS_FOR_COVERAGE: u64 = 800;
 /// One run of so many is done twice, to see that it happens the same way.
 const REPEAT_EVERY: u64 = 16;
@@ -28,7 +28,7 @@ pub struct Campaign {
     pub nodes: Vec<usize>,
     /// Rules that are fixed for all runs.
     pub rules: Rules,
-    /// Threads.
+    /// The number of threads.
     pub threads: usize,
 }
 
@@ -47,7 +47,7 @@ pub struct Total {
 }
 
 impl Campaign {
-    /// Runs all, and hands each report over in the order of the seeds.
+    /// Runs every seed, and passes each report to `each` in the order of the seeds.
     ///
     /// # Panics
     /// If a run that was played again panicked.
@@ -116,13 +116,13 @@ impl Total {
         }
     }
 
-    /// What was met.
+    /// How often each mark was hit.
     #[must_use]
     pub fn marks(&self) -> &Marks {
         &self.marks
     }
 
-    /// What was never met, if enough was run to expect it.
+    /// The marks that were never hit, if there were enough runs to expect them.
     #[must_use]
     pub fn missing(&self) -> Vec<&'static str> {
         if self.runs < RUNS_FOR_COVERAGE {

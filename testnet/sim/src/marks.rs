@@ -14,7 +14,7 @@ pub enum Group {
     Lie,
     /// Something rare that the core did in answer.
     Branch,
-    /// The same, but too rare to be asked for.
+    /// A branch that is too rare for a campaign to require it.
     Luck,
 }
 
@@ -146,7 +146,7 @@ impl Marks {
         Mark::ALL.iter().filter(of_groups).map(named).collect()
     }
 
-    /// What was never met.
+    /// The required marks that were never hit.
     #[must_use]
     pub fn missing(&self) -> Vec<&'static str> {
         let unmet = |mark: &&Mark| self.count(**mark) == 0 && mark.group() != Group::Luck;

@@ -1,10 +1,10 @@
 //! Two federations of four nodes, whose members visit and buy at each other.
 //!
-//! Each orders a block whenever three of its nodes hear each other, and these sign it with real keys;
-//! consensus itself is left to the other worlds. Each node knows only the last block that it has
-//! heard of, and carries that. The way between the two loses, delays, doubles and is cut. One node of
-//! each lies. In every fourth run all nodes of one federation sign made-up partner messages
-//! instead.
+//! Each orders a block whenever three of its nodes hear each other, and these sign it with real
+//! keys; consensus itself is left to the other worlds. Each node knows only the last block that it
+//! has heard of, and carries that. The link between the two loses, delays and duplicates messages,
+//! and gets cut. One node of each lies. In every fourth run all nodes of one federation sign
+//! made-up partner messages instead.
 
 mod books;
 mod lies;

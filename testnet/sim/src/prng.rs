@@ -1,5 +1,5 @@
-//! The one source of chance: xorshift64* over a SplitMix64-seeded state.
-//! Good enough to scatter faults, and the same on every machine for ever.
+//! The only source of randomness: xorshift64* over a SplitMix64-seeded state. Good enough to
+//! scatter faults, and the same on every machine for ever.
 
 /// A seeded generator. Not for secrets.
 #[derive(Debug, Clone)]
@@ -38,7 +38,7 @@ impl Prng {
         all.get(usize::try_from(self.below(all.len() as u64)).ok()?)
     }
 
-    /// Whether something of this chance, in thousandths, happens.
+    /// Returns true with this probability, in thousandths.
     pub fn chance(&mut self, per_mille: u64) -> bool {
         self.below(1000) < per_mille
     }

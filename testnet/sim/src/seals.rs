@@ -1,6 +1,5 @@
-//! Every fault at every layer around a seal: crashes, lost disks, partitions
-//! and floods that begin in each layer from some before the seal to some behind
-//! it, into the next epoch.
+//! Every fault at every layer around a seal: crashes, lost disks, partitions and floods that begin
+//! in each layer from some before the seal to some after it, into the next epoch.
 
 use serde_json::{Value, json};
 

@@ -39,7 +39,7 @@ const KEPT_MAX: usize = 8;
 pub struct Twins {
     /// Rounds with a cut each, 1 to 4.
     pub rounds: u32,
-    /// Groups of one cut at most, 1 to 5.
+    /// The maximum number of groups in a cut, from 1 to 5.
     pub groups: u8,
     /// The rules.
     pub ordering: Ordering,

@@ -29,11 +29,11 @@ pub struct FullCampaign {
     pub seeds: u64,
     /// Numbers of nodes, 1 to 16.
     pub nodes: Vec<usize>,
-    /// How much each run holds.
+    /// The size of each run.
     pub size: Size,
     /// Rules that are fixed for all runs.
     pub rules: Rules,
-    /// Threads.
+    /// The number of threads.
     pub threads: usize,
     /// In place of a seed's own faults, a kill at each named crash point: at
     /// its first passing, and at some later one that the seed draws.
@@ -97,7 +97,7 @@ pub struct FullTotal {
 }
 
 impl FullCampaign {
-    /// Runs all, and hands each report over in the order of the seeds.
+    /// Runs every seed, and passes each report to `each` in the order of the seeds.
     ///
     /// # Panics
     /// If a run that was played again panicked.
@@ -171,7 +171,7 @@ impl FullTotal {
         }
     }
 
-    /// What was met of something, by its name.
+    /// How often the case with this name occurred.
     #[must_use]
     pub fn seen(&self, what: &str) -> u64 {
         self.seen.count(what)

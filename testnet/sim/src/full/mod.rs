@@ -3,18 +3,16 @@
 //! agents' real state machine with its journal, motors and sensors, the chain
 //! with its payments, and the people around all that.
 //!
-//! What flows where: `plan` (all that a seed stands for) → `world` (time and
-//! happenings) → `drive` and `node` (pipelines, ledgers, stores), `bus`,
-//! `machines` and `agent`, `market`, `notify`, `people` → `checks` (what must
-//! hold) → [`FullReport`] → [`FullCampaign`].
+//! Data flow: `plan` (generated from the seed) → `world` (time and events) → `drive` and `node`
+//! (pipelines, ledgers, stores), `bus`, `machines` and `agent`, `market`, `notify`, `people` →
+//! `checks` (what must hold) → [`FullReport`] → [`FullCampaign`].
 //!
-//! What is the product's own: consensus, the node's pipeline, ledger (guard,
-//! execution, audit), agent (decisions, journal bytes, names of crash points),
-//! the chain notifier's sight, the broadcaster's view of payouts, the wallet's
-//! transactions, the chain model, and the bus's sequencer. What is mirrored,
-//! because it is woven into threads and sockets: the store, the
-//! publisher, replays and RPC sockets (`bus`, `ears`), the turns of notifiers
-//! (`notify`), and the agent's loop (`machines`).
+//! These parts are the real code: consensus, the node's pipeline, ledger (guard, execution, audit),
+//! agent (decisions, journal bytes, names of crash points), the chain notifier's sight, the
+//! broadcaster's view of payouts, the wallet's transactions, the chain model, and the bus's
+//! sequencer. These are imitated, because they depend on threads and sockets: the store, the
+//! publisher, replays and RPC sockets (`bus`, `ears`), the turns of notifiers (`notify`), and the
+//! agent's loop (`machines`).
 //!
 //! Absent: changes of membership, states of seals (nodes keep all blocks), and
 //! liars within consensus, which the smaller world has. Of payouts the world of
@@ -74,7 +72,7 @@ pub fn simulate_full(seed: u64, nodes: usize, size: Size, rules: Rules) -> FullR
     run(Plan::of(seed, nodes, size), seed, rules)
 }
 
-/// A quiet site, or one in a storm, with an error that must be found.
+/// Simulates a site with a planted error that must be found, and other faults too if `stormy`.
 #[must_use]
 pub fn simulate_planted(seed: u64, stormy: bool, planted: Planted) -> FullReport {
     let mut plan = if stormy {
@@ -86,8 +84,8 @@ pub fn simulate_planted(seed: u64, stormy: bool, planted: Planted) -> FullReport
     run(plan, seed, Rules::default())
 }
 
-/// What each planted error is found as; not every seed comes to its place, so
-/// some are tried.
+/// The first violation that a planted error causes. It tries several seeds, because not every seed
+/// triggers the error.
 #[must_use]
 pub fn find_planted(planted: Planted, stormy: bool) -> Option<String> {
     (0..PLANTED_SEEDS).find_map(|seed| {

@@ -14,13 +14,13 @@ const PAYOUTS_CHANCE: u64 = 400;
 /// new blocks above the old ones.
 const DROP_DEPTH_MAX: u32 = 2;
 
-/// How much a run holds.
+/// The size of a run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Size {
     /// As many buyers as a site has, with every fault.
     Usual,
-    /// The same, and customers at every machine all the time: many vends for
-    /// what a run costs apart from them.
+    /// Like `Usual`, with customers at every machine all the time. This gives many vends for the
+    /// fixed cost of a run.
     Busy,
     /// One machine and one buyer, and nothing goes wrong.
     One,

@@ -16,7 +16,7 @@ pub struct FullReport {
     pub seed: u64,
     /// Nodes in the federation.
     pub nodes: usize,
-    /// How much it held.
+    /// The size of the run.
     pub size: Size,
     /// The rules that were fixed for it.
     pub rules: Rules,
@@ -38,7 +38,7 @@ pub struct FullReport {
     pub actions: u64,
     /// What network, disks and clocks did.
     pub marks: Marks,
-    /// What the rest of the world met.
+    /// The cases that occurred in the rest of the world.
     pub seen: Seen,
     /// Crash points that the run passed.
     pub passed: Vec<&'static str>,

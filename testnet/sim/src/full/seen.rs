@@ -1,5 +1,5 @@
-//! What runs of the whole world met, by name: a campaign that never met one of
-//! these has not tested it.
+//! Counts, by name, the cases that occur in runs of the whole world. A campaign in which one never
+//! occurs has not tested it.
 
 use std::collections::BTreeMap;
 

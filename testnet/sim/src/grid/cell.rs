@@ -19,7 +19,7 @@ pub enum GridWorld {
 /// What becomes of the transactions of the blocks that are undone.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Form {
-    /// They wait again, and come back in the new blocks.
+    /// They return to the mempool, and are mined again in the new blocks.
     Back,
     /// They are lost. Payouts: nobody remembers them, so that somebody must send
     /// them again; but what a settled payout rests on comes back. Vends: their
@@ -34,7 +34,7 @@ impl Form {
     /// All of them.
     pub const ALL: [Self; 3] = [Self::Back, Self::Lost, Self::Replaced];
 
-    /// The word for it.
+    /// Its name on the command line and in reports.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -49,7 +49,7 @@ impl GridWorld {
     /// Both of them.
     pub const ALL: [Self; 2] = [Self::Payouts, Self::Full];
 
-    /// The word for it.
+    /// Its name on the command line and in reports.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -58,7 +58,7 @@ impl GridWorld {
         }
     }
 
-    /// The names of its steps, in the order in which they are come to.
+    /// The names of its steps, in the order in which they are reached.
     #[must_use]
     pub fn steps(self) -> Vec<&'static str> {
         match self {
@@ -85,11 +85,11 @@ pub struct Cell {
     pub world: GridWorld,
     /// When the reorganisation strikes.
     pub step: &'static str,
-    /// So many blocks are undone.
+    /// How many blocks are undone.
     pub depth: u32,
     /// What becomes of what they held.
     pub form: Form,
-    /// What its chance begins with.
+    /// The base of its random seed.
     pub first: u64,
 }
 
@@ -169,7 +169,7 @@ pub(crate) const UNDONE: &str = "grid_undone";
 /// What the reorganisation of a cell met.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Struck {
-    /// It came, at its step.
+    /// Whether the reorganisation happened at its step.
     pub at_all: bool,
     /// The payout's or vend's own transaction was in a block that it undid.
     pub undone: bool,

@@ -3,16 +3,15 @@
 //! reorganisation of exactly that depth strikes when the first payout or vend
 //! has just come to that step.
 //!
-//! What flows where: [`Grid`] (which cells) → the worlds' own runs, calm but for
-//! that one blow, with all their own checks → [`CellReport`] → [`GridTotal`].
+//! Data flow: [`Grid`] (which cells) → the worlds' own runs, with no fault but the reorganisation,
+//! with all their own checks → [`CellReport`] → [`GridTotal`].
 //!
-//! Invariants: a cell in which the step was never reached, or the chain was not
-//! reorganised there, is a failure, so that a grid cannot pass emptily; and a
-//! cell's run follows from the cell and the first number alone, so that it can
-//! be played without the others.
+//! Invariants: a cell in which the step was never reached, or the chain was not reorganised there,
+//! is a failure, so that a grid cannot pass vacuously; and a cell's run follows from the cell and
+//! the first number alone, so that it can be played without the others.
 //!
-//! Deliberately absent: chance about when and how deep, which the campaigns of
-//! both worlds have, with every other fault as well.
+//! Timing and depth are not random here. The campaigns of both worlds randomise them, along with
+//! every other fault.
 
 mod cell;
 mod total;
@@ -43,9 +42,9 @@ pub struct Grid {
     pub depths: Vec<u32>,
     /// Forms; all if there are none.
     pub forms: Vec<Form>,
-    /// What the chance of all cells begins with.
+    /// The base of every cell's random seed.
     pub first: u64,
-    /// Threads.
+    /// The number of threads.
     pub threads: usize,
 }
 

@@ -1,7 +1,7 @@
 //! Honest operators and members beside a hostile operator and a hostile member.
 //!
-//! Nobody has written down an attack. [`generator`] makes actions from their descriptions and from
-//! the ids that the ledger has published, so a new action is tried as soon as it exists. After each
+//! The attacks are not scripted. [`generator`] makes actions from their descriptions and from the
+//! ids that the ledger has published, so a new action is tried as soon as it exists. After each
 //! block, [`checks`] looks for harm to the honest side.
 //!
 //! Absent: consensus, real signatures and partner federations. Payouts are proposed, and count as
@@ -47,7 +47,7 @@ pub struct Report {
     pub violations: Vec<Violation>,
     /// Each action that was carried out, with its signer.
     pub story: Vec<String>,
-    /// What those got who signed in as another member. Only some runs have them.
+    /// What impostors took after signing in as another member. Only some runs have impostors.
     pub impersonation: Loss,
     blocks: u64,
     site_entries: usize,

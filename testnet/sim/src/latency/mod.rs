@@ -46,11 +46,11 @@ pub struct Setup {
 pub struct Measured {
     /// Over all transactions and nodes.
     pub mean: u64,
-    /// Half take at most this.
+    /// The median.
     pub p50: u64,
-    /// All but one in a hundred take at most this.
+    /// The 99th percentile.
     pub p99: u64,
-    /// How many there were.
+    /// The number of samples.
     pub samples: usize,
 }
 

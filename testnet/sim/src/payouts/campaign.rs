@@ -76,7 +76,7 @@ pub struct PayoutCampaign {
     pub first: u64,
     /// Payouts of all runs together.
     pub payouts: u64,
-    /// Threads.
+    /// The number of threads.
     pub threads: usize,
 }
 
@@ -97,7 +97,7 @@ pub struct PayoutTotal {
 }
 
 impl PayoutCampaign {
-    /// Runs all, and hands each report over in the order of the seeds.
+    /// Runs every seed, and passes each report to `each` in the order of the seeds.
     ///
     /// # Panics
     /// If a run that was played again panicked.

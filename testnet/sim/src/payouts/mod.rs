@@ -2,16 +2,13 @@
 //! broadcaster and chain notifier of each node, a bitcoin network with a
 //! mempool at each of them, and people, some of whom cheat.
 //!
-//! What flows where: `plan` (all that a seed stands for) → `world` (time and
-//! order) → `copayers`, `refunds`, `attacks`
-//! and `payers` (people), `watchers` and `liars` (nodes),
-//! `net` (the chain) → `checks` (what must hold) → [`PayoutReport`] →
-//! [`PayoutCampaign`].
+//! Data flow: `plan` (generated from the seed) → `world` (time and order) → `copayers`, `refunds`,
+//! `attacks` and `payers` (people), `watchers` and `liars` (nodes), `net` (the chain) → `checks`
+//! (what must hold) → [`PayoutReport`] → [`PayoutCampaign`].
 //!
-//! What is the product's own: the ledger with its audit, the wallet's
-//! transactions, the sight of chain and payouts. What is made here a second
-//! time, so that it is checked: the wallet's keys and scripts, and the verdict
-//! on signatures of spends.
+//! These parts are the real code: the ledger with its audit, the wallet's transactions, the sight
+//! of chain and payouts. These are reimplemented as a cross-check: the wallet's keys and scripts,
+//! and the verdict on signatures of spends.
 //!
 //! Absent: consensus (all replicas are given the same order; the other worlds
 //! have it), signatures of actions, machines, disks, and the outboxes.
@@ -69,8 +66,8 @@ pub fn simulate_payouts(seed: u64, payouts: u64) -> PayoutReport {
     run(Plan::of(seed, payouts), seed)
 }
 
-/// What a planted error is found as; not every seed comes to its place, so
-/// some are tried.
+/// The first violation that a planted error causes. It tries several seeds, because not every seed
+/// triggers the error.
 #[must_use]
 pub fn find_planted(planted: Planted) -> Option<String> {
     if planted == Planted::StaysInBlock {

@@ -1,4 +1,4 @@
-//! All that a seed stands for.
+//! The plan of a run, generated from its seed.
 
 use super::grid::Blow;
 use super::planted::Planted;

@@ -19,7 +19,7 @@ pub enum Planted {
     Misbook,
     /// A replacement shares no coin with what it replaces.
     FreeReplacement,
-    /// Nobody is named for whom a payout waits.
+    /// A payout does not name anybody that it is waiting for.
     NobodyAwaited,
     /// What was never approved is signed and sent.
     Unapproved,
@@ -34,7 +34,7 @@ pub enum Planted {
 }
 
 impl Planted {
-    /// All, and words of the finding that each must lead to.
+    /// Every error, with a part of the violation message that it must cause.
     pub const ALL: &[(Self, &'static str)] = &[
         (Self::PayTwice, "is in the chain twice"),
         (Self::Steal, "leaves the wallet without a payout"),

@@ -54,7 +54,7 @@ pub(crate) fn play_cell(name: &str, depth: u32, lost: bool, seed: u64) -> FullRe
     play(name, depth, lost, seed, None)
 }
 
-/// What an error is found as that is planted into a cell.
+/// Plants an error in a cell, and returns the first violation that it causes.
 #[must_use]
 pub fn find_planted_in_cell(
     name: &str,

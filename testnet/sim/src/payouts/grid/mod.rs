@@ -1,8 +1,8 @@
 //! One reorganisation of a given depth, when the first payout has just come to a
 //! given step; apart from that nothing goes wrong.
 //!
-//! Until the blow blocks are found only if the step needs them, so that the
-//! coins of the payout are exactly six deep when it is proposed.
+//! Before the reorganisation, blocks are mined only if the step needs them, so that the coins of
+//! the payout are exactly six deep when it is proposed.
 
 mod steps;
 
@@ -46,7 +46,7 @@ pub(crate) fn play_cell(name: &str, depth: u32, form: Form, seed: u64) -> Payout
     play(name, depth, form, seed, None)
 }
 
-/// What an error is found as that is planted into a cell.
+/// Plants an error in a cell, and returns the first violation that it causes.
 #[must_use]
 pub fn find_planted_in_cell(
     name: &str,
