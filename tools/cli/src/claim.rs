@@ -11,7 +11,7 @@ use crate::failure::Failure;
 pub struct ClaimCode([u8; CLAIM_SECRET_BYTES]);
 
 impl ClaimCode {
-    /// A code that nobody knows yet.
+    /// Generates a random code.
     ///
     /// # Errors
     /// If the system gives no randomness.
@@ -21,7 +21,7 @@ impl ClaimCode {
         Ok(Self(secret))
     }
 
-    /// The key that the code makes.
+    /// The key derived from the code.
     ///
     /// # Errors
     /// Never for a code that was made by [`ClaimCode::fresh`].

@@ -86,7 +86,7 @@ impl Config {
         Ok(Self { file, ..loaded })
     }
 
-    /// Where a setting that is missing belongs, to end a sentence with.
+    /// Says where to add a missing setting, as the end of an error message.
     #[must_use]
     pub fn location_of(&self, setting: &str) -> String {
         match &self.file {
@@ -98,7 +98,7 @@ impl Config {
         }
     }
 
-    /// A fault of what the settings name, with the file that names it.
+    /// Adds the name of the settings file to an error about something that it refers to.
     #[must_use]
     pub fn blame(&self, failure: Failure) -> Failure {
         match (failure, &self.file) {

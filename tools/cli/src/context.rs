@@ -57,7 +57,7 @@ impl Context {
         Err(Failure::usage("protocol.version", message))
     }
 
-    /// Settings from file, environment and flags, the later over the earlier.
+    /// Settings from file, environment and flags, in rising order of precedence.
     ///
     /// # Errors
     /// If the configuration is wrong or names no node.
@@ -103,7 +103,7 @@ impl Context {
     /// The key that signs actions.
     ///
     /// # Errors
-    /// If no key is configured, or its file is not fit.
+    /// If no key is configured, or its file cannot be used.
     pub fn identity(&self) -> Result<Identity, Failure> {
         let file = self.config.key.as_deref().ok_or_else(|| {
             let location = self.config.location_of("key");
@@ -179,7 +179,7 @@ pub(crate) fn bearer_of(identity: Identity, genesis: &Genesis) -> Bearer {
 /// Reads a key file.
 ///
 /// # Errors
-/// If it is missing, readable by others or no key file.
+/// If it is missing, readable by others or not a key file.
 pub fn load_identity(file: &Path) -> Result<Identity, Failure> {
     Identity::load(file).map_err(|error| Failure::usage("config.key", format!("{error:#}")))
 }

@@ -50,7 +50,7 @@ pub enum Failure {
         /// One sentence.
         message: String,
     },
-    /// What is wrong stands in the output already, for people and for programs.
+    /// The error has already been printed, as text or as JSON.
     #[error("see what was printed")]
     AlreadyPrinted,
     /// The reader of the output went away, such as `head`: no failure to report.

@@ -38,7 +38,7 @@ type Position = (u64, u32);
 /// sends what does not verify is left for the next one.
 ///
 /// # Errors
-/// What `each` returns, a refusal, or that no node is left.
+/// If `each` fails, the request is refused, or no node is left.
 pub async fn follow(
     context: &mut Context,
     wanted: &Wanted,

@@ -63,7 +63,7 @@ impl Nodes {
         })
     }
 
-    /// Remembers which file names them, for if none answers.
+    /// Remembers which file lists the nodes, for the error message if none answers.
     #[must_use]
     pub fn named_in(self, file: Option<&Path>) -> Self {
         Self {
@@ -92,7 +92,7 @@ impl Nodes {
     /// decrypt is used if no other node does better.
     ///
     /// # Errors
-    /// The refusal, or what each node suffered from if none answered.
+    /// The refusal, or each node's error if none answered.
     pub async fn ask<T>(
         &self,
         timeout: Duration,

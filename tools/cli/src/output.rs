@@ -60,7 +60,7 @@ impl Output {
         self.is_verbose
     }
 
-    /// Whether programs read it.
+    /// Whether the output is JSON.
     #[must_use]
     pub fn is_json(&self) -> bool {
         self.json

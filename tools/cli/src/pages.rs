@@ -34,7 +34,7 @@ impl PageArgs {
     }
 }
 
-/// What is said under a page that is not the last.
+/// The hint that is printed under every page but the last.
 #[must_use]
 pub fn more(next: &str) -> String {
     if next.is_empty() {

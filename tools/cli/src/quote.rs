@@ -31,11 +31,11 @@ pub struct Quote {
     /// Who signed.
     #[serde(rename = "final")]
     pub signatures: Signatures,
-    /// In hexadecimal.
+    /// The action's id in hexadecimal.
     pub action_id: String,
-    /// In hexadecimal, for `--request-id`.
+    /// The request id in hexadecimal, for `--request-id`.
     pub request_id: String,
-    /// What makes a guest's credit spendable; nobody else knows it.
+    /// The secret with which a guest spends their credit. Nobody else knows it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub claim_code: Option<String>,
 }

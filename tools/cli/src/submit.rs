@@ -1,4 +1,4 @@
-//! Hand in a signed action and wait for its fate.
+//! Submits a signed action and waits for its result.
 //!
 //! An action must be the same bytes when it is handed in again, or it is
 //! refused as another one under the same request id. So the request id
@@ -67,8 +67,8 @@ impl SubmitArgs {
         }
     }
 
-    /// These arguments with a request id that stays, and when it was made:
-    /// for payloads that name a time, which a repeated request must not change.
+    /// Fixes the request id, and also returns its creation time. Use it for payloads that contain a
+    /// time, which must not change when the request is repeated.
     #[must_use]
     pub fn pinned(self) -> (Self, u64) {
         let request = self
@@ -110,7 +110,7 @@ impl From<Wait> for Stage {
     }
 }
 
-/// Who asks once: the time in milliseconds and random bits.
+/// Identifies one request: the time in milliseconds, followed by random bits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RequestId([u8; REQUEST_ID_BYTES]);
 
@@ -150,9 +150,9 @@ pub struct Outcome {
     /// The reply of the node.
     #[serde(flatten)]
     pub reply: SubmitReply,
-    /// In hexadecimal, for `--request-id`.
+    /// The request id in hexadecimal, for `--request-id`.
     pub request_id: String,
-    /// Who signed its end; absent before the end, and if it is not proven.
+    /// The signatures on the final result. `None` before then, or if it is not proven.
     #[serde(rename = "final", skip_serializing_if = "Option::is_none")]
     pub signatures: Option<Signatures>,
     /// What the action has done, in plain words.
@@ -162,9 +162,8 @@ pub struct Outcome {
     is_verbose: bool,
 }
 
-/// Signs and submits `payload`, and waits as asked. A node that is not
-/// available is passed over: another one gets the same signed bytes. What a node
-/// says of the end is checked.
+/// Signs and submits `payload`, and waits as asked. A node that is not available is passed over:
+/// another one gets the same signed bytes. The final result is verified.
 ///
 /// # Errors
 /// The refusal, at once or by the ordered state; that the action expired before

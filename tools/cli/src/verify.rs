@@ -44,13 +44,13 @@ impl std::fmt::Display for Signatures {
 /// A frame that the federation has signed.
 #[derive(Clone, Debug, Serialize)]
 pub struct Verified {
-    /// What it says.
+    /// The frame's decoded body.
     #[serde(flatten)]
     pub body: BusBody,
     /// Who signed it.
     #[serde(rename = "final")]
     pub signatures: Signatures,
-    /// As it came, for whoever checks it again elsewhere.
+    /// The original frame, so that it can be verified again elsewhere.
     #[serde(skip)]
     pub frame: BusFrame,
 }
@@ -60,7 +60,7 @@ impl Verifier {
     /// that it learns of are kept in `file`.
     ///
     /// # Errors
-    /// If its nodes make no roster, or the file cannot be used.
+    /// If its nodes do not form a valid roster, or the file cannot be used.
     pub fn new(genesis: &Genesis, file: Option<&Path>) -> Result<Self, Failure> {
         let members = genesis
             .nodes

@@ -67,8 +67,8 @@ struct Shown {
 /// Runs `dctrl action`.
 ///
 /// # Errors
-/// If no node knows the action, the stage is not reached in time, or what a
-/// node says does not hold.
+/// If no node knows the action, the stage is not reached in time, or a node's answer fails
+/// verification.
 pub async fn run(context: &mut Context, args: ActionArgs) -> Result<(), Failure> {
     let of_request = args.request_id.map(RequestId::expires_at_ms);
     let expires_at_ms = args.expires_at.or(of_request).unwrap_or(0);

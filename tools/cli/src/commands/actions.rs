@@ -31,7 +31,7 @@ struct Action {
 /// Runs `dctrl actions`.
 ///
 /// # Errors
-/// The refusal of a name that no action has, and if the output cannot be written.
+/// If no action has this name, or the output cannot be written.
 pub fn run(out: &mut Output, args: &ActionsArgs) -> Result<(), Failure> {
     let wanted = match &args.name {
         Some(name) => std::slice::from_ref(action::find(name).map_err(Failure::Refused)?),

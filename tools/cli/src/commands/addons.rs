@@ -71,7 +71,7 @@ pub struct Which {
 /// Runs `dctrl addons …`.
 ///
 /// # Errors
-/// A refusal, or no node.
+/// If the request is refused, or no node answers.
 pub async fn run(context: &mut Context, command: AddonsCommand) -> Result<(), Failure> {
     match command {
         AddonsCommand::List => list(context).await,

@@ -1,4 +1,4 @@
-//! `dctrl audit`: log, books, a tab and the coins, believing nothing but the genesis and the
+//! `dctrl audit`: checks the log, the books, a tab and the coins, trusting only the genesis and the
 //! auditor's own view of bitcoin.
 
 mod coins;

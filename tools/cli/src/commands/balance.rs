@@ -18,7 +18,7 @@ pub struct BalanceArgs {
 /// Runs `dctrl balance`.
 ///
 /// # Errors
-/// No node.
+/// If no node answers.
 pub async fn run(context: &mut Context, args: BalanceArgs) -> Result<(), Failure> {
     let request = GetBalancesRequest {
         prefix: args.prefix,

@@ -80,7 +80,7 @@ fn folded(id: &str) -> String {
 /// Runs `dctrl chains …`.
 ///
 /// # Errors
-/// A refusal, a proof that does not hold, or no node.
+/// A refusal, a proof that does not hold, or no answer from any node.
 pub async fn run(context: &mut Context, command: ChainsCommand) -> Result<(), Failure> {
     match command {
         ChainsCommand::List => {

@@ -83,7 +83,7 @@ async fn require_own(context: &Context, member: &MemberId) -> Result<(), Failure
 /// Runs `dctrl claim …`.
 ///
 /// # Errors
-/// A refusal, or no node.
+/// If the request is refused, or no node answers.
 pub async fn run(context: &mut Context, command: ClaimCommand) -> Result<(), Failure> {
     let cluster = cluster_id(context.genesis()?);
     match command {

@@ -40,7 +40,7 @@ pub enum DbCommand {
     },
 }
 
-/// Becomes the node's program; returns only if that fails.
+/// Replaces this process with `dctrl-node`. Returns only if that fails.
 ///
 /// # Errors
 /// If there is no such program.

@@ -20,7 +20,7 @@ pub enum DebtsCommand {
 /// Runs `dctrl debts …`.
 ///
 /// # Errors
-/// A refusal, or no node.
+/// If the request is refused, or no node answers.
 pub async fn run(context: &mut Context, command: DebtsCommand) -> Result<(), Failure> {
     match command {
         DebtsCommand::List => {

@@ -1,7 +1,7 @@
 //! `dctrl decisions`: what operators decide together.
 //!
-//! What is approved is the id of the words that are shown: it is computed here, never taken
-//! from the node that was asked.
+//! An approval signs the id of the decision as it is shown. That id is computed here, and never
+//! taken from a node.
 
 mod wallet;
 mod words;
@@ -237,7 +237,7 @@ pub(crate) struct Known {
 /// Runs `dctrl decisions …`.
 ///
 /// # Errors
-/// A refusal, or no node.
+/// If the request is refused, or no node answers.
 pub async fn run(context: &mut Context, command: DecisionsCommand) -> Result<(), Failure> {
     match command {
         DecisionsCommand::List => {

@@ -29,7 +29,7 @@ struct Entry {
 /// Runs `dctrl doctor`.
 ///
 /// # Errors
-/// A refusal, or no node.
+/// If the request is refused, or no node answers.
 pub async fn run(context: &mut Context) -> Result<(), Failure> {
     let caller = context
         .nodes

@@ -126,7 +126,7 @@ pub struct HoursArgs {
 /// Runs `dctrl doors …`.
 ///
 /// # Errors
-/// A refusal, or no node.
+/// If the request is refused, or no node answers.
 pub async fn run(context: &mut Context, command: DoorsCommand) -> Result<(), Failure> {
     match command {
         DoorsCommand::List => list(context).await,

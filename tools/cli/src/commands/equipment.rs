@@ -66,7 +66,7 @@ pub struct SetArgs {
 /// Runs `dctrl assets …`.
 ///
 /// # Errors
-/// A refusal, or no node.
+/// If the request is refused, or no node answers.
 pub async fn run(context: &mut Context, command: EquipmentCommand) -> Result<(), Failure> {
     match command {
         EquipmentCommand::List { site, member } => {

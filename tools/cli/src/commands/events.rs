@@ -40,7 +40,7 @@ pub struct EventsArgs {
 /// Runs `dctrl events`.
 ///
 /// # Errors
-/// A refusal, or no node.
+/// If the request is refused, or no node answers.
 pub async fn run(context: &mut Context, args: EventsArgs) -> Result<(), Failure> {
     let end = if args.follow {
         None

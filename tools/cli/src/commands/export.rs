@@ -108,7 +108,7 @@ struct Books {
 /// Runs `dctrl export …`.
 ///
 /// # Errors
-/// No node, books that moved while they were read, or that do not reconcile.
+/// If no node answers, or the books change while they are read or do not reconcile.
 pub async fn run(context: &mut Context, command: ExportCommand) -> Result<(), Failure> {
     let books = read(context).await?;
     reconcile(&books)?;

@@ -1,10 +1,10 @@
 //! `dctrl federation`: several operators found a federation, and nobody sees
 //! another's keys.
 //!
-//! Each makes a *card* with public keys and endpoints. All swap cards, and each
-//! makes the genesis of them by itself: the same cards give the same bytes. Then
-//! they compare a short form of its digest. So nobody has to be trusted with the
-//! founding, neither who sends cards on nor who gathers them first.
+//! Each makes a *card* with public keys and endpoints. All swap cards, and each builds the genesis
+//! from them independently: the same cards give the same bytes. Then they compare a short form of
+//! its digest. So nobody has to be trusted with the founding, not even whoever forwards or collects
+//! the cards.
 //!
 //! Deliberately absent: the wallet, which copayers make with `dctrl wallet`, and
 //! any message between the operators' computers before the nodes run.

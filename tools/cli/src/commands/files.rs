@@ -63,7 +63,7 @@ pub enum FilesCommand {
 /// Runs `dctrl files …`.
 ///
 /// # Errors
-/// A file that cannot be read or written, a refusal, or no node.
+/// A file that cannot be read or written, a refusal, or no answer from any node.
 pub async fn run(context: &mut Context, command: FilesCommand) -> Result<(), Failure> {
     match command {
         FilesCommand::List { site } => {

@@ -119,7 +119,7 @@ pub enum FobsCommand {
 /// Runs `dctrl fobs …`.
 ///
 /// # Errors
-/// A refusal, or no node.
+/// If the request is refused, or no node answers.
 pub async fn run(context: &mut Context, command: FobsCommand) -> Result<(), Failure> {
     match command {
         FobsCommand::List { member, site } => list(context, member, site).await,

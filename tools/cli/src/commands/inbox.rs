@@ -70,7 +70,7 @@ enum Left {
 /// Runs `dctrl inbox`.
 ///
 /// # Errors
-/// A refusal, the file, or no node.
+/// If the request is refused, the file cannot be used, or no node answers.
 pub async fn run(context: &mut Context, args: InboxArgs) -> Result<(), Failure> {
     let kept = args
         .cursor

@@ -86,7 +86,7 @@ pub struct MakeArgs {
 /// Runs `dctrl invitations …`.
 ///
 /// # Errors
-/// A refusal, or no node.
+/// If the request is refused, or no node answers.
 pub async fn run(context: &mut Context, command: InvitationsCommand) -> Result<(), Failure> {
     match command {
         InvitationsCommand::List => {

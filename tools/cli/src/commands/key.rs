@@ -66,7 +66,7 @@ struct PublicKeys {
 /// Runs `dctrl key …`.
 ///
 /// # Errors
-/// If the file exists already, or is no key file.
+/// If the file exists already, or is not a key file.
 pub async fn run(global: &Global, command: KeyCommand) -> Result<(), Failure> {
     let out = &mut Output::stdout(global.json);
     let identity = match command {

@@ -51,7 +51,7 @@ pub(super) struct Known {
 /// Runs `dctrl lightning …`.
 ///
 /// # Errors
-/// A refusal, or no node.
+/// If the request is refused, or no node answers.
 pub async fn run(global: &Global, command: LightningCommand) -> Result<(), Failure> {
     let context = || Context::new(global);
     match command {

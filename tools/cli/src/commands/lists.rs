@@ -90,7 +90,7 @@ pub struct SetArgs {
 /// Runs `dctrl lists …`.
 ///
 /// # Errors
-/// A refusal, or no node.
+/// If the request is refused, or no node answers.
 pub async fn run(context: &mut Context, command: ListsCommand) -> Result<(), Failure> {
     match command {
         ListsCommand::List => {

@@ -73,7 +73,7 @@ pub enum MachinesCommand {
 /// Runs `dctrl machines …`.
 ///
 /// # Errors
-/// A refusal, or no node.
+/// If the request is refused, or no node answers.
 pub async fn run(context: &mut Context, command: MachinesCommand) -> Result<(), Failure> {
     match command {
         MachinesCommand::List(page) => {

@@ -94,7 +94,7 @@ impl From<StatusArg> for MemberStatus {
 /// Runs `dctrl members …`.
 ///
 /// # Errors
-/// A refusal, or no node.
+/// If the request is refused, or no node answers.
 pub async fn run(context: &mut Context, command: MembersCommand) -> Result<(), Failure> {
     match command {
         MembersCommand::Records(command) => records::run(context, *command).await,

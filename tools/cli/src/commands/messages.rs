@@ -71,7 +71,7 @@ pub struct Which {
 /// Runs `dctrl messages …`.
 ///
 /// # Errors
-/// A refusal, or no node.
+/// If the request is refused, or no node answers.
 pub async fn run(context: &mut Context, command: MessagesCommand) -> Result<(), Failure> {
     let (which, text) = match command {
         MessagesCommand::List {

@@ -1,9 +1,8 @@
 //! `dctrl nodes`: who the nodes are, and how that changes.
 //!
-//! A change is proposed with the key of a node or of an operator and approved
-//! with the keys of nodes, so that these commands take `--key` with a node's
-//! key file. What is approved is the digest of the words that are shown: it is
-//! computed here, never taken from the node that was asked.
+//! A change is proposed with the key of a node or of an operator and approved with the keys of
+//! nodes, so that these commands take `--key` with a node's key file. An approval signs the digest
+//! of the change as it is shown: it is computed here, never taken from the node that was asked.
 
 mod change;
 mod show;
@@ -196,7 +195,7 @@ pub struct ProposalArgs {
 /// Runs `dctrl nodes …`.
 ///
 /// # Errors
-/// A refusal, or no node.
+/// If the request is refused, or no node answers.
 pub async fn run(context: &mut Context, command: NodesCommand) -> Result<(), Failure> {
     match command {
         NodesCommand::List => {

@@ -23,7 +23,7 @@ pub enum OffersCommand {
 /// Runs `dctrl offers …`.
 ///
 /// # Errors
-/// A refusal, or no node.
+/// If the request is refused, or no node answers.
 pub async fn run(context: &mut Context, command: OffersCommand) -> Result<(), Failure> {
     match command {
         OffersCommand::List => {

@@ -94,7 +94,7 @@ pub(super) fn id(text: &str) -> Result<String, std::convert::Infallible> {
 /// Runs `dctrl partners …`.
 ///
 /// # Errors
-/// A refusal, a deadline, or no node.
+/// A refusal, a deadline, or no answer from any node.
 pub async fn run(context: &mut Context, command: PartnersCommand) -> Result<(), Failure> {
     match command {
         PartnersCommand::List => {

@@ -21,7 +21,7 @@ pub enum PaymentsCommand {
 /// Runs `dctrl payments …`.
 ///
 /// # Errors
-/// No node.
+/// If no node answers.
 pub async fn run(context: &mut Context, command: PaymentsCommand) -> Result<(), Failure> {
     let PaymentsCommand::List(page) = command;
     let answer = context

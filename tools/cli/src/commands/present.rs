@@ -19,7 +19,7 @@ pub enum PresentCommand {
 /// Runs `dctrl present …`.
 ///
 /// # Errors
-/// A refusal, or no node.
+/// If the request is refused, or no node answers.
 pub async fn run(context: &mut Context, command: PresentCommand) -> Result<(), Failure> {
     let request = match command {
         PresentCommand::List { site } => ListPresentRequest { site_id: site },

@@ -80,7 +80,7 @@ fn listed(text: &str) -> Result<ListedPrice, String> {
 /// Runs `dctrl prices …`.
 ///
 /// # Errors
-/// A refusal, or no node.
+/// If the request is refused, or no node answers.
 pub async fn run(context: &mut Context, command: PricesCommand) -> Result<(), Failure> {
     let args = match command {
         PricesCommand::List { site, member } => {

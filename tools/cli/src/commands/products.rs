@@ -104,7 +104,7 @@ impl ProductArgs {
 /// Runs `dctrl products …`.
 ///
 /// # Errors
-/// A refusal, or no node.
+/// If the request is refused, or no node answers.
 pub async fn run(context: &mut Context, command: ProductsCommand) -> Result<(), Failure> {
     match command {
         ProductsCommand::List(page) => {

@@ -137,7 +137,7 @@ fn named(text: &str) -> Result<(String, i64), String> {
 /// Runs `dctrl programs …`.
 ///
 /// # Errors
-/// A module that is not fit, a refusal, or no node.
+/// A module that is not fit, a refusal, or no answer from any node.
 pub async fn run(global: &Global, command: ProgramsCommand) -> Result<(), Failure> {
     let context = || Context::new(global);
     match command {

@@ -1,4 +1,4 @@
-//! `dctrl prove`: one record, or that there is none, as a quorum has signed it.
+//! `dctrl prove`: proves a record, or its absence, with a quorum's signatures.
 
 use clap::{Args, ValueEnum};
 use dctrl_consensus::BlockHeader;
@@ -121,7 +121,7 @@ pub(crate) async fn newest(context: &Context, key: &str) -> Result<Newest, Failu
 /// Runs `dctrl prove`.
 ///
 /// # Errors
-/// If none of them proves anything.
+/// If no node gives a valid proof.
 pub async fn run(context: &mut Context, args: ProveArgs) -> Result<(), Failure> {
     let table = [
         "account/liability:tab:",

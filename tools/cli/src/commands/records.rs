@@ -27,7 +27,7 @@ struct CurrentRecord {
 /// Runs `dctrl facts`.
 ///
 /// # Errors
-/// A refusal, or no node.
+/// If the request is refused, or no node answers.
 pub async fn run(context: &mut Context, args: RecordsArgs) -> Result<(), Failure> {
     let mut cursor = Vec::new();
     loop {

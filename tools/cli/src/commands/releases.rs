@@ -101,7 +101,7 @@ struct WrittenVm {
 /// Runs `dctrl releases …`.
 ///
 /// # Errors
-/// A manifest that is wrong, a refusal, or no node.
+/// A manifest that is wrong, a refusal, or no answer from any node.
 pub async fn run(context: &mut Context, command: ReleasesCommand) -> Result<(), Failure> {
     match command {
         ReleasesCommand::List => {

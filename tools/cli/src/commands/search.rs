@@ -29,7 +29,7 @@ pub struct SearchArgs {
 /// Runs `dctrl search`.
 ///
 /// # Errors
-/// A refusal, or no node.
+/// If the request is refused, or no node answers.
 pub async fn run(context: &mut Context, args: SearchArgs) -> Result<(), Failure> {
     let kind = args
         .kind

@@ -86,7 +86,7 @@ pub(super) async fn known(context: &Context) -> Result<Known, Failure> {
 /// Runs `dctrl sites …`.
 ///
 /// # Errors
-/// A refusal, or no node.
+/// If the request is refused, or no node answers.
 pub async fn run(context: &mut Context, command: SitesCommand) -> Result<(), Failure> {
     match command {
         SitesCommand::List => {

@@ -40,7 +40,7 @@ pub enum SlotsCommand {
 /// Runs `dctrl slots …`.
 ///
 /// # Errors
-/// A refusal, or no node.
+/// If the request is refused, or no node answers.
 pub async fn run(context: &mut Context, command: SlotsCommand) -> Result<(), Failure> {
     match command {
         SlotsCommand::Set {

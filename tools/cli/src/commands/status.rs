@@ -9,7 +9,7 @@ use dctrl_ui::terminal::{
 
 use crate::{context::Context, failure::Failure};
 
-/// Shows how one node and, through it, the federation is.
+/// Shows the status of one node, and of the federation as that node sees it.
 ///
 /// # Errors
 /// If no node answers.

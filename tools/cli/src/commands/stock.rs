@@ -68,7 +68,7 @@ pub struct CashArgs {
 /// Runs `dctrl stock …`.
 ///
 /// # Errors
-/// A refusal, or no node.
+/// If the request is refused, or no node answers.
 pub async fn run(context: &mut Context, command: StockCommand) -> Result<(), Failure> {
     match command {
         StockCommand::Pick { route } => {

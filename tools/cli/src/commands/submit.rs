@@ -30,7 +30,7 @@ pub struct AnyArgs {
 /// Runs `dctrl submit`.
 ///
 /// # Errors
-/// If the body is none of that action, and as [`submit_encoded`].
+/// If the body is not valid for that action, and as [`submit_encoded`].
 pub async fn run(context: &mut Context, args: AnyArgs) -> Result<(), Failure> {
     let action = action::find(&args.name).map_err(Failure::Refused)?;
     let payload = action.payload_from_json(&read(&args.body)?);

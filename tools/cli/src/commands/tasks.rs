@@ -186,7 +186,7 @@ impl FieldArgs {
 /// Runs `dctrl promises …`.
 ///
 /// # Errors
-/// A refusal, or no node.
+/// If the request is refused, or no node answers.
 pub async fn run(context: &mut Context, command: TasksCommand) -> Result<(), Failure> {
     let (which, step) = match command {
         TasksCommand::Add {

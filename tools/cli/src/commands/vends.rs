@@ -23,7 +23,7 @@ pub enum VendsCommand {
 /// Runs `dctrl vends …`.
 ///
 /// # Errors
-/// No node.
+/// If no node answers.
 pub async fn run(context: &mut Context, command: VendsCommand) -> Result<(), Failure> {
     match command {
         VendsCommand::List(page) => {

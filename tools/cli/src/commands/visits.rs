@@ -43,7 +43,7 @@ pub enum VisitsCommand {
 /// Runs `dctrl visits …`.
 ///
 /// # Errors
-/// A refusal, or no node.
+/// If the request is refused, or no node answers.
 pub async fn run(context: &mut Context, command: VisitsCommand) -> Result<(), Failure> {
     match command {
         VisitsCommand::List => {

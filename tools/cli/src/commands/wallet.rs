@@ -1,9 +1,8 @@
 //! `dctrl wallet`: the federation's wallet in other programs' formats, and
 //! how copayers put one together (BIP-129).
 //!
-//! The wallet itself stands in the genesis. What is exported comes from there;
-//! what another program holds is compared with it, key by key and address by
-//! address. No node is asked.
+//! The wallet itself is defined in the genesis. What is exported comes from there; what another
+//! program holds is compared with it, key by key and address by address. No node is asked.
 
 mod account;
 mod bsms;
@@ -91,7 +90,7 @@ pub struct CheckArgs {
 /// Runs `dctrl wallet …`.
 ///
 /// # Errors
-/// A file that is no wallet, or another one.
+/// If a file does not describe a wallet, or describes a different one.
 pub async fn run(global: &Global, command: WalletCommand) -> Result<(), Failure> {
     let mut out = Output::stdout(global.json);
     match command {

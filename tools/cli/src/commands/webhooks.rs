@@ -78,7 +78,7 @@ pub struct SetArgs {
 /// Runs `dctrl webhooks …`.
 ///
 /// # Errors
-/// A refusal, or no node.
+/// If the request is refused, or no node answers.
 pub async fn run(context: &mut Context, command: WebhooksCommand) -> Result<(), Failure> {
     let (which, step) = match command {
         WebhooksCommand::List { site } => {

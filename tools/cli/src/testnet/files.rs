@@ -23,9 +23,9 @@ use super::{
 /// All keys of a testnet.
 #[derive(Debug)]
 pub struct Keys {
-    /// In the order of the plan.
+    /// The nodes' keys, in the order of the plan.
     pub nodes: Vec<Identity>,
-    /// The agent's.
+    /// The agent's key.
     pub machine: Identity,
     /// A member with the role `operator`.
     pub operator: Identity,
@@ -40,7 +40,7 @@ pub struct Keys {
 /// Makes all keys and writes each to its file.
 ///
 /// # Errors
-/// If the disk refuses.
+/// If a file cannot be written.
 pub fn make_keys(dir: &Path, plan: &Plan) -> anyhow::Result<Keys> {
     let machine_dir = dir.join(machine_folder());
     let key_dir = dir.join("keys");
@@ -88,7 +88,7 @@ fn machine_folder() -> String {
 /// Writes the genesis and everybody's settings.
 ///
 /// # Errors
-/// If the disk refuses.
+/// If a file cannot be written.
 pub fn write_settings(dir: &Path, plan: &Plan, genesis: &Genesis) -> anyhow::Result<()> {
     write_json(&dir.join("genesis.json"), genesis, 0o644)?;
     for node in &plan.nodes {

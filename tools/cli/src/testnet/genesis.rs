@@ -87,7 +87,7 @@ fn with_bitcoin(plan: &Plan, keys: &Keys, created_at_ms: u64) -> Genesis {
     }
 }
 
-/// Of the copayer with this number, from 1.
+/// The member id of the copayer with this number, from 1.
 #[must_use]
 pub fn copayer_id(number: usize) -> MemberId {
     format!("copayer-{number}").into()

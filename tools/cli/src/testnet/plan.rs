@@ -2,7 +2,7 @@
 
 use super::{ChainKind, InitArgs};
 
-/// Nodes of a testnet at most: there are ten names.
+/// The most nodes in a testnet, because there are ten names.
 pub const NODES_MAX: u16 = 10;
 /// Ports of one node.
 const PORTS_PER_NODE: u16 = 10;
@@ -20,7 +20,7 @@ const NAMES: [&str; NODES_MAX as usize] = [
     "alpha", "bravo", "charlie", "delta", "echo", "foxtrot", "golf", "hotel", "india", "juliett",
 ];
 
-/// A testnet before its keys.
+/// The layout of a testnet, before its keys are generated.
 #[derive(Clone, Debug)]
 pub struct Plan {
     /// The nodes in the order of the genesis.
@@ -123,7 +123,7 @@ impl NodePlan {
         format!("127.0.0.1:{}", self.port + 4)
     }
 
-    /// For other federations.
+    /// Address at which partner federations connect.
     #[must_use]
     pub fn partners(&self) -> String {
         format!("127.0.0.1:{}", self.port + 8)

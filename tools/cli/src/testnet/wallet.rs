@@ -14,7 +14,7 @@ use serde::Serialize;
 const PATH: &str = "48h/1h/0h/2h";
 /// Signatures that a payout needs.
 const SIGNATURES: usize = 2;
-/// Copayers.
+/// The number of copayers.
 pub const COPAYERS: usize = 3;
 
 /// The wallet with its secrets.
@@ -52,7 +52,7 @@ impl Wallet {
     /// A wallet from the operating system's random bytes.
     ///
     /// # Errors
-    /// If it has none.
+    /// If the operating system provides no random bytes.
     pub fn generate() -> anyhow::Result<Self> {
         let mut seeds = [[0; 32]; COPAYERS];
         for seed in &mut seeds {

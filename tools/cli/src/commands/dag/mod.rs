@@ -1,7 +1,6 @@
 //! `dctrl dag`: what consensus makes of a graph of events.
 //!
-//! Files are read and results written here; what they mean, and every
-//! decision, is the consensus crate's own.
+//! This module only reads files and writes results. The consensus crate makes all decisions.
 
 mod draw;
 mod explain;
