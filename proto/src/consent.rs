@@ -1,4 +1,4 @@
-//! What an action did instead, if it needs somebody else's consent.
+//! The result of an action that needs somebody else's consent before it takes effect.
 
 const OFFER: &str = "offer/";
 const DECISION: &str = "decision/";
