@@ -20,11 +20,11 @@
 //!
 //! All that it can ask of the loop is a [`Request`], which the loop checks for itself.
 
-mod basket;
-mod basket_page;
 mod catalogue;
 mod checkout;
 mod codes;
+mod fridge;
+mod fridge_page;
 mod keys;
 mod listener;
 mod pad;

@@ -17,7 +17,7 @@ use dctrl_ui::{
 use maud::{Markup, html};
 
 use super::Appearance;
-use super::basket::Progress;
+use super::fridge::Progress;
 use super::scene::{Sale, Scene};
 
 /// Seconds after which a browser without scripts reloads.
@@ -131,7 +131,7 @@ fn body(scene: &Scene, hint: &str, appearance: &Appearance) -> Markup {
             }
         },
         Scene::Buying(sale) => sale_of(sale, hint, appearance),
-        Scene::Shopping(shopping) => super::basket_page::body(shopping, appearance),
+        Scene::Shopping(shopping) => super::fridge_page::body(shopping, appearance),
         Scene::Pin {
             prompt,
             what,

@@ -60,7 +60,7 @@ pub(super) struct Shopping {
     pub(super) lines: Vec<(String, BasketLine)>,
     pub(super) currency: String,
     pub(super) sale_id: String,
-    pub(super) progress: super::basket::Progress,
+    pub(super) progress: super::fridge::Progress,
     pub(super) note: String,
     pub(super) is_fridge: bool,
     pub(super) is_offline: bool,

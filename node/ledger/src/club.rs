@@ -8,6 +8,6 @@ pub(crate) mod directory;
 pub(crate) mod doors;
 pub(crate) mod dues;
 pub(crate) mod fobs;
+pub(crate) mod fridge;
 pub(crate) mod reports;
-pub(crate) mod sales;
 pub(crate) mod sign_in;

@@ -112,6 +112,6 @@ static FROM_THE_START: &[&Feature] = &[
     &money::accounts::FEATURE,
     &club::bookkeeping::FEATURE,
     &club::bank::FEATURE,
-    &club::sales::FEATURE,
+    &club::fridge::FEATURE,
     &club::sign_in::FEATURE,
 ];

@@ -1,9 +1,9 @@
 //! Selling from machines: products, prices, stock, and each sale from quote to receipt.
 
-pub(crate) mod baskets;
 pub(crate) mod cash;
 pub(crate) mod catalogue;
 pub(crate) mod conditions;
+pub(crate) mod fridge;
 pub(crate) mod lightning;
 pub(crate) mod machines;
 pub(crate) mod prices;

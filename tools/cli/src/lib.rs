@@ -46,9 +46,10 @@ use args::{Cli, Command};
 use clap::CommandFactory;
 use commands::{
     action, actions, authproxy, balance, block, chain, club, contracts, dag, db, decisions, doctor,
-    doors, dues, equipment, events, export, federation, fobs, inbox, invitations, key, lightning,
-    lists, machines, mail, members, messages, payments, payout, present, prices, products, records,
-    report, search, sites, slots, status, stock, tab, tasks, vend, vends, wallet, webhooks,
+    doors, dues, email, equipment, events, export, federation, fobs, inbox, invitations, key,
+    lightning, lists, machines, members, messages, payments, payout, presence, prices, products,
+    records, report, search, sites, slots, status, stock, tab, tasks, vend, vends, wallet,
+    webhooks,
 };
 use context::Context;
 use failure::Failure;
@@ -94,21 +95,21 @@ async fn ask(context: &mut Context, asked: Command) -> Result<(), Failure> {
         Command::Members(command) => members::run(context, command).await,
         Command::Club(command) => club::run(context, command).await,
         Command::Dues(command) => dues::run(context, command).await,
-        Command::Mail(command) => mail::run(context, command).await,
+        Command::Mail(command) => email::run(context, command).await,
         Command::Report(args) => report::run(context, args).await,
         Command::Lists(command) => lists::run(context, command).await,
         Command::Promises(command) => tasks::run(context, command).await,
         Command::Assets(command) => equipment::run(context, command).await,
         Command::Messages(command) => messages::run(context, command).await,
         Command::Inbox(args) => inbox::run(context, args).await,
-        Command::Present(command) => present::run(context, command).await,
+        Command::Present(command) => presence::run(context, command).await,
         Command::Webhooks(command) => webhooks::run(context, command).await,
         Command::Addons(it) => commands::addons::run(context, it).await,
         Command::Releases(it) => commands::releases::run(context, it).await,
         Command::Files(it) => commands::files::run(context, it).await,
         Command::Partners(it) => commands::partners::run(context, it).await,
         Command::Visits(it) => commands::visits::run(context, it).await,
-        Command::Chains(it) => commands::chains::run(context, it).await,
+        Command::Chains(it) => commands::side_chains::run(context, it).await,
         Command::Prove(it) => commands::prove::run(context, it).await,
         Command::Audit(it) => commands::audit::run(context, it).await,
         Command::Logs(it) => commands::logs::run(context, it).await,

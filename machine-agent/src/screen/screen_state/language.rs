@@ -3,8 +3,8 @@
 use dctrl_ui::{components::stage::Step, features::vend, text::Language};
 
 use super::{Inside, ScreenState};
-use crate::screen::basket::Progress;
 use crate::screen::checkout::{Hand, Moment};
+use crate::screen::fridge::Progress;
 
 /// A buyer's choice ends when nobody has touched the screen for this long.
 pub(super) const CHOICE_MS: u64 = 60_000;

@@ -3,8 +3,8 @@
 use dctrl_ui::{components::stage::Step, features::vend};
 
 use super::ScreenState;
-use crate::screen::basket::Progress;
 use crate::screen::checkout::Hand;
+use crate::screen::fridge::Progress;
 
 /// How long a choice waits for an abandoned purchase to be cancelled.
 const TURN_MS: u64 = 10_000;

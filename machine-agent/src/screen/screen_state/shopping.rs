@@ -8,8 +8,8 @@ use dctrl_ui::features::account;
 use dctrl_ui::t;
 
 use super::{Ask, Inside, ScreenState};
-use crate::screen::basket::{Basket, Paid, Progress};
 use crate::screen::checkout::{Hand, Moment};
+use crate::screen::fridge::{Basket, Paid, Progress};
 use crate::screen::scene::{Scene, Shopping};
 
 /// Requests that wait for the agent's loop.

@@ -136,7 +136,7 @@ impl Supervisor {
         let (name, now_ms) = (&duty.chain.name, clock::now_ms());
         if one.engine.as_ref().is_some_and(Engine::has_ended) {
             let why = self.stop(name, one).await.unwrap_or_default();
-            tracing::error!(chain = name, why, "a further chain has ended");
+            tracing::error!(chain = name, why, "a side chain has ended");
             self.chains.all().insert(name.clone(), Err(why));
         }
         if one.note_endpoints(&duty.chain.names(), present) {
@@ -182,7 +182,7 @@ impl Supervisor {
                 body,
             };
             if let Err(refusal) = entrance.pipeline.submit(signed.encode_to_vec().into()) {
-                tracing::debug!(%refusal, "a further chain does not take a machine's key now");
+                tracing::debug!(%refusal, "a side chain does not take a machine's key now");
             }
         }
     }

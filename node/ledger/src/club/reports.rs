@@ -8,7 +8,7 @@ mod invoices;
 pub(crate) mod log;
 mod money;
 pub(crate) mod opening;
-mod past;
+mod period;
 mod running;
 
 use std::collections::BTreeMap;
@@ -29,7 +29,7 @@ use crate::core::tables;
 use crate::identity::sites::rights;
 use crate::identity::{club_records, members};
 use crate::jobs::email;
-use past::Past;
+use period::Period;
 
 const MONTHS: &[u8] = b"report-month/";
 const MONTH_TIMES: &[u8] = b"report-month-at/";
@@ -137,14 +137,14 @@ pub fn report(state: &dyn StateRead, request: GetReportRequest) -> Result<Report
     }
     // What is wrong with the kind is said first.
     in_sats(&request, true)?;
-    make(&Past::read(state, request, None)?)
+    make(&Period::read(state, request, None)?)
 }
 
 /// What makes the columns of a report that are in sats, or are counts.
 fn in_sats(
     request: &GetReportRequest,
     has_bitcoin: bool,
-) -> Result<fn(&Past<'_>) -> Report, Refusal> {
+) -> Result<fn(&Period<'_>) -> Report, Refusal> {
     let (has_group, is_whole) = (!request.group.is_empty(), is_whole(request));
     let refuse = |message| Err(invalid("report.kind", "kind", message));
     Ok(match request.kind() {
@@ -159,7 +159,7 @@ fn in_sats(
         ReportKind::Cash if !has_group => cash::of_machines,
         ReportKind::Cash => return refuse("Cash belongs to no group."),
         ReportKind::Chores => money::chores,
-        ReportKind::Books => |_: &Past<'_>| {
+        ReportKind::Books => |_: &Period<'_>| {
             Table::<0>::new().report(
                 &["account"],
                 [],
@@ -180,12 +180,12 @@ fn is_whole(request: &GetReportRequest) -> bool {
     request.site_id.is_empty() && request.group.is_empty()
 }
 
-fn make(past: &Past<'_>) -> Result<Report, Refusal> {
-    let (kind, is_whole) = (past.request.kind(), is_whole(&past.request));
-    let mut made = in_sats(&past.request, past.has_bitcoin)?(past);
-    let in_currency: Option<fn(&Past<'_>) -> currencies::Reports> = match kind {
+fn make(period: &Period<'_>) -> Result<Report, Refusal> {
+    let (kind, is_whole) = (period.request.kind(), is_whole(&period.request));
+    let mut made = in_sats(&period.request, period.has_bitcoin)?(period);
+    let in_currency: Option<fn(&Period<'_>) -> currencies::Reports> = match kind {
         ReportKind::Income => Some(currencies::income),
-        ReportKind::Balances if !is_whole || !past.has_bitcoin => Some(currencies::balances),
+        ReportKind::Balances if !is_whole || !period.has_bitcoin => Some(currencies::balances),
         ReportKind::Aging => Some(currencies::aging),
         ReportKind::Groups => Some(currencies::groups),
         ReportKind::Settlement => Some(currencies::settlement),
@@ -194,16 +194,16 @@ fn make(past: &Past<'_>) -> Result<Report, Refusal> {
     };
     if let Some(in_currency) = in_currency {
         let width = made.numbers.len();
-        currencies::extend(past, &mut made, in_currency(past));
-        if !past.has_bitcoin && width > 0 {
+        currencies::extend(period, &mut made, in_currency(period));
+        if !period.has_bitcoin && width > 0 {
             // The first column of groups counts members.
             currencies::without_sats(&mut made, usize::from(kind == ReportKind::Groups), width);
-            made.notes = vec![format!("As of {}.", past.last)];
+            made.notes = vec![format!("As of {}.", period.last)];
         }
     }
     Ok(Report {
-        request: Some(past.request.clone()),
-        zone: past
+        request: Some(period.request.clone()),
+        zone: period
             .club
             .as_ref()
             .map_or("UTC", |club| &club.zone)

@@ -7,7 +7,7 @@ use dctrl_proto::{
 };
 use dctrl_ui::{
     components::form,
-    features::{inventory, names::Names},
+    features::{equipment, names::Names},
     text::recorded,
 };
 use maud::{Markup, html};
@@ -113,11 +113,11 @@ fn asset(user: &CurrentUser, sites: &Sites<'_>, names: &Names, it: &Asset) -> Ma
     html! {
         li id={"asset-" (it.id)} {
             span class="what" { strong { (it.name) } small { (it.id) @if !it.notes.is_empty() { " · " (it.notes) } } }
-            span class="where" { (inventory::whereabouts(it, names)) }
+            span class="where" { (equipment::whereabouts(it, names)) }
             div class="below" {
                 @for one in &it.reservations {
                     div class="acts" {
-                        span class="quiet" { (inventory::reservation(one, names)) }
+                        span class="quiet" { (equipment::reservation(one, names)) }
                         @if one.member_id == user.member.id || manages(&it.site_id) {
                             @let body = json!({"asset_id": it.id, "from_on": one.from_on, "cancel": true});
                             (form::signed("asset.reserve", &body, &html! { button class="act third" { (t!("common-cancel")) } }))
@@ -173,7 +173,7 @@ fn shipment(machines: &[MachineView], it: &Shipment) -> Markup {
     let coming: u32 = it.lots.iter().map(|lot| lot.units).sum();
     html! {
         li {
-            span class="what" { (inventory::shipment(it)) small { (it.sent_by) ", " (time::relative(it.sent_at_ms)) } }
+            span class="what" { (equipment::shipment(it)) small { (it.sent_by) ", " (time::relative(it.sent_at_ms)) } }
             div class="below" {
                 @for slot in slots {
                     @let body = json!({"shipment_id": it.id, "machine_id": slot.machine_id, "slot": slot.slot});

@@ -9,7 +9,7 @@ use dctrl_proto::v1::{
 };
 use dctrl_ui::{
     components::form,
-    features::{inventory, names},
+    features::{names, prices},
     format::money,
     table::Table,
 };
@@ -104,7 +104,7 @@ fn card(admin: &Admin, list: &PriceList, products: &Products) -> Markup {
     parts::card(
         &name,
         &buttons,
-        &html! { p class="quiet" { (inventory::price_list(list)) "." } (parts::table_or(&table, "")) },
+        &html! { p class="quiet" { (prices::price_list(list)) "." } (parts::table_or(&table, "")) },
     )
 }
 

@@ -81,7 +81,7 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     } = stage;
     story.step("People buy, and the operators name an auditor");
     let follow = prepare(federation).await?;
-    story.step("A further chain takes a machine's readings, and the main one anchors it");
+    story.step("A side chain takes a machine's readings, and the main one anchors it");
     let reading = readings::go(federation).await?;
 
     story.step("She runs a read-only node, and checks everything against the genesis");
@@ -94,7 +94,7 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     let changed = change_a_byte(federation).await?;
 
     story.step(
-        "A node is stopped. The further chain stands, the machine sells, and the folder has pages",
+        "A node is stopped. The side chain stands, the machine sells, and the folder has pages",
     );
     federation.kill_node(3);
     federation.earn(PAID_SATS).await?;

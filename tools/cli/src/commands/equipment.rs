@@ -5,7 +5,7 @@ use dctrl_proto::v1::{Asset, AssetSet, GetInventoryRequest, Inventory, MemberId,
 use dctrl_ui::features::names::Names;
 use dctrl_ui::table::Table;
 use dctrl_ui::{
-    features::inventory,
+    features::equipment,
     terminal::{safe::printable, text::time},
 };
 
@@ -153,14 +153,14 @@ fn table(all: &Inventory) -> String {
         table.row([
             one.id.clone(),
             one.name.clone(),
-            inventory::whereabouts(one, &Names::default()),
+            equipment::whereabouts(one, &Names::default()),
             reserved.join(", "),
         ]);
     }
     let goods = all
         .shipments
         .iter()
-        .map(|one| printable(&format!("{}: {}", one.id, inventory::shipment(one))) + "\n");
+        .map(|one| printable(&format!("{}: {}", one.id, equipment::shipment(one))) + "\n");
     format!("{table}{}", goods.collect::<String>())
 }
 
@@ -176,13 +176,13 @@ fn history(it: &Asset) -> String {
     let lines = [
         it.name.clone(),
         it.notes.clone(),
-        inventory::whereabouts(it, &Names::default()),
+        equipment::whereabouts(it, &Names::default()),
     ]
     .into_iter()
     .chain(
         it.reservations
             .iter()
-            .map(|one| inventory::reservation(one, &Names::default())),
+            .map(|one| equipment::reservation(one, &Names::default())),
     );
     format!(
         "{}{table}",

@@ -6,7 +6,7 @@ use dctrl_proto::v1::{
 };
 use dctrl_ui::table::Table;
 use dctrl_ui::{
-    features::inventory,
+    features::prices,
     parse,
     terminal::{safe::printable, text},
 };
@@ -148,7 +148,7 @@ fn human(prices: &Prices) -> String {
                 "{}, version {}. {}",
                 one.id,
                 one.version,
-                inventory::price_list(one)
+                prices::price_list(one)
             ),
             &one.prices,
         )

@@ -4,9 +4,9 @@ use dctrl_ui::components::{goods::Good, pictures::Pictures};
 use dctrl_ui::{features::vend::stage, text::Language};
 
 use super::{body, scene, screen_state};
-use crate::screen::basket::{Paid, Progress};
 use crate::screen::catalogue::Catalogue;
 use crate::screen::checkout::tests::{settle, vend, wallet};
+use crate::screen::fridge::{Paid, Progress};
 use crate::screen::pad::{Hitch, Pad};
 use crate::screen::scene::{Sale, Scene, Shopping};
 use crate::screen::screen_state::{Ask, ScreenState, language::CHOICE_MS};

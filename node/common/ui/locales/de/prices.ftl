@@ -38,3 +38,13 @@ refusal-prices-count = Mehr Preislisten kann ein Standort nicht haben. Entferne 
 refusal-prices-list = Die Preisliste ist ungültig. Prüfe Zeitraum, Rabatt und ob jedes Produkt existiert und nur einen Preis hat.
 refusal-prices-overlap = Für dieselbe Gruppe und dieselben Tage gibt es schon eine Preisliste.
 refusal-prices-version = Jemand hat die Preisliste inzwischen geändert. Lade die Seite neu und versuch es noch einmal.
+
+## Whom a price list is for, and when
+
+inventory-everybody = alle
+inventory-for-from-on = Für { $whom } ab { $from }
+inventory-for-from-to = Für { $whom } von { $from } bis { $until }
+inventory-group = die Gruppe { $group }
+inventory-members = Mitglieder
+inventory-off-what-it-does = { $span }, { $percent } % Rabatt auf alles, was sie nicht nennt
+inventory-today = heute

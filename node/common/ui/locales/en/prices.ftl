@@ -26,3 +26,13 @@ action-prices-set = Save a price list
             [true] Removed the price list { $list_id }.
            *[false] Saved the price list { $list_id }.
         }
+
+## Whom a price list is for, and when
+
+inventory-everybody = everybody
+inventory-for-from-on = For { $whom } from { $from } on
+inventory-for-from-to = For { $whom } from { $from } to { $until }
+inventory-group = the group { $group }
+inventory-members = members
+inventory-off-what-it-does = { $span }, { $percent } % off what it does not name
+inventory-today = today

@@ -3,13 +3,13 @@
 use dctrl_proto::currency::decimals;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Past, Table};
+use super::{Period, Table};
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{Condition, Report};
 
-pub(super) fn of_machines(past: &Past<'_>) -> Report {
+pub(super) fn of_machines(period: &Period<'_>) -> Report {
     let (mut table, mut boxes) = (Table::new(), BTreeMap::new());
-    for row in past.log() {
+    for row in period.log() {
         let Some(Event::Condition(Condition {
             machine_id, cash, ..
         })) = row.event
@@ -21,9 +21,10 @@ pub(super) fn of_machines(past: &Past<'_>) -> Report {
             let was = boxes
                 .insert((machine_id.clone(), it.currency.clone()), is)
                 .unwrap_or_default();
-            if past.span_ms.contains(&row.time_ms) && past.has_machine(&machine_id, row.height) {
+            if period.span_ms.contains(&row.time_ms) && period.has_machine(&machine_id, row.height)
+            {
                 let sums: &mut [i64; 3] = table.row(&[
-                    &past.zone.day(row.time_ms).month(),
+                    &period.zone.day(row.time_ms).month(),
                     &machine_id,
                     &it.currency,
                 ]);

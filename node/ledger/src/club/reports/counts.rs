@@ -4,22 +4,22 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use dctrl_proto::v1::MemberId;
 
-use super::{Past, Table, log, past::is_meant};
+use super::{Period, Table, log, period::is_meant};
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{Report, Slot, SlotChanged, Standing};
 
 /// Each change of a member's status, oldest first. Somebody who was entered after the day on which
 /// they joined, as by an import, counts as active from that day. Somebody who was imported by
 /// mistake never counts.
-fn status_changes(past: &Past<'_>) -> Vec<(u64, MemberId, Standing)> {
+fn status_changes(period: &Period<'_>) -> Vec<(u64, MemberId, Standing)> {
     let (mut changes, mut joined) = (Vec::new(), BTreeSet::new());
     let (mut dated, mut struck) = (BTreeSet::new(), BTreeMap::new());
     let mut absent = BTreeSet::new();
-    for row in past.whole_log() {
+    for row in period.whole_log() {
         let Some(Event::Membership(one)) = row.event else {
             continue;
         };
-        let now = if is_meant(&past.request, &one) {
+        let now = if is_meant(&period.request, &one) {
             one.standing()
         } else {
             Standing::Left
@@ -38,14 +38,14 @@ fn status_changes(past: &Past<'_>) -> Vec<(u64, MemberId, Standing)> {
         }
         absent.remove(&one.member_id);
         let is_first = one.standing().runs() && joined.insert(one.member_id.clone());
-        let joined_on =
-            (is_first && now.runs()).then(|| log::joined_on(past.state, &one, past.request.height));
+        let joined_on = (is_first && now.runs())
+            .then(|| log::joined_on(period.state, &one, period.request.height));
         if let Some(day) = joined_on
             .flatten()
-            .filter(|day| *day < past.zone.day(row.time_ms))
+            .filter(|day| *day < period.zone.day(row.time_ms))
         {
             changes.push((
-                past.zone.at_ms(day, 0),
+                period.zone.at_ms(day, 0),
                 one.member_id.clone(),
                 Standing::Active,
             ));
@@ -59,7 +59,7 @@ fn status_changes(past: &Past<'_>) -> Vec<(u64, MemberId, Standing)> {
     changes
 }
 
-pub(super) fn members(past: &Past<'_>) -> Report {
+pub(super) fn members(period: &Period<'_>) -> Report {
     use Standing::{Active, Applied, Grace, Locked, Overdue, PendingPayment, Suspended};
     let counted = [
         Active,
@@ -71,15 +71,19 @@ pub(super) fn members(past: &Past<'_>) -> Report {
         Applied,
     ];
     let (mut table, mut standings) = (Table::new(), BTreeMap::new());
-    let mut changes = status_changes(past).into_iter().peekable();
-    for month in past.months.iter().take_while(|month| **month <= past.last) {
+    let mut changes = status_changes(period).into_iter().peekable();
+    for month in period
+        .months
+        .iter()
+        .take_while(|month| **month <= period.last)
+    {
         let (row, end_ms) = (
             table.row(&[&month.month()]),
-            past.zone.at_ms(month.first(1), 0),
+            period.zone.at_ms(month.first(1), 0),
         );
         while let Some((time_ms, member_id, now)) = changes.next_if(|one| one.0 < end_ms) {
             let ran = standings.insert(member_id, now).is_some_and(Standing::runs);
-            if ran != now.runs() && past.span_ms.contains(&time_ms) {
+            if ran != now.runs() && period.span_ms.contains(&time_ms) {
                 row[counted.len() + usize::from(ran)] += 1;
             }
         }
@@ -107,10 +111,10 @@ pub(super) fn members(past: &Past<'_>) -> Report {
     }
 }
 
-pub(super) fn stock(past: &Past<'_>) -> Report {
+pub(super) fn stock(period: &Period<'_>) -> Report {
     let (mut table, mut slots, mut first) = (Table::new(), BTreeMap::<_, Slot>::new(), None);
     let mut height = 0;
-    for row in past.log() {
+    for row in period.log() {
         height = row.height;
         let begins = *first.get_or_insert(height) == height;
         let Some(Event::Slot(SlotChanged { slot: Some(now) })) = row.event else {
@@ -120,8 +124,8 @@ pub(super) fn stock(past: &Past<'_>) -> Report {
             .insert((now.machine_id.clone(), now.slot.clone()), now.clone())
             .unwrap_or_default();
         if !begins
-            && past.span_ms.contains(&row.time_ms)
-            && past.has_machine(&now.machine_id, height)
+            && period.span_ms.contains(&row.time_ms)
+            && period.has_machine(&now.machine_id, height)
         {
             let [was, is] = [&before, &now]
                 .map(|one| [one.received, one.sold, one.shrinkage].map(u64::cast_signed));
@@ -137,11 +141,11 @@ pub(super) fn stock(past: &Past<'_>) -> Report {
     }
     for slot in slots
         .values()
-        .filter(|slot| past.has_machine(&slot.machine_id, height))
+        .filter(|slot| period.has_machine(&slot.machine_id, height))
     {
         table.row(&[&slot.machine_id, &slot.slot, &slot.product_id])[3] = slot.stock.into();
     }
-    let note = format!("In units; what is left was there on {}.", past.last);
+    let note = format!("In units; what is left was there on {}.", period.last);
     table.report(
         &["machine", "slot", "product"],
         ["put_in", "sold", "missing", "left"],

@@ -11,7 +11,7 @@ use dctrl_proto::v1::{Report, ReportRow, SiteEntry, SitePosting};
 
 use super::invoices::Invoice;
 use super::money::{AGES, age, dues_of, in_groups};
-use super::{Past, Table};
+use super::{Period, Table};
 
 use crate::core::tables;
 use crate::money::books::DUES_KEPT;
@@ -37,19 +37,19 @@ struct Movement<'i> {
     paid_to_the_club: i64,
 }
 
-fn invoice(past: &Past<'_>, id: &str) -> Invoice {
-    tables::must(past.invoice(id))
+fn invoice(period: &Period<'_>, id: &str) -> Invoice {
+    tables::must(period.invoice(id))
 }
 
 /// What the federation's journal says of invoices with sats. What one has so far is rounded, so that
 /// its parts add up to it; upwards, since the satoshi of a transfer were rounded down.
-fn movements_in_sats(past: &Past<'_>, mut visit: impl FnMut(Movement<'_>)) {
-    let unsettled = &mut past.carried.borrow_mut().unsettled;
-    for entry in past
+fn movements_in_sats(period: &Period<'_>, mut visit: impl FnMut(Movement<'_>)) {
+    let unsettled = &mut period.carried.borrow_mut().unsettled;
+    for entry in period
         .journal()
-        .filter(|one| dues_of(one) != (0, 0) && past.concerns(one))
+        .filter(|one| dues_of(one) != (0, 0) && period.concerns(one))
     {
-        let (invoice, moved) = (invoice(past, &entry.reference), dues_of(&entry));
+        let (invoice, moved) = (invoice(period, &entry.reference), dues_of(&entry));
         let (amount, whole) = (i128::from(invoice.amount), i128::from(invoice.sats));
         let worth = |sats: i64| {
             i64::try_from((i128::from(sats) * amount + whole - 1) / whole).unwrap_or_default()
@@ -76,8 +76,8 @@ fn movements_in_sats(past: &Past<'_>, mut visit: impl FnMut(Movement<'_>)) {
 }
 
 /// What an entry of a site's books says of an invoice.
-fn movements_of(past: &Past<'_>, entry: &SiteEntry, mut visit: impl FnMut(Movement<'_>)) {
-    let (counted_ms, mut moves) = (past.time_of(entry), Vec::new());
+fn movements_of(period: &Period<'_>, entry: &SiteEntry, mut visit: impl FnMut(Movement<'_>)) {
+    let (counted_ms, mut moves) = (period.time_of(entry), Vec::new());
     if entry.debit(books::DUES_OWED) != 0 {
         let billed = -entry.debit(books::DUES) - entry.debit(books::FEES);
         moves.push((counted_ms, billed, billed - entry.debit(books::DUES_OWED)));
@@ -87,8 +87,8 @@ fn movements_of(past: &Past<'_>, entry: &SiteEntry, mut visit: impl FnMut(Moveme
     if counted_ms < entry.time_ms && paid != 0 {
         moves.extend([(counted_ms, 0, paid), (entry.time_ms, 0, -paid)]);
     }
-    for (time_ms, billed, paid) in moves.into_iter().filter(|one| one.0 < past.span_ms.end) {
-        let invoice = &invoice(past, &entry.reference);
+    for (time_ms, billed, paid) in moves.into_iter().filter(|one| one.0 < period.span_ms.end) {
+        let invoice = &invoice(period, &entry.reference);
         if invoice.debtor.currency == entry.currency {
             visit(Movement {
                 time_ms,
@@ -107,32 +107,35 @@ type OfMovement<'f, const N: usize> = &'f dyn Fn(&mut Table<N>, &Movement<'_>);
 
 /// A table for the club's currency and for each one that has entries, from one pass over the books.
 fn by_currency<const N: usize>(
-    past: &Past<'_>,
+    period: &Period<'_>,
     of_entry: OfEntry<'_, N>,
     of_movement: Option<OfMovement<'_, N>>,
 ) -> impl Iterator<Item = (String, Table<N>)> + use<N> {
-    let club = past.club.as_ref().filter(|club| !club.currency.is_empty());
-    let mut known = past.carried.borrow().currencies.clone();
+    let club = period
+        .club
+        .as_ref()
+        .filter(|club| !club.currency.is_empty());
+    let mut known = period.carried.borrow().currencies.clone();
     known.extend(club.map(|club| club.currency.clone()));
     let mut tables =
         BTreeMap::from_iter(known.into_iter().map(|currency| (currency, Table::new())));
-    for entry in past.site_entries() {
+    for entry in period.site_entries() {
         let table = tables
             .entry(entry.currency.clone())
             .or_insert_with(Table::new);
         of_entry(table, &entry);
         if let Some(of_movement) = of_movement {
-            movements_of(past, &entry, |it| of_movement(table, &it));
+            movements_of(period, &entry, |it| of_movement(table, &it));
         }
     }
     if let Some(of_movement) = of_movement.filter(|_| !tables.is_empty()) {
-        movements_in_sats(past, |it| {
+        movements_in_sats(period, |it| {
             if let Some(table) = tables.get_mut(&it.invoice.debtor.currency) {
                 of_movement(table, &it);
             }
         });
     }
-    past.carried.borrow_mut().currencies = tables.keys().cloned().collect();
+    period.carried.borrow_mut().currencies = tables.keys().cloned().collect();
     tables.into_iter()
 }
 
@@ -146,8 +149,11 @@ fn reports<const N: usize>(
 }
 
 /// Adds what was found for each currency to a report, as further columns.
-pub(super) fn extend(past: &Past<'_>, report: &mut Report, found: Reports) {
-    let club = past.club.as_ref().filter(|club| !club.currency.is_empty());
+pub(super) fn extend(period: &Period<'_>, report: &mut Report, found: Reports) {
+    let club = period
+        .club
+        .as_ref()
+        .filter(|club| !club.currency.is_empty());
     for (currency, more) in found {
         let width = report.numbers.len();
         let mut rows: BTreeMap<_, _> = report
@@ -192,17 +198,17 @@ pub(super) fn without_sats(report: &mut Report, kept: usize, width: usize) {
     }
 }
 
-pub(super) fn income(past: &Past<'_>) -> Reports {
+pub(super) fn income(period: &Period<'_>) -> Reports {
     let add = |table: &mut Table<5>, time_ms, more| {
-        if past.span_ms.contains(&time_ms) {
-            table.add(&[&past.zone.day(time_ms).month()], more);
+        if period.span_ms.contains(&time_ms) {
+            table.add(&[&period.zone.day(time_ms).month()], more);
         }
     };
     let tables = by_currency(
-        past,
+        period,
         &|table, entry| {
             let (sales, shares) = (-entry.debit(books::SALES), entry.debit(books::SHARED));
-            add(table, past.time_of(entry), [0, 0, 0, sales, shares]);
+            add(table, period.time_of(entry), [0, 0, 0, sales, shares]);
         },
         Some(&|table, it| {
             add(
@@ -224,16 +230,16 @@ pub(super) fn income(past: &Past<'_>) -> Reports {
     )
 }
 
-pub(super) fn balances(past: &Past<'_>) -> Reports {
+pub(super) fn balances(period: &Period<'_>) -> Reports {
     let add = |table: &mut Table<3>, member_id: &str, more| {
-        let standing = past
+        let standing = period
             .memberships()
             .get(member_id)
             .map(|one| one.standing().word());
         table.add(&[member_id, &standing.unwrap_or_default()], more);
     };
     let tables = by_currency(
-        past,
+        period,
         &|table, entry| {
             if !entry.member_id.is_empty() {
                 add(
@@ -254,17 +260,17 @@ pub(super) fn balances(past: &Past<'_>) -> Reports {
     reports(tables, ["balance", "dues_in_advance", "dues_open"])
 }
 
-pub(super) fn aging(past: &Past<'_>) -> Reports {
+pub(super) fn aging(period: &Period<'_>) -> Reports {
     let open = |table: &mut Table<5>, it: &Movement<'_>| {
-        table.row(&[&it.invoice.debtor.member_id])[age(past, it.invoice)] += it.billed - it.paid;
+        table.row(&[&it.invoice.debtor.member_id])[age(period, it.invoice)] += it.billed - it.paid;
     };
-    reports(by_currency(past, &|_, _| {}, Some(&open)), AGES)
+    reports(by_currency(period, &|_, _| {}, Some(&open)), AGES)
 }
 
-pub(super) fn groups(past: &Past<'_>) -> Reports {
+pub(super) fn groups(period: &Period<'_>) -> Reports {
     let count = |table: &mut Table<3>, it: &Movement<'_>| {
-        let within = i64::from(past.span_ms.contains(&it.time_ms));
-        for labels in past
+        let within = i64::from(period.span_ms.contains(&it.time_ms));
+        for labels in period
             .member(&it.invoice.debtor.member_id)
             .into_iter()
             .flat_map(in_groups)
@@ -276,12 +282,12 @@ pub(super) fn groups(past: &Past<'_>) -> Reports {
         }
     };
     reports(
-        by_currency(past, &|_, _| {}, Some(&count)),
+        by_currency(period, &|_, _| {}, Some(&count)),
         ["dues_billed", "dues_paid", "dues_open"],
     )
 }
 
-pub(super) fn settlement(past: &Past<'_>) -> Reports {
+pub(super) fn settlement(period: &Period<'_>) -> Reports {
     let shares = |table: &mut Table<1>, entry: &SiteEntry| {
         for SitePosting { account, amount } in &entry.postings {
             if let Some(member_id) = account.strip_prefix(books::SHARES) {
@@ -289,13 +295,13 @@ pub(super) fn settlement(past: &Past<'_>) -> Reports {
             }
         }
     };
-    reports(by_currency(past, &shares, None), ["owed_by_sites"])
+    reports(by_currency(period, &shares, None), ["owed_by_sites"])
 }
 
 /// The accounts of the sites' own books.
-pub(super) fn books(past: &Past<'_>) -> Reports {
+pub(super) fn books(period: &Period<'_>) -> Reports {
     let post = |table: &mut Table<3>, entry: &SiteEntry| {
-        let within = i64::from(past.span_ms.contains(&past.time_of(entry)));
+        let within = i64::from(period.span_ms.contains(&period.time_of(entry)));
         for SitePosting { account, amount } in &entry.postings {
             let kind: Vec<&str> = account.split(':').take(2).collect();
             table.add(
@@ -305,7 +311,7 @@ pub(super) fn books(past: &Past<'_>) -> Reports {
         }
     };
     reports(
-        by_currency(past, &post, None),
+        by_currency(period, &post, None),
         ["opening", "change", "closing"],
     )
 }

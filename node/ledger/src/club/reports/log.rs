@@ -12,7 +12,7 @@ use dctrl_proto::v1::{
 };
 use prost::Message;
 
-use super::past::last_time_ms;
+use super::period::last_time_ms;
 use crate::StateRead;
 use crate::club::clubs::{self, personal};
 use crate::core::money::DAY_MS;

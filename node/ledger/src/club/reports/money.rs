@@ -7,7 +7,7 @@ use dctrl_proto::v1::{
 };
 
 use super::invoices::Invoice;
-use super::{Past, Table};
+use super::{Period, Table};
 
 use crate::core::tables;
 use crate::money::books;
@@ -29,11 +29,11 @@ pub(super) fn dues_of(entry: &JournalEntry) -> (i64, i64) {
     (billed, billed - debit(entry, books::DUES_OWED))
 }
 
-pub(super) fn income(past: &Past<'_>) -> Report {
-    let mut table = months(past);
-    for entry in past
+pub(super) fn income(period: &Period<'_>) -> Report {
+    let mut table = months(period);
+    for entry in period
         .journal()
-        .filter(|one| past.span_ms.contains(&one.time_ms))
+        .filter(|one| period.span_ms.contains(&one.time_ms))
     {
         let ((billed, paid), kept) = (dues_of(&entry), debit(&entry, books::DUES_KEPT));
         let more = [
@@ -43,8 +43,8 @@ pub(super) fn income(past: &Past<'_>) -> Report {
             billed,
             debit(&entry, books::SHARED),
         ];
-        if more != [0; 5] && past.concerns(&entry) {
-            table.add(&[&past.zone.day(entry.time_ms).month()], more);
+        if more != [0; 5] && period.concerns(&entry) {
+            table.add(&[&period.zone.day(entry.time_ms).month()], more);
         }
     }
     let numbers = [
@@ -58,18 +58,19 @@ pub(super) fn income(past: &Past<'_>) -> Report {
     table.report(&["month"], numbers, note)
 }
 
-fn months<const N: usize>(past: &Past<'_>) -> Table<N> {
+fn months<const N: usize>(period: &Period<'_>) -> Table<N> {
     Table(
-        past.months
+        period
+            .months
             .iter()
             .map(|month| (vec![month.month()], [0; N]))
             .collect(),
     )
 }
 
-pub(super) fn accounts(past: &Past<'_>) -> Report {
+pub(super) fn accounts(period: &Period<'_>) -> Report {
     let mut table = Table::new();
-    for entry in past.whole_journal() {
+    for entry in period.whole_journal() {
         for Posting {
             account,
             amount_sats,
@@ -77,7 +78,7 @@ pub(super) fn accounts(past: &Past<'_>) -> Report {
         {
             let kind: Vec<&str> = account.split(':').take(2).collect();
             let row = table.row(&[&kind.join(":")]);
-            row[usize::from(past.span_ms.contains(&entry.time_ms))] += amount_sats.0;
+            row[usize::from(period.span_ms.contains(&entry.time_ms))] += amount_sats.0;
             row[2] += amount_sats.0;
         }
     }
@@ -87,7 +88,7 @@ pub(super) fn accounts(past: &Past<'_>) -> Report {
         .report(&["account"], ["opening", "change", "closing"], note)
 }
 
-pub(super) fn balances(past: &Past<'_>) -> Report {
+pub(super) fn balances(period: &Period<'_>) -> Report {
     let (mut table, debts) = (Table::new(), PrepaidBalance::tab(&MemberId::NONE).debt());
     let columns = [
         (books::TABS, 0, -1),
@@ -95,12 +96,12 @@ pub(super) fn balances(past: &Past<'_>) -> Report {
         (books::DUES_CREDIT, 1, -1),
         (books::DUES_OWED, 2, 1),
     ];
-    for posting in past.whole_journal().flat_map(|entry| entry.postings) {
+    for posting in period.whole_journal().flat_map(|entry| entry.postings) {
         for (accounts, column, sign) in columns {
             if let Some(one) = posting
                 .account
                 .strip_prefix(accounts)
-                .and_then(|id| past.member(id))
+                .and_then(|id| period.member(id))
                 .filter(|one| column > 0 || one.standing().runs())
             {
                 table.row(&[&one.member_id, &one.standing().word()])[column] +=
@@ -108,7 +109,7 @@ pub(super) fn balances(past: &Past<'_>) -> Report {
             }
         }
     }
-    let note = format!("In sats, on {}.", past.last);
+    let note = format!("In sats, on {}.", period.last);
     table.without_zeros().report(
         &["member", "standing"],
         ["tab", "dues_in_advance", "dues_open"],
@@ -125,8 +126,8 @@ pub(super) const AGES: [&str; 5] = [
 ];
 
 /// An invoice's position in [`AGES`].
-pub(super) fn age(past: &Past<'_>, invoice: &Invoice) -> usize {
-    let late = invoice.due_on.until(past.last);
+pub(super) fn age(period: &Period<'_>, invoice: &Invoice) -> usize {
+    let late = invoice.due_on.until(period.last);
     [0, 30, 60, 90].partition_point(|most| *most < late)
 }
 
@@ -140,9 +141,9 @@ pub(super) fn in_groups(one: &Membership) -> impl Iterator<Item = [&str; 2]> {
     std::iter::once(["plan", plan]).chain(one.groups().iter().map(|group| ["group", group]))
 }
 
-pub(super) fn aging(past: &Past<'_>) -> Report {
+pub(super) fn aging(period: &Period<'_>) -> Report {
     let mut open = BTreeMap::<String, i64>::new();
-    for entry in past.journal() {
+    for entry in period.journal() {
         let sats = debit(&entry, books::DUES_OWED);
         if sats != 0 {
             let sum = open.remove(&entry.reference).unwrap_or(0) + sats;
@@ -151,44 +152,51 @@ pub(super) fn aging(past: &Past<'_>) -> Report {
     }
     let mut table = Table::new();
     for (id, sats) in open {
-        let invoice = tables::must(past.invoice(&id));
-        if past.member(&invoice.debtor.member_id).is_some() {
-            table.row(&[&invoice.debtor.member_id])[age(past, &invoice)] += sats;
+        let invoice = tables::must(period.invoice(&id));
+        if period.member(&invoice.debtor.member_id).is_some() {
+            table.row(&[&invoice.debtor.member_id])[age(period, &invoice)] += sats;
         }
     }
     table.report(
         &["member"],
         AGES,
-        &format!("Open dues in sats, by how late they were on {}.", past.last),
+        &format!(
+            "Open dues in sats, by how late they were on {}.",
+            period.last
+        ),
     )
 }
 
-pub(super) fn groups(past: &Past<'_>) -> Report {
+pub(super) fn groups(period: &Period<'_>) -> Report {
     let mut table = Table::new();
     let mut count =
         |one: &Membership, more| in_groups(one).for_each(|labels| table.add(&labels, more));
-    for one in past.memberships().keys().filter_map(|id| past.member(id)) {
+    for one in period
+        .memberships()
+        .keys()
+        .filter_map(|id| period.member(id))
+    {
         count(one, [one.standing().runs().into(), 0, 0, 0]);
     }
-    for entry in past.journal() {
+    for entry in period.journal() {
         let owes = entry
             .postings
             .iter()
             .find_map(|one| one.account.strip_prefix(books::DUES_OWED));
         if let Some(one) = owes
-            .and_then(|id| past.member(id))
-            .filter(|_| past.concerns(&entry))
+            .and_then(|id| period.member(id))
+            .filter(|_| period.concerns(&entry))
         {
             let ((billed, paid), within) = (
                 dues_of(&entry),
-                i64::from(past.span_ms.contains(&entry.time_ms)),
+                i64::from(period.span_ms.contains(&entry.time_ms)),
             );
             count(one, [0, billed * within, paid * within, billed - paid]);
         }
     }
     let note = format!(
         "Dues in sats, by the plans and groups that members had on {}.",
-        past.last
+        period.last
     );
     let numbers = ["members", "dues_billed", "dues_paid", "dues_open"];
     Report {
@@ -199,11 +207,11 @@ pub(super) fn groups(past: &Past<'_>) -> Report {
     }
 }
 
-pub(super) fn settlement(past: &Past<'_>) -> Report {
+pub(super) fn settlement(period: &Period<'_>) -> Report {
     let mut table = Table::new();
-    for entry in past.whole_journal() {
+    for entry in period.whole_journal() {
         let accrues =
-            i64::from(past.span_ms.contains(&entry.time_ms) && debit(&entry, books::SHARED) != 0);
+            i64::from(period.span_ms.contains(&entry.time_ms) && debit(&entry, books::SHARED) != 0);
         for Posting {
             account,
             amount_sats: SignedSats(sats),
@@ -229,19 +237,19 @@ pub(super) fn settlement(past: &Past<'_>) -> Report {
     ];
     let note = format!(
         "In sats, on {}. Who is owed less than nothing owes the federation.",
-        past.last
+        period.last
     );
     table.without_zeros().report(&["member"], numbers, &note)
 }
 
-pub(super) fn chores(past: &Past<'_>) -> Report {
-    let (mut table, GetReportRequest { site_id, group, .. }) = (Table::new(), &past.request);
+pub(super) fn chores(period: &Period<'_>) -> Report {
+    let (mut table, GetReportRequest { site_id, group, .. }) = (Table::new(), &period.request);
     let is_meant = |entry: &JournalEntry| {
         entry.text == books::REWARD
-            && past.span_ms.contains(&entry.time_ms)
-            && (group.is_empty() || past.member(&entry.reference).is_some())
+            && period.span_ms.contains(&entry.time_ms)
+            && (group.is_empty() || period.member(&entry.reference).is_some())
     };
-    for entry in past.journal().filter(is_meant) {
+    for entry in period.journal().filter(is_meant) {
         for Posting {
             account,
             amount_sats,

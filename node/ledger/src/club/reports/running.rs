@@ -8,7 +8,7 @@ use std::sync::Arc;
 use dctrl_proto::v1::{Club, GetReportRequest, Refusal, Report, ReportKind, SiteId};
 
 use super::opening::Opening;
-use super::past::Past;
+use super::period::Period;
 use super::{log, make};
 use crate::StateRead;
 
@@ -34,7 +34,7 @@ pub(super) fn is_kept(state: &dyn StateRead, request: &GetReportRequest) -> bool
 
 pub(super) fn report(state: &dyn StateRead, request: GetReportRequest) -> Result<Report, Refusal> {
     let Some((cache, height)) = state.cache() else {
-        return make(&Past::read(state, request, None)?);
+        return make(&Period::read(state, request, None)?);
     };
     cache.with(|all: &mut BTreeMap<SiteId, Running>| {
         let fits = |it: &Running| {
@@ -46,7 +46,7 @@ pub(super) fn report(state: &dyn StateRead, request: GetReportRequest) -> Result
         let known = all.remove(&request.site_id).filter(fits);
         let running = match known.and_then(|it| it.extended(state, request.clone())) {
             Some(running) => running,
-            None => Running::of(Past::read(state, request.clone(), None)?)?,
+            None => Running::of(Period::read(state, request.clone(), None)?)?,
         };
         if all.len() >= SITES_MAX {
             all.pop_first();
@@ -58,18 +58,18 @@ pub(super) fn report(state: &dyn StateRead, request: GetReportRequest) -> Result
 }
 
 impl Running {
-    fn of(past: Past<'_>) -> Result<Self, Refusal> {
-        let report = make(&past)?;
+    fn of(period: Period<'_>) -> Result<Self, Refusal> {
+        let report = make(&period)?;
         Ok(Self {
             report,
-            club: past.club.clone(),
-            opening: Arc::new(past.into_closing()),
+            club: period.club.clone(),
+            opening: Arc::new(period.into_closing()),
         })
     }
 
     /// With the entries that have come since. `None` if the report has other columns or days now.
     fn extended(self, state: &dyn StateRead, request: GetReportRequest) -> Option<Self> {
-        let mut next = Self::of(Past::read(state, request, Some(self.opening)).ok()?).ok()?;
+        let mut next = Self::of(Period::read(state, request, Some(self.opening)).ok()?).ok()?;
         let (before, sum) = (self.report, &mut next.report);
         if (&before.numbers, &self.club) != (&sum.numbers, &next.club) {
             return None;

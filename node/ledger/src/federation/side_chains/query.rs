@@ -1,4 +1,4 @@
-//! What the nodes of further chains ask of the main one.
+//! What the nodes of side chains ask of the main one.
 
 use std::collections::BTreeMap;
 

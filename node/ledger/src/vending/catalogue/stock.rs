@@ -11,8 +11,8 @@ use crate::core::audit::{ChangedRow, Findings, Sums};
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::money::vend_records;
-use crate::vending::baskets;
 use crate::vending::catalogue::{self, keys, records};
+use crate::vending::fridge;
 use crate::vending::programs::promotion;
 
 /// Whether the slot's numbers add up.
@@ -51,7 +51,7 @@ pub(crate) fn release(scope: &mut Scope<'_>, vend: &mut Vend) {
 /// The unit held for `vend` has left the machine.
 pub(crate) fn sell(scope: &mut Scope<'_>, vend: &mut Vend) {
     if !vend.basket.is_empty() {
-        return baskets::move_stock(scope, &vend.machine_id, &vend.basket, false);
+        return fridge::move_stock(scope, &vend.machine_id, &vend.basket, false);
     }
     assert!(vend.holds_stock, "vend {} holds no unit to sell", vend.id);
     change(scope, vend, |slot| {
@@ -71,7 +71,7 @@ pub(crate) fn sell_unheld(scope: &mut Scope<'_>, machine_id: &MachineId, name: &
             count: 1,
             ..BasketLine::default()
         };
-        baskets::move_stock(scope, machine_id, &[line], false);
+        fridge::move_stock(scope, machine_id, &[line], false);
     }
 }
 

@@ -11,9 +11,9 @@ use crate::core::scope::{Scope, View};
 use crate::identity::machine_records;
 use crate::vending::machines::same_incarnation;
 use crate::vending::{
-    baskets, cash,
+    cash,
     catalogue::{barcodes, stock},
-    conditions,
+    conditions, fridge,
 };
 
 impl Action for MachineReport {
@@ -29,7 +29,7 @@ impl Action for MachineReport {
             ids::currency("cash.currency", &cash.currency)?;
             ids::id_or_none("cash.vend_id", &cash.vend_id)?;
         }
-        self.sale.iter().try_for_each(baskets::check_charge)?;
+        self.sale.iter().try_for_each(fridge::check_charge)?;
         ids::id_or_none("undone_sale_id", &self.undone_sale_id)?;
         if !self.unknown_barcode.is_empty() {
             barcodes::check("unknown_barcode", &self.unknown_barcode)?;

@@ -25,8 +25,8 @@ use crate::money::{
     accounts::{self, spending},
     tabs, vend_records, wallet,
 };
-use crate::vending::baskets;
 use crate::vending::catalogue::{self, stock};
+use crate::vending::fridge;
 use crate::vending::lightning;
 use crate::vending::machines::sellable;
 use crate::vending::prices::quote::{Priced, priced};
@@ -86,10 +86,10 @@ fn price(
                 "Only a fridge asks for the price of a basket.",
             )
         })?;
-        baskets::require_fridge(machine)?;
+        fridge::require_fridge(machine)?;
         wallet::require_address(view)?;
         wallet::require_seen(view)?;
-        let (price_sats, total) = baskets::in_sats(view, machine, &quote.basket)?;
+        let (price_sats, total) = fridge::in_sats(view, machine, &quote.basket)?;
         let priced = Priced {
             product: offered.at(Some(&total)),
             price_sats,
@@ -140,7 +140,7 @@ impl Action for VendQuote {
         ids::id("machine_id", &self.machine_id)?;
         ids::slot("slot", &self.slot)?;
         if !self.basket.is_empty() {
-            baskets::check("basket", &self.basket)?;
+            fridge::check("basket", &self.basket)?;
         }
         if !self.description_hash.is_empty() {
             ids::bytes32("description_hash", &self.description_hash)?;

@@ -25,7 +25,8 @@ use crate::money::{books, vend_records, wallet};
 /// Of one report: a hundred years.
 const MONTHS_MAX: i64 = 1_200;
 
-pub(super) struct Past<'s> {
+/// The months and sites that a report covers, with the records that it needs.
+pub(super) struct Period<'s> {
     pub(super) state: &'s dyn StateRead,
     /// With all filled in.
     pub(super) request: GetReportRequest,
@@ -104,7 +105,7 @@ fn earliest_month(request: &GetReportRequest, known_ms: u64) -> Day {
     span(request, today).map_or(today.first(-11), |(from, _)| from.min(today.first(0)))
 }
 
-impl<'s> Past<'s> {
+impl<'s> Period<'s> {
     /// With an `opening`, only what has come after that.
     pub(super) fn read(
         state: &'s dyn StateRead,

@@ -4,23 +4,23 @@ use dctrl_proto::v1::{
     AccountTerms, BasketLine, Machine, MachineReport, MemberId, Sale, SaleCharge, SiteEntry,
 };
 
-use crate::club::{fobs, sales};
+use crate::club::{fobs, fridge};
 use crate::core::scope::Scope;
 use crate::money::accounts::{self, journal, spending};
-use crate::vending::baskets;
+use crate::vending;
 
 pub(super) fn reported(scope: &mut Scope<'_>, machine: &Machine, report: &MachineReport) {
     if let Some(charge) = &report.sale
-        && sales::find(scope, &machine.id, &charge.sale_id).is_none()
+        && fridge::find(scope, &machine.id, &charge.sale_id).is_none()
     {
         book(scope, machine, charge, report.observed_at_ms);
     }
     if let Some(sale) =
-        sales::find(scope, &machine.id, &report.undone_sale_id).filter(|it| !it.undone)
+        fridge::find(scope, &machine.id, &report.undone_sale_id).filter(|it| !it.undone)
         && accounts::terms_at(scope, &machine.site)
             .is_some_and(|terms| may_undo(scope, machine, &terms, &sale))
     {
-        sales::undo(scope, sale, &MemberId::NONE);
+        fridge::undo(scope, sale, &MemberId::NONE);
     }
 }
 
@@ -40,13 +40,13 @@ fn book(scope: &mut Scope<'_>, machine: &Machine, charge: &SaleCharge, at_ms: u6
     };
     let view = scope.view();
     let member_id = fobs::charged(scope, &terms, machine, charge).unwrap_or_default();
-    let now = baskets::priced(&view, machine, &member_id, &terms.currency, &charge.lines);
+    let now = vending::fridge::priced(&view, machine, &member_id, &terms.currency, &charge.lines);
     let cheaper = |(seen, now): (&BasketLine, Result<BasketLine, _>)| BasketLine {
         price: now.map_or(seen.price, |now| now.price.min(seen.price)),
         ..seen.clone()
     };
     let lines: Vec<BasketLine> = charge.lines.iter().zip(now).map(cheaper).collect();
-    let theirs = sales::entry(&view, &terms, machine, &member_id, lines);
+    let theirs = fridge::entry(&view, &terms, machine, &member_id, lines);
     let total = -theirs.change();
     let is_allowed = !machine.quarantined
         && total <= terms.offline_allowance.cast_signed()
@@ -55,11 +55,11 @@ fn book(scope: &mut Scope<'_>, machine: &Machine, charge: &SaleCharge, at_ms: u6
     let entry = if is_allowed {
         theirs
     } else {
-        sales::entry(&view, &terms, machine, &MemberId::NONE, theirs.lines)
+        fridge::entry(&view, &terms, machine, &MemberId::NONE, theirs.lines)
     };
     let entry = SiteEntry {
         sold_offline_ms: at_ms.clamp(1, scope.time_ms()),
         ..entry
     };
-    sales::book(scope, &charge.sale_id, entry);
+    fridge::book(scope, &charge.sale_id, entry);
 }

@@ -7,7 +7,7 @@ use dctrl_proto::v1::{
     SaleUndo, SiteEntry,
 };
 
-use crate::club::{fobs, sales};
+use crate::club::{fobs, fridge};
 use crate::core::caller::Caller;
 use crate::core::refuse::{denied, ensure, exists, not_found, precond};
 use crate::core::registry::Action;
@@ -16,7 +16,7 @@ use crate::core::{decided, ids};
 use crate::identity::machine_records;
 use crate::identity::sites::rights;
 use crate::money::accounts::{self, journal, spending};
-use crate::vending::baskets;
+use crate::vending;
 
 /// The entry of a sale, if the member can pay for it. A fridge need not be heard from: its door
 /// opens anyway.
@@ -28,7 +28,7 @@ fn plan(
     seen: &[BasketLine],
 ) -> Result<SiteEntry, Refusal> {
     decided::require_running(view, FederationPart::Sales)?;
-    baskets::require_fridge(machine)?;
+    vending::fridge::require_fridge(machine)?;
     ensure(machine.enabled, || {
         precond(
             "machine.enabled",
@@ -36,12 +36,12 @@ fn plan(
         )
     })?;
     ensure(
-        sales::find(view.state, &machine.id, sale_id).is_none(),
+        fridge::find(view.state, &machine.id, sale_id).is_none(),
         || exists("sale.booked", "This purchase is paid already."),
     )?;
     let terms = accounts::require_terms(view.state, &machine.site)?;
-    let lines = baskets::agreed(view, machine, member_id, &terms.currency, seen)?;
-    let entry = sales::entry(view, &terms, machine, member_id, lines);
+    let lines = vending::fridge::agreed(view, machine, member_id, &terms.currency, seen)?;
+    let entry = fridge::entry(view, &terms, machine, member_id, lines);
     ensure(
         entry.postings.iter().any(|it| it.amount != 0) || entry.lines.iter().any(|it| !it.returned),
         || {
@@ -64,7 +64,7 @@ impl Action for SaleCharge {
     type Plan = SiteEntry;
 
     fn check(&self) -> Result<(), Refusal> {
-        baskets::check_charge(self)
+        vending::fridge::check_charge(self)
     }
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<SiteEntry, Refusal> {
@@ -76,7 +76,7 @@ impl Action for SaleCharge {
     }
 
     fn execute(self, entry: SiteEntry, scope: &mut Scope<'_>, _: &Caller) -> String {
-        sales::book(scope, &self.sale_id, entry);
+        fridge::book(scope, &self.sale_id, entry);
         self.sale_id
     }
 }
@@ -95,7 +95,7 @@ impl Action for SaleTake {
 
     fn check(&self) -> Result<(), Refusal> {
         check_ids(&self.machine_id, &self.sale_id)?;
-        baskets::check("lines", &self.lines)
+        vending::fridge::check("lines", &self.lines)
     }
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<SiteEntry, Refusal> {
@@ -114,7 +114,7 @@ impl Action for SaleTake {
 
     fn execute(self, entry: SiteEntry, scope: &mut Scope<'_>, caller: &Caller) -> String {
         spending::count_key(scope, caller, &entry.site_id, cost(&entry));
-        sales::book(scope, &self.sale_id, entry);
+        fridge::book(scope, &self.sale_id, entry);
         self.sale_id
     }
 }
@@ -128,7 +128,7 @@ impl Action for SaleUndo {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Sale, Refusal> {
         let unknown = || not_found("sale", "There is no such purchase.");
-        let sale = sales::find(view.state, &self.machine_id, &self.sale_id).ok_or_else(unknown)?;
+        let sale = fridge::find(view.state, &self.machine_id, &self.sale_id).ok_or_else(unknown)?;
         let entry = journal::entry(view.state, &sale.site_id, sale.entry_number);
         if rights::require_admin_key(view.state, caller, &sale.site_id, Permission::Cash).is_err() {
             ensure(caller.member_id()? == entry.member_id, unknown)?;
@@ -149,7 +149,7 @@ impl Action for SaleUndo {
     }
 
     fn execute(self, sale: Sale, scope: &mut Scope<'_>, caller: &Caller) -> String {
-        sales::undo(scope, sale, &caller.signing_member().id);
+        fridge::undo(scope, sale, &caller.signing_member().id);
         self.sale_id
     }
 }

@@ -9,7 +9,7 @@ use dctrl_ui::t;
 use maud::{Markup, html};
 
 use super::Appearance;
-use super::basket::{Paid, Progress};
+use super::fridge::{Paid, Progress};
 use super::page::act;
 use super::scene::Shopping;
 

@@ -22,11 +22,12 @@ use crate::core::registry::action;
 use crate::core::scope::{Scope, View};
 use crate::core::tables;
 use crate::money::accounts::{self, journal};
-use crate::vending::baskets;
+use crate::vending;
 
 const SALES: &[u8] = b"sale/";
 
 pub(crate) static FEATURE: Feature = Feature {
+    // Released: a note that voids its work uses this name.
     name: "sales",
     tables: &[&[SALES], allowances::TABLES],
     actions: &[
@@ -105,7 +106,7 @@ fn book(scope: &mut Scope<'_>, sale_id: &str, entry: SiteEntry) {
             ..entry
         },
     );
-    baskets::move_stock(scope, &entry.machine_id, &entry.lines, false);
+    vending::fridge::move_stock(scope, &entry.machine_id, &entry.lines, false);
     save(
         scope,
         Sale {
@@ -138,7 +139,7 @@ fn undo(scope: &mut Scope<'_>, sale: Sale, by_id: &MemberId) {
         .postings
         .extend(journal::transfer(&own, &deposits, paid_back));
     let entry = journal::post(scope, entry);
-    baskets::move_stock(scope, &entry.machine_id, &entry.lines, true);
+    vending::fridge::move_stock(scope, &entry.machine_id, &entry.lines, true);
     save(
         scope,
         Sale {

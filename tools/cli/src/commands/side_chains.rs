@@ -23,7 +23,7 @@ use crate::{
     submit::{SubmitArgs, submit_and_show},
 };
 
-/// Further chains, which keep the readings of a site's machines.
+/// Side chains, which keep the readings of a site's machines.
 #[derive(Debug, Subcommand)]
 pub enum ChainsCommand {
     /// List the side chains that you can see, with their latest anchors
