@@ -1,17 +1,16 @@
 //! Search, by SQLite's full-text index in a temporary file.
 //!
-//! Each word of a record is filed once for each of its circles (`dctrl_ledger::circles`), as a
-//! term that begins with the circle's name. A question names only the reader's circles, so that it
-//! touches no term of a record that is hidden from them. Hits are ranked by what they are
-//! themselves, never by how rare a word is among all records.
+//! Each word of a record is indexed once for each of its circles (`dctrl_ledger::circles`), as a
+//! term that begins with the circle's name. A query names only the reader's circles, so it never
+//! touches a record that is hidden from them. For the same reason, a hit's rank depends only on its
+//! own content, and not on how rare a word is among all records.
 //!
-//! The index is made of the state when somebody searches first, and follows the frames from there
-//! whenever somebody searches again. It is no truth: each hit is judged by the present state.
+//! The first search builds the index from the state, and each later one adds the new events. The
+//! index is only a cache: the reader's right to see each hit is checked against the current state.
 //!
 //! A data custodian files the words of encrypted texts too. A hit counts only if the reader may read
 //! the words that were found. After an erasure the index is made anew.
 
-mod document;
 mod index;
 mod reading;
 mod words;
@@ -28,6 +27,7 @@ use dctrl_ledger::{
     StateRead,
     audience::{self, Reader},
     circles,
+    search::{Document, EVENT, KINDS},
 };
 use dctrl_ledger::{personal::Viewer, query};
 use dctrl_proto::v1::{BusBody, Refusal, SearchFacet, SearchHit, SearchReply, SearchRequest};
@@ -35,7 +35,6 @@ use dctrl_store::Snapshot;
 
 use crate::Decryptor;
 use crate::{read::ReadError, refusal::wrong_field};
-use document::{Document, KINDS};
 pub use index::Index;
 use reading::Reading;
 
@@ -138,7 +137,7 @@ pub fn find(
         circles::of_reader(state, reader),
     );
     let (mut facets, mut hits) = (Vec::new(), Vec::new());
-    for kind in KINDS.into_iter().filter(|_| !words.is_empty()) {
+    for &kind in KINDS.iter().filter(|_| !words.is_empty()) {
         let mut found = index.find(&circles, kind, &words, FOUND_MAX + 1, |one| {
             in_scope(&one.topic)
                 && one
@@ -165,7 +164,7 @@ pub fn find(
     // A sale is named after its product, and stands behind it.
     hits.sort_by_cached_key(|(_, one)| {
         (
-            one.kind == document::EVENT,
+            one.kind == EVENT,
             Reverse(words::found_in(&one.title, &words)),
             Reverse(one.time_ms),
             one.id.clone(),

@@ -37,6 +37,7 @@ pub(crate) mod refuse;
 pub(crate) mod registry;
 pub(crate) mod ring;
 pub(crate) mod scope;
+pub mod search;
 pub(crate) mod signatures;
 pub(crate) mod spent;
 pub(crate) mod state;

@@ -57,7 +57,7 @@ pub use core::execute::{apply, apply_with};
 pub use core::genesis::genesis;
 pub use core::signatures::{Claim, OneByOne, Signatures};
 pub use core::state::{ChangeSet, Changed, MemoryState, Overlay, StateRead};
-pub use core::{audit, receipts, recovery, void, wire};
+pub use core::{audit, receipts, recovery, search, void, wire};
 pub use federation::side_chains::side;
 
 /// The features, under the protocol version from which their hooks, indexes and deadlines run. Even

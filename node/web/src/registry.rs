@@ -12,7 +12,7 @@ use std::{
 use axum::{Router, routing::MethodRouter};
 use dctrl_proto::{
     action::{Description, Payload},
-    v1::Refusal,
+    v1::{Refusal, SearchHit},
 };
 use futures_util::future::BoxFuture;
 use maud::Markup;
@@ -20,6 +20,7 @@ use maud::Markup;
 use crate::{
     AppState,
     admin::{Admin, menu::Group, people::Person},
+    club::member::Profile,
     common::current_user::CurrentUser,
 };
 
@@ -68,6 +69,10 @@ type Condition = fn(&Admin) -> bool;
 type Rendering<'a> = BoxFuture<'a, Result<Markup, Refusal>>;
 type Section = fn(&CurrentUser) -> Rendering<'_>;
 type MemberCard = for<'a> fn(&'a Admin, &'a Person) -> Rendering<'a>;
+/// What has happened to a member: each entry's time in milliseconds, and a sentence.
+pub(crate) type History = Result<Vec<(u64, String)>, Refusal>;
+type MemberHistory = for<'a> fn(&'a Admin, &'a Profile) -> BoxFuture<'a, History>;
+type SearchLink = fn(&CurrentUser, &SearchHit) -> Option<String>;
 /// Entries by position, and then in the order in which they were added.
 type Ordered<T> = BTreeMap<(u32, usize), T>;
 
@@ -97,6 +102,8 @@ pub(crate) struct Registry {
     pub(crate) rare_actions: Ordered<&'static Description>,
     pub(crate) sections: Ordered<(MyPage, Section)>,
     pub(crate) member_cards: Ordered<MemberCard>,
+    pub(crate) member_history: Ordered<MemberHistory>,
+    pub(crate) search_links: BTreeMap<&'static str, SearchLink>,
 }
 
 impl Registry {
@@ -135,6 +142,16 @@ impl Registry {
     /// Adds a card to the page on which staff see one member.
     pub(crate) fn member_card(&mut self, position: u32, render: MemberCard) {
         insert(&mut self.member_cards, position, render);
+    }
+
+    /// Adds entries to the history on that page. The position orders entries that have the same time.
+    pub(crate) fn member_history(&mut self, position: u32, entries: MemberHistory) {
+        insert(&mut self.member_history, position, entries);
+    }
+
+    /// Links the search hits of one kind to their page, if the user has one for them.
+    pub(crate) fn search_link(&mut self, kind: &'static str, link: SearchLink) {
+        self.search_links.insert(kind, link);
     }
 }
 

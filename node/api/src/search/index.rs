@@ -3,11 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use dctrl_ledger::circles;
+use dctrl_ledger::search::{Document, KINDS};
 use dctrl_proto::v1::BusBody;
+use dctrl_proto::v1::bus_body::Event;
 use prost::Message;
 use rusqlite::{Connection, OptionalExtension, Result, Row, params};
 
-use super::document::{Document, KINDS, changes_audience};
 use super::words;
 use crate::Decryptor;
 
@@ -38,7 +39,7 @@ fn term(circle: &str, kind: &str, word: &str) -> String {
         .iter()
         .position(|one| *one == kind)
         .unwrap_or_default();
-    format!("{circle}_{kind}{word}")
+    format!("{circle}_{kind:02}{word}")
 }
 
 fn body(row: &Row<'_>) -> Result<BusBody> {
@@ -151,7 +152,7 @@ impl Index {
             })?
             .unwrap_or(first)
             + 1;
-        let rests_on = Some(&document.rests_on).filter(|what| !what.is_empty());
+        let rests_on = (document.kind == "member").then_some(&document.id);
         let mut add = self
             .0
             .prepare_cached("INSERT INTO records VALUES (?1, ?2, ?3, ?4)")?;
@@ -220,4 +221,10 @@ impl Index {
             .filter_map(|row| row.map(|mut one| keep(&mut one).then_some(one)).transpose());
         kept.take(most).collect()
     }
+}
+
+/// The member whose own record has other readers after this event, although it has not changed.
+fn changes_audience(event: &Event) -> Option<String> {
+    let Event::Role(it) = event else { return None };
+    Some(it.member.as_ref()?.member_id.to_string())
 }

@@ -2,12 +2,12 @@
 
 use std::time::Instant;
 
-use dctrl_ledger::{audience::Reader, records};
+use dctrl_ledger::{audience::Reader, records, search};
 use dctrl_proto::v1::BusBody;
 use dctrl_store::{Snapshot, StoreError};
 use prost::Message;
 
-use super::{document::TOPICS, index::Index};
+use super::index::Index;
 use crate::{Decryptor, read::ReadError};
 
 const STEP: usize = 500;
@@ -31,7 +31,7 @@ impl Reading {
         decryptor: &Decryptor<'_>,
         until: Instant,
     ) -> Result<bool, ReadError> {
-        let topics = TOPICS.map(str::to_owned);
+        let topics = search::topics();
         let followed = [&topics[..], &["role".to_owned()]].concat();
         while Instant::now() < until {
             let Some(position) = self.position else {

@@ -189,7 +189,7 @@ impl World {
         let all = records::page(
             &self.state,
             &Reader::Officer,
-            &document::TOPICS.map(str::to_owned),
+            &dctrl_ledger::search::topics(),
             &[],
             0,
         )

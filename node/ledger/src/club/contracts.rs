@@ -22,6 +22,8 @@ mod terms;
 pub(crate) mod texts;
 pub(crate) mod verify;
 
+use std::collections::BTreeSet;
+
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
     Contract, ContractDecline, ContractKind, ContractNotice, ContractPropose, ContractSign,
@@ -36,6 +38,7 @@ use crate::core::records::{RecordEvent, Source};
 use crate::core::refuse::precond;
 use crate::core::registry::action;
 use crate::core::scope::Scope;
+use crate::core::search::{Document, Searchable};
 use crate::core::tables;
 use crate::jobs::email;
 
@@ -97,6 +100,12 @@ const CONTRACTS: Source = Source {
     }),
     table: keys::CONTRACTS,
     record: |_, key, value| Some(record(tables::decode(key, value))),
+    search: Some(Searchable {
+        kind: "contract",
+        position: 10,
+        document,
+    }),
+    ..Source::DEFAULT
 };
 
 fn record(contract: Contract) -> RecordEvent {
@@ -213,4 +222,23 @@ fn write(scope: &mut Scope<'_>, contract: &Contract, but: &MemberId, what: &str)
     {
         email::enqueue(scope, id, &SiteId::NONE, MailKind::Contract, &words);
     }
+}
+
+fn document(event: &Event) -> Option<Document> {
+    let Event::Contract(it) = event else {
+        return None;
+    };
+    let kind = it.kind().words();
+    let terms = it
+        .live()
+        .flat_map(|one| [one.says().text.as_str(), &one.says().title]);
+    let mut parts = Vec::from_iter(terms.filter(|part| **part != it.title));
+    parts.extend([kind.as_str(), &it.site_id, &it.id]);
+    parts.extend(it.member_ids.iter().map(MemberId::as_str));
+    let mut seen = BTreeSet::new();
+    parts.retain(|part| seen.insert(*part));
+    Some(Document {
+        time_ms: it.live().next_back().map_or(0, |one| one.proposed_at_ms),
+        ..Document::new(&it.id, &it.title, &parts)
+    })
 }

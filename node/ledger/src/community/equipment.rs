@@ -27,6 +27,7 @@ use crate::core::records::{RecordEvent, Source};
 use crate::core::refuse::{ensure, not_found, precond};
 use crate::core::registry::action;
 use crate::core::scope::{Scope, View};
+use crate::core::search::{Document, Searchable};
 use crate::core::tables;
 use crate::identity::{club_records, visibility};
 use crate::jobs::email;
@@ -56,6 +57,12 @@ pub(crate) static FEATURE: Feature = Feature {
         }),
         table: ASSETS,
         record: |_, key, value| Some(record(tables::decode(key, value))),
+        search: Some(Searchable {
+            kind: "asset",
+            position: 60,
+            document,
+        }),
+        ..Source::DEFAULT
     }],
     deadlines: &[&OVERDUE],
     derived: &[Derived::Index(&BY_SITE)],
@@ -186,4 +193,13 @@ fn save(scope: &mut Scope<'_>, caller: &Caller, mut asset: Asset, what: String) 
     scope.put(text(ASSETS, &id), &asset);
     scope.emit_record(record(asset));
     id
+}
+
+fn document(event: &Event) -> Option<Document> {
+    let Event::Asset(it) = event else { return None };
+    let parts = [it.id.as_str(), &it.notes, &it.site_id, &it.holder_id];
+    Some(Document {
+        is_gone: it.retired,
+        ..Document::new(&it.id, &it.name, &parts)
+    })
 }

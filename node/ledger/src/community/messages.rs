@@ -27,6 +27,7 @@ use crate::core::records::{RecordEvent, Source};
 use crate::core::refuse::{ensure, exhausted, invalid};
 use crate::core::registry::action;
 use crate::core::scope::{Scope, View};
+use crate::core::search::{Document, Searchable};
 use crate::core::spent::Cap;
 use crate::core::{ids, tables};
 use crate::identity::sites::{groups, rights};
@@ -55,6 +56,12 @@ pub(crate) static FEATURE: Feature = Feature {
         }),
         table: MESSAGES,
         record: |_, key, value| Some(record(tables::decode(key, value))),
+        search: Some(Searchable {
+            kind: "message",
+            position: 40,
+            document,
+        }),
+        ..Source::DEFAULT
     }],
     personal: &[PersonalTable::of_texts(MESSAGES, texts)],
     blocks_site_removal: &[SiteBlocker::any(8, "messages", |state, id| {
@@ -193,4 +200,17 @@ fn save(scope: &mut Scope<'_>, caller: &Caller, message: SiteMessage) -> String 
     scope.put(key(&message.site_id, time_ms), &message);
     scope.emit_record(record(message));
     time_ms.to_string()
+}
+
+fn document(event: &Event) -> Option<Document> {
+    let Event::Message(it) = event else {
+        return None;
+    };
+    let title = format!("{} at {}", it.author_id, it.site_id);
+    Some(Document {
+        text: it.text.clone(),
+        time_ms: it.time_ms,
+        is_gone: !it.removed_by.is_empty(),
+        ..Document::new(&it.time_ms.to_string(), &title, &[])
+    })
 }

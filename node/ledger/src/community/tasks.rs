@@ -35,6 +35,7 @@ use crate::core::records::{RecordEvent, Source};
 use crate::core::refuse::not_found;
 use crate::core::registry::action;
 use crate::core::scope::Scope;
+use crate::core::search::{Document, Searchable};
 use crate::core::tables;
 
 pub(crate) static FEATURE: Feature = Feature {
@@ -68,6 +69,12 @@ const TASKS: Source = Source {
             .filter(|it: &Promise| it.state() != PromiseState::Gone)
             .map(record)
     },
+    search: Some(Searchable {
+        kind: "promise",
+        position: 50,
+        document,
+    }),
+    ..Source::DEFAULT
 };
 
 /// Whether it shows words that were deleted for good since.
@@ -128,4 +135,18 @@ fn forget(scope: &mut Scope<'_>, task: &Promise) {
     scope.delete(keys::change(&task.list_id, task.revision));
     scope.delete(keys::task(&task.list_id, &task.id));
     time::DUE.set(scope, &keys::name(task), None);
+}
+
+fn document(event: &Event) -> Option<Document> {
+    let Event::Promise(it) = event else {
+        return None;
+    };
+    let fields = it.says();
+    let mut parts = vec![fields.notes.as_str(), &it.by_id, &it.to_id];
+    parts.extend(fields.tags.iter().map(String::as_str));
+    Some(Document {
+        time_ms: it.round_since_ms,
+        is_gone: it.is_trashed() || it.state() == PromiseState::Gone,
+        ..Document::new(&it.id, &fields.title, &parts)
+    })
 }

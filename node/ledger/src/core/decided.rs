@@ -30,6 +30,7 @@ pub(crate) const RULES: Source = Source {
     audience: Audience::Everybody,
     table: keys::DECIDED,
     record: |_, key, value| Some(record(tables::decode(key, value))),
+    ..Source::DEFAULT
 };
 
 /// Sends one machine the current rules in a certified block.

@@ -9,6 +9,7 @@ use dctrl_proto::v1::bus_body::Event;
 use crate::StateRead;
 use crate::core::audience::Audience;
 use crate::core::feature;
+use crate::core::search::Searchable;
 
 /// The current state of one record, as an event with its topic.
 #[derive(Clone, Debug, PartialEq)]
@@ -28,18 +29,39 @@ impl RecordEvent {
 
 /// A table whose records are published as events.
 pub(crate) struct Source {
-    /// Its position in the order of reading, which cursors name. It is never that
-    /// of another source, nor of one that there was.
+    /// Its position in the order of reading. Cursors contain it, so a number is never used again.
     pub(crate) number: u8,
-    /// Their topic; one that ends in `.` is followed by whose they are.
+    /// A topic that ends in `.` is followed by the id of a machine, site or list.
     pub(crate) topic: &'static str,
     pub(crate) audience: Audience,
     pub(crate) table: &'static [u8],
     /// Makes the event for a row, if the row has one.
     pub(crate) record: fn(&dyn StateRead, &[u8], &[u8]) -> Option<RecordEvent>,
+    pub(crate) search: Option<Searchable>,
+    pub(crate) data_copy: DataCopy,
+}
+
+/// Which records are in a member's copy of their data, provided that the member may see them.
+#[derive(Clone, Copy)]
+pub(crate) enum DataCopy {
+    /// Those that contain the member's id. This is quick, because other rows are not decoded.
+    IfNamed,
+    /// Also those that are the member's by their audience, such as a payment that only names its sale.
+    IfNamedOrOwned,
 }
 
 impl Source {
+    /// For the fields that a source leaves out: it is not searched, and is in the copy of whoever owns it.
+    pub(crate) const DEFAULT: Self = Self {
+        number: u8::MAX,
+        topic: "",
+        audience: Audience::Officers,
+        table: b"",
+        record: |_, _, _| None,
+        search: None,
+        data_copy: DataCopy::IfNamedOrOwned,
+    };
+
     /// Whether something in the table may have one of these topics.
     pub(crate) fn is_wanted(&self, topics: &[String]) -> bool {
         let family = |one: &String| matches(self.topic, one);

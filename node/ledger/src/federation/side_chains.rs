@@ -61,6 +61,7 @@ pub(crate) static FEATURE: Feature = Feature {
         }),
         table: CHAINS,
         record: |_, key, value| Some(record(tables::decode(key, value))),
+        ..Source::DEFAULT
     }],
     provable: &[Provable::for_officers(ANCHORS)],
     blocks_site_removal: &[SiteBlocker::any(13, "a chain", |state, id| {

@@ -64,6 +64,7 @@ pub(crate) static FEATURE: Feature = Feature {
             }),
             table: ADDONS,
             record: |_, key, value| Some(record(tables::decode(key, value))),
+            ..Source::DEFAULT
         },
         releases::SOURCE,
     ],

@@ -41,6 +41,7 @@ pub(crate) static FEATURE: Feature = Feature {
         }),
         table: FILES,
         record: |_, key, value| Some(record(tables::decode(key, value))),
+        ..Source::DEFAULT
     }],
     derived: &[Derived::Index(&BY_DIGEST)],
     blocks_site_removal: &[SiteBlocker::any(12, "files", exist_at)],

@@ -52,6 +52,7 @@ pub(crate) static FEATURE: Feature = Feature {
         }),
         table: INVITATIONS,
         record: |_, key, value| Some(record(tables::decode(key, value))),
+        ..Source::DEFAULT
     }],
     ..Feature::NONE
 };

@@ -48,6 +48,7 @@ pub(crate) static FEATURE: Feature = Feature {
         }),
         table: OFFERS,
         record: |_, key, value| Some(record(tables::decode(key, value))),
+        ..Source::DEFAULT
     }],
     deadlines: &[&EXPIRY],
     ..Feature::NONE

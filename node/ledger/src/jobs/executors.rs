@@ -32,6 +32,7 @@ pub(crate) static FEATURE: Feature = Feature {
         audience: Audience::Officers,
         table: FAULTS,
         record: |_, key, value| Some(record(tables::decode(key, value))),
+        ..Source::DEFAULT
     }],
     ..Feature::NONE
 };

@@ -10,7 +10,7 @@ use dctrl_proto::v1::{
 use crate::StateRead;
 use crate::club::{clubs, contracts, doors, fobs, reports};
 use crate::core::audience::{Audience, Reader, Whose};
-use crate::core::records::{RecordEvent, Source, sources};
+use crate::core::records::{DataCopy, RecordEvent, Source, sources};
 use crate::core::refuse::invalid;
 use crate::core::{keys, receipts, tables};
 use crate::identity::{machine_records, members, visibility};
@@ -19,10 +19,6 @@ use crate::money::books;
 
 /// An operator signs hundreds of thousands of actions, whose receipts come in parts of this size.
 pub const RECEIPTS_MAX: usize = 2_000;
-
-/// The topics of the largest tables. Each of their rows has the ids of those whom it belongs to, unlike
-/// a payment, for example, which only names its vend.
-const NAME_THEIR_OWNERS: [&str; 4] = ["vend.", "dues", "topup", "site-entry"];
 
 /// All that is stored about a member except their details, with its texts still encrypted. It reads
 /// whole tables. `is_own` says that the member is asking; others get only what `reader` may see.
@@ -103,10 +99,9 @@ fn records(state: &dyn StateRead, reader: &Reader, member_id: &MemberId) -> Vec<
     let mut all: Vec<&Source> = sources().collect();
     all.sort_by_key(|source| source.number);
     let found = all.into_iter().flat_map(|source| {
-        let text = if NAME_THEIR_OWNERS.contains(&source.topic) {
-            member_id.as_str()
-        } else {
-            ""
+        let text = match source.data_copy {
+            DataCopy::IfNamed => member_id.as_str(),
+            DataCopy::IfNamedOrOwned => "",
         };
         tables::mentioning(state, source.table, text).filter_map(move |(key, value)| {
             (source.record)(state, &key, &value).filter(|record| is_about(source, &value, record))

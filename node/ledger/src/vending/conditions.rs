@@ -25,6 +25,7 @@ pub(crate) static FEATURE: Feature = Feature {
         audience: Audience::Machine,
         table: CONDITIONS,
         record: |_, key, value| Some(record(tables::decode(key, value))),
+        ..Source::DEFAULT
     }],
     ..Feature::NONE
 };

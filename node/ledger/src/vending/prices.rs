@@ -45,6 +45,7 @@ pub(crate) static FEATURE: Feature = Feature {
         }),
         table: LISTS,
         record: |_, key, value| Some(record(tables::decode(key, value))),
+        ..Source::DEFAULT
     }],
     personal: &[PersonalTable::of_texts(LISTS, texts)],
     deadlines: &[&DAYS],

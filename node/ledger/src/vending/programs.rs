@@ -53,6 +53,7 @@ pub(crate) static FEATURE: Feature = Feature {
         }),
         table: PROGRAMS,
         record: |_, key, value| Some(record(tables::decode(key, value))),
+        ..Source::DEFAULT
     }],
     deadlines: &[&HOURS, &due::NEXT_BLOCK, &due::MACHINES],
     conclude: due::work,

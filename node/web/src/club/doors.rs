@@ -26,13 +26,16 @@ use crate::{
         listing::{Listing, chips},
         parts::{self, Tone},
     },
+    club::member::Profile,
     common::{error::ErrorPage, response::redirect},
+    registry::History,
     vending::machines::status_tag,
 };
 
 register! {
     member("/desk/doors", get(page)).help("club/doors")
         .menu(Group::Access, 10, || t!("menu-doors"), |it| it.can(Permission::Read));
+    member_history(30, |_, profile| Box::pin(member_history(profile)));
 }
 
 /// All entries that are kept for these machines, each with the machine's name, the newest first.
@@ -204,4 +207,14 @@ fn table(admin: &Admin, people: &People, entries: &[&(String, Passage)]) -> Tabl
         ]);
     }
     table
+}
+
+/// The last use of each of a member's fobs.
+async fn member_history(profile: &Profile) -> History {
+    let uses = profile.fobs.iter().filter_map(|fob| fob.last.as_ref());
+    let entries = uses.map(|it| {
+        let machine = names::from_id(&it.machine_id);
+        (it.time_ms, format!("{machine}: {}", door::log_entry(it)))
+    });
+    Ok(entries.collect())
 }

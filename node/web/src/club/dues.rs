@@ -9,6 +9,7 @@ use dctrl_ui::{
     features::dues,
     format::date,
     table::{Cell, Table},
+    text::recorded,
 };
 use maud::{Markup, html};
 use serde_json::json;
@@ -20,11 +21,13 @@ use crate::{
         parts::{self, Tone},
         people::{People, Person},
     },
+    club::member::Profile,
     common::{
         error::{ErrorPage, changed_meanwhile},
         posted_form::PostedForm,
     },
     forms,
+    registry::History,
     signing::Plan,
 };
 
@@ -32,6 +35,7 @@ register! {
     member("/desk/dues", get(page)).help("treasurers/dues")
         .menu(Group::Money, 10, || t!("menu-dues"), |it| it.club().is_some() && it.may_read());
     member("/desk/do/plan", composed(save_plan));
+    member_history(10, |admin, profile| Box::pin(member_history(admin, profile)));
 }
 
 /// What a plan costs, such as `€23.50 a month`.
@@ -239,4 +243,17 @@ async fn save_plan(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
         t!("dues-removed-plan", name = name)
     };
     Ok(Plan::of(&ClubSet { club: Some(club) }).saying(done))
+}
+
+/// The steps of a member's invoices.
+async fn member_history(admin: &Admin, profile: &Profile) -> History {
+    let mut entries = Vec::new();
+    for invoice in &profile.reply.invoices {
+        let (period, amount) = (dues::period(invoice), admin.money(invoice.amount));
+        for step in invoice.history.iter().rev() {
+            let cause = profile.names.in_sentence(&recorded(&step.cause));
+            entries.push((step.time_ms, format!("{period} ({amount}): {cause}")));
+        }
+    }
+    Ok(entries)
 }

@@ -13,7 +13,7 @@ pub(crate) mod fobs;
 mod import;
 mod import_fobs;
 mod invite;
-mod member;
+pub(crate) mod member;
 mod members;
 mod membership;
 mod moving;

@@ -27,6 +27,7 @@ const MACHINES_MAX: usize = 5;
 register! {
     member(PATH, get(page).post(submit)).help("members/equipment")
         .community(30, "things", || t!("equipment-things"));
+    search_link("asset", |_, hit| Some(format!("{PATH}#asset-{}", hit.id)));
 }
 
 /// Pairs of site id and name.

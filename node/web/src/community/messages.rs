@@ -25,6 +25,9 @@ const PAGE_SIZE: u32 = 30;
 register! {
     member(PATH, get(page).post(submit)).help("members/messages")
         .community(20, "messages", || t!("messages-messages"));
+    search_link("message", |_, hit| {
+        Some(format!("{PATH}?site={}&before={}", hit.topic.split_once('.')?.1, hit.time_ms + 1))
+    });
 }
 
 /// `GET /me/messages`. The query can name a `site`, and a time `before` which to list.

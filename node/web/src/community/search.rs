@@ -2,11 +2,12 @@
 
 use axum::response::Response;
 use dctrl_proto::v1::{SearchFacet, SearchHit, SearchRequest, dctrl_server::Dctrl};
-use dctrl_ui::text::recorded;
+use dctrl_ui::text::{self, recorded};
 use maud::{Markup, html};
 
 use super::{contracts, equipment, messages, navigation, tasks};
 use crate::common::{current_user::CurrentUser, error::ErrorPage, query::QueryParams, time};
+use crate::registry::REGISTRY;
 
 pub(crate) const PATH: &str = "/me/search";
 const PAGE_SIZE: u32 = 20;
@@ -68,29 +69,10 @@ pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Respo
 /// How many hits there are of one kind.
 fn facet(facet: &SearchFacet) -> String {
     let count = format!("{}{}", facet.count, if facet.more { "+" } else { "" });
-    match facet.kind.as_str() {
-        "contract" => t!("search-contracts", count = count),
-        "member" => t!("search-members", count = count),
-        "product" => t!("search-products", count = count),
-        "message" => t!("search-messages", count = count),
-        "promise" => t!("search-promises", count = count),
-        "asset" => t!("search-assets", count = count),
-        "event" => t!("search-events", count = count),
-        other => format!("{count} {other}"),
-    }
-}
-
-fn kind_name(kind: &str) -> String {
-    match kind {
-        "contract" => t!("search-contract"),
-        "member" => t!("search-member"),
-        "product" => t!("search-product"),
-        "message" => t!("search-message"),
-        "promise" => t!("search-promise"),
-        "asset" => t!("search-asset"),
-        "event" => t!("search-event"),
-        other => other.to_owned(),
-    }
+    text::message(
+        &format!("search-kind-{}.count", facet.kind),
+        &[("count", count)],
+    )
 }
 
 /// The node writes the titles of messages and events. The others are people's own.
@@ -104,27 +86,7 @@ fn title(hit: &SearchHit) -> String {
 
 /// The page that shows a hit, if there is one.
 fn url(user: &CurrentUser, hit: &SearchHit) -> Option<String> {
-    let (id, (topic, of)) = (
-        &hit.id,
-        hit.topic.split_once('.').unwrap_or((&hit.topic, "")),
-    );
-    Some(match topic {
-        "contract" => format!("{}/{id}", contracts::PATH),
-        "promise" => format!("{}/{of}#promise-{id}", tasks::PATH),
-        "message" => format!("{}?site={of}&before={}", messages::PATH, hit.time_ms + 1),
-        "asset" => format!("{}#asset-{id}", equipment::PATH),
-        "product"
-            if user
-                .sites(dctrl_proto::site::Permission::Prices)
-                .next()
-                .is_some() =>
-        {
-            format!("/desk/products/{id}")
-        }
-        "product" => "/me/buy".to_owned(),
-        "member" if user.has_admin_access() => format!("/desk/members/{id}"),
-        _ => return None,
-    })
+    REGISTRY.search_links.get(hit.kind.as_str())?(user, hit)
 }
 
 fn row(user: &CurrentUser, hit: &SearchHit) -> Markup {
@@ -134,7 +96,7 @@ fn row(user: &CurrentUser, hit: &SearchHit) -> Markup {
                 @if let Some(url) = url(user, hit) { a href=(url) { (title(hit)) } } @else { strong { (title(hit)) } }
                 small lang=[(hit.kind == "event").then_some("en")] { @for (at, part) in hit.snippet.iter().enumerate() { @if at % 2 == 1 { mark { (part) } } @else { (part) } } }
             }
-            small { (kind_name(&hit.kind)) @if hit.time_ms > 0 { ", " (time::relative(hit.time_ms)) } }
+            small { (text::name_of("search-kind", &hit.kind)) @if hit.time_ms > 0 { ", " (time::relative(hit.time_ms)) } }
         }
     }
 }

@@ -40,6 +40,10 @@ register! {
         .menu(Group::Shop, 10, || t!("menu-products"), Admin::may_sign::<ProductSet>);
     member("/desk/products/{product}", get(one));
     member("/desk/do/product", with_file(composed(save)));
+    search_link("product", |user, hit| Some(match user.sites(Permission::Prices).next() {
+        Some(_) => format!("/desk/products/{}", hit.id),
+        None => "/me/buy".to_owned(),
+    }));
 }
 
 pub(super) async fn all(admin: &Admin) -> Result<Vec<Product>, Refusal> {

@@ -12,12 +12,16 @@ use dctrl_ui::{
 use maud::{Markup, html};
 
 use crate::{
+    admin::Admin,
+    club::member::Profile,
+    common::service::PAGE_ROWS,
     common::{
         current_user::CurrentUser,
         error::{ErrorPage, not_found},
         time::LocalZone,
     },
     money::{receipt, tab},
+    registry::History,
 };
 
 /// Staff see other people's vends too, so their own are searched for among this many.
@@ -25,7 +29,10 @@ const SEARCHED_MAX: u32 = 200;
 /// For so long after it has come out, a product is still to be taken.
 const TAKE_MS: u64 = 2 * 60 * 1000;
 
-register! { member("/me/purchase/{vend}", get(page)).help("members/buy").under("/me/buy"); }
+register! {
+    member("/me/purchase/{vend}", get(page)).help("members/buy").under("/me/buy");
+    member_history(20, |admin, profile| Box::pin(member_history(admin, profile)));
+}
 
 pub(crate) fn path(vend_id: &str) -> String {
     format!("/me/purchase/{vend_id}")
@@ -168,4 +175,21 @@ async fn page(user: CurrentUser, Path(id): Path<String>) -> Result<Response, Err
         @if stage.step == Step::Take { (receipt::section(&user, &site_id, time_ms(&one), &one.id, &facts).await?) }
     };
     Ok(user.page(&title, &main))
+}
+
+/// A member's latest purchases.
+async fn member_history(admin: &Admin, profile: &Profile) -> History {
+    let id = &profile.person.id;
+    let mut vends = admin
+        .call(id.clone(), |api, it| api.vends_of(it, PAGE_ROWS as usize))
+        .await?;
+    vends.retain(|vend| vend.member_id == id && vend.state() == VendState::Dispensed);
+    let ids = vends.iter().map(|vend| vend.product_id.clone()).collect();
+    let products = admin.site().products(ids).await?;
+    let entry = |vend: &Vend| {
+        let product = products.get(&vend.product_id);
+        let name = product.map_or(&vend.product_id, |it| &it.name);
+        (time_ms(vend), t!("money-bought", product = name))
+    };
+    Ok(vends.iter().map(entry).collect())
 }

@@ -14,7 +14,7 @@ pub struct SearchArgs {
     /// The words to search for, or their beginnings
     #[arg(required = true)]
     words: Vec<String>,
-    /// Find only one kind: contract, member, product, message, promise (a task), asset (equipment)
+    /// Find only one kind, such as contract, member, product, message, promise (a task), asset (equipment)
     /// or event
     #[arg(long)]
     kind: Option<String>,

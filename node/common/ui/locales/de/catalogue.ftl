@@ -91,3 +91,12 @@ refusal-slot-shrinkage = Der Bestand weicht vom erwarteten ab. Gib einen Grund a
 refusal-slot-stock = Dafür ist nicht genug im Fach, oder der Rest ist für laufende Käufe reserviert.
 refusal-slot-version = Jemand hat das Fach inzwischen geändert. Lade die Seite neu und versuch es noch einmal.
 refusal-slot-visit = Es wurde nichts gezählt, entnommen oder eingefüllt.
+
+## Search
+
+search-kind-product = Produkt
+    .count =
+        { $count ->
+            [one] { $count } Produkt
+           *[other] { $count } Produkte
+        }

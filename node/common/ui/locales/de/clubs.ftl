@@ -273,6 +273,8 @@ email-kind-notice =
 
 ## A member's copy of their data
 
+data-section-membership-history = Verlauf der Mitgliedschaft
+data-section-membership = Mitgliedschaft
 data-section-club = Verein
 
 ## Error messages

@@ -160,3 +160,17 @@ recorded-contract-club-full = Ein Verein führt höchstens { $count } Personen.
 recorded-contract-no-plan = Die Beitragsart { $plan } gibt es nicht. Es gibt: { $plans }.
 recorded-contract-no-biller = Der Verein hat keinen Abrechnungsdienst.
 recorded-contract-too-many-sites = Ein Mitglied kann an höchstens { $count } Standorten Rollen haben.
+
+## Search
+
+search-kind-contract = Vertrag
+    .count =
+        { $count ->
+            [one] { $count } Vertrag
+           *[other] { $count } Verträge
+        }
+
+## A member's copy of their data
+
+data-section-contract-versions = Vertragsversionen
+data-section-contract = Verträge

@@ -130,3 +130,7 @@ refusal-door-slots = Dieses Gerät ist ein Verkaufsautomat. Trag für die Tür e
 refusal-door-time = Schreib die Uhrzeit so: 08:00, von 00:00 bis 23:59.
 refusal-door-topics = Das sind zu viele Themen für eine Anfrage.
 refusal-door-unlocked = Eine Tür bleibt höchstens 24 Stunden für alle offen.
+
+## A member's copy of their data
+
+data-section-door-entries = Zutritte

@@ -226,3 +226,7 @@ recorded-invoice-unwatched = Die Knoten sehen die Bitcoin-Blöcke noch nicht und
 recorded-invoice-no-wallet = Dieser Verbund hat kein Bitcoin-Wallet.
 recorded-invoice-no-address = Der Deskriptor hat keine freien Adressen mehr.
 recorded-invoice-imported = Sie stammt aus einem anderen Verbund.
+
+## A member's copy of their data
+
+data-section-dues = Rechnungen

@@ -166,3 +166,8 @@ recorded-alert-mail-refuses-sender = der Server lehnt diesen Absender ab ({ $cod
 ## Recorded: faults in templates
 
 recorded-template-no-placeholder = { $written_id } ist kein Platzhalter. Schreib { $id }.
+
+## A member's copy of their data
+
+data-section-emails = E-Mails
+data-section-email-settings = E-Mail-Einstellungen

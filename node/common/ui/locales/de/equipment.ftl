@@ -97,3 +97,12 @@ recorded-asset-sent = hat es an { $id } geschickt
 recorded-asset-taken-in = hat es bei { $id } angenommen
 recorded-asset-reserved = hat es vom { $first_day } bis zum { $last_day } reserviert
 recorded-asset-cancelled = hat die Reservierung von { $id } ab dem { $day } storniert
+
+## Search
+
+search-kind-asset = Gegenstand
+    .count =
+        { $count ->
+            [one] { $count } Gegenstand
+           *[other] { $count } Gegenstände
+        }

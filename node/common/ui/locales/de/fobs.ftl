@@ -128,3 +128,7 @@ refusal-fob-tab = Mit diesem Transponder kannst du gerade nicht bezahlen.
 refusal-fob-taken = Ein solcher Transponder ist schon ausgegeben. Sein Standort kann ihn sperren und neu ausgeben.
 refusal-fob-unread = Dieser Leser hat in den letzten zwei Minuten keinen unbekannten Transponder gesehen. Halte deinen daran und versuch es noch einmal.
 refusal-fob-whose = Gib entweder ein Mitglied oder einen Standort an.
+
+## A member's copy of their data
+
+data-section-fobs = Transponder

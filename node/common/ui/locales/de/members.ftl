@@ -75,3 +75,16 @@ refusal-member-status = Das geht nur mit einer aktiven Mitgliedschaft, und eine 
 refusal-member-suspend = Das geht nur bei anderen Mitgliedern, die nicht ausgetreten sind.
 refusal-member-tab = Dein Bitcoin-Guthaben muss zuerst ausgeglichen sein. Bezahle, was du schuldest, und lass dir einen Rest auszahlen oder gib ihn weiter.
 refusal-member-together = Das kannst du nicht allein entscheiden. Dazu braucht es einen Beschluss der Betreiber, oder die betroffene Person tut es selbst.
+
+## Search
+
+search-kind-member = Mitglied
+    .count =
+        { $count ->
+            [one] { $count } Mitglied
+           *[other] { $count } Mitglieder
+        }
+
+## A member's copy of their data
+
+data-section-member = Name und Schlüssel

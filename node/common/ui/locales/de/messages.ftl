@@ -43,3 +43,16 @@ refusal-message-signature = Der Schlüssel des Tokens hat diese Nachricht nicht 
 refusal-message-text = Die Nachricht ist leer.
 refusal-message-time = Die Zeit der Nachricht weicht zu stark von der Uhr hier ab. Prüfe die Uhr deines Geräts.
 refusal-message-version = Die Nachricht wurde inzwischen geändert. Lade die Seite neu und versuch es noch einmal.
+
+## Search
+
+search-kind-message = Nachricht
+    .count =
+        { $count ->
+            [one] { $count } Nachricht
+           *[other] { $count } Nachrichten
+        }
+
+## A member's copy of their data
+
+data-section-message = Nachrichten

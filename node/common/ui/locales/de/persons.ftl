@@ -4,19 +4,6 @@ data-copy-texts-that-are-not = Texte, die nicht für das Team bestimmt sind, etw
 data-copy-download-as-json = Als JSON herunterladen
 data-copy-all-data-about-me = Alle Daten über mich
 data-copy-all-data-about-this = Alle Daten über dieses Mitglied
-personal-data-contact-details = Kontaktdaten
-personal-data-name-and-keys = Name und Schlüssel
-personal-data-prepaid-balance = Guthaben
-personal-data-purchases = Käufe
-personal-data-tasks = Aufgaben
-personal-data-task-lists = Aufgabenlisten
-personal-data-earlier-states-of-membership = Verlauf der Mitgliedschaft
-personal-data-entries-in-books = Buchungen
-personal-data-door-entries = Zutritte
-personal-data-email-settings = E-Mail-Einstellungen
-personal-data-emails = E-Mails
-personal-data-versions-of-contracts = Vertragsversionen
-personal-data-receipts-for-signed-actions = Belege für signierte Aktionen
 personal-data-my-details = Meine Daten
 personal-data-this-erases-your-details = Das löscht deine Angaben, deinen Namen, Nachrichten und andere Texte, Transponder und Zutritte sowie dein Passwort. Niemand kann sie wiederherstellen. Deine ID und die Beträge in der Buchhaltung bleiben.
 personal-data-personal-data = Persönliche Daten
@@ -59,6 +46,8 @@ field-PersonalDetails-account_holder = Kontoinhaber
 
 ## A member's copy of their data
 
+data-section-receipts = Belege für signierte Aktionen
+data-section-details = Kontaktdaten
 data-field-about = Betrifft
 data-field-accepted = Angenommen
 data-field-account = Konto

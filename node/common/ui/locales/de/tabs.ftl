@@ -81,6 +81,8 @@ field-RefundWithdraw-refund_id = Erstattung
 
 ## A member's copy of their data
 
+data-section-journal = Buchungen
+data-section-tab = Guthaben
 data-section-refund = Erstattungen
 data-section-topup = Aufladungen
 

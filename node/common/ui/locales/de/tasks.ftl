@@ -176,3 +176,17 @@ refusal-promise-sats = Der Betrag hat sich geändert. Sieh dir die Aufgabe noch 
 refusal-promise-state = Im jetzigen Zustand der Aufgabe geht das nicht. Lade die Seite neu.
 refusal-promise-step = Gib an, was mit der Aufgabe geschehen soll.
 refusal-promise-to = Ein Dienst gilt für alle. Alles andere sagst du einer anderen Person zu, mit der die Liste geteilt ist.
+
+## Search
+
+search-kind-promise = Aufgabe
+    .count =
+        { $count ->
+            [one] { $count } Aufgabe
+           *[other] { $count } Aufgaben
+        }
+
+## A member's copy of their data
+
+data-section-list = Aufgabenlisten
+data-section-promise = Aufgaben

@@ -167,3 +167,7 @@ recorded-vend-machine-cap = Die Tagesgrenze des Automaten ist erreicht: Ein Betr
 recorded-vend-nobody-knows = Niemand weiß, was der Automat getan hat; automatisch gutgeschrieben.
 recorded-vend-seen-at-machine = am Automaten nachgesehen
 recorded-vend-still-in-machine = die Ware ist noch im Automaten
+
+## A member's copy of their data
+
+data-section-vend = Käufe

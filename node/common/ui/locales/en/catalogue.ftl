@@ -44,3 +44,12 @@ action-slot-restock = Refill a slot
     .done = Updated the stock in slot { $slot } of { $machine_id }.
 action-slot-set = Put a product in a slot
     .done = Slot { $slot } of { $machine_id } now sells { $product_id }.
+
+## Search
+
+search-kind-product = product
+    .count =
+        { $count ->
+            [one] { $count } product
+           *[other] { $count } products
+        }

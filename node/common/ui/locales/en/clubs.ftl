@@ -255,3 +255,8 @@ recorded-need-mail-came-back = Mail to { $id } has come back: they get none unti
 recorded-need-disputed = Invoice { $id } is disputed.
 recorded-need-paused = Invoice { $id } is paused. { $why }
 recorded-need-next-invoice = The next invoice of { $id } waits. { $why }
+
+## A member's copy of their data
+
+data-section-membership-history = Earlier states of the membership
+data-section-membership = Membership

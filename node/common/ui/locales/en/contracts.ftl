@@ -130,3 +130,17 @@ recorded-contract-club-full = A club lists { $count } people at most.
 recorded-contract-no-plan = There is no plan { $plan }; there are: { $plans }.
 recorded-contract-no-biller = The club has no outside biller.
 recorded-contract-too-many-sites = One member has roles at { $count } sites at most.
+
+## Search
+
+search-kind-contract = contract
+    .count =
+        { $count ->
+            [one] { $count } contract
+           *[other] { $count } contracts
+        }
+
+## A member's copy of their data
+
+data-section-contract-versions = Versions of contracts
+data-section-contract = Contracts

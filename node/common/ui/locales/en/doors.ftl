@@ -90,3 +90,7 @@ action-door-hours = Change the opening hours of a door
     .done = The opening hours are saved.
 action-door-unlock = Open a door to everyone
     .done = The order is on its way to the door.
+
+## A member's copy of their data
+
+data-section-door-entries = Door entries

@@ -198,3 +198,7 @@ recorded-invoice-unwatched = The nodes do not see bitcoin's blocks yet, so they 
 recorded-invoice-no-wallet = This federation has no bitcoin wallet.
 recorded-invoice-no-address = The descriptor has no more addresses.
 recorded-invoice-imported = It has come from another federation.
+
+## A member's copy of their data
+
+data-section-dues = Invoices

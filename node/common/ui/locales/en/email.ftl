@@ -144,3 +144,8 @@ recorded-alert-mail-refuses-sender = the server refuses this sender ({ $code })
 ## Recorded: faults in templates
 
 recorded-template-no-placeholder = { $written_id } is no placeholder. Write { $id }.
+
+## A member's copy of their data
+
+data-section-emails = Emails
+data-section-email-settings = Email settings

@@ -63,3 +63,12 @@ recorded-asset-sent = sent it to { $id }
 recorded-asset-taken-in = took it in at { $id }
 recorded-asset-reserved = reserved it from { $first_day } to { $last_day }
 recorded-asset-cancelled = cancelled { $day } for { $id }
+
+## Search
+
+search-kind-asset = asset
+    .count =
+        { $count ->
+            [one] { $count } asset
+           *[other] { $count } assets
+        }

@@ -96,3 +96,7 @@ action-fob-revoke = Block a fob
     .done = Blocked the fob.
 action-fob-set = Set a fob's limits
     .done = Saved the fob's limits.
+
+## A member's copy of their data
+
+data-section-fobs = Fobs

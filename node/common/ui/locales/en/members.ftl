@@ -36,3 +36,16 @@ refusal-key-last = This is your last device or key file with full rights. Add an
 refusal-key-limited = This device or key does not have enough rights for that. Sign in with a passkey, or on a device with full rights.
 refusal-key-limits = This needs a device or key with full rights.
 refusal-member-recovery = Somebody has asked to replace your keys, so you cannot use your bitcoin tab for now. If that was not you, object to the request or tell an operator at once.
+
+## Search
+
+search-kind-member = member
+    .count =
+        { $count ->
+            [one] { $count } member
+           *[other] { $count } members
+        }
+
+## A member's copy of their data
+
+data-section-member = Name and keys

@@ -28,3 +28,16 @@ action-message-edit = Change a message
         }
 action-message-post = Post a message
     .done = Posted the message.
+
+## Search
+
+search-kind-message = message
+    .count =
+        { $count ->
+            [one] { $count } message
+           *[other] { $count } messages
+        }
+
+## A member's copy of their data
+
+data-section-message = Messages

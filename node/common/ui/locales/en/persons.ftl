@@ -4,19 +4,6 @@ data-copy-texts-that-are-not = Texts that are not for staff, such as private mes
 data-copy-download-as-json = Download as JSON
 data-copy-all-data-about-me = All data about me
 data-copy-all-data-about-this = All data about this member
-personal-data-contact-details = Contact details
-personal-data-name-and-keys = Name and keys
-personal-data-prepaid-balance = Prepaid balance
-personal-data-purchases = Purchases
-personal-data-tasks = Tasks
-personal-data-task-lists = Task lists
-personal-data-earlier-states-of-membership = Earlier states of the membership
-personal-data-entries-in-books = Entries in the books
-personal-data-door-entries = Door entries
-personal-data-email-settings = Email settings
-personal-data-emails = Emails
-personal-data-versions-of-contracts = Versions of contracts
-personal-data-receipts-for-signed-actions = Receipts for signed actions
 personal-data-my-details = My details
 personal-data-this-erases-your-details = This erases your details, name, messages and other texts, fobs and door entries, and your password. Nobody can bring them back. Your id and the amounts in the books stay.
 personal-data-personal-data = Personal data
@@ -50,3 +37,8 @@ recorded-details-no-day = "{ $typed }" is no day, such as 1990-02-28.
 recorded-details-iban = The IBAN "{ $typed }" is mistyped.
 recorded-details-mandate-iban = A mandate needs an IBAN.
 recorded-details-mandate-id = A mandate reference has up to 35 characters: letters without accents, digits and plain punctuation.
+
+## A member's copy of their data
+
+data-section-receipts = Receipts for signed actions
+data-section-details = Contact details

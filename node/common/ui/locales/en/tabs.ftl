@@ -91,3 +91,8 @@ recorded-entry-debt-settled = debt settled
 recorded-entry-taken-along = taken along to { $id }
 recorded-entry-back-home = back home to { $id }
 recorded-entry-statements = paid for statements
+
+## A member's copy of their data
+
+data-section-journal = Entries in the books
+data-section-tab = Prepaid balance

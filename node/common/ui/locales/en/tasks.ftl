@@ -140,3 +140,17 @@ task-field-is-empty = empty
 mail-kind-promise = Task
 email-kind-promise =
     .subject = something is due
+
+## Search
+
+search-kind-promise = promise
+    .count =
+        { $count ->
+            [one] { $count } promise
+           *[other] { $count } promises
+        }
+
+## A member's copy of their data
+
+data-section-list = Task lists
+data-section-promise = Tasks

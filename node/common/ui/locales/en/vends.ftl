@@ -135,3 +135,7 @@ recorded-vend-machine-cap = The machine's cap of the day is reached: an operator
 recorded-vend-nobody-knows = Nobody knows what the machine did; credited by itself.
 recorded-vend-seen-at-machine = seen at the machine
 recorded-vend-still-in-machine = it is still in the machine
+
+## A member's copy of their data
+
+data-section-vend = Purchases

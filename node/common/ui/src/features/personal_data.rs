@@ -126,7 +126,7 @@ pub fn sections(data: &PersonalData) -> Vec<Section> {
             Some((_, section)) => section.items.push(fields),
             None => {
                 let section = Section {
-                    title: title(kind),
+                    title: words("data-section", kind),
                     items: vec![fields],
                     is_main: FIRST.contains(&kind),
                 };
@@ -180,30 +180,6 @@ fn content(body: &BusBody) -> Value {
         value = inner.clone();
     }
     value
-}
-
-fn title(kind: &str) -> String {
-    match kind {
-        "details" => t!("personal-data-contact-details"),
-        "member" => t!("personal-data-name-and-keys"),
-        "membership" => t!("membership-membership"),
-        "tab" => t!("personal-data-prepaid-balance"),
-        "vend" => t!("personal-data-purchases"),
-        "message" => t!("messages-messages"),
-        "promise" => t!("personal-data-tasks"),
-        "list" => t!("personal-data-task-lists"),
-        "contract" => t!("contracts-contracts"),
-        "dues" => t!("money-invoices"),
-        "membership_history" => t!("personal-data-earlier-states-of-membership"),
-        "journal" => t!("personal-data-entries-in-books"),
-        "fobs" => t!("menu-fobs"),
-        "door_entries" => t!("personal-data-door-entries"),
-        "email_settings" => t!("personal-data-email-settings"),
-        "emails" => t!("personal-data-emails"),
-        "contract_versions" => t!("personal-data-versions-of-contracts"),
-        "receipts" => t!("personal-data-receipts-for-signed-actions"),
-        other => words("data-section", other),
-    }
 }
 
 /// A name from the JSON form as words. Other languages have it under `set` and the name.

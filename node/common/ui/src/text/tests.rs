@@ -5,7 +5,9 @@ use super::*;
 mod complete;
 
 /// Messages whose ids are put together at run time.
-const SETS: [&str; 15] = [
+const SETS: [&str; 17] = [
+    "data-section-",
+    "search-kind-",
     "email-kind-",
     "role-",
     "recorded-",

@@ -17,6 +17,7 @@ pub(super) const CLUBS: Source = Source {
     ),
     table: club_records::CLUBS,
     record: |_, key, value| Some(club(tables::decode(key, value))),
+    ..Source::DEFAULT
 };
 
 pub(super) const MEMBERSHIPS: Source = Source {
@@ -31,6 +32,7 @@ pub(super) const MEMBERSHIPS: Source = Source {
     }),
     table: club_records::MEMBERSHIPS,
     record: |_, key, value| Some(membership(tables::decode(key, value))),
+    ..Source::DEFAULT
 };
 
 pub(super) fn club(club: Club) -> RecordEvent {

@@ -11,7 +11,7 @@ use crate::StateRead;
 use crate::club::clubs;
 use crate::core::audience::{Audience, Whose};
 use crate::core::keys::text;
-use crate::core::records::{RecordEvent, Source};
+use crate::core::records::{DataCopy, RecordEvent, Source};
 use crate::core::recovery;
 use crate::core::refuse::{ensure, not_found, precond};
 use crate::core::scope::Scope;
@@ -36,6 +36,8 @@ pub(super) const INVOICE_RECORDS: Source = Source {
     }),
     table: keys::INVOICES,
     record: |_, key, value| Some(record(tables::decode(key, value))),
+    data_copy: DataCopy::IfNamed,
+    ..Source::DEFAULT
 };
 
 pub(crate) fn record(invoice: DuesInvoice) -> RecordEvent {

@@ -25,6 +25,7 @@ pub(super) const LISTS: Source = Source {
     }),
     table: keys::LISTS,
     record: |_, key, value| Some(record(tables::decode(key, value))),
+    ..Source::DEFAULT
 };
 
 pub(super) fn record(list: PromiseList) -> RecordEvent {

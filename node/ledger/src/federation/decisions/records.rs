@@ -24,6 +24,7 @@ pub(super) const DECISIONS: Source = Source {
             "",
         ))
     },
+    ..Source::DEFAULT
 };
 
 /// The member whom a decision concerns.

@@ -21,6 +21,7 @@ pub(super) const SOURCES: [Source; 5] = [
         audience: Audience::Officers,
         table: keys::PARTNERS,
         record: |_, key, value| Some(partner(decode(key, value))),
+        ..Source::DEFAULT
     },
     Source {
         number: 39,
@@ -28,6 +29,7 @@ pub(super) const SOURCES: [Source; 5] = [
         audience: Audience::Everybody,
         table: keys::PARTNERS,
         record: |_, key, value| Some(reciprocal(&decode(key, value))),
+        ..Source::DEFAULT
     },
     Source {
         number: 40,
@@ -35,6 +37,7 @@ pub(super) const SOURCES: [Source; 5] = [
         audience: Audience::Officers,
         table: keys::CALLS,
         record: |_, key, value| Some(call(decode(key, value))),
+        ..Source::DEFAULT
     },
     Source {
         number: 41,
@@ -42,6 +45,7 @@ pub(super) const SOURCES: [Source; 5] = [
         audience: THEIRS,
         table: keys::VISITS,
         record: |_, key, value| Some(visit(decode(key, value))),
+        ..Source::DEFAULT
     },
     Source {
         number: 42,
@@ -49,6 +53,7 @@ pub(super) const SOURCES: [Source; 5] = [
         audience: THEIRS,
         table: keys::GUESTS,
         record: |_, key, value| Some(guest(decode(key, value))),
+        ..Source::DEFAULT
     },
 ];
 

@@ -25,6 +25,7 @@ pub(super) const SOURCE: Source = Source {
     }),
     table: RELEASES,
     record: |_, key, value| Some(record(tables::decode(key, value))),
+    ..Source::DEFAULT
 };
 
 /// Any site can name any publisher, and learns nothing by that.

@@ -5,6 +5,7 @@ use dctrl_proto::v1::{Member, MemberChanged};
 
 use crate::core::audience::{Audience, Whose};
 use crate::core::records::{RecordEvent, Source};
+use crate::core::search::{Document, Searchable};
 use crate::core::tables;
 use crate::identity::members::keys;
 
@@ -17,9 +18,27 @@ pub(crate) const MEMBERS: Source = Source {
     }),
     table: keys::MEMBERS,
     record: |_, key, value| Some(member(tables::decode(key, value))),
+    search: Some(Searchable {
+        kind: "member",
+        position: 20,
+        document,
+    }),
+    ..Source::DEFAULT
 };
 
 pub(crate) fn member(member: Member) -> RecordEvent {
     let member = Some(member);
     RecordEvent::new("member", Event::Member(MemberChanged { member }))
+}
+
+fn document(event: &Event) -> Option<Document> {
+    let Event::Member(it) = event else {
+        return None;
+    };
+    let it = it.member.as_ref()?;
+    Some(Document::new(
+        &it.id,
+        &it.name,
+        &[&it.id, &it.roles.join(" · ")],
+    ))
 }

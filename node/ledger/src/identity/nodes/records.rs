@@ -17,6 +17,7 @@ pub(crate) const ROSTERS: Source = Source {
         let one: NodeRoster = tables::decode(key, value);
         (one.number == tables::meta(state).roster_number).then(|| roster(one))
     },
+    ..Source::DEFAULT
 };
 
 pub(crate) const PROPOSALS: Source = Source {
@@ -28,6 +29,7 @@ pub(crate) const PROPOSALS: Source = Source {
         let open: NodeProposal = tables::decode(key, value);
         Some(proposal(open, ProposalState::Open, ""))
     },
+    ..Source::DEFAULT
 };
 
 pub(crate) fn roster(roster: NodeRoster) -> RecordEvent {

@@ -23,6 +23,7 @@ pub(super) const SITES: Source = Source {
     }),
     table: keys::SITES,
     record: |_, key, value| Some(site(tables::decode(key, value), false)),
+    ..Source::DEFAULT
 };
 
 pub(super) const ROLES: Source = Source {
@@ -37,6 +38,7 @@ pub(super) const ROLES: Source = Source {
     }),
     table: keys::ROLES,
     record: |_, key, value| Some(roles(tables::decode(key, value))),
+    ..Source::DEFAULT
 };
 
 pub(super) fn site(site: Site, removed: bool) -> RecordEvent {

@@ -6,7 +6,7 @@ use dctrl_proto::v1::{AccountTerms, SiteAccount, SiteEntry};
 use super::keys;
 use crate::StateRead;
 use crate::core::audience::{Audience, Whose};
-use crate::core::records::{RecordEvent, Source};
+use crate::core::records::{DataCopy, RecordEvent, Source};
 use crate::core::tables;
 use crate::identity::sites::rights;
 
@@ -18,6 +18,7 @@ pub(super) const TERMS: Source = Source {
     ),
     table: keys::TERMS,
     record: |_, key, value| Some(terms(tables::decode(key, value))),
+    ..Source::DEFAULT
 };
 
 pub(super) const ACCOUNTS: Source = Source {
@@ -26,6 +27,7 @@ pub(super) const ACCOUNTS: Source = Source {
     audience: Audience::Member(whose),
     table: keys::ACCOUNTS,
     record: |_, key, value| Some(account(tables::decode(key, value))),
+    ..Source::DEFAULT
 };
 
 pub(super) const ENTRIES: Source = Source {
@@ -34,6 +36,8 @@ pub(super) const ENTRIES: Source = Source {
     audience: Audience::Member(whose),
     table: keys::ENTRIES,
     record: |_, key, value| Some(entry(tables::decode(key, value))),
+    data_copy: DataCopy::IfNamed,
+    ..Source::DEFAULT
 };
 
 fn whose(_: &dyn StateRead, event: &Event) -> Whose {

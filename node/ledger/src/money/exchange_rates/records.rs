@@ -14,6 +14,7 @@ pub(crate) const RATES: Source = Source {
     audience: Audience::Everybody,
     table: keys::RATES,
     record: |_, key, value| Some(rate(tables::decode(key, value))),
+    ..Source::DEFAULT
 };
 
 pub(crate) fn rate(rate: Rate) -> RecordEvent {

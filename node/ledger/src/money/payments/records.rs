@@ -19,6 +19,7 @@ pub(crate) const TIP: Source = Source {
         let agreed: ChainTip = tables::decode(key, value);
         (!agreed.hash.is_empty()).then(|| tip(agreed))
     },
+    ..Source::DEFAULT
 };
 
 pub(crate) const PAYMENTS: Source = Source {
@@ -30,6 +31,7 @@ pub(crate) const PAYMENTS: Source = Source {
         let seen: Payment = tables::decode(key, value);
         (seen.state() != PaymentState::Reported).then(|| payment(seen))
     },
+    ..Source::DEFAULT
 };
 
 /// The member's whose tab it fills, or those of the vend that it pays.

@@ -4,7 +4,7 @@ use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{Member, Refund, RefundChanged, TabChanged, TabView, TopUp, TopUpIssued};
 
 use crate::core::audience::{Audience, Whose};
-use crate::core::records::{RecordEvent, Source};
+use crate::core::records::{DataCopy, RecordEvent, Source};
 use crate::core::tables;
 use crate::identity::members;
 use crate::money::tabs::{self, keys};
@@ -24,6 +24,7 @@ pub(crate) const TABS: Source = Source {
         let member: Member = tables::decode(key, value);
         Some(tab(tabs::view(state, &member.id)))
     },
+    ..Source::DEFAULT
 };
 
 pub(crate) const TOP_UPS: Source = Source {
@@ -35,6 +36,8 @@ pub(crate) const TOP_UPS: Source = Source {
     }),
     table: keys::TOP_UPS,
     record: |_, key, value| Some(top_up(tables::decode(key, value))),
+    data_copy: DataCopy::IfNamed,
+    ..Source::DEFAULT
 };
 
 pub(crate) const REFUNDS: Source = Source {
@@ -51,6 +54,7 @@ pub(crate) const REFUNDS: Source = Source {
     }),
     table: keys::REFUNDS,
     record: |_, key, value| Some(refund(tables::decode(key, value))),
+    ..Source::DEFAULT
 };
 
 pub(crate) fn tab(tab: TabView) -> RecordEvent {

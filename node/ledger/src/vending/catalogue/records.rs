@@ -5,6 +5,7 @@ use dctrl_proto::v1::{Product, ProductChanged, Slot, SlotChanged};
 
 use crate::core::audience::Audience;
 use crate::core::records::{RecordEvent, Source};
+use crate::core::search::{Document, Searchable};
 use crate::core::tables;
 use crate::identity::machine_records;
 use crate::identity::sites::rights;
@@ -16,6 +17,12 @@ pub(crate) const PRODUCTS: Source = Source {
     audience: Audience::Everybody,
     table: keys::PRODUCTS,
     record: |_, key, value| Some(product(tables::decode(key, value))),
+    search: Some(Searchable {
+        kind: "product",
+        position: 30,
+        document,
+    }),
+    ..Source::DEFAULT
 };
 
 pub(crate) const SLOTS: Source = Source {
@@ -30,6 +37,7 @@ pub(crate) const SLOTS: Source = Source {
     }),
     table: keys::SLOTS,
     record: |_, key, value| Some(slot(tables::decode(key, value))),
+    ..Source::DEFAULT
 };
 
 pub(crate) fn product(product: Product) -> RecordEvent {
@@ -40,4 +48,12 @@ pub(crate) fn product(product: Product) -> RecordEvent {
 pub(crate) fn slot(slot: Slot) -> RecordEvent {
     let topic = format!("slot.{}", slot.machine_id);
     RecordEvent::new(topic, Event::Slot(SlotChanged { slot: Some(slot) }))
+}
+
+fn document(event: &Event) -> Option<Document> {
+    let Event::Product(it) = event else {
+        return None;
+    };
+    let it = it.product.as_ref()?;
+    Some(Document::new(&it.id, &it.name, &[&it.id]))
 }

@@ -19,6 +19,7 @@ pub(super) const NODES: Source = Source {
     audience: Audience::Officers,
     table: keys::NODES,
     record: |_, key, value| Some(node(tables::decode(key, value))),
+    ..Source::DEFAULT
 };
 
 pub(super) const INVOICES: Source = Source {
@@ -27,6 +28,7 @@ pub(super) const INVOICES: Source = Source {
     audience: Audience::Member(whose),
     table: keys::INVOICES,
     record: |_, key, value| Some(invoice(tables::decode(key, value), false)),
+    ..Source::DEFAULT
 };
 
 /// A top-up is its member's. Who buys sees the invoice in the vend.

@@ -14,6 +14,7 @@ pub(crate) const MACHINES: Source = Source {
     audience: Audience::Machine,
     table: machine_records::MACHINES,
     record: |_, key, value| Some(machine(tables::decode(key, value))),
+    ..Source::DEFAULT
 };
 
 pub(crate) fn machine(machine: Machine) -> RecordEvent {

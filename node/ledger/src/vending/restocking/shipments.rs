@@ -41,6 +41,7 @@ pub(super) const SHIPMENTS: Source = Source {
     }),
     table: TABLE,
     record: |_, key, value| Some(record(tables::decode(key, value))),
+    ..Source::DEFAULT
 };
 
 fn record(shipment: Shipment) -> RecordEvent {

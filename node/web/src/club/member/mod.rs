@@ -28,20 +28,25 @@ use crate::{
     registry::REGISTRY,
 };
 
-register! { member("/desk/members/{member}", get(page)); }
+register! {
+    member("/desk/members/{member}", get(page));
+    search_link("member", |user, hit| {
+        user.has_admin_access().then(|| format!("/desk/members/{}", hit.id))
+    });
+}
 
 /// All that the page shows.
-struct Profile {
-    person: Person,
-    reply: MembershipReply,
+pub(crate) struct Profile {
+    pub(crate) person: Person,
+    pub(crate) reply: MembershipReply,
     /// Includes their keys, if the user may see those.
     member: Member,
     tab: TabView,
     rates: Vec<Rate>,
     protocol_version: u32,
-    fobs: Vec<Fob>,
+    pub(crate) fobs: Vec<Fob>,
     /// The names of everybody whom their membership and invoices name.
-    names: Names,
+    pub(crate) names: Names,
 }
 
 impl Profile {

@@ -20,6 +20,7 @@ use crate::{
     club::dues::invoice_tag,
     common::service::PAGE_ROWS,
     forms,
+    registry::REGISTRY,
 };
 
 /// How many rows are shown before the rest is folded away.
@@ -163,62 +164,13 @@ pub(super) fn balance(
     parts::card(&title, &buttons, &content)
 }
 
-/// Invoices, payments, purchases and the last visit, the newest first.
-pub(super) async fn history(
-    admin: &Admin,
-    Profile {
-        person,
-        reply,
-        fobs,
-        names,
-        ..
-    }: &Profile,
-) -> Result<Markup, Refusal> {
-    let mut vends = admin
-        .call(person.id.clone(), |api, it| {
-            api.vends_of(it, PAGE_ROWS as usize)
-        })
-        .await?;
-    vends.retain(|vend| {
-        vend.member_id == person.id && vend.state() == dctrl_proto::v1::VendState::Dispensed
-    });
-    let products = admin
-        .site()
-        .products(vends.iter().map(|vend| vend.product_id.clone()).collect())
-        .await?;
+/// The entries that all features have for the member, the newest first.
+pub(super) async fn history(admin: &Admin, profile: &Profile) -> Result<Markup, Refusal> {
     let mut table = Table::new(&[t!("common-time"), t!("common-what-happened")]);
-    let mut add = |time_ms, text: String| table.row([admin.time_cell(time_ms), text.into()]);
-    for invoice in &reply.invoices {
-        for step in invoice.history.iter().rev() {
-            add(
-                step.time_ms,
-                format!(
-                    "{} ({}): {}",
-                    dues::period(invoice),
-                    admin.money(invoice.amount),
-                    names.in_sentence(&recorded(&step.cause))
-                ),
-            );
+    for entries in REGISTRY.member_history.values() {
+        for (time_ms, text) in entries(admin, profile).await? {
+            table.row([admin.time_cell(time_ms), text.into()]);
         }
-    }
-    for vend in &vends {
-        let product = products
-            .get(&vend.product_id)
-            .map_or(&vend.product_id, |it| &it.name);
-        add(
-            vend.history.last().map_or(0, |step| step.time_ms),
-            t!("money-bought", product = product),
-        );
-    }
-    for entry in fobs.iter().filter_map(|fob| fob.last.as_ref()) {
-        add(
-            entry.time_ms,
-            format!(
-                "{}: {}",
-                names::from_id(&entry.machine_id),
-                door::log_entry(entry)
-            ),
-        );
     }
     table.sort(0, true);
     Ok(parts::card(

@@ -20,6 +20,7 @@ register! {
     member(PATH, get(page)).help("club/contracts")
         .community(40, "contracts", || t!("contracts-contracts"));
     section(MyPage::Home, 20, |user| Box::pin(to_sign(user)));
+    search_link("contract", |_, hit| Some(format!("{PATH}/{}", hit.id)));
 }
 
 fn kind_name(kind: ContractKind) -> String {

@@ -22,6 +22,9 @@ pub(crate) const PATH: &str = "/me/lists";
 register! {
     member(PATH, get(page).post(submit)).help("members/tasks")
         .community(10, "lists", || t!("community-lists"));
+    search_link("promise", |_, hit| {
+        Some(format!("{PATH}/{}#promise-{}", hit.topic.split_once('.')?.1, hit.id))
+    });
 }
 
 async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
