@@ -7,7 +7,7 @@
 use crate::action::REQUEST_ID_BYTES;
 
 /// The highest protocol version that this program supports.
-pub const NEWEST: u32 = 2;
+pub const NEWEST: u32 = 3;
 
 macro_rules! changes {
     ($($version:literal $name:ident: $sentence:literal)*) => {

@@ -64,7 +64,7 @@ pub use federation::side_chains::side;
 /// a read counts towards a block's work, so a feature must not run in a version that is released.
 ///
 /// Their order is part of the protocol and has nothing to do with the layers: add to the end.
-static FEATURES: &[(u32, &[&Feature])] = &[(0, FROM_THE_START)];
+static FEATURES: &[(u32, &[&Feature])] = &[(0, FROM_THE_START), (3, FROM_VERSION_3)];
 
 static FROM_THE_START: &[&Feature] = &[
     &money::books::FEATURE,
@@ -115,3 +115,5 @@ static FROM_THE_START: &[&Feature] = &[
     &club::fridge::FEATURE,
     &club::sign_in::FEATURE,
 ];
+
+static FROM_VERSION_3: &[&Feature] = &[];
