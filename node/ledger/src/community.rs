@@ -3,4 +3,5 @@
 pub(crate) mod equipment;
 pub(crate) mod messages;
 pub(crate) mod presence;
+pub(crate) mod storage_boxes;
 pub(crate) mod tasks;

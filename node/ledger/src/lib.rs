@@ -116,4 +116,4 @@ static FROM_THE_START: &[&Feature] = &[
     &club::sign_in::FEATURE,
 ];
 
-static FROM_VERSION_3: &[&Feature] = &[];
+static FROM_VERSION_3: &[&Feature] = &[&community::storage_boxes::FEATURE];

@@ -1,4 +1,4 @@
-//! Assets on loan, and goods between sites.
+//! What a site lends: equipment and storage boxes. Also goods between sites.
 
 use dctrl_ledger::audience::Reader;
 use dctrl_ledger::query;
@@ -225,4 +225,100 @@ fn the_next_site_of_a_name_comes_into_no_retired_asset() {
         all.says(OPERATOR, "site.remove", &json!({"site_id": "shed"})),
         "site.empty"
     );
+}
+
+mod storage_boxes {
+    use dctrl_ledger::records;
+    use dctrl_proto::v1::{StorageBox, bus_body::Event};
+
+    use super::*;
+    use crate::sites::two_sites_with;
+
+    fn boxes(all: &Federation, seed: u8) -> Vec<StorageBox> {
+        let topics = ["storage-box".to_owned()];
+        let page = records::page(&all.state, &reader_of(all, seed), &topics, &[], 0).unwrap();
+        let found = page.events.into_iter().map(|body| match body.event {
+            Some(Event::StorageBox(it)) => it,
+            other => panic!("{other:?}"),
+        });
+        found.collect()
+    }
+
+    /// Adds the box A1 to a site, and returns the fields that name it.
+    fn add(all: &mut Federation, site: &str) -> Value {
+        all.does(
+            OPERATOR,
+            "storage_box.set",
+            json!({"site_id": site, "label": "A1"}),
+        );
+        json!({"site_id": site, "box_id": boxes(all, OPERATOR)[0].id})
+    }
+
+    fn with_member(id: &Value, member: &str) -> Value {
+        merged(id.clone(), json!({"member_id": member}))
+    }
+
+    #[test]
+    fn staff_let_a_box_to_one_member_at_a_time() {
+        let mut all = club();
+        let id = add(&mut all, "hall");
+        let (alice, bob) = (with_member(&id, "alice"), with_member(&id, "bob"));
+        grant(&mut all, OPERATOR, "hall", "alice", &["guest"]);
+        let relabelled = merged(id.clone(), json!({"label": "a1"}));
+        let second = json!({"site_id": "hall", "label": "a 1"});
+        for (by, action, payload, code) in [
+            (OPERATOR, "give", &alice, "storage_box.member"),
+            (BOB, "give", &bob, "action.role"),
+            (OTTO, "give", &bob, "site.permission"),
+            (OTTO, "set", &relabelled, "site.permission"),
+            (OTTO, "remove", &id, "site.permission"),
+            (OPERATOR, "take_back", &id, "storage_box.holder"),
+            (OPERATOR, "give", &bob, ""),
+            (OPERATOR, "set", &relabelled, ""),
+            (OPERATOR, "set", &second, "storage_box.label"),
+            (OPERATOR, "give", &bob, "storage_box.taken"),
+            (OPERATOR, "remove", &id, "storage_box.taken"),
+            (OPERATOR, "take_back", &alice, "storage_box.holder"),
+            (OTTO, "take_back", &bob, "site.permission"),
+            (OPERATOR, "take_back", &bob, ""),
+            (OPERATOR, "remove", &id, ""),
+            (OPERATOR, "give", &bob, "storage_box"),
+            (OPERATOR, "set", &second, ""),
+        ] {
+            let name = format!("storage_box.{action}");
+            assert_eq!(all.says(by, &name, payload), code, "{name} {payload}");
+        }
+    }
+
+    #[test]
+    fn other_members_do_not_see_a_box_and_erasure_leaves_it_taken_without_a_name() {
+        let mut all = club();
+        let id = add(&mut all, "hall");
+        grant(&mut all, OPERATOR, "hall", "alice", &["member"]);
+        all.does(OPERATOR, "storage_box.give", with_member(&id, "alice"));
+        assert_eq!(boxes(&all, ALICE)[0].member_id, "alice");
+        assert_eq!(boxes(&all, BOB), []);
+
+        all.does(ALICE, "person.erase", json!({"member_id": "alice"}));
+        assert_eq!(
+            all.says(OPERATOR, "storage_box.remove", &id),
+            "storage_box.taken"
+        );
+        assert_eq!(boxes(&all, OPERATOR)[0].member_id, "");
+        all.does(OPERATOR, "storage_box.take_back", id);
+    }
+
+    #[test]
+    fn boxes_come_with_version_3_and_keep_their_site_from_being_removed() {
+        let mut all = two_sites_with(|genesis| genesis.rules = 2);
+        let site = json!({"id": "attic", "name": "Attic", "parent": "hall"});
+        all.does(OPERATOR, "site.set", json!({"site": site}));
+        let attic = json!({"site_id": "attic"});
+        assert_eq!(all.says(OPERATOR, "storage_box.set", &attic), "action.name");
+        all.upgrade_to(3);
+        let id = add(&mut all, "attic");
+        assert_eq!(all.says(OPERATOR, "site.remove", &attic), "site.empty");
+        all.does(OPERATOR, "storage_box.remove", id);
+        all.does(OPERATOR, "site.remove", attic);
+    }
 }

@@ -4,6 +4,7 @@ pub(crate) mod contracts;
 mod equipment;
 mod messages;
 mod search;
+mod storage_boxes;
 mod tasks;
 
 use maud::{Markup, html};

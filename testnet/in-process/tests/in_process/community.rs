@@ -1,4 +1,4 @@
-//! Lists of chores, messages, equipment and search.
+//! Lists of chores, messages, equipment, storage boxes and search.
 
 use std::thread;
 
@@ -114,4 +114,56 @@ fn members_write_borrow_and_find_only_what_they_may_see() {
         .assert_shows("it is not shared with you");
     let found = operator.cli("search broom");
     found.assert_prints("message 1, promise 1, asset 1");
+}
+
+#[test]
+fn storage_boxes_are_given_out_and_listed_when_their_member_has_left() {
+    let federation = Federation::start();
+    federation.add_site();
+    let bob = federation.add_member("bob", "Bob");
+    let mut admin = federation.operator().browser();
+    admin.open("/desk/storage-boxes");
+    admin.submit("Save", &[("Label", " A1 "), ("Place", "Cellar <left>")]);
+    admin.submit("Give out", &[("Member", "Bob")]);
+    admin.submit_near("Add a box", "Save", &[("Label", "A2")]);
+    snapshot!("storage_boxes", admin);
+
+    let mut phone = bob.browser();
+    phone
+        .open("/me/club")
+        .assert_shows("Cellar <left>")
+        .assert_lacks("A2");
+    bob.cli("members data bob").assert_prints("Storage boxes");
+    admin.follow("Bob").assert_shows("Got storage box A1");
+    admin
+        .open("/me/search?q=cellar")
+        .assert_shows("1 storage box");
+    admin.follow("A1").assert_shows("In use").assert_lacks("A2");
+
+    admin
+        .open("/desk/storage-boxes?show=former")
+        .assert_lacks("Cellar");
+    bob.cli("sites leave alpha");
+    admin.reload().assert_shows("Cellar").assert_lacks("A2");
+    admin.submit("Take back", &[]).assert_lacks("Cellar");
+    admin
+        .open("/desk/storage-boxes?q=cellar")
+        .submit("Remove", &[]);
+    admin
+        .open("/me/search?q=cellar")
+        .assert_lacks("storage box");
+}
+
+#[test]
+fn storage_boxes_ask_for_the_upgrade_in_an_older_federation() {
+    let federation = Federation::start_with(&Options {
+        protocol_version: 2,
+        ..Options::default()
+    });
+    federation.add_site();
+    let mut admin = federation.operator().browser();
+    admin.open("/desk/storage-boxes");
+    admin
+        .assert_shows("need protocol version 3")
+        .assert_lacks("Add a box");
 }
