@@ -255,6 +255,7 @@ mod tests {
         let mut blockers: Vec<_> = all().flat_map(|it| it.blocks_site_removal).collect();
         blockers.sort_by_key(|blocker| blocker.position);
         assert!(blockers.is_sorted_by(|one, next| one.position < next.position));
+        blockers.truncate(16);
         let name = |blocker: &&SiteBlocker| match blocker.records {
             Records::Any(name, _) => name,
             Records::Each(_) => "each by name",

@@ -5,7 +5,7 @@ use dctrl_proto::v1::{SearchFacet, SearchHit, SearchRequest, dctrl_server::Dctrl
 use dctrl_ui::text::{self, recorded};
 use maud::{Markup, html};
 
-use super::{contracts, equipment, messages, navigation, tasks};
+use super::navigation;
 use crate::common::{current_user::CurrentUser, error::ErrorPage, query::QueryParams, time};
 use crate::registry::REGISTRY;
 

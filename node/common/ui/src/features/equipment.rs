@@ -1,6 +1,6 @@
 //! Describes equipment and shipments.
 
-use dctrl_proto::v1::{Asset, PriceList, Reservation, Shipment};
+use dctrl_proto::v1::{Asset, Reservation, Shipment};
 
 use crate::features::names::Names;
 use crate::format::date::day;

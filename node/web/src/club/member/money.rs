@@ -6,10 +6,9 @@ use dctrl_proto::{
     v1::{DuesDecide, DuesInvoice, DuesTransfer, Refusal, Sats, TabCash, TabLimit},
 };
 use dctrl_ui::{
-    features::{door, dues, names},
+    features::dues,
     format::money,
     table::{Cell, Table},
-    text::recorded,
 };
 use maud::{Markup, html};
 use serde_json::json;
@@ -18,7 +17,6 @@ use super::Profile;
 use crate::{
     admin::{Admin, parts},
     club::dues::invoice_tag,
-    common::service::PAGE_ROWS,
     forms,
     registry::REGISTRY,
 };
