@@ -46,6 +46,7 @@ fn the_code_and_the_translation_file_have_the_same_messages_and_variables() {
     );
     for folder in [
         "node/common/documents/src",
+        "node/common/email-templates/src",
         "node/common/ui/src",
         "node/import/src",
         "node/src",

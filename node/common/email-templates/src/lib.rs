@@ -23,18 +23,18 @@ pub type Values = BTreeMap<&'static str, String>;
 /// An email as its recipient reads it.
 #[derive(Clone, Debug, serde::Serialize)]
 pub struct Rendered {
-    /// One line.
+    /// The subject, on one line.
     pub subject: String,
-    /// Plain.
+    /// The body as plain text.
     pub text: String,
-    /// The same as a document.
+    /// The body as an HTML document.
     pub html: String,
 }
 
 /// The template that is used if a club has none of its own. It is the message `email-kind-KIND`.
 #[must_use]
 pub fn standard(kind: MailKind) -> MailTemplate {
-    worded(
+    from_message(
         kind,
         &format!("email-kind-{}", kind.word().replace('_', "-")),
     )
@@ -43,10 +43,10 @@ pub fn standard(kind: MailKind) -> MailTemplate {
 /// The template of an invoice for the fee of a returned debit.
 #[must_use]
 pub fn fee() -> MailTemplate {
-    worded(MailKind::Invoice, "email-kind-fee")
+    from_message(MailKind::Invoice, "email-kind-fee")
 }
 
-fn worded(kind: MailKind, id: &str) -> MailTemplate {
+fn from_message(kind: MailKind, id: &str) -> MailTemplate {
     let placeholders = Vec::from_iter(
         kind.placeholders()
             .into_iter()
