@@ -1,9 +1,8 @@
-//! Measure what the design promises.
+//! The benchmarks.
 //!
-//! Criterion measures one node's work on one core: what the consensus engine
-//! does with a federation's events ([`recording`]) and what the ledger does
-//! with a block of actions ([`workload`]). All else is measured on the programs
-//! as they are shipped, by `dctrl-bench`: a module for each of its commands.
+//! Criterion measures one node's work on one core: how consensus handles a federation's events
+//! ([`recording`]) and how the ledger applies a block ([`workload`]). Everything else is measured
+//! with real processes by `dctrl-bench`, which has a module for each of its commands.
 
 pub mod consensus;
 pub mod crowd;

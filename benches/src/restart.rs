@@ -2,7 +2,7 @@
 //! with its history.
 //!
 //! The folder of a federation of one node is filled in bulk by the node's own
-//! engine and ledger (`dctrl-node fill`), then the node is started and killed
+//! engine and ledger (`dctrl-bench-node fill`), then the node is started and killed
 //! again and again while it is at work. Measured is the time from the start of
 //! the process until it answers (state is served) and until it has ordered what
 //! was handed in since (it takes part in consensus). Several sizes are measured

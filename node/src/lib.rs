@@ -40,10 +40,6 @@ mod workers;
 
 pub use check::check;
 pub use control::{Operation, operate};
-pub use run::{RunError, fill_bulk, run, run_filled, vouch};
+pub use run::{RunError, Started, run, start, vouch};
+pub use signals::shutdown;
 pub use workers::on_bus::{WorkerKind, run_worker};
-
-/// Ends at SIGTERM or Ctrl-C; a second one ends the process at once.
-pub async fn shutdown() {
-    signals::shutdown().await;
-}

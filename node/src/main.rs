@@ -8,13 +8,12 @@ use std::{
 
 use anyhow::Context;
 use clap::{CommandFactory, Parser, Subcommand, ValueEnum};
-use dctrl_bench_node::{fill::Fill, opaque};
 use dctrl_engine::{crash_report::CrashReport, stopping::UNSTOPPED};
 use dctrl_host::process::{log_through, write_manual};
 use dctrl_node::{
-    Operation, RunError, backup, config, db, exit, fill_bulk,
+    Operation, RunError, backup, config, db, exit,
     home::SettingsArg,
-    lightning, operate, run, run_filled, run_worker, setup, shutdown,
+    lightning, operate, run, run_worker, setup, shutdown,
     vault::command::{VaultCommand, typed},
 };
 use dctrl_telemetry::{Journal, Redacting};
@@ -41,12 +40,6 @@ enum Command {
     Run {
         #[command(flatten)]
         config: SettingsArg,
-        /// Hand in so many actions first, for `cargo xtask bench restart`.
-        #[arg(long, hide = true, requires = "fill_key")]
-        fill: Option<u64>,
-        /// The key that signs them.
-        #[arg(long, hide = true)]
-        fill_key: Option<PathBuf>,
         #[command(flatten)]
         ports: setup::Ports,
     },
@@ -67,19 +60,6 @@ enum Command {
         yes: bool,
         #[command(flatten)]
         config: SettingsArg,
-    },
-    /// Write a history of so many actions into the folder of a node that is
-    /// alone in its federation, for `cargo xtask bench restart`.
-    #[command(hide = true)]
-    Fill {
-        #[command(flatten)]
-        config: SettingsArg,
-        /// How many.
-        #[arg(long)]
-        actions: u64,
-        /// The key that signs them.
-        #[arg(long)]
-        key: PathBuf,
     },
     /// Check the settings, keys, ports and folders for problems that would prevent a start.
     Check {
@@ -161,9 +141,6 @@ enum Command {
         /// The log's folder.
         dir: PathBuf,
     },
-    /// Order opaque bytes, for `cargo xtask bench consensus`.
-    #[command(hide = true)]
-    Opaque(opaque::Arguments),
     /// Serve a simulated bitcoin chain for demonstrations and tests.
     SimChain {
         /// The address of its gRPC service.
@@ -368,42 +345,21 @@ fn restore(backup: &Path, config: &SettingsArg) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Runs a node; where a benchmark asks for it, hands in actions first.
-async fn run_node(
-    config: &SettingsArg,
-    ports: setup::Ports,
-    fill: Option<(u64, PathBuf)>,
-) -> anyhow::Result<()> {
+/// Runs a node. A new server shows the set-up wizard first.
+async fn run_node(config: &SettingsArg, ports: setup::Ports) -> anyhow::Result<()> {
     dctrl_node::memory::trim_after_large_jobs();
     if config.is_missing() && !setup::serve(config, ports, shutdown()).await? {
         return Ok(());
     }
     let config = config.load()?;
     CrashReport::in_folder(&config.log.dir).watch();
-    let result = match fill {
-        Some((actions, key)) => run_filled(config, Fill { actions, key }, shutdown()).await,
-        None => run(config, shutdown()).await,
-    };
-    Ok(ended(result)?)
+    Ok(ended(run(config, shutdown()).await)?)
 }
 
 #[tokio::main]
 async fn perform(command: Command) -> anyhow::Result<()> {
     match command {
-        Command::Run {
-            config,
-            fill,
-            fill_key,
-            ports,
-        } => run_node(&config, ports, fill.zip(fill_key)).await?,
-        Command::Fill {
-            config,
-            actions,
-            key,
-        } => {
-            let height = fill_bulk(config.load()?, Fill { actions, key }).await?;
-            println!("filled, final at height {height}");
-        }
+        Command::Run { config, ports } => run_node(&config, ports).await?,
         Command::Check { config } => {
             dctrl_node::check(&config.load()?)?;
             println!("{} is in order", config.path().display());
@@ -441,7 +397,6 @@ async fn perform(command: Command) -> anyhow::Result<()> {
             ended(run_worker(effect.into(), config.load()?, shutdown()).await)?;
         }
         Command::VerifyLog { dir } => verify_log(&dir)?,
-        Command::Opaque(arguments) => opaque::run(arguments.config(), shutdown()).await?,
         Command::SimChain {
             listen,
             block_every_ms,

@@ -10,7 +10,6 @@ use std::{
 
 use dctrl_api::{ApiConfig, Gateway, NodeIdentity, Progress, TlsFiles};
 use dctrl_auth::Identity;
-use dctrl_bench_node::fill::{Fill, NodeFiles, fill};
 use dctrl_client::worker::Health;
 use dctrl_consensus::{Ed25519Signer, PublicKey, Roster, Summary};
 use dctrl_engine::{
@@ -41,7 +40,7 @@ use dctrl_net::{
 use dctrl_store::{Options, Store};
 use tokio::sync::watch;
 
-pub use self::error::RunError;
+pub use self::{error::RunError, started::Started};
 use crate::{
     config::{Config, Readers},
     frames, hosting,
@@ -63,58 +62,19 @@ pub async fn run(
     config: Config,
     stop: impl Future<Output = ()> + Send + 'static,
 ) -> Result<(), RunError> {
+    start(config).await?.wait(stop).await
+}
+
+/// Starts a node, and returns once it answers requests.
+///
+/// # Errors
+/// If one of its parts cannot start.
+pub async fn start(config: Config) -> Result<Started, RunError> {
     // Opening files and starting threads waits for disks and peers.
     let parts = blocking(move || Node::open(config)?.start()).await?;
     let started = parts.serve().await?;
     tracing::info!("ready");
-    started.wait(stop).await
-}
-
-/// As [`run`], and hands in what a measurement wants to find in the node.
-///
-/// # Errors
-/// As [`run`], and if the actions are refused.
-pub async fn run_filled(
-    config: Config,
-    order: Fill,
-    stop: impl Future<Output = ()> + Send + 'static,
-) -> Result<(), RunError> {
-    let parts = blocking(move || Node::open(config)?.start()).await?;
-    let started = parts.serve().await?;
-    tracing::info!("ready");
-    let (store, admission) = (
-        started.parts.gateway.store.clone(),
-        started.parts.admission.clone(),
-    );
-    let progress = started.parts.gateway.progress.clone();
-    let filling = move || fill(&order, &store, &admission, progress).map_err(fill_error);
-    match blocking(filling).await {
-        Ok(height) => println!("filled, final at height {height}"),
-        Err(error) => {
-            started.stop().await?;
-            return Err(error);
-        }
-    }
-    started.wait(stop).await
-}
-
-/// Writes a long history into the folder of a node that is alone in its federation.
-///
-/// # Errors
-/// If the folder cannot be used, or the node is not alone.
-pub async fn fill_bulk(config: Config, order: Fill) -> Result<u64, RunError> {
-    let node = NodeFiles {
-        key: config.key,
-        genesis: config.genesis,
-        data: config.data,
-        listen: config.gossip.listen,
-        join: config.gossip.join,
-    };
-    blocking(move || dctrl_bench_node::fill::fill_bulk(&node, &order).map_err(fill_error)).await
-}
-
-fn fill_error(error: anyhow::Error) -> RunError {
-    RunError::Fill(format!("{error:#}"))
+    Ok(started)
 }
 
 /// Runs what blocks on a thread of its own.

@@ -6,7 +6,7 @@ use tokio::signal::unix::{SignalKind, signal};
 const SIGNALLED_TWICE: u8 = 130;
 
 /// Ends at the first signal. From then on a second one ends the process.
-pub(crate) async fn shutdown() {
+pub async fn shutdown() {
     first_signal().await;
     tokio::spawn(async {
         first_signal().await;

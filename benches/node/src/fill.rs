@@ -1,8 +1,7 @@
-//! Fill a node with history by the way that every action takes, for
-//! `cargo xtask bench restart`: signed, admitted, ordered, applied, synced.
+//! Fills a node with history for `cargo xtask bench restart`. The actions take the usual path: they
+//! are signed, admitted, ordered, applied and synced.
 //!
-//! Each action says again what a member's record is, so that its receipt stays
-//! for ever and the rest of the state does not grow.
+//! Each action saves a member's record unchanged, so only the receipts make the state grow.
 
 mod bulk;
 
@@ -20,10 +19,10 @@ use dctrl_proto::v1::{MemberSet, RefusalCode, SignedAction};
 use dctrl_store::Store;
 use tokio::{runtime::Handle, sync::watch};
 
-/// Actions that are handed in together.
+/// How many actions are submitted together.
 const ACTIONS_PER_BATCH: u64 = 256;
 
-/// How long an action may take to be ordered: longer than a busy disk does.
+/// How long an action stays valid. This allows for a very busy disk.
 const LIFE_MS: u64 = 3_600_000;
 
 /// What to fill a node with.
@@ -35,8 +34,8 @@ pub struct Fill {
     pub key: PathBuf,
 }
 
-/// Hands in all of them and waits until they are final. To be called on a
-/// thread that may block, within the runtime.
+/// Submits the actions and waits until they are final. Call it on a thread that may block, inside
+/// the runtime.
 ///
 /// # Errors
 /// If the key cannot be read, or an action is refused.
@@ -94,7 +93,7 @@ fn cluster(state: &dyn StateRead) -> Result<[u8; 32]> {
     cluster.ok().context("the cluster has no id")
 }
 
-/// What each of them says.
+/// The payload of every action.
 fn payload(state: &dyn StateRead) -> Result<MemberSet> {
     let row = query::members(state, &Reader::Officer, 1, "")
         .rows

@@ -1,7 +1,7 @@
 //! The parts of the benchmarks that run inside a node's process.
 //!
-//! `dctrl-node` offers them as the hidden commands `opaque`, `fill` and `run --fill`, so that a
-//! benchmark measures the very program that is shipped, and can compare it with a released one.
+//! [`opaque`] runs the consensus engine alone, and [`fill`] gives a node a long history. The
+//! program `dctrl-bench-node` offers both as commands.
 
 pub mod fill;
 pub mod opaque;

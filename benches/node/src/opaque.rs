@@ -5,8 +5,8 @@
 //! that this program trusts. State is a running hash over the ordered payload,
 //! so that nodes that executed the same blocks show the same digest.
 //!
-//! Deliberately absent: keys that protect anything (they are derived from a
-//! seed that everyone may know), listeners for users, effects.
+//! Deliberately absent: secret keys (all are derived from a public seed), listeners for users, and
+//! workers.
 
 mod application;
 mod arguments;
@@ -15,26 +15,21 @@ mod keys;
 mod meters;
 mod report;
 
-use std::{future::Future, net::SocketAddr, path::PathBuf};
+use std::{future::Future, net::SocketAddr};
 
-use dctrl_consensus::{
-    Config as CoreConfig, Limits, NodeIndex, Ordering, Pace, RosterError, Scheme,
-};
+use anyhow::{Context, Result};
+use dctrl_consensus::{Config as CoreConfig, Limits, NodeIndex, Pace, Scheme};
 use dctrl_engine::{
     admission::Admission,
-    boot::BootError,
-    engine::{EngineError, Idle, Keeping, Network},
-    membership::MembershipError,
+    engine::{Idle, Keeping, Network},
     signatures::ActionSignatures,
 };
 use dctrl_host::settings::read_genesis;
 use dctrl_net::{
-    NetError,
     gossip::Peer,
     zap::{AllowList, Zap},
 };
 use dctrl_store::{Options, Store};
-use thiserror::Error;
 
 pub use self::arguments::Arguments;
 use self::{
@@ -43,71 +38,17 @@ use self::{
     meters::{Meters, TimedSigner},
 };
 
-/// Ports of one node: gossip, and one behind it the load's.
+/// The distance between two nodes' ports. The first is for gossip, and the next for the load.
 const PORTS_PER_NODE: u16 = 10;
 
-/// Bytes of old blocks that are kept: as good as none, so that the journal
-/// soon writes over what it has written.
+/// How many bytes of old blocks are kept. It is small, so that the journal soon reuses its files.
 const HISTORY_BYTES: u64 = 64 << 20;
-
-/// One node of a federation that orders opaque bytes.
-#[derive(Debug, Clone)]
-pub struct OpaqueConfig {
-    /// This node's place.
-    pub index: u16,
-    /// How many nodes there are.
-    pub nodes: u16,
-    /// Node i listens for gossip at `base_port + 10 i`, and for the load at
-    /// the port behind it, all on loopback.
-    pub base_port: u16,
-    /// The data folder.
-    pub data: PathBuf,
-    /// From which all keys are derived.
-    pub seed: u64,
-    /// Whether a write is on disk before it counts.
-    pub sync: bool,
-    /// Whether gossip is encrypted.
-    pub encrypted: bool,
-    /// The ordering rules.
-    pub ordering: Ordering,
-    /// The genesis of a ledger that executes signed actions; without it the
-    /// bytes mean nothing.
-    pub genesis: Option<PathBuf>,
-    /// Where in a transaction the eight bytes are that the load gets back.
-    pub label_at: usize,
-}
-
-/// Why such a node did not start, or ended.
-#[derive(Debug, Error)]
-pub enum OpaqueError {
-    /// The data folder.
-    #[error(transparent)]
-    Boot(#[from] BootError),
-    /// A ZeroMQ endpoint.
-    #[error(transparent)]
-    Net(#[from] NetError),
-    /// The engine.
-    #[error(transparent)]
-    Engine(#[from] EngineError),
-    /// The genesis file.
-    #[error(transparent)]
-    Membership(#[from] MembershipError),
-    /// The nodes make no roster.
-    #[error(transparent)]
-    Roster(#[from] RosterError),
-    /// The load's socket, or a thread.
-    #[error("the load's socket: {0}")]
-    Load(#[from] std::io::Error),
-}
 
 /// Runs the node until `stop` ends.
 ///
 /// # Errors
-/// What kept it from starting, or ended it early.
-pub async fn run(
-    config: OpaqueConfig,
-    stop: impl Future<Output = ()> + Send,
-) -> Result<(), OpaqueError> {
+/// If the node cannot start, or its engine fails.
+pub async fn run(config: Arguments, stop: impl Future<Output = ()> + Send) -> Result<()> {
     let (mut engine, ingress) = start(&config)?;
     tracing::info!("ready");
     tokio::select! {
@@ -118,15 +59,14 @@ pub async fn run(
     Ok(engine.stop()?)
 }
 
-fn start(config: &OpaqueConfig) -> Result<(dctrl_engine::engine::Engine, Ingress), OpaqueError> {
+fn start(config: &Arguments) -> Result<(dctrl_engine::engine::Engine, Ingress)> {
     let options = Options {
-        sync: config.sync,
+        sync: !config.no_sync,
         history_bytes: HISTORY_BYTES,
         ..Options::default()
     };
-    let store = Store::open(&config.data, &options).map_err(BootError::from)?;
-    let genesis = config.genesis.as_deref().map(read_genesis).transpose();
-    let genesis = genesis.map_err(MembershipError::from)?;
+    let store = Store::open(&config.data, &options)?;
+    let genesis = config.genesis.as_deref().map(read_genesis).transpose()?;
     application::prepare(&store, genesis.as_ref())?;
     let me = NodeIndex(config.index);
     let core = CoreConfig {
@@ -136,7 +76,7 @@ fn start(config: &OpaqueConfig) -> Result<(dctrl_engine::engine::Engine, Ingress
         coin_seed: keys::coin_seed(config.seed, config.index),
         limits: Limits::default(),
         pace: Pace::default(),
-        ordering: config.ordering,
+        ordering: config.ordering(),
         scheme: Scheme::Ed25519,
         pinned: Vec::new(),
     };
@@ -154,16 +94,16 @@ fn start(config: &OpaqueConfig) -> Result<(dctrl_engine::engine::Engine, Ingress
         Some((_, admission)) => Destination::Ledger(admission.clone()),
         None => Destination::Opaque(engine.handle()),
     };
-    let (ingress, reports) = Ingress::start(listen, destination, meters.clone())?;
-    let application = Opaque::new(&store, me, ledger, config.label_at, reports);
-    let application = application.map_err(BootError::from)?;
+    let (ingress, reports) =
+        Ingress::start(listen, destination, meters.clone()).context("the load's socket")?;
+    let application = Opaque::new(&store, me, ledger, config.label_at, reports)?;
     let zap = Zap::start(&zmq::Context::new(), AllowList::new())?;
     let network = network(config, me, zap);
     let engine = engine.start(network, application, meters.engine, Keeping::everything())?;
     Ok((engine, ingress))
 }
 
-fn network(config: &OpaqueConfig, me: NodeIndex, zap: Zap) -> Network {
+fn network(config: &Arguments, me: NodeIndex, zap: Zap) -> Network {
     let endpoint = |node: u16| format!("tcp://127.0.0.1:{}", port(config, node));
     let peer = |node: u16| Peer {
         is_shut_out: false,
@@ -177,12 +117,12 @@ fn network(config: &OpaqueConfig, me: NodeIndex, zap: Zap) -> Network {
         listen: endpoint(me.0),
         curve_secret: keys::curve_secret(config.seed, me.0),
         peers: (0..config.nodes).map(peer).collect(),
-        encrypted: config.encrypted,
+        encrypted: !config.no_encrypt,
         // Four nodes share the cores; one thread checks larger batches.
         check_threads: 1,
     }
 }
 
-fn port(config: &OpaqueConfig, node: u16) -> u16 {
+fn port(config: &Arguments, node: u16) -> u16 {
     config.base_port + PORTS_PER_NODE * node
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use super::histogram::Histogram;
 
-/// A report as `dctrl-node opaque` sends it.
+/// A report as `dctrl-bench-node opaque` sends it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum Report {
     Durable {

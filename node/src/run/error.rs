@@ -73,9 +73,6 @@ pub enum RunError {
     /// The node has stopped in good order, and wants to be started again at once.
     #[error("the node has to start again")]
     Restart,
-    /// A measurement that cannot be prepared.
-    #[error("cannot fill the node: {0}")]
-    Fill(String),
     /// A thread panicked, which is a bug.
     #[error("a thread ended without a reason, see the log: {0}")]
     Panicked(String),

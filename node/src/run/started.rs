@@ -2,9 +2,10 @@
 
 use std::{future::Future, sync::Arc, time::Duration};
 
-use dctrl_api::Api;
+use dctrl_api::{Api, Gateway};
 use dctrl_client::worker::Running;
 use dctrl_engine::{
+    admission::Admission,
     engine::EngineError,
     height_beacon,
     pipeline::PipelineError,
@@ -28,22 +29,22 @@ use crate::{
 };
 
 /// A node at work.
-pub(super) struct Started {
-    pub(super) parts: Parts,
-    pub(super) stop_api: oneshot::Sender<()>,
-    pub(super) api: Api,
-    pub(super) jobs: Vec<Running>,
-    pub(super) listeners: Vec<pages::Open>,
-    pub(super) partner_calls: Option<Running>,
-    pub(super) hosting: hosting::Working,
-    pub(super) chains: Option<Running>,
-    pub(super) hints: JoinHandle<()>,
-    pub(super) renewal: JoinHandle<()>,
-    pub(super) disk_space: JoinHandle<()>,
-    pub(super) scrub: JoinHandle<()>,
-    pub(super) control: JoinHandle<()>,
-    pub(super) restore: JoinHandle<()>,
-    pub(super) operations: Arc<Operations>,
+pub struct Started {
+    parts: Parts,
+    stop_api: oneshot::Sender<()>,
+    api: Api,
+    jobs: Vec<Running>,
+    listeners: Vec<pages::Open>,
+    partner_calls: Option<Running>,
+    hosting: hosting::Working,
+    chains: Option<Running>,
+    hints: JoinHandle<()>,
+    renewal: JoinHandle<()>,
+    disk_space: JoinHandle<()>,
+    scrub: JoinHandle<()>,
+    control: JoinHandle<()>,
+    restore: JoinHandle<()>,
+    operations: Arc<Operations>,
 }
 
 impl Parts {
@@ -235,10 +236,20 @@ impl Parts {
 }
 
 impl Started {
+    /// Gives access to the node's store, progress and status.
+    pub fn gateway(&self) -> &Gateway {
+        &self.parts.gateway
+    }
+
+    /// Accepts actions from within this process.
+    pub fn admission(&self) -> &Admission {
+        &self.parts.admission
+    }
+
     /// Waits for `stop`, or for the pipeline to end by itself; then stops
     /// everything, intake first. If this program is too old for what the federation
     /// does, or the node is shut out, it goes on showing what it has.
-    pub(super) async fn wait(mut self, stop: impl Future<Output = ()>) -> Result<(), RunError> {
+    pub async fn wait(mut self, stop: impl Future<Output = ()>) -> Result<(), RunError> {
         dctrl_host::process::ready();
         let (operations, config) = (self.operations.clone(), self.parts.config.clone());
         let is_shut_out = recovery::shut_out(&config).is_some();
@@ -271,7 +282,7 @@ impl Started {
     }
 
     /// The phases of [`stopping`].
-    pub(super) async fn stop(self) -> Result<(), RunError> {
+    pub async fn stop(self) -> Result<(), RunError> {
         let mut shutdown = Shutdown::default();
         shutdown.stop_workers(self.jobs).await;
         self.hosting.stop().await;

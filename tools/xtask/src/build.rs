@@ -105,7 +105,10 @@ impl Driver {
 /// # Errors
 /// If the build fails.
 pub(crate) fn federation(project: &Project, profile: Profile, driver: Driver) -> Result<()> {
-    let targets = [&["build"], &PRODUCT[..], &["--bin", driver.name()]].concat();
+    let mut targets = [&["build"], &PRODUCT[..], &["--bin", driver.name()]].concat();
+    if driver == Driver::Bench {
+        targets.extend(["--bin", "dctrl-bench-node"]);
+    }
     build(project, profile, &targets).map(drop)
 }
 
