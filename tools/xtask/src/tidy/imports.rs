@@ -1,12 +1,12 @@
-//! Who may import whom: what the table of crates in the manual says.
+//! Checks the imports between our crates against the table of crates in the manual.
 //!
 //! Only `[dependencies]` count. A test may drive what its crate may not import,
 //! but a crate's product code may not.
 
-use std::fs;
+use std::{fs, path::Path};
 
 use anyhow::{Context, Result};
-use cargo_metadata::{DependencyKind, MetadataCommand};
+use cargo_metadata::{DependencyKind, Metadata, MetadataCommand};
 
 use super::Finding;
 use crate::project::Project;
@@ -17,8 +17,10 @@ const PAGE: &str = "docs/contributors/architecture.md";
 const HEADING: &str = "| Crate | Folder | What it does | May import |";
 /// What the names of our crates begin with; the last column leaves it out.
 const OURS: &str = "dctrl-";
-/// Of a crate that drives the product and is no part of it.
+/// The last column of a test tool, which may import any crate.
 const WHAT_IT_DRIVES: &str = "what it drives";
+/// The folders of the crates that only measure or test the product.
+const TEST_FOLDERS: [&str; 2] = ["benches", "testnet"];
 
 /// A crate of ours and the crates of ours that it may import.
 #[derive(Debug, PartialEq, Eq)]
@@ -42,7 +44,39 @@ struct Edge {
 pub(super) fn check(project: &Project) -> Result<Vec<Finding>> {
     let page = fs::read_to_string(project.root.join(PAGE));
     let page = page.with_context(|| format!("cannot read {PAGE}"))?;
-    Ok(compare(&rows(&page), &edges(project)?))
+    let metadata = MetadataCommand::new()
+        .current_dir(&project.root)
+        .no_deps()
+        .exec()?;
+    let mut manifests = Vec::new();
+    for package in &metadata.packages {
+        let path = package
+            .manifest_path
+            .strip_prefix(&metadata.workspace_root)?;
+        manifests.push((package.name.as_str(), path.as_std_path()));
+    }
+    let edges = edges(&metadata);
+    let mut findings = compare(&rows(&page), &edges);
+    findings.extend(shipped_test_code(&manifests, &edges));
+    Ok(findings)
+}
+
+/// Finds imports of [`TEST_FOLDERS`] from outside them, which no row of the table can allow.
+fn shipped_test_code(manifests: &[(&str, &Path)], edges: &[Edge]) -> Vec<Finding> {
+    let is_test_code = |wanted: &str| {
+        manifests.iter().any(|(name, path)| {
+            *name == wanted && TEST_FOLDERS.iter().any(|folder| path.starts_with(folder))
+        })
+    };
+    edges
+        .iter()
+        .filter(|edge| !is_test_code(&edge.from) && is_test_code(&edge.to))
+        .map(|Edge { from, to }| Finding {
+            location: from.clone(),
+            fault: format!("is shipped, but imports {to} from benches/ or testnet/"),
+            remedy: "let the benchmark or test import the product, or use [dev-dependencies]",
+        })
+        .collect()
 }
 
 fn rows(page: &str) -> Vec<Row<'_>> {
@@ -68,11 +102,7 @@ fn quoted(cell: &str) -> impl Iterator<Item = &str> {
 
 /// The members of the workspace and what each imports of ours. A member
 /// without imports gives one edge to itself, so that it is known to exist.
-fn edges(project: &Project) -> Result<Vec<Edge>> {
-    let metadata = MetadataCommand::new()
-        .current_dir(&project.root)
-        .no_deps()
-        .exec()?;
+fn edges(metadata: &Metadata) -> Vec<Edge> {
     let mut edges = Vec::new();
     for package in &metadata.packages {
         let from = package.name.to_string();
@@ -89,7 +119,7 @@ fn edges(project: &Project) -> Result<Vec<Edge>> {
             }
         }
     }
-    Ok(edges)
+    edges
 }
 
 fn compare(rows: &[Row<'_>], edges: &[Edge]) -> Vec<Finding> {
@@ -165,6 +195,23 @@ Words.
         assert_eq!(found(&[("dctrl-api", "dctrl-net")]), refused);
         let refused = ["dctrl-proto: may not import dctrl-api"];
         assert_eq!(found(&[("dctrl-proto", "dctrl-api")]), refused);
+    }
+
+    #[test]
+    fn a_shipped_crate_may_not_import_a_benchmark_or_a_test_tool() {
+        let manifests = [
+            ("node", Path::new("node/Cargo.toml")),
+            ("api", Path::new("node/api/Cargo.toml")),
+            ("bench", Path::new("benches/Cargo.toml")),
+            ("sim", Path::new("testnet/sim/Cargo.toml")),
+        ];
+        let is_refused = |from: &str, to: &str| {
+            let (from, to) = (from.to_owned(), to.to_owned());
+            !shipped_test_code(&manifests, &[Edge { from, to }]).is_empty()
+        };
+        assert!(is_refused("node", "bench") && is_refused("api", "sim"));
+        assert!(!is_refused("node", "api"));
+        assert!(!is_refused("bench", "node") && !is_refused("bench", "sim"));
     }
 
     #[test]
