@@ -1,11 +1,6 @@
 //! `dctrl-node check`: finds what would keep a node from starting, without starting it.
 
-use std::{
-    fs, io,
-    net::{IpAddr, Ipv4Addr, SocketAddr, TcpListener},
-    path::Path,
-    str::FromStr,
-};
+use std::{fs, io, net::TcpListener, path::Path};
 
 use dctrl_auth::Identity;
 use dctrl_bitcoin::{ChainAdaptor, ChainError, Hash};
@@ -13,121 +8,41 @@ use dctrl_engine::{
     boot::{self, BootError},
     membership::Membership,
 };
-use dctrl_http::Endpoint;
+use dctrl_settings::{Config, home};
 use dctrl_store::{Options, Store};
-use dctrl_workers::exchange_rates::FixedRate;
 use nix::unistd::{AccessFlags, access};
 
 use crate::{
-    config::Config,
-    control, frames, home, hosting,
-    pages::Pages,
     read_only::{self, shadow::Shadow},
     run::RunError,
-    vault,
     workers::on_bus::WorkersError,
 };
 
 /// Checks everything that can be checked without starting.
 ///
 /// # Errors
-/// The first that is wrong.
+/// The first problem that is found.
 pub fn check(config: &Config) -> Result<(), RunError> {
     let identity = Identity::load(&config.key)?;
     let membership = Membership::load(&config.genesis, &identity, config.gossip.join)?;
     dctrl_ledger::genesis(&membership.genesis).map_err(BootError::Genesis)?;
-    settings(config)?;
+    config.validate()?;
     folders(config)?;
     files(config)?;
     if membership.genesis.has_wallet() && !config.awaits_backend() {
         bitcoin(config, &membership)?;
     }
-    // A node that runs holds its ports and its data, and shows that they are in order.
-    if !control::is_running(&config.data) {
+    // A running node occupies its ports and its data, which shows that they work.
+    if !dctrl_control::is_running(&config.data) {
         free_ports(config)?;
         data(config, &membership)?;
     }
     Ok(())
 }
 
-/// Checks what the settings say by themselves.
-pub(crate) fn settings(config: &Config) -> Result<(), RunError> {
-    config.price.sources().map_err(WorkersError::from)?;
-    config
-        .price
-        .fixed
-        .iter()
-        .try_for_each(|rate| FixedRate::from_str(rate).map(drop))
-        .map_err(WorkersError::from)?;
-    let api = Endpoint {
-        listen: config.api.listen,
-        tls: config
-            .api
-            .tls_certificate
-            .clone()
-            .zip(config.api.tls_key.clone()),
-    };
-    let endpoints = [
-        ("api", Some(api)),
-        ("web", Pages::new(config)?.map(|pages| pages.endpoint)),
-        ("frames", frames::endpoint(config)?),
-    ];
-    for (name, endpoint) in endpoints {
-        endpoint
-            .map_or(Ok(()), |it| it.check())
-            .map_err(|error| RunError::Unfit(format!("{name}: {error}")))?;
-    }
-    hosting::check(config)?;
-    vault::check(config)?;
-    let all = listeners(config);
-    for (at, (name, one)) in all.iter().enumerate() {
-        let overlaps = |other: &SocketAddr| {
-            other.port() == one.port()
-                && (other.ip() == one.ip()
-                    || other.ip().is_unspecified()
-                    || one.ip().is_unspecified())
-        };
-        if let Some((earlier, _)) = all[..at].iter().find(|(_, other)| overlaps(other)) {
-            return Err(RunError::Unfit(format!(
-                "{earlier} and {name} both use the port {}: give each its own",
-                one.port()
-            )));
-        }
-    }
-    Ok(())
-}
-
-/// The address in a ZeroMQ endpoint, if it is one of TCP with a number.
-pub(crate) fn socket_address(endpoint: &str) -> Option<SocketAddr> {
-    let address = endpoint.strip_prefix("tcp://")?;
-    match address.strip_prefix("*:") {
-        Some(port) => Some(SocketAddr::new(
-            IpAddr::V4(Ipv4Addr::UNSPECIFIED),
-            port.parse().ok()?,
-        )),
-        None => address.parse().ok(),
-    }
-}
-
-fn listeners(config: &Config) -> Vec<(&'static str, SocketAddr)> {
-    let all = [
-        ("gossip.listen", socket_address(&config.gossip.listen)),
-        ("bus.listen", socket_address(&config.bus.listen)),
-        ("bus.door", socket_address(&config.bus.door)),
-        ("api.listen", Some(config.api.listen)),
-        ("web.listen", config.web.listen),
-        ("https.listen", config.https.listen),
-        ("frames.listen", config.frames.listen),
-        ("partners.listen", config.partners.listen),
-        ("telemetry.listen", config.telemetry.listen),
-    ];
-    all.into_iter()
-        .filter_map(|(name, address)| Some((name, address.filter(|it| it.port() != 0)?)))
-        .collect()
-}
-
 fn free_ports(config: &Config) -> Result<(), RunError> {
-    listeners(config)
+    config
+        .listeners()
         .into_iter()
         .try_for_each(|(name, address)| match TcpListener::bind(address) {
             // The service may use a low port although this user may not.
@@ -204,7 +119,7 @@ fn bitcoin(config: &Config, membership: &Membership) -> Result<(), WorkersError>
         config.chain.backends()?,
         Hash::from_slice(&membership.genesis.chain_genesis_hash).unwrap_or_default(),
     );
-    // A backend that is down keeps no node from starting.
+    // A node can start while its backend is down.
     let asked =
         std::thread::spawn(
             move || match ChainAdaptor::new(&backends)?.check_genesis(expected) {

@@ -1,4 +1,4 @@
-//! What the process's exit code says of the disk, for whoever starts it again.
+//! The node's exit codes, which tell an operator or a service manager what to do next.
 //!
 //! | code | meaning | what helps |
 //! | --- | --- | --- |
@@ -37,7 +37,7 @@ pub fn now(code: u8) -> ! {
     signal_hook::low_level::exit(code.into())
 }
 
-/// The exit code of a node that ended so.
+/// The exit code for this error.
 #[must_use]
 pub fn code(error: &RunError) -> u8 {
     match error {

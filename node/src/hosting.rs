@@ -1,6 +1,6 @@
 //! Starts and stops hosting: files, add-ons, off-chain scripts and telemetry.
 
-use std::{io, path::PathBuf, sync::Arc};
+use std::sync::Arc;
 
 use dctrl_api::{Gateway, Service};
 use dctrl_auth::Identity;
@@ -9,59 +9,20 @@ use dctrl_hosting::{
     Hosting, PIECE_BYTES, Parts, blobs::Shelf, database, jobs::replication, metrics,
     runtimes::Runtimes,
 };
-use dctrl_http::{Endpoint, HttpError};
-use dctrl_telemetry::{Journal, Retention, Sink, SinkError};
-use thiserror::Error;
+use dctrl_settings::Config;
+use dctrl_telemetry::{Journal, Retention, Sink};
 use tokio::sync::watch;
 
-use crate::{config::Config, pages::Open};
+use crate::{listeners::Listener, run::RunError};
 
-/// Why they did not start.
-#[derive(Debug, Error)]
-pub enum HostingError {
-    /// The folder of the files.
-    #[error("files.dir: {0} cannot be used: {1}")]
-    Shelf(PathBuf, io::Error),
-    /// The settings of the database.
-    #[error("database: {0}")]
-    Database(#[from] SinkError),
-    /// The listener for metrics.
-    #[error("telemetry: {0}")]
-    Metrics(#[from] HttpError),
-}
-
-/// All of it at work.
-pub(crate) struct Working {
+/// The running hosting service and the export to the database.
+pub(crate) struct StartedHosting {
     pub(crate) hosting: Arc<Hosting>,
     sink: Option<Sink>,
 }
 
-pub(crate) fn check(config: &Config) -> Result<(), HostingError> {
-    metrics_endpoint(config)?;
-    Ok(config
-        .database
-        .url
-        .as_ref()
-        .map_or(Ok(()), |_| config.database.check())?)
-}
-
-fn metrics_endpoint(config: &Config) -> Result<Option<Endpoint>, HttpError> {
-    let Some(listen) = config.telemetry.listen else {
-        return Ok(None);
-    };
-    let api = config
-        .api
-        .tls_certificate
-        .clone()
-        .zip(config.api.tls_key.clone());
-    match api.filter(|_| !listen.ip().is_loopback()) {
-        None if !listen.ip().is_loopback() => Err(HttpError::PlainOutside(listen)),
-        tls => Ok(Some(Endpoint { listen, tls })),
-    }
-}
-
-/// Keeps the log from now on, and opens the files.
-pub(crate) fn open(config: &Config) -> Result<Shelf, HostingError> {
+/// Starts saving the log, and opens the storage for files.
+pub(crate) fn open(config: &Config) -> Result<Shelf, RunError> {
     let retention = Retention {
         days: config.telemetry.keep_days,
         mib: config.telemetry.keep_mib,
@@ -70,7 +31,7 @@ pub(crate) fn open(config: &Config) -> Result<Shelf, HostingError> {
         tracing::warn!(%error, "the log is not kept for `dctrl logs`");
     }
     let folder = config.files_folder();
-    Shelf::open(&folder).map_err(|error| HostingError::Shelf(folder, error))
+    Shelf::open(&folder).map_err(|error| RunError::Files(folder, error))
 }
 
 /// Serves pieces of files to the other nodes.
@@ -78,14 +39,14 @@ pub(crate) fn pieces(shelf: Shelf) -> ReadPiece {
     Arc::new(move |digest, offset| shelf.piece(digest, offset, PIECE_BYTES).ok())
 }
 
-/// The gateway reports the database's troubles from now on.
+/// Starts hosting, and adds the database's alerts to the gateway's status.
 pub(crate) fn start(
     config: &Config,
     gateway: &mut Gateway,
     identity: &Arc<Identity>,
     shelf: Shelf,
     space: Space,
-) -> Result<Working, HostingError> {
+) -> Result<StartedHosting, RunError> {
     let sink = database::start(&config.database, &config.log.dir, gateway)?;
     let owner = hex::encode(&identity.public_key()[..8]);
     let hosting = Hosting::new(Parts {
@@ -101,28 +62,30 @@ pub(crate) fn start(
             owner,
         ),
     });
-    Ok(Working { hosting, sink })
+    Ok(StartedHosting { hosting, sink })
 }
 
-impl Working {
+impl StartedHosting {
     /// The listener for Prometheus, if the settings have one.
-    pub(crate) async fn metrics(&self, config: &Config) -> Result<Option<Open>, HostingError> {
-        let Some(endpoint) = metrics_endpoint(config)? else {
+    pub(crate) async fn metrics(&self, config: &Config) -> Result<Option<Listener>, RunError> {
+        let Some(endpoint) = config.metrics_endpoint()? else {
             return Ok(None);
         };
         let router = metrics::router(Arc::clone(&self.hosting), self.sink.clone());
         let (stop, mut stopped) = watch::channel(false);
-        // A dropped sender asks for the same.
+        // Dropping the sender also stops the listener.
         let shutdown = async move { drop(stopped.wait_for(|stopped| *stopped).await) };
-        let http = dctrl_http::serve(endpoint, router, shutdown).await?;
-        Ok(Some(Open {
+        let http = dctrl_http::serve(endpoint, router, shutdown)
+            .await
+            .map_err(RunError::listener("telemetry"))?;
+        Ok(Some(Listener {
             name: "metrics",
             http,
             stop,
         }))
     }
 
-    /// Containers go on without the node.
+    /// Stops hosting. Containers keep running without the node.
     pub(crate) async fn stop(self) {
         let sink = async {
             if let Some(sink) = self.sink {

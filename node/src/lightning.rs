@@ -1,4 +1,4 @@
-//! Which Lightning node the settings mean, and the two commands of this program for it.
+//! Selects the Lightning node from the settings, and implements the two hidden Lightning commands.
 
 use std::path::Path;
 
@@ -11,9 +11,8 @@ use dctrl_lightning::{
     manage::{self, Done},
 };
 use dctrl_proto::v1::Genesis;
+use dctrl_settings::Config;
 use thiserror::Error;
-
-use crate::config::{self, Config};
 
 /// Settings of Lightning that do not fit together.
 #[derive(Debug, Error)]
@@ -100,12 +99,11 @@ fn source(config: &Config) -> Option<Source> {
     })
 }
 
-/// Carries out what `dctrl lightning` asks for in JSON, and says how it went: as `done` with
-/// its `words`, or as `error`.
+/// Runs a JSON command from `dctrl lightning`. The result has `done` and `words`, or `error`.
 #[must_use]
 pub fn manage(settings: &Path, command: &str) -> serde_json::Value {
     let run = || -> anyhow::Result<Done> {
-        let config = config::load(settings)?;
+        let config = dctrl_settings::load(settings)?;
         let kind = kind(
             &config,
             &dctrl_host::settings::read_genesis::<Genesis>(&config.genesis)?.network,
@@ -124,7 +122,7 @@ pub fn manage(settings: &Path, command: &str) -> serde_json::Value {
     }
 }
 
-/// Becomes the built-in Lightning node, until its node ends or a signal comes.
+/// Runs the built-in Lightning node until the parent process ends or a signal arrives.
 ///
 /// # Errors
 /// Why it cannot start or go on.

@@ -7,15 +7,13 @@ use std::{
 };
 
 use anyhow::Context;
-use clap::{CommandFactory, Parser, Subcommand, ValueEnum};
+use clap::{CommandFactory, Parser, Subcommand};
+use dctrl_control::{Operation, VaultCommand, operate, read_secret};
 use dctrl_engine::{crash_report::CrashReport, stopping::UNSTOPPED};
 use dctrl_host::process::{log_through, write_manual};
-use dctrl_node::{
-    Operation, RunError, backup, config, db, exit,
-    home::SettingsArg,
-    lightning, operate, run, run_worker, setup, shutdown,
-    vault::command::{VaultCommand, typed},
-};
+use dctrl_node::{RunError, WorkerKind, exit, lightning, run, run_worker, shutdown};
+use dctrl_recovery::{backup, db};
+use dctrl_settings::home::SettingsArg;
 use dctrl_telemetry::{Journal, Redacting};
 
 /// One node of a DCTRL federation.
@@ -41,10 +39,10 @@ enum Command {
         #[command(flatten)]
         config: SettingsArg,
         #[command(flatten)]
-        ports: setup::Ports,
+        ports: dctrl_setup::Ports,
     },
     /// Set up a new server without a browser: start a club, or join a federation.
-    Setup(Box<setup::SetupCommand>),
+    Setup(Box<dctrl_setup::SetupCommand>),
     /// Make this running node the only voter, when the others are permanently lost.
     TakeOver {
         /// Go ahead. Without this flag, the command only prints what would happen.
@@ -67,7 +65,7 @@ enum Command {
         config: SettingsArg,
     },
     /// Print a single-use sign-in link for the browser.
-    SignIn(dctrl_node::sign_in::SignInCommand),
+    SignIn(dctrl_setup::SignInCommand),
     /// Confirm that no other copy of this stopped node will ever run again.
     ///
     /// A node on a new disk normally asks the other nodes to accept it. Use this command if too few
@@ -78,7 +76,7 @@ enum Command {
         config: SettingsArg,
     },
     /// Approve voiding an action or deadline that crashes every node.
-    Void(dctrl_node::void::VoidCommand),
+    Void(dctrl_recovery::void::VoidCommand),
     /// Browse a stopped node's data, or keep a verified copy of the federation's state as an
     /// auditor.
     #[command(visible_alias = "inspect")]
@@ -126,7 +124,7 @@ enum Command {
     /// Run one of the node's workers as a separate process.
     Effect {
         /// The worker to run.
-        effect: EffectName,
+        effect: WorkerKind,
         #[command(flatten)]
         config: SettingsArg,
     },
@@ -191,7 +189,7 @@ enum Db {
     },
 }
 
-/// Exit code where nothing can be said of a data folder.
+/// The exit code if a data folder cannot be checked.
 const DB_UNKNOWN: u8 = 2;
 
 impl Db {
@@ -222,25 +220,6 @@ impl Db {
                 eprintln!("error: {error}");
                 DB_UNKNOWN
             }
-        }
-    }
-}
-
-#[derive(Debug, Clone, Copy, ValueEnum)]
-enum EffectName {
-    Chain,
-    Price,
-    Machine,
-    Log,
-}
-
-impl From<EffectName> for dctrl_node::WorkerKind {
-    fn from(name: EffectName) -> Self {
-        match name {
-            EffectName::Chain => Self::Chain,
-            EffectName::Price => Self::Price,
-            EffectName::Machine => Self::Machine,
-            EffectName::Log => Self::Log,
         }
     }
 }
@@ -278,8 +257,7 @@ fn main() {
     exit::now(code);
 }
 
-/// An actor that does not stop would keep the process for ever: it is left
-/// behind, with an exit code of its own.
+/// Exits with a code of its own if a part did not stop, since waiting for it could take for ever.
 fn ended(result: Result<(), RunError>) -> Result<(), RunError> {
     if let Err(error @ RunError::Unstopped(_)) = &result {
         tracing::error!("{error}");
@@ -339,16 +317,16 @@ fn back_up(config: &SettingsArg, folder: Option<PathBuf>, data: bool) -> anyhow:
 
 /// Puts a backup in place, and lists what is left to do.
 fn restore(backup: &Path, config: &SettingsArg) -> anyhow::Result<()> {
-    let left = backup::restore(backup, &config.path(), || typed("Recovery key: "))?;
+    let left = backup::restore(backup, &config.path(), || read_secret("Recovery key: "))?;
     println!("Restored. What is left to do:");
     left.iter().for_each(|step| println!("- {step}"));
     Ok(())
 }
 
 /// Runs a node. A new server shows the set-up wizard first.
-async fn run_node(config: &SettingsArg, ports: setup::Ports) -> anyhow::Result<()> {
+async fn run_node(config: &SettingsArg, ports: dctrl_setup::Ports) -> anyhow::Result<()> {
     dctrl_node::memory::trim_after_large_jobs();
-    if config.is_missing() && !setup::serve(config, ports, shutdown()).await? {
+    if config.is_missing() && !dctrl_setup::serve(config, ports, shutdown()).await? {
         return Ok(());
     }
     let config = config.load()?;
@@ -392,9 +370,12 @@ async fn perform(command: Command) -> anyhow::Result<()> {
             }
         }
         Command::Manual { share } => write_manual(Arguments::command(), &share)?,
-        Command::Settings => print!("{}", dctrl_host::settings::document(&config::schema())),
+        Command::Settings => print!(
+            "{}",
+            dctrl_host::settings::document(&dctrl_settings::schema())
+        ),
         Command::Effect { effect, config } => {
-            ended(run_worker(effect.into(), config.load()?, shutdown()).await)?;
+            ended(run_worker(effect, config.load()?, shutdown()).await)?;
         }
         Command::VerifyLog { dir } => verify_log(&dir)?,
         Command::SimChain {

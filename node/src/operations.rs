@@ -1,8 +1,6 @@
 //! What a running node does for the person who runs it, whether they ask on its pages or on the
 //! command line.
 
-mod shown;
-
 use std::{
     path::PathBuf,
     sync::Arc,
@@ -12,6 +10,7 @@ use std::{
 use anyhow::{Context as _, anyhow, ensure};
 use dctrl_api::{Gateway, NodeClient};
 use dctrl_auth::Identity;
+use dctrl_control::{Handler, Operation};
 use dctrl_host::clock::now_ms;
 use dctrl_ledger::query;
 use dctrl_lightning::{
@@ -27,6 +26,16 @@ use dctrl_proto::{
         NodeUpdate, node_change::Kind,
     },
 };
+use dctrl_recovery::{
+    Step, backup,
+    plan::{self, Plan},
+};
+use dctrl_settings::{Config, home, host_and_port};
+use dctrl_setup::{
+    edit::{self, Draft},
+    forms,
+    join::{Invitation, Pending, Requests},
+};
 use dctrl_ui::text;
 use dctrl_vault::{Asker, Secret, VaultHandle};
 use dctrl_web::server::{
@@ -34,22 +43,6 @@ use dctrl_web::server::{
     LightningSetup, Server, ServerView,
 };
 use tokio::{runtime::Handle, sync::Notify};
-
-use crate::{
-    backup,
-    config::{
-        Config,
-        edit::{self, Draft},
-    },
-    control::Operation,
-    home,
-    join::{Invitation, Pending, Requests},
-    recovery::{
-        self, Step,
-        plan::{self, Plan},
-    },
-    setup, vault,
-};
 
 /// For how long the other nodes can approve a change.
 const PROPOSAL_MS: u64 = 7 * 24 * 60 * 60 * 1000;
@@ -67,7 +60,7 @@ pub(crate) struct Operations {
     pub(crate) restart: Notify,
 }
 
-fn said(text: String) -> Changed {
+fn without_restart(text: String) -> Changed {
     Changed {
         text,
         restarts: false,
@@ -118,8 +111,12 @@ impl Operations {
         Ok(self.restarting(t!("operations-server-starts-again-and")))
     }
 
-    /// Answers the command line. It blocks.
-    pub(crate) fn operate(&self, operation: Operation) -> anyhow::Result<String> {
+    /// Answers the command line over the control socket.
+    pub(crate) fn handler(self: Arc<Self>) -> Handler {
+        Arc::new(move |operation| self.operate(operation))
+    }
+
+    fn operate(&self, operation: Operation) -> anyhow::Result<String> {
         let (plan, is_sure) = match operation {
             Operation::Rejoin(link) => return Ok(self.rejoin(&link)?.text + "\n"),
             Operation::TakeOver { is_sure } => (self.take_over()?, is_sure),
@@ -160,15 +157,17 @@ impl Operations {
                 ..NodeChange::default()
             }),
         })?;
-        Ok(said(match query::quorum(&self.gateway.store.snapshot()) {
-            1 => t!("operations-your-server-has-approved"),
-            _ => t!("operations-your-server-has-approved-it"),
-        }))
+        Ok(without_restart(
+            match query::quorum(&self.gateway.store.snapshot()) {
+                1 => t!("operations-your-server-has-approved"),
+                _ => t!("operations-your-server-has-approved-it"),
+            },
+        ))
     }
 
     fn set_email(&self, email: EmailSettings) -> anyhow::Result<Changed> {
         const PATH: &str = "mail/password";
-        let mut draft = Draft::of(&self.config.file)?;
+        let mut draft = Draft::open(&self.config.file)?;
         draft.set_email(&email)?;
         let vault = self
             .vault
@@ -205,11 +204,12 @@ impl Operations {
     }
 
     fn set_bitcoin(&self, bitcoin: &BitcoinSettings) -> anyhow::Result<Changed> {
-        let mut draft = Draft::of(&self.config.file)?;
+        let mut draft = Draft::open(&self.config.file)?;
         draft.set_bitcoin(bitcoin)?;
-        edit::test_bitcoin(&draft.read(&self.config.file)?)?;
+        let config = draft.read(&self.config.file)?;
+        edit::test_bitcoin(&config)?;
         // A backend of another network would keep the node from starting.
-        crate::check::check(&draft.read(&self.config.file)?)?;
+        crate::check::check(&config)?;
         draft.save(&self.config.file)?;
         Ok(self.restarting(t!("operations-bitcoin-backend-answers")))
     }
@@ -228,7 +228,7 @@ impl Operations {
             provider.address.is_empty() || provider.check().is_ok(),
             t!("lightning-provider-unreadable")
         );
-        let mut draft = Draft::of(&self.config.file)?;
+        let mut draft = Draft::open(&self.config.file)?;
         draft.set_lightning(provider);
         self.lightning_kind(&draft.read(&self.config.file)?)?;
         draft.save(&self.config.file)?;
@@ -236,7 +236,7 @@ impl Operations {
     }
 
     fn set_address(&self, address: &Address) -> anyhow::Result<Changed> {
-        let (config, mut draft) = (&self.config, Draft::of(&self.config.file)?);
+        let (config, mut draft) = (&self.config, Draft::open(&self.config.file)?);
         let host = draft.set_address(
             address,
             config.web.listen.context("web.listen is not set")?,
@@ -244,7 +244,7 @@ impl Operations {
         )?;
         draft.save(&config.file)?;
         let (row, roster) = (
-            setup::node_row(config, String::new(), &self.identity, &host),
+            dctrl_setup::node_row(config, String::new(), &self.identity, &host),
             query::roster(&self.gateway.store.snapshot()),
         );
         let has_moved = roster
@@ -271,9 +271,9 @@ impl Operations {
     fn back_up(&self, folder: Option<PathBuf>) -> anyhow::Result<Changed> {
         let Some(folder) = folder.filter(|it| *it != self.config.backup_folder()) else {
             backup::archive(&self.config, &|| true)?;
-            return Ok(said(t!("operations-backup-is-written-and")));
+            return Ok(without_restart(t!("operations-backup-is-written-and")));
         };
-        let mut draft = Draft::of(&self.config.file)?;
+        let mut draft = Draft::open(&self.config.file)?;
         draft.set("backup.dir", folder.to_string_lossy().as_ref());
         backup::archive(&draft.read(&self.config.file)?, &|| true)?;
         draft.save(&self.config.file)?;
@@ -295,7 +295,7 @@ impl Operations {
             Invitation::parse(link)?,
             Identity::generate()?,
         );
-        let (host, _) = edit::host_and_port(&vault::pages_url(config))
+        let (host, _) = host_and_port(&config.pages_url())
             .context("set web.url to the address of this server")?;
         let name = Pending::read(config)
             .map_or_else(|| self.gateway.node_name(), |it| it.request.node.name);
@@ -309,7 +309,7 @@ impl Operations {
                 .to_vec(),
         };
         let welcome = invitation.ask(&JoinRequest {
-            node: setup::node_row(config, name, &next, &host),
+            node: dctrl_setup::node_row(config, name, &next, &host),
             operator,
         })?;
         ensure!(
@@ -323,12 +323,12 @@ impl Operations {
             )?;
         }
         if !config.gossip.join {
-            let mut draft = Draft::of(&config.file)?;
+            let mut draft = Draft::open(&config.file)?;
             draft.set("gossip.join", true);
             draft.save(&config.file)?;
         }
-        setup::save_key(&next, &recovery::next_key(config))?;
-        Pending::keep(config, invitation, &welcome)?;
+        home::save_key(&next, &dctrl_recovery::next_key(config))?;
+        Pending::save(config, invitation, &welcome)?;
         Step::Rejoin.write(config)?;
         Ok(self.restarting(t!(
             "operations-tell-code-to-person",
@@ -360,7 +360,7 @@ impl Operations {
             }
             Change::Approve(proposal) => self
                 .act(&NodeApprove { proposal })
-                .map(|()| said(t!("operations-your-server-has-approved"))),
+                .map(|()| without_restart(t!("operations-your-server-has-approved"))),
             Change::Remove(key) => self.propose(Kind::Remove(NodeRemove {
                 key,
                 evidence: Vec::new(),
@@ -383,7 +383,7 @@ impl Server for Operations {
             .into_iter()
             .find(|one| one.id == "joining")
             .map(|one| one.text);
-        let joining = joining.or_else(|| Pending::read(&self.config).map(|it| it.sentence()));
+        let joining = joining.or_else(|| Pending::read(&self.config).map(|it| it.incident_text()));
         (!is_member).then(|| {
             joining.map_or_else(
                 || t!("operations-your-server-is-accepted"),
@@ -399,16 +399,17 @@ impl Server for Operations {
     fn is_self_signed(&self) -> bool {
         self.has_https()
             && self.config.https.domain.is_none()
-            && vault::pages_url(&self.config).starts_with("https:")
+            && self.config.pages_url().starts_with("https:")
     }
 
     fn view(&self) -> ServerView {
         let config = &self.config;
         ServerView {
-            email: shown::email(config),
-            bitcoin: shown::bitcoin(config),
+            email: forms::email(config),
+            bitcoin: forms::bitcoin(config),
             address: Address {
-                host: vault::pages_url(config)
+                host: config
+                    .pages_url()
                     .rsplit("://")
                     .next()
                     .unwrap_or_default()
@@ -428,7 +429,7 @@ impl Server for Operations {
     }
 
     fn email_usage(&self) -> Option<EmailUsage> {
-        let allowance = vault::check(&self.config).ok()??.allowance;
+        let allowance = self.config.mail_server().ok()??.allowance;
         Some(EmailUsage {
             limit: allowance.limit()?,
             news_limit: allowance.share(dctrl_proto::email_template::Lane::Bulk),
@@ -457,7 +458,12 @@ impl Server for Operations {
     }
 
     fn last_backup(&self) -> Option<BackupFile> {
-        backup::archives(&self.config).pop()
+        let last = backup::archives(&self.config).pop()?;
+        Some(BackupFile {
+            path: last.path,
+            time_ms: last.time_ms,
+            bytes: last.bytes,
+        })
     }
 
     fn invitation(&self, origin: &str) -> String {

@@ -1,7 +1,7 @@
-//! A node that only shows: the folder of a stopped node, or a copy of its own that it makes from
-//! other nodes' blocks. It signs nothing and takes no action.
+//! A read-only node. It serves a stopped node's folder, or a copy that it builds from other nodes'
+//! blocks. It signs nothing and accepts no actions.
 
-pub(crate) mod mirror;
+mod mirror;
 pub(crate) mod shadow;
 
 use std::{
@@ -23,10 +23,12 @@ use dctrl_proto::v1::{Genesis, Refusal, RefusalCode};
 use dctrl_store::{Options, Store};
 use tokio::sync::watch;
 
-/// In the folder of a copy, which no voting node may use.
+use crate::run::progress;
+
+/// The file that marks a folder as a copy, which no voting node may use.
 pub(crate) const MARK: &str = "read-only";
 
-/// What it shows, and where.
+/// The arguments of `dctrl-node read-only`.
 #[derive(Debug, Args)]
 pub struct ReadOnly {
     /// A stopped node's data folder. With --from, an empty folder or the one from the last run.
@@ -55,14 +57,6 @@ fn refused(message: &str) -> Refusal {
     Refusal::rule(RefusalCode::Unavailable, "node.read_only", message)
 }
 
-fn progress(store: &Store) -> anyhow::Result<Progress> {
-    let state = store.snapshot();
-    Ok(Progress {
-        applied_height: state.height()?,
-        final_height: state.final_height()?,
-    })
-}
-
 fn open_copy(data: &Path, genesis: Genesis) -> anyhow::Result<Store> {
     let is_empty = std::fs::read_dir(data).map_or(true, |mut entries| entries.next().is_none());
     ensure!(
@@ -82,7 +76,7 @@ fn open_copy(data: &Path, genesis: Genesis) -> anyhow::Result<Store> {
     Ok(store)
 }
 
-/// The graph that a stopped node had, as a key sees it that has no seat.
+/// Restores a stopped node's event graph, using a key that is not in the roster.
 fn graph(store: &Store, membership: &Membership) -> anyhow::Result<Core> {
     let stranger = Identity::generate()?;
     let signer = Box::new(Ed25519Signer::from_seed(&stranger.seed()));

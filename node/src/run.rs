@@ -1,4 +1,4 @@
-//! Start everything in order, wait, stop everything, intake first.
+//! Opens a node's files and starts its parts in order.
 
 mod error;
 mod started;
@@ -37,16 +37,14 @@ use dctrl_net::{
     bus::{Bus, BusConfig},
     zap::{AllowList, Zap},
 };
+use dctrl_recovery::Step;
+use dctrl_settings::{Config, Pages, Readers};
 use dctrl_store::{Options, Store};
 use tokio::sync::watch;
 
 pub use self::{error::RunError, started::Started};
 use crate::{
-    config::{Config, Readers},
-    frames, hosting,
-    pages::Pages,
-    previous,
-    recovery::{self, Step},
+    hosting, payout_inputs,
     vault::{self, StartedVault},
     workers::{
         on_blocks,
@@ -57,7 +55,7 @@ use crate::{
 /// Runs a node until `stop` ends.
 ///
 /// # Errors
-/// What kept it from starting, or ended it early.
+/// If the node cannot start, or fails while it runs.
 pub async fn run(
     config: Config,
     stop: impl Future<Output = ()> + Send + 'static,
@@ -77,7 +75,15 @@ pub async fn start(config: Config) -> Result<Started, RunError> {
     Ok(started)
 }
 
-/// Runs what blocks on a thread of its own.
+pub(crate) fn progress(store: &Store) -> Result<Progress, BootError> {
+    let snapshot = store.snapshot();
+    Ok(Progress {
+        applied_height: snapshot.height()?,
+        final_height: snapshot.final_height()?,
+    })
+}
+
+/// Runs blocking work on a thread of its own.
 pub(crate) async fn blocking<T: Send + 'static>(
     work: impl FnOnce() -> Result<T, RunError> + Send + 'static,
 ) -> Result<T, RunError> {
@@ -86,16 +92,17 @@ pub(crate) async fn blocking<T: Send + 'static>(
         .unwrap_or_else(|error| Err(RunError::Panicked(error.to_string())))
 }
 
-/// Takes the operator's word that no other disk of this node will speak again. A sole voter goes on
-/// from this one, past whatever the other may have given out. One of several takes its old seat, which
-/// is only safe if this disk holds all that its key has signed. Returns what to tell the operator.
+/// Records the operator's confirmation that no other copy of this node will run again, and returns
+/// the text to print. A sole voter skips the numbers that the other copy may have issued. One of
+/// several voters resumes its seat, which is safe only if this disk has all that its key has
+/// signed.
 ///
 /// # Errors
 /// If files cannot be read or written, as while the node runs.
 pub fn vouch(config: Config) -> Result<String, RunError> {
     let node = Node::open(config)?;
     let (config, roster) = (&node.config, query::roster(&node.store.snapshot()));
-    if let Some(why) = recovery::shut_out(config) {
+    if let Some(why) = dctrl_recovery::shut_out(config) {
         return Err(RunError::Unfit(why));
     }
     let own = roster.with_key(&node.identity.public_key());
@@ -106,7 +113,7 @@ pub fn vouch(config: Config) -> Result<String, RunError> {
     {
         let recover = || {
             Step::TakeOver { missing_blocks: 0 }.write(config)?;
-            recovery::after_opening(config, &node.store, &node.identity, node.instance)
+            dctrl_recovery::after_opening(config, &node.store, &node.identity, node.instance)
         };
         recover().map_err(RunError::Recovery)?;
         instance = node.instance;
@@ -124,7 +131,7 @@ pub fn vouch(config: Config) -> Result<String, RunError> {
 
 /// A node whose files are open.
 struct Node {
-    /// Which disk it speaks from.
+    /// Identifies the node's current disk.
     instance: u64,
     config: Config,
     identity: Arc<Identity>,
@@ -135,7 +142,7 @@ struct Node {
     chains: Chains,
 }
 
-/// A node at work, except that it does not answer people yet.
+/// A running node whose API and pages are not open yet.
 struct Parts {
     config: Config,
     shelf: Shelf,
@@ -154,14 +161,14 @@ struct Parts {
     disk_space: DiskSpaceGuard,
     damage: scrub::Findings,
     chains: Chains,
-    /// Where this node runs further chains.
+    /// Set if this node runs side chains.
     founder: Option<Founder>,
 }
 
 impl Node {
     fn open(config: Config) -> Result<Self, RunError> {
         crate::check::folders(&config)?;
-        recovery::before_opening(&config).map_err(RunError::Recovery)?;
+        dctrl_recovery::before_opening(&config).map_err(RunError::Recovery)?;
         let identity = Arc::new(Identity::load(&config.key)?);
         let membership = Membership::load(&config.genesis, &identity, config.gossip.join)?;
         if config.data.join(crate::read_only::MARK).exists() {
@@ -173,9 +180,9 @@ impl Node {
         let disk_space = DiskSpaceGuard::start(&config.data, reserve).map_err(RunError::Space)?;
         let store = Store::open(&config.data, &Options::default()).map_err(BootError::from)?;
         boot::prepare_store(&store, &membership)?;
-        recovery::after_opening(&config, &store, &identity, instance)
+        dctrl_recovery::after_opening(&config, &store, &identity, instance)
             .map_err(RunError::Recovery)?;
-        let membership = recovery::with_pins(membership, &store)?;
+        let membership = dctrl_recovery::with_pins(membership, &store)?;
         Ok(Self {
             instance,
             chains: Chains::new(&config.data),
@@ -191,14 +198,14 @@ impl Node {
     fn start(self) -> Result<Parts, RunError> {
         let (shelf, engine) = (hosting::open(&self.config)?, self.restore()?);
         engine.handle().refuse_where_full(self.disk_space.space());
-        let (progress_sender, progress) = watch::channel(self.progress()?);
+        let (progress_sender, progress) = watch::channel(progress(&self.store)?);
         let (summary, roster) = (engine.summary(), engine.roster());
         let signatures = ActionSignatures::default();
         let admission = Admission::new(self.store.clone(), engine.handle(), signatures.clone());
 
         let context = zmq::Context::new();
         let zap = Zap::start(&context, AllowList::new())?;
-        // Who may come in is known before anyone can connect.
+        // The allow list must be complete before anyone can connect.
         let machines = Machines::new(
             zap.allowed().clone(),
             &self.membership,
@@ -250,8 +257,8 @@ impl Node {
             health,
             gateway,
             api: self.api_config(),
-            pages: Pages::new(&self.config)?,
-            frames: frames::endpoint(&self.config)?,
+            pages: self.config.pages()?,
+            frames: self.config.frames_endpoint()?,
             bus_workers,
             bus,
             engine,
@@ -310,24 +317,16 @@ impl Node {
         })
     }
 
-    fn progress(&self) -> Result<Progress, BootError> {
-        let snapshot = self.store.snapshot();
-        Ok(Progress {
-            applied_height: snapshot.height()?,
-            final_height: snapshot.final_height()?,
-        })
-    }
-
     fn peers(&self) -> PeerList {
         PeerList {
             detours: self.config.net.dial.clone(),
-            invited_to: crate::join::known_nodes(&self.config),
+            invited_to: dctrl_recovery::known_nodes(&self.config),
         }
     }
 
     fn network(&self, zap: &Zap, roster: u64) -> Result<Network, RunError> {
-        // Those of the epoch that this node is in: the state may be that behind
-        // a change of membership which is not final here.
+        // Use the peers of this node's epoch. The state may already include a change of membership
+        // that is not final here.
         let peers = self.peers().at(&self.store.snapshot(), roster);
         Ok(Network {
             zap: zap.clone(),
@@ -340,8 +339,7 @@ impl Node {
         })
     }
 
-    /// What people call this node; the key's first digits before the
-    /// federation has given it a name.
+    /// The node's name in the roster, or the first digits of its key until it has one.
     fn name(&self) -> String {
         let key = self.identity.public_key();
         let roster = query::roster(&self.store.snapshot());
@@ -370,10 +368,11 @@ impl Node {
                 api.listen
             );
         }
-        let tls = api.tls_certificate.clone().zip(api.tls_key.clone());
         ApiConfig {
             listen: api.listen,
-            tls: tls.map(|(certificate, key)| TlsFiles { certificate, key }),
+            tls: api
+                .tls()
+                .map(|(certificate, key)| TlsFiles { certificate, key }),
             closed: api.readers == Readers::Known,
         }
     }
@@ -423,7 +422,7 @@ impl Node {
             presence: Arc::default(),
             details: None,
             text_keys: None,
-            transactions: previous::reader(self.config.chain.clone()),
+            transactions: payout_inputs::reader(self.config.chain.clone()),
         }
     }
 }

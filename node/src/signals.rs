@@ -5,7 +5,7 @@ use tokio::signal::unix::{SignalKind, signal};
 /// Exit code of a process that was signalled twice, as a shell shows SIGINT.
 const SIGNALLED_TWICE: u8 = 130;
 
-/// Ends at the first signal. From then on a second one ends the process.
+/// Completes at the first SIGTERM or Ctrl-C. A second signal ends the process at once.
 pub async fn shutdown() {
     first_signal().await;
     tokio::spawn(async {

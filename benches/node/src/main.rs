@@ -13,8 +13,8 @@ use dctrl_bench_node::{
 };
 use dctrl_engine::crash_report::CrashReport;
 use dctrl_host::process::log_through;
-use dctrl_node::{config::Config, home::SettingsArg};
 use dctrl_node::{exit, memory, shutdown};
+use dctrl_settings::{Config, home::SettingsArg};
 use dctrl_telemetry::{Journal, Redacting};
 use tokio::task::spawn_blocking;
 

@@ -1,21 +1,17 @@
-//! Fetches final blocks and carries each out, so that the copy has nothing but what follows from the
-//! genesis.
+//! Fetches and applies final blocks, so that the whole copy is verified from the genesis.
 
 use std::{sync::Arc, time::Duration};
 
 use anyhow::{Context as _, ensure};
 use dctrl_api::{Gateway, Progress};
 use dctrl_auth::{Identity, token};
-use dctrl_consensus::{BlockHeader, Digest, RosterStep};
 use dctrl_host::clock;
-use dctrl_ledger::{ChangeSet, Changed, replay};
-use dctrl_pipeline::roster_of;
 use dctrl_proto::{
     bearer::Bearer,
-    v1::{BlockPayload, FinalBlock, GetBlocksRequest, history_client::HistoryClient},
+    v1::{GetBlocksRequest, history_client::HistoryClient},
 };
+use dctrl_recovery::replay;
 use dctrl_store::Store;
-use prost::Message;
 use tokio::{
     sync::watch,
     task::spawn_blocking,
@@ -29,14 +25,12 @@ use tonic::{
 use super::{ReadOnly, progress};
 
 const PAUSE: Duration = Duration::from_secs(1);
-/// A node that brings nothing rests so many times as long as it took.
+/// A node that returns no blocks is skipped for this many times as long as its answer took.
 const REST_TIMES: u32 = 5;
 const TIMEOUT: Duration = Duration::from_secs(60);
 /// As much as gRPC can carry: a dishonest node can get a very long block ordered, and that must
 /// not end every replay.
 const ANSWER_BYTES_MAX: usize = u32::MAX as usize;
-/// Outputs after which a batch is full; the remaining blocks of an answer are fetched again.
-const BATCH_OUTPUT_BYTES_MAX: usize = 16 << 20;
 
 type Client = HistoryClient<InterceptedService<Channel, Bearer>>;
 
@@ -60,54 +54,6 @@ impl Pauses {
     fn brought_nothing(&mut self, node: usize, asked: Instant, now: Instant) {
         self.0[node] = now + (now - asked) * REST_TIMES;
     }
-}
-
-/// Keeps the blocks up to the first that is wrong, and says what is wrong with that.
-pub(crate) fn take(
-    store: &Store,
-    blocks: Vec<FinalBlock>,
-) -> anyhow::Result<Option<replay::Wrong>> {
-    let (state, mut changes, mut batch) = (store.snapshot(), ChangeSet::new(), store.begin());
-    let last = state
-        .header(state.height()?)?
-        .map(|bytes| BlockHeader::decode(&bytes))
-        .transpose()?;
-    let (mut previous, mut wrong) = (last.map_or(Digest::ZERO, |header| header.hash()), None);
-    let (mut output_bytes, pinned) = (0, state.pinned()?);
-    for block in blocks {
-        let (certificate, applied) =
-            match replay::next(&Changed::new(&state, &changes), previous, &block, &pinned) {
-                Ok(both) => both,
-                Err(why) => {
-                    wrong = Some(why);
-                    break;
-                }
-            };
-        let (height, transactions) = (certificate.header.index, block.transactions);
-        previous = certificate.header.hash();
-        batch.block(
-            height,
-            BlockPayload { transactions }.encode_to_vec(),
-            &certificate.header.encode(),
-        );
-        batch
-            .state(&applied.changes)
-            .outputs(height, &applied.outputs)
-            .executed(height)
-            .certificate(height, &block.certificate);
-        if let Some(next) = applied.next_roster.as_ref().and_then(roster_of) {
-            batch.roster_step(next.number, &RosterStep { certificate, next }.encode());
-        }
-        changes.extend(applied.changes);
-        output_bytes += applied.outputs.iter().map(Vec::len).sum::<usize>();
-        if output_bytes > BATCH_OUTPUT_BYTES_MAX {
-            break;
-        }
-    }
-    if !changes.is_empty() {
-        store.commit(batch)?;
-    }
-    Ok(wrong)
 }
 
 impl Mirror {
@@ -177,7 +123,7 @@ impl Mirror {
                 )),
                 Ok(page) => {
                     let store = self.store.clone();
-                    spawn_blocking(move || take(&store, page.blocks))
+                    spawn_blocking(move || replay::apply(&store, page.blocks))
                         .await??
                         .map(|wrong| wrong.to_string())
                 }

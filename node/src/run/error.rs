@@ -5,13 +5,11 @@ use dctrl_auth::KeyFileError;
 use dctrl_engine::{
     boot::BootError, disk::DiskError, engine::EngineError, membership::MembershipError,
 };
+use dctrl_http::HttpError;
 use dctrl_net::NetError;
 use thiserror::Error;
 
-use crate::{
-    frames::FramesError, hosting::HostingError, pages::PagesError, vault::VaultError,
-    workers::on_bus::WorkersError,
-};
+use crate::workers::on_bus::WorkersError;
 
 /// Why the node did not start, or ended by itself.
 #[derive(Debug, Error)]
@@ -40,26 +38,28 @@ pub enum RunError {
     /// The gRPC endpoint.
     #[error(transparent)]
     Api(#[from] ServeError),
-    /// The pages.
+    /// A setting is invalid.
     #[error(transparent)]
-    Pages(#[from] PagesError),
-    /// The listener for other federations.
-    #[error("partners: {0}")]
-    Partners(#[source] dctrl_http::HttpError),
-    /// The listener for TLS frames.
+    Setting(#[from] dctrl_settings::InvalidSetting),
+    /// The listener of the named section of the settings cannot start.
+    #[error("{0}: {1}")]
+    Listener(&'static str, #[source] HttpError),
+    /// The folder for the clubs' files cannot be opened.
+    #[error("files.dir: {0} cannot be used: {1}")]
+    Files(std::path::PathBuf, std::io::Error),
+    /// The export to PostgreSQL cannot start.
+    #[error("database: {0}")]
+    Database(#[from] dctrl_telemetry::SinkError),
+    /// The vault's thread cannot start.
+    #[error("the vault has no thread: {0}")]
+    VaultThread(#[source] std::io::Error),
+    /// The worker that sends sign-in emails cannot start.
     #[error(transparent)]
-    Frames(#[from] FramesError),
-    /// Files, metrics or the database.
-    #[error(transparent)]
-    Hosting(#[from] HostingError),
-    /// The vault or the mail.
-    #[error(transparent)]
-    Vault(#[from] VaultError),
+    Mailer(#[from] dctrl_client::worker::StartError),
     /// A worker.
     #[error(transparent)]
     Workers(#[from] WorkersError),
-    /// These were asked to stop and did not in their time. All that was
-    /// acknowledged is on disk.
+    /// These parts did not stop in time. Everything that was acknowledged is on disk.
     #[error(
         "did not stop in time: {}; all that was acknowledged is on disk", .0.join(", ")
     )]
@@ -76,4 +76,10 @@ pub enum RunError {
     /// A thread panicked, which is a bug.
     #[error("a thread ended without a reason, see the log: {0}")]
     Panicked(String),
+}
+
+impl RunError {
+    pub(crate) fn listener(section: &'static str) -> impl FnOnce(HttpError) -> Self {
+        move |error| Self::Listener(section, error)
+    }
 }

@@ -16,27 +16,26 @@ use dctrl_host::process::Watchdog;
 use dctrl_http::Certificates;
 use dctrl_ledger::query;
 use dctrl_proto::protocol_version::NEWEST;
+use dctrl_recovery::Step;
 use tokio::{sync::oneshot, task::JoinHandle};
 
 use super::{Parts, RunError};
 use crate::{
-    control, frames, hosting, https,
+    hosting,
+    listeners::{self, Listener},
     operations::Operations,
-    pages,
-    recovery::{self, Step},
-    setup,
     workers::{on_blocks::Starter, on_server::Incidents},
 };
 
-/// A node at work.
+/// A running node.
 pub struct Started {
     parts: Parts,
     stop_api: oneshot::Sender<()>,
     api: Api,
     jobs: Vec<Running>,
-    listeners: Vec<pages::Open>,
+    listeners: Vec<Listener>,
     partner_calls: Option<Running>,
-    hosting: hosting::Working,
+    hosting: hosting::StartedHosting,
     chains: Option<Running>,
     hints: JoinHandle<()>,
     renewal: JoinHandle<()>,
@@ -48,37 +47,41 @@ pub struct Started {
 }
 
 impl Parts {
-    /// For pages and for TLS frames, if the settings have them.
+    /// Opens the listeners for the pages and for TLS frames, if they are configured.
     async fn listeners(
         &mut self,
-        working: &hosting::Working,
+        working: &hosting::StartedHosting,
         operations: &Arc<Operations>,
         certificates: Option<Arc<Certificates>>,
-    ) -> Result<Vec<pages::Open>, RunError> {
+    ) -> Result<Vec<Listener>, RunError> {
         let (mut all, operations) = (Vec::new(), operations.clone());
         let vault_handle = self.vault.as_ref().map(|started| started.vault.clone());
         if let Some(pages) = self.pages.take() {
             let (identity, hosting) = (self.renewal.identity.clone(), working.hosting.clone());
             all.extend(
-                pages
-                    .open(
-                        self.gateway.clone(),
-                        identity,
-                        vault_handle,
-                        hosting,
-                        operations,
-                        certificates,
-                    )
-                    .await?,
+                listeners::pages(
+                    pages,
+                    self.gateway.clone(),
+                    identity,
+                    vault_handle,
+                    hosting,
+                    operations,
+                    certificates,
+                )
+                .await
+                .map_err(RunError::listener("web"))?,
             );
         }
         if let Some(endpoint) = &self.frames {
-            all.push(frames::open(endpoint, self.gateway.clone())?);
+            all.push(
+                listeners::frames(endpoint, self.gateway.clone())
+                    .map_err(RunError::listener("frames"))?,
+            );
         }
         Ok(all)
     }
 
-    /// Ends if the pipeline has ended, and there is no point in showing what the node has.
+    /// Completes when the pipeline ends, unless the node should keep serving its last state.
     async fn failed(&mut self, is_shut_out: bool) {
         self.engine.ended().await;
         let rules = query::meta(&self.gateway.store.snapshot()).rules;
@@ -109,10 +112,13 @@ impl Parts {
     }
 
     fn certificates(&self) -> Result<Option<Arc<Certificates>>, RunError> {
-        let (folder, settings) = (https::folder(&self.config.key), &self.config.https);
+        let (folder, settings) = (
+            dctrl_certificates::folder(&self.config.key),
+            &self.config.https,
+        );
         let found = settings
             .listen
-            .map(|_| https::certificates(&folder, settings.domain.as_deref()));
+            .map(|_| dctrl_certificates::load(&folder, settings.domain.as_deref()));
         found
             .transpose()
             .map_err(|error| RunError::Unfit(format!("https: {error:#}")))
@@ -121,7 +127,7 @@ impl Parts {
     /// Attaches the incidents to the status, and closes a node that is shut out.
     fn incidents(&mut self) -> Incidents {
         let incidents = Incidents::attach(&mut self.gateway, self.admission.clone());
-        if let Some(why) = recovery::shut_out(&self.config) {
+        if let Some(why) = dctrl_recovery::shut_out(&self.config) {
             self.admission.close(
                 "node.shut_out",
                 "another server has taken over from this one; ask that one",
@@ -134,13 +140,13 @@ impl Parts {
     /// Serves gRPC until the sender is used.
     async fn api(
         &self,
-        working: &hosting::Working,
+        working: &hosting::StartedHosting,
     ) -> Result<(oneshot::Sender<()>, Api), RunError> {
-        if let Err(error) = setup::first_club::create(&self.config, &self.gateway).await {
+        if let Err(error) = dctrl_setup::first_club::create(&self.config, &self.gateway).await {
             tracing::error!("the club could not be created: {error:#}");
         }
         let (stop, stopped) = oneshot::channel();
-        // A dropped sender asks for the same.
+        // Dropping the sender also stops the API.
         let stopped = async { drop(stopped.await) };
         let routes = dctrl_api::with_history(
             working.hosting.routes(),
@@ -160,7 +166,7 @@ impl Parts {
         ))
     }
 
-    /// Opens the API, the last module.
+    /// Opens the API and the pages, and starts the remaining workers.
     pub(super) async fn serve(mut self) -> Result<Started, RunError> {
         let vault_handle = self.vault.as_ref().map(|started| started.vault.clone());
 
@@ -199,11 +205,11 @@ impl Parts {
             .map(|founder| starter.side_chains(self.chains.clone(), founder));
         let (progress, store) = (self.gateway.progress.clone(), &self.gateway.store);
         let beacon = height_beacon::repeat(self.bus.clone(), store.clone(), progress.clone());
-        let control = control::run(
+        let control = dctrl_control::serve(
             self.config.data.clone(),
             store.clone(),
             vault_handle,
-            operations.clone(),
+            operations.clone().handler(),
         );
         let mut jobs = starter.server_jobs(
             incidents,
@@ -212,7 +218,7 @@ impl Parts {
             self.renewal.instance,
         )?;
         // A node that is shut out must not send emails or webhooks about blocks that no longer count.
-        if recovery::shut_out(&self.config).is_none() {
+        if dctrl_recovery::shut_out(&self.config).is_none() {
             jobs.extend(starter.jobs(self.vault.as_ref(), &working.hosting)?);
         }
         Ok(Started {
@@ -246,13 +252,12 @@ impl Started {
         &self.parts.admission
     }
 
-    /// Waits for `stop`, or for the pipeline to end by itself; then stops
-    /// everything, intake first. If this program is too old for what the federation
-    /// does, or the node is shut out, it goes on showing what it has.
+    /// Runs until `stop` completes or the pipeline ends, and then stops everything. A node that is
+    /// shut out, or too old for the protocol version, keeps serving its last state.
     pub async fn wait(mut self, stop: impl Future<Output = ()>) -> Result<(), RunError> {
         dctrl_host::process::ready();
         let (operations, config) = (self.operations.clone(), self.parts.config.clone());
-        let is_shut_out = recovery::shut_out(&config).is_some();
+        let is_shut_out = dctrl_recovery::shut_out(&config).is_some();
         let restarts = tokio::select! {
         () = stop => { tracing::info!("stopping"); dctrl_host::process::stopping(); false }
         () = operations.restart.notified() => true,
@@ -281,7 +286,7 @@ impl Started {
         }
     }
 
-    /// The phases of [`stopping`].
+    /// Stops all parts, in the order that [`stopping`] describes.
     pub async fn stop(self) -> Result<(), RunError> {
         let mut shutdown = Shutdown::default();
         shutdown.stop_workers(self.jobs).await;
@@ -324,7 +329,7 @@ impl Started {
             .ask("bus", stopping::ACTOR, move || drop(bus))
             .await;
         match engine {
-            // Said long ago.
+            // `failed` has already logged this.
             Some(Err(EngineError::Pipeline(PipelineError::TooOld { .. }))) => {}
             engine => engine.transpose().map(drop)?,
         }
@@ -336,8 +341,7 @@ impl Started {
     }
 }
 
-/// The service manager hears from the pipeline that the node is alive, and from here where
-/// that has ended.
+/// Feeds the service manager's watchdog after the pipeline, which normally does so, has ended.
 async fn stay_alive() {
     let mut watchdog = Watchdog::default();
     loop {

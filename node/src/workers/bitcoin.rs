@@ -18,11 +18,13 @@ use dctrl_client::worker::{Health, Running};
 use dctrl_ledger::query;
 use dctrl_lightning::invoice_worker;
 use dctrl_proto::v1::Genesis;
+use dctrl_recovery::log_folder;
+use dctrl_settings::Config;
 use dctrl_store::Store;
-use dctrl_workers::exchange_rates::{self, FixedRate, Limits, PriceNotifierConfig};
+use dctrl_workers::exchange_rates::{self, Limits, PriceNotifierConfig};
 
 use super::on_bus::WorkersError;
-use crate::{config::Config, lightning, log_folder};
+use crate::lightning;
 
 /// How often a node without a wallet checks whether one has been decided on.
 const POLL: Duration = Duration::from_secs(2);
@@ -30,7 +32,7 @@ const POLL: Duration = Duration::from_secs(2);
 /// What these workers share.
 pub(super) struct BitcoinWorkers {
     config: Config,
-    /// As decisions have changed it.
+    /// The genesis, with later decisions applied.
     genesis: Genesis,
     common: Common,
     backends: Backends,
@@ -104,9 +106,8 @@ impl BitcoinWorkers {
 
     pub(super) fn price(&self) -> Result<Running, WorkersError> {
         let price = &self.config.price;
-        let fixed = price.fixed.iter().map(|text| FixedRate::from_str(text));
         let config = PriceNotifierConfig {
-            fixed: fixed.collect::<Result<_, _>>()?,
+            fixed: price.fixed_rates()?,
             sources: price.sources()?,
             poll_every: Duration::from_secs(price.poll_s),
             limits: Limits {
@@ -123,7 +124,7 @@ impl BitcoinWorkers {
         Ok(exchange_rates::start(self.common.clone(), config)?)
     }
 
-    /// Where the genesis allows payouts.
+    /// Starts the payout worker, if the genesis allows payouts.
     fn payout(&self) -> Result<Option<Running>, WorkersError> {
         if self.genesis.payouts.is_none() {
             return Ok(None);
@@ -132,7 +133,7 @@ impl BitcoinWorkers {
         Ok(Some(payout::start(self.common.clone(), config)?))
     }
 
-    /// Where the settings name a Lightning node.
+    /// Starts the invoice worker, if the settings name a Lightning node.
     fn lightning(&self) -> Result<Option<Running>, WorkersError> {
         let genesis = &self.genesis;
         let Some(kind) = lightning::kind(&self.config, &genesis.network)? else {

@@ -10,6 +10,7 @@ use dctrl_hosting::Hosting;
 use dctrl_hosting::jobs::{
     addons::AddonWorker, off_chain::ProgramWorker, replication::ReplicationWorker,
 };
+use dctrl_settings::Config;
 use dctrl_workers::{
     biller::BillingWorker,
     clear_texts::ClearTextWorker,
@@ -22,12 +23,7 @@ use dctrl_workers::{
 };
 use tokio::sync::watch;
 
-use crate::{
-    config::Config,
-    pages::Open,
-    run::RunError,
-    vault::{self, StartedVault},
-};
+use crate::{listeners::Listener, run::RunError, vault::StartedVault};
 
 /// A new list of alerts, which the node's status includes from now on.
 pub(crate) fn health(gateway: &mut Gateway) -> Health {
@@ -80,7 +76,7 @@ impl Starter<'_> {
             vault(),
             sends_mail,
             sites,
-            vault::pages_url(config),
+            config.pages_url(),
         );
         let mut all = vec![
             self.start("custody", custody)?,
@@ -88,7 +84,7 @@ impl Starter<'_> {
         ];
         if let Some(server) = started.mail_server.clone() {
             let links = Links {
-                url: vault::pages_url(config),
+                url: config.pages_url(),
                 opt_out_path: dctrl_web::opt_out_path,
             };
             let sender = OutboxSender::new(self.client(), vault(), server, links);
@@ -113,15 +109,15 @@ impl Starter<'_> {
     }
 
     /// The listener that answers partners, and the worker that calls them.
-    pub(crate) fn partners(&self, listen: SocketAddr) -> Result<(Open, Running), RunError> {
+    pub(crate) fn partners(&self, listen: SocketAddr) -> Result<(Listener, Running), RunError> {
         let (stop, mut stopped) = watch::channel(false);
-        // A dropped sender asks for the same.
+        // Dropping the sender also stops the listener.
         let shutdown = async move { drop(stopped.changed().await) };
-        let (http, caller) =
-            partners::open(listen, self.client(), shutdown).map_err(RunError::Partners)?;
+        let (http, caller) = partners::open(listen, self.client(), shutdown)
+            .map_err(RunError::listener("partners"))?;
         let name = "partners";
         Ok((
-            Open { name, http, stop },
+            Listener { name, http, stop },
             self.start("partner-calls", caller)?,
         ))
     }

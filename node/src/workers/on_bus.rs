@@ -16,6 +16,8 @@ use dctrl_engine::{membership::Membership, stopping::Shutdown};
 use dctrl_host::clock;
 use dctrl_ledger::query;
 use dctrl_proto::v1::{ActorLag, Policy};
+use dctrl_recovery::log_folder;
+use dctrl_settings::{Config, PriceSourceError};
 use dctrl_store::Store;
 use dctrl_workers::{
     deadlines::{self, DeadlineHandle},
@@ -27,8 +29,7 @@ use thiserror::Error;
 
 use super::bitcoin::{BitcoinWorkers, start_when_decided};
 use crate::{
-    config::{Config, PriceSourceError},
-    lightning, log_folder,
+    lightning,
     run::{RunError, blocking},
 };
 
@@ -36,15 +37,12 @@ use crate::{
 const ROSTERS_FILE: &str = "effects";
 
 /// A worker that can run alone.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, clap::ValueEnum)]
+#[allow(missing_docs, reason = "clap would print them in the help")]
 pub enum WorkerKind {
-    /// ChainNotifier.
     Chain,
-    /// PriceNotifier.
     Price,
-    /// MachineNotifier.
     Machine,
-    /// EventLogger.
     Log,
 }
 
@@ -72,10 +70,10 @@ pub enum WorkersError {
     /// The settings of Lightning.
     #[error(transparent)]
     Lightning(#[from] lightning::Unfit),
-    /// A worker refused.
+    /// A worker cannot start.
     #[error(transparent)]
     Start(#[from] dctrl_workers::StartError),
-    /// What watches the chain refused.
+    /// A bitcoin worker cannot start.
     #[error(transparent)]
     ChainStart(#[from] dctrl_bitcoin::StartError),
 }
@@ -90,7 +88,7 @@ pub(crate) struct BusWorkers {
 }
 
 impl BusWorkers {
-    /// How each bitcoin backend stands, one sentence each.
+    /// The status of each bitcoin backend, in one sentence each.
     pub(crate) fn chain(&self) -> Arc<dyn Fn() -> Vec<String> + Send + Sync> {
         let board = self.chain.clone();
         Arc::new(move || board.get().map(Board::sentences).unwrap_or_default())
@@ -102,13 +100,13 @@ impl BusWorkers {
         Box::new(move |next_ms| handle.set_next_deadline(next_ms))
     }
 
-    /// Asks for a block behind a consensus time that somebody waits for.
+    /// Requests a block after a consensus time that somebody is waiting for.
     pub(crate) fn deadline_wish(&self) -> Arc<dyn Fn(u64) + Send + Sync> {
         let handle = self.deadlines.clone();
         Arc::new(move |at_ms| handle.want(at_ms))
     }
 
-    /// What needs a person: machines' alerts and the workers' own troubles.
+    /// The alerts of the machines and the workers.
     pub(crate) fn alerts(&self) -> Arc<dyn Fn() -> Vec<String> + Send + Sync> {
         let alerts = self.alerts.clone();
         let chain = self.chain.clone();
@@ -123,7 +121,7 @@ impl BusWorkers {
         })
     }
 
-    /// How far each of them is.
+    /// How far each worker is behind.
     pub(crate) fn lags(&self) -> Arc<dyn Fn() -> Vec<ActorLag> + Send + Sync> {
         let all: Vec<_> = self
             .running
@@ -159,7 +157,7 @@ struct Settings<'a> {
 /// Starts all workers of a node.
 ///
 /// # Errors
-/// The first that refuses.
+/// If a worker cannot start.
 pub(crate) fn start(
     config: &Config,
     membership: &Membership,
@@ -226,8 +224,8 @@ fn start_one(kind: WorkerKind, config: &Config) -> Result<Running, RunError> {
     let context = zmq::Context::new();
     // Each process keeps its own chain: two must not write one file.
     let name = format!("{kind:?}").to_lowercase();
-    // Without the ledger it is known of a node of the genesis only. Another one
-    // says again what it said before its restart, which does no harm.
+    // Without the ledger, only a founding node knows its seat. Any other node repeats its reports
+    // after a restart, which does no harm.
     let me = membership.me.map(|me| me.0);
     let seat: Seat = Arc::new(move || me.map(u32::from));
     let settings = Settings::new(config, &membership, &identity, &context, &name, seat)?;

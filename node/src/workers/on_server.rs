@@ -3,9 +3,12 @@
 use std::{sync::Arc, time::Duration};
 
 use dctrl_api::Gateway;
+use dctrl_certificates::Renewer;
 use dctrl_client::worker::{Health, Running};
 use dctrl_engine::admission::Admission;
 use dctrl_http::Certificates;
+use dctrl_recovery::backup::Schedule;
+use dctrl_setup::join;
 use dctrl_ui::text::Language;
 use dctrl_workers::{
     incidents::{Board, IncidentMailer, IncidentWatch},
@@ -13,13 +16,7 @@ use dctrl_workers::{
 };
 
 use super::on_blocks::Starter;
-use crate::{
-    backup::Schedule,
-    https::Renewer,
-    join,
-    run::RunError,
-    vault::{self, StartedVault},
-};
+use crate::{run::RunError, vault::StartedVault};
 
 /// The incidents of one node.
 pub(crate) struct Incidents {
@@ -29,7 +26,7 @@ pub(crate) struct Incidents {
 }
 
 impl Incidents {
-    /// The gateway's status includes them from now on. Until then, it must have got all other alerts.
+    /// Adds the incidents to the gateway's status. Call it after all other alerts are attached.
     pub(crate) fn attach(gateway: &mut Gateway, admission: Admission) -> Self {
         let (board, raised) = (Board::default(), Health::default());
         let watch = IncidentWatch::new(
@@ -48,7 +45,7 @@ impl Incidents {
 }
 
 impl Starter<'_> {
-    /// `instance` is the disk from which the node speaks.
+    /// Starts these workers. `instance` identifies the node's current disk.
     pub(crate) fn server_jobs(
         &self,
         incidents: Incidents,
@@ -74,7 +71,7 @@ impl Starter<'_> {
         if join::Pending::read(config).is_some() {
             all.push(self.start(
                 "join",
-                join::Asker {
+                join::JoinWorker {
                     config: config.clone(),
                     gateway: self.gateway.clone(),
                     incidents: raised,
@@ -104,7 +101,7 @@ impl Starter<'_> {
                     .unwrap_or(sender)
                     .to_owned(),
                 language: Language::find(&config.operator.language).unwrap_or_default(),
-                url: vault::pages_url(config),
+                url: config.pages_url(),
                 after: Duration::from_secs(config.operator.alert_after_s),
                 file: config.log.dir.join("incidents-sent"),
             };

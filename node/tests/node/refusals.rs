@@ -4,7 +4,7 @@ use std::{fs, path::Path};
 
 use dctrl_auth::Identity;
 use dctrl_engine::membership::{Membership, MembershipError};
-use dctrl_node::{check, config};
+use dctrl_node::check;
 use dctrl_proto::v1::{Genesis, Node};
 use dctrl_workers::exchange_rates::TimeUnit;
 
@@ -35,7 +35,7 @@ dir = "log"
 #[test]
 fn paths_count_from_the_folder_of_the_file() {
     let folder = tempfile::tempdir().unwrap();
-    let config = config::load(&write_config(folder.path(), GOOD)).unwrap();
+    let config = dctrl_settings::load(&write_config(folder.path(), GOOD)).unwrap();
     assert_eq!(config.genesis, folder.path().join("genesis.json"));
     assert_eq!(config.log.dir, folder.path().join("log"));
     assert_eq!(config.price.poll_s, 60);
@@ -47,7 +47,7 @@ fn several_backends_are_rows_and_each_fault_is_named_by_its_row() {
     let load = |rows: &str| {
         let single = "[chain]\nbackend = \"simulated\"\nurl = \"http://127.0.0.1:17900\"";
         let text = GOOD.replace(single, rows);
-        config::load(&write_config(folder.path(), &text))
+        dctrl_settings::load(&write_config(folder.path(), &text))
     };
     let simulated = "[[chain.backend]]\nkind = \"simulated\"\nurl = \"http://127.0.0.1:1\"\n";
     let electrum = "[[chain.backend]]\nkind = \"electrum\"\nurl = \"tcp://127.0.0.1:2\"\n";
@@ -69,7 +69,7 @@ fn several_backends_are_rows_and_each_fault_is_named_by_its_row() {
     assert!(error.contains("chain.backend[1].certificate"), "{error}");
     let unknown = load(&simulated.replace("simulated", "floppy")).unwrap_err();
     assert!(unknown.to_string().contains("chain.backend[0].kind"));
-    let single = config::load(&write_config(folder.path(), GOOD)).unwrap();
+    let single = dctrl_settings::load(&write_config(folder.path(), GOOD)).unwrap();
     assert_eq!(
         single.chain.backends().unwrap().board().standings().len(),
         1
@@ -84,7 +84,7 @@ fn a_time_of_the_quote_is_taken_if_the_source_has_one_and_refused_if_nobody_read
             "[[price.source]]\nname = \"a\"\nurl = \"http://127.0.0.1:1\"\n\
              shape = \"{shape}\"\ncurrency = \"EUR\"\n{keys}\n"
         );
-        config::load(&write_config(folder.path(), &format!("{GOOD}{row}")))
+        dctrl_settings::load(&write_config(folder.path(), &format!("{GOOD}{row}")))
     };
     let time = |shape: &str, keys: &str| {
         let sources = load(shape, keys).unwrap().price.sources();
@@ -126,7 +126,7 @@ fn every_problem_of_the_file_is_reported_at_once_with_the_nearest_name() {
         .replace("[bus]\nlisten", "[bus]\nlistne")
         .replace("\"simulated\"", "\"floppy\"")
         .replace("\"127.0.0.1:17003\"", "\"everywhere\"");
-    let error = config::load(&write_config(folder.path(), &text)).unwrap_err();
+    let error = dctrl_settings::load(&write_config(folder.path(), &text)).unwrap_err();
     let error_text = error.to_string();
     for fault in ["bus.listne", "bus.listen", "chain.backend", "api.listen"] {
         assert!(
@@ -191,7 +191,7 @@ fn check_names_every_fault_of_the_genesis() {
         serde_json::to_vec(&genesis).unwrap(),
     )
     .unwrap();
-    let config = config::load(&write_config(folder.path(), GOOD)).unwrap();
+    let config = dctrl_settings::load(&write_config(folder.path(), GOOD)).unwrap();
     let error_text = check(&config).unwrap_err().to_string();
     for fault in ["descriptor", "network", "endpoint"] {
         assert!(

@@ -23,7 +23,7 @@ pub(crate) struct Node {
 impl Node {
     /// Starts the node without waiting for it.
     pub(crate) fn start(settings: &Path) -> Self {
-        let config = dctrl_node::config::load(settings)
+        let config = dctrl_settings::load(settings)
             .unwrap_or_else(|error| panic!("the node's settings are wrong: {error}"));
         let lock_file = config.data.join("dctrl.lock");
         let (stop, stopped) = oneshot::channel();

@@ -92,7 +92,7 @@ impl World {
     }
 
     /// How many blocks a takeover by this node would report as missing, computed as in
-    /// `node/src/recovery/plan.rs`.
+    /// `node/recovery/src/plan.rs`.
     pub fn missing_blocks(&self, node: usize) -> u64 {
         let summary = self.core(node).summary();
         let highest = summary.contacts.values().map(|it| it.final_index).max();

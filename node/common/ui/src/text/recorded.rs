@@ -184,14 +184,17 @@ mod tests {
     use super::*;
 
     /// Where recorded sentences are written.
-    const SOURCES: [&str; 20] = [
+    const SOURCES: [&str; 26] = [
         "machine-agent/driver/src",
         "machine-agent/src",
         "node/api/src",
         "node/bitcoin/src",
+        "node/certificates/src",
         "node/common/auth/src",
         "node/common/client/src",
+        "node/common/email-templates/src",
         "node/common/wallet/src",
+        "node/control/src",
         "node/engine/src",
         "node/hosting/src",
         "node/import/src",
@@ -200,6 +203,9 @@ mod tests {
         "node/lightning/ldk/src",
         "node/lightning/src",
         "node/net/src",
+        "node/recovery/src",
+        "node/settings/src",
+        "node/setup/src",
         "node/src",
         "node/vault/src",
         "node/web/src",

@@ -45,10 +45,14 @@ fn the_code_and_the_translation_file_have_the_same_messages_and_variables() {
         String::new(),
     );
     for folder in [
+        "node/certificates/src",
         "node/common/documents/src",
         "node/common/email-templates/src",
         "node/common/ui/src",
         "node/import/src",
+        "node/recovery/src",
+        "node/settings/src",
+        "node/setup/src",
         "node/src",
         "node/web/src",
         "node/workers/src",

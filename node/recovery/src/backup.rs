@@ -1,0 +1,460 @@
+//! Backs up a node, even while it runs, and restores it on any computer.
+//!
+//! There are two forms. An *archive* is one encrypted file with everything, which the node writes by
+//! itself. A *folder* is not encrypted, and so leaves out the keys of the vault and the operator.
+//! Its `SHA256SUMS` is written last, so a folder without that is no backup.
+//!
+//! A restored node notices that it is on another disk. It fetches newer blocks from the other
+//! nodes, or continues alone if it is the only voter (see [`crate::Step::Restored`]).
+//!
+//! Deliberately absent: the event log and the certificate of `https.listen`, which the node makes
+//! again, and Lightning channels, of which an old copy is dangerous.
+
+mod archive;
+mod cipher;
+mod restore;
+mod schedule;
+
+use std::{
+    fs::{self, DirBuilder, File, OpenOptions},
+    io::{self, Read, Write},
+    os::unix::fs::{DirBuilderExt, OpenOptionsExt},
+    path::{Path, PathBuf},
+};
+
+use dctrl_engine::disk::Disk;
+use dctrl_host::settings::SettingsError;
+use dctrl_settings::{
+    Config,
+    home::{self, CLIENT_SETTINGS},
+};
+use dctrl_store::{Options, Store, StoreError};
+use ring::digest::{Context, SHA256};
+use thiserror::Error;
+
+use crate::log_folder;
+pub use archive::{Archive, archive, archives, is_on_data_disk, recovery_key};
+pub use restore::restore;
+pub use schedule::Schedule;
+
+const SUMS: &str = "SHA256SUMS";
+const SETTINGS: &str = "node.toml";
+const GENESIS: &str = "genesis.json";
+const KEY: &str = "node.key";
+const GUARD: &str = "node.key.instance";
+const VAULT: &str = "vault";
+const DATA: &str = "data";
+const FILES: &str = "files";
+/// Bytes that are copied at once.
+const PIECE_BYTES: usize = 1 << 20;
+
+/// Why a backup or a restore has failed.
+#[derive(Debug, Error)]
+pub enum BackupError {
+    /// A file or folder cannot be read or written.
+    #[error("{}: {cause}", path.display())]
+    File {
+        /// Its path.
+        path: PathBuf,
+        /// The operating system's error.
+        cause: io::Error,
+    },
+    /// The store cannot be opened or copied.
+    #[error(transparent)]
+    Store(#[from] StoreError),
+    /// The settings cannot be loaded.
+    #[error(transparent)]
+    Settings(#[from] SettingsError),
+    /// The running node did not provide a checkpoint of its store.
+    #[error("the running node says: {0}")]
+    Node(io::Error),
+    /// These files would be overwritten.
+    #[error("already there, and nothing is overwritten: {}", list(.0))]
+    AlreadyExists(Vec<PathBuf>),
+    /// The folder has no list of checksums.
+    #[error("{} is no backup, or one that was not finished: it has no {SUMS}", .0.display())]
+    NoBackup(PathBuf),
+    /// These files do not match their checksums.
+    #[error("the backup is damaged: {}", .0.join(", "))]
+    Damaged(Vec<String>),
+}
+
+fn list(paths: &[PathBuf]) -> String {
+    let paths = paths.iter().map(|path| path.display().to_string());
+    paths.collect::<Vec<_>>().join(", ")
+}
+
+fn at(path: &Path) -> impl Fn(io::Error) -> BackupError {
+    let path = path.to_owned();
+    move |cause| BackupError::File {
+        path: path.clone(),
+        cause,
+    }
+}
+
+/// The summary of a backup to a folder.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Backup {
+    /// The height of its last block, or `None` if the data was left out.
+    pub height: Option<u64>,
+    /// The total size of its files.
+    pub bytes: u64,
+}
+
+/// Writes a backup into a new folder. The node may run.
+///
+/// # Errors
+/// If the folder has something in it, or files cannot be read or written.
+pub fn backup(settings: &Path, folder: &Path, data: bool) -> Result<Backup, BackupError> {
+    let config = dctrl_settings::load(settings)?;
+    let taken = fs::read_dir(folder).is_ok_and(|mut entries| entries.next().is_some());
+    if taken {
+        return Err(BackupError::AlreadyExists(vec![folder.to_owned()]));
+    }
+    make_folder(folder)?;
+    let mut writer = FolderWriter {
+        folder,
+        sums: String::new(),
+        bytes: 0,
+    };
+    let contents = contents(
+        &config,
+        if data {
+            Extent::Folder
+        } else {
+            Extent::WithoutData
+        },
+    )?;
+    for (name, from) in &contents.files {
+        writer.copy(from, name)?;
+    }
+    let (height, sums) = (contents.height, folder.join(SUMS));
+    write_new(&sums, |file| file.write_all(writer.sums.as_bytes()))?;
+    File::open(folder)
+        .and_then(|folder| folder.sync_all())
+        .map_err(at(folder))?;
+    Ok(Backup {
+        height,
+        bytes: writer.bytes,
+    })
+}
+
+/// How much a backup holds.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Extent {
+    WithoutData,
+    Folder,
+    Complete,
+}
+
+/// The files and folders besides the store, by their names in a backup.
+fn locations(config: &Config, extent: Extent) -> Vec<(&'static str, PathBuf)> {
+    let mut all = vec![
+        (SETTINGS, Some(config.file.clone())),
+        (GENESIS, Some(config.genesis.clone())),
+        (KEY, Some(config.key.clone())),
+        (
+            GUARD,
+            Some(Disk::new(&config.data, &config.key).guard().to_owned()),
+        ),
+        (
+            log_folder::CURSOR,
+            Some(config.log.dir.join(log_folder::CURSOR)),
+        ),
+        // The audit log is left out, so the vault recognises the file as an old copy.
+        (VAULT, config.vault.file.clone()),
+    ];
+    if extent == Extent::Complete {
+        all.extend([
+            ("vault.key", config.vault.key_file.clone()),
+            ("operator.key", config.operator.key.clone()),
+            ("backup.key", Some(archive::key_file(config))),
+            (
+                CLIENT_SETTINGS,
+                Some(config.file.with_file_name(CLIENT_SETTINGS))
+                    .filter(|it| it.parent() == config.key.parent()),
+            ),
+            (FILES, Some(config.files_folder())),
+            ("pictures", config.web.pictures.clone()),
+            ("api.crt", config.api.tls_certificate.clone()),
+            ("api.key", config.api.tls_key.clone()),
+            ("web.crt", config.web.tls_certificate.clone()),
+            ("web.key", config.web.tls_key.clone()),
+            ("frames.crt", config.frames.tls_certificate.clone()),
+            ("frames.key", config.frames.tls_key.clone()),
+            ("mail.crt", config.mail.authority.clone()),
+        ]);
+    }
+    all.into_iter()
+        .filter_map(|(name, place)| Some((name, place?)))
+        .collect()
+}
+
+/// The files of a backup. The store's checkpoint lasts until this is dropped.
+struct Contents {
+    /// The name of each file in the backup, and where it is.
+    files: Vec<(PathBuf, PathBuf)>,
+    height: Option<u64>,
+    _held: Option<Box<dyn std::any::Any>>,
+}
+
+fn contents(config: &Config, extent: Extent) -> Result<Contents, BackupError> {
+    let mut contents = Contents {
+        files: Vec::new(),
+        height: None,
+        _held: None,
+    };
+    let mut locations = locations(config, extent);
+    if extent != Extent::WithoutData {
+        let (folder, height, held): (_, _, Box<dyn std::any::Any>) =
+            match dctrl_control::hold(&config.data).map_err(BackupError::Node)? {
+                Some(held) => (held.folder.clone(), held.height, Box::new(held)),
+                None => {
+                    let held = Store::open(&config.data, &Options::default())?.hold()?;
+                    (held.folder(), held.height(), Box::new(held))
+                }
+            };
+        locations.push((DATA, folder));
+        (contents.height, contents._held) = (Some(height), Some(held));
+    }
+    locations
+        .iter()
+        .try_for_each(|(name, place)| list_files(Path::new(name), place, &mut contents.files))?;
+    Ok(contents)
+}
+
+fn list_files(
+    name: &Path,
+    place: &Path,
+    files: &mut Vec<(PathBuf, PathBuf)>,
+) -> Result<(), BackupError> {
+    if !place.is_dir() {
+        files.extend(place.exists().then(|| (name.to_owned(), place.to_owned())));
+        return Ok(());
+    }
+    let mut entries = fs::read_dir(place)
+        .and_then(Iterator::collect::<io::Result<Vec<_>>>)
+        .map_err(at(place))?;
+    entries.sort_by_key(fs::DirEntry::file_name);
+    entries
+        .iter()
+        .try_for_each(|entry| list_files(&name.join(entry.file_name()), &entry.path(), files))
+}
+
+struct FolderWriter<'f> {
+    folder: &'f Path,
+    sums: String,
+    bytes: u64,
+}
+
+impl FolderWriter<'_> {
+    fn copy(&mut self, from: &Path, name: &Path) -> Result<(), BackupError> {
+        make_folder(home::folder_of(&self.folder.join(name)))?;
+        let mut source = File::open(from).map_err(at(from))?;
+        let mut sum = Context::new(&SHA256);
+        let mut bytes = 0;
+        write_new(&self.folder.join(name), |file| {
+            bytes = read_chunks(&mut source, |piece| {
+                sum.update(piece);
+                file.write_all(piece)
+            })?;
+            Ok(())
+        })?;
+        let sum = hex::encode(sum.finish());
+        self.sums += &format!("{sum}  {}\n", name.display());
+        self.bytes += bytes;
+        Ok(())
+    }
+}
+
+/// Passes the whole input to `take` in chunks, and returns its length.
+fn read_chunks(
+    from: &mut impl Read,
+    mut take: impl FnMut(&[u8]) -> io::Result<()>,
+) -> io::Result<u64> {
+    let mut piece = vec![0; PIECE_BYTES];
+    let mut bytes = 0;
+    loop {
+        let read = from.read(&mut piece)?;
+        if read == 0 {
+            return Ok(bytes);
+        }
+        take(&piece[..read])?;
+        bytes += read as u64;
+    }
+}
+
+/// Creates a folder that only its owner can read, because a backup contains keys.
+fn make_folder(folder: &Path) -> Result<(), BackupError> {
+    let mut builder = DirBuilder::new();
+    builder.recursive(true).mode(0o700);
+    builder.create(folder).map_err(at(folder))
+}
+
+fn write_new(
+    path: &Path,
+    write: impl FnOnce(&mut File) -> io::Result<()>,
+) -> Result<(), BackupError> {
+    let mut options = OpenOptions::new();
+    options.write(true).create_new(true).mode(0o600);
+    let mut file = options.open(path).map_err(at(path))?;
+    write(&mut file)
+        .and_then(|()| file.sync_all())
+        .map_err(at(path))
+}
+
+#[cfg(test)]
+mod tests {
+    use std::os::unix::fs::MetadataExt;
+
+    use super::*;
+
+    /// A node that has run, with settings that name everything elsewhere.
+    fn node(home: &Path) -> PathBuf {
+        let settings = home.join("node.toml");
+        let text = r#"
+            genesis = "papers/genesis.json"
+            key = "papers/alpha.key"
+            data = "disk"
+            gossip.listen = "tcp://127.0.0.1:1"
+            bus.listen = "tcp://127.0.0.1:2"
+            bus.door = "tcp://127.0.0.1:3"
+            api.listen = "127.0.0.1:4"
+            log.dir = "log"
+            chain.backend = "simulated"
+            chain.url = "http://127.0.0.1:5"
+        "#;
+        fs::create_dir_all(home).unwrap();
+        fs::write(&settings, text).unwrap();
+        settings
+    }
+
+    fn fill(home: &Path) -> PathBuf {
+        let settings = node(home);
+        let config = dctrl_settings::load(&settings).unwrap();
+        fs::create_dir_all(home.join("papers")).unwrap();
+        fs::write(&config.genesis, "genesis").unwrap();
+        fs::write(&config.key, "secret").unwrap();
+        Disk::new(&config.data, &config.key).recognise().unwrap();
+        let store = Store::open(&config.data, &Options::default()).unwrap();
+        let mut batch = store.begin();
+        batch.executed(0).record(1, b"record");
+        store.commit(batch).unwrap();
+        settings
+    }
+
+    #[test]
+    fn a_backup_is_put_where_the_settings_say_and_is_another_disk_there() {
+        let home = tempfile::tempdir().unwrap();
+        let settings = fill(&home.path().join("old"));
+        let folder = home.path().join("backup");
+        let made = backup(&settings, &folder, true).unwrap();
+        assert_eq!(made.height, Some(0));
+        let mode = |path: &Path| fs::metadata(path).unwrap().mode() & 0o777;
+        assert_eq!((mode(&folder), mode(&folder.join(KEY))), (0o700, 0o600));
+        assert!(matches!(
+            backup(&settings, &folder, true),
+            Err(BackupError::AlreadyExists(_))
+        ));
+
+        let new = home.path().join("new/node.toml");
+        restore(&folder, &new, || unreachable!()).unwrap();
+        let config = dctrl_settings::load(&new).unwrap();
+        assert_eq!(fs::read_to_string(&config.key).unwrap(), "secret");
+        assert_ne!(Disk::new(&config.data, &config.key).recognise().unwrap(), 0);
+        let store = Store::open(&config.data, &Options::default()).unwrap();
+        assert_eq!(store.records().unwrap().count(), 1);
+        drop(store);
+        // Existing files are not overwritten.
+        fs::write(&config.key, "another").unwrap();
+        let again = restore(&folder, &new, || unreachable!())
+            .unwrap_err()
+            .to_string();
+        assert!(
+            again.contains("alpha.key") && !again.contains("genesis"),
+            "{again}"
+        );
+    }
+
+    #[test]
+    fn a_damaged_or_unfinished_backup_is_named_and_nothing_is_written() {
+        let home = tempfile::tempdir().unwrap();
+        let settings = fill(&home.path().join("old"));
+        let folder = home.path().join("backup");
+        let made = backup(&settings, &folder, false).unwrap();
+        assert_eq!(made.height, None);
+        let new = home.path().join("new/node.toml");
+        fs::write(folder.join(GENESIS), "genesiS").unwrap();
+        let error = restore(&folder, &new, || unreachable!())
+            .unwrap_err()
+            .to_string();
+        assert!(error.contains("genesis.json has changed"), "{error}");
+        fs::write(folder.join(SUMS), "00  data/../../elsewhere\n").unwrap();
+        let error = restore(&folder, &new, || unreachable!())
+            .unwrap_err()
+            .to_string();
+        assert!(error.contains("elsewhere is not in it"), "{error}");
+        fs::remove_file(folder.join(SUMS)).unwrap();
+        let error = restore(&folder, &new, || unreachable!())
+            .unwrap_err()
+            .to_string();
+        assert!(error.contains("not finished"), "{error}");
+        assert!(!new.exists());
+    }
+
+    #[test]
+    fn an_archive_holds_every_key_and_opens_only_with_the_recovery_key() {
+        let home = tempfile::tempdir().unwrap();
+        let settings = fill(&home.path().join("old"));
+        let more = "vault.file = 'vault'\nvault.key_file = 'vault.key'\nbackup.keep = 1\n";
+        fs::write(&settings, fs::read_to_string(&settings).unwrap() + more).unwrap();
+        fs::write(settings.with_file_name("vault.key"), "opens the vault").unwrap();
+        let config = dctrl_settings::load(&settings).unwrap();
+        let older = config.backup_folder().join("dctrl--2001.backup");
+        home::write(&older, "").unwrap();
+        let file = archive(&config, &|| true).unwrap();
+        assert!(
+            !older.exists()
+                && !fs::read(&file)
+                    .unwrap()
+                    .windows(6)
+                    .any(|it| it == b"secret")
+        );
+        assert!(archive(&config, &|| false).is_err());
+        assert_eq!(fs::read_dir(config.backup_folder()).unwrap().count(), 1);
+
+        let new = home.path().join("new/node.toml");
+        let error = restore(&file, &new, || Ok("0000".into()))
+            .unwrap_err()
+            .to_string();
+        assert!(error.contains("recovery key"), "{error}");
+        assert!(!new.parent().unwrap().exists());
+        let (cut, key) = (
+            home.path().join("cut.backup"),
+            recovery_key(&config).unwrap(),
+        );
+        let whole = fs::read(&file).unwrap();
+        fs::write(&cut, &whole[..whole.len() - 100]).unwrap();
+        let error = restore(&cut, &new, || Ok(key)).unwrap_err().to_string();
+        assert!(error.contains("is damaged"), "{error}");
+        let left = restore(&file, &new, || Ok(recovery_key(&config).unwrap())).unwrap();
+        assert_eq!(
+            fs::read_to_string(new.with_file_name("vault.key")).unwrap(),
+            "opens the vault"
+        );
+        assert!(!left.concat().contains("vault"), "{left:?}");
+    }
+
+    #[test]
+    fn a_restore_that_fails_leaves_nothing_that_starts() {
+        let home = tempfile::tempdir().unwrap();
+        let (folder, new) = (
+            home.path().join("backup"),
+            home.path().join("new/node.toml"),
+        );
+        backup(&fill(&home.path().join("old")), &folder, true).unwrap();
+        home::write(&new.with_file_name("log"), "a file where a folder belongs").unwrap();
+        restore(&folder, &new, || unreachable!()).unwrap_err();
+        assert!(!new.exists() && !new.with_file_name("papers").join("alpha.key").exists());
+    }
+}

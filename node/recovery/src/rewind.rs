@@ -1,0 +1,76 @@
+//! Builds a store with only those blocks that are not dated in the future.
+
+use std::{fs, path::PathBuf};
+
+use anyhow::{Context as _, bail};
+use dctrl_auth::Identity;
+use dctrl_consensus::BlockHeader;
+use dctrl_engine::{boot, membership::Membership};
+use dctrl_host::{clock, process::Watchdog};
+use dctrl_proto::v1::{BlockPayload, FinalBlock};
+use dctrl_settings::Config;
+use dctrl_store::{Options, Snapshot, Store};
+use prost::Message;
+
+use crate::replay;
+
+const BLOCKS_PER_BATCH: u64 = 1000;
+
+fn folder(config: &Config) -> PathBuf {
+    config.data.join("rewound")
+}
+
+/// The block at this height, unless it is not final or later than `until_ms`.
+fn block(old: &Snapshot<'_>, height: u64, until_ms: u64) -> anyhow::Result<Option<FinalBlock>> {
+    let (Some(header), Some(certificate)) = (old.header(height)?, old.certificate(height)?) else {
+        return Ok(None);
+    };
+    if BlockHeader::decode(&header)?.time.as_millis() > until_ms {
+        return Ok(None);
+    }
+    let payload = old
+        .block(height)?
+        .with_context(|| format!("block {height} is not kept"))?;
+    Ok(Some(FinalBlock {
+        certificate,
+        transactions: BlockPayload::decode(payload.as_slice())?.transactions,
+    }))
+}
+
+/// Applies the blocks to keep to a new store, and lists the actions in the remaining blocks.
+pub(super) fn replay(config: &Config) -> anyhow::Result<()> {
+    if folder(config).exists() {
+        fs::remove_dir_all(folder(config))?;
+    }
+    let (old, new) = (
+        super::open(config)?,
+        Store::open(&folder(config), &Options::default())?,
+    );
+    let membership = Membership::load(&config.genesis, &Identity::load(&config.key)?, true)?;
+    boot::prepare_store(&new, &super::with_pins(membership, &old)?)?;
+    let (until_ms, mut watchdog) = (clock::now_ms(), Watchdog::default());
+    loop {
+        let (first, snapshot) = (new.snapshot().height()? + 1, old.snapshot());
+        let blocks = (first..first + BLOCKS_PER_BATCH)
+            .map_while(|height| block(&snapshot, height, until_ms).transpose());
+        let blocks = blocks.collect::<anyhow::Result<Vec<_>>>()?;
+        if blocks.is_empty() {
+            return super::lost::list(config, &old, first);
+        }
+        if let Some(wrong) = replay::apply(&new, blocks)? {
+            bail!("{wrong}");
+        }
+        watchdog.turn();
+    }
+}
+
+/// Moves the new store into the data folder, once the old one has been set aside.
+pub(super) fn move_in(config: &Config) -> anyhow::Result<()> {
+    for entry in fs::read_dir(folder(config)).into_iter().flatten() {
+        let entry = entry?;
+        fs::rename(entry.path(), config.data.join(entry.file_name()))?;
+    }
+    fs::File::open(&config.data)?.sync_all()?;
+    drop(fs::remove_dir(folder(config)));
+    Ok(())
+}

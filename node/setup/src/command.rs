@@ -1,0 +1,129 @@
+//! `dctrl-node setup`: the wizard as one command.
+
+use anyhow::Context as _;
+use dctrl_settings::home::{CLIENT_SETTINGS, SettingsArg};
+use dctrl_web::server::{Address, EmailSettings, wizard::Answers};
+
+use super::{Ports, wizard};
+
+/// The arguments of the command.
+#[derive(Debug, clap::Args)]
+pub struct SetupCommand {
+    /// The club's name.
+    #[arg(long, value_name = "NAME", required_unless_present = "join")]
+    club: Option<String>,
+    /// The name of its first administrator, who runs this server.
+    #[arg(long, value_name = "NAME", required_unless_present = "join")]
+    admin: Option<String>,
+    /// The club's currency.
+    #[arg(long, default_value = "EUR")]
+    currency: String,
+    /// Its time zone, such as Europe/Berlin [default: this computer's]
+    #[arg(long)]
+    zone: Option<String>,
+    /// Join a federation with this invitation link. A server that was shut out can rejoin with this
+    /// option alone.
+    #[arg(long, value_name = "LINK")]
+    join: Option<String>,
+    /// The name or address at which members and machines reach this server [default: its address in its network]
+    #[arg(long, value_name = "HOST")]
+    address: Option<String>,
+    /// A public domain, instead of --address. The node gets a certificate from Let's Encrypt, whose
+    /// terms you accept by using this option.
+    #[arg(long, conflicts_with = "address")]
+    domain: Option<String>,
+    /// The administrator's email address, for a test message and incident reports.
+    #[arg(long, value_name = "ADDRESS")]
+    email: Option<String>,
+    /// The mail server. Its password is read from DCTRL_SMTP_PASSWORD.
+    #[arg(long, value_name = "HOST[:PORT]", requires = "email")]
+    smtp: Option<String>,
+    /// How the connection to the mail server is encrypted.
+    #[arg(long, default_value = "starttls", value_parser = ["starttls", "tls", "none"])]
+    smtp_security: String,
+    /// The user name for the mail server.
+    #[arg(long, value_name = "NAME", requires = "smtp")]
+    smtp_user: Option<String>,
+    /// The sender [default: the user name, or else --email]
+    #[arg(long, value_name = "ADDRESS", requires = "smtp")]
+    smtp_from: Option<String>,
+    #[command(flatten)]
+    settings: SettingsArg,
+    #[command(flatten)]
+    ports: Ports,
+}
+
+impl SetupCommand {
+    /// Sets the server up, and returns what to do next.
+    ///
+    /// # Errors
+    /// If an answer is invalid, or the files cannot be written.
+    pub fn run(self) -> anyhow::Result<String> {
+        let file = self.settings.path();
+        if let Some(link) = self.join.clone().filter(|_| file.exists()) {
+            return Ok(dctrl_control::operate(
+                &self.settings.load()?.data,
+                dctrl_control::Operation::Rejoin(link),
+            )?);
+        }
+        let waiting_at = wizard::https_port(&file);
+        let ports = Ports {
+            https_port: self.ports.https_port.or(waiting_at),
+            ..self.ports
+        };
+        let answers = Answers {
+            club: self
+                .club
+                .context("name your club with --club")?
+                .trim()
+                .to_owned(),
+            admin: self
+                .admin
+                .context("name yourself with --admin")?
+                .trim()
+                .to_owned(),
+            currency: self.currency,
+            zone: self.zone.unwrap_or_else(wizard::own_zone),
+            address: Address {
+                has_certificate: self.domain.is_some(),
+                host: self
+                    .domain
+                    .or(self.address)
+                    .unwrap_or_else(|| ports.own_address().to_string()),
+            },
+            email: EmailSettings {
+                host: self.smtp.unwrap_or_default(),
+                security: self.smtp_security,
+                user: self.smtp_user.unwrap_or_default(),
+                password: std::env::var("DCTRL_SMTP_PASSWORD")
+                    .unwrap_or_default()
+                    .into(),
+                from: self.smtp_from.unwrap_or_default(),
+                operator: self.email.unwrap_or_default(),
+                daily_limit: String::new(),
+            },
+            invitation: self.join,
+        };
+        let done = super::install(&file, ports, &answers)?;
+        let mut text = format!("Wrote {}.\n", file.display());
+        text += &format!(
+            "The command line reaches it with `dctrl --config {}`.\n",
+            file.with_file_name(CLIENT_SETTINGS).display()
+        );
+        if waiting_at.is_none() {
+            text += &format!(
+                "Start the server with `dctrl-node run --config {}`.\n",
+                file.display()
+            );
+        }
+        if let Some(code) = &done.join_code {
+            text += &format!("\nTell this code to the person who has invited you:\n\n    {code}\n");
+        }
+        Ok(format!(
+            "{text}\nOnly this recovery key opens the backups. Keep it somewhere else:\n\n    {}\n\nThis link signs you in, once:\n\n    {}{}\n",
+            done.recovery_key.expose(),
+            done.url,
+            done.sign_in[0]
+        ))
+    }
+}
