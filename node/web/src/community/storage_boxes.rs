@@ -218,5 +218,5 @@ fn search_link(user: &CurrentUser, hit: &SearchHit) -> Option<String> {
     let (site_id, _) = hit.id.split_once('/')?;
     let label = String::from_iter(form_urlencoded::byte_serialize(hit.title.as_bytes()));
     let is_staff = user.sites(Permission::Read).any(|id| id == site_id);
-    is_staff.then(|| format!("{PATH}?site={site_id}&q={label}"))
+    is_staff.then(|| format!("{PATH}?site={site_id}&find={label}"))
 }

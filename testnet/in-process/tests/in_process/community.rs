@@ -147,7 +147,7 @@ fn storage_boxes_are_given_out_and_listed_when_their_member_has_left() {
     admin.reload().assert_shows("Cellar").assert_lacks("A2");
     admin.submit("Take back", &[]).assert_lacks("Cellar");
     admin
-        .open("/desk/storage-boxes?q=cellar")
+        .open("/desk/storage-boxes?find=cellar")
         .submit("Remove", &[]);
     admin
         .open("/me/search?q=cellar")
