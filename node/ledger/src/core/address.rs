@@ -51,9 +51,9 @@ pub(crate) fn script(
     })
 }
 
-/// The wallet, its descriptor checked in every way that does not need a chain.
+/// Parses the wallet's descriptor, with every check that needs no access to bitcoin.
 pub(crate) fn check(genesis: &Genesis) -> Result<Wallet, Vec<Refusal>> {
-    // An unknown network is a problem of its own.
+    // An unknown network is reported separately.
     let network = network(genesis).unwrap_or(Network::Regtest);
     Wallet::parse(&genesis.descriptor, network).map_err(|problems| {
         let refusal = |problem: dctrl_wallet::WalletError| {
@@ -63,7 +63,7 @@ pub(crate) fn check(genesis: &Genesis) -> Result<Wallet, Vec<Refusal>> {
     })
 }
 
-/// The wallet of a genesis that was checked.
+/// The wallet of a genesis that has already been validated.
 pub(crate) fn wallet(genesis: &Genesis) -> Wallet {
     check(genesis).expect("a genesis was checked for its descriptor")
 }
@@ -78,7 +78,7 @@ pub(crate) fn has_wallet(state: &dyn StateRead) -> bool {
     Founded::of(state).genesis.has_wallet()
 }
 
-/// Refuses what takes bitcoin in a federation that has none.
+/// Refuses an action that needs bitcoin if the federation has no wallet.
 pub(crate) fn require_wallet(has_wallet: bool) -> Result<(), Refusal> {
     ensure(has_wallet, || {
         precond("wallet.none", "This federation has no bitcoin wallet.")

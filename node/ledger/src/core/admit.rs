@@ -18,8 +18,8 @@ use crate::core::scope::{Change, Scope};
 use crate::core::{budget, keys, protocol_version, receipts};
 use crate::{OneByOne, Signatures, StateRead};
 
-/// An action is tried out in full if its guard takes more work than this, or if its payload is
-/// longer than this. Trying every action would double the cost of the ordinary ones.
+/// An action gets a full dry run if its guard's work or its payload's size exceeds these limits.
+/// Doing that for every action would double the cost of ordinary ones.
 const SMALL_WORK: u64 = 100;
 const SMALL_PAYLOAD_BYTES: usize = 8 << 10;
 
@@ -38,9 +38,8 @@ pub trait Allowance {
     fn charge(&self, signer: &str, work: u64);
 }
 
-/// Whether `action` would be carried out on `state`. `now_ms` is the node's
-/// own clock, which counts if consensus time is not later: for the expiry, and from protocol version 2
-/// on for everything.
+/// Checks whether `action` would succeed on `state`. The later of consensus time and the node's
+/// clock, `now_ms`, is used for the expiry check, and from protocol version 2 on for all checks.
 ///
 /// # Errors
 /// The refusal that the action would end with.
@@ -53,9 +52,8 @@ pub fn admit(
     all.pop().expect("each action has a verdict")
 }
 
-/// [`admit`] for each of many, where `signatures` says which signatures hold:
-/// it is asked once, and what the actions have in common is read once. Each is
-/// judged as if it came alone.
+/// Runs [`admit`] on a batch, verifying all signatures in one call and reading shared state once.
+/// The actions do not affect each other's results.
 #[must_use]
 pub fn admit_all(
     state: &dyn StateRead,
@@ -66,7 +64,7 @@ pub fn admit_all(
     admit_within(state, now_ms, actions, signatures, None)
 }
 
-/// [`admit_all`] that keeps each signer within an allowance.
+/// Like [`admit_all`], but also keeps each signer within an allowance.
 #[must_use]
 pub fn admit_within(
     state: &dyn StateRead,
@@ -136,7 +134,7 @@ fn admit_opened(
     Ok(Admitted { work, ..admitted })
 }
 
-/// How an action would end, and the work that it takes. Nothing is changed.
+/// Dry-runs an action, and returns its result and the work that it took.
 fn measure(
     scope: &mut Scope<'_>,
     limits: Limits,

@@ -1,5 +1,5 @@
-//! Who may see which events. Each kind of record says it once, next to its table, and
-//! queries, streams and the bus obey that.
+//! Who may see which events. Each kind of record declares its audience once, next to its table.
+//! Queries, streams and the bus all enforce it.
 
 use dctrl_proto::topic::matches;
 use dctrl_proto::v1::bus_body::Event;
@@ -10,15 +10,14 @@ use crate::core::caller::Principal;
 use crate::core::records::sources;
 use crate::core::refuse::{denied, unauth};
 
-/// Who reads.
+/// The identity that a read request is checked against.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Reader {
-    /// Who answers for the federation: a node, and active members who are its operators,
-    /// copayers, staff or auditors. They see everything.
+    /// A node, or an active federation operator, copayer, staff member or auditor. Sees everything.
     Officer,
     /// The agent of the machine with this id.
     Machine(MachineId),
-    /// The member with this id, who may read the records of some sites, too.
+    /// A member who also has the `read` permission at some sites.
     Staff(MemberId),
     /// The member with this id.
     Member(MemberId),
@@ -38,39 +37,39 @@ impl Reader {
 /// Who may see the events of a topic, in addition to officers.
 #[derive(Clone, Copy)]
 pub(crate) enum Audience {
-    /// Everybody: prices, goods, who the nodes are.
+    /// Public data, such as prices, products and the list of nodes.
     Everybody,
-    /// Whoever may know of its site, by their id if they are a member; and the machine that
-    /// the topic names.
+    /// Anyone who may see the record's site, and the machine named in the topic. The function is
+    /// given the reader's member id, if they have one.
     Visitors(fn(&dyn StateRead, Option<&MemberId>, &Event) -> bool),
     /// The machine that the topic names, and staff of its site.
     Machine,
-    /// The members whose it is, and staff of their homes.
+    /// The members who own the record, and the staff of their home sites.
     Member(fn(&dyn StateRead, &Event) -> Whose),
-    /// As well the members whose it is as the machine that the topic names, and its staff.
+    /// The audiences of `Member` and `Machine` combined.
     Sale(fn(&dyn StateRead, &Event) -> Whose),
     /// Nobody else.
     Officers,
 }
 
-/// Whose a record is.
+/// The owners of a record.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Whose {
-    /// The members' with these ids; with none the federation's.
+    /// These members. If the list is empty, the record belongs to the federation.
     Members(Vec<MemberId>),
-    /// One member's, at a site that need not be their home.
+    /// One member, at a site that need not be their home site.
     AtSite {
         member_id: MemberId,
         site_id: SiteId,
     },
-    /// Theirs alone: staff of their homes has no part in it.
+    /// Only this circle. The staff of its members' home sites are not included.
     Circle(Circle),
-    /// A guest's, who is known by nothing but the record's id.
+    /// A guest, whose only credential is the record's id.
     Guests,
 }
 
 impl Whose {
-    /// Those that are named, and who signed, if a member did.
+    /// The given members, plus the signer if that is a member.
     pub(crate) fn of<'a>(ids: impl IntoIterator<Item = &'a MemberId>, signer: &str) -> Self {
         let signer = match Principal::decode(signer.as_bytes()) {
             Some(Principal::Member(id)) => Some(id),
@@ -81,18 +80,18 @@ impl Whose {
     }
 }
 
-/// Some members, and some of those at some sites.
+/// A set of people, given by member id or by their role at a site.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Circle {
     pub(crate) members: Vec<MemberId>,
-    /// Who may read there.
+    /// Includes everyone with the `read` permission at these sites.
     pub(crate) staff_of: Vec<SiteId>,
-    /// Who is an active member there.
+    /// Includes the active members of these sites.
     pub(crate) people_of: Vec<SiteId>,
     pub(crate) among: Option<Among>,
 }
 
-/// Some of a site's members, for as long as they are that.
+/// Selected members of a site, who are included only while they belong to it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Among {
     pub(crate) site_id: SiteId,
@@ -110,7 +109,7 @@ impl Circle {
         }
     }
 
-    /// Those who may read at one site.
+    /// Everyone with the `read` permission at one site.
     pub(crate) fn staff(site_id: &SiteId) -> Self {
         Self {
             staff_of: vec![site_id.to_owned()],
@@ -119,7 +118,7 @@ impl Circle {
     }
 }
 
-/// What happens and leaves no row, but for that of machines.
+/// Topics whose events have no stored record. Machines' topics are not listed here.
 const HAPPENINGS: [(&str, Audience); 2] = [
     ("block", Audience::Everybody),
     ("evidence", Audience::Everybody),
@@ -130,7 +129,7 @@ pub(crate) fn audiences() -> impl Iterator<Item = (&'static str, Audience)> {
     of_records.chain(HAPPENINGS)
 }
 
-/// Every topic, with who may see it in words. One that ends in `.` is followed by whose it is.
+/// Lists each topic and describes its audience. A topic ending in `.` is followed by an id.
 #[must_use]
 pub fn described() -> Vec<(&'static str, &'static str)> {
     let words = |audience| match audience {
@@ -146,13 +145,13 @@ pub fn described() -> Vec<(&'static str, &'static str)> {
         .collect()
 }
 
-/// Who may see what has a topic.
+/// The audience of a topic. Unknown topics are for officers only.
 pub(crate) fn audience_of(topic: &str) -> Audience {
     let found = audiences().find(|(of, _)| matches(of, topic));
     found.map_or(Audience::Officers, |(_, audience)| audience)
 }
 
-/// Whether a reader may see some of what has this audience.
+/// Whether the reader may see at least some events with this audience.
 pub(crate) fn may(reader: &Reader, audience: Audience) -> bool {
     match reader {
         Reader::Officer => true,
@@ -163,7 +162,7 @@ pub(crate) fn may(reader: &Reader, audience: Audience) -> bool {
     }
 }
 
-/// Refuses a reader who asks for topics of which it can see nothing.
+/// Checks that the reader may see at least part of the requested topics.
 ///
 /// # Errors
 /// UNAUTH for strangers, DENIED for the others.
@@ -179,8 +178,8 @@ pub fn require_some(reader: &Reader, topics: &[String]) -> Result<(), Refusal> {
     }
 }
 
-/// The subscriptions that cover what a machine or an officer may see: on the bus a
-/// subscriber has a topic or not, and there are no others.
+/// The bus subscriptions that cover what a machine or officer may see. The bus grants access by
+/// whole topics, so it has no other kinds of subscriber.
 #[must_use]
 pub fn topics(reader: &Reader) -> Vec<String> {
     let mut granted = Vec::new();
@@ -191,7 +190,7 @@ pub fn topics(reader: &Reader) -> Vec<String> {
             (Reader::Machine(id), Audience::Visitors(_)) if topic.ends_with('.') => {
                 granted.push(format!("{topic}{id}"));
             }
-            // Some topics end with the machine, others go on.
+            // Some topics end with the machine's id, and others have further segments.
             (Reader::Machine(id), Audience::Machine | Audience::Sale(_)) => {
                 granted.extend([format!("{topic}{id}"), format!("{topic}{id}.")]);
             }
@@ -201,7 +200,7 @@ pub fn topics(reader: &Reader) -> Vec<String> {
     granted
 }
 
-/// Refuses whoever is not an officer.
+/// Checks that the reader is an officer.
 ///
 /// # Errors
 /// UNAUTH for strangers, DENIED for the others.
@@ -214,7 +213,7 @@ pub fn require_officer(reader: &Reader) -> Result<(), Refusal> {
     Err(denied("reader.role", message))
 }
 
-/// Refuses whoever is neither this member nor an officer.
+/// Checks that the reader is this member or an officer.
 ///
 /// # Errors
 /// UNAUTH or DENIED.
@@ -225,7 +224,7 @@ pub fn require_self(reader: &Reader, member_id: &MemberId) -> Result<(), Refusal
     require_officer(reader)
 }
 
-/// Refuses strangers.
+/// Checks that the federation knows the reader.
 ///
 /// # Errors
 /// UNAUTH.

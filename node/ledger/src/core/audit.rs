@@ -1,8 +1,7 @@
-//! Whether the rows of the state agree with each other.
+//! Checks that the rows of the state are consistent with each other.
 //!
-//! [`block`] lets the features check what a block has touched, and stops the
-//! process when something is wrong: the block is not kept then. [`full`] computes
-//! everything anew, for tests and for people who doubt.
+//! [`block`] has the features check what a block changed. A failure stops the process and discards
+//! the block. [`full`] recomputes everything, for tests and on-demand audits.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;
@@ -14,8 +13,7 @@ use crate::StateRead;
 use crate::core::scope::Scope;
 use crate::core::{digest, feature, index, tables, tree};
 
-/// Sums to which several features contribute and that must come out as 0, such as
-/// money on the chain less what the books have of it.
+/// Sums across features that must come to 0, such as bitcoin received minus bitcoin booked.
 #[derive(Default)]
 pub(crate) struct Sums(BTreeMap<&'static str, SignedSats>);
 
@@ -42,12 +40,12 @@ impl ChangedRow<'_> {
         self.key.starts_with(table)
     }
 
-    /// The state behind the block.
+    /// The state after the block.
     pub(crate) fn state(&self) -> &dyn StateRead {
         self.scope
     }
 
-    /// The row now; nothing if it went away.
+    /// The row after the block, or `None` if it was deleted.
     pub(crate) fn now<M: Message + Default>(&self) -> Option<M> {
         self.value.map(|value| tables::decode(self.key, value))
     }
@@ -82,11 +80,11 @@ pub(crate) fn block(scope: &Scope<'_>) {
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("the audit found {} problems: {}", .problems.len(), .problems.join(" "))]
 pub struct AuditFailure {
-    /// Never empty.
+    /// The problems. There is always at least one.
     pub problems: Vec<String>,
 }
 
-/// What has been found wrong so far.
+/// The problems found so far.
 #[derive(Default)]
 pub(crate) struct Findings {
     problems: Vec<String>,
@@ -101,10 +99,10 @@ impl Findings {
     }
 }
 
-/// Audits the whole state, from every row.
+/// Audits every row of the state.
 ///
 /// # Errors
-/// All that does not add up.
+/// Every inconsistency that was found.
 pub fn full(state: &dyn StateRead) -> Result<(), AuditFailure> {
     let mut found = Findings::default();
     for feature in feature::all() {
@@ -129,7 +127,7 @@ fn every_row_has_a_home(state: &dyn StateRead, found: &mut Findings) {
     static KNOWN: OnceLock<Vec<&[u8]>> = OnceLock::new();
     let known = KNOWN.get_or_init(|| Vec::from_iter(BTreeSet::from_iter(feature::tables())));
     for (key, _) in tables::walk(state, b"") {
-        // The last table before the key is nearly always its own.
+        // A key nearly always belongs to the last table prefix that sorts before it.
         let table = known[..known.partition_point(|table| **table <= *key)].last();
         let mut candidates = table.into_iter().chain(known);
         found.expect(candidates.any(|table| key.starts_with(table)), || {

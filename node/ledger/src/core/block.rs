@@ -4,35 +4,32 @@ use dctrl_proto::v1::{NodeRoster, Receipt};
 
 use crate::ChangeSet;
 
-/// What a block, or the genesis, made of the state.
+/// The result of applying a block or the genesis.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Applied {
-    /// To be carried out in one batch.
+    /// The state changes, which must be written atomically.
     pub changes: ChangeSet,
     /// Encoded `BusBody` messages; the position is the sub-index.
     pub outputs: Vec<Vec<u8>>,
-    /// Receipts of actions that came to their end in this block, in order.
+    /// Receipts of the actions that finished in this block, in order.
     pub receipts: Vec<Receipt>,
-    /// Positions of the transactions that the block had no room for. They have left no trace,
-    /// and whoever submitted them has to submit them again.
+    /// Positions of the transactions that did not fit. They had no effect and must be resubmitted.
     pub deferred: Vec<usize>,
     /// Units of work that the block took.
     pub work: u64,
-    /// The nodes from the next block on, exactly if this block changes
-    /// them: the block is the last of its epoch. All changes of the block are
-    /// in it, remaining nodes keep their order, and its number is one more
-    /// than that of the roster before.
+    /// The new roster, if this block changes the nodes and so ends its epoch. It includes all of
+    /// the block's changes, keeps the remaining nodes in order, and has the next roster number.
     pub next_roster: Option<NodeRoster>,
-    /// Digest of the state with the changes carried out.
+    /// Digest of the state after the changes.
     pub state_digest: [u8; 32],
-    /// When consensus time alone changes something next.
+    /// The consensus time of the next deadline.
     pub next_deadline_ms: Option<u64>,
 }
 
 /// One ordered block.
 #[derive(Clone, Copy, Debug)]
 pub struct BlockInput<'a> {
-    /// 1 for the first.
+    /// The block's height, starting at 1.
     pub height: u64,
     /// Consensus time.
     pub time_ms: u64,

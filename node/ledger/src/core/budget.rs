@@ -25,8 +25,8 @@ pub(crate) const ACTION: Limits = Limits {
     record_bytes_max: 768 << 10,
 };
 
-/// A deadline has room to end a record that actions have filled. Its event still fits into one
-/// frame of the bus, 1 MiB, together with the certificate.
+/// A deadline gets a higher size limit, so it can close a record that actions have filled up. The
+/// event and its certificate still fit into one 1 MiB bus frame.
 pub(crate) const DEADLINE: Limits = Limits {
     record_bytes_max: 896 << 10,
     ..ACTION
@@ -45,8 +45,8 @@ const SIGNER_WORK: u64 = 100_000;
 /// No further deadline of a queue fires once the queue has done this much in one pass.
 pub(crate) const QUEUE_WORK: u64 = 50_000;
 
-/// Transactions of a block that are read, and their bytes. The rest is deferred unread.
-/// Both are several times what one node can get ordered in a layer, so no node fills every block.
+/// How many transactions and bytes of a block are read. The rest is deferred unread. Both are
+/// several times what one node can get ordered per round, so no node can fill every block.
 const TRANSACTIONS_MAX: usize = 32_768;
 const TRANSACTION_BYTES_MAX: usize = 16 << 20;
 
@@ -54,7 +54,7 @@ const TRANSACTION_BYTES_MAX: usize = 16 << 20;
 /// signature, so it does not count as one of a block's transactions.
 const ACTION_BYTES_MIN: usize = 32 + 64 + 32 + 16;
 
-/// A longer action is no ordinary purchase, and does not get the room that is kept for those.
+/// A longer action is not an ordinary purchase, and cannot use the budget reserved for sales.
 const SALE_BYTES_MAX: usize = 512;
 
 const _: () = assert!(ACTION.work_max * WRITTEN_BYTES_PER_UNIT as u64 <= 32 << 20);
@@ -123,9 +123,9 @@ impl Account {
 /// The work that each group and each signer has done in one block.
 pub(crate) struct Budget {
     signers: BTreeMap<Account, u64>,
-    /// By group.
+    /// The work done so far, indexed by group.
     work: [u64; 4],
-    /// By group: the share of each of its signers.
+    /// The budget per signer, indexed by group.
     shares: [u64; 4],
 }
 

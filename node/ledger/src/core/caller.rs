@@ -24,16 +24,15 @@ pub(crate) const MEMBER_ROLES: [(&str, Role); 5] = [
     ("auditor", Role::Auditor),
 ];
 
-/// Whether a member's record carries a role.
 pub(crate) fn has_role(member: &Member, role: Role) -> bool {
     let mut known = MEMBER_ROLES.iter().filter(|(_, known)| *known == role);
     known.any(|(name, _)| member.roles.iter().any(|one| one == name))
 }
 
-/// Whose key it is. A key belongs to one principal at most.
+/// The owner of a key. A key belongs to at most one principal.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Principal {
-    /// By its seat.
+    /// A node, identified by its seat number.
     Node(u32),
     Machine(MachineId),
     Member(MemberId),
@@ -68,14 +67,14 @@ impl Principal {
         }
     }
 
-    /// Who holds `key`.
+    /// Looks up the owner of `key`.
     pub(crate) fn find(state: &dyn StateRead, key: &[u8]) -> Option<Self> {
         let value = state.get(&keys::principal(key))?;
         Some(Self::decode(&value).expect("a principal is as it was written"))
     }
 }
 
-/// Moves a principal from its key before, if any, to `key`.
+/// Assigns `key` to a principal and releases their previous key, `before`, if there is one.
 pub(crate) fn hold_key(scope: &mut Scope<'_>, who: &Principal, before: &[u8], key: &[u8]) {
     if before != key && !before.is_empty() {
         scope.delete(keys::principal(before));
@@ -83,7 +82,7 @@ pub(crate) fn hold_key(scope: &mut Scope<'_>, who: &Principal, before: &[u8], ke
     scope.put_bytes(keys::principal(key), who.encode().as_bytes());
 }
 
-/// Whoever held `key` holds it no longer.
+/// Removes `key` from its owner.
 pub(crate) fn drop_key(scope: &mut Scope<'_>, key: &[u8]) {
     scope.delete(keys::principal(key));
 }
@@ -103,39 +102,38 @@ fn held_by(state: &dyn StateRead, kind: &[u8]) -> usize {
     holders.filter(|(_, who)| who.starts_with(kind)).count()
 }
 
-/// What a member's key may do less than the member.
+/// The limits on one of a member's keys, if it has any.
 pub(crate) fn limits(member: &Member, key: &[u8]) -> Option<KeyLimits> {
     let found = member.keys.iter().find(|one| one.key == key);
     found.and_then(|one| one.limits.clone())
 }
 
-/// Whether a key with such limits is good for nothing any more.
+/// Whether a key with these limits has expired.
 pub(crate) fn is_over(limits: &KeyLimits, time_ms: u64) -> bool {
     limits.expires_at_ms != 0 && limits.expires_at_ms <= time_ms
 }
 
 /// The signer of an action.
 pub(crate) struct Caller {
-    /// The action's id.
     pub(crate) action_id: [u8; 32],
     pub(crate) request_id: Vec<u8>,
     pub(crate) principal: Principal,
-    /// If the signer is a member.
+    /// The signer's record, if they are a member.
     pub(crate) member: Option<Member>,
     /// The member is suspended at one operator's sites only, and may act everywhere else.
     is_suspended_locally: bool,
-    /// The key that has signed.
+    /// The key that signed the action.
     pub(crate) key: [u8; 32],
-    /// What that key may do less than the member.
+    /// The limits on that key, if it has any.
     pub(crate) limits: Option<KeyLimits>,
-    /// An email link or staff have let that key in.
+    /// Whether it is an everyday key, which was added through an email link or by staff.
     pub(crate) is_everyday: bool,
-    /// The action as it was signed, for what keeps it as a proof.
+    /// The original signed action, for features that store it as proof.
     pub(crate) signed: Rc<SignedAction>,
 }
 
 impl Caller {
-    /// Who has signed; strangers are refused.
+    /// Looks up the signer. Fails if the key is unknown.
     pub(crate) fn identify(state: &dyn StateRead, envelope: &Envelope) -> Result<Self, Refusal> {
         let principal = Principal::find(state, &envelope.key)
             .ok_or_else(|| unauth("action.key", "Nobody of the federation holds this key."))?;
@@ -176,12 +174,12 @@ impl Caller {
         }
     }
 
-    /// Refuses whoever may sign such an action nowhere. At which site, its guard asks.
+    /// Checks that the caller may sign this action somewhere. Its guard checks the specific site.
     pub(crate) fn may(&self, action: &Description, view: &View<'_>) -> Result<(), Refusal> {
         self.may_with(action, action.permission, view)
     }
 
-    /// The same, if the action took this permission.
+    /// Like `may`, but with `permission` in place of the action's own.
     pub(crate) fn may_with(
         &self,
         action: &Description,
@@ -201,7 +199,7 @@ impl Caller {
         self.require_key_for(action, view.time_ms)
     }
 
-    /// Refuses a key whose limits do not allow the action now.
+    /// Checks that the key has not expired and that its limits allow the action.
     pub(crate) fn require_key_for(
         &self,
         action: &Description,
@@ -223,7 +221,7 @@ impl Caller {
         })
     }
 
-    /// Refuses an everyday key, unless what it asks for is everyday use.
+    /// Refuses an everyday key unless the request counts as everyday use.
     pub(crate) fn require_own_key_unless(&self, is_everyday_use: bool) -> Result<(), Refusal> {
         ensure(!self.is_everyday || is_everyday_use, || {
             denied(
@@ -233,7 +231,7 @@ impl Caller {
         })
     }
 
-    /// Refuses a standby, unless what it asks for takes no vote. Its workers try again later.
+    /// Refuses a standby node unless the action is open to standbys. Its workers retry later.
     pub(crate) fn require_vote_unless(
         &self,
         view: &View<'_>,
@@ -246,13 +244,13 @@ impl Caller {
         })
     }
 
-    /// Whether staff have let the signer's key in.
+    /// Whether the signing key was added by staff.
     pub(crate) fn is_from_staff(&self) -> bool {
         let mut keys = self.member.iter().flat_map(|one| &one.keys);
         keys.any(|one| one.key == self.key && one.origin() == KeyOrigin::Staff)
     }
 
-    /// Refuses the member of another federation what is done at home only.
+    /// Runs the `blocks_action` hooks, which restrict what members of other federations may sign.
     pub(crate) fn require_at_home(
         &self,
         view: &View<'_>,
@@ -265,7 +263,7 @@ impl Caller {
             .try_for_each(|it| (it.blocks_action)(view.state, &member.id, action))
     }
 
-    /// Refuses whoever holds none of `roles`, and members who are not active.
+    /// Checks that the caller has one of `roles`, and is active or only suspended locally.
     pub(crate) fn require(&self, roles: &[Role]) -> Result<(), Refusal> {
         if !self.is_suspended_locally {
             self.require_active()?;
@@ -273,7 +271,7 @@ impl Caller {
         self.require_role(roles)
     }
 
-    /// Refuses members who are not active, wherever that holds.
+    /// Refuses a member who is not active, even if they are only suspended locally.
     pub(crate) fn require_active(&self) -> Result<(), Refusal> {
         let status = self
             .member
@@ -285,7 +283,7 @@ impl Caller {
         })
     }
 
-    /// Refuses a key whose time is over.
+    /// Checks that the signing key has not expired.
     pub(crate) fn require_in_time(&self, time_ms: u64) -> Result<(), Refusal> {
         ensure(
             !self.limits.iter().any(|limits| is_over(limits, time_ms)),
@@ -298,7 +296,7 @@ impl Caller {
         )
     }
 
-    /// Whether the signer can use their offices with this key.
+    /// Whether this key lets the signer use their admin roles.
     pub(crate) fn has_admin_key(&self) -> bool {
         self.limits.as_ref().is_none_or(|limits| limits.desk)
     }
@@ -311,7 +309,7 @@ impl Caller {
         })
     }
 
-    /// Refuses whoever holds none of `roles`.
+    /// Checks that the caller has at least one of `roles`.
     pub(crate) fn require_role(&self, roles: &[Role]) -> Result<(), Refusal> {
         ensure(roles.iter().any(|role| self.has(*role)), || {
             denied(
@@ -321,7 +319,7 @@ impl Caller {
         })
     }
 
-    /// Refuses a machine that speaks for another one.
+    /// Refuses a machine that acts on behalf of another machine.
     pub(crate) fn require_own(&self, machine_id: &MachineId) -> Result<(), Refusal> {
         let foreign = matches!(&self.principal, Principal::Machine(own) if own != machine_id);
         ensure(!foreign, || {
@@ -329,7 +327,7 @@ impl Caller {
         })
     }
 
-    /// The signer's id as a member.
+    /// The signer's member id. Fails if they are not a member.
     pub(crate) fn member_id(&self) -> Result<&MemberId, Refusal> {
         let member = self.member.as_ref();
         member

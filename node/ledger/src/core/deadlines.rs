@@ -1,10 +1,10 @@
-//! What consensus time alone brings about: one kind of queue for all features.
+//! Queues of timed work, which all features use and which run on consensus time.
 //!
-//! A deadline is a row whose key begins with its time, so that what is due first
-//! stands first. It fires in the first block behind it that has room for it.
+//! A deadline is a row whose key starts with its due time, so the earliest sorts first. Once due,
+//! it fires in the first block with enough work budget left.
 //!
-//! A deadline cannot be refused. One that passes a limit or is voided is *suspended* instead: its row
-//! stays, with a mark, and does not fire. The thing can still get a new deadline.
+//! A deadline cannot be refused. If it exceeds a limit or is voided, it is *suspended*: its row is
+//! marked and does not fire. Its record can still be given a new deadline.
 
 use crate::StateRead;
 use crate::core::keys::text;
@@ -12,29 +12,26 @@ use crate::core::scope::{Change, Scope};
 use crate::core::{budget, feature, migration, tables, void};
 use dctrl_proto::protocol_version::NEWEST;
 
-/// Deadlines of one queue that fire in one block; the rest fires in the next.
+/// The most deadlines that one queue fires per block. The rest wait for the next block.
 const FIRED_PER_BLOCK_MAX: usize = 10_000;
 
-/// Deadlines read at once. What a block has changed is looked through for each
-/// reading, so that reading them one by one would cost the square.
+/// Deadlines per scan. Each scan searches the block's changes, so single reads would be quadratic.
 const PAGE: usize = 256;
 
-/// The value of a suspended deadline. That of any other is empty.
+/// The row value that marks a deadline as suspended. Other deadlines have an empty value.
 const SUSPENDED: &[u8] = b"suspended";
 
-/// The deadlines of one kind of thing.
+/// The deadlines of one kind of record.
 pub(crate) struct Queue {
     /// The table of deadlines.
     pub(crate) table: &'static [u8],
-    /// The table that says when each thing is due, by its id; none if the thing
-    /// itself says it.
+    /// The table that maps each id to its due time. `None` if the record stores that itself.
     pub(crate) times: Option<&'static [u8]>,
-    /// Does what is due to the thing with this id, whose deadline is gone by then.
+    /// Handles the deadline for this id. The deadline's row has already been removed.
     pub(crate) fire: fn(&mut Scope<'_>, &str),
 }
 
 impl Queue {
-    /// The key of a deadline.
     pub(crate) fn key(&self, at_ms: u64, id: &str) -> Vec<u8> {
         [self.table, &at_ms.to_be_bytes(), id.as_bytes()].concat()
     }
@@ -52,14 +49,14 @@ impl Queue {
         text(times, id)
     }
 
-    /// When the thing with this id is due.
+    /// The due time for this id, if it has a deadline.
     pub(crate) fn due_ms(&self, state: &dyn StateRead, id: &str) -> Option<u64> {
         let value = state.get(&self.time(id))?;
         let value = value.as_slice().try_into().expect("a deadline is 8 bytes");
         Some(u64::from_be_bytes(value))
     }
 
-    /// The thing with this id is due then and at no other time; never, for `None`.
+    /// Sets or replaces the deadline for this id. `None` cancels it.
     pub(crate) fn set(&self, scope: &mut Scope<'_>, id: &str, due_ms: Option<u64>) {
         let before = self.due_ms(scope, id);
         if before == due_ms {
@@ -77,7 +74,7 @@ impl Queue {
         }
     }
 
-    /// The thing with this id is due now, unless it is waiting for its turn already.
+    /// Makes this id due now. If it is already due and waiting, it keeps its place in the queue.
     pub(crate) fn enqueue(&self, scope: &mut Scope<'_>, id: &str) {
         let now_ms = scope.time_ms();
         let is_waiting = self.due_ms(scope, id).is_some_and(|due_ms| {
@@ -93,7 +90,7 @@ impl Queue {
         state.scan(self.table, None, 1).is_empty()
     }
 
-    /// When the first deadline is.
+    /// The time of the earliest deadline that is not suspended.
     fn next_ms(&self, state: &dyn StateRead) -> Option<u64> {
         let is_active = |(_, value): &(Vec<u8>, Vec<u8>)| value != SUSPENDED;
         let first = state.scan(self.table, None, 1).pop()?;
@@ -102,8 +99,8 @@ impl Queue {
         Some(self.parse(&key).0)
     }
 
-    /// Fires what is due, in order of time, as far as the block has room. What firing
-    /// makes due is later than now, so that one pass over the queue finds all.
+    /// Fires due deadlines in time order until the block's budget runs out. Handlers only schedule
+    /// deadlines in the future, so one pass over the queue finds them all.
     pub(crate) fn fire_due(&self, scope: &mut Scope<'_>) {
         if (self.next_ms(scope)).is_none_or(|at_ms| at_ms > scope.time_ms()) {
             return;
@@ -123,7 +120,7 @@ impl Queue {
                 if is_full || self.parse(&key).0 > scope.time_ms() {
                     return;
                 }
-                // One that fired before may have given this thing another deadline.
+                // An earlier handler may have rescheduled this one.
                 if scope.get(&key).is_some_and(|value| value != SUSPENDED) {
                     self.fire_or_suspend(scope, key);
                 }
@@ -174,7 +171,7 @@ pub(crate) fn fire_due(scope: &mut Scope<'_>) {
     queues(scope.protocol_version()).for_each(|queue| queue.fire_due(scope));
 }
 
-/// When consensus time alone changes something next.
+/// The consensus time at which a deadline or migration next needs a block.
 pub(crate) fn next_ms(scope: &Scope<'_>) -> Option<u64> {
     if scope.has(Change::Indexes) && migration::are_running(&scope.view()) {
         return Some(scope.time_ms());

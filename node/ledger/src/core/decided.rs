@@ -1,7 +1,6 @@
-//! What operators have decided since the genesis: it stands in front of that.
+//! The operators' decisions, which override the genesis.
 //!
-//! How it comes about is the business of `decisions`. What a block decides holds from the
-//! next one on, for all features at once.
+//! The `decisions` feature makes them. They take effect in the next block, for all features.
 
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{FederationPart, FederationRules, Member, Refusal, RulesChanged};
@@ -13,7 +12,7 @@ use crate::core::refuse::precond;
 use crate::core::scope::{Scope, View};
 use crate::core::{keys, tables};
 
-/// All that was decided up to now; [`View::decided`] has what holds in this block.
+/// All decisions so far, including this block's. [`View::decided`] has only those in force.
 pub(crate) fn present(state: &dyn StateRead) -> FederationRules {
     tables::read(state, keys::DECIDED).unwrap_or_default()
 }
@@ -44,7 +43,7 @@ fn record(rules: FederationRules) -> RecordEvent {
     RecordEvent::new("rules", Event::Rules(RulesChanged { rules }))
 }
 
-/// Refuses what an operator has paused.
+/// Checks that no operator has paused this part of the federation.
 pub(crate) fn require_running(view: &View<'_>, part: FederationPart) -> Result<(), Refusal> {
     let mut paused = view.decided.paused.iter();
     let Some(pause) = paused.find(|one| one.part() == part) else {
@@ -60,8 +59,8 @@ pub(crate) fn require_running(view: &View<'_>, part: FederationPart) -> Result<(
     Err(precond("federation.paused", message))
 }
 
-/// Somebody has another key or other roles, by a right that the rules for payouts accept:
-/// if these name the person, they mean this record from now on.
+/// Records a change to a member's key or roles that was authorised in a way the payout rules
+/// accept. If the rules name this member, they use the new record from now on.
 pub(crate) fn follow(scope: &mut Scope<'_>, member: &Member) {
     let mut named = scope.view().genesis.members.iter();
     let named = named.any(|one| one.id == member.id);

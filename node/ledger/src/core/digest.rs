@@ -81,8 +81,7 @@ pub(crate) fn from_scratch(state: &dyn StateRead) -> [u8; 32] {
     with_root(&accumulator, state.get(keys::ROOT))
 }
 
-/// Digest of a state that comes entry by entry, as a node takes it over from
-/// other nodes. The entries' order does not matter; each must come once.
+/// Computes the digest of a state received from other nodes. Add each entry once, in any order.
 #[derive(Clone)]
 pub struct StateDigest {
     sum: Accumulator,
@@ -102,7 +101,7 @@ impl Default for StateDigest {
 }
 
 impl StateDigest {
-    /// Takes in one entry of the state.
+    /// Adds one entry of the state.
     pub fn entry(&mut self, key: &[u8], value: &[u8]) {
         if key == keys::ROOT {
             self.root = Some(value.to_vec());
@@ -114,14 +113,14 @@ impl StateDigest {
         }
     }
 
-    /// The entry under which a state of these entries keeps its accumulator.
+    /// The key and value that store the accumulator for the entries added so far.
     #[must_use]
     pub fn kept_entry(&self) -> (Vec<u8>, Vec<u8>) {
         (keys::DIGEST.to_vec(), self.sum.to_bytes())
     }
 
-    /// The digest of all entries; `None` if the accumulator among them is
-    /// not theirs, so that the next block would lead elsewhere.
+    /// The digest of all entries. Returns `None` if the stored accumulator does not match them,
+    /// because the next block would then produce a wrong digest.
     #[must_use]
     pub fn finish(self) -> Option<[u8; 32]> {
         let kept = self.kept.unwrap_or_else(|| Accumulator::EMPTY.to_bytes());

@@ -1,7 +1,6 @@
-//! The envelope of an action: whose it is, for whom, and that it is genuine.
+//! Checks an action's envelope: its signer, its federation and its signature.
 //!
-//! What fails here has no author that the federation could answer, so that
-//! nothing of it may be kept.
+//! An action that fails here has no verified author to answer, so nothing about it may be stored.
 
 use std::rc::Rc;
 
@@ -14,9 +13,9 @@ use crate::core::refuse::{ensure, invalid, precond, unauth};
 use crate::core::scope::{Change, Scope};
 use crate::core::{key_kinds, wire};
 
-/// An action may be signed at most so long before it expires: 24 h.
+/// How far in the future an action's expiry may be: 24 hours.
 pub const EXPIRY_AHEAD_MS_MAX: u64 = 24 * 60 * 60 * 1000;
-/// Longest name of an action, bytes.
+/// Maximum length of an action's name.
 const NAME_BYTES_MAX: usize = 32;
 
 /// An action for this federation, signed by `key`.
@@ -27,7 +26,7 @@ pub(crate) struct Envelope {
     pub(crate) signed: Rc<SignedAction>,
 }
 
-/// An action for this federation that says that `key` signed it.
+/// An action for this federation whose signature has not been verified yet.
 pub(crate) struct Unverified<'a> {
     envelope: Envelope,
     signature: Signature<'a>,
@@ -35,14 +34,14 @@ pub(crate) struct Unverified<'a> {
 }
 
 enum Signature<'a> {
-    /// Judged together with the others of its block.
+    /// Verified in a batch with the rest of the block.
     Ed25519([u8; 64]),
-    /// Of a key that the state has, if it has.
+    /// A signature of another kind, with its public key if the state has it.
     Other(Option<MemberKey>, &'a [u8]),
 }
 
 impl Unverified<'_> {
-    /// What is left for others to check.
+    /// The Ed25519 claim to verify in a batch, if there is one.
     pub(crate) fn claim(&self) -> Option<Claim<'_>> {
         let Signature::Ed25519(signature) = &self.signature else {
             return None;
@@ -54,7 +53,7 @@ impl Unverified<'_> {
         })
     }
 
-    /// The action, if it is genuine. `verdict` is that on its claim, if it has one.
+    /// Returns the envelope if its signature is valid. `verdict` gives the result for its claim.
     pub(crate) fn judged(self, verdict: impl FnOnce() -> bool) -> Result<Envelope, Refusal> {
         let holds = match self.signature {
             Signature::Ed25519(_) => verdict(),
@@ -72,7 +71,7 @@ fn forged() -> Refusal {
     unauth("action.signature", message)
 }
 
-/// Checks sizes and cluster: what is cheap.
+/// Runs the cheap checks: sizes and cluster id.
 pub(crate) fn read<'a>(
     action: &'a Rc<SignedAction>,
     scope: &Scope<'_>,
@@ -123,15 +122,15 @@ fn exactly<const N: usize>(field: &str, bytes: &[u8]) -> Result<[u8; N], Refusal
     })
 }
 
-/// Whether an ordered action leaves nothing behind. That it expired needs no row:
-/// time tells. And what expires so far ahead that no honest node lets it in, by
-/// any clock, would have its row for as long as it likes.
+/// Whether an ordered action is dropped without a receipt. An expired action needs none, as the
+/// time shows its fate. An expiry too far ahead for any honest node to admit, whatever its clock,
+/// would let the signer occupy a row for as long as they like.
 pub(crate) fn leaves_no_row(envelope: &Envelope, now_ms: u64) -> bool {
     let expires_at_ms = envelope.body.expires_at_ms;
     expires_at_ms <= now_ms || expires_at_ms - now_ms > 2 * EXPIRY_AHEAD_MS_MAX
 }
 
-/// Checks that the action is still good at `now_ms`, and not good for too long.
+/// Checks that the action has not expired at `now_ms`, and does not expire too far ahead.
 pub(crate) fn in_time(envelope: &Envelope, now_ms: u64) -> Result<(), Refusal> {
     let expires_at_ms = envelope.body.expires_at_ms;
     ensure(expires_at_ms > now_ms, || {

@@ -1,4 +1,4 @@
-//! One block, carried out.
+//! Applies one block to the state.
 
 use std::rc::Rc;
 
@@ -20,12 +20,11 @@ use crate::{Applied, BlockInput, Claim, OneByOne, Signatures, StateRead};
 
 /// How one transaction of a block ended.
 enum Ended {
-    /// Nobody of the federation made it, or it came too late: it leaves no
-    /// trace but a count.
+    /// Not signed by anyone in the federation, or too late. It is only counted.
     Void,
-    /// It ended in this block or an earlier one already.
+    /// A duplicate of an action that already has a receipt.
     Before,
-    /// It ended now.
+    /// Executed or refused just now.
     Now(Receipt),
     /// The block has no room for it. It leaves no trace.
     Deferred,
@@ -53,7 +52,7 @@ impl Outcomes {
     }
 }
 
-/// Refuses what came too late, and a request id that another action has used.
+/// Refuses an action whose expiry is out of range, or whose request id another action has used.
 pub(super) fn fresh(unused: bool, envelope: &Envelope, now_ms: u64) -> Result<(), Refusal> {
     ensure(unused, || {
         let message = "Another action of yours, with another body, has this request id.";
@@ -67,7 +66,7 @@ pub(super) fn fresh(unused: bool, envelope: &Envelope, now_ms: u64) -> Result<()
     envelope::in_time(envelope, now_ms)
 }
 
-/// Applies one block: what is due by its time, then its actions in order.
+/// Applies one block: first the deadlines that are due, then its actions in order.
 ///
 /// # Panics
 /// When the books or the stock do not add up afterwards. No input can bring
@@ -78,8 +77,7 @@ pub fn apply(state: &dyn StateRead, block: &BlockInput<'_>) -> Applied {
     apply_with(state, block, &OneByOne)
 }
 
-/// [`apply`], where `signatures` says which signatures hold: it is asked once,
-/// for all actions of the block.
+/// Like [`apply`], but verifies all of the block's signatures with one call to `signatures`.
 ///
 /// # Panics
 /// As [`apply`].
@@ -162,8 +160,7 @@ pub(super) fn apply_steps(
     }
 }
 
-/// Under a new roster the votes of nodes that have gone are dropped, and what depends on the number
-/// of nodes is counted anew.
+/// After a roster change, drops departed nodes' votes and recounts for the new number of nodes.
 fn realign(scope: &mut Scope<'_>) {
     if !scope.votes_are_in_line() {
         call_features(scope, |feature| feature.realign);
@@ -182,7 +179,7 @@ fn call_features(scope: &mut Scope<'_>, hook: fn(&Feature) -> fn(&mut Scope<'_>)
     }
 }
 
-/// Carries out a block's transactions in order, as far as it has room for them.
+/// Executes a block's transactions in order, and defers those that exceed its budget.
 fn transactions(scope: &mut Scope<'_>, all: &[&[u8]], signatures: &dyn Signatures) -> Outcomes {
     let examined = match scope.has(Change::WorkLimits) {
         true => budget::examined(all),
@@ -215,8 +212,7 @@ fn transactions(scope: &mut Scope<'_>, all: &[&[u8]], signatures: &dyn Signature
     outcomes
 }
 
-/// Opens the envelopes; a refusal if one is not for this federation or not
-/// genuine. Their signatures are judged together.
+/// Batch-verifies the envelopes, refusing any that are forged or meant for another federation.
 pub(super) fn open(
     scope: &Scope<'_>,
     actions: &[Rc<SignedAction>],
@@ -273,7 +269,7 @@ fn transaction(scope: &mut Scope<'_>, envelope: &Envelope, budget: Option<&mut B
     Ended::Now(receipt)
 }
 
-/// Runs an action, and keeps how it ended.
+/// Runs an action and stores its receipt.
 fn carry_out(scope: &mut Scope<'_>, envelope: &Envelope, caller: &Caller) -> Receipt {
     let request = keys::request(&envelope.key, &envelope.body.request_id);
     let unused = scope.get(&request).is_none();

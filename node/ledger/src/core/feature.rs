@@ -25,55 +25,53 @@ use crate::core::registry::ActionKind;
 use crate::core::scope::{Scope, View};
 use crate::core::tree::Provable;
 
-/// One feature.
+/// A feature's description of itself. Fields that it does not need come from `Feature::NONE`.
 pub(crate) struct Feature {
-    /// Names its work at the start and end of a block, should that have to be voided.
+    /// Identifies its steps at the start and end of a block, in case one has to be voided.
     pub(crate) name: &'static str,
-    /// Beginnings of its rows' keys, which no other feature has: a list, or several, so
-    /// that an action can bring its own.
+    /// Its key prefixes, unique among features. The lists are nested so an action can add its own.
     pub(crate) tables: &'static [&'static [&'static [u8]]],
     /// The indexes and totals over its tables.
     pub(crate) derived: &'static [Derived],
-    /// What it has to do with the rows of an older protocol version.
+    /// Converts rows that were written under an older protocol version.
     pub(crate) migrations: &'static [&'static Migration],
-    /// What people, machines and nodes can do.
+    /// The actions that it implements.
     pub(crate) actions: &'static [ActionKind],
     /// Which of its records are published as events.
     pub(crate) records: &'static [Source],
     /// Its tables that can describe a person.
     pub(crate) personal: &'static [PersonalTable],
-    /// Of which rows the state's digest proves that they are there, or not.
+    /// Its tables whose rows can be proved present or absent against the state digest.
     pub(crate) provable: &'static [Provable],
-    /// What consensus time alone brings about.
+    /// Its queues of timed work, which run on consensus time.
     pub(crate) deadlines: &'static [&'static Queue],
-    /// Says what is wrong with its part of a genesis.
+    /// Validates its part of the genesis.
     pub(crate) check: fn(&Genesis, &mut Problems),
-    /// Makes its rows of a genesis.
+    /// Creates its initial rows from the genesis.
     pub(crate) found: fn(&mut Scope<'_>, &Genesis),
-    /// The nodes are others now: their votes are counted anew.
+    /// Called after the set of nodes has changed, to recount their votes.
     pub(crate) realign: fn(&mut Scope<'_>),
-    /// An action of the node in this seat was carried out.
+    /// Called after an action signed by the node in this seat has been executed.
     pub(crate) heard: fn(&mut Scope<'_>, u32),
-    /// Concludes a block, behind its last action.
+    /// Called at the end of a block, after the last action.
     pub(crate) conclude: fn(&mut Scope<'_>),
-    /// Checks a row that a block has changed, and stops the process if it is
-    /// wrong: the block is not kept then.
+    /// Checks a row that a block changed. A violation stops the process and discards the block.
     pub(crate) check_invariants: fn(&ChangedRow<'_>, &mut Sums),
-    /// Says what is wrong with all of its rows.
+    /// Checks all of its rows and reports inconsistencies.
     pub(crate) audit: fn(&dyn StateRead, &mut Findings),
     /// Its tables whose changes the node's [cache](super::cache) follows, for queries.
     pub(crate) watched: &'static [&'static [u8]],
 
     // Hooks that answer a question for a guard. They change nothing.
-    /// Refuses an action to a member. Asked before anything else about the signer.
+    /// Can forbid a member to sign an action. Runs before the other checks on the signer.
     pub(crate) blocks_action: fn(&dyn StateRead, &MemberId, &Description) -> Result<(), Refusal>,
     /// Whether a member has a permission at any site. Asked if they lack the action's role.
     pub(crate) grants_permission: fn(&dyn StateRead, &MemberId, Permission) -> bool,
-    /// Refuses `member.leave`. Asked after the club membership, and before the tab.
+    /// Can refuse `member.leave`. Runs after the club membership check and before the tab check.
     pub(crate) blocks_member_leaving: fn(&dyn StateRead, &MemberId) -> Result<(), Refusal>,
-    /// Refuses to erase a member's data at the sites that the last argument accepts.
+    /// Can refuse to erase a member's data at the sites selected by the last argument.
     pub(crate) blocks_erasure: ErasureGuard,
-    /// For how long the traces of whoever holds this key are kept. Exactly one feature has this.
+    /// How long to keep traces of this key's owner. Exactly one feature sets this.
     pub(crate) trace_retention_ms: Option<TraceRetention>,
     /// Its kinds of record that make `site.remove` fail.
     pub(crate) blocks_site_removal: &'static [SiteBlocker],
@@ -83,24 +81,24 @@ pub(crate) struct Feature {
     pub(crate) owed_to_partners_sats: fn(&dyn StateRead) -> SignedSats,
     /// The members who have to agree before a machine moves to a site.
     pub(crate) machine_move_parties: fn(&View<'_>, &Machine, &SiteId) -> Vec<MemberId>,
-    /// Whether a heartbeat would make it do something, so that it has to be ordered. For nodes only.
+    /// Whether it would react to a heartbeat, which then needs consensus. Only used outside blocks.
     pub(crate) awaits_heartbeat: fn(&View<'_>, &Machine, &MachineHeartbeat) -> bool,
     /// Proposes a decision in place of an action that needs one. Exactly one feature has this.
     pub(crate) proposer: Option<Proposer>,
 
     // Hooks that react to a change, within the action or deadline that made it.
-    /// A member, by id, was saved with another status. The id is empty for a new member.
+    /// A member was saved with a different status. The id is empty for a new member.
     pub(crate) member_status_changed: fn(&mut Scope<'_>, &MemberId),
-    /// A member, by id, has lost their last role at their home. From protocol version 2 on.
+    /// A member lost their last role at their home site. From protocol version 2 on.
     pub(crate) member_left_home: fn(&mut Scope<'_>, &MemberId),
     /// A member's data at some sites was erased. From protocol version 2 on.
     pub(crate) member_erased: fn(&mut Scope<'_>, &MemberId, &Reaches<'_>),
-    /// The nodes agree on another bitcoin block. Called after the recount of payments has started.
+    /// The agreed bitcoin tip has changed. Called after the recount of payments has started.
     pub(crate) tip_moved: fn(&mut Scope<'_>),
     /// The votes on a payment to a vend were counted. Takes the payment before and after. Exactly
     /// one feature has this, and it has to book and save the payment.
     pub(crate) vend_payment_changed: fn(&mut Scope<'_>, &Payment, &Payment),
-    /// The same for a payment of dues. The caller saves that afterwards.
+    /// Like `vend_payment_changed`, but for dues. Here the caller saves the payment afterwards.
     pub(crate) dues_payment_changed: fn(&mut Scope<'_>, &Payment, &Payment),
     /// Dues were paid by Lightning. Takes the journal reference, the account that holds the money,
     /// the member's id and the sats.
@@ -111,8 +109,8 @@ pub(crate) struct Feature {
     pub(crate) debt_settled: fn(&mut Scope<'_>, &MemberId),
     /// A machine's readings or cash are about to be saved. Takes the condition before and after.
     pub(crate) condition_changed: fn(&mut Scope<'_>, &Condition, &Condition),
-    /// A machine, by id, reports that somebody asked for access at a time. Called after the report's
-    /// reading is saved, and before its cash.
+    /// A machine reported an access request made at the given time. Called after the report's
+    /// reading is saved, and before its cash is.
     pub(crate) access_reported: fn(&mut Scope<'_>, &MachineId, &Passage, u64),
     /// A machine has sent a heartbeat. From protocol version 2 on.
     pub(crate) machine_heard: fn(&mut Scope<'_>, &Machine, &MachineHeartbeat),
@@ -122,7 +120,7 @@ pub(crate) struct Feature {
     pub(crate) recovered: fn(&mut Scope<'_>, &Recovery),
 }
 
-/// Whether an erasure reaches a site.
+/// Whether an erasure applies to a site.
 pub(crate) type Reaches<'r> = dyn Fn(&dyn StateRead, &SiteId) -> bool + 'r;
 
 type TraceRetention = fn(&dyn StateRead, &[u8]) -> u64;
@@ -138,7 +136,7 @@ pub(crate) struct Proposer {
 
 /// A kind of record that keeps a site from being removed.
 pub(crate) struct SiteBlocker {
-    /// Where the refusal lists it. Its text is frozen, so a new kind takes the next free number.
+    /// Its position in the refusal's text, which is frozen. A new kind takes the next free number.
     pub(crate) position: u8,
     records: Records,
 }
@@ -168,7 +166,7 @@ impl SiteBlocker {
         Self { position, records }
     }
 
-    /// What the refusal says of a site's records; nothing if it has none.
+    /// The names to list in the refusal. Empty if the site has no such records.
     pub(crate) fn names(&self, state: &dyn StateRead, site_id: &SiteId) -> Vec<String> {
         match self.records {
             Records::Any(name, exist_at) => {
@@ -180,7 +178,7 @@ impl SiteBlocker {
 }
 
 impl Feature {
-    /// One that has nothing, for what a feature does not say.
+    /// An empty feature, which supplies the defaults: `..Feature::NONE`.
     pub(crate) const NONE: Self = Self {
         name: "",
         tables: &[],

@@ -12,8 +12,8 @@ use crate::core::scope::{Change, Scope};
 use crate::core::{audit, digest, index, keys, migration, tree};
 use crate::{Applied, MemoryState};
 
-/// Checks `genesis` and makes the state at height 0. It has no outputs: no
-/// certificate covers what was agreed on before the first block.
+/// Validates `genesis` and builds the state at height 0. It emits no events, because there is no
+/// certificate to cover them before the first block.
 ///
 /// # Errors
 /// Every problem of the genesis, not only the first.

@@ -1,7 +1,6 @@
-//! Which texts may become part of a key, a topic or a person's screen.
+//! Validates strings that end up in a state key, in a topic or on a screen.
 //!
-//! Ids carry only letters, digits and `-`, so that none can escape the
-//! segment of the key or topic it is put into.
+//! Ids contain only letters, digits and `-`, so they cannot escape their segment of a key or topic.
 
 use dctrl_proto::calendar::Day;
 use dctrl_proto::protocol_version::Change;
@@ -12,16 +11,16 @@ use crate::core::caller::Caller;
 use crate::core::personal;
 use crate::core::refuse::{ensure, invalid, precond};
 
-/// Longest id of a member, machine, product or vend, bytes.
+/// Maximum length of a member, machine, product or vend id.
 pub(crate) const ID_BYTES_MAX: usize = 32;
-/// Longest name of a slot, bytes.
+/// Maximum length of a slot's name.
 pub(crate) const SLOT_BYTES_MAX: usize = 16;
-/// Longest text meant for people, bytes.
+/// Maximum length of a single line of human-readable text.
 pub(crate) const TEXT_BYTES_MAX: usize = 200;
 /// Length of Ed25519 and CURVE public keys, block hashes and transaction ids.
 pub(crate) const DIGEST_BYTES: usize = 32;
 
-/// An id: 1 to 32 of `a`-`z`, `0`-`9` and `-`.
+/// Checks that an id is 1 to 32 characters of `a`-`z`, `0`-`9` and `-`.
 pub(crate) fn id(field: &str, value: &str) -> Result<(), Refusal> {
     let fits = (1..=ID_BYTES_MAX).contains(&value.len())
         && value
@@ -36,7 +35,7 @@ pub(crate) fn id(field: &str, value: &str) -> Result<(), Refusal> {
     })
 }
 
-/// An id, or nothing.
+/// Like `id`, but also accepts an empty string.
 pub(crate) fn id_or_none(field: &str, value: &str) -> Result<(), Refusal> {
     if value.is_empty() {
         Ok(())
@@ -45,14 +44,14 @@ pub(crate) fn id_or_none(field: &str, value: &str) -> Result<(), Refusal> {
     }
 }
 
-/// A day, such as `2027-01-31`.
+/// Checks that the value is a date such as `2027-01-31`.
 pub(crate) fn day(field: &str, value: &str) -> Result<(), Refusal> {
     ensure(Day::parse(value).is_some(), || {
         invalid("day.format", field, "A day is written like 2027-01-31.")
     })
 }
 
-/// A day, or nothing.
+/// Like `day`, but also accepts an empty string.
 pub(crate) fn day_or_none(field: &str, value: &str) -> Result<(), Refusal> {
     if value.is_empty() {
         Ok(())
@@ -61,7 +60,7 @@ pub(crate) fn day_or_none(field: &str, value: &str) -> Result<(), Refusal> {
     }
 }
 
-/// A slot: 1 to 16 letters, digits and `-`, such as `A1`.
+/// Checks that a slot's name is 1 to 16 letters, digits and `-`, such as `A1`.
 pub(crate) fn slot(field: &str, value: &str) -> Result<(), Refusal> {
     let fits = (1..=SLOT_BYTES_MAX).contains(&value.len())
         && value
@@ -76,7 +75,7 @@ pub(crate) fn slot(field: &str, value: &str) -> Result<(), Refusal> {
     })
 }
 
-/// A currency of ISO 4217: three capital letters.
+/// Checks that the value looks like an ISO 4217 currency code: three capital letters.
 pub(crate) fn currency(field: &str, value: &str) -> Result<(), Refusal> {
     let fits = value.len() == 3 && value.bytes().all(|byte| byte.is_ascii_uppercase());
     ensure(fits, || {
@@ -88,7 +87,7 @@ pub(crate) fn currency(field: &str, value: &str) -> Result<(), Refusal> {
     })
 }
 
-/// Text that people read: bounded, and without control characters.
+/// Checks that a line of text is within the length limit and has no control characters.
 pub(crate) fn text(field: &str, value: &str) -> Result<(), Refusal> {
     let fits = value.len() <= TEXT_BYTES_MAX && !value.chars().any(char::is_control);
     ensure(fits, || {
@@ -100,7 +99,7 @@ pub(crate) fn text(field: &str, value: &str) -> Result<(), Refusal> {
     })
 }
 
-/// Text of several lines.
+/// Validates multi-line text. Line breaks and tabs are the only control characters allowed.
 pub(crate) fn prose(field: &str, value: &str, bytes_max: usize) -> Result<(), Refusal> {
     let hides = |sign: char| {
         (sign.is_control() && !"\r\n\t".contains(sign)) || matches!(sign, '\u{202d}' | '\u{202e}')
@@ -117,20 +116,20 @@ pub(crate) fn prose(field: &str, value: &str, bytes_max: usize) -> Result<(), Re
     )
 }
 
-/// An id that nobody can guess, from that of the action which makes the record.
+/// Derives an unguessable id for a new record from the id of the action that creates it.
 pub(crate) fn fresh(letter: char, caller: &Caller) -> String {
     format!("{letter}{}", hex::encode(&caller.action_id[..8]))
 }
 
-/// Refuses such an id if it is taken.
+/// Refuses the action if the id from `fresh` is already taken.
 pub(crate) fn require_free(is_free: bool) -> Result<(), Refusal> {
     ensure(is_free, || {
         precond("id.taken", "Ask again with another request id.")
     })
 }
 
-/// A name that people choose: text without characters that are not seen, or that turn the line
-/// around. The joiners that Persian and Indic names need are allowed next to such letters.
+/// Validates a user-chosen name: it must not contain invisible or direction-changing characters.
+/// The joiners that Persian and Indic names need are allowed after such letters.
 pub(crate) fn name(field: &str, value: &str) -> Result<(), Refusal> {
     text(field, value)?;
     let before = std::iter::once(' ').chain(value.chars());
@@ -154,7 +153,7 @@ pub(crate) fn name(field: &str, value: &str) -> Result<(), Refusal> {
     })
 }
 
-/// A member's name in a guard, where it may be encrypted.
+/// Validates a member's name in a guard, where it may be encrypted.
 pub(crate) fn member_name(protocol_version: u32, field: &str, value: &str) -> Result<(), Refusal> {
     let fits = |encrypted| personal::clear_bytes("Member", &encrypted) <= TEXT_BYTES_MAX;
     if Change::EncryptedTexts.is_in(protocol_version) && Encrypted::parse(value).is_some_and(fits) {
@@ -163,7 +162,7 @@ pub(crate) fn member_name(protocol_version: u32, field: &str, value: &str) -> Re
     name(field, value)
 }
 
-/// Exactly 32 bytes: a key, hash or transaction id.
+/// Checks that a key, hash or transaction id is exactly 32 bytes long.
 pub(crate) fn bytes32(field: &str, value: &[u8]) -> Result<(), Refusal> {
     ensure(value.len() == DIGEST_BYTES, || {
         invalid(

@@ -16,12 +16,12 @@ use crate::core::{budget, feature, tables};
 /// Rows that are read at once while an index is built.
 const BUILD_ROWS: usize = 64;
 
-/// The progress of what is complete. Any other value is the last key that it covers.
+/// The progress marker of a finished build. Any other value is the last key processed.
 const COMPLETE: &[u8] = b"";
 
 /// The rows of a table, in named groups.
 pub(crate) struct Index {
-    /// Part of its keys. It has no `/`, and no other index or total has it.
+    /// Used in its keys. It must be unique among indexes and totals, and contain no `/`.
     pub(crate) name: &'static str,
     pub(crate) table: &'static [u8],
     /// The groups that the row with this key and value is in.
@@ -49,7 +49,7 @@ fn is_complete(state: &dyn StateRead, name: &str) -> bool {
 }
 
 impl Index {
-    /// Whether reading a group costs no more than that group's rows.
+    /// Whether the index is fully built, so that reading a group needs no table scan.
     pub(crate) fn is_complete(&self, state: &dyn StateRead) -> bool {
         is_complete(state, self.name)
     }
@@ -70,7 +70,7 @@ impl Index {
         self.first(state, group, usize::MAX)
     }
 
-    /// The same, but at most `count` of them.
+    /// The first `count` rows of a group.
     pub(crate) fn first<M: Message + Default>(
         &self,
         state: &dyn StateRead,
@@ -182,11 +182,11 @@ pub(crate) fn all() -> impl Iterator<Item = Derived> {
     feature::all().flat_map(|feature| feature.derived).copied()
 }
 
-/// Follows a row that is about to get this value, or to be deleted.
+/// Updates the indexes and totals for a row that is about to be written or deleted.
 pub(crate) fn follow(scope: &mut Scope<'_>, key: &[u8], value: Option<&[u8]>) {
     static ALL: std::sync::LazyLock<Vec<Derived>> = std::sync::LazyLock::new(|| all().collect());
     for derived in ALL.iter().filter(|one| key.starts_with(one.table())) {
-        // A row that the build has not reached yet is taken in when it does.
+        // Skip rows that the build has not reached yet. It will index them later.
         let progress = scope.get(&text(INDEX_PROGRESS, derived.name()));
         if progress.is_some_and(|last| last == COMPLETE || key <= last.as_slice()) {
             let before = scope.get(key);
@@ -197,7 +197,7 @@ pub(crate) fn follow(scope: &mut Scope<'_>, key: &[u8], value: Option<&[u8]>) {
     }
 }
 
-/// Takes rows that are older than their index into it, as many as one block has room for.
+/// Adds existing rows to unfinished indexes, until this block's budget runs out.
 pub(crate) fn build(scope: &mut Scope<'_>) {
     let work_max = scope.work() + budget::QUEUE_WORK;
     for derived in scope.features().flat_map(|feature| feature.derived) {
@@ -218,7 +218,7 @@ pub(crate) fn build(scope: &mut Scope<'_>) {
     }
 }
 
-/// Each complete index and total follows from its table.
+/// Checks that each complete index and total matches its table.
 pub(crate) fn audit(state: &dyn StateRead, found: &mut Findings) {
     for derived in all().filter(|one| is_complete(state, one.name())) {
         let holds = match derived {

@@ -10,12 +10,12 @@ use crate::core::scope::{Scope, View};
 
 /// Rows that are read at once.
 const PAGE_ROWS: usize = 64;
-/// The progress of what is done. Any other value is the last key that was visited.
+/// The progress marker of a finished migration. Any other value is the last key visited.
 const DONE: &[u8] = b"";
 
 /// One pass over a table.
 pub(crate) struct Migration {
-    /// Part of the key of its progress. No other migration has it.
+    /// A unique name, used in the key that stores its progress.
     pub(crate) name: &'static str,
     pub(crate) table: &'static [u8],
     /// Takes the key and the value of each row.
@@ -52,7 +52,7 @@ fn all(view: &View<'_>) -> impl Iterator<Item = &'static Migration> + use<> {
         .copied()
 }
 
-/// Whether they have begun and are not all done.
+/// Whether migrations have started and are not all finished.
 pub(crate) fn are_running(view: &View<'_>) -> bool {
     all(view)
         .last()
@@ -67,7 +67,7 @@ pub(crate) fn skip_all(scope: &mut Scope<'_>) {
     }
 }
 
-/// Goes on as far as one block has room for.
+/// Continues the migrations until this block's budget runs out.
 pub(crate) fn advance(scope: &mut Scope<'_>) {
     if all(&scope.view())
         .last()

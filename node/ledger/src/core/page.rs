@@ -7,10 +7,10 @@ use crate::StateRead;
 use crate::core::refuse::invalid;
 use crate::core::tables;
 
-/// Rows of a page when nothing is asked for.
+/// The number of rows per page if the request sets no limit.
 pub const PAGE_ROWS_DEFAULT: usize = 100;
 
-/// Most rows of a page.
+/// The maximum number of rows per page.
 pub const PAGE_ROWS_MAX: usize = 1000;
 
 /// Rows that one request may read to find those that are wanted and may be shown.
@@ -25,7 +25,7 @@ const BETWEEN: char = '~';
 /// One page of a list.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Page<T> {
-    /// In the list's order.
+    /// The rows, in the list's order.
     pub rows: Vec<T>,
     /// Cursor of the next page; empty after the last.
     pub next: String,

@@ -1,4 +1,4 @@
-//! How a feature says which of its rows describe a person, so that they can be encrypted and erased.
+//! Lets a feature declare which rows hold personal data, so they can be encrypted and erased.
 
 use dctrl_proto::text::{Encrypted, TextField, Texts};
 use dctrl_proto::v1::{MemberId, SiteId, TextKeyKind, TextOwner, TextReaders};
@@ -9,15 +9,15 @@ use crate::core::scope::Scope;
 
 /// What encryption may add to a text: its salt, its readers, padding and the authentication tag.
 const OVERHEAD_BYTES: usize = 192;
-/// The same for a new message, which can name a group and a hundred readers.
+/// The overhead for a new message, which can name a group and a hundred readers.
 const MESSAGE_OVERHEAD_BYTES: usize = 4_000;
 
 /// Whose key a text is encrypted with, and who may read it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct TextUse {
-    /// Whose key.
+    /// The owner of the encryption key.
     pub owner: TextOwner,
-    /// Who may read it besides the owner's member.
+    /// Who may read the text besides the member who owns the key.
     pub readers: TextReaders,
 }
 
@@ -36,12 +36,12 @@ impl TextUse {
         Self { owner, readers }
     }
 
-    /// What a member wrote at a site. Without a member, it is the site's own text.
+    /// For a text that a member wrote at a site. If `member_id` is empty, the site owns the text.
     pub(crate) fn at_site(site_id: &SiteId, member_id: &MemberId, readers: TextReaders) -> Self {
         Self::new(TextKeyKind::AtSite, site_id, member_id, readers)
     }
 
-    /// What only a member and the site's staff read.
+    /// For a text that only the member and the site's staff may read.
     pub(crate) fn for_staff(site_id: &SiteId, member_id: &MemberId) -> Self {
         Self::at_site(
             site_id,
@@ -53,7 +53,7 @@ impl TextUse {
         )
     }
 
-    /// What a site writes to all its members.
+    /// For a text from a site to all its members.
     pub(crate) fn of_site(site_id: &SiteId) -> Self {
         let readers = TextReaders {
             staff: true,
@@ -63,7 +63,7 @@ impl TextUse {
         Self::at_site(site_id, &MemberId::NONE, readers)
     }
 
-    /// A member's name, which the other members of their site see too, or the label of a key.
+    /// For a member's name or a key's label. The site's other members may read only the name.
     pub(crate) fn profile(site_id: &SiteId, member_id: &MemberId, is_name: bool) -> Self {
         let readers = TextReaders {
             staff: true,
@@ -73,7 +73,7 @@ impl TextUse {
         Self::new(TextKeyKind::Profile, site_id, member_id, readers)
     }
 
-    /// The name of a group of the club at or above a site.
+    /// For a group name in the club at or above a site.
     #[must_use]
     pub fn group(site_id: &SiteId) -> Self {
         Self::new(
@@ -89,8 +89,8 @@ impl TextUse {
 #[derive(Clone, Debug)]
 pub struct ActionTexts {
     pub(crate) usage: TextUse,
-    /// The texts that the record has now, each with the name of its field. One that the action
-    /// leaves as it is keeps its ciphertext, because the ledger compares them.
+    /// The record's current texts, each with its field name. A text that the action does not change
+    /// must keep its ciphertext, because the ledger compares ciphertexts.
     pub current: Vec<(&'static str, String)>,
     /// The ledger will not store the texts, so they can be left out.
     pub are_ignored: bool,
@@ -127,12 +127,12 @@ pub(crate) type ErasedAt = fn(&dyn StateRead, &MemberId, &SiteId) -> Option<u64>
 pub(crate) struct PersonalTable {
     pub(crate) table: &'static [u8],
     pub(crate) texts: RowTexts,
-    /// Removes what else the row with this key and value says about an erased member.
+    /// Removes an erased member's data, other than texts, from the row with this key and value.
     pub(crate) erase: fn(&mut Scope<'_>, &[u8], &[u8], ErasedAt),
 }
 
 impl PersonalTable {
-    /// One with nothing personal but its texts.
+    /// A table whose only personal data is its texts.
     pub(crate) const fn of_texts(table: &'static [u8], texts: RowTexts) -> Self {
         Self {
             table,
@@ -142,17 +142,17 @@ impl PersonalTable {
     }
 }
 
-/// Those of all features.
+/// The personal tables of all features.
 pub(crate) fn tables() -> impl Iterator<Item = &'static PersonalTable> {
     feature::all().flat_map(|feature| feature.personal)
 }
 
-/// The one that has the row with this key.
+/// The personal table that a row's key belongs to.
 pub(crate) fn table_of(key: &[u8]) -> Option<&'static PersonalTable> {
     tables().find(|one| key.starts_with(one.table))
 }
 
-/// The least that the clear text of an encrypted field is long.
+/// A lower bound on the plaintext length of an encrypted field.
 pub(crate) fn clear_bytes(message: &str, encrypted: &Encrypted) -> usize {
     let overhead = match message {
         "MessagePost" => MESSAGE_OVERHEAD_BYTES,
@@ -161,9 +161,9 @@ pub(crate) fn clear_bytes(message: &str, encrypted: &Encrypted) -> usize {
     encrypted.ciphertext.len().saturating_sub(overhead)
 }
 
-/// A copy of a payload for checking, in which a harmless word stands for each encrypted text. The
-/// word is about as long as the clear text, so the field's limit holds, and equal only for equal
-/// texts. The data custodian has checked the clear text itself.
+/// Copies a payload for validation, replacing each encrypted text with a placeholder. This is about
+/// as long as the plaintext, so length limits still apply, and two placeholders are equal only if
+/// their texts are. The data custodian has validated the plaintext itself.
 pub(crate) fn with_stand_ins<P: Texts + Clone>(payload: &P) -> P {
     let mut copy = payload.clone();
     copy.texts(&mut |field: &TextField, text| {

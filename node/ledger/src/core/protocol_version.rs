@@ -16,13 +16,13 @@ pub(crate) fn approves(envelope: &Envelope) -> bool {
     envelope.body.name == NodeUpgrade::NAME
 }
 
-/// The protocol version by which the block at `height` was carried out.
+/// The protocol version that the block at `height` ran under.
 pub(crate) fn at(state: &dyn StateRead, height: u64) -> u32 {
     let mut number = tables::meta(state).rules;
     while number > 0 {
         match state.get(&keys::protocol_version(number)) {
             Some(since) if since.as_slice() > &height.to_be_bytes()[..] => number -= 1,
-            // If no row says since when, a number was skipped, or stood in the genesis.
+            // A version without a start height was either skipped or set in the genesis.
             None if number > genesis(state) => number -= 1,
             _ => return number,
         }

@@ -6,19 +6,19 @@ use crate::StateRead;
 use crate::core::scope::Scope;
 use crate::core::{deadlines, digest, keys, receipts, tables};
 
-/// What is known of the ledger as a whole.
+/// The ledger's metadata, such as its height, time and protocol version.
 #[must_use]
 pub fn meta(state: &dyn StateRead) -> LedgerMeta {
     tables::meta(state)
 }
 
-/// The genesis.
+/// The original genesis, without later decisions.
 #[must_use]
 pub fn genesis(state: &dyn StateRead) -> Genesis {
     tables::genesis(state)
 }
 
-/// Whether this is a state at all, which begins with its genesis.
+/// Whether the state has been initialised with a genesis.
 #[must_use]
 pub fn has_genesis(state: &dyn StateRead) -> bool {
     state.get(keys::GENESIS).is_some()
@@ -30,13 +30,13 @@ pub fn state_digest(state: &dyn StateRead) -> [u8; 32] {
     digest::kept(state)
 }
 
-/// When consensus time alone changes something next.
+/// The consensus time of the next deadline.
 #[must_use]
 pub fn next_deadline_ms(state: &dyn StateRead) -> Option<u64> {
     deadlines::next_ms(&Scope::present(state))
 }
 
-/// How the action with this id ended, if it has.
+/// The receipt of the action with this id, if it has finished.
 #[must_use]
 pub fn receipt(state: &dyn StateRead, action_id: &[u8]) -> Option<Receipt> {
     receipts::find(state, action_id)

@@ -1,21 +1,17 @@
-//! What is remembered of actions that have ended, and for how long.
+//! Stores the receipts of finished actions, and expires them.
 //!
-//! A row for the answer, by the action's id, and one for the request id, so
-//! that another body under it is refused. Where money, machines or members are
-//! concerned both stay for ever ([`Retention::ForEver`]). Of signs of life, and of
-//! views that the next one replaces, there is no end; theirs are forgotten
-//! [`KEPT_MS`] behind the action's expiry, by consensus time and so alike on
-//! all nodes.
+//! An action leaves two rows: its receipt, and its request id, so that no other action can reuse
+//! the id. For money, machines and members, both are kept for ever ([`Retention::ForEver`]).
+//! Heartbeats and observations that supersede each other never stop arriving, so their rows are
+//! deleted [`KEPT_MS`] after the action expires. That uses consensus time, so all nodes agree.
 //!
-//! From protocol version 2 on, receipts that are only traces of what a member did, such as opening
-//! a door, go after the retention time of the member's club. Their digest stays, because the proofs
-//! of the other receipts in their block need it.
+//! From protocol version 2 on, receipts that only trace what a member did, such as opening a door,
+//! are deleted after the retention time of the member's club. Their digest stays, because the
+//! proofs of the other receipts in their block need it.
 //!
-//! No replay slips through: consensus time never runs backwards, what is
-//! forgotten has expired, and an action that comes at or after its expiry, or
-//! that expires days ahead, has no effect and leaves no row. So an action that has
-//! no receipt when its expiry has passed can never be ordered any more: that is
-//! what EXPIRED means.
+//! Deletion does not allow replays. Consensus time never runs backwards, only expired actions are
+//! forgotten, and an action that has expired, or expires days ahead, has no effect and leaves no
+//! row. So an action with no receipt at its expiry can never run, which is what EXPIRED means.
 
 use dctrl_proto::action::Retention;
 use dctrl_proto::receipt::{receipt_digest, receipts_digest};
@@ -27,15 +23,13 @@ use crate::core::scope::{Change, Scope};
 use crate::core::{feature, keys, protocol_version, registry, tables};
 use crate::{EXPIRY_AHEAD_MS_MAX, StateRead};
 
-/// How long behind its expiry the answer of a passing action is kept, so that
-/// whoever asks in time learns of it: 1 h.
+/// How long a temporary receipt outlives its action's expiry, so clients can fetch it: 1 hour.
 pub const KEPT_MS: u64 = 60 * 60 * 1000;
 
-/// Rows that a block forgets at least, if they are due.
+/// The base number of expired receipts that a block may delete.
 const FORGOTTEN_PER_BLOCK_MIN: usize = 256;
 
-/// Rows that a block forgets for each of its actions, so that what it adds is
-/// less than what later ones take away.
+/// Extra deletions allowed per action, so that receipts are deleted faster than they are added.
 const FORGOTTEN_PER_ACTION: usize = 2;
 
 /// Schedules the expiry of the traces from before protocol version 2.
@@ -57,8 +51,8 @@ pub(crate) static OLD_TRACES: Migration = Migration {
     },
 };
 
-/// Whether the answer of an action with this name and expiry, had it been
-/// ordered in time, is still there when consensus time is `now_ms`.
+/// Whether an action with this name and expiry, if it was ordered in time, would still have its
+/// receipt at consensus time `now_ms`.
 #[must_use]
 pub fn is_kept(state: &dyn StateRead, name: &str, expires_at_ms: u64, now_ms: u64) -> bool {
     is_for_ever(name, tables::meta(state).rules) || now_ms < forgotten_at_ms(expires_at_ms)
@@ -89,7 +83,7 @@ pub fn of_block(state: &dyn StateRead, height: u64, mut actions: Vec<[u8; 32]>) 
     covered.collect()
 }
 
-/// What the block's own frame says of these receipts.
+/// The digest of the permanent receipts, as published in the block's own event.
 pub(crate) fn digest(receipts: &[Receipt], protocol_version: u32) -> Vec<u8> {
     let mut kept: Vec<&Receipt> = receipts
         .iter()
@@ -103,13 +97,11 @@ pub(crate) fn digest(receipts: &[Receipt], protocol_version: u32) -> Vec<u8> {
     receipts_digest(&digests)
 }
 
-/// How the action with this id ended, if it has.
 pub(crate) fn find(state: &dyn StateRead, action_id: &[u8]) -> Option<Receipt> {
     tables::read(state, &keys::receipt(action_id))
 }
 
-/// Keeps how an action ended, and its request id if it was the first to use
-/// it.
+/// Stores an action's receipt, and its request id unless that was already taken.
 pub(crate) fn keep(
     scope: &mut Scope<'_>,
     receipt: &Receipt,
@@ -126,7 +118,7 @@ pub(crate) fn keep(
     };
     if let Some(ends_ms) = ends_ms {
         let expiry_key = keys::forgotten(ends_ms, &receipt.action_id);
-        // It comes and goes with the receipt, and there was none.
+        // This row only exists alongside the receipt, which is new.
         scope.overlay().know_absent(expiry_key.clone());
         scope.put_bytes(expiry_key, request.as_deref().unwrap_or_default());
     }
@@ -135,8 +127,7 @@ pub(crate) fn keep(
     }
 }
 
-/// Forgets what is due by the block's time, the oldest first, as far as a block
-/// of so many actions has to.
+/// Deletes expired receipts, oldest first, up to a limit that grows with the number of actions.
 pub(crate) fn forget(scope: &mut Scope<'_>, actions: usize) {
     let is_due = |expiry_key: &[u8], now_ms| keys::parse_forgotten(expiry_key).0 <= now_ms;
     let first = scope.scan(keys::FORGOTTEN, None, 1);

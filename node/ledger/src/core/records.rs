@@ -29,7 +29,7 @@ impl RecordEvent {
 
 /// A table whose records are published as events.
 pub(crate) struct Source {
-    /// Its position in the order of reading. Cursors contain it, so a number is never used again.
+    /// Its position in the read order. Cursors contain this number, so never reuse one.
     pub(crate) number: u8,
     /// A topic that ends in `.` is followed by the id of a machine, site or list.
     pub(crate) topic: &'static str,
@@ -44,14 +44,14 @@ pub(crate) struct Source {
 /// Which records are in a member's copy of their data, provided that the member may see them.
 #[derive(Clone, Copy)]
 pub(crate) enum DataCopy {
-    /// Those that contain the member's id. This is quick, because other rows are not decoded.
+    /// Records that contain the member's id. This is fast, because other rows are not decoded.
     IfNamed,
-    /// Also those that are the member's by their audience, such as a payment that only names its sale.
+    /// Also records that the member owns by audience, such as a payment that only names its sale.
     IfNamedOrOwned,
 }
 
 impl Source {
-    /// For the fields that a source leaves out: it is not searched, and is in the copy of whoever owns it.
+    /// Defaults for omitted fields: not searchable, and included in the owner's copy of their data.
     pub(crate) const DEFAULT: Self = Self {
         number: u8::MAX,
         topic: "",
@@ -62,7 +62,7 @@ impl Source {
         data_copy: DataCopy::IfNamedOrOwned,
     };
 
-    /// Whether something in the table may have one of these topics.
+    /// Whether any record in the table could match one of these topics.
     pub(crate) fn is_wanted(&self, topics: &[String]) -> bool {
         let family = |one: &String| matches(self.topic, one);
         matches_any(topics, self.topic) || topics.iter().any(family)

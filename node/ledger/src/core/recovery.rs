@@ -1,11 +1,11 @@
-//! The block with which one node goes on after later blocks were lost.
+//! The recovery block, which lets one node continue after later blocks were lost.
 //!
-//! Those blocks may have given out addresses, numbers and orders. So each feature's `recovered` hook
-//! moves its counters well past anything that they can have used. The hooks may walk whole tables,
-//! because no participant can cause such a block.
+//! The lost blocks may have issued addresses, numbers and orders, so each feature's `recovered`
+//! hook moves its counters well past anything they could have used. The hooks may walk whole
+//! tables, because no participant can cause such a block.
 //!
-//! Its transactions are two empty ones and a `Recovery`. Consensus never orders an empty transaction,
-//! so no block of any protocol version has had that form by accident.
+//! Its transactions are two empty ones and a `Recovery`. Consensus never orders an empty
+//! transaction, so no block of any protocol version has had that form by accident.
 
 use dctrl_proto::v1::Recovery;
 use prost::Message;
@@ -23,7 +23,7 @@ pub fn transactions(recovery: &Recovery) -> [Vec<u8>; 3] {
     [Vec::new(), Vec::new(), recovery.encode_to_vec()]
 }
 
-/// The recovery that these transactions are, if they are one.
+/// Returns the `Recovery` if these are the transactions of a recovery block.
 pub(super) fn parse(transactions: &[&[u8]]) -> Option<Recovery> {
     match transactions {
         [[], [], bytes] => Recovery::decode(*bytes).ok(),

@@ -1,5 +1,5 @@
-//! How an action of a feature is carried out. What it is, who may sign it and how
-//! long its answer is kept stands in the `.proto` file of its payload.
+//! Looks up, checks and executes actions. An action's name, who may sign it and how long its
+//! receipt is kept are declared in the `.proto` file of its payload.
 
 use dctrl_proto::site::Permission;
 use std::collections::BTreeMap;
@@ -17,13 +17,12 @@ use crate::core::scope::{Change, Scope, View};
 use crate::core::wording::{nearest_action, quoted};
 use crate::core::{feature, personal, wire};
 
-/// What one action is: checks that need no state, checks against the state,
-/// and what it does. An action without a guard does not build.
+/// An action's three required steps: validate the input, check it against the state, and execute.
 pub(crate) trait Action: Payload {
-    /// What the guard found out and the execution needs.
+    /// The data that `guard` passes on to `execute`.
     type Plan;
 
-    /// Whether members who are suspended may sign it, too, and with any of their keys.
+    /// Whether suspended members may sign it too. Any unexpired key will do, despite its limits.
     const ALSO_SUSPENDED: bool = false;
 
     /// Whether members need it to take their money out or to leave. From protocol version 2 on, no
@@ -33,13 +32,13 @@ pub(crate) trait Action: Payload {
     /// A second permission whose holders get as far as the guard, from protocol version 2 on.
     const ALSO_WITH: Option<Permission> = None;
 
-    /// Whether the input is right in itself.
+    /// Validates the input without reading the state.
     fn check(&self) -> Result<(), Refusal>;
 
-    /// Whether the state allows it.
+    /// Checks that the caller may do this in the current state.
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal>;
 
-    /// Carries it out; returns the id of what it made or changed.
+    /// Applies the action and returns the id of the record that it created or changed.
     fn execute(self, plan: Self::Plan, scope: &mut Scope<'_>, caller: &Caller) -> String;
 
     /// Who may read its personal texts, if its option `texts` says `COMPUTED`. With `None` they stay
@@ -49,7 +48,7 @@ pub(crate) trait Action: Payload {
     }
 }
 
-/// An action as a feature lists it.
+/// A type-erased `Action`, as listed in a feature's `actions`.
 pub(crate) struct ActionKind {
     pub(crate) description: &'static Description,
     pub(crate) readers: fn(&[u8], &dyn StateRead, &Principal) -> Option<ActionTexts>,
@@ -61,7 +60,7 @@ pub(crate) struct ActionKind {
     run: fn(&mut Scope<'_>, &Caller, &[u8]) -> Result<String, Refusal>,
 }
 
-/// The action that carries `A`.
+/// Creates the registry entry for the action whose payload is `A`.
 pub(crate) const fn action<A: Action>() -> ActionKind {
     ActionKind {
         description: A::ACTION,
@@ -75,11 +74,10 @@ pub(crate) const fn action<A: Action>() -> ActionKind {
     }
 }
 
-/// The action with this name, if this protocol version has one; a wrong
-/// name is answered with the nearest right one.
+/// Looks up an action by name in a protocol version.
 ///
 /// # Errors
-/// NOTFOUND.
+/// NOTFOUND, with the most similar name as a suggestion.
 pub(crate) fn find(name: &str, protocol_version: u32) -> Result<&'static ActionKind, Refusal> {
     known(name, protocol_version).ok_or_else(|| {
         let (name, nearest) = (quoted(name), quoted(nearest_action(name, protocol_version)));
@@ -98,12 +96,12 @@ pub(crate) fn known(name: &str, protocol_version: u32) -> Option<&'static Action
 }
 
 impl ActionKind {
-    /// Whether a payload is right in itself.
+    /// Decodes and validates a payload without reading the state.
     pub(crate) fn check(&self, payload: &[u8], protocol_version: u32) -> Result<(), Refusal> {
         (self.check)(payload, protocol_version)
     }
 
-    /// Whether the action would be carried out.
+    /// Checks the caller's rights and runs the guard, without executing the action.
     pub(crate) fn guard(
         &self,
         view: &View<'_>,
@@ -114,7 +112,7 @@ impl ActionKind {
         (self.guard)(view, caller, payload)
     }
 
-    /// Guards the action again and carries it out.
+    /// Repeats the checks of `guard`, then executes the action.
     pub(crate) fn run(
         &self,
         scope: &mut Scope<'_>,

@@ -1,5 +1,4 @@
-//! One block while it is applied: the state with changes on top, the block's
-//! height and time, and the events that it will emit.
+//! The context of the block being applied: its height, time, pending changes and events.
 
 use std::rc::Rc;
 
@@ -21,40 +20,39 @@ use crate::core::votes::Federation;
 use crate::core::{index, keys, tables};
 use crate::{Overlay, StateRead};
 
-/// What handlers work on. Handlers cannot fail: whatever could refuse an
-/// action was asked of a [`View`] before.
+/// Write access to the state for handlers. Handlers cannot fail, because every check that could
+/// refuse an action has already run against a [`View`].
 pub(crate) struct Scope<'s> {
     state: Overlay<'s>,
     founded: Rc<Founded>,
     meta: LedgerMeta,
     federation: Federation,
-    /// The protocol version by which the block is carried out.
+    /// The protocol version that this block runs under.
     protocol_version: u32,
-    /// Whether approvals of higher ones are to be counted at the block's end.
+    /// Whether to count approvals of newer protocol versions at the end of the block.
     counts_upgrades: bool,
     height: u64,
     time_ms: u64,
     outputs: Vec<Vec<u8>>,
     next_roster: Option<NodeRoster>,
     meter: Rc<Meter>,
-    /// Absent if no block is applied.
+    /// `None` unless a block is being applied.
     steps: Option<&'s mut Steps>,
 }
 
-/// What guards read.
+/// Read-only access to the state, for guards.
 #[derive(Clone, Copy)]
 pub(crate) struct View<'v> {
     pub(crate) state: &'v dyn StateRead,
-    /// With what was decided since in the place of what it said.
+    /// The genesis, updated with the operators' later decisions.
     pub(crate) genesis: &'v Genesis,
-    /// What was decided since.
+    /// The operators' decisions since the genesis.
     pub(crate) decided: &'v FederationRules,
     founded: &'v Founded,
-    /// The present nodes.
+    /// The current nodes.
     pub(crate) federation: &'v Federation,
-    /// The seat of whoever joins next.
+    /// The seat number for the next node that joins.
     pub(crate) next_seat: u32,
-    /// The protocol version.
     pub(crate) protocol_version: u32,
     /// Consensus time.
     pub(crate) time_ms: u64,
@@ -92,8 +90,7 @@ fn policy(genesis: &Genesis) -> &Policy {
 }
 
 impl<'s> Scope<'s> {
-    /// Opens a block. Consensus time never runs backwards here, whatever the
-    /// block says.
+    /// Opens a block. Its time is clamped so that consensus time never runs backwards.
     pub(crate) fn open(state: &'s dyn StateRead, height: u64, time_ms: u64) -> Self {
         let meta = tables::meta(state);
         let time_ms = time_ms.max(meta.time_ms);
@@ -106,14 +103,14 @@ impl<'s> Scope<'s> {
         self
     }
 
-    /// The present state, read-only.
+    /// Opens the state at its current height and time, for reading.
     pub(crate) fn present(state: &'s dyn StateRead) -> Self {
         let meta = tables::meta(state);
         let (height, time_ms) = (meta.height, meta.time_ms);
         Self::new(state, Founded::of(state), meta, height, time_ms)
     }
 
-    /// Opens the making of the genesis state.
+    /// Creates a scope from its parts. Called directly to build the genesis state.
     pub(crate) fn new(
         state: &'s dyn StateRead,
         founded: Rc<Founded>,
@@ -170,7 +167,7 @@ impl<'s> Scope<'s> {
         self.meter.charge(units);
     }
 
-    /// Runs an action or a deadline. If it passes a limit, it is stopped and has changed nothing.
+    /// Runs an action or a deadline. If it exceeds a limit, it is stopped and rolled back.
     pub(crate) fn within<T>(
         &mut self,
         limits: Limits,
@@ -179,7 +176,7 @@ impl<'s> Scope<'s> {
         self.attempt(limits, true, run)
     }
 
-    /// The same, only to see how it ends: it changes nothing in any case.
+    /// Like `within`, but always rolls back.
     pub(crate) fn dry_run<T>(
         &mut self,
         limits: Limits,
@@ -229,7 +226,7 @@ impl<'s> Scope<'s> {
             .collect()
     }
 
-    /// The address for payments that has an index which was just taken.
+    /// The current wallet's payment address for a newly allocated index.
     pub(crate) fn address(&self, index: u32) -> String {
         let wallet = self
             .founded
@@ -239,7 +236,7 @@ impl<'s> Scope<'s> {
         wallet.address(Chain::Payments, index).to_string()
     }
 
-    /// Lets what was decided in this block hold at once, and not only from the next block on.
+    /// Makes this block's decisions take effect immediately instead of in the next block.
     pub(crate) fn reread_decisions(&mut self) {
         self.founded = Founded::of(self);
     }
@@ -257,7 +254,7 @@ impl<'s> Scope<'s> {
         self.meta.roster_number
     }
 
-    /// These nodes order and sign from the next block on.
+    /// Sets the nodes that order and sign blocks, starting with the next one.
     pub(crate) fn sit(&mut self, roster: &NodeRoster, next_seat: u32) {
         self.next_roster = Some(roster.clone());
         self.meta.roster_number = roster.number;
@@ -272,13 +269,11 @@ impl<'s> Scope<'s> {
         self.next_roster.clone()
     }
 
-    /// The protocol version.
     pub(crate) fn protocol_version(&self) -> u32 {
         self.protocol_version
     }
 
-    /// A node has approved a higher protocol version, or others are asked: the approvals are
-    /// counted at the block's end.
+    /// Has upgrade approvals counted at the end of the block, after they or the voters change.
     pub(crate) fn count_upgrades(&mut self) {
         self.counts_upgrades = true;
     }
@@ -287,7 +282,7 @@ impl<'s> Scope<'s> {
         self.counts_upgrades
     }
 
-    /// This protocol version is in force from the next block on.
+    /// Switches to this protocol version, starting with the next block.
     pub(crate) fn take_up(&mut self, protocol_version: u32) {
         let since_height = self.height + 1;
         self.put_bytes(
@@ -298,7 +293,7 @@ impl<'s> Scope<'s> {
         self.put_meta();
     }
 
-    /// Whether the stored votes are those of the present nodes.
+    /// Whether the stored votes have been recounted for the current roster.
     pub(crate) fn votes_are_in_line(&self) -> bool {
         self.meta.votes_roster_number == self.meta.roster_number
     }
@@ -320,7 +315,7 @@ impl<'s> Scope<'s> {
         self.time_ms
     }
 
-    /// Takes the next address index; none is ever taken twice.
+    /// Allocates the next address index. Indexes are never reused.
     pub(crate) fn take_address_index(&mut self) -> u32 {
         let index = self.meta.next_address_index;
         self.meta.next_address_index += 1;
@@ -328,7 +323,7 @@ impl<'s> Scope<'s> {
         index
     }
 
-    /// Takes the next number of the journal.
+    /// Allocates the next journal entry number.
     pub(crate) fn take_journal_number(&mut self) -> u64 {
         let number = self.meta.next_journal_number;
         self.meta.next_journal_number += 1;
@@ -344,7 +339,7 @@ impl<'s> Scope<'s> {
         self.write(key, Some(row.encode_to_vec()));
     }
 
-    /// Sets a value that is not a message, such as the id an index leads to.
+    /// Stores a value that is not a protobuf message, such as the id in an index entry.
     pub(crate) fn put_bytes(&mut self, key: Vec<u8>, value: &[u8]) {
         self.write(key, Some(value.to_vec()));
     }
@@ -353,7 +348,7 @@ impl<'s> Scope<'s> {
         self.write(key, None);
     }
 
-    /// Leaves no trace in the block's changes if there is no such row.
+    /// Like `delete`, but records no change if the row does not exist.
     pub(crate) fn delete_if_present(&mut self, key: Vec<u8>) {
         if self.get(&key).is_some() {
             self.delete(key);
@@ -372,8 +367,7 @@ impl<'s> Scope<'s> {
         }
     }
 
-    /// Emits an event. The frame names the topic's frame before it, so that
-    /// a subscriber notices what it missed.
+    /// Emits an event. It refers to the topic's previous event, so subscribers can detect gaps.
     pub(crate) fn emit(&mut self, topic: &str, event: Event) {
         assert!(topic.len() <= TOPIC_BYTES_MAX, "topic {topic} is too long");
         let previous: TopicCursor =
@@ -404,7 +398,7 @@ impl<'s> Scope<'s> {
         self.emit(&record.topic, record.event);
     }
 
-    /// Closes the block: its height and time become the ledger's.
+    /// Stores the block's height and time, and returns its changes and events.
     pub(crate) fn close(mut self) -> (Overlay<'s>, Vec<Vec<u8>>) {
         self.meta.height = self.height;
         self.meta.time_ms = self.time_ms;

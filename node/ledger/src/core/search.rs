@@ -1,4 +1,4 @@
-//! What the node's search finds of a record. Each kind of record declares that in its source.
+//! Which parts of a record are searchable. Each kind of record declares them in its `Source`.
 
 use std::sync::LazyLock;
 
@@ -45,11 +45,11 @@ pub fn topics() -> Vec<String> {
 pub struct Document {
     /// One of [`KINDS`].
     pub kind: &'static str,
-    /// Unique within its topic.
+    /// The record's id, which is unique within its topic.
     pub id: String,
     /// Hits in the title come first.
     pub title: String,
-    /// The other words by which it is found.
+    /// Further searchable text.
     pub text: String,
     /// Newer records come first. It is 0 if the record has no time.
     pub time_ms: u64,

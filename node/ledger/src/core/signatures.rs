@@ -39,13 +39,13 @@ pub(crate) fn holds(key: &[u8], bytes: &[u8], signature: &[u8]) -> bool {
         .is_ok()
 }
 
-/// Checks claims. Every implementation gives the verdicts of [`OneByOne`].
+/// Verifies signatures. Every implementation must give the same results as [`OneByOne`].
 pub trait Signatures {
     /// The verdict on each claim, in order.
     fn hold(&self, claims: &[Claim<'_>]) -> Vec<bool>;
 }
 
-/// Checks each claim by itself.
+/// Verifies each signature separately.
 #[derive(Clone, Copy, Debug)]
 pub struct OneByOne;
 

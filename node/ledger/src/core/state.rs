@@ -17,7 +17,7 @@ pub trait StateRead {
     /// The value at `key`.
     fn get(&self, key: &[u8]) -> Option<Vec<u8>>;
 
-    /// The value at each key, if asking for all is cheaper than asking for each.
+    /// The value at each key. Override this if a batch read is cheaper than separate reads.
     fn get_all(&self, keys: &[&[u8]]) -> Vec<Option<Vec<u8>>> {
         keys.iter().map(|key| self.get(key)).collect()
     }
@@ -32,7 +32,7 @@ pub trait StateRead {
     }
 }
 
-/// Changes to the state: a new value, or `None` if the key goes away.
+/// Changes to the state: each key's new value, or `None` to delete it.
 pub type ChangeSet = BTreeMap<Vec<u8>, Option<Vec<u8>>>;
 
 /// A state in memory, for tests and the simulator.
@@ -42,7 +42,7 @@ pub struct MemoryState {
 }
 
 impl MemoryState {
-    /// Carries out `changes`.
+    /// Writes `changes` to the state.
     pub fn apply(&mut self, changes: &ChangeSet) {
         for (key, value) in changes {
             match value {
@@ -96,8 +96,7 @@ fn reached<'c>(
     })
 }
 
-/// A state with changes on top, which are not yet carried out. Changes that
-/// have been carried out in the meantime change nothing.
+/// A state with pending changes on top. It stays correct if they are written in the meantime.
 #[derive(Clone, Copy)]
 pub struct Changed<'s> {
     base: &'s dyn StateRead,
@@ -197,7 +196,7 @@ pub struct Overlay<'s> {
 type Replaced = (Vec<u8>, Option<Option<Vec<u8>>>);
 
 impl<'s> Overlay<'s> {
-    /// `base` without changes.
+    /// Creates an empty overlay on `base`.
     #[must_use]
     pub fn new(base: &'s dyn StateRead) -> Self {
         Self {

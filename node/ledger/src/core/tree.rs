@@ -1,9 +1,8 @@
-//! The tree by which the state's digest proves single rows, from protocol version 1 on. Its shape
-//! is that of [`dctrl_proto::proof`].
+//! The Merkle tree that proves single rows against the state digest, from protocol version 1 on.
+//! [`dctrl_proto::proof`] defines its shape.
 //!
-//! It has the tables that features name as [`Provable`], since each of their changes costs some
-//! cells. Cells are rows like any other, so a state that is taken over brings its tree. A leaf's row
-//! has the salt behind the leaf.
+//! It only covers tables marked [`Provable`], because each change rewrites several cells. Cells are
+//! ordinary rows, so a transferred state includes its tree. A leaf's row ends with its salt.
 
 use std::collections::BTreeMap;
 
@@ -20,13 +19,13 @@ use crate::core::refuse::{invalid, unavailable};
 use crate::core::scope::{Change, Scope};
 use crate::core::{digest, feature, tables};
 
-/// Rows of an older state that one block takes into the tree.
+/// How many pre-existing rows each block adds to the tree.
 const GROWN_PER_BLOCK: usize = 2_000;
 
 /// A table whose rows can be proven. Its keys are text.
 pub(crate) struct Provable {
     pub(crate) table: &'static [u8],
-    /// Refuses who may not know of the row with this id, whether it is there or not.
+    /// Checks that the reader may see the row with this id, whether or not it exists.
     pub(crate) shown: fn(&dyn StateRead, &Reader, &str) -> Result<(), Refusal>,
 }
 
@@ -39,7 +38,7 @@ impl Provable {
     }
 }
 
-/// Leaves' rows by their paths; nothing for one that goes.
+/// Leaf rows by path. `None` removes the leaf.
 type Leaves = BTreeMap<[u8; 32], Option<Vec<u8>>>;
 
 fn provables() -> impl Iterator<Item = &'static Provable> {
@@ -74,7 +73,7 @@ fn leaf(key_path: &[u8; 32], salt: &[u8; SALT_BYTES], value: &[u8]) -> Vec<u8> {
     [&[LEAF][..], key_path, &commitment(salt, value), salt].concat()
 }
 
-/// Brings the tree in line with what the block has changed.
+/// Updates the tree with the block's changes.
 pub(crate) fn follow(scope: &mut Scope<'_>) {
     if !scope.has(Change::StateProofs) {
         return;
@@ -107,7 +106,7 @@ pub(crate) fn follow(scope: &mut Scope<'_>) {
     }
 }
 
-/// Adds the next keys that were there before the tree; whether these are the last.
+/// Adds the next batch of keys that predate the tree. Returns whether it was the last.
 fn grow(scope: &mut Scope<'_>, keys: &mut Vec<Vec<u8>>) -> bool {
     let (after, mut left) = (scope.get(GROWING), GROWN_PER_BLOCK);
     for table in provable_tables(scope.protocol_version()) {
@@ -129,7 +128,7 @@ fn grow(scope: &mut Scope<'_>, keys: &mut Vec<Vec<u8>>) -> bool {
     true
 }
 
-/// Changes what is below the cell with this key, and returns its row.
+/// Applies `leaves` to the subtree at `key`, and returns the new row of its root.
 fn update(scope: &mut Scope<'_>, key: Vec<u8>, mut leaves: Leaves) -> Option<Vec<u8>> {
     let (depth, before) = (key.len() - CELLS.len(), scope.get(&key));
     let row = match before {
@@ -153,7 +152,7 @@ fn update(scope: &mut Scope<'_>, key: Vec<u8>, mut leaves: Leaves) -> Option<Vec
     row
 }
 
-/// What becomes of a branch with these children.
+/// Applies `leaves` to a branch's children, and returns the row that replaces the branch.
 fn branch_out(
     scope: &mut Scope<'_>,
     key: &[u8],
@@ -206,11 +205,11 @@ fn way(state: &dyn StateRead, key_path: &[u8; 32]) -> Vec<Vec<u8>> {
     rows
 }
 
-/// What proves the row with this key, or that there is none, but for the block's certificate.
+/// Proves that the row with this key is present or absent. The caller adds the block's certificate.
 ///
 /// # Errors
-/// INVALID for a table without proofs, the refusal of who may not see the row, and UNAVAILABLE while
-/// the state has no tree.
+/// INVALID for a table without proofs, a refusal if the reader may not see the row, and UNAVAILABLE
+/// until the tree is built.
 pub fn prove(state: &dyn StateRead, reader: &Reader, key: &str) -> Result<RowProof, Refusal> {
     let table = provables()
         .find(|one| key.as_bytes().starts_with(one.table))
@@ -248,7 +247,7 @@ pub fn prove(state: &dyn StateRead, reader: &Reader, key: &str) -> Result<RowPro
     })
 }
 
-/// The tree has each row as it is, and nothing else.
+/// Checks that the tree contains exactly the current provable rows.
 pub(crate) fn audit(state: &dyn StateRead, found: &mut Findings) {
     let Some(root) = state.get(ROOT) else {
         return;
@@ -261,7 +260,7 @@ pub(crate) fn audit(state: &dyn StateRead, found: &mut Findings) {
     });
 }
 
-/// Takes the values that it meets out of `values`.
+/// Verifies a subtree, removing each value that it finds from `values`.
 fn is_right(
     state: &dyn StateRead,
     key: &[u8],

@@ -28,8 +28,8 @@ use crate::{BlockInput, Signatures, StateRead};
 /// What step names begin with.
 pub const KINDS: [&str; 3] = ["action", "deadline", "block"];
 
-/// When so many steps of one kind have panicked in a block, the block voids that whole kind. Else
-/// whoever knows the fault could have the search repeated thousands of times.
+/// After this many steps of one kind have panicked in a block, the whole kind is voided. Otherwise
+/// anyone who knows the bug could force thousands of searches.
 const OF_ONE_KIND_MAX: usize = 8;
 
 /// The transactions to append to a block in order to void these steps.
@@ -142,7 +142,7 @@ pub(crate) fn refuse(scope: &mut Scope<'_>, action: &SignedAction) -> Option<Rec
 /// What [`report`] says about a voided step.
 pub(crate) const VOIDED: &str = "It ran into a fault in the program, and was voided by a quorum.";
 
-/// Lets everybody know that a step was left out. Ids stay out of it, since some are secrets.
+/// Publishes that a step was skipped. The event contains no ids, since some are secret.
 pub(crate) fn report(scope: &mut Scope<'_>, subject: String, detail: &str) {
     let detail = detail.to_owned();
     scope.emit("evidence", Event::Evidence(Evidence { subject, detail }));
@@ -153,9 +153,9 @@ pub(crate) fn report(scope: &mut Scope<'_>, subject: String, detail: &str) {
 pub enum Finding {
     /// The block does not panic.
     Applies,
-    /// This step makes it panic. Further ones may show when it is voided.
+    /// This step causes the panic. Voiding it may reveal others.
     Culprit(String),
-    /// It panics whatever is voided.
+    /// The block panics no matter which steps are voided.
     Hopeless,
 }
 
@@ -179,9 +179,9 @@ pub fn search(
         catch_unwind(AssertUnwindSafe(run)).err()?;
         steps.trial.map(|trial| trial.started)
     };
-    // The audit at the end of a block finds a fault long after the step that made it. So the search
-    // is for the shortest run of steps that panics. The features' own work comes first in it, since
-    // it is to blame only if it panics without any action or deadline.
+    // The audit at the end of a block detects a fault long after the step that caused it, so search
+    // for the shortest prefix of steps that panics. The features' hooks come first, because they
+    // are only to blame if they panic without any action or deadline.
     let hooks: Vec<String> = feature::of(super::tables::meta(state).rules)
         .map(feature_step)
         .collect();

@@ -27,7 +27,7 @@ pub(crate) fn quoted(text: &str) -> String {
     quoted + "\""
 }
 
-/// Such as `[Operator, Staff]`.
+/// Formats a list of roles, such as `[Operator, Staff]`.
 pub(crate) fn roles(roles: &[Role]) -> String {
     let name = |role: &Role| match role {
         Role::Unspecified => "Unspecified",

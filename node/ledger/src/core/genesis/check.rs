@@ -1,4 +1,4 @@
-//! What a genesis must be. Every problem is found, each with its field.
+//! Validates a genesis, and reports every problem together with its field.
 
 use std::collections::BTreeMap;
 
@@ -29,7 +29,7 @@ impl Problems {
         self.0.push(invalid(rule, field, message));
     }
 
-    /// Finds a list that is too long.
+    /// Reports a problem if a list is too long.
     pub(crate) fn size(&mut self, field: &str, rows: usize) {
         if rows > ROWS_MAX {
             self.add("genesis.size", field, format!("More than {ROWS_MAX} rows."));
@@ -37,12 +37,12 @@ impl Problems {
     }
 }
 
-/// First use of values that must not stand twice.
+/// Tracks values that must be unique, and where each was first used.
 #[derive(Default)]
 pub(crate) struct Unique<'g>(BTreeMap<&'g [u8], String>);
 
 impl<'g> Unique<'g> {
-    /// Refuses a value that stands elsewhere, and says where.
+    /// Records a value. A duplicate is refused with the location of its first use.
     pub(crate) fn claim(&mut self, rule: &str, value: &'g [u8], at: String) -> Result<(), Refusal> {
         if let Some(first) = self.0.get(value) {
             let message = format!("The same stands at {first}.");
@@ -53,7 +53,6 @@ impl<'g> Unique<'g> {
     }
 }
 
-/// Whether a state can be made of `genesis`.
 pub(super) fn check(genesis: &Genesis) -> Result<(), Vec<Refusal>> {
     let mut problems = Problems::default();
     problems.take(ids::text("name", &genesis.name));
@@ -110,7 +109,7 @@ fn check_consensus(consensus: &Consensus, problems: &mut Problems) {
         let message = "The order is received or direct.";
         problems.add("genesis.order", "consensus.order", message);
     }
-    // Two steps between coins are needed to decide.
+    // Consensus needs two ordinary steps between coin tosses to reach a decision.
     if *coin_frequency != 0 && !(3..=64).contains(coin_frequency) {
         let message = "The coin is tossed every 3 to 64 steps.";
         problems.add("genesis.coin", "consensus.coin_frequency", message);
@@ -139,7 +138,7 @@ fn keys(genesis: &Genesis, problems: &mut Problems) {
     }
 }
 
-/// No single rule may allow more money than there is.
+/// Checks the policy's money limits. None may exceed the total supply of bitcoin.
 fn check_money(policy: &Policy, problems: &mut Problems) {
     let money = policy.money.clone().unwrap_or_default();
     if money.underpaid_bps_max > UNDERPAID_BPS_MAX {
@@ -169,7 +168,7 @@ fn check_money(policy: &Policy, problems: &mut Problems) {
     }
 }
 
-/// What is wrong with a policy that is to hold from now on.
+/// Validates a new policy and returns its problems.
 pub(crate) fn policy(policy: &Policy) -> Vec<Refusal> {
     let mut problems = Problems::default();
     check_policy(policy, &mut problems);

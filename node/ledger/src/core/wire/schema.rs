@@ -50,7 +50,7 @@ pub(super) enum Kind {
     Varints,
     Text,
     Bytes,
-    /// With its position in the schema.
+    /// A nested message, given by its position in the schema.
     Message(usize),
 }
 
