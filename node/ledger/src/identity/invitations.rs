@@ -1,6 +1,6 @@
-//! Invitations: keys that can do one thing, to make a member of whoever holds them.
+//! An invitation is a key whose only power is to make its holder a member.
 //!
-//! One that has ended stays, so that whoever comes with it is told why.
+//! Ended invitations are kept, so that anyone who tries one can be told why it no longer works.
 
 mod actions {
     pub(super) mod accept;
@@ -27,7 +27,7 @@ use crate::core::scope::Scope;
 use crate::core::tables;
 
 const INVITATIONS: &[u8] = b"invitation/";
-/// Who has accepted which.
+/// Records which member accepted which invitation.
 const ACCEPTED: &[u8] = b"invited/";
 
 pub(crate) static FEATURE: Feature = Feature {
@@ -78,7 +78,7 @@ fn save(scope: &mut Scope<'_>, issued: IssuedInvitation) {
     scope.emit_record(record(issued));
 }
 
-/// Ends a guest's, and keeps nothing of it, since a partner can send any number. An empty key is none.
+/// Deletes a guest's invitation entirely, as a partner can send any number. Ignores an empty key.
 pub(crate) fn forget(scope: &mut Scope<'_>, key: &[u8]) {
     if !key.is_empty()
         && let Ok(issued) = find(scope, &dctrl_proto::member_key::invitation_id(key))

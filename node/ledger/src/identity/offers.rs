@@ -23,13 +23,13 @@ use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
 use crate::identity::{responsibility, sites};
 
-/// By member, site and subject. A newer offer of the same takes the older one's place.
+/// By member, site and subject. A new offer replaces an older one with the same key.
 const OFFERS: &[u8] = b"offer/";
 const DEADLINES: &[u8] = b"offer-deadline/";
 const DUE: &[u8] = b"offer-due/";
 
 const VALID_MS: u64 = 30 * DAY_MS;
-/// Open offers of one operator to one member.
+/// The maximum number of open offers from one operator to one member.
 const OPEN_MAX: usize = 16;
 
 pub(crate) static FEATURE: Feature = Feature {

@@ -47,7 +47,7 @@ pub(crate) static FEATURE: Feature = Feature {
     ..Feature::NONE
 };
 
-/// What the ledger has of a member's personal data; that may be nothing.
+/// A member's stored personal data, or an empty record if there is none.
 #[must_use]
 pub fn person(state: &dyn StateRead, member_id: &MemberId) -> Person {
     tables::read(state, &text(PERSONS, member_id)).unwrap_or_else(|| Person {

@@ -39,8 +39,8 @@ pub(crate) static FEATURE: Feature = Feature {
     ..Feature::NONE
 };
 
-/// A site of an older version belongs to the operator of the federation who runs it. Roles took no
-/// consent then, so if there are several, it is its founder's or nobody's.
+/// Assigns each existing top-level site to the federation operator who runs it. Roles used to need
+/// no consent, so if several do, the site goes to its founder or else to nobody.
 static EXISTING_SITES: Migration = Migration {
     name: "responsible-operators",
     table: sites::keys::SITES,
@@ -65,7 +65,7 @@ static EXISTING_SITES: Migration = Migration {
     },
 };
 
-/// Whether limits and consent apply. A sole operator could decide anything alone, and is not asked to.
+/// Whether limits and consent apply. A sole operator is exempt, being able to decide anything.
 pub(crate) fn is_enforced(view: &View<'_>) -> bool {
     view.has(Change::ResponsibleOperators) && members::has_several_operators(view.state)
 }
@@ -98,7 +98,7 @@ pub(crate) fn for_action(state: &dyn StateRead, caller: &Caller, site_id: &SiteI
     for_site(state, site_id)
 }
 
-/// Whether an operator's lock or suspension holds at a location: it is theirs, or no site at all.
+/// Whether an operator's lockout or suspension applies here: at their sites, and outside any site.
 pub(crate) fn reaches(state: &dyn StateRead, operator_id: &MemberId, site_id: &SiteId) -> bool {
     sites::find(state, site_id).is_none() || for_site(state, site_id) == operator_id
 }
@@ -132,7 +132,6 @@ pub(crate) fn assign_member(scope: &mut Scope<'_>, member_id: &MemberId, operato
     }
 }
 
-/// The site is gone.
 pub(crate) fn forget_site(scope: &mut Scope<'_>, site_id: &SiteId) {
     scope.delete_if_present(text(SITES, site_id));
 }

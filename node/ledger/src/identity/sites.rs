@@ -1,8 +1,8 @@
 //! Sites, and who has which role at each.
 //!
-//! A machine's `site` may name no record, as in all federations of the first release. Such a
-//! location is everybody's: the roles of the federation count there. Who gets it is for
-//! `decisions`, so that no operator takes the machines of another.
+//! A machine's `site` need not match a site record, and never did in the first release. Such a
+//! location has no owner, so federation roles apply there. Giving it an owner goes through
+//! `decisions`, so that no operator can take another's machines.
 
 mod actions {
     pub(super) mod grant;
@@ -59,7 +59,6 @@ static QUOTA: Quota = Quota {
     binds_sole_operator: false,
 };
 
-/// Sites by the site that they are directly below.
 static BY_PARENT: Index = Index {
     name: "sites-by-parent",
     table: keys::SITES,
@@ -69,7 +68,6 @@ static BY_PARENT: Index = Index {
     },
 };
 
-/// The site with this id.
 pub(crate) fn find(state: &dyn StateRead, id: &SiteId) -> Option<Site> {
     tables::read(state, &keys::site(id))
 }
@@ -84,7 +82,7 @@ pub(crate) fn all(state: &dyn StateRead) -> impl Iterator<Item = Site> {
     tables::rows(state, keys::SITES)
 }
 
-/// Whether the federation has any.
+/// Whether the federation has any sites.
 pub(crate) fn exist(state: &dyn StateRead) -> bool {
     !state.scan(keys::SITES, None, 1).is_empty()
 }

@@ -48,8 +48,8 @@ pub fn sees(state: &dyn StateRead, reader: &Reader, topic: &str, event: &Event) 
     }
 }
 
-/// [`sees`] for whoever names the record by its id, which nobody can guess: a guest has
-/// nothing else to show.
+/// Like [`sees`], for a lookup by id. Knowing the unguessable id gives access to a guest's record,
+/// because guests have no other credential.
 #[must_use]
 pub fn finds(state: &dyn StateRead, reader: &Reader, topic: &str, event: &Event) -> bool {
     let guests = match audience_of(topic) {

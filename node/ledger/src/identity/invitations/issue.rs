@@ -114,10 +114,10 @@ pub(crate) fn carry_out(
     id
 }
 
-/// The invitation with this key, if somebody can accept it at `time_ms`.
+/// The invitation with this key, if it can be accepted at `time_ms`.
 ///
 /// # Errors
-/// That there is none, or why it has ended.
+/// If the invitation does not exist or is no longer valid.
 pub fn open_invitation(
     state: &dyn StateRead,
     key: &[u8],

@@ -18,11 +18,11 @@ use crate::identity::{members, responsibility};
 /// How long such a proposal waits for approvals.
 const PROPOSAL_MS: u64 = 7 * DAY_MS;
 
-/// A change that a guard has let pass.
+/// A change that has passed its guard.
 pub(crate) struct Update {
-    /// The record from now on.
+    /// The record to save now.
     member: Member,
-    /// The rest of what was asked for.
+    /// A proposal for the changes that need the other operators' approval.
     proposal: Option<OpenDecision>,
 }
 
@@ -31,7 +31,7 @@ fn proposer() -> Proposer {
     found.expect("one feature keeps the decisions")
 }
 
-/// What the signer may make of `wanted` without the other operators.
+/// The part of `wanted` that the signer may apply without the other operators.
 fn alone(view: &View<'_>, caller: &Caller, before: Option<&Member>, wanted: &Member) -> Member {
     let mut member = wanted.clone();
     let differs = |role| before.is_some_and(|one| has_role(one, role)) != has_role(wanted, role);
@@ -75,7 +75,7 @@ impl Update {
             rest.name.clone_from(&wanted.name);
         }
         if wanted.roles != member.roles {
-            // A decision takes no roles as "keep them".
+            // In a decision, an empty list of roles means "leave them unchanged".
             rest.roles = Some(wanted.roles.clone())
                 .filter(|roles| !roles.is_empty())
                 .unwrap_or_else(|| vec!["member".to_owned()]);

@@ -1,4 +1,4 @@
-//! Whose each key is: a member's record names them, and each leads back to the member.
+//! Key ownership: a member's record lists their keys, and each key maps back to the member.
 
 use dctrl_proto::v1::{Member, Refusal};
 
@@ -21,7 +21,7 @@ pub(crate) fn all_keys(member: &Member) -> impl Iterator<Item = &Vec<u8>> {
         .chain(member.keys.iter().map(|one| &one.key))
 }
 
-/// Refuses one more key. Everyday keys do not count, so that nobody else can fill the list.
+/// Checks the key limit. Everyday keys do not count, so that nobody else can fill the list.
 pub(crate) fn require_room(member: &Member) -> Result<(), Refusal> {
     let everyday = member.keys.iter().filter(|one| one.is_everyday()).count();
     ensure(all_keys(member).count() - everyday < KEYS_MAX, || {
@@ -30,14 +30,14 @@ pub(crate) fn require_room(member: &Member) -> Result<(), Refusal> {
     })
 }
 
-/// Refuses a key that is somebody's.
+/// Checks that nobody owns this key yet.
 pub(crate) fn require_unheld(state: &dyn StateRead, key: &[u8]) -> Result<(), Refusal> {
     ensure(Principal::find(state, key).is_none(), || {
         exists("key.held", "Somebody holds this key already.")
     })
 }
 
-/// Gives a member this record, and emits it. Keys that it does not name are nobody's any more.
+/// Saves and emits a member's record, and releases the keys that it no longer lists.
 pub(crate) fn save(scope: &mut Scope<'_>, member: Member) {
     let before = find(scope, &member.id).unwrap_or_default();
     let who = Principal::Member(member.id.clone());
@@ -65,7 +65,7 @@ pub(crate) fn save(scope: &mut Scope<'_>, member: Member) {
     }
 }
 
-/// Each key of each member leads to that member.
+/// Checks that each of a member's keys maps back to that member.
 pub(super) fn audit(state: &dyn StateRead, found: &mut Findings) {
     let mut held = 0;
     for member in tables::rows::<Member>(state, keys::MEMBERS) {

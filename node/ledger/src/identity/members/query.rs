@@ -16,13 +16,13 @@ pub fn members(state: &dyn StateRead, reader: &Reader, limit: usize, after: &str
     kept_by_id(state, keys::MEMBERS, limit, after, shown, id)
 }
 
-/// One member.
+/// Looks up a member without checking access.
 #[must_use]
 pub fn member(state: &dyn StateRead, id: &MemberId) -> Option<Member> {
     super::find(state, id)
 }
 
-/// What the ledger keeps about a member's ways in, if there is such a member.
+/// A member's sign-in state, or `None` if there is no such member.
 #[must_use]
 pub fn sign_in_state(state: &dyn StateRead, id: &MemberId) -> Option<dctrl_proto::v1::SignInState> {
     super::find(state, id).map(|_| super::sign_in_state(state, id))

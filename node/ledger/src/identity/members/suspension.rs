@@ -1,7 +1,7 @@
-//! Where a member who is not active is shut out.
+//! Decides where a member's suspension applies.
 //!
-//! Among several operators, a home's suspension holds at the sites of its operator only. The member's
-//! record still says `Suspended`. Any other suspension holds everywhere.
+//! With several operators, a suspension by the home site applies only at its operator's sites,
+//! although the member's record says `Suspended`. Any other suspension applies everywhere.
 
 use dctrl_proto::v1::{Member, MemberId, MemberStatus, SiteId};
 
@@ -15,15 +15,15 @@ use crate::identity::sites::people;
 
 /// Who has given a member their status.
 pub(crate) enum Origin {
-    /// A home whose operator has this id.
+    /// The member's home site, whose operator has this id.
     Home(MemberId),
-    /// The operators together. No home can undo that.
+    /// A decision of the operators, which no home site can undo.
     Decision,
     /// The member, or a sole operator; or the member is active.
     Other,
 }
 
-/// The operator at whose sites alone a member is suspended.
+/// If a member is suspended only at one operator's sites, that operator.
 pub(crate) fn by(state: &dyn StateRead, member_id: &MemberId) -> Option<MemberId> {
     tables::read::<String>(state, &text(SUSPENDED_BY, member_id)).map(MemberId::from)
 }
@@ -33,7 +33,7 @@ pub(crate) fn is_decided(state: &dyn StateRead, member_id: &MemberId) -> bool {
     state.get(&keys::suspension_decided(member_id)).is_some()
 }
 
-/// Whether a home's suspension holds at a location.
+/// Whether a suspension by the member's home site applies at a location.
 pub(crate) fn holds_at(state: &dyn StateRead, member_id: &MemberId, site_id: &SiteId) -> bool {
     by(state, member_id).is_some_and(|id| responsibility::reaches(state, &id, site_id))
 }
@@ -82,8 +82,8 @@ pub(crate) fn lift(scope: &mut Scope<'_>, member_id: &MemberId) {
     save(scope, member, Origin::Other);
 }
 
-/// A member who has found a home with another operator is rid of the old home's suspension, and
-/// of the roles that it kept them from using.
+/// When a member moves to another operator's site, lifts the old home's suspension and removes the
+/// roles that it was blocking.
 pub(crate) fn end_at_new_home(scope: &mut Scope<'_>, member_id: &MemberId, home: &SiteId) {
     if by(scope, member_id).is_some() && !holds_at(scope, member_id, home) {
         people::reduce(scope, member_id, |state, row| {

@@ -1,4 +1,4 @@
-//! Whether each roster follows from the one before by what was approved.
+//! Checks that each roster results from approved changes to the previous one.
 
 use std::collections::BTreeSet;
 
@@ -108,8 +108,7 @@ fn carried_out(
     }
 }
 
-/// Stops the process if a block makes a roster that the one before did not
-/// approve.
+/// Stops the process if a block creates a roster that the previous one did not approve.
 fn assert_approved(state: &dyn StateRead, roster: &NodeRoster) {
     let Some(number) = roster.number.checked_sub(1) else {
         return;
@@ -121,7 +120,7 @@ fn assert_approved(state: &dyn StateRead, roster: &NodeRoster) {
     }
 }
 
-/// A quorum of the roster before approved, or the one node that went.
+/// Whether a change was approved by a quorum of the previous roster, or by the node that left.
 fn is_approved(before: &NodeRoster, made: &RosterChange) -> bool {
     // A standby was approved when it joined, and a recovery proves itself by its certificate.
     if made.recovery.is_some() || !made.promoted.is_empty() {

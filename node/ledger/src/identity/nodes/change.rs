@@ -1,4 +1,4 @@
-//! What a change makes of a list of nodes. No state is read here.
+//! Applies a change to a list of nodes, without reading the state.
 
 use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::node_change::Kind;
@@ -11,9 +11,8 @@ use super::{FIRST_INCARNATION, NODES_MAX, position, row, voters};
 use crate::core::refuse::{ensure, invalid, precond};
 use crate::core::votes::quorum_of;
 
-/// The nodes after `change`, in the order of those before; a node that joins
-/// is the last, a node that replaces another takes its place. Whoever brings
-/// a new key sits in `free_seat`.
+/// The nodes after `change`, in their existing order. A new node goes last, and a replacement takes
+/// its predecessor's position. A node with a new key gets `free_seat`.
 ///
 /// # Errors
 /// If the change does not fit these nodes.
@@ -106,7 +105,7 @@ pub(super) fn recovered(nodes: &[RosterNode], recovery: &Recovery) -> Option<Vec
     Some([voter].into_iter().chain(standbys.cloned()).collect())
 }
 
-/// The node in this row comes back, under its key or another one.
+/// Starts a node's next incarnation, with the same key or a new one.
 fn start_anew(one: &mut RosterNode, anew: &NodeReincarnate, free_seat: u32) -> Result<(), Refusal> {
     let expected = one.incarnation.checked_add(1);
     ensure(expected == Some(anew.incarnation), || {
@@ -134,8 +133,8 @@ fn start_anew(one: &mut RosterNode, anew: &NodeReincarnate, free_seat: u32) -> R
     Ok(())
 }
 
-/// Refuses a roster whose quorum would need nodes that nobody has seen work,
-/// even if all that stay do: one such node could stop the federation for good.
+/// Refuses a roster in which the remaining nodes alone are not a quorum. It would depend on
+/// untested nodes, and one of those could stop the federation for good.
 pub(crate) fn require_enough(
     before: &[RosterNode],
     next: &[RosterNode],

@@ -3,7 +3,7 @@
 use dctrl_consensus::{ClusterId, Digest, PublicKey, Roster, RosterMember};
 use dctrl_proto::v1::{Genesis, NodeRoster, RosterNode};
 
-/// Nodes as consensus counts them; nothing if they are no roster.
+/// Converts nodes to a consensus roster. Returns `None` if they do not form a valid one.
 #[must_use]
 pub fn roster(number: u64, nodes: &[RosterNode]) -> Option<Roster> {
     let member = |row: &RosterNode| {
@@ -17,7 +17,7 @@ pub fn roster(number: u64, nodes: &[RosterNode]) -> Option<Roster> {
     Roster::new(number, nodes.iter().map(member).collect::<Option<_>>()?).ok()
 }
 
-/// The same for a roster of the ledger, with the commitment to its standbys.
+/// Converts a ledger roster to a consensus roster that also commits to its standbys.
 #[must_use]
 pub fn committed(nodes: &NodeRoster) -> Option<Roster> {
     Some(roster(nodes.number, &nodes.nodes)?.with_standbys(&standby_keys(nodes)))
@@ -43,7 +43,7 @@ pub fn pinned(genesis: &Genesis) -> Vec<Digest> {
     hashes.map(Digest).collect()
 }
 
-/// The identity in these bytes; one that nobody has if they are none.
+/// Parses a cluster id. Bytes of the wrong length give the zero id, which no federation has.
 #[must_use]
 pub fn cluster(bytes: &[u8]) -> ClusterId {
     ClusterId(bytes.try_into().map_or(Digest::ZERO, Digest))

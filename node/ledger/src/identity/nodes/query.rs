@@ -11,7 +11,7 @@ use crate::core::votes::quorum_of;
 use crate::identity::nodes::upgrade::approves;
 use crate::identity::nodes::{self, keys};
 
-/// Rosters of a page at most: each names up to 128 nodes.
+/// The maximum number of rosters per page. Each lists up to 128 nodes.
 pub const ROSTERS_PAGE_MAX: usize = 100;
 
 /// The present roster: the nodes that order and sign the next block.
@@ -20,8 +20,7 @@ pub fn roster(state: &dyn StateRead) -> NodeRoster {
     nodes::present(state)
 }
 
-/// The seat of the voter with this key: by it the ledger names the node
-/// in votes.
+/// The seat number of the voting node with this key. Votes identify nodes by seat.
 #[must_use]
 pub fn seat_of(state: &dyn StateRead, key: &[u8]) -> Option<u32> {
     match Principal::find(state, key)? {
@@ -30,16 +29,16 @@ pub fn seat_of(state: &dyn StateRead, key: &[u8]) -> Option<u32> {
     }
 }
 
-/// Present nodes that must approve a change.
+/// How many of the current nodes must approve a change.
 #[must_use]
 pub fn quorum(state: &dyn StateRead) -> usize {
     quorum_of(tables::meta(state).seats.len())
 }
 
-/// Every roster there was, by number; the cursor is a roster's number.
+/// A page of past and current rosters, ordered by number. The cursor is a roster's number.
 ///
 /// # Errors
-/// INVALID for a cursor that is no number.
+/// INVALID if the cursor is not a number.
 pub fn rosters(
     state: &dyn StateRead,
     limit: usize,

@@ -17,7 +17,7 @@ use crate::identity::{club_records, nodes, persons, texts};
 
 const WRAPPED_BYTES: usize = 80;
 
-/// What the node with this name has announced of its vault.
+/// The vault details that the named node has announced.
 #[must_use]
 pub fn custodian(state: &dyn StateRead, node: &str) -> Option<DataKeeper> {
     tables::read(state, &text(CUSTODIANS, node))

@@ -18,7 +18,7 @@ pub(super) static BY_HOLDERS: Index = Index {
     groups: |key, value| group(custodians::wraps(&tables::decode(key, value))),
 };
 
-/// The group of all keys that exactly the same vaults were given. There are few such groups.
+/// Groups keys by the exact set of vaults that hold them. There are few such groups.
 pub(crate) fn group(wraps: &[WrappedKey]) -> Vec<String> {
     let holders: BTreeSet<String> = wraps
         .iter()

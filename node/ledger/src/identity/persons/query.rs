@@ -19,14 +19,13 @@ pub fn persons_changed(state: &dyn StateRead) -> u64 {
     tables::read(state, CHANGED).unwrap_or_default()
 }
 
-/// Everybody of whom there is or was personal data, with the data custodians that are to have their
-/// key and have not.
+/// Everybody who has or had personal data, each with the custodians that still need their key.
 #[must_use]
 pub fn persons(state: &dyn StateRead) -> Vec<(Person, Vec<DataKeeper>)> {
     with_lacking(state, tables::rows(state, PERSONS))
 }
 
-/// The state that a data custodian has last dealt with.
+/// Marks the state that a data custodian last processed.
 #[derive(Clone, Debug)]
 pub struct PersonsSeen {
     height: u64,
@@ -35,16 +34,16 @@ pub struct PersonsSeen {
     custodians: Vec<DataKeeper>,
 }
 
-/// What a data custodian has to deal with now.
+/// The changes that a data custodian has yet to process.
 #[derive(Clone, Debug)]
 pub struct PersonChanges {
     /// As in [`persons`].
     pub persons: Vec<(Person, Vec<DataKeeper>)>,
     /// By [`TextOwner::name`](dctrl_proto::v1::TextOwner::name): all text keys of that owner.
     pub text_keys: BTreeMap<String, Vec<KeyCustody>>,
-    /// Whether those who have not changed are left out.
+    /// Whether unchanged persons are left out.
     pub is_partial: bool,
-    /// What to ask with next, once this is dealt with.
+    /// The value to pass to the next call, once these changes are processed.
     pub seen: PersonsSeen,
 }
 

@@ -1,7 +1,7 @@
-//! How many things of a kind each operator may have, so that none can use up another's room.
+//! Per-operator quotas, so that no operator can use up another's capacity.
 //!
-//! A thing counts for the operator who was responsible when it was made, until it is removed.
-//! What was made before protocol version 2 does not count: the old limits bound it.
+//! An item counts against the operator who was responsible at its creation, until it is removed.
+//! Items from before protocol version 2 are not counted, since the old limits already bound them.
 
 use std::collections::BTreeMap;
 
@@ -29,7 +29,7 @@ pub(crate) struct Quota {
     /// The error code.
     pub(crate) rule: &'static str,
     pub(crate) max: u64,
-    /// Whether it protects the nodes, too, and not only other operators.
+    /// Whether it also applies to a sole operator, because it protects the nodes themselves.
     pub(crate) binds_sole_operator: bool,
 }
 
@@ -42,7 +42,7 @@ impl Quota {
         tables::read(state, &self.key(COUNTS, operator_id)).unwrap_or(0)
     }
 
-    /// Refuses one more for an operator who has as many as one may.
+    /// Checks that the operator's quota allows one more item.
     pub(crate) fn require(&self, view: &View<'_>, operator_id: &MemberId) -> Result<(), Refusal> {
         let is_full =
             view.has(Change::OperatorQuotas) && self.count(view.state, operator_id) >= self.max;
@@ -65,7 +65,7 @@ impl Quota {
         }
     }
 
-    /// The thing with this id no longer counts, if it did.
+    /// Stops counting the item with this id, if it was counted.
     pub(crate) fn release(&self, scope: &mut Scope<'_>, id: &str) {
         let Some(operator_id) = tables::read::<String>(scope, &self.key(ITEMS, id)) else {
             return;
@@ -78,7 +78,7 @@ impl Quota {
     }
 }
 
-/// Each count is the number of its things.
+/// Checks that each stored count matches the number of items.
 pub(super) fn audit(state: &dyn StateRead, found: &mut Findings) {
     let mut right = BTreeMap::<Vec<u8>, u64>::new();
     for (key, value) in tables::walk(state, ITEMS) {

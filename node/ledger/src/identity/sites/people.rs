@@ -24,10 +24,10 @@ pub(super) static BY_ROLE: Index = Index {
     },
 };
 
-/// Sites at which one member has roles: each of their calls reads them all.
+/// The most sites at which one member can have roles, since each of their requests reads them all.
 const SITES_PER_MEMBER_MAX: usize = 256;
 
-/// The roles of who runs a site.
+/// The list of roles for a site's operator.
 pub(crate) fn operator() -> Vec<String> {
     vec![OPERATOR.to_owned()]
 }
@@ -36,7 +36,7 @@ pub(crate) fn is_operator(row: &SiteMember) -> bool {
     row.roles.iter().any(|role| role == OPERATOR)
 }
 
-/// Refuses what is no set of roles.
+/// Checks that each role is known and listed only once.
 pub(crate) fn check_roles(field: &str, roles: &[String]) -> Result<(), Refusal> {
     roles.iter().enumerate().try_for_each(|(at, role)| {
         let known = ROLES.iter().any(|(name, _)| name == role);
@@ -48,7 +48,7 @@ pub(crate) fn check_roles(field: &str, roles: &[String]) -> Result<(), Refusal> 
     })
 }
 
-/// What a member is at this very site; without roles if they are nothing.
+/// A member's roles at this site, without inherited ones. The list is empty if they have none.
 pub(crate) fn find(state: &dyn StateRead, site_id: &SiteId, member_id: &MemberId) -> SiteMember {
     tables::read(state, &keys::roles(site_id, member_id)).unwrap_or_else(|| SiteMember {
         site_id: site_id.to_owned(),
@@ -57,7 +57,7 @@ pub(crate) fn find(state: &dyn StateRead, site_id: &SiteId, member_id: &MemberId
     })
 }
 
-/// The same with some more roles.
+/// Like `find`, with the roles in `more` added.
 pub(crate) fn with(
     state: &dyn StateRead,
     site_id: &SiteId,
@@ -95,7 +95,7 @@ pub(crate) fn of(state: &dyn StateRead, member_id: &MemberId) -> Vec<SiteMember>
     tables::rows(state, &keys::membership(member_id, &SiteId::NONE)).collect()
 }
 
-/// The same without the sites at which the member is suspended.
+/// Like `of`, but without the sites at which the member is suspended.
 pub(crate) fn usable(state: &dyn StateRead, member_id: &MemberId) -> Vec<SiteMember> {
     let mut rows = of(state, member_id);
     if let Some(operator_id) = suspension::by(state, member_id) {
@@ -123,8 +123,8 @@ pub(crate) fn welcome(scope: &mut Scope<'_>, site_id: &SiteId, member_id: &Membe
     save(scope, SiteMember { home: true, ..row });
 }
 
-/// Gives a member other roles at each of their sites, as far as a site can do without the old ones.
-/// `roles` returns `None` for a site at which nothing changes.
+/// Replaces a member's roles at each of their sites, except where the site needs them as its
+/// operator. `roles` returns `None` to leave a site unchanged.
 pub(crate) fn reduce(
     scope: &mut Scope<'_>,
     member_id: &MemberId,
@@ -143,7 +143,7 @@ pub(crate) fn reduce(
     }
 }
 
-/// A membership has ended, and with it the member's offices at the club's site and below it.
+/// Removes a member's admin roles at and below a club's site when their membership ends.
 pub(crate) fn end_offices(scope: &mut Scope<'_>, site_id: &SiteId, member_id: &MemberId) {
     if scope.has(Change::RolesEndWithMembership) {
         reduce(scope, member_id, |state, row| {
@@ -171,7 +171,7 @@ pub(crate) fn require_keeps_responsible(view: &View<'_>, row: &SiteMember) -> Re
     })
 }
 
-/// Who was a member at a site is a guest there, and still at home.
+/// Replaces a member's `member` role at a site with `guest`. Their home does not change.
 pub(crate) fn make_guest(scope: &mut Scope<'_>, site_id: &SiteId, member_id: &MemberId) {
     let mut row = with(scope, site_id, member_id, &["guest".to_owned()]);
     if let Some(at) = row.roles.iter().position(|role| role == "member") {
@@ -233,7 +233,7 @@ pub(crate) fn save(scope: &mut Scope<'_>, row: SiteMember) {
     }
 }
 
-/// Each role is a member's at a site, and each site has a parent or an operator.
+/// Checks that roles refer to real members and sites, and each site has a parent or an operator.
 pub(super) fn audit(state: &dyn StateRead, found: &mut Findings) {
     for table in [keys::ROLES, keys::MEMBERSHIPS] {
         for row in tables::rows::<SiteMember>(state, table) {

@@ -12,7 +12,7 @@ pub(super) const SITES: Source = Source {
     number: 16,
     topic: "site",
     audience: Audience::Visitors(|state, member_id, event| match event {
-        // Nobody can tell any more whether one that is gone was below a private one.
+        // Once a site is removed, we cannot tell whether it was below a private one.
         Event::Site(SiteChanged {
             site: Some(site), ..
         }) => match sites::find(state, &site.id) {

@@ -1,4 +1,4 @@
-//! What somebody may do and see at a site. Roles hold at all sites below, too.
+//! Checks what somebody may do and see at a site. A role also applies at all sites below its own.
 
 use std::collections::BTreeSet;
 
@@ -14,17 +14,17 @@ use crate::identity::members::suspension;
 use crate::identity::sites::{self, lineage, people};
 use crate::identity::{foreign_members, machine_records, members};
 
-/// Members in one role at one site who get an email about an alarm or a contract.
+/// Maximum number of members, per role and site, who are emailed about an alarm or a contract.
 const NOTIFIED_MAX: usize = 100;
 
-/// A member's roles at a site, with those from above.
+/// A member's roles at a site, including those inherited from the sites above it.
 pub(crate) fn roles(state: &dyn StateRead, member_id: &MemberId, site_id: &SiteId) -> Vec<String> {
     let own = |site: Site| people::find(state, &site.id, member_id).roles;
     let all: BTreeSet<String> = lineage(state, site_id).flat_map(own).collect();
     all.into_iter().collect()
 }
 
-/// Whether a member has a permission at a site.
+/// Whether a member has a permission at a site and is not suspended there.
 pub(crate) fn has(
     state: &dyn StateRead,
     member_id: &MemberId,
@@ -35,7 +35,7 @@ pub(crate) fn has(
         && !suspension::holds_at(state, member_id, site_id)
 }
 
-/// The same of a member who is neither suspended nor gone.
+/// Like `has`, but also false if the member has left or is suspended everywhere.
 pub(crate) fn has_while_active(
     state: &dyn StateRead,
     member_id: &MemberId,
@@ -46,13 +46,13 @@ pub(crate) fn has_while_active(
         && members::find(state, member_id).is_some_and(|one| suspension::may_act(state, &one))
 }
 
-/// Whether somebody is shown what is for a site's members. A partner's guest only buys and enters.
+/// Whether somebody may see a site's members-only content. Partners' guests may only buy and enter.
 pub(crate) fn belongs(state: &dyn StateRead, member_id: &MemberId, site_id: &SiteId) -> bool {
     has_while_active(state, member_id, site_id, Permission::Tab)
         && !foreign_members::is_foreign(state, member_id)
 }
 
-/// The members who are notified of what takes a permission at a site.
+/// The members to notify about a matter that needs this permission at a site.
 pub(crate) fn holders(
     view: &View<'_>,
     site_id: &SiteId,
@@ -84,7 +84,7 @@ pub(crate) fn has_somewhere(
         .any(|row| permits(&row.roles, permission))
 }
 
-/// The sites without a parent at or below which a member has a permission.
+/// The top-level sites at or below which a member has a permission.
 pub(crate) fn tops(
     state: &dyn StateRead,
     member_id: &MemberId,
@@ -97,12 +97,12 @@ pub(crate) fn tops(
         .collect()
 }
 
-/// Whether it, or a site above it, is private.
+/// Whether the site or any site above it is private.
 pub(crate) fn is_private(state: &dyn StateRead, site_id: &SiteId) -> bool {
     lineage(state, site_id).any(|site| site.private)
 }
 
-/// Whether a member, or a stranger, may know of a site.
+/// Whether a site is visible to a member, or to a stranger if `member_id` is `None`.
 pub(crate) fn is_shown(
     state: &dyn StateRead,
     member_id: Option<&MemberId>,
@@ -111,14 +111,15 @@ pub(crate) fn is_shown(
     !is_private(state, site_id) || member_id.is_some_and(|id| !roles(state, id, site_id).is_empty())
 }
 
-/// Operators have all of the state on their disks. A node signs for strangers.
+/// Whether a site is visible to the caller. Operators see every site, since they store the whole
+/// state anyway. A node counts as a stranger, because it signs on behalf of strangers.
 fn knows(state: &dyn StateRead, caller: &Caller, site_id: &SiteId) -> bool {
     caller.has(Role::Operator)
         || caller.has(Role::Machine)
         || is_shown(state, caller.member_id().ok(), site_id)
 }
 
-/// Refuses whoever lacks a permission at a site, without a word of the site.
+/// Checks that the caller has a permission at a site. The refusal reveals nothing about the site.
 pub(crate) fn require_permission(
     state: &dyn StateRead,
     caller: &Caller,
@@ -136,7 +137,7 @@ pub(crate) fn require_permission(
     })
 }
 
-/// Refuses whoever may not sign such an action for a location, which may be nobody's site.
+/// Checks that the caller may sign the action at a location. Outside sites, federation roles apply.
 pub(crate) fn require(
     state: &dyn StateRead,
     caller: &Caller,
@@ -146,7 +147,7 @@ pub(crate) fn require(
     require_for(state, caller, action, site_id, action.permission)
 }
 
-/// The refusal does not tell whether the location is a site.
+/// Like `require`, for a given permission. The refusal hides whether the location is a site.
 fn require_for(
     state: &dyn StateRead,
     caller: &Caller,
@@ -160,8 +161,7 @@ fn require_for(
     require_permission(state, caller, site_id, permission)
 }
 
-/// The site for which the signer may sign such an action. One that is hidden is answered like
-/// one that is not there.
+/// Loads a site and checks that the caller may sign the action there. A hidden site is "not found".
 pub(crate) fn site(
     state: &dyn StateRead,
     caller: &Caller,
@@ -173,7 +173,7 @@ pub(crate) fn site(
     Ok(site)
 }
 
-/// A site of which the signer may know.
+/// Loads a site if it is visible to the caller.
 pub(crate) fn known_site(
     state: &dyn StateRead,
     caller: &Caller,
@@ -183,8 +183,8 @@ pub(crate) fn known_site(
     site.ok_or_else(|| sites::unknown(id))
 }
 
-/// For the staff's part in an action that all members sign. A key that is not for the admin area
-/// would else get through as a member's.
+/// Checks for a permission and an admin key. Use it for the staff-only cases of an action that any
+/// member may sign, where a key without admin rights would otherwise be accepted.
 pub(crate) fn require_admin_key(
     state: &dyn StateRead,
     caller: &Caller,
@@ -200,7 +200,7 @@ pub(crate) fn require_admin_key(
     })
 }
 
-/// A machine of which the signer may know.
+/// Loads a machine if its site is visible to the caller.
 pub(crate) fn known_machine(
     state: &dyn StateRead,
     caller: &Caller,
@@ -213,7 +213,7 @@ pub(crate) fn known_machine(
     Ok(machine)
 }
 
-/// [`site`] for a machine.
+/// Like [`site`], but for a machine.
 pub(crate) fn machine(
     state: &dyn StateRead,
     caller: &Caller,
@@ -225,8 +225,8 @@ pub(crate) fn machine(
     Ok(machine)
 }
 
-/// Refuses whoever does not manage the people of a member's home. Of a member without one,
-/// those with the action's roles in the federation take care.
+/// Checks that the caller has the `people` permission at a member's home site. If the member has no
+/// home site, the caller needs one of the action's federation roles instead.
 pub(crate) fn require_at_home(
     state: &dyn StateRead,
     caller: &Caller,

@@ -57,7 +57,7 @@ fn count(state: &dyn StateRead, counter: &[u8]) -> u64 {
     tables::read(state, counter).unwrap_or_default()
 }
 
-/// Whether a node may add a key for this owner.
+/// Checks that a node may add another key for this owner.
 ///
 /// # Errors
 /// `text_key.count`

@@ -32,11 +32,11 @@ pub(super) static ROUNDS: Queue = Queue {
     fire: |scope, _| go_on(scope),
 };
 
-/// How far an erasure reaches.
+/// A pending erasure and its extent.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct Erasure {
-    /// The site that has erased the member: it reaches the sites of the same operator. Empty if
-    /// the member did it, which reaches all.
+    /// The site that erased the member. The erasure covers all sites of the same operator. Empty if
+    /// the member asked for it, in which case it covers every site.
     #[prost(string, tag = "1")]
     site_id: String,
     #[prost(uint64, tag = "2")]
@@ -58,7 +58,7 @@ struct Progress {
 }
 
 impl Erasure {
-    /// One by the staff of a site, or without a site by the member.
+    /// An erasure by a site's staff, or by the member if `site_id` is empty.
     pub(crate) fn by(site_id: &SiteId) -> Self {
         Self {
             site_id: site_id.to_string(),
@@ -73,7 +73,7 @@ impl Erasure {
         }
     }
 
-    /// Refuses it while somebody else still needs the data.
+    /// Refuses the erasure while a feature still needs the data.
     pub(crate) fn require_allowed(
         &self,
         view: &View<'_>,

@@ -20,7 +20,7 @@ pub fn text_custody_changed(state: &dyn StateRead) -> u64 {
     tables::read(state, CHANGED).unwrap_or_default()
 }
 
-/// With what a new text can be encrypted.
+/// The keys and custodians available for encrypting a new text.
 #[derive(Clone, Debug)]
 pub struct KeyChoice {
     /// The owner of a new key.
@@ -29,7 +29,7 @@ pub struct KeyChoice {
     pub club: Option<(SiteId, Vec<String>)>,
     /// The custodians that have announced a key.
     pub custodians: Vec<DataKeeper>,
-    /// The keys that no other node has ever had.
+    /// The existing keys that no node outside the custodians has ever held.
     pub usable: Vec<TextKey>,
 }
 
@@ -93,7 +93,7 @@ pub fn stored_name(state: &dyn StateRead, member_id: &MemberId) -> String {
     members::find(state, member_id).unwrap_or_default().name
 }
 
-/// The present nodes that can decrypt what is under a key.
+/// The current nodes that can decrypt texts encrypted with this key.
 #[must_use]
 pub fn text_key_holders(state: &dyn StateRead, key: &TextKey) -> Vec<String> {
     let present = custodians::of_club(state, None).into_iter();
@@ -108,9 +108,9 @@ pub fn text_key_holders(state: &dyn StateRead, key: &TextKey) -> Vec<String> {
 pub struct KeyCustody {
     /// The key.
     pub key: TextKey,
-    /// The custodians that are to get it.
+    /// The custodians that still need the key.
     pub lacking: Vec<DataKeeper>,
-    /// The custodians that can end a handover, because a former one still has it.
+    /// The custodians that can complete a handover while a former custodian still has the key.
     pub can_take_over: Vec<String>,
 }
 
@@ -154,12 +154,12 @@ pub(crate) fn custody(
     by_owner
 }
 
-/// A personal text that is stored in clear.
+/// A personal text that is stored unencrypted.
 #[derive(Clone, Debug)]
 pub struct ClearText {
     /// The key of its row.
     pub row: Vec<u8>,
-    /// Among the personal texts of that row.
+    /// Its index among the personal texts of that row.
     pub position: u32,
     /// How it is to be encrypted.
     pub usage: TextUse,
@@ -167,8 +167,8 @@ pub struct ClearText {
     pub text: String,
 }
 
-/// Looks through the next rows after `after` for texts that this node is to encrypt. Also returns
-/// where to go on, unless it has reached the end.
+/// Scans a batch of rows after `after` for texts that this node should encrypt. Also returns the
+/// cursor for the next batch, or `None` at the end.
 #[must_use]
 pub fn clear_texts(
     state: &dyn StateRead,

@@ -16,13 +16,13 @@ fn holds_office(state: &dyn StateRead, member: &Member, key: &[u8]) -> bool {
     suspension::may_act(state, member) && limits(member, key).is_none_or(|limits| limits.desk)
 }
 
-/// Who the owner of `key` is. A right that has ended leaves a member what is their own.
+/// Identifies the reader who owns `key`. Members who lose their rights still see their own records.
 #[must_use]
 pub fn reader(state: &dyn StateRead, key: &[u8]) -> Reader {
     reader_at(state, key, 0)
 }
 
-/// [`reader`] for a node, whose clock may be well ahead of the last block.
+/// Like [`reader`], but also checks expiry at `now_ms`, which may be well after the last block.
 #[must_use]
 pub fn reader_at(state: &dyn StateRead, key: &[u8], now_ms: u64) -> Reader {
     match Principal::find(state, key) {
@@ -51,10 +51,10 @@ pub fn reader_at(state: &dyn StateRead, key: &[u8], now_ms: u64) -> Reader {
     }
 }
 
-/// Who the owner of `key` is, with the roles that they can use with it.
+/// Identifies the owner of `key`, and the roles that they can use with it.
 ///
 /// # Errors
-/// UNAUTH for a key that is good for nothing.
+/// UNAUTH if the key is unknown or no longer valid.
 pub fn caller(state: &dyn StateRead, key: &[u8]) -> Result<CallerReply, Refusal> {
     require_known(&reader(state, key))?;
     let principal = Principal::find(state, key);

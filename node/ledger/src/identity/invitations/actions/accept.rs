@@ -20,7 +20,7 @@ use crate::identity::members::{self, all_keys, suspension};
 use crate::identity::sites::{people, rights};
 use crate::identity::{club_records, foreign_members, responsibility};
 
-/// Who somebody is afterwards.
+/// A member's record and roles after accepting.
 pub(crate) struct Joined {
     member: Member,
     at_site: Option<SiteMember>,
@@ -48,8 +48,8 @@ fn accepted(caller: &Caller, member_id: &MemberId) -> Vec<u8> {
     )
 }
 
-/// Whether the invitation gives a member whom a club has listed their first key: it names them,
-/// and is of somebody who manages that club's people.
+/// Whether the invitation gives a listed club member their first key. It has to name them, and come
+/// from somebody who manages that club's people.
 fn is_first_key(view: &View<'_>, caller: &Caller, member: &Member) -> bool {
     let issued = tables::must(invitations::find(view.state, &invitation_id(&caller.key)));
     let site_id = club_records::site_of(view.state, &member.id);
@@ -106,7 +106,7 @@ fn newcomer(
 }
 
 impl Action for InvitationAccept {
-    /// Nothing for who has accepted before.
+    /// `None` if they have already accepted this invitation.
     type Plan = Option<Joined>;
 
     fn check(&self) -> Result<(), Refusal> {
@@ -162,7 +162,7 @@ impl Action for InvitationAccept {
         if let Some(operator_id) = &counts_for {
             members::QUOTA.require(view, operator_id)?;
         }
-        // Accepting to be a guest is no consent to a home.
+        // Accepting a guest role is not consent to making the site one's home.
         let is_visit =
             known.is_some() && invitation.roles == ["guest"] && responsibility::is_enforced(view);
         let mut member = known.map_or_else(|| newcomer(view, caller, self), Ok)?;

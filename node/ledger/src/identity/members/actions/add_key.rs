@@ -1,4 +1,4 @@
-//! `key.add`: a member signs with one more key.
+//! `key.add`: adds a signing key to a member.
 
 use dctrl_proto::member_key::key_proof_bytes;
 use dctrl_proto::v1::{KeyAdd, KeyOrigin, Member, MemberKey, Refusal};
@@ -14,7 +14,7 @@ use crate::core::{ids, key_kinds, tables};
 use crate::identity::club_records;
 use crate::identity::members::{self};
 
-/// Most actions that a key's limits name.
+/// The most actions that a key's limits can list.
 const ACTIONS_MAX: usize = 32;
 
 impl Action for KeyAdd {

@@ -1,4 +1,4 @@
-//! `member.leave`: a member with whom all is settled goes.
+//! `member.leave`: a member leaves the federation once everything is settled.
 
 use dctrl_proto::action::Role;
 use dctrl_proto::v1::{
@@ -14,7 +14,7 @@ use crate::identity::sites::people;
 use crate::identity::{club_records, members, responsibility};
 
 impl Action for MemberLeave {
-    /// The member at their sites, without roles.
+    /// The member's rows at each of their sites, with the roles cleared.
     type Plan = Vec<SiteMember>;
 
     const IS_WAY_OUT: bool = true;

@@ -1,7 +1,7 @@
-//! `member.set`: register a member or change its name, key, roles or status.
+//! `member.set`: register a member or change their name, key, roles or status.
 //!
-//! One operator does that alone, but for what would give them somebody else's account: a key
-//! that signs already, and who is an operator or copayer. That is for `decisions`.
+//! One operator can do this alone, except for changes that could take over an account: replacing an
+//! existing key, or changing who is an operator or copayer. Those go through `decisions`.
 
 use dctrl_proto::action::{Payload, Role};
 use dctrl_proto::site::Permission;
@@ -20,7 +20,7 @@ use crate::identity::members::{self, is_operator};
 use crate::identity::sites::{people, rights};
 use crate::identity::{club_records, responsibility};
 
-/// Checks a member's record in itself.
+/// Validates a member's record without reading the state.
 pub(crate) fn check_member(at: &str, member: &Member) -> Result<(), Refusal> {
     ids::id(&format!("{at}.id"), &member.id)?;
     ids::text(&format!("{at}.name"), &member.name)?;
@@ -43,7 +43,7 @@ pub(crate) fn check_member(at: &str, member: &Member) -> Result<(), Refusal> {
     })
 }
 
-/// Refuses what more than half of the operators must want.
+/// Refuses changes that need a majority of the operators.
 pub(super) fn require_alone(before: Option<&Member>, after: &Member) -> Result<(), Refusal> {
     let together = |what: &str| {
         let message = format!("{what} is decided by more than half of the operators: propose it.");
@@ -61,7 +61,7 @@ pub(super) fn require_alone(before: Option<&Member>, after: &Member) -> Result<(
 }
 
 impl Action for MemberSet {
-    /// With the home of a new member.
+    /// The update, and the home site if the member is new.
     type Plan = (Update, Option<SiteId>);
 
     fn check(&self) -> Result<(), Refusal> {

@@ -1,4 +1,4 @@
-//! `member.suspend`: a member's home says whether they may act.
+//! `member.suspend`: a member's home site suspends or reinstates them.
 
 use dctrl_proto::action::Payload;
 use dctrl_proto::v1::{MemberStatus, MemberSuspend, Refusal};

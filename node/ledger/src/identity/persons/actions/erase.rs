@@ -16,7 +16,7 @@ use crate::identity::sites::people;
 use crate::identity::texts::erasure::Erasure;
 use crate::identity::{club_records, members};
 
-/// A club that is not their home has no say about name and password.
+/// Whether to erase the name and password too. Only the member or their home club may do that.
 fn is_whole(state: &dyn StateRead, caller: &Caller, id: &MemberId) -> bool {
     caller.member_id() == Ok(id) || club_records::site_of(state, id) == people::home(state, id)
 }
@@ -79,7 +79,7 @@ impl Action for PersonErase {
 
     fn execute(self, mut member: Member, scope: &mut Scope<'_>, caller: &Caller) -> String {
         let before = persons::person(scope, &self.member_id);
-        // Earlier versions may have been sealed for any of them.
+        // Earlier versions of the details may have been encrypted for any custodian.
         if before.details.is_some() {
             for custodian in custodians::of_club(scope, None) {
                 custodians::ask_renewal(scope, &custodian.node);

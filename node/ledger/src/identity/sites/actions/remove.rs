@@ -1,4 +1,4 @@
-//! `site.remove`: a site that is empty goes.
+//! `site.remove`: removes an empty site.
 
 use dctrl_proto::action::Payload;
 use dctrl_proto::v1::{Refusal, Site, SiteId, SiteRemove};
@@ -11,7 +11,7 @@ use crate::core::scope::{Scope, View};
 use crate::identity::responsibility;
 use crate::identity::sites::{self, keys, people, records, rights};
 
-/// Records that a refusal names.
+/// The most records that a refusal lists.
 const NAMED_MAX: usize = 10;
 
 impl Action for SiteRemove {
