@@ -1,4 +1,4 @@
-//! The outbox: which email is owed to whom. It holds no addresses, and no text but a club's own.
+//! The email outbox. It stores no addresses, and no text except what a club wrote itself.
 
 mod actions {
     pub(super) mod bounce;
@@ -30,11 +30,11 @@ use crate::core::scope::{Change, Scope};
 use crate::core::tables;
 use crate::identity::persons;
 
-/// An email that nobody could send for so long is given up.
+/// How long to keep trying to send an email.
 const TRIED_MS_MAX: u64 = 5 * DAY_MS;
 /// From protocol version 2 on, news gets longer, because a daily limit can spread it over many days.
 const NEWS_TRIED_MS_MAX: u64 = 20 * DAY_MS;
-/// One that has ended is known for so long: it may still come back.
+/// How long a finished email is remembered, because it may still bounce.
 const KEPT_MS: u64 = 30 * DAY_MS;
 
 pub(crate) static FEATURE: Feature = Feature {
@@ -89,7 +89,7 @@ fn keep_news(scope: &mut Scope<'_>, id: &str) {
     }
 }
 
-/// Until the block's end the state has the time of the block before.
+/// Whether over a day has passed since the previous block, whose time the state still has.
 fn was_down(scope: &Scope<'_>) -> bool {
     scope.time_ms() - tables::meta(scope).time_ms > DAY_MS
 }
@@ -110,7 +110,7 @@ pub(crate) fn find(state: &dyn StateRead, id: u64) -> Result<MemberMail, Refusal
     })
 }
 
-/// Owes a member an email, and says its id: 0 if they cannot get it, or do not want it.
+/// Queues an email and returns its id, or 0 if the member cannot receive it or has opted out.
 pub(crate) fn enqueue(
     scope: &mut Scope<'_>,
     member_id: &MemberId,
@@ -140,7 +140,7 @@ pub(crate) fn enqueue(
     id
 }
 
-/// Puts an email into its queue, with its whole time to go out.
+/// Puts an email into its queue, and restarts its sending deadline.
 fn start(scope: &mut Scope<'_>, mut email: MemberMail) {
     email.set_state(MailState::Waiting);
     email.due_ms = turn::after_quiet(scope, &email, scope.time_ms());
@@ -157,7 +157,7 @@ fn start(scope: &mut Scope<'_>, mut email: MemberMail) {
     );
 }
 
-/// At the end of a day, so that one block serves all.
+/// Sets an email's deadline, rounded up to a whole day so that one block handles them all.
 fn ends_after(scope: &mut Scope<'_>, id: u64, ms: u64) {
     let at_ms = (scope.time_ms() + ms).next_multiple_of(DAY_MS);
     ENDS.set(scope, &id.to_string(), Some(at_ms));
@@ -167,7 +167,7 @@ pub(crate) fn waits(state: &dyn StateRead, id: u64) -> bool {
     find(state, id).is_ok_and(|email| email.state() == MailState::Waiting)
 }
 
-/// An email that has not gone out is not owed any more. One that has failed cannot be sent again.
+/// Cancels an unsent email. A failed one is removed too, so that it cannot be resent.
 pub(crate) fn withdraw(scope: &mut Scope<'_>, id: u64) {
     let has_failed = || find(scope, id).is_ok_and(|email| email.state() == MailState::Failed);
     if waits(scope, id) || (scope.has(Change::EmailResend) && has_failed()) {

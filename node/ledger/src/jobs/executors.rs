@@ -1,9 +1,9 @@
-//! Who does what must be done once in the world: email, webhooks, broadcasts, programs, anchors and
-//! partner messages.
+//! Chooses the node for a job that should happen only once: email, webhooks, broadcasts, programs,
+//! anchors and partner messages.
 //!
-//! Those who can do a job stand in a ring. The order of the blocks says who is first, and each
-//! successor may act a little later. What they did comes back as signed actions; if these must
-//! agree, [`results`] counts them. Who was found wrong stands last for a day.
+//! The eligible nodes form a ring. The order of blocks picks the first, and each successor may step
+//! in a little later. Nodes report back with signed actions, which [`results`] compares if they
+//! have to agree. A node that reported a wrong result goes last for a day.
 
 pub(crate) mod results;
 
@@ -41,12 +41,12 @@ fn record(faults: ExecutorFaults) -> RecordEvent {
     RecordEvent::new("faults", Event::Faults(faults))
 }
 
-/// Who of a ring is first.
+/// How to pick the first node of a ring.
 #[derive(Clone, Copy)]
 pub(crate) enum First<'n> {
-    /// A number that the order has given draws.
+    /// By a number from consensus, modulo the size of the ring.
     Drawn(u64),
-    /// This node, or the one behind it if it has failed. If it is gone, the number draws.
+    /// This node, or its successor if it failed. If it has left the ring, `or` picks the node.
     Last {
         node: &'n str,
         has_failed: bool,
@@ -59,7 +59,7 @@ fn is_quarantined(state: &dyn StateRead, node: &str) -> bool {
         .is_some_and(|it: ExecutorFaults| tables::meta(state).time_ms < it.quarantined_until_ms)
 }
 
-/// How many of the ring come before this node; nothing if it is not in it.
+/// How many nodes have their turn before this one. `None` if it is not in the ring.
 pub(crate) fn rank(
     state: &dyn StateRead,
     ring: &[&str],
@@ -95,7 +95,7 @@ pub(crate) fn rank_of_all(state: &dyn StateRead, drawn: u64, node: &str) -> Opti
     rank(state, &ring, First::Drawn(drawn), node)
 }
 
-/// The seats of all nodes in the order of their lots, for a job that keeps its own list.
+/// Sorts seats by `lot`, with quarantined nodes last, for a job that stores its own order.
 pub(crate) fn by_lot(
     state: &dyn StateRead,
     seats: &[u32],
@@ -114,7 +114,7 @@ pub(crate) fn by_lot(
     seats
 }
 
-/// Holds something against a node.
+/// Records a fault against a node.
 pub(crate) fn blame(
     scope: &mut Scope<'_>,
     node: &str,
@@ -146,7 +146,7 @@ pub(crate) fn blame(
     scope.emit_record(record(faults));
 }
 
-/// A successor takes a job that `node` had taken.
+/// Records that `node` claimed a job but never reported, so a successor took over.
 pub(crate) fn lapsed(scope: &mut Scope<'_>, node: &str, job: &str) {
     blame(scope, node, job, ExecutorFaultKind::Silent, Vec::new());
 }

@@ -32,8 +32,7 @@ pub fn emails_due(state: &dyn StateRead, node: &str, now_ms: u64) -> Vec<MemberM
     own.take(TAKEN_MAX).collect()
 }
 
-/// The earliest time at which [`emails_due`] can name an email without a new block, if it names none
-/// at `now_ms`.
+/// If [`emails_due`] is empty at `now_ms`, the earliest time that can change without a new block.
 #[must_use]
 pub fn next_email_ms(state: &dyn StateRead, node: &str, now_ms: u64) -> Option<u64> {
     let all = persons::custodians::of_club(state, None);

@@ -1,4 +1,4 @@
-//! `mail.template`: a club's own words for email about dues.
+//! `mail.template`: sets a club's own wording for emails about dues.
 
 use dctrl_proto::action::Payload;
 use dctrl_proto::v1::{MailTemplate, MailTemplateSet, Refusal};
