@@ -69,7 +69,7 @@ pub(crate) fn of(view: &View<'_>, operator_id: &MemberId) -> OperatorDebt {
     }
 }
 
-/// What people call the owner of a debt.
+/// The debtor's name for use in messages.
 pub(crate) fn name(operator_id: &MemberId) -> &str {
     match operator_id.as_str() {
         "" => "the federation's staff",
@@ -99,7 +99,7 @@ pub(crate) fn room_sats(view: &View<'_>, operator_id: &MemberId) -> Sats {
     }
 }
 
-/// Refuses what would take an operator past their limit.
+/// Checks that owing `sats` more keeps an operator within their limit.
 pub(crate) fn require_room(
     view: &View<'_>,
     operator_id: &MemberId,
@@ -118,7 +118,7 @@ pub(crate) fn require_room(
     })
 }
 
-/// Refuses a limit that cannot be decided.
+/// Validates a proposed debt limit.
 pub(crate) fn check_limit(state: &dyn StateRead, limit: &DebtLimit) -> Result<(), Refusal> {
     let field = "decision.kind.debt_limit";
     ids::id_or_none(field, &limit.operator_id)?;

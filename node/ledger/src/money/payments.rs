@@ -1,9 +1,8 @@
-//! Payments as the federation believes them, from what its nodes report.
+//! Derives the agreed state of bitcoin payments from the nodes' reports.
 //!
-//! No node is believed alone: a payment is seen when f + 1 nodes see it, in a
-//! block when f + 1 name the same block, gone when f + 1 say so and fewer
-//! than f + 1 still see it. It belongs to the vend to which its address was
-//! given, or to the member who tops up with it.
+//! No single node is trusted. A payment is seen when f + 1 nodes see it, and confirmed when f + 1
+//! name the same block. It is gone when f + 1 say so and fewer than f + 1 still see it. Its address
+//! determines which vend or member's top-up it belongs to.
 
 mod actions {
     pub(super) mod chain;
@@ -50,10 +49,9 @@ pub(crate) static FEATURE: Feature = Feature {
     ..Feature::NONE
 };
 
-/// Payments that one node alone may have reported: a liar's are bounded.
+/// The most uncorroborated payments per node, which limits what a lying node can store.
 pub(crate) const REPORTED_PER_NODE_MAX: usize = 1000;
 
-/// The payment with this outpoint.
 pub(crate) fn find(state: &dyn StateRead, outpoint: &Outpoint) -> Option<Payment> {
     tables::read(state, &keys::payment(outpoint))
 }
@@ -69,7 +67,7 @@ pub(crate) fn tip(state: &dyn StateRead) -> ChainTip {
     tables::read(state, keys::TIP).unwrap_or_default()
 }
 
-/// Takes in a node's view of a payment.
+/// Records a node's report about a payment.
 pub(crate) fn observe(scope: &mut Scope<'_>, node: u32, view: PaymentObserve) {
     let outpoint = view.outpoint.clone().unwrap_or_default();
     let known = find(scope, &outpoint);
@@ -103,9 +101,8 @@ pub(crate) fn observe(scope: &mut Scope<'_>, node: u32, view: PaymentObserve) {
     conclude(scope, payment);
 }
 
-/// Drops the votes of nodes that have gone, and counts anew what is not
-/// final. A payment that is final or gone keeps such votes until somebody
-/// speaks of it again; they do not count.
+/// Drops the votes of departed nodes, and recounts the payments that are not final. Final and
+/// vanished payments keep such votes until the next report, but they do not count.
 pub(crate) fn realign(scope: &mut Scope<'_>) {
     tip::realign(scope);
     for table in [keys::REPORTED, keys::SEEN, keys::CONFIRMING] {
@@ -113,7 +110,7 @@ pub(crate) fn realign(scope: &mut Scope<'_>) {
     }
 }
 
-/// Draws the conclusions of a payment's votes and of bitcoin's tip.
+/// Updates a payment's state from its votes and the bitcoin tip, and books the result.
 fn conclude(scope: &mut Scope<'_>, mut payment: Payment) {
     payment
         .votes
@@ -149,7 +146,7 @@ pub(crate) fn keep(scope: &mut Scope<'_>, before: &Payment, payment: Payment) {
     }
 }
 
-/// Payments to one vend that are read to find what is on its way.
+/// The most payments to one vend that are scanned for pending ones.
 const PENDING_MAX: usize = 1000;
 
 /// Payments to the vend that are not counted yet.
@@ -163,14 +160,14 @@ pub(crate) fn pending(scope: &Scope<'_>, vend: &Vend) -> Vec<Payment> {
         .collect()
 }
 
-/// Rechecks what is on its way to a vend: time has passed.
+/// Re-evaluates a vend's pending payments after time has passed.
 pub(crate) fn recheck(scope: &mut Scope<'_>, vend: &Vend) {
     for payment in pending(scope, vend) {
         conclude(scope, payment);
     }
 }
 
-/// Keeps what too few nodes have reported, unless they have all withdrawn it.
+/// Stores a payment with too few reports, or deletes it if they have all been withdrawn.
 fn keep_report(scope: &mut Scope<'_>, payment: &Payment) {
     if belief::is_forgotten(payment) {
         scope.delete(payment_key(payment));
@@ -206,7 +203,7 @@ fn is_changed(before: &Payment, after: &Payment) -> bool {
     )
 }
 
-/// A payment that is believed for the first time finds its vend or member.
+/// Links a payment to its vend or member, once enough nodes have reported it.
 fn attach(scope: &mut Scope<'_>, payment: &mut Payment) {
     let outpoint = outpoint_of(payment).clone();
     let index = payment.address_index;
@@ -221,8 +218,8 @@ fn attach(scope: &mut Scope<'_>, payment: &mut Payment) {
     forget_reports(scope, payment);
 }
 
-/// Payments whose confirmations still count are checked with every tip,
-/// and they and those that are only seen when the nodes change.
+/// Indexes a payment for recounts. Confirming payments are rechecked on each new tip. Both those
+/// and unconfirmed payments are rechecked when the nodes change.
 fn keep_index(scope: &mut Scope<'_>, payment: &Payment) {
     let outpoint = outpoint_of(payment);
     for (key, states) in [

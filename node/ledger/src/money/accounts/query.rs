@@ -17,7 +17,7 @@ use crate::core::tables;
 use crate::identity::sites::{self, people, rights};
 use crate::money::accounts;
 
-/// The terms of the accounts that pay at a site.
+/// The terms of the accounts that members pay from at a site.
 #[must_use]
 pub fn account_terms(state: &dyn StateRead, site_id: &SiteId) -> Option<AccountTerms> {
     accounts::terms_at(state, site_id)

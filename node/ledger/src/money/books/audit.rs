@@ -1,4 +1,4 @@
-//! Whether entries and accounts balance, and no account is where it cannot be.
+//! Checks that entries and accounts balance, and that no account has an impossible balance.
 
 use std::collections::BTreeMap;
 
@@ -13,7 +13,7 @@ use crate::money::tabs;
 /// Checks an entry or an account that a block has changed.
 ///
 /// # Panics
-/// When an account is where it cannot be.
+/// If an account has an impossible balance.
 pub(super) fn check_invariants(change: &ChangedRow<'_>, sums: &mut Sums) {
     if change.is_of(keys::ACCOUNTS) {
         let balance =
@@ -32,8 +32,7 @@ pub(super) fn check_invariants(change: &ChangedRow<'_>, sums: &mut Sums) {
     }
 }
 
-/// What the books have on the chain is what payments have brought, less what payouts
-/// have taken: those features add theirs to the same sums.
+/// The books' bitcoin must equal payments minus payouts. Those features add to the same sums.
 fn on_the_chain(name: &str, sats: SignedSats, sums: &mut Sums) {
     for account in [books::BITCOIN, books::UNCONFIRMED] {
         if account == name {

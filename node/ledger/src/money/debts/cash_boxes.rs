@@ -18,7 +18,7 @@ use crate::money::books;
 
 /// By account: the operator's id.
 const OWNERS: &[u8] = b"cash-box-owner/";
-/// By operator and account: those that are not empty.
+/// The non-empty cash boxes, by operator and account.
 const FILLED: &[u8] = b"cash-box-filled/";
 
 pub(super) const TABLES: &[&[u8]] = &[OWNERS, FILLED];
@@ -50,7 +50,7 @@ pub(crate) fn account(state: &dyn StateRead, by: &MemberId, operator_id: &Member
     }
 }
 
-/// Gives a cash box to an operator, unless it has one.
+/// Assigns a cash box to an operator, unless it already has an owner.
 pub(crate) fn open(scope: &mut Scope<'_>, account: &str, operator_id: &MemberId) {
     if scope.has(Change::OperatorDebts) && owner(scope, account).is_none() {
         scope.put(text(OWNERS, account), &operator_id.to_string());

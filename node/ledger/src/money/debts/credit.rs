@@ -22,7 +22,7 @@ fn used(state: &dyn StateRead, member_id: &MemberId) -> Sats {
     (-tabs::view(state, member_id).balance_sats).positive_part()
 }
 
-/// A member's credit limit is this operator's debt from now on, in place of the one before.
+/// Counts a member's credit limit as this operator's debt, replacing any earlier grant.
 pub(crate) fn grant(
     scope: &mut Scope<'_>,
     member_id: &MemberId,
@@ -57,8 +57,7 @@ pub(crate) fn grant(
     }
 }
 
-/// A member who has left their home keeps only the credit that they have used. The home could not
-/// lower it any more.
+/// Cuts a departing member's credit limit to what they have used, as their old home no longer can.
 pub(super) fn end(scope: &mut Scope<'_>, member_id: &MemberId) {
     if let Some(before) = grant_of(scope, member_id)
         && responsibility::is_enforced(&scope.view())

@@ -15,7 +15,7 @@ use crate::money::payouts::cover;
 use crate::money::tabs::prepaid_balance::PrepaidBalance;
 use crate::money::{books, tabs};
 
-/// The part of a member's balance that an operator still owes the wallet, if that can hold up a refund.
+/// How much of a member's balance operators still owe the wallet, if that can delay a refund.
 #[must_use]
 pub fn unbacked_sats(state: &dyn StateRead, member_id: &MemberId) -> Sats {
     match cover::is_checked(&Scope::present(state).view()) {

@@ -22,7 +22,7 @@ const TEXT: &str = "debt settled";
 /// The entries with these texts take backed sats.
 pub(super) const TEXTS: [&str; 2] = [LIGHTNING_TEXT, TEXT];
 
-/// Cash boxes that one action pays off, and that one share is set off against.
+/// The most cash boxes paid off by one action, and by one share.
 const CASH_BOXES_MAX: usize = 1_000;
 const SET_OFF_CASH_BOXES_MAX: usize = 8;
 
@@ -92,7 +92,7 @@ pub(crate) fn shares_to_set_off(view: &View<'_>, member_id: &MemberId, sats: Sat
     sats.min(unbacked::backed_sats(view.state, &account) + own.sum())
 }
 
-/// A share has just accrued. What Lightning has left of it pays off its member's cash boxes.
+/// Pays off a member's cash boxes from a new share, after their Lightning debt has been set off.
 pub(super) fn set_off(scope: &mut Scope<'_>, reference: &str, member_id: &MemberId, sats: Sats) {
     let owes_cash = debts::stored(scope, member_id).cash_sats > Sats::ZERO;
     if owes_cash && responsibility::is_enforced(&scope.view()) {
@@ -106,7 +106,7 @@ pub(super) fn set_off(scope: &mut Scope<'_>, reference: &str, member_id: &Member
     }
 }
 
-/// The operator whose debt the signer pays. That may be their own from when they were one.
+/// The operator whose debt the signer pays. A former operator may still be paying their own.
 fn debtor(view: &View<'_>, caller: &Caller) -> MemberId {
     let own = &caller.signing_member().id;
     let records_cash =

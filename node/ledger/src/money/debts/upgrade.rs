@@ -64,8 +64,7 @@ pub(super) fn has_read_journal(scope: &Scope<'_>) -> bool {
     scope.has(Change::OperatorDebts) && JOURNAL.is_done(scope)
 }
 
-/// An entry was added while the journal is being read. Whoever adds one reads two, so that nobody can
-/// keep the end out of reach.
+/// Migrates two journal entries for each new one, so that nobody can keep it from finishing.
 pub(super) fn keep_up(scope: &mut Scope<'_>) {
     if scope.has(Change::OperatorDebts) && CREDIT.is_done(scope) {
         JOURNAL.visit_next(scope, 2, u64::MAX);

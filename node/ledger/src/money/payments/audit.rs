@@ -1,4 +1,4 @@
-//! Whether the books have what the counted payments say.
+//! Checks that the books match the booked payments.
 
 use std::collections::BTreeSet;
 
@@ -37,7 +37,7 @@ pub(super) fn full(state: &dyn StateRead, found: &mut Findings) {
     nodes::audit::votes(state, &voted, found);
 }
 
-/// The money that a counted payment has brought to the chain's accounts.
+/// Adds a booked payment's amount, times `sign`, to the sum for its asset account.
 fn count(payment: &Payment, sign: i64, sums: &mut Sums) {
     if payment.booked
         && let Some(account) = account(payment.state())

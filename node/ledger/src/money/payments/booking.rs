@@ -1,9 +1,7 @@
-//! Payments in the books: each outpoint is counted once, and what was counted
-//! and then vanished is found again.
+//! Books payments. Each outpoint is booked once, and is tracked if it vanishes or reappears.
 //!
-//! A counted payment stands in `asset:bitcoin` while the chain has it, in
-//! `asset:unconfirmed` while it waits for a block, and is taken from its payer
-//! while it is in neither.
+//! A booked payment is in `asset:bitcoin` while it is in a block, and in `asset:unconfirmed` while
+//! it waits for one. If it is in neither, it is charged back to the payer.
 
 use dctrl_proto::v1::PaymentState::{self, Confirmed, Final, Reorged, Seen};
 use dctrl_proto::v1::{Payment, Policy, Sats};
@@ -13,7 +11,7 @@ use crate::core::scope::Scope;
 use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 use crate::money::{books, tabs};
 
-/// Where a counted payment stands; nowhere when it has vanished.
+/// The account that holds a booked payment in this state. `None` if it has vanished.
 pub(crate) fn account(state: PaymentState) -> Option<&'static str> {
     match state {
         Confirmed | Final => Some(books::BITCOIN),
@@ -22,8 +20,7 @@ pub(crate) fn account(state: PaymentState) -> Option<&'static str> {
     }
 }
 
-/// Brings the books in line with a payment to a member's own address. It
-/// counts when it is deep, and never before.
+/// Books a payment to a member's own address. It is only credited once it has enough confirmations.
 pub(super) fn follow_top_up(scope: &mut Scope<'_>, before: &Payment, payment: &mut Payment) {
     let prepaid_balance = PrepaidBalance::tab(&payment.member_id);
     if tabs::top_up(scope, payment.address_index).is_some_and(|one| one.for_dues) {
@@ -41,7 +38,7 @@ pub(super) fn follow_top_up(scope: &mut Scope<'_>, before: &Payment, payment: &m
     }
 }
 
-/// A counted payment of a prepaid balance moves between chain, mempool and nowhere.
+/// Rebooks a payment to a prepaid balance when it confirms, unconfirms, vanishes or reappears.
 pub(crate) fn moved(
     scope: &mut Scope<'_>,
     prepaid_balance: &PrepaidBalance,
@@ -98,7 +95,7 @@ pub(crate) fn current_account(payment: &Payment) -> &'static str {
     account(payment.state()).expect("what counts is in the chain or the mempool")
 }
 
-/// Whether the payment is deep enough for its amount.
+/// Whether the payment has enough confirmations for its amount.
 pub(crate) fn is_deep(policy: &Policy, payment: &Payment) -> bool {
     let least = if payment.coinbase { COINBASE_DEPTH } else { 0 };
     match payment.state() {

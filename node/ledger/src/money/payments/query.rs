@@ -10,7 +10,7 @@ use crate::identity::visibility;
 use crate::money::payments::{keys, records};
 use crate::money::vend_records;
 
-/// The agreed best block; height 0 without hash if there is none yet.
+/// The agreed bitcoin tip. Until there is one, its height is 0 and its hash is empty.
 #[must_use]
 pub fn chain_tip(state: &dyn StateRead) -> ChainTip {
     super::tip(state)
@@ -22,11 +22,11 @@ pub fn payment(state: &dyn StateRead, outpoint: &Outpoint) -> Option<Payment> {
     super::find(state, outpoint)
 }
 
-/// The payments that `reader` may see, by outpoint; only those to vends of `machine_id`
-/// unless it is empty. The cursor is `txid:vout`.
+/// The payments that `reader` may see, ordered by outpoint. A non-empty `machine_id` selects the
+/// payments for that machine's vends. The cursor is `txid:vout`.
 ///
 /// # Errors
-/// INVALID for a cursor that is no outpoint.
+/// INVALID for a malformed cursor.
 pub fn payments(
     state: &dyn StateRead,
     reader: &Reader,
@@ -68,7 +68,7 @@ fn parse_outpoint(text: &str) -> Result<Outpoint, Refusal> {
     Ok(Outpoint { txid, vout })
 }
 
-/// What has been seen on its way to a member's tab, and does not count yet.
+/// The total of a member's top-ups that have been seen but not yet credited.
 #[must_use]
 pub fn pending_top_ups(state: &dyn StateRead, member_id: &MemberId) -> Sats {
     let open = [keys::SEEN, keys::CONFIRMING]
@@ -83,7 +83,7 @@ pub fn pending_top_ups(state: &dyn StateRead, member_id: &MemberId) -> Sats {
         .sum()
 }
 
-/// Whether the node in this seat has said that it does not see bitcoin.
+/// Whether the node in this seat has reported that it cannot observe bitcoin.
 #[must_use]
 pub fn is_blind(state: &dyn StateRead, seat: u32) -> bool {
     state.get(&super::keys::blind(seat)).is_some()

@@ -34,7 +34,7 @@ pub(crate) const PAYMENTS: Source = Source {
     ..Source::DEFAULT
 };
 
-/// The member's whose tab it fills, or those of the vend that it pays.
+/// A payment belongs to the member whose tab it tops up, or to the owners of its vend.
 fn whose(state: &dyn StateRead, event: &Event) -> Whose {
     let payment = match event {
         Event::Payment(changed) => changed.payment.as_ref(),

@@ -9,7 +9,7 @@ use crate::core::scope::Scope;
 use crate::core::votes::Federation;
 use crate::money::payments::{self, keys, records};
 
-/// Takes in a node's best block.
+/// Records a node's vote for the best block.
 pub(crate) fn observe_tip(scope: &mut Scope<'_>, vote: ChainVote) {
     let mut tip = payments::tip(scope);
     tip.votes.retain(|before| before.node != vote.node);
@@ -18,7 +18,7 @@ pub(crate) fn observe_tip(scope: &mut Scope<'_>, vote: ChainVote) {
     conclude_tip(scope, tip);
 }
 
-/// Drops the votes of nodes that have gone, and agrees anew.
+/// Drops the votes of departed nodes, and recomputes the tip.
 pub(super) fn realign(scope: &mut Scope<'_>) {
     let mut tip = payments::tip(scope);
     tip.votes.retain(|vote| scope.federation().has(vote.node));

@@ -1,4 +1,4 @@
-//! Whether every payout's money and coins are where its state says.
+//! Checks that each payout's money and coins match its state.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -39,8 +39,8 @@ pub(crate) fn reserves_nothing(state: &dyn StateRead, id: &str) -> bool {
     payout.is_some_and(|payout| payout.reserved_sats == Sats::ZERO)
 }
 
-/// Reservations are owed while a payout is open; each coin has one payout, and
-/// each open payout holds its coins; its transactions share an input.
+/// Checks that open payouts' reservations are in the books, that each open payout holds its coins
+/// exclusively, and that a payout's transactions share an input.
 pub(super) fn full(state: &dyn StateRead, found: &mut Findings) {
     let mut held: BTreeMap<Vec<u8>, String> = BTreeMap::new();
     for payout in tables::rows::<Payout>(state, keys::PAYOUTS) {
@@ -97,7 +97,7 @@ pub(super) fn full(state: &dyn StateRead, found: &mut Findings) {
     });
 }
 
-/// Whoever counts as paid was paid by a settled payout that is in the chain.
+/// Checks that the addresses recorded as paid are those of settled payouts that are not frozen.
 fn check_paid(state: &dyn StateRead, found: &mut Findings) {
     let payouts = tables::rows::<Payout>(state, keys::PAYOUTS);
     let counts =

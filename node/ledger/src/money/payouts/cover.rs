@@ -1,15 +1,14 @@
-//! What the federation owes, against what it has.
+//! Checks that the wallet covers the federation's liabilities.
 //!
-//! Among several operators, the wallet keeps what is owed, less what rests on operators' debts. Only
-//! the surplus pays for expenses, and for balances that never reached the wallet. What did reach it
-//! can always be paid back, even if the fee leaves a gap. With `cover_liabilities`, the wallet has
-//! to keep everything that is owed, and the fee.
+//! With several operators, the wallet must keep enough for all liabilities except those that rest
+//! on operators' debts. Only the surplus may pay for expenses, or for balances that never reached
+//! the wallet. Money that did reach it can always be refunded, even if the fee leaves a gap. With
+//! `cover_liabilities`, the wallet must cover all liabilities, and the fee.
 //!
-//! What is owed is every credit in a liability account; what members owe on
-//! their tabs does not lessen it. What other payouts have reserved is gone
-//! already. A payout that pays off what is owed lessens that by as much.
+//! Liabilities are the credit balances of all liability accounts, not reduced by overdrawn tabs.
+//! Money reserved by other payouts counts as spent. Paying off a liability reduces the total.
 //!
-//! Fees that are raised later are not considered: `fee_sats_max` bounds them.
+//! Later fee increases are ignored, because `fee_sats_max` bounds them.
 
 use dctrl_proto::v1::{
     Account, Cover, MemberId, MemberStatus, PayoutCover, PayoutFunds, Refund, Refusal, Sats,
@@ -28,7 +27,7 @@ use crate::identity::{members, responsibility};
 use crate::money::debts::unbacked::{self, First};
 use crate::money::{books, debts, tabs};
 
-/// The credits in all liability accounts, but for those of payouts and partners.
+/// The credits in all liability accounts, except those of payouts and partners.
 pub(super) static OWED: Total = Total {
     name: "owed",
     table: books::keys::ACCOUNTS,
@@ -55,7 +54,7 @@ fn owed(state: &dyn StateRead) -> (SignedSats, SignedSats) {
         to_partners + SignedSats(OWED.sum(state)),
         reserved.iter().map(credit).sum(),
     );
-    // What Lightning only holds is still its payers' own.
+    // Lightning payments that are only held still belong to their payers.
     let held = books::query::balances(state, books::LIGHTNING_HELD);
     sums.0 -= held.iter().map(|one| one.balance_sats).sum::<SignedSats>();
     sums
@@ -74,8 +73,8 @@ fn figures(state: &dyn StateRead) -> Cover {
     }
 }
 
-/// How far the wallet covers what is owed, and what each operator owes. Before protocol version 2,
-/// the ledger does not know.
+/// How well the wallet covers its liabilities, and what each operator owes. Returns `None` before
+/// protocol version 2.
 #[must_use]
 pub fn cover(state: &dyn StateRead) -> Option<Cover> {
     let scope = Scope::present(state);

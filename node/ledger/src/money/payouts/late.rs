@@ -13,12 +13,12 @@ use crate::core::scope::{Change, Scope, View};
 use crate::core::tables;
 use crate::money::{payments, wallet};
 
-/// Below this they hold nothing up, so that dust which is not worth sweeping cannot.
+/// Late coins below this total block nothing, since dust is not worth sweeping.
 const TOLERATED_SATS: u64 = 50_000;
-/// So many coins are above that amount, however small they are.
+/// This many coins exceed that total, however small they are.
 const COINS_READ_MAX: usize = 200;
 
-/// A payment is about to become a coin.
+/// Called before a payment becomes a coin, to record it if its wallet has been replaced.
 pub(super) fn note(scope: &mut Scope<'_>, payment: &Payment) {
     let outpoint = payments::outpoint_of(payment);
     if scope.has(Change::OptionalWallet)
@@ -29,7 +29,7 @@ pub(super) fn note(scope: &mut Scope<'_>, payment: &Payment) {
     }
 }
 
-/// A coin is spent or gone.
+/// Stops tracking a coin that was spent or has vanished.
 pub(super) fn forget(scope: &mut Scope<'_>, outpoint: &Outpoint) {
     if scope.has(Change::OptionalWallet) && scope.get(&keys::late_coin(outpoint)).is_some() {
         scope.delete(keys::late_coin(outpoint));

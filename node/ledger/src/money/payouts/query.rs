@@ -16,7 +16,7 @@ const PAGE_BYTES_MAX: usize = 3 << 20;
 /// Payouts read together.
 const STEP_ROWS: usize = 16;
 
-/// One payout.
+/// Looks up a payout by id.
 ///
 /// # Errors
 /// NOTFOUND.
@@ -24,11 +24,10 @@ pub fn payout(state: &dyn StateRead, id: &str) -> Result<Payout, Refusal> {
     payouts::find(state, id)
 }
 
-/// Payouts, the newest first. A page also ends where it would be too long for a
-/// message. The cursor is a payout's id.
+/// A page of payouts, newest first, cut short to fit in a message. The cursor is a payout's id.
 ///
 /// # Errors
-/// INVALID for a cursor that is no payout.
+/// INVALID if the cursor is not a payout's id.
 pub fn payouts(state: &dyn StateRead, limit: usize, after: &str) -> Result<Page<Payout>, Refusal> {
     let sort_key = |payout: &Payout| keys::payout_newest(payout.proposed_at_ms, &payout.id);
     let mut after = match after {
@@ -64,7 +63,7 @@ pub fn payouts(state: &dyn StateRead, limit: usize, after: &str) -> Result<Page<
     }
 }
 
-/// The addresses that may be paid, or will be, by address.
+/// The allowed payout addresses in sorted order, including those that are not active yet.
 #[must_use]
 pub fn allowed(state: &dyn StateRead) -> Vec<AllowedAddress> {
     tables::rows(state, keys::PAYOUT_ALLOWED).collect()
@@ -73,17 +72,17 @@ pub fn allowed(state: &dyn StateRead) -> Vec<AllowedAddress> {
 /// An output that the books count as the wallet's.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WalletCoin {
-    /// Where it is.
+    /// The transaction id and output index.
     pub outpoint: Outpoint,
-    /// What it holds.
+    /// The output's value.
     pub sats: Sats,
     /// Its script, derived from the genesis.
     pub script: Vec<u8>,
-    /// The payout with all its signatures that spends it, if there is one.
+    /// The id of the fully signed payout that spends it, if any.
     pub leaves_by: Option<String>,
 }
 
-/// All of them.
+/// All outputs that the books count as the wallet's.
 #[must_use]
 pub fn coins(state: &dyn StateRead) -> Vec<WalletCoin> {
     let founded = Founded::of(state);
@@ -129,7 +128,7 @@ fn all_coins(state: &dyn StateRead) -> impl Iterator<Item = (Option<Outpoint>, S
     )
 }
 
-/// What lies in wallets that were replaced, and is in no payout.
+/// The amount left in replaced wallets that no payout has reserved.
 #[must_use]
 pub fn unswept_sats(state: &dyn StateRead) -> Sats {
     let Some(wallets) = crate::core::decided::present(state).wallets else {

@@ -1,15 +1,11 @@
-//! The revenue that operators share: what accrues with each sale, and who is
-//! owed it.
+//! Revenue shares: how much of each sale accrues to whom.
 //!
-//! The shares of a site are in its contract, in thousandths; in protocol versions that know no
-//! contracts, in the genesis. A sale is cut into
-//! whole satoshi: everybody gets the lower whole number, and what that leaves of
-//! the shared part goes, one satoshi each, to those who lost the largest
-//! fractions; of equal ones to the first in the list. So the parts of a sale
-//! add up to the shared part exactly, on every node.
+//! A site's shares are set in thousandths by its contract, or by the genesis in protocol versions
+//! without contracts. Each part of a sale is rounded down to whole sats. The leftover sats go one
+//! each to the largest remainders, with ties broken by list order. The parts therefore add up to
+//! exactly the shared amount, on every node.
 //!
-//! In the books a share is an expense that is owed to its member until a payout
-//! pays it off.
+//! A share is booked as an expense, and is owed to its member until a payout settles it.
 
 use std::collections::BTreeMap;
 
@@ -29,7 +25,7 @@ use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 
 /// The whole of a sale, in thousandths.
 const WHOLE: u64 = 1_000;
-/// Sites with shares of their own, and shares of one site.
+/// Limits on the number of sites with their own shares, and on the shares per site.
 const SITES_MAX: usize = 100;
 pub(crate) const SHARES_MAX: usize = 20;
 
@@ -37,7 +33,7 @@ pub(crate) fn rows(genesis: &Genesis) -> &[SiteShares] {
     genesis.payouts.as_ref().map_or(&[], |rules| &rules.shares)
 }
 
-/// Those of the genesis, for as long as no contracts stand in their place.
+/// The shares from the genesis, or none once contracts have replaced them.
 fn founded<'v>(view: &View<'v>) -> &'v [SiteShares] {
     let rows = rows(view.genesis);
     if rows.is_empty() || splits::are_adopted(view.state) {
@@ -106,13 +102,13 @@ fn cut(shares: &[Share], amount: u64) -> Vec<u64> {
     parts
 }
 
-/// A sale is shared.
+/// Books the shares of a sale.
 pub(crate) fn accrue(scope: &mut Scope<'_>, vend: &Vend, sats: Sats) {
     let site = machine_records::find(scope, &vend.machine_id).map_or(SiteId::NONE, |one| one.site);
     accrue_at(scope, &site, &vend.id, "shares of a sale", sats);
 }
 
-/// What a site has earned is shared.
+/// Books the shares of an amount that a site has earned.
 pub(crate) fn accrue_at(
     scope: &mut Scope<'_>,
     site: &SiteId,
@@ -152,8 +148,7 @@ pub(crate) fn accrue_at(
     }
 }
 
-/// What is owed to each member who has a share: the account, the address, and
-/// the satoshi, by member.
+/// The account, address and amount owed for each member who has a share, ordered by member.
 pub(crate) fn accrued(view: &View<'_>) -> Vec<(String, String, Sats)> {
     let owed = |(member, address): (MemberId, String)| {
         let account = books::share(&member);
@@ -163,8 +158,8 @@ pub(crate) fn accrued(view: &View<'_>) -> Vec<(String, String, Sats)> {
     sharers(view).into_iter().map(owed).collect()
 }
 
-/// What has accrued to those of these members who have no share any more goes onto their tab,
-/// where no later payout of shares would find it.
+/// If any of these members no longer has a share, moves what they have accrued to their tab,
+/// because later share payouts would miss it.
 pub(crate) fn release(scope: &mut Scope<'_>, member_ids: impl Iterator<Item = MemberId>) {
     let staying = sharers(&scope.view());
     for member_id in member_ids.filter(|id| !staying.contains_key(id)) {
@@ -172,8 +167,7 @@ pub(crate) fn release(scope: &mut Scope<'_>, member_ids: impl Iterator<Item = Me
     }
 }
 
-/// A payout has taken shares, or given them back: of who has none any more that concerns the
-/// tab, where the rest of them went.
+/// After a payout takes or returns shares, settles former shareholders' balances with their tabs.
 pub(super) fn square(scope: &mut Scope<'_>, payout: &Payout) {
     let members = payout
         .accounts
@@ -182,7 +176,7 @@ pub(super) fn square(scope: &mut Scope<'_>, payout: &Payout) {
     release(scope, members.map(MemberId::from));
 }
 
-/// Moves all that a member is owed as shares, or has had too much of them.
+/// Moves a member's whole share balance to their tab, whether it is owed to them or overpaid.
 fn onto_tab(scope: &mut Scope<'_>, member_id: &MemberId) {
     let (account, tab) = (books::share(member_id), PrepaidBalance::tab(member_id));
     let text = "shares of who has none any more";
@@ -195,7 +189,7 @@ fn onto_tab(scope: &mut Scope<'_>, member_id: &MemberId) {
     }
 }
 
-/// What is wrong with a genesis's shares.
+/// Validates the shares in a genesis.
 pub(crate) fn check(genesis: &Genesis) -> Vec<Refusal> {
     let mut problems = Vec::new();
     let mut wrong = |field: String, message: &str| {

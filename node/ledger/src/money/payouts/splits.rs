@@ -12,7 +12,7 @@ use crate::identity::sites;
 
 pub(crate) const SPLITS: &[u8] = b"contract-split/";
 
-/// `PayoutRules` with the shares that contracts were made of last.
+/// The `PayoutRules` whose shares were most recently converted to contracts.
 pub(crate) const DECIDED: &[u8] = b"contract-decided";
 
 pub(crate) fn key(site_id: &SiteId) -> Vec<u8> {
@@ -33,7 +33,7 @@ pub(crate) fn of(view: &View<'_>, site_id: &SiteId) -> Option<(ContractSplit, Si
         .or_else(|| Some((at(&SiteId::NONE)?, site_id.clone())))
 }
 
-/// All shares, those that began last at the end.
+/// All shares, ordered by the height at which they took effect.
 pub(crate) fn shares(state: &dyn StateRead) -> Vec<Share> {
     let mut all: Vec<ContractSplit> = tables::rows(state, SPLITS).collect();
     all.sort_by_key(|one| one.since_height);

@@ -1,7 +1,8 @@
-//! What somebody may take from another's tab as cash paid out: what its member has asked of them,
-//! or what they have put there themselves by mistake, both within a day.
+//! Limits the cash payouts that somebody may record against another member's tab: the amount that
+//! the member requested from them, or that they credited by mistake, each within a day.
 //!
-//! It counts once the federation has sites, or several operators. Until then whoever records cash is believed.
+//! The limit applies once the federation has sites or several operators. Until then, anyone who
+//! records cash is trusted.
 
 use dctrl_proto::v1::{MemberId, Refusal, Sats};
 use prost::Message;
@@ -64,7 +65,7 @@ pub(super) fn require(
     })
 }
 
-/// The member asks for so much, in the place of what was payable.
+/// Records a member's request for cash, replacing the previous payable amount.
 pub(super) fn request(scope: &mut Scope<'_>, member_id: &MemberId, by: &MemberId, sats: Sats) {
     let until_ms = scope.time_ms() + DAY_MS;
     let asked = if scope.has(Change::OperatorDebts) {
@@ -82,7 +83,7 @@ pub(super) fn request(scope: &mut Scope<'_>, member_id: &MemberId, by: &MemberId
     );
 }
 
-/// Counts an entry. It does not make the day longer.
+/// Adjusts the payable amount for a cash entry, without extending its one-day window.
 pub(super) fn count(
     scope: &mut Scope<'_>,
     member_id: &MemberId,

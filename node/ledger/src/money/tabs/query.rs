@@ -19,7 +19,7 @@ pub fn tab(state: &dyn StateRead, member_id: &MemberId) -> Result<TabView, Refus
         .ok_or_else(|| not_found("member", format!("There is no member {member_id}.")))
 }
 
-/// Refuses a reader who may not see a member's tab, whether there is one or not.
+/// Checks that the reader may see a member's tab, without revealing whether it exists.
 ///
 /// # Errors
 /// UNAUTH for strangers, DENIED for the others.
@@ -45,7 +45,7 @@ pub fn tabs(state: &dyn StateRead, reader: &Reader, limit: usize, after: &str) -
     }
 }
 
-/// Whose tab the payments to an address go to.
+/// The top-up record of an address, which says whose tab its payments go to.
 #[must_use]
 pub fn top_up(state: &dyn StateRead, address_index: u32) -> Option<TopUp> {
     tabs::top_up(state, address_index)

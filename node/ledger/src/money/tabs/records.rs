@@ -48,7 +48,7 @@ pub(crate) const REFUNDS: Source = Source {
             Event::Refund(it) => it.refund.as_ref(),
             _ => None,
         };
-        // Of a guest's claim only who asked is known.
+        // For a guest's claim, only the requester is known.
         let asked_by = refund.map_or("", |one| &one.asked_by);
         Whose::of(refund.map(|one| &one.member_id), asked_by)
     }),

@@ -54,7 +54,7 @@ pub(super) fn recovered(scope: &mut Scope<'_>, recovery: &Recovery) {
     }
 }
 
-/// The accounts of all recoveries at which money has arrived, each with its balance.
+/// The accounts created by recoveries that hold unclaimed money, each with its balance.
 #[must_use]
 pub fn unclaimed(state: &dyn StateRead) -> Vec<(MemberId, Sats)> {
     let accounts = tables::rows::<String>(state, keys::UNCLAIMED).map(MemberId::from);

@@ -11,7 +11,7 @@ use crate::core::{address, ids, tables};
 use crate::identity::responsibility::{self, quota::Quota};
 use crate::money::payouts::{self, keys};
 
-/// Longest list.
+/// The maximum length of the allow-list.
 const ROWS_MAX: usize = 1_000;
 
 /// Copayers have a quota each, like operators.

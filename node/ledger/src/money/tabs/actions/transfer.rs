@@ -1,4 +1,4 @@
-//! `tab.transfer`: give another member what one has.
+//! `tab.transfer`: moves money from the signer's tab to another member's.
 
 use dctrl_proto::action::Role;
 use dctrl_proto::v1::{MemberId, Refusal, TabTransfer};
@@ -17,7 +17,7 @@ use crate::money::tabs;
 use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 
 impl Action for TabTransfer {
-    /// Who gives.
+    /// The sender.
     type Plan = MemberId;
 
     /// Only for a last balance that is too small for a refund.
