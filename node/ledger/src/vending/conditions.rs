@@ -1,4 +1,4 @@
-//! What the sensors, readers and drivers of each machine said last.
+//! The latest reports from each machine's sensors, readers and drivers.
 
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{Condition, Machine, MachineId, MachineReport, Reading};
@@ -45,7 +45,7 @@ pub(crate) fn of(state: &dyn StateRead, machine_id: &MachineId) -> Condition {
     }
 }
 
-/// Saves it, and emits it if it has changed.
+/// Saves and emits the condition if it has changed.
 pub(crate) fn save(scope: &mut Scope<'_>, condition: Condition) {
     let before = of(scope, &condition.machine_id);
     if condition != before {
@@ -57,7 +57,7 @@ pub(crate) fn save(scope: &mut Scope<'_>, condition: Condition) {
     }
 }
 
-/// Another agent may have other sensors.
+/// Clears a machine's readings, because a new agent may have different sensors.
 pub(crate) fn forget_readings(scope: &mut Scope<'_>, machine_id: &MachineId) {
     save(
         scope,
@@ -68,7 +68,7 @@ pub(crate) fn forget_readings(scope: &mut Scope<'_>, machine_id: &MachineId) {
     );
 }
 
-/// Takes in a report that has words. A sensor's alarm is emailed once an hour at most.
+/// Stores a sensor reading from a report. Each sensor's alarm is emailed at most once an hour.
 pub(crate) fn read(scope: &mut Scope<'_>, machine: &Machine, report: &MachineReport) {
     let mut condition = of(scope, &machine.id);
     let readings = &mut condition.readings;

@@ -1,4 +1,4 @@
-//! What people take from a fridge: its price, and what it does to the stock.
+//! Prices the goods that people take from a fridge, and updates its stock.
 
 use dctrl_proto::account::{COUNT_MAX, LINES_MAX};
 use dctrl_proto::v1::product::Price;
@@ -82,7 +82,7 @@ pub(crate) fn priced(
     seen.iter().map(price).collect()
 }
 
-/// The same, unless one of them costs more than the buyer has seen.
+/// Like `priced`, but fails if any line costs more than the buyer was shown.
 pub(crate) fn agreed(
     view: &View<'_>,
     machine: &Machine,
@@ -148,7 +148,7 @@ pub(crate) fn in_sats(
     ))
 }
 
-/// The goods have left the fridge, or were put back. What somebody holds in their hand was there,
+/// Updates the stock for goods taken or put back. An item that somebody took evidently existed,
 /// whatever the count said, so a fridge is never sold out.
 pub(crate) fn move_stock(
     scope: &mut Scope<'_>,
@@ -177,7 +177,7 @@ pub(crate) fn move_stock(
     }
 }
 
-/// Checks a fob's purchase in itself.
+/// Validates a fob purchase without reading the state.
 pub(crate) fn check_charge(charge: &SaleCharge) -> Result<(), Refusal> {
     ids::id("machine_id", &charge.machine_id)?;
     ids::id("sale_id", &charge.sale_id)?;

@@ -1,7 +1,7 @@
 //! What a product costs: a site's price lists by day and class, and the [`quote`] for a buyer.
 //!
-//! What everybody pays is posted in each slot, so that a machine shows what a quote asks for and
-//! needs to know no list. What a member pays less is found when they buy.
+//! The public price is stored in each slot, so a machine can show the price that will be quoted
+//! without knowing the lists. Member discounts are worked out at the time of purchase.
 
 pub(crate) mod member;
 pub(crate) mod query;
@@ -75,12 +75,12 @@ fn record(list: PriceList) -> RecordEvent {
     RecordEvent::new("prices", Event::Prices(list))
 }
 
-/// Without an id, what those of a site begin with.
+/// A price list's key. An empty `id` gives the prefix of all the site's lists.
 fn key(site_id: &SiteId, id: &str) -> Vec<u8> {
     text(LISTS, &format!("{site_id}/{id}"))
 }
 
-/// A site's own.
+/// A site's own price lists, without inherited ones.
 pub(crate) fn of(state: &dyn StateRead, site_id: &SiteId) -> Vec<PriceList> {
     tables::rows(state, &key(site_id, "")).collect()
 }
@@ -89,7 +89,7 @@ fn exist(state: &dyn StateRead) -> bool {
     !state.scan(LISTS, None, 1).is_empty()
 }
 
-/// For each class the list that counts at a site now.
+/// The price list in force at a site for each class.
 fn holding(state: &dyn StateRead, site_id: &SiteId, time_ms: u64) -> Vec<PriceList> {
     let mut found: Vec<PriceList> = Vec::new();
     for site in sites::lineage(state, site_id) {
@@ -123,7 +123,7 @@ fn for_everybody(lists: &[PriceList], product_id: &str) -> Option<Cost> {
     listed(lists.iter().find(|list| list.class.is_empty())?, product_id)
 }
 
-/// What everybody pays for a product at a site now, if a list says it.
+/// A product's public price at a site, if a price list sets one.
 pub(crate) fn posted(
     state: &dyn StateRead,
     site_id: &SiteId,
@@ -133,8 +133,8 @@ pub(crate) fn posted(
     for_everybody(&holding(state, site_id, time_ms), product_id)
 }
 
-/// That waits for the end of the block, and for room in it. Before protocol version 2 it waited
-/// only if a program has a say.
+/// Queues an update of a machine's slot prices for the end of the first block with budget left.
+/// Before protocol version 2, the update was immediate unless a pricing script applied.
 fn post_at(scope: &mut Scope<'_>, machine: &Machine) {
     if scope.has(Change::DeferredWork) || rule::sets_prices(scope, machine) {
         due::mark(scope, &machine.id);
@@ -143,7 +143,7 @@ fn post_at(scope: &mut Scope<'_>, machine: &Machine) {
     }
 }
 
-/// Posts what the lists say, or a rule makes of that; in how many slots.
+/// Sets each slot's price from the lists and any pricing script. Returns the number of slots.
 pub(crate) fn post_by(scope: &mut Scope<'_>, machine: &Machine, rule: Option<&Rule>) -> usize {
     let (lists, slots) = (
         holding(scope, &machine.site, scope.time_ms()),
@@ -163,7 +163,7 @@ pub(crate) fn post_by(scope: &mut Scope<'_>, machine: &Machine, rule: Option<&Ru
     count
 }
 
-/// Posts today's prices at a site and below it, and does so again when they turn.
+/// Updates the prices at and below a site, and schedules a repeat for when a list starts or ends.
 pub(crate) fn post(scope: &mut Scope<'_>, site_id: &SiteId) {
     for machine in sites::machines_below(scope, site_id) {
         post_at(scope, &machine);
@@ -183,7 +183,7 @@ pub(crate) fn post(scope: &mut Scope<'_>, site_id: &SiteId) {
     DAYS.set(scope, site_id, next_ms);
 }
 
-/// The days of a club's site, and of those below, begin at other times now.
+/// Updates the prices at and below a club's site after its time zone has changed.
 pub(crate) fn zone_changed(scope: &mut Scope<'_>, site_id: &SiteId) {
     for site in sites::subtree(scope, site_id) {
         if !of(scope, &site.id).is_empty() {
@@ -192,7 +192,7 @@ pub(crate) fn zone_changed(scope: &mut Scope<'_>, site_id: &SiteId) {
     }
 }
 
-/// A machine that has moved has the prices of its new site.
+/// Gives machines that moved in this block the prices of their new site.
 fn follow_machines(scope: &mut Scope<'_>) {
     for key in scope.changed(machine_records::MACHINES) {
         let before = tables::read::<Machine>(scope.overlay().base(), &key).map(|one| one.site);

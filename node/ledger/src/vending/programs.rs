@@ -85,7 +85,7 @@ fn module_key(program: &Program, version: u32) -> Vec<u8> {
     )
 }
 
-/// What executors call its runs off-chain.
+/// The job name for a program's off-chain runs.
 fn job_name(program: &Program) -> String {
     format!("program {}/{}", program.site_id, program.id)
 }
@@ -113,7 +113,7 @@ fn save(scope: &mut Scope<'_>, program: &Program) {
     scope.emit_record(record(program.clone()));
 }
 
-/// Another version runs from now on, and knows nothing of the one before.
+/// Switches a program to another version, discarding the previous version's state.
 fn start(scope: &mut Scope<'_>, program: Program, version: u32) {
     let Program {
         site_id,
@@ -122,7 +122,7 @@ fn start(scope: &mut Scope<'_>, program: Program, version: u32) {
         turn,
         ..
     } = program;
-    // No turn of one that had this name before.
+    // Avoid reusing the turn numbers of an earlier program with this name.
     let turn = (turn + 1).max(scope.height() << 20);
     let program = Program {
         site_id,
@@ -138,13 +138,13 @@ fn start(scope: &mut Scope<'_>, program: Program, version: u32) {
     run_site(scope, &program.site_id);
 }
 
-/// All scripts are to run for the machines at a site and below it.
+/// Queues a run of all scripts for the machines at and below a site.
 fn run_site(scope: &mut Scope<'_>, site_id: &SiteId) {
     due::mark_below(scope, site_id);
     plan(scope, site_id);
 }
 
-/// The next full hour, or the end of memos before it.
+/// Schedules a site's next run for the next full hour, or earlier if memos expire before that.
 fn plan(scope: &mut Scope<'_>, site_id: &SiteId) {
     let now_ms = scope.time_ms();
     let zone = club_records::zone(scope, site_id);
@@ -160,7 +160,7 @@ fn plan(scope: &mut Scope<'_>, site_id: &SiteId) {
     HOURS.set(scope, site_id, ends.min());
 }
 
-/// The hours of a club's site, and of those below, are others now.
+/// Reruns the programs at and below a club's site after its time zone has changed.
 pub(crate) fn zone_changed(scope: &mut Scope<'_>, site_id: &SiteId) {
     let all = tables::rows(scope, PROGRAMS).map(|one: Program| one.site_id);
     let below = all.filter(|id| sites::lineage(scope, id).any(|site| site.id == site_id));

@@ -58,7 +58,7 @@ impl Cached for AllSlots {
     }
 }
 
-/// A product with the versions that it had.
+/// A product with its earlier versions.
 ///
 /// # Errors
 /// NOTFOUND.

@@ -1,6 +1,6 @@
-//! Units of a slot: where each one received has gone.
+//! Accounts for every unit that a slot has received.
 //!
-//! Always `received = stock + held + sold + shrinkage`.
+//! The invariant is `received = stock + held + sold + shrinkage`.
 
 use std::collections::BTreeMap;
 
@@ -48,7 +48,7 @@ pub(crate) fn release(scope: &mut Scope<'_>, vend: &mut Vend) {
     }
 }
 
-/// The unit held for `vend` has left the machine.
+/// Counts the unit held for `vend` as sold.
 pub(crate) fn sell(scope: &mut Scope<'_>, vend: &mut Vend) {
     if !vend.basket.is_empty() {
         return fridge::move_stock(scope, &vend.machine_id, &vend.basket, false);
@@ -62,7 +62,7 @@ pub(crate) fn sell(scope: &mut Scope<'_>, vend: &mut Vend) {
     vend.holds_stock = false;
 }
 
-/// The machine has sold a unit by itself. If none was counted, there was one more than was counted.
+/// Records a sale that the machine made on its own. If the stock was 0, `received` is corrected.
 pub(crate) fn sell_unheld(scope: &mut Scope<'_>, machine_id: &MachineId, name: &str) {
     if let Ok(slot) = catalogue::slot(scope, machine_id, name) {
         let line = BasketLine {
@@ -75,7 +75,7 @@ pub(crate) fn sell_unheld(scope: &mut Scope<'_>, machine_id: &MachineId, name: &
     }
 }
 
-/// Nobody knows where the unit held for `vend` is: it counts as missing.
+/// Counts the unit held for `vend` as shrinkage, because nobody knows where it is.
 pub(crate) fn write_off(scope: &mut Scope<'_>, vend: &mut Vend) {
     if !vend.basket.is_empty() {
         return;
@@ -103,7 +103,7 @@ pub(super) fn check_invariants(change: &ChangedRow<'_>, _: &mut Sums) {
     }
 }
 
-/// Whether each slot holds what vends say that it holds.
+/// Checks that each slot adds up, and that its held units match the vends that hold them.
 pub(super) fn audit(state: &dyn StateRead, found: &mut Findings) {
     let mut held: BTreeMap<(MachineId, String), u32> = BTreeMap::new();
     for vend in tables::rows::<Vend>(state, vend_records::VENDS) {

@@ -31,7 +31,7 @@ pub(super) const INVOICES: Source = Source {
     ..Source::DEFAULT
 };
 
-/// A top-up is its member's. Who buys sees the invoice in the vend.
+/// A top-up belongs to its member. A buyer sees a sale's invoice through the vend instead.
 fn whose(state: &dyn StateRead, event: &Event) -> Whose {
     let Event::Invoice(LightningInvoiceChanged {
         invoice: Some(invoice),

@@ -67,7 +67,7 @@ pub(super) fn plan(
         quote_ms => quote_ms,
     };
     Ok(LightningInvoice {
-        // So long that nobody finds two requests with one id.
+        // Long enough that nobody can find two requests with the same id.
         id: format!("t{}", hex::encode(&caller.action_id[..15])),
         member_id: member_id.to_owned(),
         seat: node.seat,
@@ -79,7 +79,7 @@ pub(super) fn plan(
     })
 }
 
-/// The largest top-up that a node takes now.
+/// The largest top-up that any node can accept now.
 #[must_use]
 pub fn top_up_sats_max(state: &dyn StateRead) -> Sats {
     let scope = Scope::present(state);
@@ -88,20 +88,20 @@ pub fn top_up_sats_max(state: &dyn StateRead) -> Sats {
     most.max().unwrap_or_default()
 }
 
-/// A member's last top-up by Lightning, until some minutes after its end.
+/// A member's latest Lightning top-up. It is kept for a few minutes after it ends.
 #[must_use]
 pub fn last_top_up(state: &dyn StateRead, member_id: &MemberId) -> Option<LightningInvoice> {
     let id = state.get(&keys::last(member_id))?;
     invoices::find(state, &String::from_utf8_lossy(&id)).ok()
 }
 
-/// The payment fits into the operator's limit, so the node may take it.
+/// Books a held payment that fits the operator's limit, and tells the node to claim it.
 pub(super) fn hold(scope: &mut Scope<'_>, invoice: &mut LightningInvoice) {
     debt::hold(scope, invoice, books::TOP_UPS);
     invoice.set_state(Claiming);
 }
 
-/// What was held is the member's, or has gone back.
+/// Credits a held payment to the member if it was claimed, and otherwise releases it.
 pub(super) fn end(scope: &mut Scope<'_>, invoice: &LightningInvoice, claimed: bool) {
     if claimed {
         debt::take(scope, invoice);

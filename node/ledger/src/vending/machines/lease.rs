@@ -80,7 +80,7 @@ pub fn note_sign_of_life(
     })
 }
 
-/// The machines that the node with this name has to doubt now, and when it has to look again.
+/// The machines that this node should report as silent now, and how long until its next check.
 #[must_use]
 pub fn doubts(state: &dyn StateRead, node: &str, now_ms: u64) -> (MachineDoubt, Duration) {
     let scope = Scope::present(state);

@@ -64,7 +64,7 @@ pub(crate) fn require_open(view: &View<'_>, offer: &Offer) -> Result<Machine, Re
     Ok(machine)
 }
 
-/// One party has accepted.
+/// Records one party's consent, and moves the machine once all have accepted.
 pub(crate) fn accept(scope: &mut Scope<'_>, offer: Offer, machine: Machine) {
     let accepted = Offer {
         accepted: true,

@@ -14,9 +14,9 @@ use crate::vending::catalogue::query::{AllSlots, slots};
 use crate::vending::conditions;
 use crate::vending::machines::{lease, records, sellable};
 
-/// Machines by id, each with its slots and why it cannot be sold from; only `machine_id`
-/// unless it is empty. What a machine is busy with is shown to whoever may follow it.
-/// `now_ms` determines how old a heartbeat is; consensus time if it is later.
+/// A page of machines by id, each with its slots and any reason why it cannot sell. A non-empty
+/// `machine_id` selects one. Only readers who may follow a machine see its current activity.
+/// Heartbeat ages are measured at `now_ms`, or at consensus time if that is later.
 #[must_use]
 pub fn machines(
     state: &dyn StateRead,
@@ -91,8 +91,8 @@ pub fn has_public_machine(state: &dyn StateRead) -> bool {
     })
 }
 
-/// The machines that may follow the bus. A door that is switched off has to hear of that, or it
-/// would go on opening by its list.
+/// The machines that may subscribe to the bus. This includes disabled doors, which must learn that
+/// they are disabled or they would keep opening for the fobs on their list.
 pub fn listening_machines(state: &dyn StateRead) -> impl Iterator<Item = Machine> {
     let listens =
         move |one: &Machine| one.enabled || machine_records::door(state, &one.id).is_some();

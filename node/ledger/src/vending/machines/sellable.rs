@@ -8,7 +8,7 @@ use crate::core::scope::{Change, View};
 use crate::money::vend_records;
 use crate::vending::machines::lease;
 
-/// Slots that a refusal names at most: it is kept in a receipt.
+/// The most slots that a refusal lists, since it is stored in a receipt.
 const NAMED_MAX: usize = 12;
 
 /// Paid vends that wait for one machine before it takes no more purchases. The whole queue is part
@@ -81,7 +81,7 @@ fn named(slots: &[String]) -> String {
     }
 }
 
-/// Whether the order that is out has passed its time without a receipt.
+/// Whether the outstanding order has timed out without a receipt.
 fn waits_for_a_lost_receipt(view: &View<'_>, machine: &Machine) -> bool {
     let vend = vend_records::find(view.state, &machine.outstanding_vend);
     vend.is_ok_and(|vend| !crate::vending::vends::is_ordered(vend.state()))

@@ -13,10 +13,10 @@ use crate::money::exchange_rates::costs;
 use crate::vending::catalogue;
 use crate::vending::prices::{self, member};
 
-/// The lists of a site that the reader may see, and what a member pays there at `now_ms`.
+/// A site's price lists that the reader may see, and what a member pays there at `now_ms`.
 ///
 /// # Errors
-/// UNAUTH for strangers, DENIED for who asks about another member and is no officer.
+/// UNAUTH for strangers. DENIED if anyone but an officer asks about another member.
 pub fn prices(
     state: &dyn StateRead,
     reader: &Reader,

@@ -1,5 +1,5 @@
-//! The machines whose scripts have to run. Actions only put them in line, and the end of each block
-//! takes so many that nobody can make a block slow.
+//! The queue of machines whose scripts have to run. Actions only add to it, and each block ends by
+//! running a limited number, so that nobody can slow a block down.
 
 use std::collections::BTreeSet;
 
@@ -24,9 +24,9 @@ const WAITING_TIMES: &[u8] = b"machine-prices-at/";
 const MORE_TIMES: &[u8] = b"program-more-at/";
 pub(super) const TABLES: &[&[u8]] = &[DUE, MORE, MORE_TIMES, WAITING, WAITING_TIMES];
 
-/// Runs in one block; the machine with which they are reached is finished.
+/// The script runs per block. The machine that reaches the limit still finishes its runs.
 const RUNS_MAX: usize = 256;
-/// What compiling a module counts for.
+/// The cost of compiling a module, counted in runs.
 const MODULE_RUNS: usize = 16;
 
 /// The work of one run, so that a queue has room for [`RUNS_MAX`] of them.
@@ -62,7 +62,7 @@ pub(super) fn mark_below(scope: &mut Scope<'_>, site_id: &SiteId) {
     }
 }
 
-/// The names of the rows of which this block has changed what `input_of` takes from them.
+/// The ids of the rows whose `input_of` value changed in this block.
 fn changed<M: Message + Default, T: PartialEq>(
     scope: &Scope<'_>,
     table: &[u8],
@@ -108,7 +108,7 @@ fn mark_changed(scope: &mut Scope<'_>) {
     }
 }
 
-/// Concludes a block.
+/// Runs the queued scripts at the end of a block.
 pub(super) fn work(scope: &mut Scope<'_>) {
     if !scope.has(Change::PricingScripts) {
         return;

@@ -38,7 +38,7 @@ pub fn programs_of(state: &dyn StateRead, node: &str) -> Vec<(u64, Program)> {
         .collect()
 }
 
-/// The module that runs, and its inputs at this time.
+/// A program's current WebAssembly module, and its inputs at `time_ms`.
 #[must_use]
 pub fn program_run(
     state: &dyn StateRead,

@@ -51,7 +51,7 @@ fn stop(
     }
 }
 
-/// What the machines lack that the reader may fill.
+/// The goods needed to refill the machines that the reader may restock.
 ///
 /// # Errors
 /// UNAUTH for strangers; NOTFOUND for a route or machine that is not the reader's.

@@ -1,5 +1,4 @@
-//! Goods on their way from one slot to another. They leave what the first has received, and keep
-//! their lots.
+//! Goods in transit between slots. They keep their lots, and reduce the source slot's `received`.
 
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{Shipment, SiteId};
@@ -52,12 +51,12 @@ pub(super) fn find(state: &dyn StateRead, id: &str) -> Option<Shipment> {
     tables::read(state, &text(TABLE, id))
 }
 
-/// Whether any is on its way to or from a site.
+/// Whether any shipment is on its way to or from a site.
 pub(crate) fn exist_at(state: &dyn StateRead, site_id: &SiteId) -> bool {
     !BY_SITE.first::<Shipment>(state, site_id, 1).is_empty()
 }
 
-/// Those to or from a site; all, without one.
+/// The visible shipments to or from a site, or of all sites if `site_id` is empty.
 pub(crate) fn shown(state: &dyn StateRead, reader: &Reader, site_id: &SiteId) -> Vec<Shipment> {
     let is_meant = |one: &Shipment| {
         site_id.is_empty() || one.from_site_id == site_id || one.to_site_id == site_id
@@ -68,7 +67,7 @@ pub(crate) fn shown(state: &dyn StateRead, reader: &Reader, site_id: &SiteId) ->
         .collect()
 }
 
-/// Stores it for as long as something is on its way, and emits it.
+/// Saves and emits a shipment. Its row is deleted once nothing is left in transit.
 pub(super) fn save(scope: &mut Scope<'_>, shipment: Shipment) -> String {
     let (id, key) = (shipment.id.clone(), text(TABLE, &shipment.id));
     if shipment.lots.is_empty() {

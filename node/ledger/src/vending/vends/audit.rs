@@ -1,5 +1,4 @@
-//! Whether each vend's money is where its state says, and machines do one thing at a
-//! time.
+//! Checks that each vend's money matches its state, and that machines run one order at a time.
 
 use dctrl_proto::v1::VendState::{self, Authorised};
 use dctrl_proto::v1::{HeldReason, Machine, Sats, SignedSats, Vend};
@@ -11,8 +10,7 @@ use crate::identity::machine_records;
 use crate::money::{books, payments, vend_records};
 use crate::vending::vends;
 
-/// Checks a vend that a block has changed: a machine has at most one order out,
-/// the vend it names.
+/// Checks that a changed vend with an outstanding order is the one that its machine is waiting on.
 pub(super) fn check_invariants(change: &ChangedRow<'_>, _: &mut Sums) {
     if change.is_of(vend_records::VENDS)
         && let Some(vend) = change.now::<Vend>()

@@ -15,7 +15,7 @@ use crate::money::vend_records;
 use crate::vending::vends::recent::RecentVends;
 use crate::vending::vends::{keys, records};
 
-/// One vend.
+/// Looks up a vend without checking access.
 ///
 /// # Errors
 /// NOTFOUND.
@@ -23,7 +23,7 @@ pub fn vend(state: &dyn StateRead, id: &str) -> Result<Vend, Refusal> {
     vend_records::find(state, id)
 }
 
-/// One vend as `reader` may find it; a hidden one is answered like one that is not there.
+/// Looks up a vend for `reader`. A hidden vend is reported as not found.
 ///
 /// # Errors
 /// NOTFOUND.
@@ -36,11 +36,11 @@ pub fn found_vend(state: &dyn StateRead, reader: &Reader, id: &str) -> Result<Ve
     }
 }
 
-/// The vends that `reader` may see, the newest first; only those of `machine_id` unless
-/// it is empty. The cursor is a vend's id.
+/// The vends that `reader` may see, newest first. A non-empty `machine_id` selects one machine. The
+/// cursor is a vend's id.
 ///
 /// # Errors
-/// INVALID for a cursor that is no vend.
+/// INVALID if the cursor names an unknown vend.
 pub fn vends(
     state: &dyn StateRead,
     reader: &Reader,
@@ -125,8 +125,7 @@ fn is_wanted(state: &dyn StateRead, reader: &Reader, machine_id: &MachineId, ven
     of_machine && visibility::shows(state, reader, || records::vend(vend.clone()))
 }
 
-/// Vends whose end nobody knows and that `reader` may see, by id; only those of
-/// `machine_id` unless it is empty.
+/// The vends with an unknown outcome that `reader` may see, by id. `machine_id` filters if set.
 #[must_use]
 pub fn uncertain(
     state: &dyn StateRead,

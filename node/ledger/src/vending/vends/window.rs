@@ -1,5 +1,4 @@
-//! A machine's window of one: its queue of paid vends, and the one order
-//! that may be out.
+//! A machine's queue of paid vends. Only one order may be outstanding at a time.
 
 use dctrl_proto::order::{ORDER_DOMAIN, order_hash};
 use dctrl_proto::v1::VendState::Dispatched;
@@ -21,8 +20,8 @@ const CLOCK_DRIFT_PPM_MAX: u64 = 500;
 /// Time for a receipt to come through, on top of the drift.
 const RECEIPT_WAIT_MS: u64 = 5000;
 
-/// When an order without receipt counts as uncertain: the machine's clock may
-/// be slow, so that it could still start to fire a little after the expiry.
+/// When an order without a receipt becomes uncertain. This allows for a slow machine clock, which
+/// could let dispensing start shortly after the expiry.
 pub(crate) fn order_timeout_ms(vend: &Vend) -> u64 {
     let issued_ms = vend
         .history
@@ -75,10 +74,9 @@ pub(crate) fn dispatch_next(scope: &mut Scope<'_>, machine_id: &MachineId) {
     }
 }
 
-/// Whether an order may be issued. An agent that has not reported yet under
-/// its present incarnation might not have journalled it; one that is silent
-/// would let the order run out, and nobody could say what it did. The vend
-/// waits for the next heartbeat instead, and is credited if none comes.
+/// Whether an order may be issued. An agent that has not reported in its current incarnation might
+/// not journal the order, and a silent one would let it expire with an unknown outcome. The vend
+/// waits for the next heartbeat instead, and is credited if none arrives.
 fn is_free(scope: &Scope<'_>, machine: &Machine) -> bool {
     machine.outstanding_vend.is_empty()
         && !machine.quarantined
@@ -87,8 +85,7 @@ fn is_free(scope: &Scope<'_>, machine: &Machine) -> bool {
         && !machines::lease::is_silent(&scope.view(), machine)
 }
 
-/// Issues the order for `vend`, which is the first of its queue, if the
-/// machine is free.
+/// Issues the order for `vend`, the first in its queue, if the machine is free.
 fn dispatch(scope: &mut Scope<'_>, vend: &mut Vend) {
     let mut machine = tables::must(machine_records::find(scope, &vend.machine_id));
     if !is_free(scope, &machine) {

@@ -15,7 +15,7 @@ use crate::identity::sites::{self, rights};
 use crate::money::exchange_rates::costs;
 use crate::vending::catalogue::{self, keys, owner, records};
 
-/// Checks a product's record in itself.
+/// Validates a product's record without reading the state.
 pub(crate) fn check_product(at: &str, product: &Product) -> Result<(), Refusal> {
     ids::id(&format!("{at}.id"), &product.id)?;
     ids::text(&format!("{at}.name"), &product.name)?;
@@ -52,7 +52,7 @@ impl Action for ProductSet {
     }
 }
 
-/// A product has one price, so that whoever changes it does so wherever it is sold.
+/// Requires permission at every site that sells the product, because they all share its price.
 pub(crate) fn require_all_sellers(
     state: &dyn StateRead,
     caller: &Caller,
@@ -69,7 +69,7 @@ pub(crate) fn require_all_sellers(
     Ok(())
 }
 
-/// The product as it would be.
+/// The product after the change.
 pub(crate) fn next_version(state: &dyn StateRead, change: &ProductSet) -> Result<Product, Refusal> {
     let mut product = change.product.clone().unwrap_or_default();
     if matches!(product.price, Some(Price::PriceSats(_))) {

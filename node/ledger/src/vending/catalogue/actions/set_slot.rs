@@ -14,7 +14,6 @@ use crate::vending::prices;
 
 /// Units that a slot can hold at most.
 pub(crate) const CAPACITY_MAX: u32 = 10_000;
-/// Slots of one machine.
 pub(crate) const SLOTS_PER_MACHINE_MAX: usize = 200;
 
 impl Action for SlotSet {

@@ -1,8 +1,7 @@
-//! `machine.heartbeat`: the agent is alive. The certified frame that answers
-//! tells it the consensus time for its nonce.
+//! `machine.heartbeat`: reports that the agent is alive. The certified event in reply gives the
+//! agent the consensus time for its nonce.
 //!
-//! Each one says everything anew: which slots the machine can serve is what the
-//! last one said of it.
+//! Each heartbeat replaces the previous one entirely, including the slots that it can serve.
 
 use std::collections::BTreeSet;
 
@@ -19,9 +18,8 @@ use crate::vending::catalogue::SLOTS_PER_MACHINE_MAX;
 use crate::vending::machines::{self, lease, same_incarnation};
 use crate::vending::vends;
 
-/// Shortest nonce, bytes: nobody guesses 64 bits in time.
+/// The minimum nonce length. 64 bits cannot be guessed in time.
 const NONCE_BYTES_MIN: usize = 8;
-/// Longest nonce, bytes.
 const NONCE_BYTES_MAX: usize = 64;
 
 impl Action for MachineHeartbeat {
@@ -114,7 +112,7 @@ pub(in crate::vending::machines) fn changes_nothing(
             .any(|feature| (feature.awaits_heartbeat)(view, machine, beat))
 }
 
-/// At most as many slots as a machine may have, each by a name that one can have.
+/// Validates the number and names of the served slots.
 fn check_served(served: &ServedSlots) -> Result<(), Refusal> {
     ensure(served.slots.len() <= SLOTS_PER_MACHINE_MAX, || {
         let message = format!("A machine has at most {SLOTS_PER_MACHINE_MAX} slots.");
@@ -124,7 +122,7 @@ fn check_served(served: &ServedSlots) -> Result<(), Refusal> {
     slots.try_for_each(|(index, slot)| ids::slot(&format!("served.slots[{index}]"), slot))
 }
 
-/// The same slots in another order are no change.
+/// Sorts the slots, so that a different order does not count as a change.
 fn in_order(served: &ServedSlots) -> ServedSlots {
     let slots: BTreeSet<String> = served.slots.iter().cloned().collect();
     ServedSlots {

@@ -59,8 +59,7 @@ impl Action for MachineReset {
     }
 }
 
-/// Starts every machine anew, in an incarnation that the lost blocks cannot have reached. So no
-/// order number is used twice.
+/// Resets each machine to an incarnation beyond the lost blocks' reach, so no order number repeats.
 pub(in crate::vending::machines) fn recovered(scope: &mut Scope<'_>, _: &Recovery) {
     const SKIPPED: u32 = 100;
     let all: Vec<Machine> = tables::rows(scope, machine_records::MACHINES).collect();
@@ -90,13 +89,12 @@ fn reset(scope: &mut Scope<'_>, mut machine: Machine, new_key: Option<Vec<u8>>, 
     machine.last_receipt_hash = NO_RECEIPT.to_vec();
     machine.last_report_number = 0;
     machine.quarantined = false;
-    // It is sold from again when the new incarnation reports; then the
-    // queue goes on, too.
+    // Sales and the queue resume once the new incarnation sends a heartbeat.
     machine.ready = false;
     machine.heartbeat_at_ms = 0;
     machine.lease_ms = 0;
     machine.doubted_by.clear();
-    // Another agent may have other slots, and says so itself.
+    // The new agent may serve different slots, and will report them.
     machine.served = None;
     "reset".clone_into(&mut machine.detail);
     let id = machine.id.clone();

@@ -14,7 +14,7 @@ use crate::identity::sites::{self, rights};
 use crate::identity::{machine_records, offers};
 use crate::vending::machines::{self, FIRST_INCARNATION, moves};
 
-/// Checks the part of a machine's record that people decide.
+/// Validates the user-editable fields of a machine's record.
 pub(crate) fn check_machine(at: &str, machine: &Machine) -> Result<(), Refusal> {
     ids::id(&format!("{at}.id"), &machine.id)?;
     ids::text(&format!("{at}.site"), &machine.site)?;
@@ -22,7 +22,7 @@ pub(crate) fn check_machine(at: &str, machine: &Machine) -> Result<(), Refusal> 
     ids::bytes32(&format!("{at}.curve_key"), &machine.curve_key)
 }
 
-/// Only those that are switched on count, since no machine is ever deleted.
+/// Only enabled machines count, since machines are never deleted.
 static QUOTA: Quota = Quota {
     things: "machines",
     rule: "machine.quota",
@@ -31,7 +31,7 @@ static QUOTA: Quota = Quota {
 };
 
 impl Action for MachineSet {
-    /// With the offers that have to be accepted before it moves.
+    /// The machine, and the offers that must be accepted before it moves.
     type Plan = (Machine, Vec<Offer>);
 
     fn check(&self) -> Result<(), Refusal> {
@@ -76,7 +76,7 @@ impl Action for MachineSet {
         Ok((wanted, offers))
     }
 
-    /// Takes over what people decide; the ledger's own fields stay.
+    /// Copies the user-editable fields, and keeps those that the ledger maintains.
     fn execute(
         self,
         (wanted, offers): Self::Plan,

@@ -1,4 +1,4 @@
-//! `route.set`: the machines of one round.
+//! `route.set`: sets the machines on a restocking route.
 
 use std::collections::BTreeSet;
 
@@ -58,7 +58,7 @@ impl Action for RouteSet {
             |id: &MachineId| rights::machine(view.state, caller, Self::ACTION, id).map(drop);
         self.machine_ids.iter().try_for_each(fills)?;
         match tables::read::<Route>(view.state, &text(ROUTES, &self.id)) {
-            // One is enough: the others may have been moved away.
+            // The right to fill one machine is enough, as the others may have moved.
             Some(before) => ensure(
                 before.machine_ids.iter().any(|id| fills(id).is_ok()),
                 || exists("route.id", "Others have a route of this name."),

@@ -100,7 +100,7 @@ fn price(
             charge: None,
         });
     }
-    // The tab needs no payment that anybody could miss.
+    // Paying from a tab works even if the nodes are not watching bitcoin.
     let can_pay = if quote.from_tab {
         address::require_wallet(view.genesis.has_wallet())
     } else {
@@ -234,7 +234,7 @@ impl Action for VendQuote {
             _ => None,
         };
         let address_index = scope.take_address_index();
-        // Nobody is to pay if the tab pays, so that no address is shown.
+        // Only show an address if a bitcoin payment is expected.
         let takes_bitcoin = !self.from_tab && !in_currency;
         let address = if takes_bitcoin {
             scope.address(address_index)
@@ -318,8 +318,8 @@ fn buyer(
     )
 }
 
-/// Only the member spends what is on the tab: a machine or operator that could
-/// name any member would otherwise hold everybody's money.
+/// Only a member may spend from their tab. Otherwise a machine or operator, who can name any member
+/// as the buyer, could spend everybody's money.
 fn own_tab(caller: &Caller, member_id: &MemberId) -> Result<(), Refusal> {
     let own = caller.member.as_ref().map(|own| own.id.as_str());
     ensure(own == Some(member_id), || {
