@@ -98,7 +98,7 @@ fn for_treasurer(
 /// A club's imports, direct debits and remembered columns, or a page of its bookings.
 ///
 /// # Errors
-/// If the reader may not read at the club; NOTFOUND; INVALID for a day that is none.
+/// If the reader may not read the club's records; NOTFOUND; INVALID for a malformed date.
 pub fn bank(
     state: &dyn StateRead,
     reader: &Reader,

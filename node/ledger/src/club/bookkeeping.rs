@@ -51,7 +51,7 @@ fn check(site_id: &SiteId, member_id: &MemberId, amount: u64) -> Result<(), Refu
     check_amount("amount", amount, 1)
 }
 
-/// The terms of a member's account, if the signer keeps the cash of the site that owes it.
+/// The terms of a member's account, provided that the signer handles cash for the account's site.
 fn for_cashier(
     view: &View<'_>,
     caller: &Caller,
@@ -95,7 +95,7 @@ fn entry(
     }
 }
 
-/// Books what a person has recorded. The balance may now cover dues that are to be taken from it.
+/// Posts a manually recorded entry, and collects any dues that the new balance now covers.
 fn book(scope: &mut Scope<'_>, caller: &Caller, entry: SiteEntry) -> String {
     let by_id = caller.signing_member().id.clone();
     let entry = journal::post(scope, SiteEntry { by_id, ..entry });

@@ -1,7 +1,7 @@
-//! Contracts: versions that all parties sign, and terms that the ledger carries out.
+//! Contracts have versions that all parties sign, and terms that the ledger enforces.
 //!
-//! Nothing of a version changes once it is proposed, but who has signed it. What time brings
-//! about is all in [`review`]; what the terms do is in [`splits`], [`rent`] and the clubs.
+//! Once a version is proposed, its terms never change. [`review`] handles everything that depends
+//! on time. [`splits`], [`rent`] and the clubs put the terms into effect.
 
 mod actions {
     pub(super) mod decline;
@@ -63,9 +63,9 @@ pub(crate) static FEATURE: Feature = Feature {
     ..Feature::NONE
 };
 
-/// The contracts that may still matter. Anybody can propose contracts to others, and those that came
-/// to nothing are kept for ever. By `site/ID` and `member/ID`: those that bind or are still owed for.
-/// By `offer/SITE/MEMBER`: the memberships that are only proposed.
+/// Indexes the contracts that still matter, since anybody can propose one and failed proposals are
+/// kept for ever. `site/ID` and `member/ID` list contracts that are binding or have money owing.
+/// `offer/SITE/MEMBER` lists memberships that are only proposed.
 static LIVE: Index = Index {
     name: "live-contracts",
     table: keys::CONTRACTS,
@@ -86,7 +86,7 @@ static LIVE: Index = Index {
 const CONTRACTS: Source = Source {
     number: 31,
     topic: "contract",
-    // As it is now, so that who is a party no more sees nothing of its past either.
+    // Use the current parties, so that a former party cannot see past events either.
     audience: Audience::Member(|state, event| {
         let now = match event {
             Event::Contract(it) => find(state, &it.id),
@@ -116,7 +116,7 @@ pub(crate) fn find(state: &dyn StateRead, id: &str) -> Option<Contract> {
     tables::read(state, &keys::contract(id))
 }
 
-/// Those that an index names.
+/// Loads the contracts listed under an index prefix.
 fn listed(state: &dyn StateRead, index: &[u8]) -> Vec<Contract> {
     tables::rows(state, index)
         .filter_map(|id: String| find(state, &id))
@@ -136,7 +136,7 @@ fn offers(state: &dyn StateRead, site_id: &SiteId, member_id: &MemberId) -> Vec<
     all
 }
 
-/// Those of a member that bind or are owed for. Without the index, all others too.
+/// A member's binding or unpaid contracts. Until the index is built, this returns all of theirs.
 fn of_member(state: &dyn StateRead, id: &MemberId) -> Vec<Contract> {
     match LIVE.is_complete(state) {
         true => LIVE.rows(state, &format!("member/{id}")),
@@ -144,7 +144,7 @@ fn of_member(state: &dyn StateRead, id: &MemberId) -> Vec<Contract> {
     }
 }
 
-/// The same of a site.
+/// Like `of_member`, but for a site.
 fn of_site(state: &dyn StateRead, id: &SiteId) -> Vec<Contract> {
     match LIVE.is_complete(state) {
         true => LIVE.rows(state, &format!("site/{id}")),
@@ -152,7 +152,7 @@ fn of_site(state: &dyn StateRead, id: &SiteId) -> Vec<Contract> {
     }
 }
 
-/// Whether a site ever had one.
+/// Whether a site has ever had a contract.
 pub(crate) fn exist_at(state: &dyn StateRead, site_id: &SiteId) -> bool {
     !state.scan(&keys::of_site(site_id), None, 1).is_empty()
 }
@@ -180,7 +180,7 @@ fn file(scope: &mut Scope<'_>, contract_id: &str, version: &mut ContractVersion)
     version.document.clear();
 }
 
-/// The version that is being signed will never be agreed.
+/// Abandons the proposed version. A contract that was never agreed becomes void.
 fn drop_proposed(scope: &mut Scope<'_>, contract: &mut Contract, why: &str) {
     if let Some(mut version) = contract.proposed.take() {
         why.clone_into(&mut version.dropped);
@@ -191,7 +191,7 @@ fn drop_proposed(scope: &mut Scope<'_>, contract: &mut Contract, why: &str) {
     }
 }
 
-/// Saves it, and emits it if it has changed.
+/// Saves and emits the contract if it has changed.
 fn save(scope: &mut Scope<'_>, mut contract: Contract) {
     let first = contract.live().next().map(|one| one.says().title.clone());
     if let Some(title) = first {
@@ -213,7 +213,7 @@ fn save(scope: &mut Scope<'_>, mut contract: Contract) {
     scope.emit_record(record(contract));
 }
 
-/// Emails everybody who answers for it, except whoever acted.
+/// Emails everybody responsible for the contract, except the member `but`.
 fn write(scope: &mut Scope<'_>, contract: &Contract, but: &MemberId, what: &str) {
     let words = format!("Contract {}: {what}", contract.id);
     for id in parties::people(&scope.view(), contract)

@@ -40,7 +40,7 @@ pub(crate) const WATCHED: &[&[u8]] = &[
 /// One person, as far as the reader may see them. Personal texts are still encrypted.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct DirectoryEntry {
-    /// Who it is.
+    /// Their member id.
     pub id: MemberId,
     /// Their membership, if they are on the club's list.
     pub view: Option<MembershipView>,
@@ -55,8 +55,8 @@ pub struct DirectoryEntry {
     pub tab_sats: SignedSats,
 }
 
-/// The entries of a site, or of the federation if `site_id` is empty. With `only`, of these members.
-/// Whoever has nothing that the reader may see is left out.
+/// The directory of a site, or of the federation if `site_id` is empty. `only` restricts it to the
+/// given members. People with no data visible to the reader are left out.
 #[must_use]
 pub fn directory(
     state: &dyn StateRead,
@@ -133,8 +133,7 @@ fn id(bytes: &[u8]) -> MemberId {
     String::from_utf8_lossy(bytes).as_ref().into()
 }
 
-/// The members whose entries may differ from those at the height `since`. `None` if that could be
-/// anybody.
+/// The members whose entries may have changed since height `since`. `None` means any of them.
 #[must_use]
 pub fn members_changed(state: &dyn StateRead, since: u64) -> Option<BTreeSet<MemberId>> {
     let (cache, height) = state.cache()?;

@@ -1,8 +1,8 @@
 //! Sales that are booked after the goods have been taken: from a fridge, or from any machine while
 //! it was offline. Site accounts pay for them.
 //!
-//! A sale is stored under the id that its machine drew. So one that was sent online, got no answer
-//! and was then reported as an offline sale is still booked once.
+//! A sale is stored under an id that its machine generates. If an online sale gets no answer and is
+//! then reported again as an offline sale, it is still booked only once.
 
 mod actions;
 mod allowances;
@@ -27,7 +27,7 @@ use crate::vending;
 const SALES: &[u8] = b"sale/";
 
 pub(crate) static FEATURE: Feature = Feature {
-    // Released: a note that voids its work uses this name.
+    // This name is released and must not change, because void notes refer to it.
     name: "sales",
     tables: &[&[SALES], allowances::TABLES],
     actions: &[
@@ -59,8 +59,8 @@ fn save(scope: &mut Scope<'_>, sale: Sale) {
     );
 }
 
-/// The entry of a sale to a member, or to nobody. A member gets back no more deposit than they have
-/// paid.
+/// Builds a sale's entry, as a loss if there is no member. Deposit refunds are capped at what the
+/// member has paid.
 fn entry(
     view: &View<'_>,
     terms: &AccountTerms,

@@ -1,5 +1,5 @@
-//! Reports, of the journal and of a [`log`] of what the journal does not say. Both are only ever
-//! appended, so a report up to a height is the same at every node and at every later time.
+//! Builds reports from the journal and from a [`log`] of additional data. Both are append-only, so
+//! a report up to a given height is the same on every node and at any later time.
 
 mod cash;
 mod counts;
@@ -33,7 +33,7 @@ use period::Period;
 
 const MONTHS: &[u8] = b"report-month/";
 const MONTH_TIMES: &[u8] = b"report-month-at/";
-/// By club: the first day of the first month whose report is not emailed.
+/// By club: the first day of the earliest month whose report has not been emailed yet.
 const UNSENT: &[u8] = b"report-unmailed/";
 
 pub(crate) static FEATURE: Feature = Feature {
@@ -79,7 +79,7 @@ fn email_monthly_reports(scope: &mut Scope<'_>, site_id: &SiteId) {
     MONTH_ENDS.set(scope, site_id, Some(at_ms));
 }
 
-/// Numbers by their labels.
+/// Rows of `N` numbers, keyed by their labels.
 struct Table<const N: usize>(BTreeMap<Vec<String>, [i64; N]>);
 
 impl<const N: usize> Table<N> {
@@ -127,20 +127,20 @@ impl<const N: usize> Table<N> {
     }
 }
 
-/// A report. It reads what has happened since its first month began.
+/// Builds a report, reading the entries since the start of its first month.
 ///
 /// # Errors
-/// INVALID for a height that is not reached, or months that are none; NOTFOUND for a site or group.
+/// INVALID for a future height or invalid months; NOTFOUND for an unknown site or group.
 pub fn report(state: &dyn StateRead, request: GetReportRequest) -> Result<Report, Refusal> {
     if running::is_kept(state, &request) {
         return running::report(state, request);
     }
-    // What is wrong with the kind is said first.
+    // Report an invalid kind before any other error.
     in_sats(&request, true)?;
     make(&Period::read(state, request, None)?)
 }
 
-/// What makes the columns of a report that are in sats, or are counts.
+/// Selects the function that builds a report's columns of sats or counts.
 fn in_sats(
     request: &GetReportRequest,
     has_bitcoin: bool,
@@ -196,7 +196,7 @@ fn make(period: &Period<'_>) -> Result<Report, Refusal> {
         let width = made.numbers.len();
         currencies::extend(period, &mut made, in_currency(period));
         if !period.has_bitcoin && width > 0 {
-            // The first column of groups counts members.
+            // Keep the first column of the groups report, which counts members.
             currencies::without_sats(&mut made, usize::from(kind == ReportKind::Groups), width);
             made.notes = vec![format!("As of {}.", period.last)];
         }

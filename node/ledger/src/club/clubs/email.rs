@@ -8,28 +8,28 @@ use crate::core::tables;
 use crate::identity::{club_records, sites};
 use crate::jobs::email;
 
-/// All that the ledger has to write an email with.
+/// The ledger data needed to compose an email.
 #[derive(Clone, Debug)]
 pub struct EmailContext {
     /// The email.
     pub mail: MemberMail,
-    /// In whose name it goes: a site's, or the federation's.
+    /// The sender's name, which is that of a site or of the federation.
     pub name: String,
-    /// That site's club.
+    /// The sending site's club.
     pub club: Club,
-    /// The language of the club that it is from, or else of the recipient's club; may be empty.
+    /// The language of the sending club, or else of the recipient's club. May be empty.
     pub language: String,
-    /// Whom it is for.
+    /// The recipient's membership.
     pub view: MembershipView,
-    /// If the words are the club's own.
+    /// The club's custom template, if it has one.
     pub template: Option<MailTemplate>,
-    /// If it is about one.
+    /// The invoice that the email is about, if any.
     pub invoice: Option<DuesInvoice>,
     /// The club's details as they are now, and as they were when that invoice was issued.
     pub invoicing: [Invoicing; 2],
 }
 
-/// Nothing for an email that is not known any more.
+/// Collects the data for composing an email. Returns `None` if the email no longer exists.
 #[must_use]
 pub fn email_context(state: &dyn StateRead, id: u64) -> Option<EmailContext> {
     let mail = email::find(state, id).ok()?;

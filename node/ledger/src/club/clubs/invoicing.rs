@@ -1,4 +1,4 @@
-//! What a club's invoices say about it, and their numbers.
+//! The club details printed on invoices, and invoice numbering.
 
 use dctrl_proto::action::Payload;
 use dctrl_proto::bank::is_creditor_id;

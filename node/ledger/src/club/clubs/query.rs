@@ -23,7 +23,7 @@ use crate::jobs::email;
 const PAGE_MAX: u32 = 100;
 const INVOICES_MAX: usize = 120;
 
-/// Refuses who may not read a site's records.
+/// Checks that the reader may read a site's records.
 ///
 /// # Errors
 /// UNAUTH for strangers, DENIED for the others.
@@ -38,7 +38,7 @@ pub fn require_site_reader(
     }
 }
 
-/// Refuses who may not have a member's personal data opened. No federation role may.
+/// Checks that the caller may read a member's personal data. No federation role allows that.
 ///
 /// # Errors
 /// DENIED.
@@ -63,10 +63,10 @@ pub fn require_details(
     )
 }
 
-/// A club, as far as the reader may see it.
+/// The parts of a club's record that the reader may see.
 ///
 /// # Errors
-/// NOTFOUND, also for one that is hidden.
+/// NOTFOUND if the club does not exist or is hidden.
 pub fn club(
     state: &dyn StateRead,
     reader: &Reader,
@@ -139,7 +139,7 @@ pub(crate) fn view(state: &dyn StateRead, member_id: &MemberId) -> MembershipVie
     }
 }
 
-/// All of one member but their personal data.
+/// A member's full membership details, without their personal data.
 ///
 /// # Errors
 /// If the reader may not see it; NOTFOUND.
@@ -201,7 +201,7 @@ pub fn memberships(
     })
 }
 
-/// For a dry run: what the ledger would refuse whatever its state.
+/// Validates a membership without reading the state, for a dry run.
 ///
 /// # Errors
 /// INVALID.
@@ -209,8 +209,7 @@ pub fn check_membership(set: &MembershipSet) -> Result<(), Refusal> {
     Action::check(set)
 }
 
-/// What strangers may know of the clubs that are not private: their names, plans and pages, and
-/// their data custodians. With a `site_id`, only of that one.
+/// The names, plans, pages and data custodians of public clubs, or only of the one at `site_id`.
 #[must_use]
 pub fn public_clubs(state: &dyn StateRead, site_id: Option<&SiteId>) -> Vec<ClubReply> {
     let clubs: Vec<Club> = match site_id {

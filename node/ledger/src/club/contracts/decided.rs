@@ -1,6 +1,6 @@
-//! The shares of the genesis, and of decisions on the rules for payouts, as contracts.
+//! Represents the revenue shares from the genesis and from payout decisions as contracts.
 //!
-//! Nobody signs them and nobody can give notice of them. They change by a further decision, until
+//! Nobody signs these contracts or can terminate them. Further decisions can change them, until
 //! their parties sign a version of their own.
 
 use std::collections::BTreeSet;
@@ -21,7 +21,7 @@ use crate::core::wording::quoted;
 use crate::identity::club_records;
 use crate::money::payouts::{shares, splits};
 
-/// Once, with the first block whose protocol version knows contracts.
+/// Converts existing shares to contracts, in the first block whose protocol version has contracts.
 pub(super) fn adopt(scope: &mut Scope<'_>) {
     if scope.has(Change::Contracts)
         && !shares::rows(scope.view().genesis).is_empty()
@@ -32,8 +32,8 @@ pub(super) fn adopt(scope: &mut Scope<'_>) {
     }
 }
 
-/// The sites whose shares differ from those that were taken last, with their new ones: first
-/// those that have some, so that who only moves to another site keeps what has accrued.
+/// The sites whose shares changed since the last conversion, with their new shares. Sites that
+/// still have shares come first, so a member who only moves between sites keeps what has accrued.
 fn changes(state: &dyn StateRead, rows: &[SiteShares]) -> Vec<(SiteId, Option<Vec<Share>>)> {
     let before = tables::read::<PayoutRules>(state, splits::DECIDED)
         .unwrap_or_default()
@@ -54,7 +54,7 @@ fn changes(state: &dyn StateRead, rows: &[SiteShares]) -> Vec<(SiteId, Option<Ve
     changed
 }
 
-/// Whether its parties have signed it, and the operators have not just decided on it.
+/// Whether the parties signed the contract, as opposed to the operators deciding it.
 pub(crate) fn is_signed(contract: &Contract) -> bool {
     !contract.agreed().all(ContractVersion::is_decided)
 }
@@ -81,7 +81,7 @@ pub(crate) fn require_open(view: &View<'_>, rules: &PayoutRules) -> Result<(), R
     Ok(())
 }
 
-/// The operators have decided on these rules.
+/// Updates the contracts after the operators have decided on new payout rules.
 pub(crate) fn follow(scope: &mut Scope<'_>, rules: &PayoutRules) {
     adopt(scope);
     take(scope, &rules.shares);

@@ -18,7 +18,7 @@ fn shows(state: &dyn StateRead, reader: &Reader, contract: &Contract) -> bool {
     visibility::shows(state, reader, || contracts::record(contract.clone()))
 }
 
-/// One contract with its last versions.
+/// A contract with its latest versions.
 ///
 /// # Errors
 /// UNAUTH for strangers; NOTFOUND, also for one that the reader may not see.
@@ -44,7 +44,7 @@ pub fn contract(
     })
 }
 
-/// Those that the reader may see, by id.
+/// The contracts that the reader may see, ordered by id.
 ///
 /// # Errors
 /// UNAUTH for strangers.

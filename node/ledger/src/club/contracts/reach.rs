@@ -1,4 +1,4 @@
-//! Where a contract holds: at its site, and at the sites below that have none of their own.
+//! Where a contract applies: at its site, and at the sites below that have none of their own.
 
 use dctrl_proto::v1::{Contract, ContractTerms, Machine, MemberId, Refusal, SiteId};
 
@@ -47,7 +47,7 @@ pub(super) fn require_parties_above(view: &View<'_>, terms: &ContractTerms) -> R
     })
 }
 
-/// The contracts whose reach a machine would leave at another location.
+/// The contracts that would no longer cover a machine if it moved to `to`.
 pub(crate) fn left_behind(view: &View<'_>, machine: &Machine, to: &SiteId) -> Vec<Contract> {
     let state = view.state;
     let (from, to) = (upwards(state, &machine.site), upwards(state, to));
@@ -62,7 +62,8 @@ pub(crate) fn left_behind(view: &View<'_>, machine: &Machine, to: &SiteId) -> Ve
     shares.chain(hosting).collect()
 }
 
-/// Who has to agree to that. A sole operator can change shares that nobody has signed anyway.
+/// The members who must agree to a machine's move. With a sole operator, unsigned shares need no
+/// consent, because that operator could change them anyway.
 pub(super) fn move_parties(view: &View<'_>, machine: &Machine, to: &SiteId) -> Vec<MemberId> {
     let mut all = left_behind(view, machine, to);
     all.retain(|one| decided::is_signed(one) || responsibility::is_enforced(view));

@@ -11,11 +11,11 @@ use prost::Message;
 use crate::core::key_kinds;
 use crate::core::refuse::{ensure, unauth};
 
-/// Checks the digest of a version with its document, that its terms are that document's, and each
-/// signature. Whose the keys are is not known here.
+/// Verifies that a version's digest and terms match its document, and that each signature is valid.
+/// It does not check who owns the signing keys.
 ///
 /// # Errors
-/// UNAUTH, with what does not hold.
+/// UNAUTH, naming the check that failed.
 pub fn verify_contract(
     cluster: &[u8],
     contract_id: &str,

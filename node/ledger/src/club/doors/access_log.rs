@@ -82,7 +82,7 @@ pub(crate) fn reported(scope: &mut Scope<'_>, machine_id: &MachineId, said: &Pas
     }
 }
 
-/// The doors at these sites, and the other machines there to which a fob was held.
+/// The doors at these sites, and any other machines there that have read a fob.
 #[must_use]
 pub fn fob_readers_at(
     state: &dyn StateRead,
@@ -104,10 +104,10 @@ pub fn fob_readers_at(
     )
 }
 
-/// The last ones at a machine.
+/// The latest entries in a machine's access log.
 ///
 /// # Errors
-/// UNAUTH or DENIED for who may not read at its site; NOTFOUND.
+/// UNAUTH or DENIED without read access to its site; NOTFOUND.
 pub fn access_log(
     state: &dyn StateRead,
     reader: &Reader,

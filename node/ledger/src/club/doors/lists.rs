@@ -1,5 +1,5 @@
-//! The lists by which doors open without a network. They follow whatever a block has changed, so
-//! that no action can forget them.
+//! The fob lists that let doors open offline. They are updated from each block's changes, so
+//! individual actions do not have to remember them.
 
 use std::collections::BTreeSet;
 
@@ -23,18 +23,18 @@ use crate::core::tables;
 use crate::identity::machine_records::{self, DOORS};
 use crate::identity::{club_records, members, responsibility, sites};
 
-/// By door and fob: what stands on the list.
+/// The list entries, by door and fob.
 const PASSES: &[u8] = b"door-pass/";
 const DEADLINES: &[u8] = b"door-deadline/";
 const DUE: &[u8] = b"door-due/";
 pub(super) const TABLES: &[&[u8]] = &[PASSES, DEADLINES, DUE];
 
-/// Changes within this make one list.
+/// Changes within this interval are batched into one new list.
 const GATHER_MS: u64 = 2_000;
-/// A door that is heard gets a new list after this part of a list's life.
+/// How many times an online door's list is renewed within one list's lifetime.
 const RENEWALS: u64 = 24;
 
-/// The fobs of one list, so that it fits into a frame. One operator has no more than that.
+/// The most fobs on one list, so that it fits into a frame. One operator cannot have more.
 const LISTED_MAX: usize = fobs::FOBS_MAX as usize;
 
 pub(super) static QUEUE: Queue = Queue {
@@ -57,7 +57,7 @@ fn all_fobs(state: &dyn StateRead) -> Vec<Vec<u8>> {
         .collect()
 }
 
-/// What stands on the list for a fob, as [`DoorList`] describes it.
+/// A fob's list entry, in the format that [`DoorList`] describes.
 fn entry(state: &dyn StateRead, at: &Entrance, fob_id: &[u8]) -> Option<Vec<u8>> {
     if at.door.offline_hours == 0 {
         return None;
@@ -68,7 +68,7 @@ fn entry(state: &dyn StateRead, at: &Entrance, fob_id: &[u8]) -> Option<Vec<u8>>
     })
 }
 
-/// What stands on a door's list. If other operators' fobs make it too long, the site's own come first.
+/// A door's list entries. If there are too many, the fobs of the door's own operator have priority.
 fn listed(scope: &Scope<'_>, door: &Door) -> Vec<Vec<u8>> {
     let prefix = pass(door, &[]);
     let mut passes: Vec<_> = tables::walk(scope, &prefix).collect();
@@ -100,7 +100,7 @@ pub(super) fn sign(scope: &mut Scope<'_>, mut door: Door) {
     let (always, mut timed): (Vec<_>, Vec<_>) = entries
         .into_iter()
         .partition(|entry| entry.len() == LISTED_BYTES);
-    // Until a review has ended, some entries still number the hours as they were before.
+    // Until the review finishes, some entries still use the old numbering of the opening hours.
     if !timed.is_empty() && reviews::DOORS.due_ms(scope, &door.machine_id).is_some() {
         timed.clear();
     }
@@ -126,7 +126,7 @@ pub(super) fn sign(scope: &mut Scope<'_>, mut door: Door) {
     QUEUE.set(scope, &door.machine_id, None);
 }
 
-/// Removes a door, whose last list is empty.
+/// Removes a door, after sending it a final, empty list.
 pub(super) fn remove(scope: &mut Scope<'_>, door: &Door) {
     for (key, _) in tables::walk(scope, &pass(door, &[])).collect::<Vec<_>>() {
         scope.delete(key);
@@ -157,7 +157,7 @@ pub(super) fn update_entry(scope: &mut Scope<'_>, at: &Entrance, fob_id: &[u8]) 
     }
 }
 
-/// The rows of a table in which the block has changed what `matters`; a deleted one as it was.
+/// The rows whose `matters` value changed in this block. Deleted rows are returned as they were.
 pub(in crate::club) fn changed<M: Message + Default, T: PartialEq>(
     scope: &Scope<'_>,
     table: &[u8],
@@ -174,7 +174,7 @@ pub(in crate::club) fn changed<M: Message + Default, T: PartialEq>(
     scope.changed(table).into_iter().filter_map(row).collect()
 }
 
-/// The members who may open other doors than before.
+/// The members whose door access may have changed in this block.
 pub(in crate::club) fn members_in_doubt(scope: &Scope<'_>) -> BTreeSet<MemberId> {
     let mut whose = BTreeSet::new();
     whose.extend(
@@ -202,7 +202,7 @@ pub(in crate::club) fn members_in_doubt(scope: &Scope<'_>) -> BTreeSet<MemberId>
     whose
 }
 
-/// The members who are in other groups than before.
+/// The members whose groups changed in this block.
 pub(super) fn regrouped(scope: &Scope<'_>) -> impl Iterator<Item = MemberId> + use<> {
     let groups = |one: &Membership| {
         (
@@ -280,10 +280,10 @@ pub(super) fn displaced(scope: &Scope<'_>) -> BTreeSet<MachineId> {
     ids
 }
 
-/// The machines whose lists are made anew, if they are doors.
+/// The machines whose lists need rebuilding, if they are doors.
 pub(super) fn doors_in_doubt(scope: &Scope<'_>) -> BTreeSet<MachineId> {
     let mut ids = displaced(scope);
-    // One that was removed and made again in this block was never listed.
+    // A door that was removed and recreated in this block has no list yet.
     let rules = |door: &Door| {
         (
             door.roles.clone(),
@@ -297,7 +297,7 @@ pub(super) fn doors_in_doubt(scope: &Scope<'_>) -> BTreeSet<MachineId> {
             .into_iter()
             .map(|door| door.machine_id),
     );
-    // Locks and suspensions hold at one operator's sites, so any list may change with those.
+    // Lockouts and suspensions apply per operator, so a site's handover can affect any list.
     if !handed_over(scope).is_empty() {
         ids.extend(doors::all(scope).into_iter().map(|at| at.machine.id));
     }
@@ -330,7 +330,7 @@ pub(super) fn conclude(scope: &mut Scope<'_>) {
     legacy_conclude(scope);
 }
 
-/// Each list has exactly the fobs that an access request would let in.
+/// Checks that each list has exactly the fobs that an access request would let in.
 pub(super) fn audit(state: &dyn StateRead, found: &mut Findings) {
     if !reviews::are_done(state) {
         return;

@@ -31,7 +31,7 @@ pub(super) static OLD_ENTRIES: Migration = Migration {
     },
 };
 
-/// A fob's last use goes with its log entry, which may be gone already.
+/// Clears a fob's last use if its log entry has already been deleted.
 pub(super) static OLD_LAST_USES: Migration = Migration {
     name: "fob-last-use",
     table: fobs::keys::FOBS,
@@ -70,12 +70,12 @@ fn site_of(state: &dyn StateRead, machine_id: &MachineId) -> SiteId {
         .site
 }
 
-/// The start of the hour in which an entry's time is up. One block serves all of that hour.
+/// An entry's expiry, rounded down to the hour so that one block handles the whole hour.
 fn ends_ms(entry: &Passage, retention_ms: u64) -> u64 {
     (entry.time_ms + retention_ms) / HOUR_MS * HOUR_MS
 }
 
-/// Called before an entry is added: schedules its expiry, and removes the entry that makes room.
+/// Schedules a new entry's expiry, and removes the oldest entry if the log is full.
 pub(super) fn before_adding(scope: &mut Scope<'_>, entry: &Passage) {
     if !scope.has(Change::Retention) {
         return;

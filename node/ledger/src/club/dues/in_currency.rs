@@ -40,7 +40,7 @@ fn post(scope: &mut Scope<'_>, entry: SiteEntry) {
     }
 }
 
-/// An invoice without sats was issued, or waived if `amount` is negative.
+/// Books the issue of an invoice that takes no bitcoin, or its waiver if `amount` is negative.
 pub(super) fn billed(scope: &mut Scope<'_>, invoice: &DuesInvoice, amount: i64) {
     let postings = journal::transfer(
         &named(books::DUES_OWED, &invoice.member_id),
@@ -60,7 +60,7 @@ pub(super) fn billed(scope: &mut Scope<'_>, invoice: &DuesInvoice, amount: i64) 
     );
 }
 
-/// Money for dues has reached the club, or has gone back if `amount` is negative.
+/// Books dues that the club has received, or their return if `amount` is negative.
 pub(super) fn received(scope: &mut Scope<'_>, file: &File, reference: &str, amount: i64) {
     let member_id = &file.membership.member_id;
     let (kind, account) = if file.in_cash {
@@ -83,8 +83,8 @@ pub(super) fn received(scope: &mut Scope<'_>, file: &File, reference: &str, amou
     );
 }
 
-/// What the club has received pays an invoice, or no longer does if `amount` is negative. An invoice
-/// with sats is owed in the federation's books, so here only its payment counts as income.
+/// Applies received money to an invoice, or reverses that if `amount` is negative. An invoice in
+/// sats is owed in the federation's books, so these books only count its payment as income.
 pub(super) fn applied(scope: &mut Scope<'_>, invoice: &DuesInvoice, amount: i64, booked_on: &str) {
     if !scope.has(Change::ClubAccounts) {
         return;
@@ -158,7 +158,7 @@ pub(super) fn collect(scope: &mut Scope<'_>, file: &mut File) -> bool {
     });
     if let Some(terms) = &terms {
         from_account(scope, terms, &mut file.membership, amount, &MemberId::NONE);
-        // As credit, it could go to an older invoice that a direct debit collects.
+        // Pay it directly, as credit could go to an older invoice that a direct debit collects.
         let credit = &mut file.membership.credit_amount;
         *credit = money::transfer(scope, invoice, *credit, file.today, "");
     }

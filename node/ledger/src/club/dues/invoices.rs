@@ -21,7 +21,7 @@ use crate::jobs::email;
 
 const STEPS_MAX: usize = 24;
 
-/// After a recovery, the counts in the ids of invoices go on from a multiple of this.
+/// After a recovery, the counters in invoice ids resume from a multiple of this.
 const COUNT_STEP: u32 = 1000;
 
 pub(super) const INVOICE_RECORDS: Source = Source {
@@ -54,8 +54,8 @@ pub(super) fn next_count(state: &dyn StateRead, membership: &Membership) -> u32 
     membership.invoices.max(recovery::count(state) * COUNT_STEP) + 1
 }
 
-/// Moves on the counts that are too high for [`next_count`] to skip anything. A member who was
-/// imported after a recovery elsewhere has such a count.
+/// Advances counters that are too high for [`next_count`] to skip ahead. This happens to members
+/// imported from a federation that has had a recovery.
 pub(super) fn skip_high_counts(scope: &mut Scope<'_>) {
     let floor = recovery::count(scope) * COUNT_STEP;
     let all: Vec<Membership> = tables::rows(scope, club_records::MEMBERSHIPS).collect();
@@ -89,7 +89,7 @@ pub(crate) fn find(state: &dyn StateRead, id: &str) -> Result<DuesInvoice, Refus
         .ok_or_else(|| not_found("dues.invoice", format!("There is no invoice {id}.")))
 }
 
-/// Up to `most` of the invoices that follow this one of a member.
+/// Up to `most` of the same member's invoices that follow this one.
 pub(crate) fn after(state: &dyn StateRead, invoice: &DuesInvoice, most: usize) -> Vec<DuesInvoice> {
     let own = text(keys::INVOICES, &format!("{}.", invoice.member_id));
     let rows = state.scan(&own, Some(&text(keys::INVOICES, &invoice.id)), most);
@@ -112,7 +112,7 @@ pub(crate) fn open(state: &dyn StateRead, membership: &Membership) -> Vec<DuesIn
         .collect()
 }
 
-/// All of a member, the newest first.
+/// All of a member's invoices, newest first.
 pub(crate) fn newest<'s>(
     state: &'s dyn StateRead,
     membership: &'s Membership,
@@ -124,7 +124,7 @@ pub(crate) fn newest<'s>(
         .map(move |count| tables::must(find(state, &id(&membership.member_id, count))))
 }
 
-/// The invoices for which the node with this name is to ask its biller.
+/// The invoices that the named node should send to its biller.
 #[must_use]
 pub fn invoices_to_bill(state: &dyn StateRead, node: &str) -> Vec<DuesInvoice> {
     tables::rows(state, keys::ASKED)
@@ -132,7 +132,7 @@ pub fn invoices_to_bill(state: &dyn StateRead, node: &str) -> Vec<DuesInvoice> {
         .collect()
 }
 
-/// The one with this id, if it is among them.
+/// The invoice with this id, if the named node should send it to its biller.
 #[must_use]
 pub fn invoice_to_bill(state: &dyn StateRead, node: &str, id: &str) -> Option<DuesInvoice> {
     let invoice = state
@@ -141,7 +141,7 @@ pub fn invoice_to_bill(state: &dyn StateRead, node: &str, id: &str) -> Option<Du
     (club_records::find(state, &invoice.site_id)?.biller == node).then_some(invoice)
 }
 
-/// Saves it, and emits it if it has changed.
+/// Saves and emits the invoice if it has changed.
 pub(super) fn save(scope: &mut Scope<'_>, invoice: &DuesInvoice) {
     if find(scope, &invoice.id).is_ok_and(|before| before == *invoice) {
         return;
@@ -159,7 +159,7 @@ pub(super) fn save(scope: &mut Scope<'_>, invoice: &DuesInvoice) {
     scope.emit_record(record(invoice.clone()));
 }
 
-/// Each step is an event with its cause.
+/// Moves an invoice to a new state, records the cause in its history, and emits it.
 pub(crate) fn step(
     scope: &mut Scope<'_>,
     invoice: &mut DuesInvoice,
@@ -182,13 +182,13 @@ pub(crate) fn step(
     save(scope, invoice);
 }
 
-/// No direct debit collects it any more.
+/// Detaches the invoice from its direct debit.
 pub(crate) fn end_debit(invoice: &mut DuesInvoice) {
     (invoice.debit_number, invoice.debit_amount) = (0, 0);
     invoice.debit_on.clear();
 }
 
-/// It is to be paid by another day, and all that comes before a lock comes again.
+/// Sets a new payment date, and restarts the steps that lead up to a lockout.
 pub(crate) fn give_time(
     scope: &mut Scope<'_>,
     invoice: &mut DuesInvoice,
@@ -203,8 +203,8 @@ pub(crate) fn give_time(
     step(scope, invoice, DuesState::Issued, cause);
 }
 
-/// Writes to the member, in the place of an email about it that still waits. A reminder rather
-/// gives way to that one.
+/// Emails the member about an invoice, replacing any unsent email about it. A reminder never
+/// replaces one, and is skipped instead.
 pub(super) fn write(scope: &mut Scope<'_>, invoice: &mut DuesInvoice, kind: MailKind, today: Day) {
     invoice.mailed_on = today.to_string();
     if kind != MailKind::Reminder || !email::waits(scope, invoice.mail_id) {

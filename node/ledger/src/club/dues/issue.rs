@@ -17,10 +17,10 @@ use crate::identity::club_records;
 use crate::money::exchange_rates::rates;
 use crate::money::{books, tabs, wallet};
 
-/// Of one invoice: a bitcoin. So no club can make the books overflow.
+/// Caps an invoice at one bitcoin, so that no club can make the books overflow.
 const SATS_MAX: Sats = Sats(100_000_000);
 
-/// The next invoice as things are, without what it gets when it is issued.
+/// A preview of the next invoice, without the fields that are set when it is issued.
 pub(crate) fn upcoming(
     state: &dyn StateRead,
     club: &Club,
@@ -88,7 +88,7 @@ pub(crate) fn upcoming(
     })
 }
 
-/// The rate of a club's currency, if it has one; or why nothing is issued or locked.
+/// The exchange rate of a club's currency, if any. An error pauses invoicing and lockouts.
 pub(super) fn rate(view: &View<'_>, currency: &str) -> Result<Option<u64>, String> {
     let stale = || format!("There is no fresh price of a bitcoin in {currency}.");
     (!currency.is_empty())
@@ -131,7 +131,7 @@ fn bill(scope: &mut Scope<'_>, invoice: &mut DuesInvoice) {
     );
 }
 
-/// An invoice from another federation as it would be here, priced at today's rate.
+/// Converts an invoice from another federation, pricing it at today's rate.
 pub(crate) fn imported(
     view: &View<'_>,
     club: &Club,
@@ -155,7 +155,7 @@ pub(crate) fn imported(
         was_disputed: from.is_disputed,
         number: from.number.clone(),
         tax_basis_points: from.tax_basis_points,
-        // The member has had the emails so far.
+        // The member has already received the emails that were due before today.
         mailed_on: club.clocks().day(view.time_ms).to_string(),
         ..DuesInvoice::default()
     };
@@ -167,7 +167,7 @@ pub(crate) fn imported(
     Ok(invoice)
 }
 
-/// Books such an invoice.
+/// Books an imported invoice.
 pub(crate) fn take_over(scope: &mut Scope<'_>, invoice: &mut DuesInvoice) {
     bill(scope, invoice);
     let state = if invoice.was_disputed {
@@ -185,7 +185,7 @@ pub(crate) fn take_over(scope: &mut Scope<'_>, invoice: &mut DuesInvoice) {
 
 /// Numbers a new invoice, books it and sends it to the member.
 fn send(scope: &mut Scope<'_>, file: &mut File, mut invoice: DuesInvoice) {
-    // One that comes late gives as much time as any other.
+    // An invoice that is issued late still gives the full time to pay.
     invoice.due_on = file.today.plus(file.club.notice_days).to_string();
     invoice.pay_by.clone_from(&invoice.due_on);
     clubs::invoicing::stamp(scope, &mut invoice, file.today);
@@ -220,7 +220,7 @@ pub(crate) fn fee(scope: &mut Scope<'_>, file: &mut File, amount: u64) -> String
     id
 }
 
-/// Deals with the next period if its time has come, and says whether it has.
+/// Bills the next period if it is due. Returns whether the membership advanced by a period.
 pub(super) fn next(scope: &mut Scope<'_>, file: &mut File) -> bool {
     file.membership.paused.clear();
     let notice = i64::from(file.club.notice_days);
@@ -234,7 +234,7 @@ pub(super) fn next(scope: &mut Scope<'_>, file: &mut File) -> bool {
     if invoice.amount == 0 {
         file.membership.is_new = false;
     } else if file.open.len() < OPEN_MAX {
-        // With more open invoices the membership rests, and the period is not billed.
+        // With too many open invoices, the membership is dormant and the period is not billed.
         invoice.sats = match price_sats(&scope.view(), &invoice) {
             Ok(sats) => sats,
             Err(_) if !invoice.currency.is_empty() && wallet::is_optional(scope) => Sats::ZERO,
@@ -251,7 +251,7 @@ pub(super) fn next(scope: &mut Scope<'_>, file: &mut File) -> bool {
     true
 }
 
-/// Those of the family whose first unbilled day is `meant` are billed as far as their payer now.
+/// Copies the payer's next billing day to each family member whose own day `meant` accepts.
 pub(crate) fn follow_payer(
     scope: &mut Scope<'_>,
     payer: &Membership,

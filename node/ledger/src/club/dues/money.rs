@@ -1,7 +1,7 @@
-//! What pays invoices, and what happens when a payment is undone.
+//! Applies payments to invoices, and reverses them.
 //!
-//! Bitcoin for dues lies in an account apart from the tab: a club sets its own prices, so it takes
-//! only what a member has given for dues.
+//! Bitcoin for dues is held in an account separate from the tab. A club sets its own prices, so it
+//! may only take money that the member has paid in for dues.
 
 use dctrl_proto::bank::REOPENED_MAX;
 use dctrl_proto::calendar::Day;
@@ -16,7 +16,7 @@ use crate::money::books;
 use crate::money::payouts::shares;
 use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 
-/// In what something was paid.
+/// The payment method.
 #[derive(Clone, Copy)]
 pub(super) enum Way {
     /// Satoshi, to the federation.
@@ -47,14 +47,14 @@ pub(crate) fn credit_sats(state: &dyn StateRead, member_id: &MemberId) -> Sats {
     books::balance_sats(state, &credit(member_id)).unsigned_abs()
 }
 
-/// `part` of `whole`, in `sats`.
+/// `sats * part / whole`, rounded down.
 fn share(sats: Sats, part: u64, whole: u64) -> Sats {
     u64::try_from(u128::from(sats) * u128::from(part) / u128::from(whole))
         .map(Sats)
         .expect("a part is no more than the whole")
 }
 
-/// Satoshi that lie in the account `from` are for a member's dues.
+/// Moves sats from the account `from` to a member's dues credit.
 pub(crate) fn receive(
     scope: &mut Scope<'_>,
     reference: &str,
@@ -66,7 +66,7 @@ pub(crate) fn receive(
     dues::review(scope, member_id);
 }
 
-/// What was paid in advance is the member's to spend again.
+/// Moves prepaid dues to the member's tab, where they can be spent.
 pub(super) fn onto_tab(scope: &mut Scope<'_>, member_id: &MemberId, sats: Sats) {
     if sats > Sats::ZERO {
         prepaid_balance::give(
@@ -89,7 +89,7 @@ pub(super) fn collect(scope: &mut Scope<'_>, file: &mut File) {
             &file.booked_on,
             file.membership.credit_amount >= one.open_amount(),
         );
-        // Undoing a return pays what it has opened.
+        // Undoing a return first pays the invoice that the return reopened.
         (one.id != file.returned_invoice_id, rank)
     });
     for invoice in payable {
@@ -123,14 +123,14 @@ pub(super) fn collect(scope: &mut Scope<'_>, file: &mut File) {
             );
         }
     }
-    // The first one counts, and none that a notice has waived behind it.
+    // Only the first invoice counts, not later ones that were waived because of a notice.
     if file.open.first().is_some_and(|one| !one.is_open()) {
         file.membership.is_new = false;
     }
     file.open.retain(|one| one.is_open());
 }
 
-/// Pays with what the club has received, and says what is left of that.
+/// Pays an invoice from money that the club has received, and returns the remainder.
 pub(super) fn transfer(
     scope: &mut Scope<'_>,
     invoice: &mut DuesInvoice,
@@ -175,7 +175,7 @@ fn paid(scope: &mut Scope<'_>, invoice: &mut DuesInvoice, cause: &str, today: Da
     invoices::step(scope, invoice, state, cause);
 }
 
-/// What is open is not owed any more.
+/// Waives the unpaid part of an invoice.
 pub(crate) fn waive(scope: &mut Scope<'_>, invoice: &mut DuesInvoice, cause: &str) {
     if !invoice.takes_bitcoin() {
         let amount = invoice.open_amount();
@@ -196,7 +196,7 @@ pub(crate) fn waive(scope: &mut Scope<'_>, invoice: &mut DuesInvoice, cause: &st
     invoices::step(scope, invoice, DuesState::Waived, cause);
 }
 
-/// A club sets such fees by itself, so they must not keep anybody from joining another club.
+/// Waives open fees. A club sets them unilaterally, so they must not block joining another club.
 pub(super) fn waive_fees(scope: &mut Scope<'_>, file: &mut File) {
     for mut invoice in file.open.extract_if(.., |one| one.is_fee()) {
         waive(scope, &mut invoice, "The membership has ended.");
@@ -239,12 +239,12 @@ pub(crate) fn recent(state: &dyn StateRead, membership: &Membership) -> Vec<Dues
         .collect()
 }
 
-/// Takes up to `wanted` out of the invoice that a return names, and then out of the newest ones. One
-/// that was settled gets as much time as a new one. Satoshi go back to the member's credit.
+/// Reverses up to `wanted` of payments: first on the invoice that the return names, then on the
+/// newest. A reopened invoice gets the full time to pay. Sats go back to the member's credit.
 pub(super) fn reopen(scope: &mut Scope<'_>, file: &mut File, way: Way, mut wanted: u64) {
     let mut recent = recent(scope, &file.membership);
     if file.is_undoing {
-        // What was settled on other days stays so, if it can.
+        // Where possible, leave invoices that were paid on other days settled.
         recent.sort_by_key(|one| (!one.is_open(), one.paid_on != file.booked_on));
     }
     recent.sort_by_key(|one| one.id != file.returned_invoice_id);

@@ -14,11 +14,11 @@ use crate::core::{ids, tables};
 use crate::identity::machine_records;
 use crate::identity::sites::{self, people};
 
-/// Those of a member or a site. Where one was last used is for its member, and for who may read
-/// at that door.
+/// The fobs of a member or site. A fob's last use is shown only to its owner and to readers with
+/// read access at that door.
 ///
 /// # Errors
-/// UNAUTH or DENIED for who may not read at the site or the member's home; INVALID.
+/// UNAUTH or DENIED without read access to the site or the member's home site; INVALID.
 pub fn fobs(
     state: &dyn StateRead,
     reader: &Reader,

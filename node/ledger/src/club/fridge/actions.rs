@@ -18,8 +18,7 @@ use crate::identity::sites::rights;
 use crate::money::accounts::{self, journal, spending};
 use crate::vending;
 
-/// The entry of a sale, if the member can pay for it. A fridge need not be heard from: its door
-/// opens anyway.
+/// A sale's entry, if the member can pay. No heartbeat is needed, as a fridge's door opens anyway.
 fn plan(
     view: &View<'_>,
     machine: &Machine,
@@ -81,7 +80,7 @@ impl Action for SaleCharge {
     }
 }
 
-/// What a sale costs the member. Deposits that come back were hers already.
+/// What a sale costs the member. Returned deposits don't reduce it, as they were already theirs.
 fn cost(entry: &SiteEntry) -> u64 {
     let taken = entry.lines.iter().filter(|line| !line.returned);
     let goods = taken

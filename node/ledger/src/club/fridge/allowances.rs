@@ -33,7 +33,7 @@ const DEADLINES: &[u8] = b"allowance-deadline/";
 const DUE: &[u8] = b"allowance-due/";
 pub(super) const TABLES: &[&[u8]] = &[CHANGED, NEXT, DEADLINES, DUE];
 
-/// A machine that is heard gets a new list after this part of a list's life.
+/// How many times an online machine's list is renewed within one list's lifetime.
 const RENEWALS: u64 = 24;
 /// The pause after a list, for each fob or slot that went into it.
 const PAUSE_MS: u64 = 20;
@@ -75,7 +75,7 @@ pub(super) fn needs_list(view: &View<'_>, machine: &Machine, heartbeat: &Machine
     (issued_ms <= changed_ms || is_old) && QUEUE.due_ms(state, &machine.id).is_none()
 }
 
-/// Orders a list for an agent that needs one.
+/// Schedules a new list for an agent that needs one.
 pub(super) fn heard(scope: &mut Scope<'_>, machine: &Machine, heartbeat: &MachineHeartbeat) {
     if needs_list(&scope.view(), machine, heartbeat) {
         let due_ms = time(scope, NEXT, &machine.id).max(scope.time_ms() + 1);

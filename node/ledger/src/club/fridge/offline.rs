@@ -24,8 +24,8 @@ pub(super) fn reported(scope: &mut Scope<'_>, machine: &Machine, report: &Machin
     }
 }
 
-/// A machine undoes a sale at once, but its report can wait for the network. A stolen key must not
-/// reach further back than that.
+/// A machine undoes a sale immediately, but may only report that once it is back online. Older
+/// sales cannot be undone, which limits what a stolen machine key can do.
 fn may_undo(scope: &Scope<'_>, machine: &Machine, terms: &AccountTerms, sale: &Sale) -> bool {
     let booked_ms = journal::entry(scope, &sale.site_id, sale.entry_number).time_ms;
     let wait_ms = u64::from(terms.offline_hours.max(24)) * crate::core::money::HOUR_MS;

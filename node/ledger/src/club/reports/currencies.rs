@@ -19,7 +19,7 @@ use crate::money::books::DUES_KEPT;
 /// By currency.
 pub(super) type Reports = BTreeMap<String, Report>;
 
-/// What a report has learnt from the entries so far, and needs for those that follow.
+/// State that a report carries from earlier entries to later ones.
 #[derive(Clone, Default)]
 pub(super) struct Carried {
     currencies: BTreeSet<String>,
@@ -41,8 +41,8 @@ fn invoice(period: &Period<'_>, id: &str) -> Invoice {
     tables::must(period.invoice(id))
 }
 
-/// What the federation's journal says of invoices with sats. What one has so far is rounded, so that
-/// its parts add up to it; upwards, since the satoshi of a transfer were rounded down.
+/// Visits the federation journal's movements on invoices in sats. Running totals are rounded, so
+/// that the parts add up. They are rounded up, because a transfer's sats were rounded down.
 fn movements_in_sats(period: &Period<'_>, mut visit: impl FnMut(Movement<'_>)) {
     let unsettled = &mut period.carried.borrow_mut().unsettled;
     for entry in period
@@ -75,7 +75,7 @@ fn movements_in_sats(period: &Period<'_>, mut visit: impl FnMut(Movement<'_>)) {
     }
 }
 
-/// What an entry of a site's books says of an invoice.
+/// Visits the invoice movements in one entry of a site's books.
 fn movements_of(period: &Period<'_>, entry: &SiteEntry, mut visit: impl FnMut(Movement<'_>)) {
     let (counted_ms, mut moves) = (period.time_of(entry), Vec::new());
     if entry.debit(books::DUES_OWED) != 0 {

@@ -1,6 +1,5 @@
-//! What reports need and the journal does not say: members' statuses, time zones, stock, cash,
-//! where machines stood, and once a day the time. A row is a `BusBody` with only that much of its
-//! event.
+//! Logs what reports need beyond the journal: members' statuses, time zones, stock, cash, machine
+//! locations and a daily timestamp. Each row is a `BusBody` cut down to those fields.
 
 mod outline;
 mod summary;
@@ -174,7 +173,7 @@ pub(crate) fn cash(scope: &mut Scope<'_>, before: &Condition, now: &Condition) {
     });
 }
 
-/// Notes what the block has changed in a table; all of it when the log begins.
+/// Logs the block's changes to a table, or the whole table when the log is first started.
 fn follow<T: Message + Default>(
     scope: &mut Scope<'_>,
     table: &[u8],

@@ -13,7 +13,7 @@ use crate::core::tables;
 use crate::money::books;
 use crate::money::tabs::prepaid_balance::PrepaidBalance;
 
-/// What an entry debits to the accounts whose names begin so.
+/// The total that an entry debits to accounts with this prefix.
 fn debit(entry: &JournalEntry, accounts: &str) -> i64 {
     entry
         .postings

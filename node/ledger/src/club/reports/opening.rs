@@ -78,7 +78,7 @@ fn base_ms(state: &dyn StateRead) -> u64 {
     before_ms(january.unwrap_or(today).first(-12))
 }
 
-/// Does one step of adding up what precedes last year, and returns whether more is left.
+/// Runs one step of caching the totals from before last year. Returns whether more steps remain.
 pub fn prepare_reports(state: &dyn StateRead) -> bool {
     let Some((cache, _)) = state.cache() else {
         return false;

@@ -1,4 +1,4 @@
-//! What a report is asked for, and how things were up to its height.
+//! The scope of a report, and the data as of its height.
 
 use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeMap;
@@ -22,28 +22,28 @@ use crate::core::tables;
 use crate::identity::sites;
 use crate::money::{books, vend_records, wallet};
 
-/// Of one report: a hundred years.
+/// The longest span of one report: a hundred years.
 const MONTHS_MAX: i64 = 1_200;
 
 /// The months and sites that a report covers, with the records that it needs.
 pub(super) struct Period<'s> {
     pub(super) state: &'s dyn StateRead,
-    /// With all filled in.
+    /// The request, with defaults filled in.
     pub(super) request: GetReportRequest,
-    /// Its zone and currency.
+    /// The club, which supplies the time zone and currency.
     pub(super) club: Option<Club>,
     pub(super) zone: Zone,
     /// The first day of each month.
     pub(super) months: Vec<Day>,
     /// From the first month's beginning to the last one's end.
     pub(super) span_ms: std::ops::Range<u64>,
-    /// The last day of which anything is known, within that.
+    /// The last day within the span for which there is data.
     pub(super) last: Day,
     /// Read only for the reports that need them.
     memberships: OnceCell<BTreeMap<MemberId, Membership>>,
     /// False if the federation was founded without bitcoin, and had booked none by then.
     pub(super) has_bitcoin: bool,
-    /// What the columns in a currency go on with. Making them brings it up to date.
+    /// Running state for the currency columns, updated as they are built.
     pub(super) carried: RefCell<Carried>,
     opening: Arc<Opening>,
     places: Places,
@@ -72,8 +72,8 @@ fn span(request: &GetReportRequest, today: Day) -> Result<(Day, Day), Refusal> {
     Ok((from, to))
 }
 
-/// The time of the last of `count` numbered rows up to a height, by halving. `read` gives a row's
-/// height and time.
+/// Binary-searches `count` numbered rows for the time of the last one at or below `height`. `read`
+/// returns a row's height and time.
 pub(super) fn last_time_ms(
     count: u64,
     height: u64,
@@ -106,7 +106,7 @@ fn earliest_month(request: &GetReportRequest, known_ms: u64) -> Day {
 }
 
 impl<'s> Period<'s> {
-    /// With an `opening`, only what has come after that.
+    /// Resolves a request. If `opening` is given, only the entries after it are read.
     pub(super) fn read(
         state: &'s dyn StateRead,
         mut request: GetReportRequest,
@@ -181,7 +181,7 @@ impl<'s> Period<'s> {
         })
     }
 
-    /// The opening for an income report of only what comes later. The height must be the newest.
+    /// The opening for an income report that continues this one. The height must be the newest.
     pub(super) fn into_closing(self) -> Opening {
         Opening::closed(self.state, self.carried.into_inner())
     }
@@ -240,7 +240,7 @@ impl<'s> Period<'s> {
             .take_while(|one| one.height <= self.request.height && one.time_ms < self.span_ms.end)
     }
 
-    /// [`Self::journal`] after one entry with the sums of what that leaves out.
+    /// [`Self::journal`], preceded by one entry that sums up everything it omits.
     pub(super) fn whole_journal(&self) -> impl Iterator<Item = JournalEntry> {
         std::iter::once(self.opening.carried_over()).chain(self.journal())
     }
@@ -253,27 +253,26 @@ impl<'s> Period<'s> {
             .take_while(|row| row.height <= self.request.height)
     }
 
-    /// The same up to the last month's end.
+    /// The log up to the height and to the end of the last month.
     pub(super) fn log(&self) -> impl Iterator<Item = BusBody> {
         self.whole_log()
             .take_while(|row| row.time_ms < self.span_ms.end)
     }
 
-    /// A member of the site and group that are asked for.
+    /// Looks up a member, if they belong to the requested site and group.
     pub(super) fn member(&self, id: &str) -> Option<&Membership> {
         self.memberships()
             .get(id)
             .filter(|one| is_meant(&self.request, one))
     }
 
-    /// Whether a machine stood at the site then.
+    /// Whether a machine was at the requested site at this height.
     pub(super) fn has_machine(&self, id: &MachineId, height: u64) -> bool {
         let site_id = &self.request.site_id;
         site_id.is_empty() || self.places.site_of(id, height) == Some(site_id)
     }
 
-    /// Whether an entry rests on an invoice or vend of the site and group. It asks only for what
-    /// never changes of them.
+    /// Whether an entry's invoice or vend is in the site and group, judging by its fixed fields.
     pub(super) fn concerns(&self, entry: &JournalEntry) -> bool {
         let GetReportRequest { site_id, group, .. } = &self.request;
         let in_group = |id: &str| group.is_empty() || self.member(id).is_some();

@@ -12,7 +12,7 @@ use super::period::Period;
 use super::{log, make};
 use crate::StateRead;
 
-/// For how many sites one is kept.
+/// The maximum number of sites with a cached report.
 const SITES_MAX: usize = 64;
 
 struct Running {
@@ -67,7 +67,7 @@ impl Running {
         })
     }
 
-    /// With the entries that have come since. `None` if the report has other columns or days now.
+    /// Adds the entries made since. Returns `None` if the report's columns or days have changed.
     fn extended(self, state: &dyn StateRead, request: GetReportRequest) -> Option<Self> {
         let mut next = Self::of(Period::read(state, request, Some(self.opening)).ok()?).ok()?;
         let (before, sum) = (self.report, &mut next.report);

@@ -1,4 +1,4 @@
-//! `membership.end`: notice, a ban, or an application that is turned down.
+//! `membership.end`: gives notice, bans a member, or rejects an application.
 
 use dctrl_proto::action::Role;
 use dctrl_proto::calendar::Day;
@@ -21,7 +21,7 @@ fn is_part_paid(invoice: &DuesInvoice) -> bool {
     invoice.paid_sats > Sats::ZERO || invoice.transferred_amount > 0
 }
 
-/// The last day: that of the period that runs, or of the last one for which something was paid.
+/// A membership's last day: the end of the current period, or of the last one at least partly paid.
 fn last_day(state: &dyn StateRead, file: &File) -> Day {
     let payer = club_records::membership(state, file.membership.payer_id()).ok();
     let stands = |one: &DuesInvoice| {
@@ -42,7 +42,7 @@ fn last_day(state: &dyn StateRead, file: &File) -> Day {
     billed.or(running).unwrap_or(file.today)
 }
 
-/// Lets it end with a day: invoices for later ones are waived.
+/// Sets the membership's last day, and waives invoices for later periods.
 pub(in crate::club::clubs) fn end_with(scope: &mut Scope<'_>, file: &mut File, last: Day) {
     let before = file.membership.next_on.clone();
     for invoice in file
@@ -57,7 +57,7 @@ pub(in crate::club::clubs) fn end_with(scope: &mut Scope<'_>, file: &mut File, l
     file.membership.last_on = last.to_string();
 }
 
-/// Refuses to strike somebody from the list who has become more than a row of an import.
+/// Checks that an imported member has not paid, signed in or been edited, and so can be struck off.
 fn require_unused(state: &dyn StateRead, membership: &Membership) -> Result<(), Refusal> {
     let id = &membership.member_id;
     let is_unused = membership.last_import.is_some_and(|mark| mark.is_added)
@@ -184,7 +184,7 @@ impl Action for MembershipEnd {
             contracts::membership::ban(scope, &self.member_id, &file.club.site_id, file.today);
         }
         let site_id = file.club.site_id.clone();
-        // Notice can be given and taken back without end.
+        // Limit the emails, because notice can be given and withdrawn any number of times.
         let emails = PerDay::new(&self.member_id, "notice", 4);
         if let Some(kind) =
             kind.filter(|_| scope.has(Change::MoreEmails) && emails.allows(&scope.view()))

@@ -21,7 +21,7 @@ use crate::identity::sites::rights;
 use crate::identity::{club_records, members, responsibility};
 use crate::jobs::email::officers;
 
-/// Applications to one club in 24 hours. Each counts as one.
+/// Limits the applications to one club in 24 hours. The `Sats` value is a plain count here.
 fn cap() -> Cap {
     members::limits::cap(Sats(50))
 }

@@ -22,27 +22,27 @@ use crate::core::{ids, wire};
 use crate::identity::club_records;
 use crate::identity::sites::rights;
 
-/// Proposed contracts for one membership. A ban has to end them all in one action.
+/// The limit on proposed contracts per membership, since a ban must end them all in one action.
 const OFFERS_MAX: usize = 16;
 const DOCUMENT_BYTES_MAX: usize = 32 << 10;
 /// What encrypting the longest text adds.
 const ENCRYPTION_BYTES: usize = 10 << 10;
-/// Proposals, not satoshi, of one member; of a site's operator ten times as many.
+/// Daily proposals per member (a count, despite the type). A site's operator gets ten times this.
 const PROPOSED: Cap = Cap {
     period_ms: DAY_MS,
     before: 0,
     sats_max: Sats(50),
 };
 
-/// The payload with its terms unread.
+/// The payload with its terms left as raw bytes.
 #[derive(Clone, PartialEq, Message)]
 struct Unread {
     #[prost(bytes, repeated, tag = "3")]
     terms: Vec<Vec<u8>>,
 }
 
-/// The terms as they were signed. Parts of a message, one behind the other, are that message.
-/// A payload that cannot be read this way gives no terms, which `guard` refuses.
+/// The terms' bytes as signed. Concatenating the parts of a protobuf message gives that message. An
+/// undecodable payload yields no terms, which `guard` refuses.
 fn document(caller: &Caller) -> Vec<u8> {
     let body = ActionBody::decode(caller.signed.body.as_slice()).unwrap_or_default();
     Unread::decode(body.payload.as_slice())

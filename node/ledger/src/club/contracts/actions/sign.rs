@@ -1,4 +1,4 @@
-//! `contract.sign`: one more signature; with the last one the version is agreed.
+//! `contract.sign`: adds a signature. The version is agreed once all parties have signed.
 
 use dctrl_proto::action::Role;
 use dctrl_proto::v1::{
@@ -15,13 +15,13 @@ use crate::core::scope::{Change, Scope, View};
 use crate::core::{ids, key_kinds};
 use crate::identity::club_records;
 
-/// A signature is kept as it came. One with the largest RSA key has about 1,300 bytes.
+/// Signatures are stored verbatim. One made with the largest RSA key is about 1,300 bytes.
 const SIGNATURE_BYTES_MAX: usize = 2048;
 
-/// Once a version has so many signatures, it takes only those that it may still need.
+/// Beyond this many signatures, a version only accepts those that it may still need.
 const SPARE_SIGNATURES_MAX: usize = 32;
 
-/// Every event about a contract has all its signatures, and a site can have any number of managers.
+/// Limits signatures, as each contract event carries them all and a site's managers are unlimited.
 fn require_room(
     view: &View<'_>,
     caller: &Caller,
@@ -35,7 +35,7 @@ fn require_room(
         );
         invalid("contract.signature_size", "", message)
     })?;
-    // Those who signed for the site may have lost their role, again and again.
+    // A site may need a new signature each time that its signer loses their role.
     let count = version.signatures.len();
     let for_site = || {
         let awaits = parties::awaited(view.state, contract, version);
@@ -143,7 +143,7 @@ impl Action for ContractSign {
     }
 }
 
-/// It takes the place of one that has not begun, and of a notice.
+/// Marks a version as agreed. It replaces any version that has not started, and cancels any notice.
 fn agree(contract: &mut Contract, version: ContractVersion) {
     if contract.current.is_none() {
         contract.set_state(ContractState::Agreed);

@@ -17,7 +17,7 @@ use crate::identity::machine_records;
 use crate::identity::sites::rights;
 
 impl Action for DoorHoursSet {
-    /// The door as it is afterwards.
+    /// The updated door.
     type Plan = Door;
 
     fn check(&self) -> Result<(), Refusal> {

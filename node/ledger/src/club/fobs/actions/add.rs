@@ -51,7 +51,7 @@ impl Action for FobAdd {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         let state = view.state;
-        // Staff cannot undo a block, which may be an operator's.
+        // Staff may not unblock a fob, because an operator may have blocked it.
         if fobs::find(state, &self.fob_id).is_ok()
             || !rights::may_assist(
                 view,

@@ -1,4 +1,4 @@
-//! `fob.pay`: the purchase on a machine's screen becomes that of a fob's member.
+//! `fob.pay`: charges the purchase on a machine's screen to the fob's owner.
 
 use dctrl_proto::fob::{PIN_SECRET_FIELD, PIN_SECRET_ID_BYTES, WRONG_PIN, pay_bytes};
 use dctrl_proto::site::Permission;
@@ -32,7 +32,7 @@ fn may_buy(view: &View<'_>, member_id: &MemberId, site_id: &SiteId, sats: Sats) 
         && tabs::can_spend(state, member_id, sats).is_ok()
 }
 
-/// It does not check whether a PIN is right: a guard can be asked without being counted.
+/// Checks the fob's limits, but not its PIN: a guard's failures do not count as wrong attempts.
 fn require_within(view: &View<'_>, fob: &Fob, sats: Sats, pay: &FobPay) -> Result<(), Refusal> {
     let has_pin = !pay.pin_key.is_empty();
     let within = |most| {
@@ -92,7 +92,7 @@ fn from_account(
 }
 
 impl Action for FobPay {
-    /// With what a site account is charged, if that pays and not the tab.
+    /// The charge is set if a site account pays instead of the tab.
     type Plan = (Fob, Vend, Promoted, Option<VendCharge>);
 
     fn check(&self) -> Result<(), Refusal> {
@@ -143,7 +143,7 @@ impl Action for FobPay {
             .map(|it| theirs.price(view, &it, vend.price_sats));
         let (own, promoted) = own.unwrap_or_default();
         vend.price_sats = own.map_or(vend.price_sats, |(_, sats)| sats);
-        // A machine learns neither whose it is nor what is the matter with them.
+        // The refusal tells the machine neither who owns the fob nor why they cannot pay.
         ensure(
             !vend.address.is_empty()
                 && fob.confirmed
