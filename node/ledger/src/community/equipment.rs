@@ -36,7 +36,7 @@ const ASSETS: &[u8] = b"asset/";
 const LOANS: &[u8] = b"asset-due/";
 const LOAN_TIMES: &[u8] = b"asset-due-at/";
 const HISTORY_MAX: usize = 20;
-/// Of the day after a loan's last one.
+/// The hour at which the reminder is sent, on the day after a loan ends.
 const REMINDING_HOUR: u32 = 9;
 
 pub(crate) static FEATURE: Feature = Feature {
@@ -121,13 +121,13 @@ fn find(state: &dyn StateRead, id: &str) -> Option<Asset> {
     tables::read(state, &text(ASSETS, id))
 }
 
-/// Those that are at a site, or on their way there.
+/// The assets that are at a site or on their way there, except retired ones.
 pub(crate) fn at(state: &dyn StateRead, site_id: &SiteId) -> Vec<Asset> {
     let all = BY_SITE.rows(state, site_id).into_iter();
     all.filter(|one: &Asset| !one.retired).collect()
 }
 
-/// Whether a site has any that is retired.
+/// Whether a site has any retired assets.
 pub(crate) fn retired_at(state: &dyn StateRead, site_id: &SiteId) -> bool {
     BY_SITE
         .rows(state, site_id)
@@ -135,8 +135,7 @@ pub(crate) fn retired_at(state: &dyn StateRead, site_id: &SiteId) -> bool {
         .any(|one: Asset| one.retired && one.site_id == site_id)
 }
 
-/// One that is in use and that the signer sees, without the reservations that are past; and today
-/// at its site.
+/// Loads a visible, non-retired asset without its past reservations, and today's date at its site.
 fn known(view: &View<'_>, caller: &Caller, id: &str) -> Result<(Asset, Day), Refusal> {
     let own = caller.member_id()?;
     let found = find(view.state, id).filter(|one| visibility::is_in(view.state, &circle(one), own));
@@ -152,7 +151,7 @@ fn known(view: &View<'_>, caller: &Caller, id: &str) -> Result<(Asset, Day), Ref
     Ok((asset, today))
 }
 
-/// Refuses days that somebody else has reserved; an empty end is none.
+/// Checks that nobody else has reserved these days. An empty `until_on` means open-ended.
 fn require_free(
     asset: &Asset,
     but: &MemberId,
@@ -176,7 +175,7 @@ fn require_free(
     }
 }
 
-/// Saves it with what was done, and emits it.
+/// Adds a step to the asset's history, then saves and emits it.
 fn save(scope: &mut Scope<'_>, caller: &Caller, mut asset: Asset, what: String) -> String {
     let (id, time_ms) = (asset.id.clone(), scope.time_ms());
     asset.history.push(AssetStep {

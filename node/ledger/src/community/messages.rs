@@ -1,7 +1,6 @@
-//! What the members of a site write to each other.
+//! Messages between the members of a site.
 //!
-//! No two messages of a site have the same time, so that a time is a cursor that neither skips nor
-//! repeats one.
+//! Each message's time is unique within its site, so it works as a cursor without skips or repeats.
 
 mod actions {
     pub(super) mod edit;
@@ -36,7 +35,7 @@ use crate::identity::visibility;
 const MESSAGES: &[u8] = b"message/";
 const WRITERS: &[u8] = b"message-count/";
 const TEXT_BYTES_MAX: usize = 4_000;
-/// Messages and edits, not satoshi, of one member.
+/// Limits each member's messages and edits per hour. The `Sats` value is a plain count here.
 const WRITTEN: Cap = Cap {
     period_ms: HOUR_MS,
     before: 0,
@@ -70,7 +69,7 @@ pub(crate) static FEATURE: Feature = Feature {
     ..Feature::NONE
 };
 
-/// A group is who is in it when they read.
+/// Who may read a message. A group's membership is evaluated at the time of reading.
 fn readers(message: &SiteMessage) -> Circle {
     if message.group.is_empty() && message.member_ids.is_empty() {
         return Circle::people(&message.site_id);
@@ -91,7 +90,7 @@ fn readers(message: &SiteMessage) -> Circle {
     }
 }
 
-/// For the text of a message that exists.
+/// How the text of an existing message is encrypted.
 pub(crate) fn usage(site_id: &SiteId, author_id: &MemberId, message_ms: u64) -> TextUse {
     TextUse::at_site(
         site_id,
@@ -149,7 +148,7 @@ fn of(site_id: &SiteId) -> Vec<u8> {
     text(MESSAGES, &format!("{site_id}/"))
 }
 
-/// The newest stands first.
+/// A message's key. The time is inverted so that the newest sorts first.
 fn key(site_id: &SiteId, time_ms: u64) -> Vec<u8> {
     [of(site_id), (!time_ms).to_be_bytes().to_vec()].concat()
 }
@@ -168,7 +167,7 @@ fn check_text(typed: &str) -> Result<(), Refusal> {
     ids::prose("text", typed, TEXT_BYTES_MAX)
 }
 
-/// Refuses who is no member of the site, or has written too much.
+/// Checks that the caller is a member of the site and within the hourly limit.
 fn require_writer(view: &View<'_>, caller: &Caller, site_id: &SiteId) -> Result<(), Refusal> {
     rights::known_site(view.state, caller, site_id)?;
     rights::require_permission(view.state, caller, site_id, Permission::Tab)?;
@@ -191,7 +190,7 @@ fn require_writer(view: &View<'_>, caller: &Caller, site_id: &SiteId) -> Result<
     )
 }
 
-/// Saves and emits it.
+/// Saves and emits a message. Anything but a removal counts towards the hourly limit.
 fn save(scope: &mut Scope<'_>, caller: &Caller, message: SiteMessage) -> String {
     let time_ms = message.time_ms;
     if message.removed_by.is_empty() {

@@ -42,11 +42,10 @@ impl Action for PresenceSet {
     }
 }
 
-/// Those of the `connected` members who belong to a site and do not hide. Who hides is answered
-/// like who is away, to officers too.
+/// The `connected` members who belong to a site. Hidden members appear absent, even to officers.
 ///
 /// # Errors
-/// DENIED for who is no member there, whether there is such a site or not.
+/// DENIED for non-members, whether or not the site exists.
 pub fn present(
     state: &dyn StateRead,
     reader: &Reader,

@@ -1,9 +1,9 @@
-//! Tasks in shared lists (chores, pledges and settlements), and the budgets that reward chores.
-//! On the wire a task is called a promise.
+//! Tasks in shared lists (chores, pledges and settlements), and the budgets that reward chores. On
+//! the wire a task is called a promise.
 //!
-//! Each change of a task takes the next revision of its list, and an index by revision is all
-//! that a device needs to catch up. What is gone is known as that for 30 days; a device that was
-//! away for longer is told to begin anew.
+//! Each change to a task gets its list's next revision, so a device can catch up from an index by
+//! revision. Deleted tasks leave a tombstone for 30 days. A device that has been away for longer
+//! must reload the list.
 
 mod actions {
     pub(super) mod budget;
@@ -77,7 +77,7 @@ const TASKS: Source = Source {
     ..Source::DEFAULT
 };
 
-/// Whether it shows words that were deleted for good since.
+/// Whether an emitted task contains text that has since been permanently deleted.
 fn is_purged(state: &dyn StateRead, emitted: &Promise) -> bool {
     let is_gone = |one: &Promise| one.state() == PromiseState::Gone;
     !is_gone(emitted)
@@ -90,7 +90,7 @@ fn record(task: Promise) -> RecordEvent {
     RecordEvent::new(format!("promise.{}", task.list_id), Event::Promise(task))
 }
 
-/// Also one that is gone.
+/// Reads a task, even if it is only a tombstone.
 fn row(state: &dyn StateRead, list_id: &str, id: &str) -> Option<Promise> {
     tables::read(state, &keys::task(list_id, id))
 }
@@ -109,7 +109,7 @@ fn clock(state: &dyn StateRead, list_id: &str) -> ListClock {
     tables::read(state, &keys::clock(list_id)).unwrap_or_default()
 }
 
-/// Saves it with the next revision and emits it, if it has changed.
+/// If the task has changed, saves it under the next revision and emits it.
 fn save(scope: &mut Scope<'_>, list: &PromiseList, mut task: Promise) {
     time::schedule(scope, list, &task);
     let (mut clock, before) = (clock(scope, &list.id), row(scope, &list.id, &task.id));
@@ -126,7 +126,7 @@ fn save(scope: &mut Scope<'_>, list: &PromiseList, mut task: Promise) {
     scope.emit_record(record(task));
 }
 
-/// Nothing is left of it, so that a cursor from before its last change is too old.
+/// Removes every trace of a task, which invalidates cursors from before its last change.
 fn forget(scope: &mut Scope<'_>, task: &Promise) {
     let mut clock = clock(scope, &task.list_id);
     clock.rows -= 1;

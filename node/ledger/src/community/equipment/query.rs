@@ -9,7 +9,7 @@ use crate::core::{page, tables};
 use crate::identity::visibility;
 use crate::vending::restocking;
 
-/// What the reader may see of a site's or a member's.
+/// The equipment of a site or member that the reader may see.
 ///
 /// # Errors
 /// UNAUTH for strangers.

@@ -11,10 +11,10 @@ use crate::core::refuse::denied;
 use crate::core::{page, tables};
 use crate::identity::visibility;
 
-/// Those of a site before a time, the newest first.
+/// A site's messages before a given time, newest first.
 ///
 /// # Errors
-/// UNAUTH for strangers, DENIED for who is no member there, whether there is such a site or not.
+/// UNAUTH for strangers. DENIED for non-members, whether or not the site exists.
 pub fn messages(
     state: &dyn StateRead,
     reader: &Reader,

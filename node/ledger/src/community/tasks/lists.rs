@@ -1,4 +1,4 @@
-//! Lists, and who has which say in one.
+//! Task lists, and who may do what in them.
 
 use dctrl_proto::calendar::Zone;
 use dctrl_proto::site::Permission;
@@ -36,7 +36,7 @@ pub(super) fn find(state: &dyn StateRead, id: &str) -> Option<PromiseList> {
     tables::read(state, &keys::list(id))
 }
 
-/// Whether a site has any.
+/// Whether a site has any lists.
 pub(crate) fn exist_at(state: &dyn StateRead, site_id: &SiteId) -> bool {
     !state.scan(&keys::of_site(site_id), None, 1).is_empty()
 }
@@ -54,7 +54,7 @@ fn circle(list: &PromiseList) -> Circle {
     }
 }
 
-/// Those who have it now, no matter when an event about it was emitted.
+/// A list's current audience, which also applies to its past events.
 pub(super) fn whose(state: &dyn StateRead, id: &str) -> Whose {
     Whose::Circle(find(state, id).as_ref().map(circle).unwrap_or_default())
 }
@@ -70,7 +70,7 @@ pub(super) fn unknown() -> Refusal {
     )
 }
 
-/// A list that the signer has.
+/// Loads a list that the signer has access to.
 pub(super) fn own(
     state: &dyn StateRead,
     caller: &Caller,
@@ -94,7 +94,7 @@ fn holds(
             .is_ok_and(|id| rights::has(state, id, &list.site_id, permission))
 }
 
-/// Whether the signer manages it.
+/// Whether the signer manages the list.
 pub(super) fn is_custodian(state: &dyn StateRead, caller: &Caller, list: &PromiseList) -> bool {
     caller.member_id().is_ok_and(|id| id == list.owner_id)
         || holds(state, caller, list, Permission::Read)
@@ -113,7 +113,7 @@ pub(super) fn require_custodian(
     })
 }
 
-/// Refuses who has no say over the site's budget.
+/// Checks that the signer may spend the site's budget.
 pub(super) fn require_treasurer(
     state: &dyn StateRead,
     caller: &Caller,

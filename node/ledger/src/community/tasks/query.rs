@@ -48,7 +48,7 @@ pub(crate) fn ids_of(state: &dyn StateRead, id: &MemberId) -> Vec<String> {
         .collect()
 }
 
-/// The lists that a member has: their own, their sites', and those that others share with them.
+/// A member's task lists: their own, their sites', and those shared with them.
 ///
 /// # Errors
 /// UNAUTH for strangers, DENIED for whoever is neither that member nor an officer.

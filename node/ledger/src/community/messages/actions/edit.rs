@@ -1,4 +1,4 @@
-//! `message.edit`: a new version, or none any more.
+//! `message.edit`: changes or removes a message.
 
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{EarlierText, MessageEdit, Refusal, SiteMessage};
@@ -33,7 +33,7 @@ impl Action for MessageEdit {
         rights::require_permission(state, caller, &self.site_id, Permission::Tab)?;
         let found = tables::read(state, &messages::key(&self.site_id, self.time_ms))
             .filter(|one: &SiteMessage| one.removed_by.is_empty())
-            // Of one that is for others, not even the author is told.
+            // Treat a message for others as missing, so as not to reveal even who wrote it.
             .filter(|one| {
                 visibility::is_in(state, &messages::readers(one), own)
                     || rights::has(state, own, &self.site_id, Permission::People)

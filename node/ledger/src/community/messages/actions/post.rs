@@ -1,4 +1,4 @@
-//! `message.post`: one more at the end.
+//! `message.post`: adds a message to a site.
 
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{MemberId, MessagePost, Refusal, SiteMessage, TextReaders};
@@ -38,7 +38,7 @@ impl Action for MessagePost {
         messages::require_writer(view, caller, &self.site_id)?;
         let (state, site_id, group) = (view.state, &self.site_id, &self.group);
         if !group.is_empty() {
-            // Which groups a club has is for those who manage its people.
+            // Only those who manage a club's people may learn which groups it has.
             let may = groups::is_role(group)
                 || rights::require_admin_key(state, caller, site_id, Permission::People).is_ok();
             ensure(may && groups::has_members(state, site_id, group), || {

@@ -1,4 +1,4 @@
-//! `promise.edit`: what a device has changed, however long ago it read the list.
+//! `promise.edit`: merges a device's changes to a task, however old its copy of the list is.
 
 use dctrl_proto::v1::{
     Promise, PromiseConflict, PromiseEdit, PromiseFields, PromiseKind, PromiseList, Refusal, Sats,
@@ -15,7 +15,7 @@ use crate::core::scope::{Scope, View};
 
 const CONFLICTS_MAX: usize = 16;
 
-/// Refuses who may not say what is promised.
+/// Checks who may edit a task: a treasurer for a paid chore, the author for a pledge or settlement.
 pub(super) fn require_say(
     state: &dyn StateRead,
     caller: &Caller,

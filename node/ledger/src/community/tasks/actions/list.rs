@@ -1,4 +1,4 @@
-//! `list.set`: a list, its name, and who else has it.
+//! `list.set`: creates or changes a task list, including its name and who shares it.
 
 use std::collections::BTreeSet;
 
@@ -16,7 +16,7 @@ use crate::core::scope::{Scope, View};
 use crate::identity::members;
 use crate::identity::sites::rights;
 
-/// Of one member or site.
+/// The maximum number of lists per member or site.
 const LISTS_MAX: usize = 100;
 const MEMBERS_MAX: usize = 100;
 

@@ -13,7 +13,7 @@ use crate::core::refuse::{ensure, exhausted, exists, invalid};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 
-/// Of one list, with its trash and what is known as gone.
+/// The maximum number of tasks per list, including the trash and tombstones.
 const ROWS_MAX: u32 = 2_000;
 
 impl Action for PromiseMake {
