@@ -1,4 +1,4 @@
-//! What sites have nodes run for them, and the releases by which that changes.
+//! Add-ons, which are programs that nodes run for a site, and their releases.
 
 mod actions {
     pub(super) mod publish;
@@ -34,7 +34,7 @@ use crate::identity::responsibility::quota::Quota;
 
 const ADDONS: &[u8] = b"addon/";
 
-/// Each node reads all of them again and again.
+/// Add-ons are limited because every node rereads all of them regularly.
 const ALL_MAX: usize = 200;
 
 static QUOTA: Quota = Quota {
@@ -116,7 +116,7 @@ pub(crate) fn at(state: &dyn StateRead, site_id: &SiteId) -> Vec<Addon> {
     tables::rows(state, &key(site_id, "")).collect()
 }
 
-/// Those that take a publisher's releases under this name.
+/// The add-ons with this id that follow this publisher's releases.
 fn following(state: &dyn StateRead, publisher_id: &MemberId, id: &str) -> Vec<Addon> {
     tables::rows(state, ADDONS)
         .filter(|one: &Addon| one.publisher_id == publisher_id && one.id == id)
@@ -128,7 +128,7 @@ fn save(scope: &mut Scope<'_>, addon: &Addon) {
     scope.emit_record(record(addon.clone()));
 }
 
-/// It is to run this release from now on.
+/// Switches an add-on to a release.
 fn assign(scope: &mut Scope<'_>, addon: Addon, release: u64, release_before: u64) {
     let addon = Addon {
         release,
@@ -146,7 +146,7 @@ fn sandbox(state: &dyn StateRead, addon: &Addon) -> Option<Cage> {
     releases::of(state, addon)?.manifest?.cage
 }
 
-/// Whether a micro-VM of the site needs these bytes.
+/// Whether one of the site's micro-VMs boots from the file with this digest.
 pub(crate) fn boots_from(state: &dyn StateRead, site_id: &SiteId, digest: &[u8]) -> bool {
     at(state, site_id).iter().any(|one| matches!(sandbox(state, one), Some(Cage::MicroVm(it)) if it.kernel == digest || it.initrd == digest))
 }
@@ -162,7 +162,7 @@ fn remove(scope: &mut Scope<'_>, addon: &Addon) {
     releases::prune(scope, &addon.publisher_id, &addon.id);
 }
 
-/// A member has lost a role at a site by a decision, and runs nothing there any more.
+/// Removes a member's add-ons at and below a site, after a decision has taken their role there.
 pub(crate) fn oust(scope: &mut Scope<'_>, site_id: &SiteId, member_id: &MemberId) {
     let is_theirs = |one: &Addon| {
         one.publisher_id == member_id
@@ -176,7 +176,7 @@ pub(crate) fn oust(scope: &mut Scope<'_>, site_id: &SiteId, member_id: &MemberId
     }
 }
 
-/// A node that is gone reports nothing.
+/// Marks the add-ons of departed nodes as unavailable, since those nodes cannot report it.
 fn lose_nodes(scope: &mut Scope<'_>) {
     let is_lost = |one: &Addon| {
         one.health() != AddonHealth::Unavailable && nodes::require_named(scope, &one.node).is_err()

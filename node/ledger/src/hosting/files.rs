@@ -1,4 +1,4 @@
-//! The names of a site's files. Nodes have the bytes.
+//! The metadata of a site's files. The nodes store the contents outside the ledger.
 
 mod actions {
     pub(super) mod put;
@@ -24,7 +24,7 @@ use crate::identity::sites;
 const FILES: &[u8] = b"file/";
 const NAME_BYTES_MAX: usize = 120;
 const FILE_BYTES_MAX: u64 = 64 << 20;
-/// Of a site without a parent and all below it, so that a new site brings no new room.
+/// The quota of a top-level site and all below it, so that adding a sub-site adds no space.
 const QUOTA_BYTES: u64 = 1 << 30;
 const QUOTA_FILES: usize = 2_000;
 
@@ -55,7 +55,7 @@ pub(crate) static BY_DIGEST: Index = Index {
     groups: |key, value| vec![hex::encode(tables::decode::<SiteFile>(key, value).digest)],
 };
 
-/// Who gets the events about a file. What everybody may open is found by its link.
+/// Who gets a file's events. Even for a public file, non-members need its link to find it.
 pub(crate) fn circle(site_id: &SiteId, shown_to: ShownTo) -> Circle {
     match shown_to {
         ShownTo::Staff => Circle::staff(site_id),
@@ -114,7 +114,7 @@ pub(crate) fn exist_at(state: &dyn StateRead, site_id: &SiteId) -> bool {
     !state.scan(&key(site_id, ""), None, 1).is_empty()
 }
 
-/// Refuses so many bytes under a name, if they do not fit.
+/// Checks that storing `bytes` under this name stays within the quota.
 fn require_room(
     state: &dyn StateRead,
     site_id: &SiteId,

@@ -13,7 +13,7 @@ use crate::core::tables;
 use crate::hosting::files::query::opens;
 use crate::identity::visibility;
 
-/// Those that a node is to run, each with its release.
+/// The add-ons that a node should run, each with its release.
 #[must_use]
 pub fn addons_of(state: &dyn StateRead, node: &str) -> Vec<(Addon, Release)> {
     let own = tables::rows(state, ADDONS).filter(|one: &Addon| one.node == node);
@@ -21,10 +21,10 @@ pub fn addons_of(state: &dyn StateRead, node: &str) -> Vec<(Addon, Release)> {
         .collect()
 }
 
-/// One whose pages the reader may open.
+/// Looks up an add-on whose pages the reader may open.
 ///
 /// # Errors
-/// NOTFOUND also for one that is not for this reader.
+/// NOTFOUND if it does not exist or the reader may not open it.
 pub fn addon(
     state: &dyn StateRead,
     reader: &Reader,
@@ -38,8 +38,10 @@ pub fn addon(
         .ok_or_else(|| unknown(site_id, id))
 }
 
+/// The build log of an add-on release.
+///
 /// # Errors
-/// NOTFOUND also for a release that the reader does not see.
+/// NOTFOUND if the release does not exist or is hidden from the reader.
 pub fn build_log(
     state: &dyn StateRead,
     reader: &Reader,

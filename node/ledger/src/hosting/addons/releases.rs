@@ -28,7 +28,7 @@ pub(super) const SOURCE: Source = Source {
     ..Source::DEFAULT
 };
 
-/// Any site can name any publisher, and learns nothing by that.
+/// Who sees a release: its publisher and target sites. Merely naming a publisher reveals nothing.
 fn circle(release: &Release) -> Circle {
     Circle {
         members: vec![release.publisher_id.clone()],
@@ -37,7 +37,7 @@ fn circle(release: &Release) -> Circle {
     }
 }
 
-/// Those that it is for.
+/// The sites that a release targets.
 pub(super) fn sites(release: &Release) -> impl Iterator<Item = &SiteId> {
     release.stages.iter().flat_map(|stage| &stage.site_ids)
 }
@@ -68,12 +68,12 @@ pub(super) fn find(
     tables::read(state, &key(RELEASES, publisher_id, addon_id, number))
 }
 
-/// The one that an add-on is to run.
+/// The release that an add-on should be running.
 pub(super) fn of(state: &dyn StateRead, addon: &Addon) -> Option<Release> {
     find(state, &addon.publisher_id, &addon.id, addon.release)
 }
 
-/// Oldest first.
+/// All of a publisher's releases of an add-on, oldest first.
 pub(super) fn all(state: &dyn StateRead, publisher_id: &MemberId, addon_id: &str) -> Vec<Release> {
     tables::rows(
         state,
@@ -82,7 +82,7 @@ pub(super) fn all(state: &dyn StateRead, publisher_id: &MemberId, addon_id: &str
     .collect()
 }
 
-/// The numbers of the last two that are done at its site, up to a number; 0 for none.
+/// The last two completed releases at the add-on's site, up to `number_max`. 0 means none.
 pub(super) fn last_done(state: &dyn StateRead, addon: &Addon, number_max: u64) -> [u64; 2] {
     let is_meant = |one: &Release| {
         one.state() == ReleaseState::Done
@@ -109,7 +109,7 @@ pub(super) fn log(state: &dyn StateRead, release: &Release) -> String {
     String::from_utf8_lossy(&state.get(&own_key(LOGS, release)).unwrap_or_default()).into_owned()
 }
 
-/// Forgets old ones that nobody runs or would go back to; all, if no site takes them any more.
+/// Deletes old releases not needed to run or roll back, or all if no site follows them any more.
 pub(super) fn prune(scope: &mut Scope<'_>, publisher_id: &MemberId, addon_id: &str) {
     let addons = following(scope, publisher_id, addon_id);
     let kept = if addons.is_empty() { 0 } else { KEPT };

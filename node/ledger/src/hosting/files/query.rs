@@ -26,8 +26,10 @@ pub(crate) fn opens(
     }
 }
 
+/// Looks up a site's file by name.
+///
 /// # Errors
-/// NOTFOUND also for one that is not for this reader.
+/// NOTFOUND if it does not exist or the reader may not open it.
 pub fn file(
     state: &dyn StateRead,
     reader: &Reader,
@@ -41,12 +43,12 @@ pub fn file(
         .ok_or_else(|| unknown(site_id, name))
 }
 
-/// Of all sites.
+/// The files of all sites.
 pub fn files(state: &dyn StateRead) -> impl Iterator<Item = SiteFile> {
     tables::rows(state, FILES)
 }
 
-/// Whether `file.put` would take so many bytes, whoever signs it.
+/// Checks that `file.put` would accept a file of this size, ignoring the signer's rights.
 ///
 /// # Errors
 /// If the name is invalid, the site does not exist, or the quota is exceeded.

@@ -12,10 +12,10 @@ use crate::core::tables;
 use crate::identity::sites::rights;
 use crate::jobs::executors::{self, First};
 
-/// Those of a site. A URL may be all that guards its receiver, so staff does not see them.
+/// A site's webhooks. Ordinary staff may not see them, as a URL may be the receiver's only secret.
 ///
 /// # Errors
-/// DENIED for who does not manage the site, whether there is one or not.
+/// DENIED unless the reader is an officer or manages the site, whether or not it exists.
 pub fn webhooks(
     state: &dyn StateRead,
     reader: &Reader,
@@ -40,10 +40,10 @@ pub fn webhooks(
     })
 }
 
-/// The webhooks that a node may send, each with how long it leaves a due event to the others.
+/// The webhooks that a node may send, each with how many ms it must wait once an event is due.
 ///
-/// The senders stand in a ring. First is who has sent last, or the next if that one has failed or
-/// fallen silent; of a new webhook, its height elects one.
+/// Senders take turns in a ring. The last sender goes first, or its successor if it failed or did
+/// not report. For a new webhook, its block height picks the first sender.
 #[must_use]
 pub fn webhooks_of(state: &dyn StateRead, node: &str) -> Vec<(Webhook, u64)> {
     let with_wait = |hook: Webhook| {
@@ -61,7 +61,7 @@ pub fn webhooks_of(state: &dyn StateRead, node: &str) -> Vec<(Webhook, u64)> {
         .collect()
 }
 
-/// One, as it is.
+/// Looks up a webhook without checking access.
 #[must_use]
 pub fn webhook(state: &dyn StateRead, site_id: &SiteId, id: &str) -> Option<Webhook> {
     super::find(state, site_id, id).ok()

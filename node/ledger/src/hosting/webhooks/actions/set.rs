@@ -1,4 +1,4 @@
-//! `webhook.set`: a new one, or another URL, other topics or another secret.
+//! `webhook.set`: creates a webhook, or changes its URL, topics or secret.
 
 use std::collections::BTreeSet;
 
@@ -93,7 +93,7 @@ impl Action for WebhookSet {
                 ..Webhook::default()
             };
             fresh.pass(Cursor::end_of(scope.height()));
-            // No turn of one that had this name before.
+            // Avoid reusing the turn numbers of an earlier webhook with this name.
             fresh.turn = scope.height() << 20;
             fresh
         });
