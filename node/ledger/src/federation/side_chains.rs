@@ -1,5 +1,4 @@
-//! Side chains as the main chain knows them: who is in each, and its anchors. Their own ledger
-//! is [`side`].
+//! The main chain's record of each side chain's nodes and anchors. [`side`] is their own ledger.
 
 mod actions {
     pub(super) mod anchor;
@@ -27,9 +26,9 @@ use crate::identity::responsibility::quota::Quota;
 const CHAINS: &[u8] = b"side-chain/";
 const ANCHORS: &[u8] = b"anchor/";
 
-/// Each costs its nodes a store and some threads.
+/// Running side chains are limited because each costs its nodes a store and several threads.
 const RUNNING_MAX: usize = 8;
-/// With those that are closed, whose folders stay.
+/// The limit including closed side chains, whose folders stay on disk.
 const ALL_MAX: usize = 256;
 
 static RUNNING: Quota = Quota {
@@ -82,7 +81,6 @@ fn unknown(name: &str) -> Refusal {
     not_found("chain", format!("There is no chain {name}."))
 }
 
-/// Those that are not closed.
 pub(crate) fn running(state: &dyn StateRead) -> impl Iterator<Item = SideChain> {
     tables::rows(state, CHAINS).filter(|one: &SideChain| !one.closed)
 }

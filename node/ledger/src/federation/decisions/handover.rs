@@ -11,10 +11,10 @@ use crate::identity::sites::{self, people, rights};
 use crate::identity::{machine_records, members, responsibility};
 use crate::vending::machines;
 
-/// Machines that one decision moves.
+/// The most machines that one decision can move.
 const MOVED_MAX: usize = 100;
 
-/// Refuses what could not be carried out now.
+/// Checks that the handover is possible in the current state.
 pub(super) fn check(view: &View<'_>, owner: &SiteOwner) -> Result<(), Refusal> {
     let state = view.state;
     ids::id("decision.kind.site.site_id", &owner.site_id)?;
@@ -42,7 +42,7 @@ pub(super) fn check(view: &View<'_>, owner: &SiteOwner) -> Result<(), Refusal> {
     require_contracts_kept(view, owner)
 }
 
-/// No majority takes a site or a machine out of the reach of a signed contract.
+/// Even a majority may not move a site or machine out from under a signed contract.
 fn require_contracts_kept(view: &View<'_>, owner: &SiteOwner) -> Result<(), Refusal> {
     if !view.has(Change::ContractsBindBelow) {
         return Ok(());
@@ -62,9 +62,9 @@ fn require_contracts_kept(view: &View<'_>, owner: &SiteOwner) -> Result<(), Refu
     })
 }
 
-/// Carries out what [`check`] let pass.
+/// Executes a handover that has passed [`check`].
 pub(super) fn carry_out(scope: &mut Scope<'_>, owner: &SiteOwner) {
-    // Whoever has made the site meanwhile, or has run it, keeps no way in.
+    // Anyone who ran the site before, or created it in the meantime, loses access.
     let site = sites::find(scope, &owner.site_id).unwrap_or_else(|| sites::fresh(owner));
     let private = rights::is_private(scope, &site.id);
     sites::save(

@@ -7,23 +7,23 @@ use crate::core::decided;
 use crate::core::founded::Founded;
 use crate::core::scope::Scope;
 
-/// The policy in force: the genesis with what was decided since in the place of what it said.
+/// The genesis, updated with the operators' later decisions. It contains the policy in force.
 #[must_use]
 pub fn decided_genesis(state: &dyn StateRead) -> Genesis {
     Founded::of(state).genesis.clone()
 }
 
-/// Since which heights the present policy and rules for payouts hold, 0 for the genesis.
+/// The heights at which the current policy and payout rules took effect. 0 means the genesis.
 #[must_use]
 pub fn policy_since(state: &dyn StateRead) -> (u64, u64) {
     let decided = decided::present(state);
     (decided.policy_since_height, decided.payouts_since_height)
 }
 
-/// Whether a part of the federation runs.
+/// Checks that a part of the federation is not paused.
 ///
 /// # Errors
-/// Who has paused it, and why.
+/// A refusal that says who paused it and why.
 pub fn running(state: &dyn StateRead, part: FederationPart) -> Result<(), Refusal> {
     decided::require_running(&Scope::present(state).view(), part)
 }

@@ -1,5 +1,4 @@
-//! The end of a block: what has enough approvals is carried out, and what ran out of time is
-//! closed.
+//! At the end of a block, executes decisions that have enough approvals and closes expired ones.
 
 use dctrl_proto::v1::{MemberId, OpenDecision, ProposalState};
 
@@ -10,7 +9,7 @@ use crate::core::money::DAY_MS;
 use crate::core::scope::{Change, Scope};
 use crate::identity::members::limits;
 
-/// Reviews open decisions, the oldest first. What one changes counts for the next.
+/// Reviews open decisions, oldest first. Each sees the effects of those before it.
 pub(super) fn settle(scope: &mut Scope<'_>) {
     if scope.has(Change::PromptDecisions) && !has_news(scope) {
         return;
@@ -23,13 +22,13 @@ pub(super) fn settle(scope: &mut Scope<'_>) {
         let first = Operators::of(scope);
         let mut operators = first.clone();
         for open in open {
-            // One before may have closed it.
+            // An earlier decision may have closed this one.
             if let Ok(open) = open::find(scope, &open.id) {
                 review(scope, open, &mut operators);
             }
         }
-        // With other operators, an older decision may have its majority now. Before protocol
-        // version 2, that showed in the next block.
+        // If the operators have changed, an older decision may now have a majority. Before protocol
+        // version 2, that was only noticed in the next block.
         if !scope.has(Change::PromptDecisions) || operators == first {
             return;
         }
@@ -77,7 +76,7 @@ fn review(scope: &mut Scope<'_>, open: OpenDecision, operators: &mut Operators) 
     }
 }
 
-/// The member has a day to object.
+/// Delays an approved key recovery by a day, so that the member can object.
 fn wait_for_objections(scope: &mut Scope<'_>, mut open: OpenDecision, member_id: &MemberId) {
     let same = |other: &OpenDecision| other.id != open.id && recovers(other) == Some(member_id);
     for other in open::all(scope).into_iter().filter(same) {

@@ -1,6 +1,6 @@
-//! A partner's members here. Each is a member with a tab, which is their prepaid balance, and has a
-//! role at the sites that are open for as long as they are welcome. So doors, fobs and prices know
-//! nothing of partners.
+//! Guests are a partner federation's members who visit this one. Each gets a local member record, a
+//! tab as their prepaid balance and, while they are welcome, a role at the sites open to that
+//! partner. Doors, fobs and prices therefore need no special handling for partners.
 
 use dctrl_consensus::BlockHeader;
 use dctrl_proto::action::{Description, Restricted};
@@ -24,12 +24,12 @@ use crate::identity::sites::{self, people};
 use crate::identity::{foreign_members, members};
 use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 
-/// Of one partner, with those who are guests no more.
+/// The maximum number of guests per partner, including former ones.
 const GUESTS_MAX: u32 = 2_000;
-/// After a question for money that had no answer.
+/// How long to wait before repeating an unanswered request for money.
 const AGAIN_MS: u64 = 10_000;
 
-/// By the id of their member: when money may be asked for again.
+/// By a guest's member id: when their home federation may next be asked for money.
 pub(super) static RESTS: Queue = Queue {
     table: keys::RESTS,
     times: Some(keys::REST_TIMES),
@@ -49,7 +49,7 @@ pub(super) fn all(state: &dyn StateRead, partner_id: &str) -> Vec<Guest> {
     tables::rows(state, &keys::guest(partner_id, &MemberId::NONE)).collect()
 }
 
-/// Refuses what a guest does not sign, and all to the member that stands for a partner.
+/// Limits guests to actions open to them. The member that represents a partner may sign nothing.
 pub(crate) fn require_allowed(
     state: &dyn StateRead,
     member_id: &MemberId,
@@ -66,7 +66,7 @@ pub(crate) fn require_allowed(
     })
 }
 
-/// What the partner last said of a guest.
+/// The partner's latest report about a guest.
 fn projection(guest: &Guest) -> &Projection {
     let projection = guest.projection.as_ref();
     projection.expect("a guest is made from a projection")
@@ -89,7 +89,7 @@ fn is_fit(reported: &Projection) -> bool {
         && reported.purse_sats <= SATS_MAX
 }
 
-/// Makes the member that a new guest is here.
+/// Creates the local member record for a new guest.
 fn newcomer(scope: &mut Scope<'_>, partner: &mut Partner, reported: &Projection) -> Option<Guest> {
     let salted = |round: u32| {
         guest_id(
@@ -154,7 +154,7 @@ pub(super) fn update(
     true
 }
 
-/// A key that is somebody's here already stays theirs.
+/// Gives a guest their reported key and invitation, unless somebody here already owns that key.
 fn let_in(scope: &mut Scope<'_>, guest: &mut Guest, reported: &Projection) {
     let member_id = &guest.member_id;
     if !reported.key.is_empty() && Principal::find(scope, &reported.key).is_none() {
@@ -180,7 +180,7 @@ fn let_in(scope: &mut Scope<'_>, guest: &mut Guest, reported: &Projection) {
     }
 }
 
-/// Who has lost a key at home must not stay in here.
+/// Revokes a guest's keys and invitation, so that a key lost at home stops working here too.
 fn take_keys(scope: &mut Scope<'_>, guest: &mut Guest) {
     invitations::forget(scope, &std::mem::take(&mut guest.invitation_key));
     let mut member = tables::must(members::require(scope, &guest.member_id));
@@ -191,7 +191,7 @@ fn take_keys(scope: &mut Scope<'_>, guest: &mut Guest) {
     }
 }
 
-/// The contract is over, and so is each visit.
+/// Ends all of a partner's visits when its contract ends.
 pub(super) fn end_all(scope: &mut Scope<'_>, partner: &mut Partner) {
     partner.guests = 0;
     for mut guest in all(scope, &partner.id) {
@@ -203,7 +203,7 @@ pub(super) fn end_all(scope: &mut Scope<'_>, partner: &mut Partner) {
     }
 }
 
-/// Gives a guest the role at the sites that are open, or takes it.
+/// Grants or revokes a guest's role at the sites that are open to the partner.
 pub(super) fn seat(scope: &mut Scope<'_>, partner: &Partner, guest: &Guest) {
     let is_welcome = partner.welcomes
         && guest
@@ -232,7 +232,7 @@ pub(super) fn seat(scope: &mut Scope<'_>, partner: &Partner, guest: &Guest) {
     }
 }
 
-/// Brings role and prepaid balance in line with what is known of a guest, and keeps that.
+/// Updates a guest's role and prepaid balance to match the latest report, and saves the guest.
 pub(super) fn review(scope: &mut Scope<'_>, partner: &mut Partner, mut guest: Guest) {
     seat(scope, partner, &guest);
     let reported = projection(&guest).clone();
@@ -252,7 +252,7 @@ pub(super) fn review(scope: &mut Scope<'_>, partner: &mut Partner, mut guest: Gu
         && guest.call == 0
         && guest.rest_until_ms <= now_ms
     {
-        // A silent partner gets no pile of questions.
+        // Don't pile up requests for a partner that is not answering.
         if messages::waiting(partner) > 0
             && partner.waiting_since_ms + partner.terms().deadline_ms() <= now_ms
         {
@@ -269,7 +269,7 @@ pub(super) fn review(scope: &mut Scope<'_>, partner: &mut Partner, mut guest: Gu
     save(scope, guest);
 }
 
-/// A call has ended. Who got less than was asked for asks again in an hour, or when home has news.
+/// Handles a finished request for money. A shortfall is retried in an hour, or on the next report.
 pub(super) fn called_back(scope: &mut Scope<'_>, partner: &mut Partner, call: &PartnerCall) {
     let question = call.question.clone().unwrap_or_default();
     let Some(mut guest) =

@@ -13,8 +13,7 @@ use crate::jobs::executors;
 /// How much later than the one before it a successor carries partner messages.
 const TURN_MS: u64 = 2_000;
 
-/// All partners, each with the time from which this node is to carry partner messages to it, if any
-/// wait.
+/// All partners, each with the time when this node should deliver its waiting messages, if any.
 #[must_use]
 pub fn partners_of(state: &dyn StateRead, node: &str) -> Vec<(Partner, Option<u64>)> {
     let with_turn = |partner: Partner| {
@@ -26,7 +25,7 @@ pub fn partners_of(state: &dyn StateRead, node: &str) -> Vec<(Partner, Option<u6
     all(state).into_iter().map(with_turn).collect()
 }
 
-/// The partner with this identity, and its newest nodes by what is known and by these steps.
+/// Finds a partner by cluster id, and returns it with its roster after the changes in `steps`.
 ///
 /// # Errors
 /// NOTFOUND, or UNAUTH for a step that its nodes have not signed.

@@ -1,4 +1,4 @@
-//! What the nodes of side chains ask of the main one.
+//! Queries that the nodes of side chains run against the main chain.
 
 use std::collections::BTreeMap;
 
@@ -16,23 +16,23 @@ use crate::identity::machine_records;
 use crate::identity::sites::{self, rights};
 use crate::jobs::executors::{self, First};
 
-/// How much later than the one before it a successor anchors.
+/// The delay between successive nodes' turns to anchor.
 const TURN_MS: u64 = 3_000;
 
-/// What a node is to do for a side chain.
+/// A node's duties for one side chain.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ChainDuty {
     /// The side chain.
     pub chain: SideChain,
     /// The keys of the machines whose readings count, by their ids.
     pub machines: BTreeMap<MachineId, Vec<u8>>,
-    /// From when on it anchors new blocks.
+    /// The time from which this node anchors new blocks.
     pub anchor_ms: u64,
-    /// How long it leaves a block to the others, even if that time has passed.
+    /// How long it waits for other nodes to anchor a block, even after that time.
     pub wait_ms: u64,
 }
 
-/// The chains that the node with this key is part of, also those that are closed.
+/// The side chains that the node with this key belongs to, including closed ones.
 #[must_use]
 pub fn chains_of(state: &dyn StateRead, key: &[u8]) -> Vec<ChainDuty> {
     let duty = |chain: SideChain| {
@@ -65,7 +65,7 @@ pub fn chains_of(state: &dyn StateRead, key: &[u8]) -> Vec<ChainDuty> {
         .collect()
 }
 
-/// Refuses who may not see what a machine has reported to a side chain.
+/// Checks that the reader may see a machine's readings on a side chain.
 ///
 /// # Errors
 /// UNAUTH for strangers, and NOTFOUND as if there were no such side chain.
@@ -90,7 +90,7 @@ pub fn require_readings(
     ensure(may, || unknown(name))
 }
 
-/// The first anchor at this height of a side chain or behind it.
+/// A side chain's first anchor at or after this height.
 #[must_use]
 pub fn anchor_from(state: &dyn StateRead, name: &str, height: u64) -> Option<Anchor> {
     let after = anchor_key(name, height.checked_sub(1)?);

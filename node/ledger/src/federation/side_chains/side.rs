@@ -129,10 +129,10 @@ fn read(
     Ok(Said::Readings(said))
 }
 
-/// Whether what a machine has signed is in the state already.
+/// Whether a machine's signed readings are already in the state.
 ///
 /// # Errors
-/// Why it would not be taken at `now_ms`.
+/// The reason why they would be refused at `now_ms`.
 pub fn has(
     chain: &SideChain,
     state: &dyn StateRead,
@@ -218,7 +218,7 @@ fn keep(
     (!said.readings.is_empty()).then(|| said.encode_to_vec())
 }
 
-/// What a node has to say so that the side chain knows these machines and no others.
+/// The votes that a node still has to submit for the side chain to list exactly these machines.
 #[must_use]
 pub fn unsaid(
     state: &dyn StateRead,
@@ -246,7 +246,7 @@ pub fn unsaid(
     gone.chain(news).map(vote).collect()
 }
 
-/// A machine's readings before a time, or the last ones for 0; the newest first.
+/// A machine's readings before `before_ms`, newest first. Pass 0 for the latest.
 #[must_use]
 pub fn readings(
     state: &dyn StateRead,
