@@ -33,7 +33,7 @@ fn named(kind: char, ids: impl IntoIterator<Item: AsRef<str>>) -> impl Iterator<
         })
 }
 
-/// The circles of the events under a topic. Of what visitors see, only the officers' is known.
+/// The circles that may see an event. For a `Visitors` audience, only the officers' is returned.
 #[must_use]
 pub fn of_record(state: &dyn StateRead, topic: &str, event: &Event) -> Vec<String> {
     // A list is a circle itself, so that sharing it files nothing anew.
@@ -71,7 +71,7 @@ pub fn of_record(state: &dyn StateRead, topic: &str, event: &Event) -> Vec<Strin
     all
 }
 
-/// Those that a reader is in now.
+/// The circles that a reader currently belongs to.
 #[must_use]
 pub fn of_reader(state: &dyn StateRead, reader: &Reader) -> Vec<String> {
     let mut all = vec![EVERYBODY.to_owned()];

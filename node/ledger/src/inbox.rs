@@ -12,21 +12,21 @@ use crate::core::refuse::{denied, ensure, invalid, not_found};
 use crate::identity::sites::{self, rights};
 use crate::identity::{machine_records, visibility};
 
-/// Whose inbox it is.
+/// The owner of an inbox.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Owner {
-    /// What is theirs, and what is written to them; nothing that they see as an officer.
+    /// A member's own events and messages to them, excluding what they see only as an officer.
     Member(MemberId),
-    /// What its staff sees, with the sites below it.
+    /// The events that a site's staff see, including those of the sites below it.
     Site(SiteId),
-    /// The events under its name.
+    /// The events whose topic names this machine.
     Machine(MachineId),
 }
 
-/// The inbox that is asked for. `principal` is the reader's, such as `member/alice`.
+/// Resolves which inbox a request is for. `principal` names the reader, such as `member/alice`.
 ///
 /// # Errors
-/// DENIED for another's, whether there is such a one or not.
+/// DENIED if the reader may not read that inbox, whether or not it exists.
 pub fn owner(
     state: &dyn StateRead,
     reader: &Reader,
@@ -81,7 +81,7 @@ pub fn owner(
 }
 
 impl Owner {
-    /// Subscriptions that cover all that can concern them.
+    /// The subscriptions that cover every event this inbox can contain.
     #[must_use]
     pub fn topics(&self) -> Vec<String> {
         let mut all = Vec::new();
@@ -100,10 +100,10 @@ impl Owner {
         all
     }
 
-    /// New releases emit more events, so no action asks this.
+    /// Validates topic patterns. Actions must not call this, because new releases add topics.
     ///
     /// # Errors
-    /// INVALID for a pattern that nothing in this inbox can fit, such as `vend` without its dot.
+    /// INVALID if a pattern cannot match anything in this inbox, such as `vend` without its dot.
     pub fn check_topics(&self, patterns: &[String]) -> Result<(), Refusal> {
         check_patterns(patterns)?;
         let mut topics = self.topics();
@@ -122,7 +122,7 @@ impl Owner {
         Err(invalid("topic.unknown", format!("topics[{at}]"), message))
     }
 
-    /// Whether an event under a topic belongs into this inbox.
+    /// Whether an event with this topic belongs in this inbox.
     #[must_use]
     pub fn is_concerned(&self, state: &dyn StateRead, topic: &str, event: &Event) -> bool {
         // Signs of life, and lists that the next one replaces.

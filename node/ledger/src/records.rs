@@ -26,7 +26,7 @@ use crate::core::refuse::invalid;
 use crate::core::tables;
 use crate::identity::visibility;
 
-/// Most events of a page.
+/// The maximum number of events per page.
 pub const PAGE_EVENTS_MAX: usize = 1000;
 /// Bytes of a page, but for one with a single event: a message may have 1 MiB, and
 /// a payout with many transactions of many coins half of that.
@@ -41,7 +41,7 @@ const STEP_ROWS: usize = 128;
 pub struct Page {
     /// Height of the state that was read.
     pub height: u64,
-    /// Without a position in a block; their height and time are the state's.
+    /// The records as events. They carry the state's height and time, and no position in a block.
     pub events: Vec<BusBody>,
     /// Where the next page begins; empty after the last.
     pub next: Vec<u8>,
@@ -54,12 +54,12 @@ fn source_from(number: u8) -> Option<&'static Source> {
     BY_NUMBER.range(number..).next().map(|(_, source)| *source)
 }
 
-/// The current records of these topics (see [`dctrl_proto::topic`]; none means all) that `reader`
-/// may see, at most `events_max` and [`PAGE_EVENTS_MAX`], from behind the page that ended
-/// with `cursor`. A page may be empty and have a next one.
+/// A page of the current records that `reader` may see, starting after `cursor`. Empty `topics`
+/// (see [`dctrl_proto::topic`]) means all topics. Both `events_max` and [`PAGE_EVENTS_MAX`] limit
+/// its size. An empty page is not necessarily the last.
 ///
 /// # Errors
-/// INVALID for a cursor that is none.
+/// INVALID for a malformed cursor.
 pub fn page(
     state: &dyn StateRead,
     reader: &Reader,
@@ -70,7 +70,7 @@ pub fn page(
     page_within(state, reader, topics, &|_| true, cursor, events_max)
 }
 
-/// [`page`] for a reader who has bound themselves to the topics that are `allowed`.
+/// Like [`page`], but restricted to the topics that `allowed` accepts.
 ///
 /// # Errors
 /// As [`page`].
@@ -121,9 +121,9 @@ pub fn page_within(
     Ok(page.ends(Vec::new()))
 }
 
-/// The records of a topic that have these ids and that `reader` may see, without a walk over the
-/// others. An id is what follows the table in a row's key. One that ends in `/` stands for all
-/// that begin with it, such as `hall/` for the roles at that site.
+/// Looks up a topic's records by id, without a table scan, and returns those that `reader` may see.
+/// An id is a row's key without the table prefix. An id ending in `/` matches as a prefix, such as
+/// `hall/` for the roles at that site.
 #[must_use]
 pub fn with_ids(
     state: &dyn StateRead,

@@ -8,20 +8,20 @@ use crate::{Applied, BlockInput, StateRead, apply, query};
 
 pub use crate::identity::nodes::consensus::{cluster, committed, pinned, roster, standby_keys};
 
-/// Why a block is not the next one.
+/// The reason why a block was rejected during replay.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("block {height}: {problem}")]
 pub struct Wrong {
-    /// The one that was expected.
+    /// The height of the expected block.
     pub height: u64,
-    /// For people.
+    /// A human-readable explanation.
     pub problem: String,
 }
 
-/// Carries out the block behind `state`; `previous` is the hash of the header before it.
+/// Verifies and applies the block that follows `state`. `previous` is the previous header's hash.
 ///
 /// # Errors
-/// If the state's nodes have not signed it, or it leads elsewhere than they say.
+/// If the state's nodes have not signed the block, or its result differs from what they signed.
 pub fn next(
     state: &dyn StateRead,
     previous: Digest,

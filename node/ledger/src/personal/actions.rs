@@ -32,7 +32,7 @@ impl ActionTexts {
         }
         let mut usage = self.usage.clone();
         match (field.privacy, field.message, field.name) {
-            // The ledger knows what these mean.
+            // Built-in group names stay unencrypted, because the ledger interprets them.
             (Privacy::Group, "DoorHours" | "MessagePost", _) if groups::is_role(text) => {
                 return None;
             }
@@ -45,7 +45,7 @@ impl ActionTexts {
     }
 }
 
-/// A text as the ledger would store it. That has to be done before it is encrypted.
+/// Normalises a text as the ledger would. This has to happen before it is encrypted.
 #[must_use]
 pub fn spelling(field: &TextField, text: &str) -> String {
     match (field.message, field.name) {
@@ -97,7 +97,7 @@ pub fn is_invitation(state: &dyn StateRead, key: &[u8]) -> bool {
     matches!(Principal::find(state, key), Some(Principal::Invitation(_)))
 }
 
-/// Whether a payload is right in itself. The ledger cannot check that of an encrypted text.
+/// Validates a payload before encryption, since the ledger cannot validate encrypted texts.
 ///
 /// # Errors
 /// The refusal that the payload would get in clear.

@@ -17,7 +17,7 @@ use crate::identity::{machine_records, members, visibility};
 use crate::jobs::email;
 use crate::money::books;
 
-/// An operator signs hundreds of thousands of actions, whose receipts come in parts of this size.
+/// The most receipts per page of an export. An operator can have hundreds of thousands.
 pub const RECEIPTS_MAX: usize = 2_000;
 
 /// All that is stored about a member except their details, with its texts still encrypted. It reads
@@ -132,11 +132,11 @@ fn journal(state: &dyn StateRead, member_id: &MemberId) -> Vec<JournalEntry> {
         .collect()
 }
 
-/// One part of the receipts of what a member's present keys have signed, oldest first. `from` is
-/// empty, or `more_receipts` of the part before. The parts go by request id, not by time.
+/// A page of receipts for actions signed with a member's current keys. Pages are split by request
+/// id, and each is sorted oldest first. `from` is empty, or the previous page's `more_receipts`.
 ///
 /// # Errors
-/// NOTFOUND, or `from` is no cursor.
+/// NOTFOUND, or INVALID for a malformed cursor.
 pub fn signed_by(
     state: &dyn StateRead,
     member_id: &MemberId,

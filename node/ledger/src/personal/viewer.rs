@@ -13,7 +13,7 @@ use crate::identity::sites::{self, groups, rights};
 use crate::identity::visibility::reader;
 use crate::identity::{club_records, members, texts};
 
-/// Somebody who reads, with the rights that they can use now. The default is a stranger.
+/// A reader of personal texts, with their current rights. The default is a stranger.
 #[derive(Clone, Debug, Default)]
 pub struct Viewer {
     member_id: MemberId,
@@ -34,7 +34,7 @@ impl Viewer {
         }
     }
 
-    /// A site's webhook. It reads what is for all staff or all members, there and below.
+    /// A site's webhook. It may read texts meant for all staff or all members, there and below.
     #[must_use]
     pub fn of_site(site_id: &SiteId) -> Self {
         Self {
@@ -78,7 +78,7 @@ impl Viewer {
                 .any(|row| row.roles.iter().any(|role| is_admin_role(role)) && is_of_club(row))
     }
 
-    /// Whether they may read a text under this key that names these readers.
+    /// Whether the viewer may read a text that is encrypted with `key` and addressed to `readers`.
     #[must_use]
     pub fn may_read(
         &self,
