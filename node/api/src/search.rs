@@ -38,26 +38,26 @@ use crate::{read::ReadError, refusal::wrong_field};
 pub use index::Index;
 use reading::Reading;
 
-/// Of each kind, the newest.
+/// The maximum number of hits per kind. The newest are kept.
 const FOUND_MAX: usize = 500;
 const HITS_DEFAULT: usize = 20;
 const HITS_MAX: usize = 100;
-/// For how long one question lets the index read on.
+/// How long one query may spend bringing the index up to date.
 const READING_MAX: Duration = Duration::from_secs(2);
 
 /// A node's index, and how far it has read.
 pub(crate) struct Finder {
     index: Index,
     reading: Reading,
-    /// The height of the last erasure or change of custodians when it was begun.
+    /// The height of the last erasure or change of custodians when the index was created.
     custody_changed: u64,
-    /// The keys that it was last filled with, and the ids of those that it lacked.
+    /// The keys last used for indexing. `missing_keys` has the ids of those that were unavailable.
     keyring: Option<Arc<Keyring>>,
     missing_keys: BTreeSet<String>,
 }
 
 impl Finder {
-    /// Whether it has words that are erased, or lacks some that can be decrypted now.
+    /// Whether the index may contain erased words, or lacks some that can now be decrypted.
     fn is_stale(&self, state: &dyn StateRead, keyring: Option<&Arc<Keyring>>) -> bool {
         let is_other = keyring.map(Arc::as_ptr) != self.keyring.as_ref().map(Arc::as_ptr);
         let has_now = |id: &String| {
@@ -69,8 +69,7 @@ impl Finder {
             || (is_other && self.missing_keys.iter().any(has_now))
     }
 
-    /// Answers with the one in `slot`, which is made if there is none. After an error there is
-    /// none again.
+    /// Answers a query with the finder in `slot`, creating it if needed. A read error discards it.
     pub(crate) fn answer(
         slot: &mut Option<Self>,
         (snapshot, keyring): (&Snapshot<'_>, Option<Arc<Keyring>>),
@@ -120,10 +119,10 @@ fn check(asked: &SearchRequest) -> Result<(), Refusal> {
     ))
 }
 
-/// What a reader finds in an index, of the topics that are in the scope of their token.
+/// Searches the index for a reader, within the topics that their token allows.
 ///
 /// # Errors
-/// If its file cannot be read.
+/// If the index file cannot be read.
 pub fn find(
     index: &Index,
     decryptor: &Decryptor<'_>,
@@ -161,7 +160,7 @@ pub fn find(
             }));
         }
     }
-    // A sale is named after its product, and stands behind it.
+    // A sale has its product's name, so rank it below the product.
     hits.sort_by_cached_key(|(_, one)| {
         (
             one.kind == EVENT,

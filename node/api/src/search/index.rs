@@ -12,8 +12,8 @@ use rusqlite::{Connection, OptionalExtension, Result, Row, params};
 use super::words;
 use crate::Decryptor;
 
-/// A record's number begins with its time, so that the newest are found first without looking at
-/// all. So many bits are left for those of one millisecond.
+/// A record's number starts with its timestamp, so the newest are found without a full scan. These
+/// low bits distinguish records from the same millisecond.
 const NUMBER_BITS: u32 = 18;
 
 const SCHEMA: &str = "
@@ -26,14 +26,13 @@ const SCHEMA: &str = "
     );
     CREATE VIRTUAL TABLE uses USING fts5vocab (terms, instance);";
 
-/// If no more words than this begin like one that is asked for, each is asked for by itself.
+/// A prefix with at most this many completions is queried as separate whole words.
 const COMPLETIONS_MAX: usize = 8;
 
-/// The records that are searched.
+/// The full-text index of all searchable records.
 pub struct Index(Connection);
 
-/// Nothing but what the tokenizer takes for one word: a circle is made of ids, and a word has no
-/// sign of ASCII.
+/// Builds a term that stays one token: circles consist of ids, and words have no ASCII punctuation.
 fn term(circle: &str, kind: &str, word: &str) -> String {
     let kind = KINDS
         .iter()
@@ -47,7 +46,7 @@ fn body(row: &Row<'_>) -> Result<BusBody> {
 }
 
 impl Index {
-    /// An empty one. Its file has no name, and goes with it.
+    /// Creates an empty index in an anonymous file, which is deleted when the index is dropped.
     ///
     /// # Errors
     /// If SQLite cannot make it.
@@ -68,7 +67,7 @@ impl Index {
             .execute_batch("DELETE FROM records; INSERT INTO terms (terms) VALUES ('delete-all');")
     }
 
-    /// Takes in emitted events, with the audiences that the decryptor's state gives them.
+    /// Indexes events, taking their audiences from the decryptor's state.
     ///
     /// # Errors
     /// If its file cannot be written.
@@ -140,7 +139,7 @@ impl Index {
         let mut last = self
             .0
             .prepare_cached("SELECT max(number) FROM records WHERE number BETWEEN ?1 AND ?2")?;
-        // Those without a time have all the numbers before the first one that has.
+        // Records without a time share the number range below all timestamped records.
         let span = if first == 0 {
             1 << 48
         } else {
@@ -171,8 +170,8 @@ impl Index {
         Ok(())
     }
 
-    /// The parts of a question that find the terms with this beginning. SQLite reads a whole term's
-    /// records from the newest on and can stop early, but for a prefix it first merges all of them.
+    /// The query terms that match this prefix. Whole terms are preferred: SQLite reads their
+    /// records newest first and can stop early, whereas for a prefix it first merges all matches.
     fn beginning_with(&self, begin: &str) -> Result<Vec<String>> {
         let mut next = self
             .0
@@ -184,14 +183,14 @@ impl Index {
                 return Ok(terms);
             };
             terms.push(format!("\"{term}\""));
-            // No term has a sign as low as this.
+            // A space sorts before every character that a term can contain.
             from = term + " ";
         }
         Ok(vec![format!("\"{begin}\"*")])
     }
 
-    /// The newest records of a kind and of these circles in which each word begins one.
-    /// Only those that `keep` accepts count, so that the number says nothing about the others.
+    /// The newest records of a kind in these circles that match every word as a prefix. Only
+    /// records that `keep` accepts are counted, so the count reveals nothing about the others.
     pub(super) fn find(
         &self,
         circles: &[String],
@@ -223,7 +222,7 @@ impl Index {
     }
 }
 
-/// The member whose own record has other readers after this event, although it has not changed.
+/// The member whose record gets a different audience through this event, without itself changing.
 fn changes_audience(event: &Event) -> Option<String> {
     let Event::Role(it) = event else { return None };
     Some(it.member.as_ref()?.member_id.to_string())

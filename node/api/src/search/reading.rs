@@ -12,18 +12,18 @@ use crate::{Decryptor, read::ReadError};
 
 const STEP: usize = 500;
 
-/// How far it has come.
+/// The progress of indexing.
 #[derive(Default)]
 pub(super) struct Reading {
-    /// Frames behind this position are still to be read; none before the beginning.
+    /// The position up to which events have been read. `None` before indexing starts.
     position: Option<(u64, u32)>,
     /// Where the next page of the state begins, until all are read.
     cursor: Option<Vec<u8>>,
 }
 
 impl Reading {
-    /// Reads on until the time is over, and says whether all is read. A frame may be older than the
-    /// page that had its record: the later ones follow it.
+    /// Indexes until `until`, and returns whether it has caught up. An event may be older than the
+    /// page that contained its record. That is harmless, because the newer events follow.
     pub(super) fn go_on(
         &mut self,
         index: &Index,

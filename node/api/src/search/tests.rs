@@ -1,5 +1,5 @@
-//! Search over the real ledger: Olga runs the hall, where Alice is a member and Stefan staff. Otto is
-//! at home nowhere.
+//! Tests search on the real ledger. Olga runs the hall, where Alice is a member and Stefan is
+//! staff. Otto has no home site.
 
 use dctrl_auth::{Identity, fresh_request_id};
 use dctrl_ledger::{BlockInput, MemoryState, records};
@@ -77,7 +77,7 @@ impl World {
         world
     }
 
-    /// Of which the index hears nothing.
+    /// Applies an action without passing its events to the index.
     fn apply_unindexed(&mut self, who: &str, name: &str, payload: Value) -> (String, Vec<BusBody>) {
         let (action, height) = (
             action::find(name).unwrap(),
@@ -130,7 +130,7 @@ impl World {
         );
     }
 
-    /// One of each kind, with the word `laser`. Gives the id of a list that Alice shares with Otto.
+    /// Adds records of several kinds that mention `laser`. Returns the list Alice shares with Otto.
     fn fill(&mut self) -> String {
         let terms = json!({"kind": "Hosting", "site_id": "hall", "title": "A corner", "text": "For the laser.", "member_id": "alice", "price": {"sats": 5}});
         self.does("alice", "contract.propose", json!({"terms": terms}));
@@ -184,7 +184,7 @@ impl World {
             .collect()
     }
 
-    /// What the index gives is what the reader sees, before anything is taken out of it.
+    /// Checks that the index's unfiltered results are exactly what each reader may see.
     fn assert_circles_are_audiences(&self) {
         let all = records::page(
             &self.state,

@@ -1,7 +1,7 @@
-//! Sessions: a token for some minutes, and a refresh token that is another one after each use.
+//! A session has a short-lived access token, and a refresh token that changes with every use.
 //!
-//! An old refresh token that comes again means that two have it. Nobody can tell which of them is
-//! the member, so the session ends for both, and at every node by an ordered action.
+//! If an old refresh token is reused, two parties have it. We cannot tell which is the member, so
+//! the session ends for both, and an ordered action revokes it on every node.
 
 use std::time::{Duration, UNIX_EPOCH};
 
@@ -22,22 +22,22 @@ use crate::Secret;
 const DAY: u64 = 24 * 60 * 60;
 /// Seconds after which a session ends, however much it is used.
 pub const SESSION_LIFE: u64 = 30 * DAY;
-/// And after which one ends that is not.
+/// Seconds after which an unused session ends.
 const IDLE_MAX: u64 = 7 * DAY;
-/// Sessions of one member; the one that was not used for longest makes room.
+/// The most sessions per member. A new one evicts the least recently used.
 const SESSIONS_MAX: usize = 10;
-/// Seconds in which a browser that asks again gets the same: two of its windows ask at once.
+/// Seconds during which a browser's repeated refresh gets the same answer, as two windows may race.
 const BROWSER_GRACE: u64 = 20;
-/// Each refresh writes the vault, so a session has so many, and one more each minute.
+/// Each refresh writes to the vault, so a session gets this many, plus one per minute.
 const REFRESHES_FREE: u64 = 20;
 
 #[derive(Clone, Serialize, Deserialize)]
 pub(crate) struct Session {
-    /// From which all its refresh tokens follow.
+    /// The secret from which all its refresh tokens are derived.
     secret: Secret,
-    /// Which of them counts.
+    /// The number of the current refresh token.
     turn: u64,
-    /// For which one that was given.
+    /// The number of the token that was exchanged for the current one.
     shown: u64,
     device: String,
     since: u64,
@@ -59,23 +59,23 @@ impl Session {
     }
 }
 
-/// What somebody holds who is signed in.
+/// The credentials of a signed-in member.
 #[derive(Debug, Serialize)]
 pub struct Tokens {
-    /// Reads at every node.
+    /// The access token, which grants read access on every node.
     pub token: Secret,
-    /// Gets the next ones at this node, once.
+    /// Can be exchanged once, at this node, for new tokens.
     pub refresh: Secret,
-    /// Seconds for which the token counts.
+    /// Seconds until the access token expires.
     pub expires_in: u64,
 }
 
 /// An action that a session wants signed.
 #[derive(Clone, Debug)]
 pub struct Unsigned {
-    /// Which.
+    /// The kind of action.
     pub action: &'static Description,
-    /// Encoded.
+    /// The encoded payload.
     pub payload: Vec<u8>,
     /// As in `ActionBody`.
     pub request_id: [u8; REQUEST_ID_BYTES],
@@ -86,22 +86,22 @@ pub struct Unsigned {
 /// A session as its member sees it.
 #[derive(Debug)]
 pub struct SessionView {
-    /// By which it is revoked.
+    /// The id to use for revoking the session.
     pub id: String,
-    /// What signed in.
+    /// The device that signed in.
     pub device: String,
-    /// When.
+    /// When the session started, in seconds since the Unix epoch.
     pub since: u64,
 }
 
 /// An account as its member sees it.
 #[derive(Debug)]
 pub struct Overview {
-    /// Those that count.
+    /// The active sessions.
     pub sessions: Vec<SessionView>,
-    /// What has happened, the newest first.
+    /// The account's recent activity, newest first.
     pub accesses: Vec<Access>,
-    /// How many are left.
+    /// The number of unused recovery codes.
     pub recovery_codes: usize,
 }
 
@@ -114,10 +114,10 @@ fn ended() -> Refusal {
 }
 
 impl SignIn<'_> {
-    /// Takes the second factor, and opens a session.
+    /// Verifies the second factor and opens a session.
     ///
     /// # Errors
-    /// A ticket that has ended, a wrong code, a pause.
+    /// If the ticket has expired, the code is wrong, or sign-ins are paused.
     pub fn open(&mut self, ticket: &Secret, code: &str, device: &str) -> Result<Tokens, Refusal> {
         self.outside.require_running()?;
         let challenge = self.pending.challenges.get(&ticket.name());
@@ -149,7 +149,7 @@ impl SignIn<'_> {
         Ok(self.tokens(&account, &id))
     }
 
-    /// The next tokens of a session.
+    /// Exchanges a refresh token for new tokens.
     ///
     /// # Errors
     /// UNAUTH if it has ended, or ends because this refresh token was used before.
@@ -182,11 +182,11 @@ impl SignIn<'_> {
         self.record(&mut account, "signed out")
     }
 
-    /// Signs for a browser's session, with one code for all actions. That takes its refresh token,
-    /// which no other node is shown.
+    /// Signs actions for a browser session, with one code for all of them. It requires the refresh
+    /// token, because no other node ever sees that.
     ///
     /// # Errors
-    /// `factor.needed` if the action takes a code and there is none; as [`Self::refresh`].
+    /// `factor.needed` if a required code is missing. Otherwise as [`Self::refresh`].
     pub fn sign(
         &mut self,
         shown: &Secret,
@@ -239,7 +239,7 @@ impl SignIn<'_> {
         Ok(wanted.into_iter().map(sign).collect())
     }
 
-    /// The account of a member, who has shown that it is them.
+    /// A member's account overview. The caller must already have authenticated them.
     #[must_use]
     pub fn overview(&self, member_id: &str) -> Option<Overview> {
         let mut account = self
@@ -258,7 +258,7 @@ impl SignIn<'_> {
         })
     }
 
-    /// The account, session and turn of a refresh token that counts.
+    /// Validates a refresh token, and returns its account, session id and number.
     fn session(
         &mut self,
         shown: &Secret,
@@ -277,8 +277,8 @@ impl SignIn<'_> {
             .get(id)
             .filter(|one| one.refresh_token(member_id, id, turn) == *shown);
         let session = session.ok_or_else(ended)?;
-        // A browser may not have got the last answer. If somebody else has, that shows when
-        // they come with it.
+        // A browser may have missed the last reply. If somebody else received it, the theft is
+        // detected when they use that token.
         let is_repeated = is_browser && turn == session.shown;
         if turn != session.turn && !is_repeated {
             self.end(&mut account, id);
