@@ -1,4 +1,4 @@
-//! The table of actions, as Rust, from the option `(action)` of their payloads.
+//! Generates the table of actions from the `(action)` option of each payload.
 
 use std::fmt::Write;
 
@@ -6,10 +6,10 @@ use protox::prost_reflect::{
     DescriptorPool, DynamicMessage, ExtensionDescriptor, MessageDescriptor, ReflectMessage, Value,
 };
 
-/// Rust that defines `ACTIONS`, by name, and makes each payload a `Payload`.
+/// Generates `ACTIONS`, sorted by name, and a `Payload` implementation for each payload.
 ///
 /// # Errors
-/// An option that lacks something, or a name that two actions have.
+/// If an option is incomplete, or two actions have the same name.
 pub(crate) fn table(pool: &DescriptorPool) -> Result<String, String> {
     let option = pool
         .get_extension_by_name("dctrl.v1.action")

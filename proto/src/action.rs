@@ -8,14 +8,13 @@ use crate::site::Permission;
 use crate::text::{Texts, Visit};
 use crate::v1::{ActionBody, MemberId, Refusal, RefusalCode, SignedAction, SiteId};
 
-/// What precedes the body in the bytes that are signed, so that a signature
-/// for an action can never be taken for one over anything else.
+/// The prefix of the signed bytes, so that an action's signature is never valid for anything else.
 pub const SIGNING_DOMAIN: &[u8] = b"dctrl/action/1\0";
 
-/// Longest encoded [`SignedAction`], bytes.
+/// The maximum size of an encoded [`SignedAction`].
 pub const ACTION_BYTES_MAX: usize = 64 * 1024;
 
-/// Length of a request id, bytes.
+/// The length of a request id.
 pub const REQUEST_ID_BYTES: usize = 16;
 
 /// The bytes that an action's Ed25519 signature covers.
@@ -43,18 +42,18 @@ type Getter<T> = fn(&[u8]) -> Option<T>;
 /// Who may read an action's personal texts, as its option `texts` declares.
 #[derive(Debug)]
 pub struct DeclaredReaders {
-    /// Which people.
+    /// The kind of audience.
     pub kind: Readers,
-    /// Their site, unless it is the member's own club.
+    /// Reads the site from the payload. `None` means the member's own club.
     pub site: Option<Getter<SiteId>>,
-    /// The member, unless it is the signer.
+    /// Reads the member from the payload. `None` means the signer.
     pub member: Option<Getter<MemberId>>,
 }
 
 /// An action, as the option `(action)` of its payload describes it.
 #[derive(Debug)]
 pub struct Description {
-    /// Such as `vend.quote`.
+    /// The action's name, such as `vend.quote`.
     pub name: &'static str,
     /// The message of package `dctrl.v1` that it carries.
     pub payload: &'static str,
@@ -72,9 +71,9 @@ pub struct Description {
     pub retention: Retention,
     /// The protocol version that introduced it; see [`protocol_version`](crate::protocol_version).
     pub since_rules: u32,
-    /// One sentence for people.
+    /// A one-sentence description for users.
     pub summary: &'static str,
-    /// A payload in JSON.
+    /// An example payload in JSON.
     pub example: &'static str,
     /// Whether its receipt expires after the retention time of the signer's club.
     pub is_trace: bool,
@@ -116,7 +115,7 @@ impl Description {
         (self.signers.iter()).any(|role| !matches!(role, Role::Node | Role::Machine))
     }
 
-    /// An encoded payload as JSON. It is `null` if the bytes are no such payload.
+    /// Converts an encoded payload to JSON. Returns `null` if it cannot be decoded.
     #[must_use]
     pub fn payload_to_json(&self, payload: &[u8]) -> serde_json::Value {
         (self.decode)(payload)
@@ -136,18 +135,16 @@ impl Description {
         }
     }
 
-    /// Visits the texts of an encoded payload, and returns it with any changes. `None` if the bytes
-    /// are no such payload.
+    /// Visits an encoded payload's texts and re-encodes it. Returns `None` if it cannot be decoded.
     pub fn texts(&self, payload: &[u8], visit: &mut Visit<'_>) -> Option<Vec<u8>> {
         (self.texts)(payload, visit)
     }
 
-    /// The encoded payload that this JSON describes, with bytes in hexadecimal and
-    /// enums by name. What is left out has its default.
+    /// Encodes a payload from JSON, with bytes in hexadecimal and enums by name. Omitted fields get
+    /// their defaults.
     ///
     /// # Errors
-    /// INVALID for malformed JSON, and for fields that the payload does not
-    /// have: a misspelt one would otherwise count as left out.
+    /// INVALID for malformed JSON or unknown fields, so that a misspelt field is not ignored.
     pub fn payload_from_json(&self, json: &str) -> Result<Vec<u8>, Refusal> {
         (self.encode)(json).map_err(|problem| {
             let message = format!("This is no payload of {}: {problem}", self.name);
@@ -158,7 +155,7 @@ impl Description {
 
 /// A message that an action can carry.
 pub trait Payload: Message + Default + Clone + Texts {
-    /// What the action is.
+    /// The action's description.
     const ACTION: &'static Description;
     /// Its name, such as `vend.quote`.
     const NAME: &'static str = Self::ACTION.name;

@@ -1,17 +1,16 @@
-//! What a key signs before it becomes a member's, how keys of other kinds are named, and what
-//! everyday keys may do.
+//! Members' keys: proofs of possession, ids for non-Ed25519 keys, and the limits of everyday keys.
 
 use ring::digest::{SHA256, digest};
 
 use crate::v1::{AccountTerms, KeyKind, KeyOrigin, MemberId, MemberKey, Sats, SignInState};
 
-/// The bytes of `KeyAdd.proof`.
+/// The bytes to sign for `KeyAdd.proof`.
 #[must_use]
 pub fn key_proof_bytes(cluster: &[u8], member_id: &MemberId) -> Vec<u8> {
     [b"dctrl/key/1\0", cluster, member_id.as_bytes()].concat()
 }
 
-/// The bytes of `InvitationAccept.proof`.
+/// The bytes to sign for `InvitationAccept.proof`.
 #[must_use]
 pub fn invitation_proof_bytes(
     cluster: &[u8],
@@ -75,7 +74,7 @@ pub const LINK_MS: u64 = 30 * 60 * 1000;
 pub const EVERYDAY_KEY_MS: u64 = 90 * 24 * 60 * 60 * 1000;
 
 impl MemberKey {
-    /// Whether an email link or staff have let it in.
+    /// Whether the key was added through an email link or by staff.
     #[must_use]
     pub fn is_everyday(&self) -> bool {
         matches!(self.origin(), KeyOrigin::Email | KeyOrigin::Staff)
@@ -83,7 +82,7 @@ impl MemberKey {
 }
 
 impl SignInState {
-    /// What all everyday keys of the member together may take from the tab in 24 hours.
+    /// The total that a member's everyday keys may spend from the tab in 24 hours.
     #[must_use]
     pub fn day_limit(&self) -> Sats {
         self.day_sats_max.unwrap_or(Sats(50_000))
@@ -91,7 +90,7 @@ impl SignInState {
 }
 
 impl AccountTerms {
-    /// What all keys with limits of one member together may spend from these books in 24 hours.
+    /// The total that a member's limited keys may spend from their site account in 24 hours.
     #[must_use]
     pub fn key_limit(&self) -> u64 {
         match self.everyday_limit {

@@ -31,11 +31,11 @@ const COMMITMENT_BYTES: usize = 32;
 /// A string field of a message.
 #[derive(Debug)]
 pub struct TextField {
-    /// Such as `MessagePost`.
+    /// The message's name, such as `MessagePost`.
     pub message: &'static str,
-    /// Such as `text`.
+    /// The field's name, such as `text`.
     pub name: &'static str,
-    /// What the field declares. Only fields of actions have to.
+    /// The field's declared privacy. Only fields of actions have to declare one.
     pub privacy: Privacy,
 }
 
@@ -73,19 +73,19 @@ mod generated {
     include!(concat!(env!("OUT_DIR"), "/texts.rs"));
 }
 
-/// An encrypted text, taken apart.
+/// The parsed parts of an encrypted text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Encrypted {
     /// The id of its key.
     pub key_id: String,
     /// See [`commitment`].
     pub commitment: [u8; COMMITMENT_BYTES],
-    /// With its authentication tag.
+    /// The ciphertext, including its authentication tag.
     pub ciphertext: Vec<u8>,
 }
 
 impl Encrypted {
-    /// Reads a text that is one encrypted text and nothing else.
+    /// Parses a string that consists of exactly one encrypted text.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         let (key_id, data) = text
@@ -182,7 +182,7 @@ impl TextKey {
         hex::encode(&digest(&SHA256, &bytes).as_ref()[..KEY_ID_DIGITS / 2])
     }
 
-    /// Whose texts it is for.
+    /// The owner of the texts that this key encrypts.
     #[must_use]
     pub fn owner(&self) -> TextOwner {
         self.owner.clone().unwrap_or_default()
