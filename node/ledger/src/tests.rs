@@ -46,7 +46,9 @@ fn features_and_indexes_each_have_a_name_of_their_own() {
     let features: Vec<_> = crate::core::feature::all()
         .map(|feature| feature.name)
         .collect();
-    let indexes = crate::core::index::all().map(|one| one.name()).collect();
+    let indexes = crate::core::index::of(u32::MAX)
+        .map(|one| one.name())
+        .collect();
     for names in [features, indexes] {
         let distinct = std::collections::BTreeSet::from_iter(&names);
         assert_eq!(distinct.len(), names.len(), "{names:?}");

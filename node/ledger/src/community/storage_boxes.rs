@@ -4,12 +4,14 @@
 
 mod actions;
 
+use dctrl_proto::site::{Permission, permits};
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
     MemberId, SiteId, StorageBox, StorageBoxGive, StorageBoxRemove, StorageBoxSet,
     StorageBoxTakeBack,
 };
 
+use crate::StateRead;
 use crate::core::audience::{Audience, Whose};
 use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::index::{Derived, Index};
@@ -20,6 +22,8 @@ use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::search::{Document, Searchable};
 use crate::core::tables;
+use crate::identity::club_records;
+use crate::identity::sites::{people, rights};
 
 /// By site and id.
 const BOXES: &[u8] = b"storage-box/";
@@ -104,9 +108,20 @@ fn save(scope: &mut Scope<'_>, it: StorageBox) -> String {
     id
 }
 
+/// Whether somebody is an active member of this very site.
+fn is_member(state: &dyn StateRead, site_id: &SiteId, id: &MemberId) -> bool {
+    let membership = club_records::membership(state, id);
+    permits(&people::find(state, site_id, id).roles, Permission::Tab)
+        && rights::belongs(state, id, site_id)
+        && !membership.is_ok_and(|it| it.site_id == site_id && it.standing().has_ended())
+}
+
+/// Somebody who erases their details but stays a member keeps their box.
 fn erase(scope: &mut Scope<'_>, key: &[u8], value: &[u8], erased_at: ErasedAt) {
     let mut it: StorageBox = tables::decode(key, value);
-    if erased_at(scope, &it.member_id, &it.site_id).is_some_and(|at_ms| it.given_at_ms <= at_ms) {
+    if erased_at(scope, &it.member_id, &it.site_id).is_some_and(|at_ms| it.given_at_ms <= at_ms)
+        && !is_member(scope, &it.site_id, &it.member_id)
+    {
         it.member_id = MemberId::NONE;
         save(scope, it);
     }

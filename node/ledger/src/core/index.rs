@@ -5,6 +5,9 @@
 //! A federation that upgrades builds them over its next blocks. Until one is complete, its readers
 //! walk the table as before, and get the same answer.
 
+use std::sync::LazyLock;
+
+use dctrl_proto::protocol_version::NEWEST;
 use prost::Message;
 
 use crate::StateRead;
@@ -178,14 +181,18 @@ impl Derived {
     }
 }
 
-pub(crate) fn all() -> impl Iterator<Item = Derived> {
-    feature::all().flat_map(|feature| feature.derived).copied()
+pub(crate) fn of(protocol_version: u32) -> impl Iterator<Item = Derived> {
+    feature::of(protocol_version)
+        .flat_map(|feature| feature.derived)
+        .copied()
 }
 
 /// Updates the indexes and totals for a row that is about to be written or deleted.
 pub(crate) fn follow(scope: &mut Scope<'_>, key: &[u8], value: Option<&[u8]>) {
-    static ALL: std::sync::LazyLock<Vec<Derived>> = std::sync::LazyLock::new(|| all().collect());
-    for derived in ALL.iter().filter(|one| key.starts_with(one.table())) {
+    static BY_VERSION: LazyLock<Vec<Vec<Derived>>> =
+        LazyLock::new(|| (0..=NEWEST).map(|it| of(it).collect()).collect());
+    let indexes = &BY_VERSION[scope.protocol_version().min(NEWEST) as usize];
+    for derived in indexes.iter().filter(|one| key.starts_with(one.table())) {
         // Skip rows that the build has not reached yet. It will index them later.
         let progress = scope.get(&text(INDEX_PROGRESS, derived.name()));
         if progress.is_some_and(|last| last == COMPLETE || key <= last.as_slice()) {
@@ -200,7 +207,7 @@ pub(crate) fn follow(scope: &mut Scope<'_>, key: &[u8], value: Option<&[u8]>) {
 /// Adds existing rows to unfinished indexes, until this block's budget runs out.
 pub(crate) fn build(scope: &mut Scope<'_>) {
     let work_max = scope.work() + budget::QUEUE_WORK;
-    for derived in scope.features().flat_map(|feature| feature.derived) {
+    for derived in of(scope.protocol_version()) {
         let progress = text(INDEX_PROGRESS, derived.name());
         let mut last = scope.get(&progress);
         while last.as_deref() != Some(COMPLETE) {
@@ -220,7 +227,7 @@ pub(crate) fn build(scope: &mut Scope<'_>) {
 
 /// Checks that each complete index and total matches its table.
 pub(crate) fn audit(state: &dyn StateRead, found: &mut Findings) {
-    for derived in all().filter(|one| is_complete(state, one.name())) {
+    for derived in of(NEWEST).filter(|one| is_complete(state, one.name())) {
         let holds = match derived {
             Derived::Total(total) => total.stored(state) == total.computed(state),
             Derived::Index(index) => {

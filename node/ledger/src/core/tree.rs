@@ -78,7 +78,8 @@ pub(crate) fn follow(scope: &mut Scope<'_>) {
     if !scope.has(Change::StateProofs) {
         return;
     }
-    let changed = provables().flat_map(|one| scope.changed(one.table));
+    let provables = scope.features().flat_map(|feature| feature.provable);
+    let changed = provables.flat_map(|one| scope.changed(one.table));
     let mut keys: Vec<_> = changed
         .filter(|key| scope.get(key) != scope.overlay().base().get(key))
         .collect();

@@ -291,7 +291,7 @@ mod storage_boxes {
     }
 
     #[test]
-    fn other_members_do_not_see_a_box_and_erasure_leaves_it_taken_without_a_name() {
+    fn other_members_do_not_see_a_box_and_erasing_a_former_member_leaves_it_taken() {
         let mut all = club();
         let id = add(&mut all, "hall");
         grant(&mut all, OPERATOR, "hall", "alice", &["member"]);
@@ -299,13 +299,39 @@ mod storage_boxes {
         assert_eq!(boxes(&all, ALICE)[0].member_id, "alice");
         assert_eq!(boxes(&all, BOB), []);
 
-        all.does(ALICE, "person.erase", json!({"member_id": "alice"}));
-        assert_eq!(
-            all.says(OPERATOR, "storage_box.remove", &id),
-            "storage_box.taken"
-        );
-        assert_eq!(boxes(&all, OPERATOR)[0].member_id, "");
+        for (role, holder) in [("member", "alice"), ("guest", "")] {
+            grant(&mut all, OPERATOR, "hall", "alice", &[role]);
+            all.does(ALICE, "person.erase", json!({"member_id": "alice"}));
+            assert_eq!(
+                all.says(OPERATOR, "storage_box.remove", &id),
+                "storage_box.taken"
+            );
+            assert_eq!(boxes(&all, OPERATOR)[0].member_id, holder);
+        }
         all.does(OPERATOR, "storage_box.take_back", id);
+    }
+
+    #[test]
+    fn a_role_that_outlasts_a_ban_gets_nobody_a_box() {
+        let mut all = club();
+        let id = add(&mut all, "hall");
+        all.does(
+            OPERATOR,
+            "membership.end",
+            json!({"member_id": "bob", "ban": true}),
+        );
+        grant(&mut all, OPERATOR, "hall", "bob", &["member"]);
+        assert_eq!(
+            all.says(OPERATOR, "storage_box.give", &with_member(&id, "bob")),
+            "storage_box.member"
+        );
+        let site = json!({"id": "attic", "name": "Attic", "parent": "hall"});
+        all.does(OPERATOR, "site.set", json!({"site": site}));
+        let below = json!({"site_id": "attic", "label": "B1"});
+        assert_eq!(
+            all.says(OPERATOR, "storage_box.set", &below),
+            "storage_box.site"
+        );
     }
 
     #[test]

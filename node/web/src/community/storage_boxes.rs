@@ -60,6 +60,7 @@ impl Status {
     fn of(it: &StorageBox, people: &People) -> Self {
         match people.get(&it.member_id) {
             _ if it.given_at_ms == 0 => Self::Free,
+            Some(person) if person.status().has_ended() => Self::FormerMember,
             Some(person) if permits(&person.roles, Permission::Tab) => Self::InUse,
             _ => Self::FormerMember,
         }

@@ -64,4 +64,5 @@ refusal-storage-box-count = Die Standorte eines Betreibers können höchstens 5.
 refusal-storage-box-holder = Dieses Mitglied hat die Box nicht. Sieh nach, wer sie jetzt hat.
 refusal-storage-box-label = Eine andere Box hat schon diese Beschriftung. Wähle eine andere.
 refusal-storage-box-member = Nur ein aktives Mitglied dieses Standorts kann eine Box bekommen.
+refusal-storage-box-site = Trage die Box beim Verein selbst ein, und gib diesen Raum als Ort an.
 refusal-storage-box-taken = Jemand hat diese Box. Nimm sie zuerst zurück.

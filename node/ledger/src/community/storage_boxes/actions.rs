@@ -1,20 +1,20 @@
 //! Adds, changes, gives out, takes back and removes storage boxes.
 
 use dctrl_proto::action::Payload;
-use dctrl_proto::site::{Permission, permits};
 use dctrl_proto::v1::{
     MemberId, Refusal, SiteId, StorageBox, StorageBoxGive, StorageBoxRemove, StorageBoxSet,
     StorageBoxTakeBack,
 };
 
-use super::{BY_LABEL, key, label_key, record, save};
+use super::{BY_LABEL, is_member, key, label_key, record, save};
 use crate::core::caller::Caller;
 use crate::core::refuse::{aborted, ensure, exists, not_found, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
+use crate::identity::club_records;
 use crate::identity::responsibility::{self, quota::Quota};
-use crate::identity::sites::{people, rights};
+use crate::identity::sites::rights;
 
 /// The pages read all boxes of a site at once.
 static QUOTA: Quota = Quota {
@@ -57,6 +57,12 @@ impl Action for StorageBoxSet {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<StorageBox, Refusal> {
         rights::site(view.state, caller, Self::ACTION, &self.site_id)?;
         let mut it = if self.box_id.is_empty() {
+            // A role below a club outlasts the membership, so nobody would count as a former member.
+            let club = club_records::nearest(view.state, &self.site_id);
+            ensure(club.is_none_or(|club| club.site_id == self.site_id), || {
+                let message = "Add the box at the club itself, and enter this room as its place.";
+                precond("storage_box.site", message)
+            })?;
             QUOTA.require(view, &responsibility::for_site(view.state, &self.site_id))?;
             let id = ids::fresh('b', caller);
             ids::require_free(find(view, &self.site_id, &id).is_err())?;
@@ -97,10 +103,7 @@ impl Action for StorageBoxGive {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<StorageBox, Refusal> {
         let (state, site_id) = (view.state, &self.site_id);
         rights::site(state, caller, Self::ACTION, site_id)?;
-        let roles = people::find(state, site_id, &self.member_id).roles;
-        let is_member =
-            permits(&roles, Permission::Tab) && rights::belongs(state, &self.member_id, site_id);
-        ensure(is_member, || {
+        ensure(is_member(state, site_id, &self.member_id), || {
             let message = "Only an active member of this site can get a box.";
             precond("storage_box.member", message)
         })?;
