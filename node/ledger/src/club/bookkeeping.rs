@@ -340,8 +340,6 @@ impl Action for AccountConvert {
 
 impl Action for AccountPayDues {
     type Plan = AccountTerms;
-    /// A member has to pay what they owe before they leave.
-    const IS_WAY_OUT: bool = true;
 
     fn check(&self) -> Result<(), Refusal> {
         ids::id("member_id", &self.member_id)?;

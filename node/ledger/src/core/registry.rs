@@ -1,12 +1,11 @@
 //! Looks up, checks and executes actions. An action's name, who may sign it and how long its
 //! receipt is kept are declared in the `.proto` file of its payload.
 
-use dctrl_proto::site::Permission;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use dctrl_proto::action::{Description, Payload, Restricted};
-
+use dctrl_proto::site::Permission;
 use dctrl_proto::v1::Refusal;
 
 use crate::StateRead;
@@ -21,13 +20,6 @@ use crate::core::{feature, personal, wire};
 pub(crate) trait Action: Payload {
     /// The data that `guard` passes on to `execute`.
     type Plan;
-
-    /// Whether suspended members may sign it too. Any unexpired key will do, despite its limits.
-    const ALSO_SUSPENDED: bool = false;
-
-    /// Whether members need it to take their money out or to leave. From protocol version 2 on, no
-    /// suspension keeps them from signing it.
-    const IS_WAY_OUT: bool = false;
 
     /// A second permission whose holders get as far as the guard, from protocol version 2 on.
     const ALSO_WITH: Option<Permission> = None;
@@ -52,8 +44,6 @@ pub(crate) trait Action: Payload {
 pub(crate) struct ActionKind {
     pub(crate) description: &'static Description,
     pub(crate) readers: fn(&[u8], &dyn StateRead, &Principal) -> Option<ActionTexts>,
-    also_suspended: bool,
-    is_way_out: bool,
     also_with: Option<Permission>,
     check: fn(&[u8], u32) -> Result<(), Refusal>,
     guard: fn(&View<'_>, &Caller, &[u8]) -> Result<(), Refusal>,
@@ -65,8 +55,6 @@ pub(crate) const fn action<A: Action>() -> ActionKind {
     ActionKind {
         description: A::ACTION,
         readers: |payload, state, signer| A::decode(payload).ok()?.readers(state, signer),
-        also_suspended: A::ALSO_SUSPENDED,
-        is_way_out: A::IS_WAY_OUT,
         also_with: A::ALSO_WITH,
         check: |payload, protocol_version| parse::<A>(payload, protocol_version).map(drop),
         guard: guard::<A>,
@@ -124,14 +112,15 @@ impl ActionKind {
     }
 
     fn admit(&self, caller: &Caller, view: &View<'_>) -> Result<(), Refusal> {
+        let is_open_to = |signer| self.description.is_open_to(signer);
         caller.require_at_home(view, self.description)?;
-        caller.require_vote_unless(view, self.description.is_open_to(Restricted::Standby))?;
-        caller.require_own_key_unless(self.description.is_open_to(Restricted::EverydayKey))?;
-        if self.also_suspended {
+        caller.require_vote_unless(view, is_open_to(Restricted::Standby))?;
+        caller.require_own_key_unless(is_open_to(Restricted::EverydayKey))?;
+        if is_open_to(Restricted::SuspendedWithAnyKey) {
             caller.require_role(self.description.signers)?;
             return caller.require_in_time(view.time_ms);
         }
-        if self.is_way_out && view.has(Change::WayOut) {
+        if is_open_to(Restricted::Suspended) && view.has(Change::WayOut) {
             caller.require_role(self.description.signers)?;
             return caller.require_key_for(self.description, view.time_ms);
         }

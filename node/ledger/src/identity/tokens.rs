@@ -51,8 +51,6 @@ pub fn is_revoked(state: &dyn StateRead, key: &[u8], id: &str) -> bool {
 
 impl Action for TokenRevoke {
     type Plan = ();
-    /// Whoever can read can sign out.
-    const ALSO_SUSPENDED: bool = true;
 
     fn check(&self) -> Result<(), Refusal> {
         ids::id("id", &self.id)

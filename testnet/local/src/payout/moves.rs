@@ -150,32 +150,6 @@ impl Federation {
         self.cli().json(&arguments).await.map(drop)
     }
 
-    /// A copayer signs with a device. `stand_in` is a program in its place: it takes
-    /// the copayer's master key, and then what HWI takes.
-    ///
-    /// # Errors
-    /// It signs nothing, or its answer is refused.
-    pub async fn sign_with_device(&self, id: &str, copayer: u8, stand_in: &str) -> Result<()> {
-        let file = fs::read(self.copayer_file(copayer, "json"))?;
-        let file: serde_json::Value = serde_json::from_slice(&file)?;
-        let master = file["xprv"].as_str().context("no master key")?;
-        let (signer, key) = (
-            format!("{stand_in} {master}"),
-            self.copayer_file(copayer, "key"),
-        );
-        let arguments = [
-            "payout",
-            "sign",
-            id,
-            "--signer-command",
-            &signer,
-            "--yes",
-            "--key",
-            &key,
-        ];
-        self.cli().json(&arguments).await.map(drop)
-    }
-
     /// A copayer takes the PSBT to Electrum and brings it back.
     ///
     /// # Errors

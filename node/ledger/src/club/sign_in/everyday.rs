@@ -169,8 +169,6 @@ impl Action for KeyIssue {
 
 impl Action for EverydaySet {
     type Plan = Member;
-    /// A club must not be able to keep a member from closing this way in.
-    const ALSO_SUSPENDED: bool = true;
 
     fn check(&self) -> Result<(), Refusal> {
         ensure(self.day_sats_max <= SATS_MAX, || {

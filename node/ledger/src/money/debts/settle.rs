@@ -121,8 +121,6 @@ impl Action for DebtSettle {
     /// Whose debt it is.
     type Plan = MemberId;
 
-    const IS_WAY_OUT: bool = true;
-
     fn check(&self) -> Result<(), Refusal> {
         tabs::amount(self.sats)
     }

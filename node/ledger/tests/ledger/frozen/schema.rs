@@ -60,14 +60,11 @@ fn a_released_action_keeps_the_options_that_the_ledger_obeys() {
         .iter()
         .filter(|one| (one.since_rules as usize) < RELEASED.len());
     let options = released.map(|one| {
-        let signers = [
-            Restricted::Standby,
-            Restricted::EverydayKey,
-            Restricted::PartnerGuest,
-        ];
-        let open_to = signers.map(|it| one.is_open_to(it));
+        let mut open_to = one.open_to.to_vec();
+        open_to.retain(|it| *it != Restricted::PasswordSession);
+        let privacy = (one.is_trace, one.has_personal_texts);
         let tags = [Tag::NeedsWallet, Tag::AtMachine].map(|it| one.tags.contains(&it));
-        format!("{} {open_to:?} {tags:?}", one.name)
+        format!("{} {open_to:?} {tags:?} {privacy:?}", one.name)
     });
     assert_released(&Vec::from_iter(options), "8073a84c8668b12e");
 }

@@ -92,8 +92,6 @@ fn strike(scope: &mut Scope<'_>, membership: Membership) {
 impl Action for MembershipEnd {
     type Plan = Membership;
 
-    const IS_WAY_OUT: bool = true;
-
     fn check(&self) -> Result<(), Refusal> {
         ensure(
             u8::from(self.ban) + u8::from(self.withdraw) + u8::from(self.mistake) <= 1,

@@ -13,8 +13,6 @@ use crate::identity::club_records;
 
 impl Action for ContractNotice {
     type Plan = Contract;
-    // Or a site could suspend its payer, and take rent for ever.
-    const ALSO_SUSPENDED: bool = true;
 
     fn check(&self) -> Result<(), Refusal> {
         ids::id("contract_id", &self.contract_id)

@@ -14,8 +14,6 @@ use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 impl Action for DuesPay {
     type Plan = MemberId;
 
-    const IS_WAY_OUT: bool = true;
-
     fn check(&self) -> Result<(), Refusal> {
         tabs::amount(self.sats)
     }

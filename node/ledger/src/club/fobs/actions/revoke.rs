@@ -14,8 +14,6 @@ use crate::identity::sites::{people, rights};
 
 impl Action for FobRevoke {
     type Plan = Fob;
-    /// It can be lost at any time.
-    const ALSO_SUSPENDED: bool = true;
 
     fn check(&self) -> Result<(), Refusal> {
         ids::bytes32("fob_id", &self.fob_id)

@@ -36,8 +36,6 @@ pub(super) fn operator_of(state: &dyn StateRead, member_id: &MemberId) -> Member
 
 impl Action for RecoveryRequest {
     type Plan = OpenDecision;
-    /// A suspended member still has a balance to take out.
-    const ALSO_SUSPENDED: bool = true;
 
     fn check(&self) -> Result<(), Refusal> {
         public_key::check("key", &self.key)

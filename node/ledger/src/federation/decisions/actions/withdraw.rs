@@ -13,8 +13,6 @@ use crate::federation::decisions::open::{self, is_request, recovers};
 
 impl Action for DecisionWithdraw {
     type Plan = OpenDecision;
-    /// One operator can suspend a member, who must be able to object all the same.
-    const ALSO_SUSPENDED: bool = true;
 
     fn check(&self) -> Result<(), Refusal> {
         open::check_id(&self.decision_id)

@@ -103,8 +103,6 @@ impl Action for VisitBegin {
 impl Action for VisitEnd {
     type Plan = PartnerVisit;
 
-    const ALSO_SUSPENDED: bool = true;
-
     fn check(&self) -> Result<(), Refusal> {
         ids::id("partner_id", &self.partner_id)
     }

@@ -17,8 +17,6 @@ impl Action for MemberLeave {
     /// The member's rows at each of their sites, with the roles cleared.
     type Plan = Vec<SiteMember>;
 
-    const IS_WAY_OUT: bool = true;
-
     fn check(&self) -> Result<(), Refusal> {
         Ok(())
     }

@@ -12,8 +12,6 @@ use crate::identity::members;
 impl Action for KeyRevoke {
     /// The member without the key.
     type Plan = Member;
-    /// A device can be lost at any time.
-    const ALSO_SUSPENDED: bool = true;
 
     fn check(&self) -> Result<(), Refusal> {
         ids::bytes32("key", &self.key)

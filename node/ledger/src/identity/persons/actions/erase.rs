@@ -42,8 +42,6 @@ fn needs_keys(state: &dyn StateRead, member: &Member) -> bool {
 impl Action for PersonErase {
     type Plan = Member;
 
-    const IS_WAY_OUT: bool = true;
-
     fn check(&self) -> Result<(), Refusal> {
         ids::id("member_id", &self.member_id)
     }

@@ -13,8 +13,6 @@ use crate::identity::sites::people;
 impl Action for SiteLeave {
     type Plan = SiteMember;
 
-    const IS_WAY_OUT: bool = true;
-
     fn check(&self) -> Result<(), Refusal> {
         ids::id("site_id", &self.site_id)
     }

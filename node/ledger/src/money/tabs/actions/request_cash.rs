@@ -14,8 +14,6 @@ impl Action for TabRequestCash {
     /// Who asks.
     type Plan = MemberId;
 
-    const IS_WAY_OUT: bool = true;
-
     fn check(&self) -> Result<(), Refusal> {
         ids::id("from_member_id", &self.from_member_id)?;
         tabs::amount(self.sats)

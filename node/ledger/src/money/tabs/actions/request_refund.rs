@@ -23,8 +23,6 @@ impl Action for RefundRequest {
     /// Whose credit it is, and where it would be written down.
     type Plan = (PrepaidBalance, String);
 
-    const IS_WAY_OUT: bool = true;
-
     fn check(&self) -> Result<(), Refusal> {
         if !self.vend_id.is_empty() {
             ids::id("vend_id", &self.vend_id)?;

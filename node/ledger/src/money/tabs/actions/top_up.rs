@@ -11,9 +11,6 @@ impl Action for TabTopUp {
     /// The member, and whether a fresh address is needed.
     type Plan = (MemberId, bool);
 
-    /// A member has to pay what they owe before they leave.
-    const IS_WAY_OUT: bool = true;
-
     fn check(&self) -> Result<(), Refusal> {
         Ok(())
     }

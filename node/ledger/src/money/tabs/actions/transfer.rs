@@ -20,9 +20,6 @@ impl Action for TabTransfer {
     /// The sender.
     type Plan = MemberId;
 
-    /// Only for a last balance that is too small for a refund.
-    const IS_WAY_OUT: bool = true;
-
     fn check(&self) -> Result<(), Refusal> {
         ids::id("to_member_id", &self.to_member_id)?;
         ids::text("text", &self.text)?;

@@ -14,8 +14,6 @@ use crate::money::{books, vend_records};
 impl Action for RefundWithdraw {
     type Plan = Refund;
 
-    const IS_WAY_OUT: bool = true;
-
     fn check(&self) -> Result<(), Refusal> {
         ids::id("refund_id", &self.refund_id)
     }
