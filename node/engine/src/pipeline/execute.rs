@@ -6,7 +6,6 @@ use std::any::Any;
 use bytes::Bytes;
 use dctrl_api::Progress;
 use dctrl_consensus::{Block, Digest, PublicKey, Transaction};
-
 use dctrl_ledger::{Signatures, StateRead, query};
 use dctrl_net::gossip::Peer;
 use dctrl_pipeline::{Application, Execution, apply, roster_of};

@@ -11,7 +11,6 @@ use crate::StateRead;
 use crate::club::clubs::query::{require_site_reader, view};
 use crate::club::{dues, fobs};
 use crate::core::audience::Reader;
-
 use crate::core::tables;
 use crate::identity::{club_records, members, persons, sites, texts, visibility};
 use crate::money::{accounts, tabs};

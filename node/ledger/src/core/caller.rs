@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use dctrl_proto::action::{Description, Role};
-
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
     KeyLimits, KeyOrigin, MachineId, Member, MemberId, MemberStatus, Refusal, SignedAction,

@@ -17,7 +17,6 @@ use super::checks::money::{DEBT_SATS_MAX, SHARE_PER_MILLE};
 use super::federation::{Act, Federation};
 use super::generator::bolt11;
 use super::world::World;
-
 use crate::copayer_keys;
 use crate::payouts::founding::{START_MS, bare, key, member, node, policy};
 

@@ -5,9 +5,8 @@ use dctrl_proto::v1::{GetFacts, bus_body::Event};
 use dctrl_ui::terminal::safe::printable;
 use serde::Serialize;
 
-use crate::{context::Context, failure::Failure, output::Answered};
-
 use super::events::what;
+use crate::{context::Context, failure::Failure, output::Answered};
 
 /// Which records.
 #[derive(Args, Debug)]

@@ -12,7 +12,6 @@ use dctrl_proto::v1::{Report, ReportRow, SiteEntry, SitePosting};
 use super::invoices::Invoice;
 use super::money::{AGES, age, dues_of, in_groups};
 use super::{Period, Table};
-
 use crate::core::tables;
 use crate::money::books::DUES_KEPT;
 

@@ -8,7 +8,6 @@ use dctrl_proto::v1::{
 
 use super::invoices::Invoice;
 use super::{Period, Table};
-
 use crate::core::tables;
 use crate::money::books;
 use crate::money::tabs::prepaid_balance::PrepaidBalance;

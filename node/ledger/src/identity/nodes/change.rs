@@ -1,10 +1,9 @@
 //! Applies a change to a list of nodes, without reading the state.
 
 use dctrl_proto::protocol_version::Change;
+use dctrl_proto::roster::VOTERS_MIN;
 use dctrl_proto::v1::node_change::Kind;
 use dctrl_proto::v1::{NodeChange, NodeReincarnate, Recovery, Refusal, RosterNode};
-
-use dctrl_proto::roster::VOTERS_MIN;
 
 use super::check::{self, unique};
 use super::{FIRST_INCARNATION, NODES_MAX, position, row, voters};

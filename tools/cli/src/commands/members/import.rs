@@ -14,7 +14,6 @@ use dctrl_import::{
     },
     members::List,
 };
-
 use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{Club, MachineId, MembershipView, RefusalCode, SiteId};
 use dctrl_ui::parse::{Digits, FobFormat};
