@@ -81,6 +81,7 @@ impl Club {
             }
         }
         members::apply(&club.federation).await?;
+        members::storage_boxes(&club.federation).await?;
         shop::today(&club.federation).await?;
         Ok(club)
     }

@@ -11,13 +11,14 @@ use super::{
 use crate::{demo::club::Club, story::Story};
 
 /// Each page by its name, the links that lead there from the page before, and some of its words.
-const PAGES: [(&str, &[&str], &str); 31] = [
+const PAGES: [(&str, &[&str], &str); 32] = [
     ("overview", &[], "Income"),
     ("members", &["Members"], "Ben Okafor"),
     ("member", &["Alice Adeyemi"], "Signing in"),
     ("import", &["Members", "Import"], "Member list"),
     ("email", &["Email"], "Write news"),
     ("outbox", &["Outbox"], "No email has failed"),
+    ("storage-boxes", &["Storage boxes"], "In use"),
     ("dues", &["Dues"], "Student"),
     ("bank", &["Bank"], "are booked"),
     ("bitcoin", &["Bitcoin"], "In the wallet"),

@@ -4,6 +4,7 @@ use std::fs;
 
 use anyhow::Result;
 use dctrl_proto::{calendar::Day, v1::MembershipView};
+use serde_json::{Value, json};
 
 use crate::{federation::Federation, operator::run};
 
@@ -164,4 +165,19 @@ pub(super) async fn apply(federation: &Federation) -> Result<()> {
         ],
     )
     .await
+}
+
+/// Adds two storage boxes, and gives one to Alice.
+pub(super) async fn storage_boxes(federation: &Federation) -> Result<()> {
+    let submit = async |action, body: Value| {
+        federation
+            .cli()
+            .json(&["submit", action, &body.to_string()])
+            .await
+    };
+    let new = |label| json!({"site_id": "fablab", "label": label, "place": "Shelf by the lathe"});
+    submit("storage_box.set", new("A2")).await?;
+    let id = &submit("storage_box.set", new("A1")).await?["receipt"]["subject"];
+    let give = json!({"site_id": "fablab", "box_id": id, "member_id": "alice"});
+    submit("storage_box.give", give).await.map(drop)
 }
