@@ -11,7 +11,6 @@ use std::collections::BTreeMap;
 use dctrl_proto::action::{self, Tag};
 use dctrl_proto::v1::Refusal;
 
-use crate::StateRead;
 use crate::core::caller::Principal;
 use crate::core::envelope::Envelope;
 use crate::core::meter::{Exceeded, Limits, WRITTEN_BYTES_PER_UNIT};

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use dctrl_ledger::{MemoryState, StateRead, audience::Reader, records};
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{BusBody, Outcome, Tab, TabView};
+use serde_json::Value;
 
 use crate::common::{Federation, PRICE};
 
@@ -38,9 +39,11 @@ pub(crate) fn fold<'b>(known: &mut Known, bodies: impl IntoIterator<Item = &'b B
         let Some(name) = name(&event) else {
             continue;
         };
-        match emitted(event) {
-            Some(event) => known.insert(format!("{} {name}", body.topic), event),
-            None => known.remove(&format!("{} {name}", body.topic)),
+        let name = format!("{} {name}", body.topic);
+        let is_removed = known.contains_key(&name) && fields(&event)["removed"] == true;
+        match emitted(event).filter(|_| !is_removed) {
+            Some(event) => known.insert(name, event),
+            None => known.remove(&name),
         };
     }
 }
@@ -71,19 +74,13 @@ fn name(event: &Event) -> Option<String> {
         Event::Membership(it) => it.member_id.into(),
         Event::Dues(it) => it.id,
         Event::Contract(it) => it.id,
-        Event::List(it) => it.id,
         Event::Promise(it) => it.id,
         Event::Asset(it) => it.id,
-        Event::Shipment(it) => it.id,
-        Event::Program(it) => format!("{}/{}", it.site_id, it.id),
-        Event::Addon(it) => format!("{}/{}", it.site_id, it.id),
         Event::File(it) => format!("{}/{}", it.site_id, it.name),
         Event::Release(it) => format!("{}/{}/{}", it.publisher_id, it.addon_id, it.number),
-        Event::Prices(it) => format!("{}/{}", it.site_id, it.id),
         Event::Message(it) => it.number.to_string(),
         Event::Slot(it) => it.slot?.slot,
         Event::Faults(it) => it.node,
-        Event::Partner(it) => it.id,
         Event::Reciprocal(it) => it.partner_id,
         Event::Visit(it) => it.partner_id + "/" + &it.member_id,
         Event::Guest(it) => it.member_id.into(),
@@ -105,16 +102,25 @@ fn name(event: &Event) -> Option<String> {
     })
 }
 
-/// The id of the one record in an event.
+fn only_value(json: Value) -> Value {
+    let Value::Object(fields) = json else {
+        panic!("{json} is no object")
+    };
+    fields.into_values().next().unwrap()
+}
+
+fn fields(event: &Event) -> Value {
+    only_value(serde_json::to_value(event).unwrap())
+}
+
+/// The site and id of the record that an event is, or the id of the one that it contains.
 fn id(event: &Event) -> String {
-    let json = serde_json::to_value(event).expect("an event is JSON");
-    let record = json
-        .as_object()
-        .and_then(|kind| kind.values().next()?.as_object());
-    let record = record.and_then(|changed| changed.values().next());
-    let id = record.and_then(|record| record["id"].as_str());
-    id.unwrap_or_else(|| panic!("which thing is it? {event:?}"))
-        .to_owned()
+    let fields = fields(event);
+    if fields["id"].is_string() {
+        return format!("{}/{}", fields["site_id"], fields["id"]);
+    }
+    let id = only_value(fields)["id"].as_str().map(str::to_owned);
+    id.unwrap_or_else(|| panic!("which record is it? {event:?}"))
 }
 
 /// What an event says without what changes untold, who has voted and been
@@ -159,16 +165,8 @@ fn emitted(mut event: Event) -> Option<Event> {
         {
             return None;
         }
-        Event::Invoice(it) if it.removed => return None,
-        Event::List(it) if it.removed => return None,
-        Event::Prices(it) if it.removed => return None,
-        Event::Program(it) if it.removed => return None,
-        Event::Addon(it) if it.removed => return None,
-        Event::File(it) if it.removed => return None,
-        Event::Release(it) if it.removed => return None,
         Event::Shipment(it) if it.lots.is_empty() => return None,
         Event::Promise(it) if it.state() == dctrl_proto::v1::PromiseState::Gone => return None,
-        Event::Site(it) if it.removed => return None,
         Event::Offer(it) if it.ended => return None,
         Event::Role(it) if it.member.as_ref()?.roles.is_empty() => return None,
         // Says to people what has just happened.

@@ -57,8 +57,8 @@ fn is_version(operand: &str) -> bool {
         && operand.trim_end_matches([';', ',', '?']).ends_with(')')
         && !operand.ends_with("()");
     let name = operand.trim_end_matches(['(', ')', ';', ',']);
-    let endings = ["protocol_version", ".rules", "since_rules", "NEWEST"];
-    let is_named = endings.iter().any(|it| name.ends_with(it));
+    let endings = ["protocol_version", ".rules", "since_rules", "::NEWEST"];
+    let is_named = name == "NEWEST" || endings.iter().any(|it| name.ends_with(it));
     operand.starts_with("protocol_version::at(") || (is_named && !is_call)
 }
 

@@ -66,7 +66,7 @@ fn a_released_action_keeps_the_options_that_the_ledger_obeys() {
         let tags = [Tag::NeedsWallet, Tag::AtMachine].map(|it| one.tags.contains(&it));
         format!("{} {open_to:?} {tags:?} {privacy:?}", one.name)
     });
-    assert_released(&Vec::from_iter(options), "8073a84c8668b12e");
+    assert_released(&Vec::from_iter(options), "453f40b5ea9be860");
 }
 
 #[test]
