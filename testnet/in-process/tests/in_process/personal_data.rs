@@ -1,6 +1,7 @@
 //! Personal data in a federation of two nodes, of which only alpha is the club's data custodian.
 
 use dctrl_in_process::{Federation, Options, Output, User, snapshot, wait_until};
+use dctrl_proto::protocol_version::NEWEST;
 use serde_json::json;
 
 const OTHER: u16 = 1;
@@ -222,7 +223,7 @@ fn the_upgrade_encrypts_what_was_stored_in_clear_and_contracts_can_still_be_veri
     );
 
     for node in [0, OTHER] {
-        as_node(&federation, node, "nodes upgrade").assert_prints("2");
+        as_node(&federation, node, "nodes upgrade").assert_prints(&NEWEST.to_string());
     }
     wait_until("all texts to be encrypted", || {
         let seen = seen_elsewhere(&federation);
@@ -302,7 +303,7 @@ fn a_text_that_gets_no_key_does_not_keep_the_others_in_clear() {
     let list = alice.create("lists new Therapy");
     alice.cli(&format!("promises add {list} 'See the doctor'"));
     for node in [0, OTHER] {
-        as_node(&federation, node, "nodes upgrade").assert_prints("2");
+        as_node(&federation, node, "nodes upgrade").assert_prints(&NEWEST.to_string());
     }
     wait_until("the task to be encrypted", || {
         let seen = seen_elsewhere(&federation);
