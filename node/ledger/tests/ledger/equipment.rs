@@ -244,24 +244,34 @@ mod storage_boxes {
         found.collect()
     }
 
-    /// Adds the box A1 to a site, and returns the fields that name it.
-    fn add(all: &mut Federation, site: &str) -> Value {
-        all.does(
-            OPERATOR,
-            "storage_box.set",
-            json!({"site_id": site, "label": "A1"}),
-        );
-        json!({"site_id": site, "box_id": boxes(all, OPERATOR)[0].id})
+    /// Adds a box to a site, and returns the fields that name it.
+    fn add(all: &mut Federation, site: &str, label: &str) -> Value {
+        let new = json!({"site_id": site, "label": label});
+        json!({"site_id": site, "box_id": all.makes(OPERATOR, "storage_box.set", new)})
     }
 
     fn with_member(id: &Value, member: &str) -> Value {
         merged(id.clone(), json!({"member_id": member}))
     }
 
+    inventory::submit!(crate::released::growth::Samples(|| {
+        let mut all = club();
+        let [free, taken] = ["A1", "A2"].map(|label| add(&mut all, "hall", label));
+        all.does(OPERATOR, "storage_box.give", with_member(&taken, "bob"));
+        let actions = [
+            ("storage_box.set", json!({"site_id": "hall", "label": "A3"})),
+            ("storage_box.give", with_member(&free, "bob")),
+            ("storage_box.take_back", with_member(&taken, "bob")),
+            ("storage_box.remove", free),
+        ];
+        let signed = actions.map(|(name, payload)| all.written(OPERATOR, name, &payload));
+        (all, signed.into())
+    }));
+
     #[test]
     fn staff_let_a_box_to_one_member_at_a_time() {
         let mut all = club();
-        let id = add(&mut all, "hall");
+        let id = add(&mut all, "hall", "A1");
         let (alice, bob) = (with_member(&id, "alice"), with_member(&id, "bob"));
         grant(&mut all, OPERATOR, "hall", "alice", &["guest"]);
         let relabelled = merged(id.clone(), json!({"label": "a1"}));
@@ -293,7 +303,7 @@ mod storage_boxes {
     #[test]
     fn other_members_do_not_see_a_box_and_erasing_a_former_member_leaves_it_taken() {
         let mut all = club();
-        let id = add(&mut all, "hall");
+        let id = add(&mut all, "hall", "A1");
         grant(&mut all, OPERATOR, "hall", "alice", &["member"]);
         all.does(OPERATOR, "storage_box.give", with_member(&id, "alice"));
         assert_eq!(boxes(&all, ALICE)[0].member_id, "alice");
@@ -314,7 +324,7 @@ mod storage_boxes {
     #[test]
     fn a_role_that_outlasts_a_ban_gets_nobody_a_box() {
         let mut all = club();
-        let id = add(&mut all, "hall");
+        let id = add(&mut all, "hall", "A1");
         all.does(
             OPERATOR,
             "membership.end",
@@ -342,7 +352,7 @@ mod storage_boxes {
         let attic = json!({"site_id": "attic"});
         assert_eq!(all.says(OPERATOR, "storage_box.set", &attic), "action.name");
         all.upgrade_to(3);
-        let id = add(&mut all, "attic");
+        let id = add(&mut all, "attic", "A1");
         assert_eq!(all.says(OPERATOR, "site.remove", &attic), "site.empty");
         all.does(OPERATOR, "storage_box.remove", id);
         all.does(OPERATOR, "site.remove", attic);

@@ -57,7 +57,7 @@ fn allow() -> Value {
 
 /// A state, and one of each action that it would accept about fob keys, site accounts and
 /// signing in.
-pub(crate) fn fob_key_actions() -> (Federation, [SignedAction; 22]) {
+fn fob_key_actions() -> (Federation, Vec<SignedAction>) {
     let (all, on_accounts) = crate::accounts::fridge::account_actions();
     let mut all = add_gate(all);
     let for_signing_in = crate::sign_in::sign_in_actions(&mut all);
@@ -72,8 +72,10 @@ pub(crate) fn fob_key_actions() -> (Federation, [SignedAction; 22]) {
         ),
     ];
     let actions = [&actions[..], &on_accounts, &for_signing_in].concat();
-    (all, actions.try_into().unwrap())
+    (all, actions)
 }
+
+inventory::submit!(crate::released::growth::Samples(fob_key_actions));
 
 #[test]
 fn a_fob_works_at_another_site_once_its_member_allows_it_and_until_it_is_blocked() {

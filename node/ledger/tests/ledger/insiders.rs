@@ -98,7 +98,7 @@ fn founded(change: impl FnOnce(&mut Genesis)) -> Federation {
 
 /// A state, and one of each action about debts, offers, Lightning addresses and doubts that it
 /// would accept.
-pub(crate) fn debt_and_offer_actions() -> (Federation, [SignedAction; 6]) {
+fn debt_and_offer_actions() -> (Federation, Vec<SignedAction>) {
     let mut all = federation();
     all.does(MALLORY, "tab.cash", cash("bob", 1_000));
     all.deposit(MALLORY, 2_000);
@@ -120,8 +120,10 @@ pub(crate) fn debt_and_offer_actions() -> (Federation, [SignedAction; 6]) {
         all.written(BOB, "offer.decline", &offer),
         all.written(NODES[0], "machine.doubt", &json!({"machine_ids": ["m1"]})),
     ];
-    (all, actions)
+    (all, actions.into())
 }
+
+inventory::submit!(crate::released::growth::Samples(debt_and_offer_actions));
 
 impl Federation {
     /// A member pays bitcoin into the wallet, and it becomes final.

@@ -138,7 +138,7 @@ fn replacing(found: &query::ClearText, key_id: &str, text: &str) -> TextEncrypt 
 
 /// A state, and one of each action that it would accept about encrypted texts, standbys, imports
 /// a club's bank account, opening hours and the outbox.
-pub(crate) fn text_actions() -> (Federation, [SignedAction; 15]) {
+fn text_actions() -> (Federation, Vec<SignedAction>) {
     let mut all = busy_club();
     let resend = crate::clubs::email::resend_action(&mut all);
     let [ready, sight] = crate::standbys::standby_actions(&mut all);
@@ -165,8 +165,10 @@ pub(crate) fn text_actions() -> (Federation, [SignedAction; 15]) {
         unlock,
         resend,
     ];
-    (all, actions)
+    (all, actions.into())
 }
+
+inventory::submit!(crate::released::growth::Samples(text_actions));
 
 #[test]
 fn door_entries_are_gone_from_the_state_after_the_retention_time() {

@@ -38,6 +38,12 @@ fn approve(federation: &Federation, node: u8, version: u32) -> SignedAction {
     federation.sign(node, body.encode_to_vec())
 }
 
+inventory::submit!(crate::released::growth::Samples(|| {
+    let all = Federation::new();
+    let approval = approve(&all, NODES[0], NEWEST + 1);
+    (all, vec![approval])
+}));
+
 fn say(federation: &mut Federation, node: u8, version: u32) -> Option<Refusal> {
     let action = approve(federation, node, version);
     federation.block(&[action]).remove(0).refusal

@@ -6,7 +6,7 @@
 mod coverage;
 mod explore;
 pub(crate) mod format;
-mod growth;
+pub(crate) mod growth;
 mod lists;
 mod mutate;
 mod novelty;

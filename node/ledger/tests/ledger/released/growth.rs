@@ -19,10 +19,7 @@ use super::format::{Record, Step, Transaction, path};
 use super::player::Player;
 use crate::clubs::sealed;
 use crate::common::{Federation, OPERATOR, STAFF};
-use crate::fob_keys::fob_key_actions;
-use crate::insiders::debt_and_offer_actions;
 use crate::limits::{key_of, member};
-use crate::personal_data::text_actions;
 
 /// What the ids of the other club begin with.
 const OTHER: &str = "zz-";
@@ -259,12 +256,17 @@ fn compare(
     (compared, grown)
 }
 
-/// Compares the actions that are newer than the recorded histories, and returns their names.
-fn compare_newer_actions<const N: usize>(
-    (all, actions): (Federation, [SignedAction; N]),
-) -> [String; N] {
+/// Makes a state, and actions that it would each accept. A feature's tests submit this for the
+/// actions that the recorded history lacks.
+pub(crate) struct Samples(pub(crate) fn() -> (Federation, Vec<SignedAction>));
+
+inventory::collect!(Samples);
+
+/// Compares the actions of some samples, and returns their names.
+fn compare_samples(samples: &Samples) -> Vec<String> {
+    let (all, actions) = samples.0();
     let others = [2, 5].map(rows_of_other_club);
-    actions.map(|action| {
+    let names = actions.iter().map(|action| {
         let block = BlockInput {
             height: query::meta(&all.state).height + 1,
             time_ms: all.now_ms,
@@ -277,23 +279,22 @@ fn compare_newer_actions<const N: usize>(
         });
         assert_eq!((receipt.refusal, large), (None, small), "{}", receipt.name);
         receipt.name
-    })
+    });
+    names.collect()
 }
 
 #[test]
 #[ignore = "simulation"]
 fn no_action_and_no_deadline_reads_more_next_to_a_larger_club() {
     let (mut compared, grown) = compare(NEWEST, SAMPLES, |_| false);
-    compared.extend(compare_newer_actions(debt_and_offer_actions()));
-    compared.extend(compare_newer_actions(fob_key_actions()));
-    compared.extend(compare_newer_actions(text_actions()));
+    compared.extend(inventory::iter::<Samples>().flat_map(compare_samples));
     assert!(grown.is_empty(), "{grown:#?}");
     let actions = ACTIONS.iter().map(|action| action.name);
     // The queues of version 2 fire in the very block that fills them, and are compared with it.
     let recorded = DEADLINES.iter().filter(|(_, since)| *since == 1);
     let all = actions.chain(recorded.map(|(table, _)| *table));
     let missing: Vec<&str> = all.filter(|name| !compared.contains(*name)).collect();
-    assert_eq!(missing, [""; 0], "these were never compared");
+    assert_eq!(missing, [""; 0], "submit `Samples` for these");
 }
 
 #[test]
