@@ -310,9 +310,8 @@ async fn book(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
         &options,
         &known.columns,
     );
-    if let Some(action) = remember.filter(|_| Change::BankBookings.is_in(matched.protocol_version))
-    {
-        plan.add(&action);
+    if Change::BankBookings.is_in(matched.protocol_version) {
+        remember.iter().for_each(|action| _ = plan.add(action));
     }
     let rest = match matched.review.complete_until() {
         Ok(day) => {

@@ -53,13 +53,18 @@ pub(super) fn check(path: &str, source: &str) -> Vec<Finding> {
 
 /// Whether an expression yields a protocol version, and does not only pass one to a function.
 fn is_version(operand: &str) -> bool {
-    let is_call = operand.matches('(').count() > operand.matches("()").count()
-        && operand.trim_end_matches([';', ',', '?']).ends_with(')')
-        && !operand.ends_with("()");
-    let name = operand.trim_end_matches(['(', ')', ';', ',']);
+    // What follows a bracket that closes an outer expression is no part of the operand.
+    let mut depth = 0;
+    let end = operand.find(|sign| {
+        depth += i32::from(sign == '(') - i32::from(sign == ')');
+        depth < 0
+    });
+    let name = operand[..end.unwrap_or(operand.len())].trim_end_matches([';', ',']);
+    let name = name.strip_suffix("()").unwrap_or(name);
     let endings = ["protocol_version", ".rules", "since_rules", "::NEWEST"];
-    let is_named = name == "NEWEST" || endings.iter().any(|it| name.ends_with(it));
-    operand.starts_with("protocol_version::at(") || (is_named && !is_call)
+    name == "NEWEST"
+        || name.starts_with("protocol_version::at(")
+        || endings.iter().any(|it| name.ends_with(it))
 }
 
 #[cfg(test)]
