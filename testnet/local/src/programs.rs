@@ -62,18 +62,6 @@ impl Programs {
         self.folder.join("dctrl-node")
     }
 
-    /// The program with the benchmarks' commands `opaque`, `fill` and `run --fill`. Older releases,
-    /// which the benchmarks compare with, have these commands in the node itself.
-    #[must_use]
-    pub fn bench_node(&self) -> PathBuf {
-        let program = self.folder.join("dctrl-bench-node");
-        if program.is_file() {
-            program
-        } else {
-            self.node()
-        }
-    }
-
     /// The command line.
     #[must_use]
     pub fn cli(&self) -> PathBuf {

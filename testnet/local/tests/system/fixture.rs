@@ -101,7 +101,7 @@ async fn goes_on(release: &str) -> Result<()> {
         restore(&programs, &location, &restored)?;
         is_unchanged(&restored.join("data"), &then).context("the backup")?;
     } else {
-        let mut fill = Command::new(programs.bench_node());
+        let mut fill = Command::new(programs.node());
         fill.current_dir(federation.node_dir(0));
         fill.args(["fill", "--actions", ACTIONS, "--key"]);
         succeeds(fill.arg(location.join("keys/operator.key")))?;
