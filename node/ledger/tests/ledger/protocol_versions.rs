@@ -11,7 +11,7 @@ use dctrl_proto::v1::{
 use prost::Message;
 
 use crate::common::nodes::{ALPHA, BRAVO, CHARLIE, DELTA, rule};
-use crate::common::{ALICE, Federation, MACHINE, STAFF};
+use crate::common::{ALICE, Federation, MACHINE, NODES, STAFF};
 
 /// A day, in which approvals have to come together in protocol version 0.
 const DAY_MS: u64 = 24 * 60 * 60 * 1000;

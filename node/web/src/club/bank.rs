@@ -304,14 +304,11 @@ async fn book(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
         }
         count += 1;
     }
-    let remember = transfers::to_remember(
-        admin.require_club()?,
-        &matched.statement,
-        &options,
-        &known.columns,
-    );
-    if Change::BankBookings.is_in(matched.protocol_version) {
-        remember.iter().for_each(|action| _ = plan.add(action));
+    let club = admin.require_club()?;
+    let remember = transfers::to_remember(club, &matched.statement, &options, &known.columns);
+    let can_remember = Change::BankBookings.is_in(matched.protocol_version);
+    if let Some(action) = remember.filter(|_| can_remember) {
+        plan.add(&action);
     }
     let rest = match matched.review.complete_until() {
         Ok(day) => {

@@ -74,6 +74,8 @@ pub(super) async fn go(club: &Club, studio: &Studio, story: &mut Story) -> Resul
     member.shows("Rhubarb soda").await?;
     member.check_page("tour-buy").await?;
     ensure!(member.has_picture().await?, "the products have no pictures");
+    member.press("Club").await?;
+    member.check_page("tour-club").await?;
     member.close().await?;
 
     story.step("The treasurer uses the menu on her phone");

@@ -1,7 +1,7 @@
 storage-boxes = Lagerboxen
 storage-boxes-none = Es gibt noch keine Boxen. Trage die Boxen, Fächer oder Spinde ein, in denen Mitglieder ihre Sachen aufbewahren können.
 storage-boxes-need-upgrade = Lagerboxen brauchen Protokollversion 3. Bitte die Person, die den Server betreibt, dem Upgrade zuzustimmen.
-storage-boxes-search = Beschriftung, Ort oder Mitglied
+storage-boxes-search = Box oder Mitglied
 storage-boxes-label = Beschriftung
 storage-boxes-place = Ort
 storage-boxes-since = Seit
@@ -17,7 +17,7 @@ storage-boxes-take-back = Zurücknehmen
 storage-boxes-check-empty = Prüfe, ob die Box leer ist. Danach kann sie neu vergeben werden.
 storage-boxes-remove = Entfernen
 storage-boxes-remove-warning = Die Box wird aus der Liste gelöscht.
-storage-boxes-got = Lagerbox { $label } erhalten
+storage-boxes-got = Lagerbox { $label } erhalten.
 storage-boxes-yours =
     { $count ->
         [one] Deine Lagerbox

@@ -1,7 +1,7 @@
 storage-boxes = Storage boxes
 storage-boxes-none = There are no boxes yet. Add the boxes, shelves or lockers in which members can keep their things.
 storage-boxes-need-upgrade = Storage boxes need protocol version 3. Ask whoever runs the server to approve the upgrade.
-storage-boxes-search = Label, place or member
+storage-boxes-search = Box or member
 storage-boxes-label = Label
 storage-boxes-place = Place
 storage-boxes-since = Since
@@ -17,7 +17,7 @@ storage-boxes-take-back = Take back
 storage-boxes-check-empty = Check that the box is empty. It can then be given to somebody else.
 storage-boxes-remove = Remove
 storage-boxes-remove-warning = This deletes the box from the list.
-storage-boxes-got = Got storage box { $label }
+storage-boxes-got = Got storage box { $label }.
 storage-boxes-yours =
     { $count ->
         [one] Your storage box
