@@ -96,7 +96,7 @@ fn document(event: &Event) -> Option<Document> {
     let id = format!("{}/{}", it.site_id, it.id);
     Some(Document {
         is_gone: it.removed,
-        ..Document::new(&id, &it.label, &[&it.place, &it.member_id])
+        ..Document::new(&id, &it.label, &["Box", &it.place, &it.member_id])
     })
 }
 
@@ -113,7 +113,7 @@ fn is_member(state: &dyn StateRead, site_id: &SiteId, id: &MemberId) -> bool {
     let membership = club_records::membership(state, id);
     permits(&people::find(state, site_id, id).roles, Permission::Tab)
         && rights::belongs(state, id, site_id)
-        && !membership.is_ok_and(|it| it.site_id == site_id && it.standing().has_ended())
+        && !membership.is_ok_and(|it| it.site_id == site_id && !it.standing().runs())
 }
 
 /// Somebody who erases their details but stays a member keeps their box.

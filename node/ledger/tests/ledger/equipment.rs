@@ -322,9 +322,17 @@ mod storage_boxes {
     }
 
     #[test]
-    fn a_role_that_outlasts_a_ban_gets_nobody_a_box() {
+    fn a_role_gets_no_box_for_an_applicant_or_a_banned_member() {
         let mut all = club();
         let id = add(&mut all, "hall", "A1");
+        grant(&mut all, OPERATOR, "hall", "alice", &["member"]);
+        all.does(
+            ALICE,
+            "membership.apply",
+            json!({"site_id": "hall", "plan_id": "year"}),
+        );
+        let code = all.says(OPERATOR, "storage_box.give", &with_member(&id, "alice"));
+        assert_eq!(code, "storage_box.member");
         all.does(
             OPERATOR,
             "membership.end",

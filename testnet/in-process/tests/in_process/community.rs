@@ -133,6 +133,7 @@ fn storage_boxes_are_given_out_and_listed_when_their_member_has_left() {
         .open("/me/club")
         .assert_shows("Cellar <left>")
         .assert_lacks("A2");
+    phone.open("/me/search?q=box").assert_shows("1 storage box");
     bob.cli("members data bob").assert_prints("STORAGE BOXES");
     admin.follow("Bob").assert_shows("Got storage box A1");
     admin

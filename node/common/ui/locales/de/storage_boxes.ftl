@@ -20,8 +20,8 @@ storage-boxes-remove-warning = Die Box wird aus der Liste gelöscht.
 storage-boxes-got = Lagerbox { $label } erhalten.
 storage-boxes-yours =
     { $count ->
-        [one] Deine Lagerbox
-       *[other] Deine Lagerboxen
+        [one] Meine Lagerbox
+       *[other] Meine Lagerboxen
     }
 
 ## Actions

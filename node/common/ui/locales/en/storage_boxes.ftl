@@ -20,8 +20,8 @@ storage-boxes-remove-warning = This deletes the box from the list.
 storage-boxes-got = Got storage box { $label }.
 storage-boxes-yours =
     { $count ->
-        [one] Your storage box
-       *[other] Your storage boxes
+        [one] My storage box
+       *[other] My storage boxes
     }
 
 ## Actions
