@@ -20,6 +20,13 @@ macro_rules! development_assert {
     };
 }
 
+/// Lists a feature's actions by the names of their messages.
+macro_rules! actions {
+    ($($payload:ident),* $(,)?) => {
+        &[$($crate::core::registry::action::<dctrl_proto::v1::$payload>()),*]
+    };
+}
+
 // The layers, lowest first: core, identity, jobs, money, vending, club, community, hosting and
 // federation. None imports from a higher one; `cargo xtask tidy` checks that.
 mod club;

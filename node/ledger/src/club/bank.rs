@@ -7,10 +7,7 @@ mod columns;
 mod debits;
 
 use dctrl_proto::action::Description;
-use dctrl_proto::v1::{
-    BankBook, BankBooking, BankColumnsSet, BankReply, BankUndo, Club, DebitCancel, DebitStart,
-    GetBankRequest, Refusal, SiteId,
-};
+use dctrl_proto::v1::{BankBooking, BankReply, Club, GetBankRequest, Refusal, SiteId};
 
 use crate::StateRead;
 use crate::club::clubs;
@@ -20,7 +17,6 @@ use crate::core::feature::Feature;
 use crate::core::keys::text;
 use crate::core::page::{self, PAGE_ROWS_MAX};
 use crate::core::refuse::{ensure, precond};
-use crate::core::registry::action;
 use crate::core::scope::View;
 use crate::core::{ids, tables};
 use crate::identity::club_records;
@@ -42,13 +38,7 @@ const DEBITS_SHOWN: usize = 16;
 pub(crate) static FEATURE: Feature = Feature {
     name: "bank",
     tables: &[&[BOOKINGS, IMPORTS, DEBITS, COLUMNS]],
-    actions: &[
-        action::<BankBook>(),
-        action::<BankColumnsSet>(),
-        action::<BankUndo>(),
-        action::<DebitCancel>(),
-        action::<DebitStart>(),
-    ],
+    actions: actions![BankBook, BankColumnsSet, BankUndo, DebitCancel, DebitStart],
     ..Feature::NONE
 };
 

@@ -17,7 +17,7 @@ use crate::core::feature::Feature;
 use crate::core::keys::text;
 use crate::core::personal::{ActionTexts, TextUse};
 use crate::core::refuse::{ensure, exists, invalid, precond};
-use crate::core::registry::{Action, action};
+use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
 use crate::identity::sites::rights;
@@ -33,14 +33,14 @@ const OPENINGS: &[u8] = b"opening-balance/";
 pub(crate) static FEATURE: Feature = Feature {
     name: "bookkeeping",
     tables: &[&[OPENINGS]],
-    actions: &[
-        action::<AccountConvert>(),
-        action::<AccountCorrect>(),
-        action::<AccountDeposit>(),
-        action::<AccountLimit>(),
-        action::<AccountOpen>(),
-        action::<AccountPayDues>(),
-        action::<AccountPayShare>(),
+    actions: actions![
+        AccountConvert,
+        AccountCorrect,
+        AccountDeposit,
+        AccountLimit,
+        AccountOpen,
+        AccountPayDues,
+        AccountPayShare
     ],
     ..Feature::NONE
 };

@@ -20,18 +20,13 @@ mod records;
 pub(crate) mod release;
 mod terms;
 
-use dctrl_proto::v1::{
-    Club, ClubPage, ClubPageSet, ClubSet, InvoicingSet, MemberId, Membership, MembershipApply,
-    MembershipEnd, MembershipImport, MembershipRequest, MembershipSet, Offer, OfferAccept, Refusal,
-    SiteId,
-};
+use dctrl_proto::v1::{Club, ClubPage, MemberId, Membership, Offer, Refusal, SiteId};
 
 use crate::StateRead;
 use crate::club::reports;
 use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::keys::text;
 use crate::core::refuse::{ensure, exhausted, precond};
-use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::{club_records, persons};
@@ -71,16 +66,16 @@ pub(crate) static FEATURE: Feature = Feature {
         invoicing::VERSIONS,
         invoicing::NUMBERS,
     ]],
-    actions: &[
-        action::<ClubPageSet>(),
-        action::<ClubSet>(),
-        action::<InvoicingSet>(),
-        action::<MembershipApply>(),
-        action::<MembershipEnd>(),
-        action::<MembershipImport>(),
-        action::<MembershipRequest>(),
-        action::<MembershipSet>(),
-        action::<OfferAccept>(),
+    actions: actions![
+        ClubPageSet,
+        ClubSet,
+        InvoicingSet,
+        MembershipApply,
+        MembershipEnd,
+        MembershipImport,
+        MembershipRequest,
+        MembershipSet,
+        OfferAccept
     ],
     records: &[records::CLUBS, records::MEMBERSHIPS],
     migrations: &[&release::BANNED_OFFICERS],

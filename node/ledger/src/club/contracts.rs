@@ -26,8 +26,8 @@ use std::collections::BTreeSet;
 
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
-    Contract, ContractDecline, ContractKind, ContractNotice, ContractPropose, ContractSign,
-    ContractState, ContractVersion, MailKind, MemberId, Refusal, Sats, SiteId,
+    Contract, ContractKind, ContractState, ContractVersion, MailKind, MemberId, Refusal, Sats,
+    SiteId,
 };
 
 use crate::StateRead;
@@ -36,7 +36,6 @@ use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::index::{Derived, Index};
 use crate::core::records::{RecordEvent, Source};
 use crate::core::refuse::precond;
-use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::search::{Document, Searchable};
 use crate::core::tables;
@@ -45,11 +44,11 @@ use crate::jobs::email;
 pub(crate) static FEATURE: Feature = Feature {
     name: "contracts",
     tables: &[keys::TABLES],
-    actions: &[
-        action::<ContractDecline>(),
-        action::<ContractNotice>(),
-        action::<ContractPropose>(),
-        action::<ContractSign>(),
+    actions: actions![
+        ContractDecline,
+        ContractNotice,
+        ContractPropose,
+        ContractSign
     ],
     records: &[CONTRACTS],
     deadlines: &[&review::REVIEWS],

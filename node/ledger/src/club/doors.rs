@@ -15,10 +15,7 @@ mod reviews;
 use dctrl_proto::door::Times;
 use dctrl_proto::site::is_admin_role;
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{
-    Door, DoorHoursSet, DoorKnock, DoorOpen, DoorOrder, DoorSet, DoorUnlock, Machine, MachineId,
-    MemberId, Refusal, Verdict,
-};
+use dctrl_proto::v1::{Door, DoorOrder, Machine, MachineId, MemberId, Refusal, Verdict};
 
 use prost::Message;
 
@@ -27,7 +24,6 @@ use crate::club::fobs;
 use crate::core::feature::Feature;
 use crate::core::personal::{PersonalTable, TextUse, VisitText};
 use crate::core::refuse::not_found;
-use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::sites::{groups, rights};
@@ -41,13 +37,7 @@ pub(crate) static FEATURE: Feature = Feature {
         lists::TABLES,
         reviews::TABLES,
     ],
-    actions: &[
-        action::<DoorHoursSet>(),
-        action::<DoorKnock>(),
-        action::<DoorOpen>(),
-        action::<DoorSet>(),
-        action::<DoorUnlock>(),
-    ],
+    actions: actions![DoorHoursSet, DoorKnock, DoorOpen, DoorSet, DoorUnlock],
     deadlines: &[
         &reviews::MEMBERS,
         &reviews::FOBS,

@@ -22,15 +22,11 @@ pub(crate) mod money;
 pub(crate) mod status;
 
 use dctrl_proto::calendar::{Day, Zone};
-use dctrl_proto::v1::{
-    Club, DuesBilled, DuesDecide, DuesDispute, DuesInvoice, DuesPay, DuesStatement, DuesTransfer,
-    MemberId, Membership,
-};
+use dctrl_proto::v1::{Club, DuesInvoice, MemberId, Membership};
 
 use crate::club::clubs;
 use crate::core::deadlines::Queue;
 use crate::core::feature::Feature;
-use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::club_records;
@@ -47,13 +43,13 @@ const HOUR_MS: u64 = 60 * 60 * 1000;
 pub(crate) static FEATURE: Feature = Feature {
     name: "dues",
     tables: &[keys::TABLES],
-    actions: &[
-        action::<DuesBilled>(),
-        action::<DuesDecide>(),
-        action::<DuesDispute>(),
-        action::<DuesPay>(),
-        action::<DuesStatement>(),
-        action::<DuesTransfer>(),
+    actions: actions![
+        DuesBilled,
+        DuesDecide,
+        DuesDispute,
+        DuesPay,
+        DuesStatement,
+        DuesTransfer
     ],
     records: &[invoices::INVOICE_RECORDS],
     deadlines: &[&REVIEWS],

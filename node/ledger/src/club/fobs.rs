@@ -14,16 +14,13 @@ pub(crate) mod query;
 
 pub(crate) use account::{charged, for_machine, pays_from_account};
 
-use dctrl_proto::v1::{
-    Fob, FobAdd, FobAllow, FobPay, FobRekey, FobRevoke, FobSet, MemberId, Refusal, SiteId,
-};
+use dctrl_proto::v1::{Fob, MemberId, Refusal, SiteId};
 use prost::Message;
 
 use crate::StateRead;
 use crate::core::feature::{Feature, Reaches};
 use crate::core::personal::{PersonalTable, TextUse};
 use crate::core::refuse::{ensure, exhausted, not_found, precond};
-use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::responsibility::quota::Quota;
@@ -32,14 +29,7 @@ use crate::identity::sites;
 pub(crate) static FEATURE: Feature = Feature {
     name: "fobs",
     tables: &[keys::TABLES],
-    actions: &[
-        action::<FobAdd>(),
-        action::<FobAllow>(),
-        action::<FobPay>(),
-        action::<FobRekey>(),
-        action::<FobRevoke>(),
-        action::<FobSet>(),
-    ],
+    actions: actions![FobAdd, FobAllow, FobPay, FobRekey, FobRevoke, FobSet],
     personal: &[PersonalTable::of_texts(
         keys::FOBS,
         |_, key, value, visit| {

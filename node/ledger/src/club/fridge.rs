@@ -11,14 +11,12 @@ mod offline;
 use dctrl_proto::account::{books, named};
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
-    AccountTerms, BasketLine, EntryKind, Machine, MachineId, MemberId, Sale, SaleCharge, SaleTake,
-    SaleUndo, SiteEntry,
+    AccountTerms, BasketLine, EntryKind, Machine, MachineId, MemberId, Sale, SiteEntry,
 };
 
 use crate::StateRead;
 use crate::core::feature::Feature;
 use crate::core::keys::text;
-use crate::core::registry::action;
 use crate::core::scope::{Scope, View};
 use crate::core::tables;
 use crate::money::accounts::{self, journal};
@@ -30,11 +28,7 @@ pub(crate) static FEATURE: Feature = Feature {
     // This name is released and must not change, because void notes refer to it.
     name: "sales",
     tables: &[&[SALES], allowances::TABLES],
-    actions: &[
-        action::<SaleCharge>(),
-        action::<SaleTake>(),
-        action::<SaleUndo>(),
-    ],
+    actions: actions![SaleCharge, SaleTake, SaleUndo],
     deadlines: &[&allowances::QUEUE],
     conclude: allowances::conclude,
     awaits_heartbeat: allowances::needs_list,

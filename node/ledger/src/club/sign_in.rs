@@ -7,25 +7,16 @@
 mod everyday;
 mod passkeys;
 
-use dctrl_proto::v1::{
-    EverydaySet, FederationPart, KeyIssue, Member, MemberId, MemberKey, PasskeyAdd, PasskeySignIn,
-    Refusal, SignInState,
-};
+use dctrl_proto::v1::{FederationPart, Member, MemberId, MemberKey, Refusal, SignInState};
 
 use crate::core::decided;
 use crate::core::feature::Feature;
-use crate::core::registry::action;
 use crate::core::scope::{Scope, View};
 use crate::identity::members;
 
 pub(crate) static FEATURE: Feature = Feature {
     name: "sign_in",
-    actions: &[
-        action::<EverydaySet>(),
-        action::<KeyIssue>(),
-        action::<PasskeyAdd>(),
-        action::<PasskeySignIn>(),
-    ],
+    actions: actions![EverydaySet, KeyIssue, PasskeyAdd, PasskeySignIn],
     ..Feature::NONE
 };
 

@@ -11,10 +11,7 @@ pub(crate) mod query;
 
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{
-    Asset, AssetLend, AssetMove, AssetReserve, AssetSet, AssetStep, MailKind, MemberId, Refusal,
-    Reservation, SiteId,
-};
+use dctrl_proto::v1::{Asset, AssetStep, MailKind, MemberId, Refusal, Reservation, SiteId};
 
 use crate::StateRead;
 use crate::core::audience::{Audience, Circle, Whose};
@@ -25,7 +22,6 @@ use crate::core::index::{Derived, Index};
 use crate::core::keys::text;
 use crate::core::records::{RecordEvent, Source};
 use crate::core::refuse::{ensure, not_found, precond};
-use crate::core::registry::action;
 use crate::core::scope::{Scope, View};
 use crate::core::search::{Document, Searchable};
 use crate::core::tables;
@@ -42,12 +38,7 @@ const REMINDING_HOUR: u32 = 9;
 pub(crate) static FEATURE: Feature = Feature {
     name: "assets",
     tables: &[&[ASSETS, LOANS, LOAN_TIMES]],
-    actions: &[
-        action::<AssetLend>(),
-        action::<AssetMove>(),
-        action::<AssetReserve>(),
-        action::<AssetSet>(),
-    ],
+    actions: actions![AssetLend, AssetMove, AssetReserve, AssetSet],
     records: &[Source {
         number: 27,
         topic: "asset",

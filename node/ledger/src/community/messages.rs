@@ -10,9 +10,7 @@ pub(crate) mod query;
 
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{
-    MemberId, MessageEdit, MessagePost, Refusal, Sats, SiteId, SiteMessage, TextReaders,
-};
+use dctrl_proto::v1::{MemberId, Refusal, Sats, SiteId, SiteMessage, TextReaders};
 use prost::Message;
 
 use crate::StateRead;
@@ -24,7 +22,6 @@ use crate::core::money::HOUR_MS;
 use crate::core::personal::{PersonalTable, TextUse, VisitText};
 use crate::core::records::{RecordEvent, Source};
 use crate::core::refuse::{ensure, exhausted, invalid};
-use crate::core::registry::action;
 use crate::core::scope::{Scope, View};
 use crate::core::search::{Document, Searchable};
 use crate::core::spent::Cap;
@@ -45,7 +42,7 @@ const WRITTEN: Cap = Cap {
 pub(crate) static FEATURE: Feature = Feature {
     name: "messages",
     tables: &[&[MESSAGES, WRITERS]],
-    actions: &[action::<MessageEdit>(), action::<MessagePost>()],
+    actions: actions![MessageEdit, MessagePost],
     records: &[Source {
         number: 30,
         topic: "message.",

@@ -8,7 +8,7 @@ use crate::core::caller::Caller;
 use crate::core::feature::Feature;
 use crate::core::keys::text;
 use crate::core::refuse::{denied, ensure};
-use crate::core::registry::{Action, action};
+use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::identity::sites::rights;
 
@@ -17,7 +17,7 @@ const HIDDEN: &[u8] = b"presence-hidden/";
 pub(crate) static FEATURE: Feature = Feature {
     name: "presence",
     tables: &[&[HIDDEN]],
-    actions: &[action::<PresenceSet>()],
+    actions: actions![PresenceSet],
     ..Feature::NONE
 };
 

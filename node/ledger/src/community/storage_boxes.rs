@@ -6,10 +6,7 @@ mod actions;
 
 use dctrl_proto::site::{Permission, permits};
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{
-    MemberId, SiteId, StorageBox, StorageBoxGive, StorageBoxRemove, StorageBoxSet,
-    StorageBoxTakeBack,
-};
+use dctrl_proto::v1::{MemberId, SiteId, StorageBox};
 
 use crate::StateRead;
 use crate::core::audience::{Audience, Whose};
@@ -18,7 +15,6 @@ use crate::core::index::{Derived, Index};
 use crate::core::keys::text;
 use crate::core::personal::{ErasedAt, PersonalTable};
 use crate::core::records::{DataCopy, RecordEvent, Source};
-use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::search::{Document, Searchable};
 use crate::core::tables;
@@ -33,11 +29,11 @@ pub(crate) static FEATURE: Feature = Feature {
     name: "storage-boxes",
     tables: &[&[BOXES]],
     derived: &[Derived::Index(&BY_LABEL)],
-    actions: &[
-        action::<StorageBoxGive>(),
-        action::<StorageBoxRemove>(),
-        action::<StorageBoxSet>(),
-        action::<StorageBoxTakeBack>(),
+    actions: actions![
+        StorageBoxGive,
+        StorageBoxRemove,
+        StorageBoxSet,
+        StorageBoxTakeBack
     ],
     records: &[Source {
         number: 47,

@@ -23,17 +23,13 @@ pub(crate) mod texts;
 mod time;
 
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{
-    BudgetMove, ListClock, ListLeave, ListSet, Promise, PromiseEdit, PromiseList, PromiseMake,
-    PromiseState, PromiseStep, Refusal,
-};
+use dctrl_proto::v1::{ListClock, Promise, PromiseList, PromiseState, Refusal};
 
 use crate::StateRead;
 use crate::core::audience::Audience;
 use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::records::{RecordEvent, Source};
 use crate::core::refuse::not_found;
-use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::search::{Document, Searchable};
 use crate::core::tables;
@@ -41,13 +37,13 @@ use crate::core::tables;
 pub(crate) static FEATURE: Feature = Feature {
     name: "promises",
     tables: &[keys::TABLES],
-    actions: &[
-        action::<BudgetMove>(),
-        action::<ListLeave>(),
-        action::<ListSet>(),
-        action::<PromiseEdit>(),
-        action::<PromiseMake>(),
-        action::<PromiseStep>(),
+    actions: actions![
+        BudgetMove,
+        ListLeave,
+        ListSet,
+        PromiseEdit,
+        PromiseMake,
+        PromiseStep
     ],
     records: &[lists::LISTS, TASKS],
     personal: texts::TABLES,

@@ -28,23 +28,18 @@ mod release;
 mod settle;
 mod wallet;
 
-use dctrl_proto::v1::{
-    DecisionApprove, DecisionPropose, DecisionWithdraw, FederationPause, RecoveryRequest,
-};
-
 use crate::core::decided;
 use crate::core::feature::{Feature, Proposer};
-use crate::core::registry::action;
 
 pub(crate) static FEATURE: Feature = Feature {
     name: "decisions",
     tables: &[keys::TABLES],
-    actions: &[
-        action::<DecisionApprove>(),
-        action::<DecisionPropose>(),
-        action::<DecisionWithdraw>(),
-        action::<FederationPause>(),
-        action::<RecoveryRequest>(),
+    actions: actions![
+        DecisionApprove,
+        DecisionPropose,
+        DecisionWithdraw,
+        FederationPause,
+        RecoveryRequest
     ],
     records: &[records::DECISIONS, decided::RULES],
     deadlines: &[&keys::DUE],

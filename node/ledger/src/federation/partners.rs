@@ -23,15 +23,11 @@ mod records;
 pub(crate) mod visits;
 mod watch;
 
-use dctrl_proto::v1::{
-    Partner, PartnerAsk, PartnerDeliver, PartnerEnd, PartnerOpen, PartnerPay, PartnerSettle,
-    Refusal, VisitBegin, VisitEnd,
-};
+use dctrl_proto::v1::{Partner, Refusal};
 
 use crate::StateRead;
 use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::refuse::not_found;
-use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::core::tree::Provable;
@@ -39,15 +35,15 @@ use crate::core::tree::Provable;
 pub(crate) static FEATURE: Feature = Feature {
     name: "partners",
     tables: &[keys::TABLES],
-    actions: &[
-        action::<PartnerAsk>(),
-        action::<PartnerDeliver>(),
-        action::<PartnerEnd>(),
-        action::<PartnerOpen>(),
-        action::<PartnerPay>(),
-        action::<PartnerSettle>(),
-        action::<VisitBegin>(),
-        action::<VisitEnd>(),
+    actions: actions![
+        PartnerAsk,
+        PartnerDeliver,
+        PartnerEnd,
+        PartnerOpen,
+        PartnerPay,
+        PartnerSettle,
+        VisitBegin,
+        VisitEnd
     ],
     records: &records::SOURCES,
     deadlines: &[

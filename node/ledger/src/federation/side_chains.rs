@@ -9,7 +9,7 @@ pub(crate) mod query;
 pub mod side;
 
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{ChainsAnchor, ChainsClose, ChainsCreate, Refusal, SideChain};
+use dctrl_proto::v1::{Refusal, SideChain};
 
 use crate::StateRead;
 use crate::core::audience::{Audience, Circle, Whose};
@@ -17,7 +17,6 @@ use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::keys::text;
 use crate::core::records::{RecordEvent, Source};
 use crate::core::refuse::not_found;
-use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::core::tree::Provable;
@@ -46,11 +45,7 @@ static FOUNDED: Quota = Quota {
 pub(crate) static FEATURE: Feature = Feature {
     name: "chains",
     tables: &[&[CHAINS, ANCHORS]],
-    actions: &[
-        action::<ChainsAnchor>(),
-        action::<ChainsClose>(),
-        action::<ChainsCreate>(),
-    ],
+    actions: actions![ChainsAnchor, ChainsClose, ChainsCreate],
     records: &[Source {
         number: 37,
         topic: "chains",

@@ -14,10 +14,7 @@ mod rollout;
 
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::manifest::Cage;
-use dctrl_proto::v1::{
-    Addon, AddonHealth, AddonRemove, AddonReport, AddonSet, MemberId, Refusal, ReleasePublish,
-    ReleaseUndo, ShownTo, SiteId,
-};
+use dctrl_proto::v1::{Addon, AddonHealth, MemberId, Refusal, ShownTo, SiteId};
 
 use crate::StateRead;
 use crate::core::audience::{Audience, Circle, Whose};
@@ -25,7 +22,6 @@ use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::keys::text;
 use crate::core::records::{RecordEvent, Source};
 use crate::core::refuse::not_found;
-use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::{ids, tables};
 use crate::hosting::files;
@@ -47,12 +43,12 @@ static QUOTA: Quota = Quota {
 pub(crate) static FEATURE: Feature = Feature {
     name: "addons",
     tables: &[&[ADDONS], releases::TABLES, rollout::TABLES],
-    actions: &[
-        action::<AddonRemove>(),
-        action::<AddonReport>(),
-        action::<AddonSet>(),
-        action::<ReleasePublish>(),
-        action::<ReleaseUndo>(),
+    actions: actions![
+        AddonRemove,
+        AddonReport,
+        AddonSet,
+        ReleasePublish,
+        ReleaseUndo
     ],
     records: &[
         Source {

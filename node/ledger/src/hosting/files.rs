@@ -7,7 +7,7 @@ mod actions {
 pub(crate) mod query;
 
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{FilePut, FileRemove, Refusal, ShownTo, SiteFile, SiteId};
+use dctrl_proto::v1::{Refusal, ShownTo, SiteFile, SiteId};
 
 use crate::StateRead;
 use crate::core::audience::{Audience, Circle, Whose};
@@ -16,7 +16,6 @@ use crate::core::index::{Derived, Index};
 use crate::core::keys::text;
 use crate::core::records::{RecordEvent, Source};
 use crate::core::refuse::{ensure, exhausted, invalid, not_found};
-use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::{ids, tables};
 use crate::identity::sites;
@@ -31,7 +30,7 @@ const QUOTA_FILES: usize = 2_000;
 pub(crate) static FEATURE: Feature = Feature {
     name: "files",
     tables: &[&[FILES]],
-    actions: &[action::<FilePut>(), action::<FileRemove>()],
+    actions: actions![FilePut, FileRemove],
     records: &[Source {
         number: 33,
         topic: "file",

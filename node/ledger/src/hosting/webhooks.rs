@@ -11,15 +11,12 @@ mod actions {
 }
 pub(crate) mod query;
 
-use dctrl_proto::v1::{
-    Refusal, SiteId, Webhook, WebhookReport, WebhookSet, WebhookSwitch, WebhookTake,
-};
+use dctrl_proto::v1::{Refusal, SiteId, Webhook};
 
 use crate::StateRead;
 use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::keys::text;
 use crate::core::refuse::not_found;
-use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::{ids, tables};
 use crate::identity::nodes;
@@ -40,12 +37,7 @@ static QUOTA: Quota = Quota {
 pub(crate) static FEATURE: Feature = Feature {
     name: "webhooks",
     tables: &[&[WEBHOOKS]],
-    actions: &[
-        action::<WebhookReport>(),
-        action::<WebhookSet>(),
-        action::<WebhookSwitch>(),
-        action::<WebhookTake>(),
-    ],
+    actions: actions![WebhookReport, WebhookSet, WebhookSwitch, WebhookTake],
     blocks_site_removal: &[SiteBlocker::any(9, "webhooks", |state, id| {
         !at(state, id).is_empty()
     })],

@@ -10,10 +10,7 @@ mod actions {
 pub(crate) mod issue;
 
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{
-    InvitationAccept, InvitationCancel, InvitationChanged, InvitationMake, IssuedInvitation,
-    Refusal,
-};
+use dctrl_proto::v1::{InvitationChanged, IssuedInvitation, Refusal};
 
 use crate::StateRead;
 use crate::core::audience::{Audience, Whose};
@@ -22,7 +19,6 @@ use crate::core::feature::Feature;
 use crate::core::keys::text;
 use crate::core::records::{RecordEvent, Source};
 use crate::core::refuse::not_found;
-use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::tables;
 
@@ -33,11 +29,7 @@ const ACCEPTED: &[u8] = b"invited/";
 pub(crate) static FEATURE: Feature = Feature {
     name: "invitations",
     tables: &[&[INVITATIONS, ACCEPTED]],
-    actions: &[
-        action::<InvitationAccept>(),
-        action::<InvitationCancel>(),
-        action::<InvitationMake>(),
-    ],
+    actions: actions![InvitationAccept, InvitationCancel, InvitationMake],
     records: &[Source {
         number: 18,
         topic: "invitation",

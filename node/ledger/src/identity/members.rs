@@ -18,10 +18,7 @@ pub(crate) mod suspension;
 pub(crate) use holding::{KEYS_MAX, all_keys, require_room, require_unheld, save};
 
 use dctrl_proto::action::Role;
-use dctrl_proto::v1::{
-    Genesis, KeyAdd, KeyRevoke, Member, MemberId, MemberLeave, MemberSet, MemberStatus,
-    MemberSuspend, Refusal, SignInState, TabView,
-};
+use dctrl_proto::v1::{Genesis, Member, MemberId, MemberStatus, Refusal, SignInState, TabView};
 use prost::Message;
 
 use crate::StateRead;
@@ -31,7 +28,6 @@ use crate::core::genesis::{Problems, Unique};
 use crate::core::index::{Derived, Index};
 use crate::core::personal::{PersonalTable, TextUse, VisitText};
 use crate::core::refuse::not_found;
-use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::core::tree::Provable;
@@ -43,13 +39,7 @@ pub(crate) use actions::set::check_member;
 pub(crate) static FEATURE: Feature = Feature {
     name: "members",
     tables: &[keys::TABLES],
-    actions: &[
-        action::<KeyAdd>(),
-        action::<KeyRevoke>(),
-        action::<MemberLeave>(),
-        action::<MemberSet>(),
-        action::<MemberSuspend>(),
-    ],
+    actions: actions![KeyAdd, KeyRevoke, MemberLeave, MemberSet, MemberSuspend],
     records: &[records::MEMBERS],
     personal: &[PersonalTable::of_texts(keys::MEMBERS, texts)],
     check,

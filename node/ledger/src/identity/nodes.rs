@@ -55,31 +55,27 @@ pub(crate) use upgrade::AHEAD_MAX;
 
 use std::collections::BTreeMap;
 
-use dctrl_proto::v1::{
-    Genesis, Node, NodeApprove, NodeLeave, NodePropose, NodeReady, NodeRenew, NodeRoster,
-    NodeUpgrade, NodeWithdraw, Refusal, RosterNode, TimeTick,
-};
+use dctrl_proto::v1::{Genesis, Node, NodeRoster, Refusal, RosterNode};
 
 use crate::StateRead;
 use crate::core::caller::{Caller, Principal, hold_key};
 use crate::core::feature::Feature;
 use crate::core::refuse::{ensure, not_found, precond};
-use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::tables;
 
 pub(crate) static FEATURE: Feature = Feature {
     name: "nodes",
     tables: &[keys::TABLES],
-    actions: &[
-        action::<NodeApprove>(),
-        action::<NodeLeave>(),
-        action::<NodePropose>(),
-        action::<NodeReady>(),
-        action::<NodeRenew>(),
-        action::<NodeUpgrade>(),
-        action::<NodeWithdraw>(),
-        action::<TimeTick>(),
+    actions: actions![
+        NodeApprove,
+        NodeLeave,
+        NodePropose,
+        NodeReady,
+        NodeRenew,
+        NodeUpgrade,
+        NodeWithdraw,
+        TimeTick
     ],
     records: &[records::ROSTERS, records::PROPOSALS],
     check: check::founding,

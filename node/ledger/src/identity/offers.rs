@@ -7,7 +7,7 @@ mod decline;
 
 use dctrl_proto::consent::Pending;
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{MachineId, MemberId, Offer, OfferDecline, Refusal, SiteId};
+use dctrl_proto::v1::{MachineId, MemberId, Offer, Refusal, SiteId};
 
 use crate::StateRead;
 use crate::core::audience::{Audience, Whose};
@@ -18,7 +18,6 @@ use crate::core::keys::text;
 use crate::core::money::DAY_MS;
 use crate::core::records::{RecordEvent, Source};
 use crate::core::refuse::{ensure, exhausted, not_found};
-use crate::core::registry::action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
 use crate::identity::{responsibility, sites};
@@ -35,7 +34,7 @@ const OPEN_MAX: usize = 16;
 pub(crate) static FEATURE: Feature = Feature {
     name: "offers",
     tables: &[&[OFFERS, DEADLINES, DUE]],
-    actions: &[action::<OfferDecline>()],
+    actions: actions![OfferDecline],
     records: &[Source {
         number: 43,
         topic: "offer",

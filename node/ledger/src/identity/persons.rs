@@ -11,9 +11,7 @@ pub(crate) mod holders;
 pub(crate) mod query;
 
 use dctrl_proto::action::Role;
-use dctrl_proto::v1::{
-    KeeperAnnounce, MemberId, Person, PersonErase, PersonSet, PersonShare, Refusal,
-};
+use dctrl_proto::v1::{MemberId, Person, Refusal};
 
 use crate::StateRead;
 use crate::core::caller::{Caller, has_role};
@@ -21,7 +19,6 @@ use crate::core::feature::Feature;
 use crate::core::index::Derived;
 use crate::core::keys::text;
 use crate::core::refuse::{denied, ensure};
-use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::{club_records, members};
@@ -36,12 +33,7 @@ const CHANGED: &[u8] = b"persons-changed";
 pub(crate) static FEATURE: Feature = Feature {
     name: "persons",
     tables: &[&[PERSONS, CUSTODIANS, CHANGED]],
-    actions: &[
-        action::<KeeperAnnounce>(),
-        action::<PersonErase>(),
-        action::<PersonSet>(),
-        action::<PersonShare>(),
-    ],
+    actions: actions![KeeperAnnounce, PersonErase, PersonSet, PersonShare],
     derived: &[Derived::Index(&holders::BY_HOLDERS)],
     watched: &[PERSONS],
     ..Feature::NONE

@@ -17,17 +17,13 @@ pub(crate) mod query;
 pub(crate) mod records;
 pub(crate) mod rights;
 
-use dctrl_proto::v1::{
-    Genesis, Machine, MachineId, Refusal, Site, SiteGrant, SiteId, SiteLeave, SiteOwner,
-    SiteRemove, SiteSet,
-};
+use dctrl_proto::v1::{Genesis, Machine, MachineId, Refusal, Site, SiteId, SiteOwner};
 
 use crate::StateRead;
 use crate::core::feature::Feature;
 use crate::core::genesis::{Problems, Unique};
 use crate::core::index::{Derived, Index};
 use crate::core::refuse::not_found;
-use crate::core::registry::action;
 use crate::core::scope::{Change, Scope};
 use crate::core::{ids, tables};
 use crate::identity::machine_records;
@@ -36,12 +32,7 @@ use crate::identity::responsibility::quota::Quota;
 pub(crate) static FEATURE: Feature = Feature {
     name: "sites",
     tables: &[keys::TABLES],
-    actions: &[
-        action::<SiteGrant>(),
-        action::<SiteLeave>(),
-        action::<SiteRemove>(),
-        action::<SiteSet>(),
-    ],
+    actions: actions![SiteGrant, SiteLeave, SiteRemove, SiteSet],
     records: &[records::SITES, records::ROLES],
     check,
     found,

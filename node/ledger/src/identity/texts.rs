@@ -12,10 +12,7 @@ mod allowance;
 pub(crate) mod erasure;
 pub(crate) mod query;
 
-use dctrl_proto::v1::{
-    Club, DataKeeper, SiteId, TextEncrypt, TextKey, TextKeyAdd, TextKeyKind, TextKeyShare,
-    TextOwner,
-};
+use dctrl_proto::v1::{Club, DataKeeper, SiteId, TextKey, TextKeyKind, TextOwner};
 use prost::Message;
 
 use crate::StateRead;
@@ -25,7 +22,6 @@ use crate::core::index::{Derived, Index};
 use crate::core::keys::text;
 use crate::core::personal::PersonalTable;
 use crate::core::records::sources;
-use crate::core::registry::action;
 use crate::core::scope::{Change, Scope};
 use crate::core::{receipts, tables};
 use crate::identity::persons::{self, custodians, holders};
@@ -44,11 +40,7 @@ pub(crate) static FEATURE: Feature = Feature {
     tables: &[&[KEYS, OWNERS, CHANGED], allowance::TABLES, erasure::TABLES],
     derived: &[Derived::Index(&BY_HOLDERS)],
     migrations: &[&receipts::OLD_TRACES],
-    actions: &[
-        action::<TextEncrypt>(),
-        action::<TextKeyAdd>(),
-        action::<TextKeyShare>(),
-    ],
+    actions: actions![TextEncrypt, TextKeyAdd, TextKeyShare],
     deadlines: &[&allowance::UNCLAIMED, &erasure::ROUNDS],
     trace_retention_ms: Some(trace_retention_ms),
     watched: &[KEYS],

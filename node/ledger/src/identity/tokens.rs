@@ -12,7 +12,7 @@ use crate::core::ids;
 use crate::core::keys::text;
 use crate::core::money::DAY_MS;
 use crate::core::refuse::{ensure, exhausted};
-use crate::core::registry::{Action, action};
+use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 
 /// A day longer than any session lasts.
@@ -33,7 +33,7 @@ static FORGOTTEN: Queue = Queue {
 pub(crate) static FEATURE: Feature = Feature {
     name: "tokens",
     tables: &[&[REVOKED, DUE]],
-    actions: &[action::<TokenRevoke>()],
+    actions: actions![TokenRevoke],
     deadlines: &[&FORGOTTEN],
     ..Feature::NONE
 };

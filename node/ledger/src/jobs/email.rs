@@ -14,10 +14,7 @@ pub(crate) mod officers;
 pub(crate) mod query;
 mod turn;
 
-use dctrl_proto::v1::{
-    MailBounce, MailChoose, MailKind, MailNews, MailReport, MailResend, MailState, MailTake,
-    MailTemplateSet, MemberId, MemberMail, Person, Refusal, SiteId,
-};
+use dctrl_proto::v1::{MailKind, MailState, MemberId, MemberMail, Person, Refusal, SiteId};
 
 use crate::StateRead;
 use crate::core::deadlines::Queue;
@@ -25,7 +22,6 @@ use crate::core::feature::Feature;
 use crate::core::migration::Migration;
 use crate::core::money::DAY_MS;
 use crate::core::refuse::not_found;
-use crate::core::registry::action;
 use crate::core::scope::{Change, Scope};
 use crate::core::tables;
 use crate::identity::persons;
@@ -40,14 +36,14 @@ const KEPT_MS: u64 = 30 * DAY_MS;
 pub(crate) static FEATURE: Feature = Feature {
     name: "mail",
     tables: &[keys::TABLES],
-    actions: &[
-        action::<MailBounce>(),
-        action::<MailChoose>(),
-        action::<MailNews>(),
-        action::<MailReport>(),
-        action::<MailResend>(),
-        action::<MailTake>(),
-        action::<MailTemplateSet>(),
+    actions: actions![
+        MailBounce,
+        MailChoose,
+        MailNews,
+        MailReport,
+        MailResend,
+        MailTake,
+        MailTemplateSet
     ],
     migrations: &[&OLD_NEWS],
     deadlines: &[&ENDS, &NEWS_ENDS],

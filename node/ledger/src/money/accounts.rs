@@ -13,16 +13,13 @@ pub(crate) mod spending;
 mod terms;
 
 use dctrl_proto::account::AMOUNT_MAX;
-use dctrl_proto::v1::{
-    AccountTerms, AccountTermsSet, MemberId, Refusal, SiteAccount, SiteEntry, SiteId,
-};
+use dctrl_proto::v1::{AccountTerms, MemberId, Refusal, SiteAccount, SiteEntry, SiteId};
 use prost::Message;
 
 use crate::StateRead;
 use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::personal::{PersonalTable, TextUse};
 use crate::core::refuse::{ensure, invalid, not_found};
-use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::sites::{self, rights};
@@ -30,7 +27,7 @@ use crate::identity::sites::{self, rights};
 pub(crate) static FEATURE: Feature = Feature {
     name: "accounts",
     tables: &[keys::TABLES],
-    actions: &[action::<AccountTermsSet>()],
+    actions: actions![AccountTermsSet],
     records: &[records::TERMS, records::ACCOUNTS, records::ENTRIES],
     personal: &[PersonalTable::of_texts(
         keys::ENTRIES,

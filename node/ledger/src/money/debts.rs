@@ -12,14 +12,13 @@ pub(crate) mod settle;
 pub(crate) mod unbacked;
 mod upgrade;
 
-use dctrl_proto::v1::{DebtLimit, DebtSettle, MemberId, OperatorDebt, Refusal, Sats};
+use dctrl_proto::v1::{DebtLimit, MemberId, OperatorDebt, Refusal, Sats};
 
 use crate::StateRead;
 use crate::core::feature::Feature;
 use crate::core::keys::text;
 use crate::core::money::{self, SATS_MAX};
 use crate::core::refuse::{ensure, exhausted, invalid, unavailable};
-use crate::core::registry::action;
 use crate::core::scope::{Change, Scope, View};
 use crate::core::{ids, migration, tables};
 use crate::identity::{members, responsibility};
@@ -36,7 +35,7 @@ pub(crate) static FEATURE: Feature = Feature {
         unbacked::TABLES,
     ],
     migrations: upgrade::MIGRATIONS,
-    actions: &[action::<DebtSettle>()],
+    actions: actions![DebtSettle],
     audit: query::audit,
     member_left_home: credit::end,
     share_accrued: settle::set_off,

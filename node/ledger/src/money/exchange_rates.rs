@@ -9,19 +9,18 @@ pub(crate) mod query;
 pub(crate) mod rates;
 pub(crate) mod records;
 
-use dctrl_proto::v1::{PriceObserve, PriceVotes};
+use dctrl_proto::v1::PriceVotes;
 
 use crate::StateRead;
 use crate::core::audit::Findings;
 use crate::core::feature::Feature;
-use crate::core::registry::action;
 use crate::core::tables;
 use crate::identity::nodes;
 
 pub(crate) static FEATURE: Feature = Feature {
     name: "prices",
     tables: &[keys::TABLES],
-    actions: &[action::<PriceObserve>()],
+    actions: actions![PriceObserve],
     records: &[records::RATES],
     realign: rates::realign,
     audit,

@@ -22,13 +22,11 @@ pub(crate) use booking::account;
 pub(crate) use tip::observe_tip;
 
 use dctrl_proto::v1::{
-    ChainObserve, ChainSight, ChainTip, Outpoint, Payment, PaymentObserve, PaymentState,
-    PaymentVote, Vend,
+    ChainTip, Outpoint, Payment, PaymentObserve, PaymentState, PaymentVote, Vend,
 };
 
 use crate::StateRead;
 use crate::core::feature::Feature;
-use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::money::{payouts, tabs, vend_records};
@@ -36,11 +34,7 @@ use crate::money::{payouts, tabs, vend_records};
 pub(crate) static FEATURE: Feature = Feature {
     name: "payments",
     tables: &[keys::TABLES, recount::TABLES],
-    actions: &[
-        action::<ChainObserve>(),
-        action::<ChainSight>(),
-        action::<PaymentObserve>(),
-    ],
+    actions: actions![ChainObserve, ChainSight, PaymentObserve],
     records: &[records::TIP, records::PAYMENTS],
     realign,
     check_invariants: audit::check_invariants,

@@ -74,11 +74,7 @@ pub(crate) use standing::list_changed;
 pub(crate) use dctrl_wallet::RECIPIENTS_MAX;
 
 use dctrl_proto::action::ACTION_BYTES_MAX;
-use dctrl_proto::v1::{
-    FeeObserve, Payout, PayoutAllow, PayoutApprove, PayoutBump, PayoutCancel, PayoutLift,
-    PayoutObserve, PayoutPropose, PayoutReject, PayoutSign, PayoutState, PayoutVersion, Refusal,
-    Sats,
-};
+use dctrl_proto::v1::{Payout, PayoutState, PayoutVersion, Refusal, Sats};
 use dctrl_wallet::SIGNED_BYTES_MAX;
 
 use crate::core::address;
@@ -86,7 +82,6 @@ use crate::core::caller::Caller;
 use crate::core::feature::Feature;
 use crate::core::index::Derived;
 use crate::core::refuse::{ensure, precond};
-use crate::core::registry::action;
 use crate::core::scope::{Scope, View};
 use crate::core::tree::Provable;
 use crate::money::{payments, wallet};
@@ -94,17 +89,17 @@ use crate::money::{payments, wallet};
 pub(crate) static FEATURE: Feature = Feature {
     name: "payouts",
     tables: &[keys::TABLES],
-    actions: &[
-        action::<FeeObserve>(),
-        action::<PayoutAllow>(),
-        action::<PayoutApprove>(),
-        action::<PayoutBump>(),
-        action::<PayoutCancel>(),
-        action::<PayoutLift>(),
-        action::<PayoutObserve>(),
-        action::<PayoutPropose>(),
-        action::<PayoutReject>(),
-        action::<PayoutSign>(),
+    actions: actions![
+        FeeObserve,
+        PayoutAllow,
+        PayoutApprove,
+        PayoutBump,
+        PayoutCancel,
+        PayoutLift,
+        PayoutObserve,
+        PayoutPropose,
+        PayoutReject,
+        PayoutSign
     ],
     records: &[records::PAYOUTS],
     deadlines: &[&expiry::QUEUE],

@@ -22,16 +22,12 @@ pub(crate) mod unclaimed;
 
 pub(crate) use actions::limit;
 
-use dctrl_proto::v1::{
-    MemberId, RefundRequest, RefundWithdraw, Refusal, Sats, Tab, TabCash, TabLimit, TabRequestCash,
-    TabTopUp, TabTransfer, TabView, TopUp,
-};
+use dctrl_proto::v1::{MemberId, Refusal, Sats, Tab, TabView, TopUp};
 
 use crate::StateRead;
 use crate::core::feature::Feature;
 use crate::core::money::SATS_MAX;
 use crate::core::refuse::{denied, ensure, invalid, precond};
-use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::core::tree::Provable;
@@ -41,14 +37,14 @@ use crate::money::wallet;
 pub(crate) static FEATURE: Feature = Feature {
     name: "tabs",
     tables: &[keys::TABLES],
-    actions: &[
-        action::<RefundRequest>(),
-        action::<RefundWithdraw>(),
-        action::<TabCash>(),
-        action::<TabLimit>(),
-        action::<TabRequestCash>(),
-        action::<TabTopUp>(),
-        action::<TabTransfer>(),
+    actions: actions![
+        RefundRequest,
+        RefundWithdraw,
+        TabCash,
+        TabLimit,
+        TabRequestCash,
+        TabTopUp,
+        TabTransfer
     ],
     records: &[records::TABS, records::TOP_UPS, records::REFUNDS],
     personal: &[texts::JOURNAL],

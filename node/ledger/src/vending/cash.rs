@@ -6,13 +6,10 @@ mod count;
 use dctrl_proto::currency::cash_price;
 use dctrl_proto::v1::VendState::{self, Credited, Dispensed, Failed, Reserved, Uncertain};
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{
-    CashBox, CashCount, CashMoved, ChangeOrder, Condition, MachineId, Vend, VendCash,
-};
+use dctrl_proto::v1::{CashBox, CashMoved, ChangeOrder, Condition, MachineId, Vend, VendCash};
 
 use crate::StateRead;
 use crate::core::feature::Feature;
-use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::money::vend_records;
 use crate::vending::{catalogue, conditions, vends};
@@ -23,7 +20,7 @@ const PRESENT_MS: u64 = 120_000;
 
 pub(crate) static FEATURE: Feature = Feature {
     name: "cash",
-    actions: &[action::<CashCount>()],
+    actions: actions![CashCount],
     ..Feature::NONE
 };
 

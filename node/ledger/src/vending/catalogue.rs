@@ -14,20 +14,15 @@ pub(crate) mod stock;
 
 pub(crate) use actions::set_slot::{CAPACITY_MAX, SLOTS_PER_MACHINE_MAX};
 
-use dctrl_proto::v1::{
-    BarcodeDismiss, Genesis, MachineId, Product, ProductPackaging, ProductSet, Refusal, Slot,
-    SlotRestock, SlotSet, Vend,
-};
+use dctrl_proto::v1::{Genesis, MachineId, Product, Refusal, Slot, Vend};
 
 use crate::StateRead;
 use crate::core::feature::Feature;
-use crate::core::index::{Derived, Index};
-use crate::core::tree::Provable;
-
 use crate::core::genesis::{Problems, Unique};
+use crate::core::index::{Derived, Index};
 use crate::core::refuse::not_found;
-use crate::core::registry::action;
 use crate::core::scope::Scope;
+use crate::core::tree::Provable;
 use crate::core::{ids, tables};
 use actions::set_product::check_product;
 pub(crate) use actions::set_product::{next_version, save_product};
@@ -35,12 +30,12 @@ pub(crate) use actions::set_product::{next_version, save_product};
 pub(crate) static FEATURE: Feature = Feature {
     name: "catalogue",
     tables: &[keys::TABLES],
-    actions: &[
-        action::<BarcodeDismiss>(),
-        action::<ProductPackaging>(),
-        action::<ProductSet>(),
-        action::<SlotRestock>(),
-        action::<SlotSet>(),
+    actions: actions![
+        BarcodeDismiss,
+        ProductPackaging,
+        ProductSet,
+        SlotRestock,
+        SlotSet
     ],
     records: &[records::PRODUCTS, records::SLOTS],
     check,

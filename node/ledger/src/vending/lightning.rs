@@ -38,29 +38,23 @@ pub(crate) mod sale;
 pub(crate) mod takers;
 pub(crate) mod top_up;
 
-use dctrl_proto::v1::{
-    LightningAddress, LightningDismiss, LightningEnd, LightningHash, LightningHold, LightningIssue,
-    LightningLiquidity, LightningProve, LightningReceive, LightningSettle, LightningTopUp,
-};
-
 use crate::core::feature::Feature;
-use crate::core::registry::action;
 
 pub(crate) static FEATURE: Feature = Feature {
     name: "lightning",
     tables: &[keys::TABLES],
-    actions: &[
-        action::<LightningAddress>(),
-        action::<LightningDismiss>(),
-        action::<LightningEnd>(),
-        action::<LightningHash>(),
-        action::<LightningHold>(),
-        action::<LightningIssue>(),
-        action::<LightningLiquidity>(),
-        action::<LightningProve>(),
-        action::<LightningReceive>(),
-        action::<LightningSettle>(),
-        action::<LightningTopUp>(),
+    actions: actions![
+        LightningAddress,
+        LightningDismiss,
+        LightningEnd,
+        LightningHash,
+        LightningHold,
+        LightningIssue,
+        LightningLiquidity,
+        LightningProve,
+        LightningReceive,
+        LightningSettle,
+        LightningTopUp
     ],
     records: &[records::NODES, records::INVOICES],
     deadlines: &[&deadline::QUEUE, &deadline::UNPAID_HASHES],

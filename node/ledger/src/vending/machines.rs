@@ -17,17 +17,13 @@ pub(crate) mod records;
 pub(crate) mod sellable;
 
 use dctrl_proto::order::NO_RECEIPT;
-use dctrl_proto::v1::{
-    Genesis, Machine, MachineAccept, MachineDoubt, MachineHeartbeat, MachineReceipt, MachineReport,
-    MachineReset, MachineSet, Refusal,
-};
+use dctrl_proto::v1::{Genesis, Machine, Refusal};
 
 use crate::core::caller::{Principal, hold_key};
 use crate::core::feature::Feature;
 use crate::core::genesis::{Problems, Unique};
 use crate::core::index::Derived;
 use crate::core::refuse::{ensure, precond};
-use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::identity::machine_records;
 use actions::set::check_machine;
@@ -35,14 +31,14 @@ use actions::set::check_machine;
 pub(crate) static FEATURE: Feature = Feature {
     name: "machines",
     tables: &[keys::TABLES],
-    actions: &[
-        action::<MachineAccept>(),
-        action::<MachineDoubt>(),
-        action::<MachineHeartbeat>(),
-        action::<MachineReceipt>(),
-        action::<MachineReport>(),
-        action::<MachineReset>(),
-        action::<MachineSet>(),
+    actions: actions![
+        MachineAccept,
+        MachineDoubt,
+        MachineHeartbeat,
+        MachineReceipt,
+        MachineReport,
+        MachineReset,
+        MachineSet
     ],
     records: &[records::MACHINES],
     check,

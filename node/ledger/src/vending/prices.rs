@@ -10,7 +10,7 @@ mod set;
 
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{Cost, Machine, PriceList, PriceListSet, SiteId};
+use dctrl_proto::v1::{Cost, Machine, PriceList, SiteId};
 use prost::Message;
 
 use crate::StateRead;
@@ -20,7 +20,6 @@ use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::keys::text;
 use crate::core::personal::{PersonalTable, TextUse, VisitText};
 use crate::core::records::{RecordEvent, Source};
-use crate::core::registry::action;
 use crate::core::scope::{Change, Scope};
 use crate::core::tables;
 use crate::identity::{club_records, machine_records, sites};
@@ -35,7 +34,7 @@ const TURN_TIMES: &[u8] = b"price-list-turn-at/";
 pub(crate) static FEATURE: Feature = Feature {
     name: "price_lists",
     tables: &[&[LISTS, TURNS, TURN_TIMES]],
-    actions: &[action::<PriceListSet>()],
+    actions: actions![PriceListSet],
     records: &[Source {
         number: 29,
         topic: "prices",

@@ -16,7 +16,7 @@ pub(crate) mod rule;
 use std::collections::BTreeSet;
 
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{Program, ProgramReport, ProgramSwitch, Refusal, SiteId};
+use dctrl_proto::v1::{Program, Refusal, SiteId};
 
 use crate::StateRead;
 use crate::core::audience::{Audience, Circle, Whose};
@@ -26,7 +26,6 @@ use crate::core::keys::text;
 use crate::core::money::HOUR_MS;
 use crate::core::records::{RecordEvent, Source};
 use crate::core::refuse::not_found;
-use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::{ids, tables};
 use crate::identity::{club_records, sites};
@@ -43,7 +42,7 @@ pub(crate) static FEATURE: Feature = Feature {
         &[PROGRAMS, MODULES, REGULARS, TURNS, TURN_TIMES],
         due::TABLES,
     ],
-    actions: &[action::<ProgramReport>(), action::<ProgramSwitch>()],
+    actions: actions![ProgramReport, ProgramSwitch],
     records: &[Source {
         number: 32,
         topic: "program",

@@ -10,12 +10,11 @@ pub(crate) mod query;
 pub(crate) mod shipments;
 
 use dctrl_proto::calendar::Day;
-use dctrl_proto::v1::{RouteSet, SiteId, SlotVisit, StockReceive, StockSend};
+use dctrl_proto::v1::SiteId;
 
 use crate::StateRead;
 use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::index::Derived;
-use crate::core::registry::action;
 use crate::core::ring::Ring;
 use crate::identity::club_records;
 
@@ -28,12 +27,7 @@ const VISITS: Ring = Ring {
 pub(crate) static FEATURE: Feature = Feature {
     name: "restocking",
     tables: &[&[ROUTES, VISITS.table, lots::LOTS, shipments::TABLE]],
-    actions: &[
-        action::<RouteSet>(),
-        action::<SlotVisit>(),
-        action::<StockReceive>(),
-        action::<StockSend>(),
-    ],
+    actions: actions![RouteSet, SlotVisit, StockReceive, StockSend],
     records: &[shipments::SHIPMENTS],
     derived: &[Derived::Index(&shipments::BY_SITE)],
     blocks_site_removal: &[SiteBlocker::any(

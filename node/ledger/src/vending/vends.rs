@@ -43,15 +43,11 @@ use dctrl_proto::v1::VendState::{
     self, Accepted, Authorised, Credited, Dispatched, Dispensed, Expired, Failed, PaidLate,
     PaymentSeen, Quoted, Reserved, Uncertain, Underpaid,
 };
-use dctrl_proto::v1::{
-    ClaimRedeem, HeldReason, Machine, MachineId, Refusal, Sats, Vend, VendCancel, VendQuote,
-    VendResolve, VendStep,
-};
+use dctrl_proto::v1::{HeldReason, Machine, MachineId, Refusal, Sats, Vend, VendStep};
 
 use crate::StateRead;
 use crate::core::feature::Feature;
 use crate::core::refuse::precond;
-use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::core::tree::Provable;
@@ -61,12 +57,7 @@ use crate::vending::{cash, lightning};
 pub(crate) static FEATURE: Feature = Feature {
     name: "vends",
     tables: &[keys::TABLES],
-    actions: &[
-        action::<VendQuote>(),
-        action::<VendCancel>(),
-        action::<VendResolve>(),
-        action::<ClaimRedeem>(),
-    ],
+    actions: actions![VendQuote, VendCancel, VendResolve, ClaimRedeem],
     records: &[records::VENDS],
     deadlines: &[&deadline::QUEUE],
     check_invariants: audit::check_invariants,
