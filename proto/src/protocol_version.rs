@@ -80,6 +80,19 @@ changes! {
     2 CheckedPlaceholders: "An email template with a wrong placeholder is refused."
     2 LongerTopUps: "A Lightning top-up can be paid for two hours."
     2 WebhookSecretOverlap: "A webhook's replaced secret also signs for a day, so that the receiver has time to switch."
+
+    3 CustodyEnds: "A node's custody and other duties end when it is removed, and do not pass to a node of the same name."
+    3 AuthorityEnds: "Keys, invitations, offers, approvals and roles end with the right that they rest on."
+    3 KeysStayWithOwner: "A key that has belonged to one participant cannot be registered for another."
+    3 PasskeyChecks: "Passkeys are verified by the steps of the WebAuthn specification."
+    3 SpendingFreeze: "Any of a member's devices can freeze their spending, and a request for recovery does so too."
+    3 OwnPurchases: "Nobody can be named as a buyer without having agreed to it."
+    3 Reversals: "What was derived from a vanished or returned payment is taken back, or becomes the debt of whoever took the risk."
+    3 FinalMoney: "Only money from final payments can be paid out or leave for a partner federation."
+    3 OfflineAllowance: "The offline allowance limits all of a fob's purchases at a machine together."
+    3 PayoutLimits: "Raising a payout's fee checks the cover again, and consolidations are limited."
+    3 NoBlocking: "One participant's records cannot make the ledger refuse another's."
+    3 BoundedWork: "The work that a participant, partner or side chain causes for others is limited."
 }
 
 impl Change {

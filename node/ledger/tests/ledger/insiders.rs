@@ -3,11 +3,14 @@
 //! Olga runs the hall with m2, and Otto the yard. Mallory runs the south with m1, her cashier and her
 //! account `pupa`. Bob is at home in the hall, and Alice has no home.
 
+mod authority;
+mod bounds;
 mod consent;
 mod contracts;
 mod debts;
 mod offices;
 mod quotas;
+mod reversals;
 
 use dctrl_ledger::query;
 use dctrl_proto::consent::Pending;

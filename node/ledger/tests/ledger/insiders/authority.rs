@@ -1,0 +1,1 @@
+//! A right ends with its reason.

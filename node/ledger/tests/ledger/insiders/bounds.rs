@@ -1,0 +1,1 @@
+//! One participant causes only bounded work and refusals for others.

@@ -1,0 +1,1 @@
+//! What was derived from a payment goes when the payment goes.
