@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use dctrl_api::{Gateway, Service};
+use dctrl_api::{Access, Gateway, Service};
 use dctrl_auth::Identity;
 use dctrl_engine::{disk_space::Space, rpc::ReadPiece};
 use dctrl_hosting::{
@@ -50,7 +50,7 @@ pub(crate) fn start(
     let sink = database::start(&config.database, &config.log.dir, gateway)?;
     let owner = hex::encode(&identity.public_key()[..8]);
     let hosting = Hosting::new(Parts {
-        service: Service::new(gateway.clone(), true, watch::channel(false).1),
+        service: Service::new(gateway.clone(), Access::Public, watch::channel(false).1),
         key: identity.public_key(),
         shelf,
         shelf_bytes_max: config.files.mib_max << 20,

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use dctrl_api::{Gateway, Service, sockets};
+use dctrl_api::{Access, Gateway, Service, sockets};
 use dctrl_auth::Identity;
 use dctrl_engine::stopping::{self, Shutdown};
 use dctrl_hosting::Hosting;
@@ -42,7 +42,7 @@ pub(crate) async fn pages(
 ) -> Result<Vec<Listener>, HttpError> {
     let (stop, stopped) = watch::channel(false);
     // This listener is public, so it authenticates readers regardless of `api.readers`.
-    let service = Arc::new(Service::new(gateway, true, stopped.clone()));
+    let service = Arc::new(Service::new(gateway, Access::Public, stopped.clone()));
     let origins = pages
         .url
         .iter()
@@ -94,7 +94,10 @@ pub(crate) async fn pages(
 pub(crate) fn frames(endpoint: &Endpoint, gateway: Gateway) -> Result<Listener, HttpError> {
     let (stop, stopped) = watch::channel(false);
     // This listener is public, so it authenticates readers regardless of `api.readers`.
-    let http = sockets::serve_frames(endpoint, Arc::new(Service::new(gateway, true, stopped)))?;
+    let http = sockets::serve_frames(
+        endpoint,
+        Arc::new(Service::new(gateway, Access::Public, stopped)),
+    )?;
     Ok(Listener {
         name: "frames",
         http,

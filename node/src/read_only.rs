@@ -13,7 +13,7 @@ use std::{
 
 use anyhow::{Context as _, ensure};
 use clap::Args;
-use dctrl_api::{ApiConfig, Gateway, LiveStatus, NodeIdentity, Progress, Service};
+use dctrl_api::{Access, ApiConfig, Gateway, LiveStatus, NodeIdentity, Progress, Service};
 use dctrl_auth::Identity;
 use dctrl_consensus::{Core, Ed25519Signer, PublicKey};
 use dctrl_engine::{boot, membership::Membership, side_chains::Chains, status};
@@ -175,7 +175,7 @@ impl ReadOnly {
         let routes = dctrl_api::with_history(
             Default::default(),
             gateway.clone(),
-            false,
+            Access::Everything,
             Chains::new(data).stores(),
         );
         let (listen, tls) = (self.listen, None);
@@ -184,13 +184,17 @@ impl ReadOnly {
             ApiConfig {
                 listen,
                 tls,
-                closed: false,
+                access: Access::Everything,
             },
             gateway.clone(),
             Box::pin(over()),
         )
         .await?;
-        let routes = dctrl_web::read_only(Arc::new(Service::new(gateway, false, ended.clone())));
+        let routes = dctrl_web::read_only(Arc::new(Service::new(
+            gateway,
+            Access::Everything,
+            ended.clone(),
+        )));
         let pages = dctrl_http::serve(
             Endpoint {
                 listen: self.pages,

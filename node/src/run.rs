@@ -8,7 +8,7 @@ use std::{
     sync::{Arc, Mutex, PoisonError},
 };
 
-use dctrl_api::{ApiConfig, Gateway, NodeIdentity, Progress, TlsFiles};
+use dctrl_api::{Access, ApiConfig, Gateway, NodeIdentity, Progress, TlsFiles};
 use dctrl_auth::Identity;
 use dctrl_client::worker::Health;
 use dctrl_consensus::{Ed25519Signer, PublicKey, Roster, Summary};
@@ -361,7 +361,7 @@ impl Node {
 
     fn api_config(&self) -> ApiConfig {
         let api = &self.config.api;
-        if api.readers == Readers::Everybody {
+        if api.readers != Some(Readers::Known) {
             tracing::warn!(
                 "whoever reaches {} may read members, tabs and the books; \
                  `readers = \"known\"` under `[api]` closes it",
@@ -373,7 +373,11 @@ impl Node {
             tls: api
                 .tls()
                 .map(|(certificate, key)| TlsFiles { certificate, key }),
-            closed: api.readers == Readers::Known,
+            access: match api.readers {
+                Some(Readers::Known) => Access::Public,
+                None => Access::Records,
+                Some(Readers::Everybody) => Access::Everything,
+            },
         }
     }
 

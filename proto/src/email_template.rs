@@ -46,7 +46,9 @@ impl MailKind {
     /// The change that introduced it.
     #[must_use]
     pub fn since(self) -> Change {
-        if self >= Self::LowBalance {
+        if self == Self::Freeze {
+            Change::SpendingFreeze
+        } else if self >= Self::LowBalance {
             Change::MoreEmails
         } else {
             Change::Clubs
@@ -57,9 +59,12 @@ impl MailKind {
     #[must_use]
     pub fn lane(self) -> Lane {
         match self {
-            Self::Payout | Self::Uncertain | Self::Alarm | Self::SignedIn | Self::Recovery => {
-                Lane::Urgent
-            }
+            Self::Payout
+            | Self::Uncertain
+            | Self::Alarm
+            | Self::SignedIn
+            | Self::Recovery
+            | Self::Freeze => Lane::Urgent,
             Self::News => Lane::Bulk,
             _ => Lane::Usual,
         }

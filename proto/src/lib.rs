@@ -34,8 +34,11 @@ mod id;
 mod json;
 pub mod lightning;
 pub mod member_key;
+#[cfg(feature = "rpc")]
+pub mod node_channel;
 pub mod order;
 pub mod partner;
+pub mod passkey;
 mod payload;
 mod person;
 pub mod position;

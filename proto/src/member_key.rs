@@ -2,7 +2,9 @@
 
 use ring::digest::{SHA256, digest};
 
-use crate::v1::{AccountTerms, KeyKind, KeyOrigin, MemberId, MemberKey, Sats, SignInState};
+use crate::v1::{
+    AccountTerms, KeyKind, KeyOrigin, MemberId, MemberKey, Sats, SignInState, SpendingFreeze,
+};
 
 /// The bytes to sign for `KeyAdd.proof`.
 #[must_use]
@@ -81,7 +83,23 @@ impl MemberKey {
     }
 }
 
+impl SpendingFreeze {
+    /// Whether it stops this key of the member.
+    #[must_use]
+    pub fn stops(&self, key: &[u8]) -> bool {
+        key != self.passkey_device && self.keys.iter().any(|other| other != key)
+    }
+}
+
 impl SignInState {
+    /// The freeze that is in force at this time.
+    #[must_use]
+    pub fn freeze_at(&self, time_ms: u64) -> Option<&SpendingFreeze> {
+        self.freeze
+            .as_ref()
+            .filter(|it| it.ends_ms == 0 || time_ms < it.ends_ms)
+    }
+
     /// The total that a member's everyday keys may spend from the tab in 24 hours.
     #[must_use]
     pub fn day_limit(&self) -> Sats {

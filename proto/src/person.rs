@@ -69,6 +69,7 @@ impl PersonalDetails {
             mandate_signed_on,
             account_holder,
             before_import: _,
+            club_key: _,
         } = &mut self;
         *iban = iban.split_whitespace().collect::<String>().to_uppercase();
         for text in [
@@ -106,6 +107,30 @@ impl PersonalDetails {
         }
         now.before_import.clear();
         now
+    }
+
+    /// These details of a member's own writing, with what only their club may say taken from `club`.
+    /// A member can end their mandate, but cannot make or change one.
+    #[must_use]
+    pub fn confirmed_by(mut self, club: &Self) -> Self {
+        fn mandate(it: &PersonalDetails) -> [&String; 4] {
+            [
+                &it.iban,
+                &it.account_holder,
+                &it.mandate_id,
+                &it.mandate_signed_on,
+            ]
+        }
+        if mandate(&self) != mandate(club) {
+            self.mandate_id.clear();
+            self.mandate_signed_on.clear();
+        }
+        // Undoing an import would write this back in the club's name.
+        if self.before_import != club.before_import {
+            self.before_import.clear();
+        }
+        self.number.clone_from(&club.number);
+        self
     }
 
     /// # Errors

@@ -86,6 +86,7 @@ changes! {
     3 KeysStayWithOwner: "A key that has belonged to one participant cannot be registered for another."
     3 PasskeyChecks: "Passkeys are verified by the steps of the WebAuthn specification."
     3 SpendingFreeze: "Any of a member's devices can freeze their spending, and a request for recovery does so too."
+    3 ClubMandates: "Only a member's club can record their direct debit mandate and their member number."
     3 OwnPurchases: "Nobody can be named as a buyer without having agreed to it."
     3 Reversals: "What was derived from a vanished or returned payment is taken back, or becomes the debt of whoever took the risk."
     3 FinalMoney: "Only money from final payments can be paid out or leave for a partner federation."

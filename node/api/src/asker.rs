@@ -12,6 +12,8 @@ use dctrl_ledger::{
 };
 use dctrl_proto::{
     bearer,
+    node_channel::host_of,
+    passkey::is_local,
     v1::{CallerReply, Refusal, RefusalCode},
 };
 use ring::hmac;
@@ -19,11 +21,24 @@ use tonic::metadata::{MetadataMap, MetadataValue};
 
 use crate::{Decryptor, Gateway};
 
+/// What anybody who reaches a listener may read.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Access {
+    /// Only public information. All else needs a token and a permission.
+    Public,
+    /// All records, but nothing is decrypted without a token and a permission.
+    Records,
+    /// All records and their personal texts.
+    Everything,
+}
+
 /// Whoever sent a request.
 #[derive(Clone, Debug)]
 pub(crate) enum Asker {
     /// Everybody who reaches this node may read everything: `api.readers = "everybody"`.
     Trusted,
+    /// Reads all records, but only those personal texts that their token allows: [`Access::Records`].
+    Open(Option<TokenOwner>),
     /// The owner of a key, as their token has proven.
     TokenOwner(TokenOwner),
     /// Somebody who has shown nothing.
@@ -49,6 +64,7 @@ impl Asker {
         };
         let now = clock::now();
         let token_owner = token::owner_for(audience, token, &gateway.identity.cluster, now)?;
+        require_this_node(&token_owner.terms, gateway)?;
         // A stranger's token opens nothing, and uses no capacity.
         if token_owner.terms.once
             && let Ok(caller) = query::caller(&gateway.store.snapshot(), &token_owner.key)
@@ -68,7 +84,7 @@ impl Asker {
     pub(crate) fn token_owner(&self) -> Option<&TokenOwner> {
         match self {
             Self::TokenOwner(token_owner) => Some(token_owner),
-            Self::Trusted | Self::Stranger => None,
+            Self::Trusted | Self::Open(_) | Self::Stranger => None,
         }
     }
 
@@ -110,7 +126,7 @@ impl Asker {
     /// UNAUTH for a token that is revoked.
     pub(crate) fn reader(&self, state: &dyn StateRead) -> Result<Reader, Refusal> {
         let TokenOwner { key, terms, .. } = match self {
-            Self::Trusted => return Ok(Reader::Officer),
+            Self::Trusted | Self::Open(_) => return Ok(Reader::Officer),
             Self::Stranger => return Ok(Reader::Anybody),
             Self::TokenOwner(token_owner) => token_owner,
         };
@@ -131,14 +147,22 @@ impl Asker {
         state: &'s dyn StateRead,
         gateway: &Gateway,
     ) -> Decryptor<'s> {
-        let (is_trusted, key) = (
-            matches!(self, Self::Trusted),
-            self.token_owner().map(|owner| owner.key),
-        );
-        Decryptor::lazy(state, gateway.keyring(), move || match key {
-            Some(key) => Viewer::of_key(state, &key),
-            None if is_trusted => Viewer::trusted(),
-            None => Viewer::default(),
+        let asker = match self {
+            // The records are not narrowed to the token's scopes here.
+            Self::Open(Some(owner)) if owner.terms.scopes.allow("") => {
+                Self::TokenOwner(owner.clone())
+            }
+            other => other.clone(),
+        };
+        Decryptor::lazy(state, gateway.keyring(), move || match &asker {
+            Self::Trusted => Viewer::trusted(),
+            Self::TokenOwner(owner)
+                if clock::now() <= owner.until
+                    && asker.reader(state).is_ok_and(|it| it != Reader::Anybody) =>
+            {
+                Viewer::of_key(state, &owner.key)
+            }
+            _ => Viewer::default(),
         })
     }
 
@@ -164,6 +188,42 @@ impl Asker {
         }
         Ok(caller)
     }
+}
+
+/// Refuses a token that was made for another node, which could otherwise pass it on.
+fn require_this_node(terms: &token::Terms, gateway: &Gateway) -> Result<(), Refusal> {
+    let own = &gateway.identity;
+    let Some(name) = terms
+        .node
+        .as_ref()
+        .filter(|it| **it != hex::encode(&own.key))
+    else {
+        return Ok(());
+    };
+    let roster = query::roster(&gateway.store.snapshot());
+    let is_named = *name == own.name
+        || roster
+            .with_key(&own.key)
+            .is_some_and(|it| it.name() == name);
+    // Another node may have given our name as its own. A tunnel's address says nothing.
+    let nodes = roster
+        .members
+        .iter()
+        .chain(&roster.standbys)
+        .filter_map(|it| it.node.as_ref());
+    let there = Vec::from_iter(nodes.filter(|it| host_of(&it.gossip_endpoint) == terms.host));
+    let is_here = there.is_empty()
+        || there.iter().any(|it| it.key == own.key)
+        || terms.host.is_empty()
+        || is_local(&terms.host);
+    if is_named && is_here {
+        return Ok(());
+    }
+    Err(Refusal::rule(
+        RefusalCode::Unauth,
+        "token.node",
+        "The token is for another node.",
+    ))
 }
 
 /// Never leaves this process, so only its own code can vouch for a key.

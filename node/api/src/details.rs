@@ -24,7 +24,8 @@ impl Wish {
         gateway: &Gateway,
     ) -> Result<Self, Refusal> {
         let asker = match asker {
-            Asker::Trusted => Asker::of(shown, gateway, "")?,
+            Asker::Trusted | Asker::Open(None) => Asker::of(shown, gateway, "")?,
+            Asker::Open(Some(owner)) => Asker::TokenOwner(owner.clone()),
             known => known.clone(),
         };
         asker.require(SCOPE)?;

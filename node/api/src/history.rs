@@ -19,6 +19,7 @@ use tokio::{
 use tokio_stream::wrappers::ReceiverStream;
 use tonic::{Request, Response, Status, service::Routes};
 
+use crate::Access;
 use crate::{Gateway, ReadError, Service, read::read, refusal};
 
 const BLOCKS_MAX: usize = 500;
@@ -40,9 +41,14 @@ struct HistoryService {
 
 /// Adds the service to `routes`. If it is not `closed`, whoever reaches it reads everything.
 #[must_use]
-pub fn with_history(routes: Routes, gateway: Gateway, closed: bool, chains: SideStores) -> Routes {
+pub fn with_history(
+    routes: Routes,
+    gateway: Gateway,
+    access: Access,
+    chains: SideStores,
+) -> Routes {
     routes.add_service(HistoryServer::new(HistoryService {
-        service: Arc::new(Service::new(gateway, closed, watch::channel(false).1)),
+        service: Arc::new(Service::new(gateway, access, watch::channel(false).1)),
         chains,
         readers: Arc::new(Semaphore::new(READERS_MAX)),
     }))

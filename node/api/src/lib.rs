@@ -40,7 +40,7 @@ mod status;
 mod watched;
 
 pub use acknowledge::{ActionId, Question, acknowledge};
-pub use asker::vouch_for;
+pub use asker::{Access, vouch_for};
 pub use dctrl_ledger::query::DirectoryEntry;
 pub use decrypt::Decryptor;
 pub use gateway::{

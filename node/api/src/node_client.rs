@@ -11,6 +11,7 @@ use dctrl_proto::{
 };
 use tokio::sync::{oneshot, watch};
 
+use crate::Access;
 use crate::{Gateway, Service};
 
 /// A client of the node inside its own process.
@@ -52,7 +53,7 @@ impl NodeClient {
     pub fn new(gateway: Gateway, identity: Arc<Identity>) -> Self {
         let (open, stopped) = watch::channel(false);
         Self {
-            service: Service::new(gateway, true, stopped),
+            service: Service::new(gateway, Access::Public, stopped),
             _open: open,
             identity,
         }

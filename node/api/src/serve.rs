@@ -10,6 +10,7 @@ use tokio::{sync::watch, task::JoinHandle};
 use tonic::service::Routes;
 use tonic::transport::{Identity, Server, ServerTlsConfig, server::Router};
 
+use crate::Access;
 use crate::{Gateway, limits, service::Service, watched::Watched};
 
 /// Where and how the API listens.
@@ -19,9 +20,8 @@ pub struct ApiConfig {
     pub listen: SocketAddr,
     /// Needed if `listen` is not a loopback address.
     pub tls: Option<TlsFiles>,
-    /// Whether personal records are shown only to authorised callers, identified by their tokens.
-    /// Otherwise anybody who reaches the API may read everything.
-    pub closed: bool,
+    /// What a caller without a token may read.
+    pub access: Access,
 }
 
 /// PEM files of a server certificate.
@@ -147,7 +147,7 @@ async fn start(
 
     let (health_reporter, health) = tonic_health::server::health_reporter();
     let (stop, stopped) = watch::channel(false);
-    let service = DctrlServer::new(Service::new(gateway, config.closed, stopped))
+    let service = DctrlServer::new(Service::new(gateway, config.access, stopped))
         .max_decoding_message_size(limits::MESSAGE_BYTES_MAX);
     health_reporter.set_serving::<DctrlServer<Service>>().await;
 

@@ -45,7 +45,7 @@ use tokio_stream::Stream;
 use tonic::{Request, Response, Status};
 
 use crate::{
-    Gateway, block, dag, follow, inputs, limits, lists, money, page::Page, refusal,
+    Access, Gateway, block, dag, follow, inputs, limits, lists, money, page::Page, refusal,
     rest::drafts::Drafts, search::Finder, status,
 };
 
@@ -58,8 +58,7 @@ type Answer<T> = Result<Response<T>, Status>;
 /// a request's metadata.
 pub struct Service {
     gateway: Gateway,
-    /// Whether people's records are shown only to whom they concern.
-    closed: bool,
+    access: Access,
     /// Becomes true when the API stops.
     stopped: watch::Receiver<bool>,
     followers: Arc<Semaphore>,
@@ -72,13 +71,12 @@ pub struct Service {
 }
 
 impl Service {
-    /// `closed` is as in [`ApiConfig`](crate::ApiConfig); calls that wait end when
-    /// `stopped` becomes true.
+    /// Calls that wait end when `stopped` becomes true.
     #[must_use]
-    pub fn new(gateway: Gateway, closed: bool, stopped: watch::Receiver<bool>) -> Self {
+    pub fn new(gateway: Gateway, access: Access, stopped: watch::Receiver<bool>) -> Self {
         Self {
             gateway,
-            closed,
+            access,
             stopped,
             followers: Arc::new(Semaphore::new(limits::FOLLOWERS_MAX)),
             waiters: Arc::new(Semaphore::new(limits::WAITERS_MAX)),

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use dctrl_api::{Gateway, LiveStatus, NodeIdentity, Progress, Service, Who};
+use dctrl_api::{Access, Gateway, LiveStatus, NodeIdentity, Progress, Service, Who};
 use dctrl_ledger::audience::Reader;
 use dctrl_proto::v1::{CallerReply, Genesis, LedgerMeta, NodeRoster, Refusal, RefusalCode};
 use dctrl_store::{Options, Store};
@@ -36,7 +36,7 @@ pub(crate) fn hosting_with(fetch: Fetch) -> (TempDir, Arc<Hosting>) {
         ..Settings::default()
     };
     let hosting = Hosting::new(Parts {
-        service: Service::new(gateway(store), true, watch::channel(false).1),
+        service: Service::new(gateway(store), Access::Public, watch::channel(false).1),
         key: [1; 32],
         shelf: Shelf::open(&path("files")).unwrap(),
         shelf_bytes_max: 1 << 30,

@@ -8,6 +8,7 @@ pub(crate) mod directory;
 pub(crate) mod doors;
 pub(crate) mod dues;
 pub(crate) mod fobs;
+pub(crate) mod freeze;
 pub(crate) mod fridge;
 pub(crate) mod reports;
 pub(crate) mod sign_in;

@@ -123,4 +123,4 @@ static FROM_THE_START: &[&Feature] = &[
     &club::sign_in::FEATURE,
 ];
 
-static FROM_VERSION_3: &[&Feature] = &[&community::storage_boxes::FEATURE];
+static FROM_VERSION_3: &[&Feature] = &[&community::storage_boxes::FEATURE, &club::freeze::FEATURE];

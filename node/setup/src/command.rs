@@ -123,7 +123,7 @@ impl SetupCommand {
             "{text}\nOnly this recovery key opens the backups. Keep it somewhere else:\n\n    {}\n\nThis link signs you in, once:\n\n    {}{}\n",
             done.recovery_key.expose(),
             done.url,
-            done.sign_in[0]
+            done.sign_in
         ))
     }
 }

@@ -285,18 +285,15 @@ fn install(file: &Path, ports: Ports, answers: &Answers) -> anyhow::Result<Insta
     let recovery_key = backup::recovery_key(&config)?;
     draft.set("operator.member", own.operator.member_id.as_str());
     draft.save(file)?;
-    let link = || {
-        sign_in::link(
-            &operator,
-            own.operator.member_id.clone(),
-            &cluster_id(&genesis),
-            sign_in::HOURS_MAX,
-        )
-        .path()
-    };
+    let link = sign_in::link(
+        &operator,
+        own.operator.member_id.clone(),
+        &cluster_id(&genesis),
+        sign_in::HOURS_MAX,
+    );
     Ok(Installed {
         url: config.pages_url(),
-        sign_in: [link(), link()],
+        sign_in: link.path(),
         recovery_key,
         join_code: club.is_none().then(|| own.code()),
     })

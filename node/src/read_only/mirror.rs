@@ -7,7 +7,7 @@ use dctrl_api::{Gateway, Progress};
 use dctrl_auth::{Identity, token};
 use dctrl_host::clock;
 use dctrl_proto::{
-    bearer::Bearer,
+    node_channel::{NodeChannel, NodeTokens},
     v1::{GetBlocksRequest, history_client::HistoryClient},
 };
 use dctrl_recovery::replay;
@@ -32,7 +32,7 @@ const TIMEOUT: Duration = Duration::from_secs(60);
 /// not end every replay.
 const ANSWER_BYTES_MAX: usize = u32::MAX as usize;
 
-type Client = HistoryClient<InterceptedService<Channel, Bearer>>;
+type Client = HistoryClient<NodeChannel>;
 
 pub(super) struct Mirror {
     store: Store,
@@ -83,8 +83,9 @@ impl Mirror {
                     ClientTlsConfig::new().ca_certificate(Certificate::from_pem(pem)),
                 )?;
             }
-            let bearer = Bearer::new(move || token::issue(&identity, &cluster, clock::now()));
-            let client = HistoryClient::with_interceptor(endpoint.connect_lazy(), bearer);
+            let tokens = Arc::new(token::for_each_node(identity, cluster, clock::now));
+            let client =
+                HistoryClient::new(NodeChannel::new(endpoint.connect_lazy(), url, Some(tokens)));
             nodes.push((
                 url.clone(),
                 client.max_decoding_message_size(ANSWER_BYTES_MAX),

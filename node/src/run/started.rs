@@ -151,7 +151,7 @@ impl Parts {
         let routes = dctrl_api::with_history(
             working.hosting.routes(),
             self.gateway.clone(),
-            true,
+            dctrl_api::Access::Public,
             self.chains.stores(),
         );
         Ok((

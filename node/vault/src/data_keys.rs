@@ -30,6 +30,9 @@ pub(crate) struct DataKeys {
     replaces: Vec<u8>,
     /// By member: under which name the node was given it, and the key.
     members: BTreeMap<MemberId, (String, Secret)>,
+    /// By member: the key to `Person.club_sealed`, which older programs do not carry forward.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    club_keys: BTreeMap<MemberId, Secret>,
     /// The keys to texts, by their owner and their id.
     #[serde(default)]
     texts: BTreeMap<String, BTreeMap<String, Secret>>,
@@ -160,6 +163,40 @@ impl DataKeys {
         })
     }
 
+    /// The version that the club wrote before the member changed their details to `own`.
+    fn club_version(
+        &self,
+        person: &Person,
+        own: &PersonalDetails,
+    ) -> Option<(Key, PersonalDetails)> {
+        let id = &person.member_id;
+        let carried = own.club_key.as_slice().try_into().ok().map(Key::new);
+        let kept = [
+            self.club_keys.get(id),
+            self.members.get(id).map(|(_, key)| key),
+        ];
+        let mut keys = kept
+            .into_iter()
+            .flatten()
+            .filter_map(from_hex)
+            .chain(carried);
+        keys.find_map(|key| sealed::open(id, &person.club_sealed, &key).map(|opened| (key, opened)))
+    }
+
+    /// The details as they count: only the club's word makes a mandate or a member number.
+    fn confirmed(&self, person: &Person, reader: &str) -> Option<PersonalDetails> {
+        let (_, key, own) = self.open(person)?;
+        let (key, club) = match person.is_unconfirmed {
+            true => self.club_version(person, &own).unwrap_or_default(),
+            false => (key, own.clone()),
+        };
+        let mut details = own.confirmed_by(&club);
+        let needs_key = reader.strip_prefix("member/") == Some(person.member_id.as_str())
+            && details != details.clone().confirmed_by(&PersonalDetails::default());
+        details.club_key = if needs_key { key.to_vec() } else { Vec::new() };
+        Some(details)
+    }
+
     /// Destroys own keys before the announced one, and makes a new one if that is due.
     fn renew(&mut self, custodian: &DataKeeper) -> KeeperAnnounce {
         let at = self.own.iter().position(|own| public(own) == custodian.key);
@@ -197,26 +234,13 @@ impl Unsealed {
     /// If the disk fails. If the state is older than the vault, which would destroy needed keys. If
     /// a partial list comes before a full one, because the file may have been replaced.
     pub fn keep_up(&mut self, custody: &Custody, now: u64) -> Result<CustodyWork, Refusal> {
-        if custody.is_partial && !self.has_seen_all {
-            let message = "The vault was opened again, and has to see all data keys first.";
-            return Err(Refusal::rule(
-                RefusalCode::Unavailable,
-                "vault.behind",
-                message,
-            ));
-        }
+        self.require_current(custody)?;
         let keyring = self.keyring();
         let before = &self.contents().data_keys;
-        if custody.height < before.height {
-            return Err(Refusal::rule(
-                RefusalCode::Unavailable,
-                "vault.ahead",
-                "The node has not caught up with its vault.",
-            ));
-        }
         let mut next = before.clone();
         if !custody.is_partial {
             next.members.clear();
+            next.club_keys.clear();
             next.texts.clear();
         }
         let text_shares = next.keep_text_keys(&keyring, custody);
@@ -224,12 +248,16 @@ impl Unsealed {
         for (person, lacking) in &custody.persons {
             let (id, version) = (&person.member_id, person.version);
             next.members.remove(id);
+            next.club_keys.remove(id);
             erased.extend((person.erased_height > before.height).then_some(id));
             let mut wraps = person.details.iter().flat_map(|details| &details.wraps);
             let is_given = wraps.any(|wrap| wrap.node == custody.custodian.node);
             if (is_given || before.members.contains_key(id))
                 && let Some((node, key, details)) = before.open(person)
             {
+                if let Some((key, _)) = before.club_version(person, &details) {
+                    next.club_keys.insert(id.clone(), hex::encode(key).into());
+                }
                 contacts.push((id, details));
                 let wraps = lacking
                     .iter()
@@ -267,6 +295,25 @@ impl Unsealed {
             shares,
             text_shares,
         })
+    }
+
+    fn require_current(&self, custody: &Custody) -> Result<(), Refusal> {
+        if custody.is_partial && !self.has_seen_all {
+            let message = "The vault was opened again, and has to see all data keys first.";
+            return Err(Refusal::rule(
+                RefusalCode::Unavailable,
+                "vault.behind",
+                message,
+            ));
+        }
+        if custody.height < self.contents().data_keys.height {
+            return Err(Refusal::rule(
+                RefusalCode::Unavailable,
+                "vault.ahead",
+                "The node has not caught up with its vault.",
+            ));
+        }
+        Ok(())
     }
 
     /// Brings what is kept in memory up to date.
@@ -341,7 +388,7 @@ impl Unsealed {
         }
         Ok(persons
             .iter()
-            .map(|one| Some(self.contents().data_keys.open(one)?.2))
+            .map(|one| self.contents().data_keys.confirmed(one, who))
             .collect())
     }
 }

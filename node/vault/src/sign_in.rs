@@ -95,7 +95,7 @@ pub(crate) struct Pending {
     enrolments: Expiring<enrol::Enrolment>,
     /// By ticket: the member who has shown the password.
     challenges: Expiring<String>,
-    /// By the id or email address that was typed, whether it is somebody's or not; and by address.
+    /// By member, or by what was typed if that is nobody's; and by network address.
     wrong_passwords: Expiring<u32>,
     /// By account: the code that was mailed.
     codes: Expiring<Secret>,

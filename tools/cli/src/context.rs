@@ -1,12 +1,12 @@
 //! What every command has at hand.
 
-use std::path::Path;
+use std::{path::Path, sync::Arc};
 
 use dctrl_auth::{Identity, token};
 use dctrl_host::{clock, settings::read_genesis};
 use dctrl_proto::{
-    bearer::Bearer,
     genesis::cluster_id,
+    node_channel::NodeTokens,
     protocol_version::Change,
     v1::{Genesis, GetStatusRequest},
 };
@@ -73,7 +73,7 @@ impl Context {
         let mut nodes = Nodes::new(
             &config.nodes,
             config.tls_authority.as_deref(),
-            &bearer(&config, genesis.as_ref(), global.key.is_some()),
+            tokens(&config, genesis.as_ref(), global.key.is_some()).as_ref(),
         );
         if global.node.is_empty() {
             nodes = nodes
@@ -120,8 +120,8 @@ impl Context {
     }
 
     /// Shows who asks, for clients of other services.
-    pub(crate) fn bearer(&self) -> Bearer {
-        bearer(&self.config, self.genesis.as_ref(), false)
+    pub(crate) fn tokens(&self) -> Option<NodeTokens> {
+        tokens(&self.config, self.genesis.as_ref(), false)
     }
 
     /// A verifier for this federation.
@@ -150,15 +150,13 @@ pub(crate) fn verifier_of(config: &Config, genesis: &Genesis) -> Result<Verifier
 
 /// The token that identifies the user to nodes, if a key and a federation are configured. Without
 /// one, queries are anonymous; a note says why if the key was given on the command line.
-fn bearer(config: &Config, genesis: Option<&Genesis>, key_is_named: bool) -> Bearer {
-    let Some(file) = config.key.as_deref() else {
-        return Bearer::default();
-    };
+fn tokens(config: &Config, genesis: Option<&Genesis>, key_is_named: bool) -> Option<NodeTokens> {
+    let file = config.key.as_deref()?;
     let stranger = |why: String| {
         if key_is_named {
             eprintln!("note: the nodes are not told who asks: {why}");
         }
-        Bearer::default()
+        None
     };
     let identity = match Identity::load(file) {
         Ok(identity) => identity,
@@ -168,13 +166,16 @@ fn bearer(config: &Config, genesis: Option<&Genesis>, key_is_named: bool) -> Bea
         let location = config.location_of("genesis");
         return stranger(format!("that takes a genesis file: {location}"));
     };
-    bearer_of(identity, genesis)
+    Some(tokens_of(identity, genesis))
 }
 
-/// Shows a token of this key.
-pub(crate) fn bearer_of(identity: Identity, genesis: &Genesis) -> Bearer {
-    let cluster = cluster_id(genesis);
-    Bearer::new(move || token::issue(&identity, &cluster, clock::now()))
+/// Makes tokens of this key, each for one node.
+pub(crate) fn tokens_of(identity: Identity, genesis: &Genesis) -> NodeTokens {
+    Arc::new(token::for_each_node(
+        identity,
+        cluster_id(genesis),
+        clock::now,
+    ))
 }
 
 /// Reads a key file.

@@ -1,10 +1,10 @@
 //! Clients of what nodes have kept: blocks, states and the readings of side chains.
 
 use dctrl_proto::{
-    bearer::Bearer,
+    node_channel::NodeChannel,
     v1::{FinalBlocks, GetBlocksRequest, history_client::HistoryClient},
 };
-use tonic::{Status, service::interceptor::InterceptedService, transport::Channel};
+use tonic::Status;
 
 use crate::{context::Context, failure::Failure, nodes::channel};
 
@@ -15,13 +15,13 @@ const ANSWER_BYTES_MAX: usize = u32::MAX as usize;
 const TIMEOUT: std::time::Duration = std::time::Duration::from_secs(60);
 
 /// Of one node.
-pub(crate) type History = HistoryClient<InterceptedService<Channel, Bearer>>;
+pub(crate) type History = HistoryClient<NodeChannel>;
 
 /// Those of all nodes, each with its URL.
 fn clients(context: &Context) -> Result<Vec<(String, History)>, Failure> {
     let client = |url: &String| {
         let channel = channel(url, context.config.tls_authority.as_deref())?;
-        let client = HistoryClient::with_interceptor(channel, context.bearer());
+        let client = HistoryClient::new(NodeChannel::new(channel, url, context.tokens()));
         Ok((
             url.clone(),
             client.max_decoding_message_size(ANSWER_BYTES_MAX),

@@ -1,16 +1,16 @@
 //! Clients of what only one node has: bytes of files, add-ons and its log.
 
-use std::{collections::BTreeSet, fs::File, io::Read, path::Path};
+use std::{collections::BTreeSet, fs::File, io::Read, path::Path, sync::Arc};
 
 use clap::ValueEnum;
 use dctrl_auth::token::{self, Terms};
 use dctrl_host::clock;
 use dctrl_proto::{
-    bearer::Bearer,
     genesis::cluster_id,
+    node_channel::{NodeChannel, NodeTokens},
     v1::{GetStatusRequest, ShownTo, local_client::LocalClient},
 };
-use tonic::{Status, service::interceptor::InterceptedService, transport::Channel};
+use tonic::Status;
 
 use crate::{
     context::Context,
@@ -22,7 +22,7 @@ use crate::{
 const ANSWER_BYTES_MAX: usize = 32 << 20;
 
 /// Of one node.
-pub(crate) type Local = LocalClient<InterceptedService<Channel, Bearer>>;
+pub(crate) type Local = LocalClient<NodeChannel>;
 
 /// Who of a site may open something.
 #[derive(Clone, Copy, Debug, ValueEnum)]
@@ -48,16 +48,19 @@ pub(crate) fn client(context: &Context, url: &str, audience: &str) -> Result<Loc
         cluster_id(context.genesis()?),
         audience.to_owned(),
     );
-    let bearer = Bearer::new(move || {
+    let tokens: NodeTokens = Arc::new(move |name, host| {
         let terms = Terms {
             audience: audience.clone(),
             once: !audience.is_empty(),
-            ..Terms::fresh()
+            ..Terms::fresh().for_node(name, host)
         };
         token::issue_on(&terms, &identity, &cluster, clock::now())
     });
     let channel = channel(url, context.config.tls_authority.as_deref())?;
-    Ok(LocalClient::with_interceptor(channel, bearer).max_decoding_message_size(ANSWER_BYTES_MAX))
+    Ok(
+        LocalClient::new(NodeChannel::new(channel, url, Some(tokens)))
+            .max_decoding_message_size(ANSWER_BYTES_MAX),
+    )
 }
 
 /// Asks one node after the other until one answers or refuses.

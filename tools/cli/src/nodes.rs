@@ -5,10 +5,13 @@ use std::{
     time::Duration,
 };
 
-use dctrl_proto::{bearer::Bearer, text::ELSEWHERE_HEADER, v1::dctrl_client::DctrlClient};
+use dctrl_proto::{
+    node_channel::{NodeChannel, NodeTokens},
+    text::ELSEWHERE_HEADER,
+    v1::dctrl_client::DctrlClient,
+};
 use tonic::{
     Response, Status,
-    service::interceptor::InterceptedService,
     transport::{Certificate, Channel, ClientTlsConfig, Endpoint},
 };
 
@@ -24,19 +27,18 @@ const ANSWER_BYTES_MAX: usize = 256 * 1024 * 1024;
 const KEEPALIVE: Duration = Duration::from_secs(10);
 
 /// A client of one node.
-pub type Client = DctrlClient<InterceptedService<Channel, Bearer>>;
+pub type Client = DctrlClient<NodeChannel>;
 
 /// The nodes, in the order in which they are asked.
 #[derive(Clone, Debug)]
 pub struct Nodes {
-    nodes: Vec<(String, Channel)>,
-    bearer: Bearer,
+    nodes: Vec<(String, NodeChannel)>,
     /// The settings file that names them.
     named_in: Option<PathBuf>,
 }
 
 impl Nodes {
-    /// Prepares clients, which show `bearer`'s tokens; nothing is connected before the
+    /// Prepares clients, which show these tokens; nothing is connected before the
     /// first question.
     ///
     /// # Errors
@@ -44,7 +46,7 @@ impl Nodes {
     pub fn new(
         urls: &[String],
         authority: Option<&Path>,
-        bearer: &Bearer,
+        tokens: Option<&NodeTokens>,
     ) -> Result<Self, Failure> {
         if urls.is_empty() {
             return Err(Failure::usage(
@@ -54,11 +56,16 @@ impl Nodes {
         }
         let nodes = urls
             .iter()
-            .map(|url| Ok((url.clone(), channel(url, authority)?)))
+            .map(|url| {
+                Ok((
+                    url.clone(),
+                    NodeChannel::new(channel(url, authority)?, url, tokens.cloned()),
+                ))
+            })
             .collect::<Result<_, Failure>>()?;
         Ok(Self {
             nodes,
-            bearer: bearer.clone(),
+
             named_in: None,
         })
     }
@@ -73,14 +80,17 @@ impl Nodes {
     }
 
     /// The same nodes, asked with other tokens.
-    pub(crate) fn showing(self, bearer: Bearer) -> Self {
-        Self { bearer, ..self }
+    pub(crate) fn showing(mut self, tokens: &NodeTokens) -> Self {
+        for (_, channel) in &mut self.nodes {
+            *channel = channel.showing(tokens.clone());
+        }
+        self
     }
 
     /// The nodes' URLs and clients.
     pub fn iter(&self) -> impl Iterator<Item = (&str, Client)> {
         self.nodes.iter().map(|(url, channel)| {
-            let client = DctrlClient::with_interceptor(channel.clone(), self.bearer.clone());
+            let client = DctrlClient::new(channel.clone());
             (
                 url.as_str(),
                 client.max_decoding_message_size(ANSWER_BYTES_MAX),

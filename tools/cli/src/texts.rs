@@ -10,7 +10,7 @@ use dctrl_proto::v1::{ActionBody, DecryptTextsRequest, EncryptTextsRequest, Invi
 use prost::Message;
 use tonic::{Code, Response};
 
-use crate::context::{Context, bearer_of};
+use crate::context::{Context, tokens_of};
 use crate::failure::Failure;
 use crate::nodes::Nodes;
 
@@ -51,7 +51,7 @@ pub(crate) async fn encrypt(
         body: body.encode_to_vec(),
         probe: false,
     };
-    let nodes = context.nodes.clone().showing(bearer_of(
+    let nodes = context.nodes.clone().showing(&tokens_of(
         Identity::from_seed(&signer.seed()),
         context.genesis()?,
     ));

@@ -9,7 +9,7 @@ use tonic::{Request, Response, Status};
 
 use super::{Answer, Service};
 use crate::{
-    Decryptor,
+    Access, Decryptor,
     asker::Asker,
     page::Page,
     read::{ReadError, read},
@@ -25,11 +25,14 @@ impl Service {
     }
 
     pub(super) fn asker<R>(&self, request: &Request<R>) -> Result<Asker, Status> {
-        if !self.closed {
-            return Ok(Asker::Trusted);
+        let by_token = || Asker::of(request.metadata(), &self.gateway, "");
+        match self.access {
+            Access::Public => by_token().map_err(|refused| refusal::status(&refused)),
+            Access::Records => Ok(Asker::Open(
+                by_token().ok().and_then(|it| it.token_owner().cloned()),
+            )),
+            Access::Everything => Ok(Asker::Trusted),
         }
-        Asker::of(request.metadata(), &self.gateway, "")
-            .map_err(|refused| refusal::status(&refused))
     }
 
     /// Who asks for records with these topics.

@@ -14,7 +14,7 @@ mod support;
 
 use std::time::Duration;
 
-use dctrl_api::{ApiConfig, ServeError};
+use dctrl_api::{Access, ApiConfig, ServeError};
 use dctrl_proto::{
     status::from_status,
     v1::{
@@ -466,7 +466,7 @@ async fn an_open_address_without_tls_and_a_taken_port_are_refused_before_serving
             ApiConfig {
                 listen,
                 tls: None,
-                closed: false,
+                access: Access::Everything,
             },
             gateway,
             std::future::pending(),

@@ -6,6 +6,7 @@
 #[cfg(test)]
 mod tests;
 
+use std::borrow::Borrow;
 use std::time::{Duration, SystemTime};
 
 use dctrl_proto::v1::{Refusal, RefusalCode};
@@ -42,6 +43,10 @@ pub struct Terms {
     pub scopes: Scopes,
     /// Whether each node accepts the token for only one request.
     pub once: bool,
+    /// The name or the hexadecimal key of the only node that accepts it. Without one, all nodes do.
+    pub node: Option<String>,
+    /// The host at which that node gave its name. May be empty.
+    pub host: String,
 }
 
 impl Terms {
@@ -54,6 +59,18 @@ impl Terms {
             session: String::new(),
             scopes: Scopes::default(),
             once: false,
+            node: None,
+            host: String::new(),
+        }
+    }
+
+    /// The same terms for the one node that calls itself `name` at `host`.
+    #[must_use]
+    pub fn for_node(self, name: &str, host: &str) -> Self {
+        Self {
+            node: Some(name.to_owned()),
+            host: host.to_owned(),
+            ..self
         }
     }
 }
@@ -75,12 +92,32 @@ struct Claims {
     scopes: Scopes,
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     once: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    node: Option<String>,
+    #[serde(skip_serializing_if = "String::is_empty")]
+    host: String,
 }
 
 /// A token for the nodes of the federation `cluster`, from now on.
 #[must_use]
 pub fn issue(identity: &Identity, cluster: &[u8; 32], now: SystemTime) -> String {
     issue_on(&Terms::fresh(), identity, cluster, now)
+}
+
+/// Returns a function that makes a token for the node with a name at a host.
+pub fn for_each_node(
+    identity: impl Borrow<Identity>,
+    cluster: [u8; 32],
+    clock: fn() -> SystemTime,
+) -> impl Fn(&str, &str) -> String {
+    move |name, host| {
+        issue_on(
+            &Terms::fresh().for_node(name, host),
+            identity.borrow(),
+            &cluster,
+            clock(),
+        )
+    }
 }
 
 /// [`issue`] on other terms.
@@ -102,6 +139,8 @@ pub fn issue_on(terms: &Terms, identity: &Identity, cluster: &[u8; 32], now: Sys
         sid: terms.session.clone(),
         scopes: terms.scopes.clone(),
         once: terms.once,
+        node: terms.node.clone(),
+        host: terms.host.clone(),
     };
     let footer = serde_json::json!({"kid": claims.sub}).to_string();
     signed(
@@ -131,7 +170,7 @@ pub struct TokenOwner {
     pub terms: Terms,
 }
 
-/// Verifies a token for this federation's nodes. Revocation must be checked against the ledger.
+/// Verifies a token for this federation's nodes. The caller checks revocation and [`Terms::node`].
 ///
 /// # Errors
 /// UNAUTH, with an error code that says what is wrong with it.
@@ -193,6 +232,8 @@ pub fn owner_for(
             session: claims.sid,
             scopes: claims.scopes,
             once: claims.once,
+            node: claims.node,
+            host: claims.host,
         },
     })
 }

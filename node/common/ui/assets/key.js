@@ -110,7 +110,7 @@ function encoded(parts) {
 }
 
 /**
- * A token that shows who asks: PASETO v4.public.
+ * A token that shows this node, and no other, who asks: PASETO v4.public.
  * @param {CryptoKeyPair} pair
  */
 async function token(pair) {
@@ -120,6 +120,7 @@ async function token(pair) {
   const claims = {
     sub: await publicKey(pair),
     aud: cluster,
+    node: held.dataset.node,
     iat: time(now),
     nbf: time(now),
     exp: time(now + TOKEN_VALID),
@@ -297,7 +298,7 @@ async function addPasskey(form, terms) {
   const member = JSON.parse(terms);
   const known = member.known.map(unhex);
   const made = await passkey.create({ ...member, known }).catch(noPasskey);
-  fill(form, { credential_id: hex(made.id), public: hex(made.key) });
+  fill(form, { credential_id: hex(made.id), public: hex(made.key), rp_id: location.hostname });
   await act(form, null);
 }
 

@@ -65,6 +65,8 @@ pub(crate) struct Feature {
     // Hooks that answer a question for a guard. They change nothing.
     /// Can forbid a member to sign an action. Runs before the other checks on the signer.
     pub(crate) blocks_action: fn(&dyn StateRead, &MemberId, &Description) -> Result<(), Refusal>,
+    /// Refuses an action that the signing key may not sign at present.
+    pub(crate) blocks_key: fn(&View<'_>, &Caller, &Description) -> Result<(), Refusal>,
     /// Whether a member has a permission at any site. Asked if they lack the action's role.
     pub(crate) grants_permission: fn(&dyn StateRead, &MemberId, Permission) -> bool,
     /// Can refuse `member.leave`. Runs after the club membership check and before the tab check.
@@ -198,6 +200,7 @@ impl Feature {
         audit: |_, _| {},
         watched: &[],
         awaits_heartbeat: |_, _, _| false,
+        blocks_key: |_, _, _| Ok(()),
         blocks_action: |_, _, _| Ok(()),
         grants_permission: |_, _, _| false,
         blocks_member_leaving: |_, _| Ok(()),

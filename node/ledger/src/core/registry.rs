@@ -116,6 +116,8 @@ impl ActionKind {
         caller.require_at_home(view, self.description)?;
         caller.require_vote_unless(view, is_open_to(Restricted::Standby))?;
         caller.require_own_key_unless(is_open_to(Restricted::EverydayKey))?;
+        view.features()
+            .try_for_each(|it| (it.blocks_key)(view, caller, self.description))?;
         if is_open_to(Restricted::SuspendedWithAnyKey) {
             caller.require_role(self.description.signers)?;
             return caller.require_in_time(view.time_ms);

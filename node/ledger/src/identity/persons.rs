@@ -23,7 +23,7 @@ use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::{club_records, members};
 
-pub(crate) use actions::set::{keep_sealed, require_sealed};
+pub(crate) use actions::set::{change_club, keep_sealed, require_sealed};
 
 pub(crate) const PERSONS: &[u8] = b"person/";
 const CUSTODIANS: &[u8] = b"keeper/";

@@ -2,6 +2,7 @@
 //! nodes 0 and 1.
 
 mod applications;
+mod freeze;
 mod misuse;
 mod passkeys;
 mod recovery;

@@ -14,7 +14,7 @@ use crate::cipher::Salt;
 const CHARACTERS_MIN: usize = 10;
 const DIFFERENT_MIN: usize = 5;
 const BYTES_MAX: usize = 1024;
-/// Wrong passwords that lock an id, and for how many seconds behind the last one.
+/// Wrong passwords that lock an account, and for how many seconds behind the last one.
 const TRIES_MAX: u32 = 10;
 const LOCK: u64 = 15 * 60;
 /// Tries in vain that one address has within that time, with whichever ids.
@@ -117,45 +117,46 @@ impl SignIn<'_> {
         Refusal::rule(Exhausted, "password.tries", message)
     }
 
+    /// Tries a password against one account, and counts a wrong one for that account, whatever it
+    /// was called and whoever else has that address. Returns the end of a lock as the error.
+    fn attempt(&mut self, id: &str, hashed: &Hashed, password: &Secret) -> Result<bool, u64> {
+        let (is_right, counters) = (hashed.is_of(password), &mut self.pending.wrong_passwords);
+        let (end, tries) = counters.get(id).copied().unwrap_or_default();
+        if tries >= TRIES_MAX {
+            return Err(end);
+        }
+        if is_right {
+            counters.remove(id);
+        } else {
+            counters.insert(id.to_owned(), (self.now + LOCK, tries + 1));
+        }
+        Ok(is_right)
+    }
+
     fn try_password(&mut self, member_id: &str, password: &Secret) -> Result<Challenge, Refusal> {
         let id = typed_id(member_id);
         let accounts = self.accounts_named(&id);
+        let attempt = |one: &Account| self.attempt(&one.member_id, &one.password, password);
+        let mut outcomes = Vec::from_iter(accounts.iter().map(attempt));
         if accounts.is_empty() {
-            std::hint::black_box(Hashed::nobodys().is_of(password));
+            outcomes.push(self.attempt(&id, &Hashed::nobodys(), password));
         }
-        let account = accounts
-            .iter()
-            .find(|one| one.password.is_of(password))
-            .cloned();
-        // What is nobody's id may be a password in the wrong field.
-        let who = account
-            .as_ref()
-            .or(accounts.first())
-            .map_or("?", |one| &one.member_id)
-            .to_owned();
-        let who = who.as_str();
-        let (end, tries) = self
-            .pending
-            .wrong_passwords
-            .get(&id)
-            .copied()
-            .unwrap_or_default();
-        if tries >= TRIES_MAX {
-            self.note(who, "password while locked")?;
-            return Err(self.locked(end));
-        }
-        let Some(account) = account else {
+        let right = outcomes.iter().position(|one| *one == Ok(true));
+        let Some(account) = right.and_then(|at| accounts.get(at)) else {
+            // What is nobody's id may be a password in the wrong field.
+            let who = accounts.first().map_or("?", |one| &one.member_id);
+            if let Some(end) = outcomes.into_iter().find_map(Result::err) {
+                self.note(who, "password while locked")?;
+                return Err(self.locked(end));
+            }
             self.note(who, "wrong password")?;
-            self.pending
-                .wrong_passwords
-                .insert(id, (self.now + LOCK, tries + 1));
             let message = "The email address or the password is wrong.";
             return Err(Refusal::rule(Unauth, "password.wrong", message));
         };
+        let who = account.member_id.as_str();
         self.note(who, "right password")?;
-        self.pending.wrong_passwords.remove(&id);
-        self.require_key(&account)?;
-        self.email_code(&account)?;
+        self.require_key(account)?;
+        self.email_code(account)?;
         let ticket = Secret::fresh();
         self.pending
             .challenges
@@ -229,14 +230,7 @@ impl SignIn<'_> {
     pub(super) fn forget_begun(&mut self, account: &Account) {
         let member_id = account.member_id.as_str();
         self.pending.resets.remove(member_id);
-        let contact = self
-            .vault
-            .contacts
-            .get(member_id)
-            .map_or("", |it| &it.address);
-        for name in [member_id, contact, &account.address] {
-            self.pending.wrong_passwords.remove(&typed_id(name));
-        }
+        self.pending.wrong_passwords.remove(member_id);
         self.pending.challenges.retain(|_, (_, id)| id != member_id);
     }
 }

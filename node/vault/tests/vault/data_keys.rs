@@ -157,3 +157,49 @@ fn a_partial_list_changes_only_the_keys_of_those_on_it() {
     drop(vault);
     assert!(!node.opens(&bob) && node.opens(&eva));
 }
+
+#[test]
+fn a_member_can_keep_or_end_their_mandate_but_not_make_one() {
+    let recorded = PersonalDetails {
+        iban: "DE89370400440532013000".into(),
+        mandate_signed_on: "2026-01-01".into(),
+        number: "7".into(),
+        ..Default::default()
+    };
+    let write = |node: &mut Node, details, club_sealed: Option<&[u8]>| {
+        let person = Person {
+            member_id: "eve".into(),
+            details: sealed::seal("eve", details, std::slice::from_ref(&node.ledger.custodian))
+                .ok(),
+            is_unconfirmed: club_sealed.is_some(),
+            club_sealed: club_sealed.unwrap_or_default().to_vec(),
+            ..Default::default()
+        };
+        node.ledger.persons = vec![(person.clone(), vec![])];
+        node.turn();
+        let mut vault = boot(&node.folder).unwrap();
+        vault
+            .unsealed()
+            .unwrap()
+            .details("member/eve", &[person], NOW)
+            .unwrap()
+            .remove(0)
+            .unwrap()
+    };
+    let mut node = Node::new();
+    assert!(!write(&mut node, recorded.clone(), Some(&[])).has_mandate());
+    let shown = write(&mut node, recorded.clone(), None);
+    let clubs = node.ledger.persons[0].0.details.clone().unwrap().sealed;
+
+    let strangers = PersonalDetails {
+        iban: "DE02120300000000202051".into(),
+        number: "8".into(),
+        before_import: "{}".into(),
+        ..shown.clone()
+    };
+    let read = write(&mut node, strangers, Some(&clubs));
+    assert!(!read.has_mandate() && read.number == "7" && read.before_import.is_empty());
+    // An older program drops the key, and a new custodian has never seen it.
+    assert!(write(&mut node, recorded, Some(&clubs)).has_mandate());
+    assert!(write(&mut Node::new(), shown, Some(&clubs)).has_mandate());
+}

@@ -268,3 +268,36 @@ async fn a_vault_thread_that_does_not_answer_is_unavailable_and_denies_nothing()
     drop(go_on);
     assert_eq!(vault_handle.ask(|_, _| Ok(1)).await, Ok(1));
 }
+
+#[test]
+fn wrong_passwords_count_for_the_account_and_nobody_else_clears_them() {
+    let mut bob = Bob::new(false);
+    for typed in ["bob", "bob@example.org"].repeat(5) {
+        assert_eq!(
+            rule(bob.at().password(typed, &"wrong".into(), None)),
+            "password.wrong"
+        );
+    }
+    // Eve gives his address as hers, and signs in with it.
+    let eves = Application {
+        member_id: "eve".into(),
+        password: "eve's own password".into(),
+        ..application(true)
+    };
+    let ticket = bob.at().enrol(&eves).unwrap();
+    bob.at().step(&ticket).unwrap();
+    let EmailReason::Code(code) = bob.last_email().reason else {
+        panic!("no code was sent")
+    };
+    bob.at().confirm(&ticket, code.expose()).unwrap();
+    assert_eq!(
+        rule(bob.at().password("bob@example.org", &eves.password, None)),
+        ""
+    );
+    for typed in ["bob", "bob@example.org"] {
+        assert_eq!(
+            rule(bob.at().password(typed, &PASSWORD.into(), None)),
+            "password.tries"
+        );
+    }
+}

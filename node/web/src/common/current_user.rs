@@ -138,7 +138,11 @@ impl CurrentUser {
     ) -> Result<Option<Self>, Refusal> {
         let question = with_credentials(GetCallerRequest::default(), &credentials);
         let mut caller = match reply_or_refusal(app.site.service.get_caller(question).await) {
-            Err(refusal) if refusal.code() == RefusalCode::Unauth => return Ok(None),
+            Err(refusal)
+                if refusal.code() == RefusalCode::Unauth && refusal.rule != "token.node" =>
+            {
+                return Ok(None);
+            }
             caller => caller?,
         };
         Ok(caller.member.take().map(|member| Self {

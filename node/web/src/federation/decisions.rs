@@ -235,6 +235,7 @@ pub(super) fn open(admin: &Admin, open: &OpenDecision, records: &Records, names:
             code = recovery::code(open)
         )];
     }
+    lines.extend(decisions::dispute(open));
     let approvals: Vec<&str> = open
         .approvals
         .iter()

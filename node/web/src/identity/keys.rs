@@ -162,7 +162,7 @@ fn add_passkey(user: &CurrentUser, then: &str) -> Markup {
     html! {
         form method="post" action=(signing::PATH) data-new-passkey=(terms) {
             (form::hidden(form::ACTION, "passkey.add")) (form::hidden(form::BODY, "{}")) (form::hidden(form::THEN, then))
-            @for name in [form::STAMP, "credential_id", "public"] { (form::hidden(name, "")) }
+            @for name in [form::STAMP, "credential_id", "public", "rp_id"] { (form::hidden(name, "")) }
             button class="act second" { (t!("action-passkey-add")) }
         }
     }
@@ -220,7 +220,7 @@ async fn everyday_limit(user: &CurrentUser) -> Result<Markup, Refusal> {
         return Ok(html! {});
     }
     let (state, has_wallet) = (
-        user.caller.sign_in.unwrap_or_default(),
+        user.caller.sign_in.clone().unwrap_or_default(),
         user.site().has_wallet(),
     );
     let books = user.accounts(&SiteId::NONE, &user.member.id).await?.terms;

@@ -2,6 +2,7 @@
 
 pub(crate) mod data_copy;
 pub(crate) mod everyday;
+mod freeze;
 mod invite;
 mod join;
 pub(crate) mod keys;

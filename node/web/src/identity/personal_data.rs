@@ -48,7 +48,7 @@ async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
 pub(crate) fn form(reply: &MembershipReply, then: &str) -> Form {
     let view = reply.view.clone().unwrap_or_default();
     let person = view.person.unwrap_or_default();
-    // The club gives the number and keeps the signed mandate, so members do not enter those.
+    // The club gives the number and keeps the signed mandate, and the vault takes no member's word for them.
     let paths = [
         "name",
         "mail",
@@ -135,8 +135,18 @@ struct Unsealed {
 
 /// `POST /me/seal` encrypts details for a program that signs `person.set` itself.
 async fn seal_for_program(user: CurrentUser, body: Bytes) -> Result<Response, Problem> {
-    let Unsealed { member_id, plain } = json::read(&body)?;
-    let custodians = user.membership(&member_id, false).await?.keepers;
-    let details = sealed::seal(&member_id, plain, &custodians)?;
+    let Unsealed {
+        member_id,
+        mut plain,
+    } = json::read(&body)?;
+    let reply = user
+        .membership(&member_id, member_id == user.member.id)
+        .await?;
+    plain.club_key = reply
+        .view
+        .and_then(|it| it.details)
+        .unwrap_or_default()
+        .club_key;
+    let details = sealed::seal(&member_id, plain, &reply.keepers)?;
     json::answer(Ok(json!({"member_id": member_id, "details": details})))
 }

@@ -42,14 +42,16 @@ pub(crate) fn objection(open: &OpenDecision, zone: &LocalZone, is_everyday: bool
             h2 { (t!("recovery-is-this-you")) }
             p { (t!("recovery-on-full-rights-to", time = zone.time(open.time_ms), code = code(open))) }
             p {
-                @if open.effective_at_ms > 0 {
+                @if open.is_disputed {
+                    (t!("recovery-disputed"))
+                } @else if open.effective_at_ms > 0 {
                     (t!("recovery-operators-have-approved-unless", time = zone.time(open.effective_at_ms)))
                 } @else {
                     (t!("recovery-if-that-was-you"))
                 }
             }
             @if is_everyday { p { a href=(full_rights::PATH) { (t!("recovery-see-whether-this-device")) } } }
-            (form::button("decision.withdraw", &json!({"decision_id": open.id}), &t!("recovery-i-object")))
+            @if !open.is_disputed { (form::button("decision.withdraw", &json!({"decision_id": open.id}), &t!("recovery-i-object"))) }
         }
     }
 }

@@ -53,8 +53,8 @@ pub struct Answers {
 pub struct Installed {
     /// The address of its pages.
     pub url: String,
-    /// Paths that each sign the administrator in once.
-    pub sign_in: [String; 2],
+    /// The path that signs the administrator in, once.
+    pub sign_in: String,
     /// The key that decrypts its backups.
     pub recovery_key: Secret,
     /// The code to compare with the operator who sent the invitation.
@@ -225,7 +225,6 @@ async fn install(
 }
 
 fn done(answers: &Answers, installed: &Installed, host: &str) -> Response {
-    let [there, here] = &installed.sign_in;
     let is_elsewhere = installed
         .url
         .split_once("://")
@@ -244,8 +243,8 @@ fn done(answers: &Answers, installed: &Installed, host: &str) -> Response {
             p { (t!("wizard-this-server-makes-encrypted")) }
             code class="code" id="recovery-key" { (installed.recovery_key.expose()) }
         }
-        div class="acts" { a class="act" href={(installed.url) (there)} { (t!("wizard-i-have-key-continue")) } }
-        @if is_elsewhere { p class="quiet" { a href=(here) { (t!("wizard-if-cannot-be-reached", url = installed.url)) } } }
+        div class="acts" { a class="act" href={(installed.url) (installed.sign_in)} { (t!("wizard-i-have-key-continue")) } }
+        @if is_elsewhere { p class="quiet" { a href=(installed.sign_in) { (t!("wizard-if-cannot-be-reached", url = installed.url)) } } }
     };
     show(&t!("wizard-your-server-is-ready"), &content)
 }

@@ -129,6 +129,8 @@ fn written(
             date::local(mail.time_ms, &matter.club.clocks()),
         ),
         MailKind::Recovery => ("/me".to_owned(), recovery(state, &mail.about, &matter.club)),
+        MailKind::Freeze if mail.about == "freeze" => ("/me".to_owned(), t!("freeze-email-begun")),
+        MailKind::Freeze => ("/me".to_owned(), t!("freeze-email-ending")),
         MailKind::News | MailKind::Declined => ("/me".to_owned(), String::new()),
         _ => ("/me/dues".to_owned(), String::new()),
     };

@@ -3,7 +3,7 @@
 use std::{sync::Arc, time::Duration};
 
 use dctrl_api::{
-    Service,
+    Access, Service,
     node_client::{NodeClient, unavailable},
 };
 use dctrl_consensus::{PublicKey, Roster};
@@ -64,7 +64,7 @@ impl Exchange {
     pub(super) fn new(client: NodeClient, tls: Mutual) -> Self {
         let own = Service::new(
             client.service.gateway().clone(),
-            false,
+            Access::Everything,
             watch::channel(false).1,
         );
         Self { client, own, tls }

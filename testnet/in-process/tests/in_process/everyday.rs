@@ -176,7 +176,15 @@ fn staff_sign_in_an_impostor_and_the_member_is_told_objects_and_removes_the_devi
     own.open("/me")
         .assert_shows("Is this you?")
         .submit("I object", &[])
-        .assert_lacks("Is this you?");
+        .assert_shows("A frozen device has objected")
+        .assert_shows("This device is frozen");
+    admin
+        .open("/desk/federation")
+        .assert_shows("another device of this member objects")
+        .submit("Decline", &[]);
+    own.open("/me")
+        .assert_lacks("Is this you?")
+        .assert_lacks("frozen");
     own.follow("Account")
         .submit_near("Revoke “Device signed in by staff", "Revoke", &[]);
     snapshot!("sign_in_lost", impostor.reload());
@@ -197,4 +205,33 @@ fn an_invitation_says_why_it_is_of_no_use_after_a_sign_in_by_email() {
         .browser()
         .open(invitation.link("/join/"))
         .assert_shows("you no longer need it");
+}
+
+#[test]
+fn a_member_freezes_her_lost_phone_by_email() {
+    let federation = start_club();
+    let (operator, _machine) = (federation.operator(), federation.start_machine());
+    operator.cli("accounts set alpha --currency EUR");
+    operator.cli("accounts deposit alpha carla 20");
+    let (mut lost, mut new) = (federation.browser(), federation.browser());
+    sign_in(&federation, &mut lost, "/me/buy");
+    sign_in(&federation, &mut new, "/me/account");
+    new.submit("Freeze my other devices", &[])
+        .assert_shows("Your other devices are frozen");
+    federation.mailbox().take(CARLA, "your frozen devices");
+    lost.submit("Soldering kit", &[])
+        .assert_shows("has frozen this one");
+    new.submit("Unfreeze", &[]).assert_lacks("are frozen");
+    lost.open("/me/buy")
+        .submit("Soldering kit", &[])
+        .wait_for("€17.50 left");
+
+    // A link ends with the address that it was sent to.
+    ask(&mut federation.browser(), "/me", CARLA);
+    let email = federation.mailbox().take(CARLA, "your link to sign in");
+    operator.cli("members details carla --mail new@example.org");
+    federation
+        .browser()
+        .open(email.link("/sign-in/"))
+        .assert_shows("has expired");
 }

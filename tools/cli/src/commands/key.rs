@@ -49,6 +49,9 @@ pub enum KeyCommand {
         /// Make the token valid for only one request per node
         #[arg(long)]
         once: bool,
+        /// Make the token valid only at this node, which then cannot use it at the others
+        #[arg(long, value_name = "NAME")]
+        for_node: Option<String>,
     },
     /// Show the public keys of a key file
     Show {
@@ -76,8 +79,17 @@ pub async fn run(global: &Global, command: KeyCommand) -> Result<(), Failure> {
             let context = &mut Context::new(global)?;
             return submit_and_show(context, &submit, &KeyRevoke { key }).await;
         }
-        KeyCommand::Token { scopes, once } => {
-            return token::show(&mut Context::new(global)?, scopes, once);
+        KeyCommand::Token {
+            scopes,
+            once,
+            for_node,
+        } => {
+            return token::show(
+                &mut Context::new(global)?,
+                scopes,
+                once,
+                for_node.as_deref(),
+            );
         }
         KeyCommand::New { file } => {
             let identity = Identity::generate().map_err(anyhow::Error::from)?;

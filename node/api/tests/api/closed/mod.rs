@@ -165,3 +165,32 @@ async fn the_callers_sites_follow_each_block_through_the_stores_cache() {
         assert_eq!(ids, expected);
     }
 }
+
+#[tokio::test]
+async fn a_token_for_one_node_counts_nowhere_else() {
+    let (node, alice, _) = with_members().await;
+    let own = node.gateway().identity;
+    let (key, name) = (hex::encode(&own.key), own.name.as_str());
+    for (name, host, is_accepted) in [
+        (name, "api.example.org", true),
+        (name, "192.0.2.1", true),
+        (&key, "", true),
+        ("node-3", "", false),
+        ("", "", false),
+        // Another node has given this one's name as its own.
+        (name, "192.0.2.3", false),
+    ] {
+        let token = token::for_each_node(&alice, node.cluster, clock::now)(name, host);
+        let answer = node
+            .client_with(token)
+            .await
+            .get_caller(GetCallerRequest::default())
+            .await;
+        let rule = answer.err().map(|it| from_status(&it).unwrap().rule);
+        assert_eq!(
+            rule.as_deref(),
+            (!is_accepted).then_some("token.node"),
+            "{name} at {host}"
+        );
+    }
+}

@@ -7,7 +7,7 @@ use axum::{
     body::Body,
     http::{HeaderMap, Method, Request, StatusCode, header},
 };
-use dctrl_api::{Service, rest};
+use dctrl_api::{Access, Service, rest};
 use serde_json::{Value, json};
 use tokio::sync::watch;
 use tower_service::Service as _;
@@ -25,7 +25,7 @@ struct Api {
 impl Api {
     fn of(node: &TestNode) -> Self {
         let (running, stopped) = watch::channel(false);
-        let service = Service::new(node.gateway(), true, stopped);
+        let service = Service::new(node.gateway(), Access::Public, stopped);
         Self {
             routes: rest::router(Arc::new(service)),
             _running: running,

@@ -5,7 +5,7 @@ use std::{
     time::{Duration, Instant},
 };
 
-use dctrl_api::{Service, sockets};
+use dctrl_api::{Access, Service, sockets};
 use dctrl_http::{Endpoint, Http};
 use futures_util::{SinkExt, StreamExt};
 use serde_json::{Value, json};
@@ -28,7 +28,7 @@ struct Client(WebSocketStream<TcpStream>);
 async fn connect(node: &TestNode) -> (Server, Client) {
     let (stop_service, stopped) = watch::channel(false);
     let routes = sockets::router(
-        Arc::new(Service::new(node.gateway(), false, stopped)),
+        Arc::new(Service::new(node.gateway(), Access::Everything, stopped)),
         Vec::new(),
     );
     let endpoint = Endpoint {

@@ -11,7 +11,7 @@ use std::sync::{
     atomic::{AtomicUsize, Ordering},
 };
 
-use dctrl_api::{Api, ApiConfig, Gateway, LiveStatus, NodeIdentity, Progress, serve};
+use dctrl_api::{Access, Api, ApiConfig, Gateway, LiveStatus, NodeIdentity, Progress, serve};
 use dctrl_auth::{Identity, fresh_request_id};
 use dctrl_consensus::{
     ClusterId, Digest, Ed25519Signer, NodeIndex, PublicKey, Roster, RosterMember, Signer,
@@ -148,7 +148,11 @@ impl TestNode {
         let config = ApiConfig {
             listen: "127.0.0.1:0".parse().unwrap(),
             tls: None,
-            closed,
+            access: if closed {
+                Access::Public
+            } else {
+                Access::Records
+            },
         };
         let (stop, stopped) = oneshot::channel::<()>();
         let api = serve(config, gateway.clone(), async {

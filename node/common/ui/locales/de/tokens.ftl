@@ -11,6 +11,7 @@ field-TokenRevoke-id = Token oder Sitzung
 ## Error messages
 
 refusal-replay-room = Du hast zu viel in kurzer Zeit gesendet. Warte einen Moment.
+refusal-token-node = Das Token ist für einen anderen Knoten bestimmt.
 refusal-token-audience = Das Token ist für einen anderen Dienst bestimmt.
 refusal-token-count = Du hast in einem Monat zu viele Tokens widerrufen. Widerrufe stattdessen den Schlüssel.
 refusal-token-early = Das Token gilt noch nicht. Prüfe die Uhr deines Geräts.

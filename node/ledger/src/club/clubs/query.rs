@@ -119,6 +119,7 @@ pub(crate) fn view(state: &dyn StateRead, member_id: &MemberId) -> MembershipVie
         .iter()
         .flat_map(|one| dues::invoices::open(state, one));
     let mut person = persons::person(state, member_id);
+    person.club_sealed.clear();
     person.details = person.details.map(|one| SealedDetails {
         has_mail: one.has_mail,
         ..SealedDetails::default()

@@ -1,11 +1,12 @@
 //! `passkey.add` and `passkey.sign_in`.
 //!
-//! Responses are checked as in WebAuthn level 3, section 5.8.1.2, which needs no JSON parser. The
-//! address of the pages is not checked: the ledger does not know it, and a browser offers a passkey
-//! only at the address for which it was made.
+//! Responses are checked as in WebAuthn level 3, section 7.2. The ledger knows the host name of each
+//! passkey, and the node says at which origin it has served the page. Adding a passkey needs no
+//! attestation, because the member signs for it.
 
 use base64::{Engine, engine::general_purpose::URL_SAFE_NO_PAD};
 use dctrl_proto::member_key::{fingerprint, passkey_challenge};
+use dctrl_proto::passkey;
 use dctrl_proto::v1::{KeyKind, KeyOrigin, Member, MemberKey, PasskeyAdd, PasskeySignIn, Refusal};
 use ring::digest::{SHA256, digest};
 use ring::signature::{ECDSA_P256_SHA256_ASN1, RSA_PKCS1_2048_8192_SHA256, UnparsedPublicKey};
@@ -14,9 +15,10 @@ use super::{CLOCK_MS_MAX, drop_oldest, is_fresh, save, signing_in};
 use crate::core::caller::Caller;
 use crate::core::refuse::{ensure, invalid, precond, unauth};
 use crate::core::registry::Action;
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::core::{ids, public_key, tables};
-use crate::identity::members;
+use crate::identity::persons::custodians;
+use crate::identity::{members, nodes};
 
 /// How a `SubjectPublicKeyInfo` begins for P-256, whose key has 65 bytes, and for RSA with 2048
 /// bits, whose key has 270.
@@ -25,9 +27,7 @@ const RSA: &[u8] = b"\x30\x82\x01\x22\x30\x0d\x06\x09\x2a\x86\x48\x86\xf7\x0d\x0
 const CREDENTIAL_ID_BYTES_MAX: usize = 1023;
 /// Of each part of a response.
 const RESPONSE_BYTES_MAX: usize = 2048;
-/// Where the authenticator's flags are, and those for a user who is present and verified.
-const FLAGS_AT: usize = 32;
-const PRESENT_AND_VERIFIED: u8 = 0b101;
+const HOST_BYTES_MAX: usize = 253;
 
 fn verifier(public: &[u8]) -> Option<UnparsedPublicKey<&[u8]>> {
     match (public.strip_prefix(P256), public.strip_prefix(RSA)) {
@@ -41,23 +41,55 @@ fn verifier(public: &[u8]) -> Option<UnparsedPublicKey<&[u8]>> {
     }
 }
 
-/// Whether the passkey has admitted this very key, at this federation and time.
-fn admits(passkey: &MemberKey, cluster: &[u8], it: &PasskeySignIn) -> bool {
-    let challenge = URL_SAFE_NO_PAD.encode(passkey_challenge(cluster, &it.key, it.requested_ms));
-    let start = format!(r#"{{"type":"webauthn.get","challenge":"{challenge}""#);
-    let flags = it
-        .authenticator_data
-        .get(FLAGS_AT)
-        .copied()
-        .unwrap_or_default();
+/// The challenge that admits this very key, at this federation and time.
+fn challenge(cluster: &[u8], it: &PasskeySignIn) -> String {
+    URL_SAFE_NO_PAD.encode(passkey_challenge(cluster, &it.key, it.requested_ms))
+}
+
+fn has_signed(passkey: &MemberKey, it: &PasskeySignIn) -> bool {
     let signed = [
         &it.authenticator_data,
         digest(&SHA256, &it.client_data).as_ref(),
     ]
     .concat();
-    it.client_data.starts_with(start.as_bytes())
-        && flags & PRESENT_AND_VERIFIED == PRESENT_AND_VERIFIED
-        && verifier(&passkey.public).is_some_and(|key| key.verify(&signed, &it.signature).is_ok())
+    verifier(&passkey.public).is_some_and(|key| key.verify(&signed, &it.signature).is_ok())
+}
+
+/// Where the node has served its sign-in page. It is empty if the node has never said so.
+fn expected_origin(view: &View<'_>, caller: &Caller, it: &PasskeySignIn) -> String {
+    if !it.origin.is_empty() {
+        return it.origin.clone();
+    }
+    let name = nodes::names(view.state).remove(&caller.node());
+    let announced = name.and_then(|name| custodians::custodian(view.state, &name));
+    passkey::origin_of(&announced.unwrap_or_default().pages_url)
+}
+
+/// Verifies a response, and returns the passkey as it is to be stored.
+fn verified(
+    stored: &MemberKey,
+    cluster: &[u8],
+    origin: &str,
+    it: &PasskeySignIn,
+) -> Option<MemberKey> {
+    let assertion = it.assertion()?;
+    let is_right = assertion.challenge == challenge(cluster, it)
+        && (origin.is_empty() || assertion.origin == origin)
+        && (stored.rp_id.is_empty() || assertion.rp_id == stored.rp_id)
+        && assertion.rp_id.len() <= HOST_BYTES_MAX
+        && has_signed(stored, it);
+    is_right.then(|| MemberKey {
+        rp_id: assertion.rp_id,
+        sign_count: assertion.sign_count,
+        ..stored.clone()
+    })
+}
+
+/// The member, if the device is theirs already and uses the passkey only to get out of a freeze.
+fn frozen_owner(view: &View<'_>, it: &PasskeySignIn) -> Option<Member> {
+    members::limits::freeze(view, &it.member_id)?;
+    members::find(view.state, &it.member_id)
+        .filter(|member| members::all_keys(member).any(|key| *key == it.key))
 }
 
 impl Action for PasskeyAdd {
@@ -65,6 +97,9 @@ impl Action for PasskeyAdd {
     type Plan = Member;
 
     fn check(&self) -> Result<(), Refusal> {
+        ensure(self.rp_id.len() <= HOST_BYTES_MAX, || {
+            invalid("passkey.kind", "rp_id", "That is too long for a host name.")
+        })?;
         ensure(
             (1..=CREDENTIAL_ID_BYTES_MAX).contains(&self.credential_id.len())
                 && verifier(&self.public).is_some(),
@@ -93,6 +128,7 @@ impl Action for PasskeyAdd {
             kind: KeyKind::Passkey.into(),
             public: self.public.clone(),
             credential_id: self.credential_id.clone(),
+            rp_id: self.rp_id.clone(),
             since_ms: view.time_ms,
             ..MemberKey::default()
         });
@@ -124,26 +160,45 @@ impl Action for PasskeySignIn {
         public_key::check("key", &self.key)
     }
 
-    fn guard(&self, view: &View<'_>, _: &Caller) -> Result<Member, Refusal> {
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Member, Refusal> {
         let (state, cluster) = (view.state, tables::meta(view.state).cluster);
         let keys = members::find(state, &self.member_id)
             .unwrap_or_default()
             .keys;
-        let passkey = keys
+        let at = keys
             .iter()
-            .find(|one| one.kind() == KeyKind::Passkey && one.credential_id == self.credential_id);
-        ensure(passkey.is_some_and(|it| admits(it, &cluster, self)), || {
-            unauth(
-                "passkey.unknown",
-                "This passkey does not sign you in here. It may have been removed.",
-            )
-        })?;
+            .position(|one| {
+                one.kind() == KeyKind::Passkey && one.credential_id == self.credential_id
+            })
+            .ok_or_else(passkey::unknown)?;
+        let used = match view.has(Change::PasskeyChecks) {
+            true => verified(
+                &keys[at],
+                &cluster,
+                &expected_origin(view, caller, self),
+                self,
+            ),
+            false => legacy_verified(&keys[at], &cluster, self),
+        };
+        let used = used.ok_or_else(passkey::unknown)?;
         let last_ms = members::sign_in_state(state, &self.member_id).passkey_ms;
         ensure(
             is_fresh(view, self.requested_ms, last_ms, CLOCK_MS_MAX),
             || precond("passkey.expired", "That has taken too long. Try again."),
         )?;
+        let counted = keys[at].sign_count;
+        ensure(counted == 0 || used.sign_count > counted, || {
+            unauth(
+                "passkey.counter",
+                "This passkey may have been copied. Sign in another way, and replace it.",
+            )
+        })?;
+        if let Some(mut member) = frozen_owner(view, self) {
+            member.keys[at] = used;
+            return Ok(member);
+        }
         let mut member = signing_in(view, &self.member_id, &self.key)?;
+        member.keys[at] = used;
         if members::require_room(&member).is_err() {
             drop_oldest(&mut member, |one| one.origin() == KeyOrigin::Passkey);
         }
@@ -158,6 +213,23 @@ impl Action for PasskeySignIn {
     }
 
     fn execute(self, member: Member, scope: &mut Scope<'_>, _: &Caller) -> String {
-        save(scope, member, |state| state.passkey_ms = self.requested_ms)
+        save(scope, member, |state| {
+            state.passkey_ms = self.requested_ms;
+            if let Some(freeze) = &mut state.freeze {
+                freeze.passkey_device = self.key;
+            }
+        })
     }
+}
+
+/// Checks neither the origin nor the counter, and needs the client data in the usual order.
+fn legacy_verified(stored: &MemberKey, cluster: &[u8], it: &PasskeySignIn) -> Option<MemberKey> {
+    const FLAGS_AT: usize = 32;
+    const PRESENT_AND_VERIFIED: u8 = 0b101;
+    let challenge = challenge(cluster, it);
+    let start = format!(r#"{{"type":"webauthn.get","challenge":"{challenge}""#);
+    let is_right = it.client_data.starts_with(start.as_bytes())
+        && it.authenticator_data.get(FLAGS_AT)? & PRESENT_AND_VERIFIED == PRESENT_AND_VERIFIED
+        && has_signed(stored, it);
+    is_right.then(|| stored.clone())
 }

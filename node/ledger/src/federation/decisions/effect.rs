@@ -8,7 +8,7 @@ use dctrl_proto::v1::{
 };
 
 use crate::StateRead;
-use crate::club::contracts;
+use crate::club::{contracts, freeze};
 use crate::core::caller::Principal;
 use crate::core::founded::overruled;
 use crate::core::genesis::check_policy;
@@ -124,6 +124,9 @@ pub(super) fn carry_out(scope: &mut Scope<'_>, decision: &Decision, proposed_by:
                 row.key.clone_from(&known.key);
             }
             decided::follow(scope, &row);
+            if !change.key.is_empty() {
+                freeze::end(scope, &row.id);
+            }
             match change.status() {
                 MemberStatus::Unspecified => members::save(scope, member),
                 _ => suspension::save(scope, member, Origin::Decision),
@@ -131,6 +134,7 @@ pub(super) fn carry_out(scope: &mut Scope<'_>, decision: &Decision, proposed_by:
         }
         Some(Kind::Recovery(recovery)) => {
             let member = recovered(scope, recovery).expect("it was checked");
+            freeze::end(scope, &member.id);
             members::save(scope, member);
         }
         Some(Kind::Resume(resume)) => {

@@ -1,7 +1,7 @@
 //! Who decides, and how many it takes.
 
 use dctrl_proto::v1::decision::Kind;
-use dctrl_proto::v1::{Decision, MemberId, OpenDecision};
+use dctrl_proto::v1::{MemberId, OpenDecision};
 
 use crate::StateRead;
 use crate::core::votes;
@@ -21,10 +21,10 @@ impl Operators {
     }
 
     /// How many must approve this.
-    pub(super) fn needed(&self, decision: &Decision) -> usize {
+    pub(super) fn needed(&self, open: &OpenDecision) -> usize {
         let majority = votes::majority(self.0.len());
-        match decision.kind {
-            Some(Kind::Recovery(_)) => majority.min(FOR_RECOVERY),
+        match super::open::of(open).kind {
+            Some(Kind::Recovery(_)) if !open.is_disputed => majority.min(FOR_RECOVERY),
             _ => majority,
         }
     }

@@ -48,7 +48,7 @@ fn review(scope: &mut Scope<'_>, open: OpenDecision, operators: &mut Operators) 
     if open.effective_at_ms > now_ms {
         return;
     }
-    let is_approved = operators.approving(&open) >= operators.needed(of(&open));
+    let is_approved = operators.approving(&open) >= operators.needed(&open);
     if open.effective_at_ms == 0 {
         if of(&open).expires_at_ms <= now_ms {
             let detail = "Too few approvals came in time.";

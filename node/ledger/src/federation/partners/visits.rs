@@ -104,6 +104,7 @@ pub(super) fn grant(
     let may = partner.is_in_force()
         && !reported.ended
         && is_in_good_standing(scope, member_id)
+        && limits::freeze(&scope.view(), member_id).is_none()
         && limits::require_undisputed(&scope.view(), member_id).is_ok();
     if !may {
         return Sats::ZERO;

@@ -1,12 +1,12 @@
-//! What a signer may take from the own tab: with a key that has limits so much a day, and
-//! nothing while somebody is about to get the tab by another key.
+//! What a signer may spend: a daily sum with a limited key, and nothing with a frozen key or while
+//! the member's keys are about to be replaced.
 
-use dctrl_proto::v1::{MemberId, Refusal, Sats};
+use dctrl_proto::v1::{MemberId, Refusal, Sats, SpendingFreeze};
 
 use crate::core::caller::Caller;
 use crate::core::money::HOUR_MS;
 use crate::core::refuse::{denied, ensure, exhausted};
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::core::spent::Cap;
 use crate::identity::members::{self, keys};
 
@@ -53,6 +53,27 @@ pub(crate) fn require_undisputed(view: &View<'_>, member: &MemberId) -> Result<(
     })
 }
 
+/// The member's freeze, if one is in force.
+pub(crate) fn freeze(view: &View<'_>, member_id: &MemberId) -> Option<SpendingFreeze> {
+    if !view.has(Change::SpendingFreeze) {
+        return None;
+    }
+    members::sign_in_state(view.state, member_id)
+        .freeze_at(view.time_ms)
+        .cloned()
+}
+
+/// Refuses a key that another key of the same member has frozen.
+pub(crate) fn require_unfrozen(view: &View<'_>, caller: &Caller) -> Result<(), Refusal> {
+    let freeze = caller.member.as_ref().and_then(|it| freeze(view, &it.id));
+    ensure(freeze.is_none_or(|it| !it.stops(&caller.key)), || {
+        denied(
+            "member.frozen",
+            "Another of your devices has frozen this one. Unfreeze it there, or see your home page.",
+        )
+    })
+}
+
 /// Everyday keys share one sum, because a node can make as many as it likes.
 fn spent(caller: &Caller) -> Vec<u8> {
     match caller.is_everyday {
@@ -64,6 +85,7 @@ fn spent(caller: &Caller) -> Vec<u8> {
 /// Refuses what the signer may not take from the own tab.
 pub(crate) fn require(view: &View<'_>, caller: &Caller, sats: Sats) -> Result<(), Refusal> {
     require_undisputed(view, caller.member_id()?)?;
+    require_unfrozen(view, caller)?;
     let Some(limits) = &caller.limits else {
         return Ok(());
     };

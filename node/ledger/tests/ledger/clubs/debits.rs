@@ -346,3 +346,46 @@ fn a_disputed_invoice_whose_debit_came_back_can_be_collected_once_it_is_decided(
     club.does(OPERATOR, "dues.decide", json!({"invoice_id": "bob.0001"}));
     assert!(club.first().is_collectable());
 }
+
+#[test]
+fn the_clubs_version_of_the_details_is_kept_until_the_member_goes_elsewhere() {
+    use crate::clubs::{merged, rules, sealed};
+    use crate::sites::{BOB, OTTO};
+    let mut all = crate::clubs::club_with(
+        json!({}),
+        json!({"plan_id": "year", "reduction_percent": 100}),
+    );
+    let kept = |all: &Federation| {
+        let person = dctrl_ledger::query::person(&all.state, &"bob".into());
+        (person.is_unconfirmed, hex::encode(person.club_sealed))
+    };
+    for (writer, bytes, expected) in [
+        (BOB, "01", "5ea1ed"),
+        (BOB, "02", "5ea1ed"),
+        (OPERATOR, "03", ""),
+    ] {
+        let details = merged(sealed(&[0]), json!({"sealed": bytes}));
+        all.does(
+            writer,
+            "person.set",
+            json!({"member_id": "bob", "details": details}),
+        );
+        assert_eq!(kept(&all), (writer == BOB, expected.to_owned()));
+    }
+    all.does(
+        OPERATOR,
+        "membership.end",
+        json!({"member_id": "bob", "ban": true}),
+    );
+    all.does(
+        OTTO,
+        "club.set",
+        json!({"club": merged(rules(), json!({"site_id": "yard"}))}),
+    );
+    all.does(
+        BOB,
+        "membership.apply",
+        json!({"site_id": "yard", "plan_id": "year"}),
+    );
+    assert_eq!(kept(&all), (true, String::new()));
+}

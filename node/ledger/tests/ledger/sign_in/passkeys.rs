@@ -42,7 +42,12 @@ impl Passkey {
         let client = format!(
             r#"{{"type":"{kind}","challenge":"{challenge}","origin":"https://example.org"}}"#
         );
-        let data = [&[7; 32][..], &[flags, 0, 0, 0, 1]].concat();
+        self.answer(at_ms, device, &client, "example.org", [flags, 0, 0, 0, 0])
+    }
+
+    /// `rest` holds the flags and the counter.
+    fn answer(&self, at_ms: u64, device: u8, client: &str, rp_id: &str, rest: [u8; 5]) -> Value {
+        let data = [digest(&SHA256, rp_id.as_bytes()).as_ref(), &rest].concat();
         let signed = [&data, digest(&SHA256, client.as_bytes()).as_ref()].concat();
         json!({
             "member_id": "bob", "credential_id": hex::encode([self.0]), "key": public(device), "requested_ms": at_ms,
@@ -172,5 +177,117 @@ fn signing_in_with_somebody_elses_former_key_shows_none_of_their_receipts() {
     assert!(
         names.contains(&"passkey.add") && !names.contains(&"key.add"),
         "{names:?}"
+    );
+}
+
+/// Signs a new device in at `https://example.org`. In `client`, `@` stands for the type and challenge.
+fn attempt(
+    all: &mut Federation,
+    passkey: &Passkey,
+    client: &str,
+    rp_id: &str,
+    rest: [u8; 5],
+) -> String {
+    let device = (100..).find(|seed| !all.can_sign(*seed)).unwrap();
+    let challenge = URL_SAFE_NO_PAD.encode(passkey_challenge(
+        &all.cluster,
+        &Key::new(device).public(),
+        all.now_ms,
+    ));
+    let client = client.replace(
+        '@',
+        &format!(r#""challenge": "{challenge}", "type": "webauthn.get""#),
+    );
+    let response = passkey.answer(all.now_ms, device, &client, rp_id, rest);
+    all.says(
+        NODES[0],
+        "passkey.sign_in",
+        &merged(response, json!({"origin": format!("https://{rp_id}")})),
+    )
+}
+
+const CLIENT: &str = r#"{"origin":"https://example.org",@}"#;
+const VERIFIED: [u8; 5] = [0b101, 0, 0, 0, 0];
+
+#[test]
+fn client_data_is_read_as_json_and_has_to_name_our_origin() {
+    let (mut all, passkey) = with_passkey();
+    for (client, is_good) in [
+        (CLIENT, true),
+        (&format!("\u{feff}{CLIENT}"), true),
+        (
+            r#" {"x":[1e999,{}],"crossOrigin":false,@,"origin":"https:\/\/example.org"}"#,
+            true,
+        ),
+        ("{@}", false),
+        (&format!("{CLIENT}x"), false),
+        (r#"{@,"origin":"https://wiki.example.org"}"#, false),
+        (r#"{@,"origin":"https://example.org:8443"}"#, false),
+        (r#"{@,"origin":"http://example.org"}"#, false),
+        (
+            r#"{@,"origin":"https://example.org","crossOrigin":true}"#,
+            false,
+        ),
+        (
+            r#"{@,"origin":"https://example.org","topOrigin":"https://example.com"}"#,
+            false,
+        ),
+        (
+            r#"{@,"origin":"https://example.com","origin":"https://example.org"}"#,
+            false,
+        ),
+    ] {
+        let answer = attempt(&mut all, &passkey, client, "example.org", VERIFIED);
+        assert_eq!(
+            answer,
+            if is_good { "" } else { "passkey.unknown" },
+            "{client}"
+        );
+    }
+}
+
+#[test]
+fn a_passkey_belongs_to_the_host_of_its_registration_or_else_of_its_first_use() {
+    let ((mut all, older), newer) = (with_passkey(), Passkey::new(2));
+    all.does(
+        BOB,
+        "passkey.add",
+        merged(newer.add(), json!({"rp_id": "example.org"})),
+    );
+    assert_eq!(
+        attempt(&mut all, &older, CLIENT, "example.org", VERIFIED),
+        ""
+    );
+    for passkey in [&older, &newer] {
+        for client in [CLIENT, &CLIENT.replace(".org", ".com")] {
+            assert_eq!(
+                attempt(&mut all, passkey, client, "example.com", VERIFIED),
+                "passkey.unknown"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_counter_has_to_rise_and_only_an_eligible_passkey_can_be_backed_up() {
+    let (mut all, passkey) = with_passkey();
+    let answers = [(0x05, 7), (0x05, 7), (0x05, 0), (0x15, 8), (0x1d, 8)].map(|(flags, count)| {
+        attempt(
+            &mut all,
+            &passkey,
+            CLIENT,
+            "example.org",
+            [flags, 0, 0, 0, count],
+        )
+    });
+    assert_eq!(
+        answers,
+        [
+            "",
+            "passkey.counter",
+            "passkey.counter",
+            "passkey.unknown",
+            ""
+        ]
     );
 }

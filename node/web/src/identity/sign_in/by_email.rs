@@ -49,6 +49,8 @@ struct Link {
     /// The member's own choice; may be empty.
     language: String,
     requested_ms: u64,
+    /// Where the link was sent. It works only while that is the member's address.
+    address: String,
     then: String,
 }
 
@@ -137,6 +139,7 @@ async fn send(site: &Site, address: String, then: &str) -> Result<(), Refusal> {
             name,
             language,
             requested_ms: now_ms(),
+            address: address.clone(),
             then: then.to_owned(),
         };
         let reason = chosen.apply(|| wording(site, &link));
@@ -168,6 +171,15 @@ fn wording(site: &Site, link: &Link) -> EmailReason {
     }
 }
 
+async fn is_valid(site: &Site, link: &Link) -> Result<bool, Refusal> {
+    let state = site.service.sign_in_state(link.member_id.clone()).await?;
+    if state.is_none_or(|state| link.requested_ms <= state.link_ms) {
+        return Ok(false);
+    }
+    let contacts = contacts(site, link.address.clone()).await?;
+    Ok(contacts.iter().any(|it| it.member_id == link.member_id))
+}
+
 /// The link, or else the page that offers a new one.
 async fn read(site: &Site, text: &str) -> Result<Link, Response> {
     let link: Option<Link> = ticket::open(&site.identity, PATH, text);
@@ -175,9 +187,8 @@ async fn read(site: &Site, text: &str) -> Result<Link, Response> {
         .as_ref()
         .map_or("/me".to_owned(), |link| link.then.clone());
     if let Some(link) = link.filter(|link| now_ms() < link.requested_ms + LINK_MS) {
-        let state = site.service.sign_in_state(link.member_id.clone()).await;
-        let state = state.map_err(|refusal| ErrorPage::from(refusal).into_response())?;
-        if state.is_some_and(|state| state.link_ms < link.requested_ms) {
+        let is_valid = is_valid(site, &link).await;
+        if is_valid.map_err(|refusal| ErrorPage::from(refusal).into_response())? {
             return Ok(link);
         }
     }

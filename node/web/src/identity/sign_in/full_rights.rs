@@ -25,7 +25,7 @@ use crate::{
         posted_form::require_same_origin,
         response::redirect,
     },
-    identity::recovery,
+    identity::{freeze, recovery},
 };
 
 pub(crate) const PATH: &str = "/sign-in/full-rights";
@@ -49,7 +49,7 @@ async fn page(State(app): State<Arc<AppState>>, mut request: Parts) -> Result<Re
             @match recovery::of(&user).await?.first() {
                 Some(open) if own_key.is_none() => div data-anonymous { (status(&user, open, None).await?) },
                 Some(open) => (status(&user, open, own_key).await?),
-                None => (ask(&user)),
+                None => (ask(&user, freeze::is_available(&user).await?)),
             }
             div class="acts" { a class="act third" href="/me" { (t!("application-go-to-my-page")) } }
         }
@@ -57,7 +57,7 @@ async fn page(State(app): State<Arc<AppState>>, mut request: Parts) -> Result<Re
     Ok(app.site.page_with_key(&title, &main))
 }
 
-fn ask(user: &CurrentUser) -> Markup {
+fn ask(user: &CurrentUser, freezes: bool) -> Markup {
     html! {
         @if super::super::keys::has_passkey(&user.member) {
             section { h2 { (t!("full-rights-with-your-passkey-at")) } (passkey_button("/me/account", "act")) }
@@ -65,6 +65,11 @@ fn ask(user: &CurrentUser) -> Markup {
         section {
             h2 { (t!("full-rights-ask-operators")) }
             p { (t!("full-rights-they-check-that-it")) }
+            @if freezes {
+                p { (t!("full-rights-freezes")) " " a href="/me/account#freeze" { (t!("full-rights-only-freeze")) } }
+            } @else {
+                p { (t!("full-rights-does-not-freeze")) }
+            }
             noscript { p { (t!("full-rights-this-needs-browser-with")) } }
             form class="acts needs-script" data-sign-in=(user.member.id) {
                 (form::hidden(form::THEN, PATH))
@@ -90,6 +95,7 @@ async fn status(
                 }
                 Some(key) => {
                     h2 { (t!("full-rights-waiting-for-operators")) }
+                    @if open.is_disputed { p { (t!("recovery-disputed")) } }
                     p { (t!("full-rights-tell-operator-this-code")) }
                     p class="sum" id="code" { (key_code::long(&key)) }
                 }

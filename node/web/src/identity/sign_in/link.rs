@@ -111,7 +111,7 @@ async fn accept(
         };
         if added
             .as_ref()
-            .is_err_and(|refusal| refusal.code() == RefusalCode::Unauth)
+            .is_err_and(|refusal| refusal.rule == "action.key")
         {
             return Err(not_found(t!("link-this-sign-in-link-has")));
         }

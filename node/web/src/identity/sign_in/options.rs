@@ -2,8 +2,16 @@
 
 use std::sync::Arc;
 
-use axum::{body::Bytes, extract::State, http::Uri, response::Response};
-use dctrl_proto::v1::PasskeySignIn;
+use axum::{
+    body::Bytes,
+    extract::State,
+    http::{HeaderMap, Uri, header},
+    response::Response,
+};
+use dctrl_proto::{
+    passkey::{self, Assertion},
+    v1::PasskeySignIn,
+};
 use dctrl_ui::components::form;
 use maud::{Markup, html};
 
@@ -46,7 +54,7 @@ pub(crate) fn page(app: &AppState, uri: &Uri, key: Option<&[u8; 32]>) -> Respons
 }
 
 /// The script has a passkey admit the browser's key, and goes to the page `then`.
-pub(super) fn passkey_button(then: &str, class: &str) -> Markup {
+pub(crate) fn passkey_button(then: &str, class: &str) -> Markup {
     html! {
         form class="acts needs-script" {
             (form::hidden("_passkey", "")) (form::hidden(form::THEN, super::own_page(then)))
@@ -55,12 +63,35 @@ pub(super) fn passkey_button(then: &str, class: &str) -> Markup {
     }
 }
 
-async fn with_passkey(State(app): State<Arc<AppState>>, body: Bytes) -> Result<Response, Problem> {
-    json::answer(
-        app.site
-            .submit_as_node(&json::read::<PasskeySignIn>(&body)?)
-            .await,
-    )
+/// Whether we serve pages at this origin. A server can have more names than the one in `web.url`,
+/// but another port of that name is somebody else's.
+fn is_our_origin(assertion: &Assertion, url: &str, host_header: &str) -> bool {
+    let (origin, own) = (&assertion.origin, passkey::origin_of(url));
+    let asked = |scheme| passkey::origin_of(&format!("{scheme}://{host_header}"));
+    if passkey::is_local(&assertion.rp_id) {
+        let plain = |origin: &str| origin.replace("127.0.0.1", "localhost");
+        return [own, asked("http"), asked("https")]
+            .iter()
+            .any(|it| plain(it) == plain(origin));
+    }
+    *origin == own
+        || (*origin == asked("https") && passkey::secure_host(&own) != Some(&assertion.rp_id))
+}
+
+/// `POST /sign-in/passkey`. Only the node knows its origins, and the ledger checks the rest.
+async fn with_passkey(
+    State(app): State<Arc<AppState>>,
+    headers: HeaderMap,
+    body: Bytes,
+) -> Result<Response, Problem> {
+    let mut sign_in: PasskeySignIn = json::read(&body)?;
+    let host = headers.get(header::HOST).and_then(|it| it.to_str().ok());
+    let url = app.site.url.as_deref().unwrap_or_default();
+    let assertion = sign_in
+        .assertion()
+        .filter(|it| is_our_origin(it, url, host.unwrap_or_default()));
+    sign_in.origin = assertion.ok_or_else(passkey::unknown)?.origin;
+    json::answer(app.site.submit_as_node(&sign_in).await)
 }
 
 async fn lost(State(app): State<Arc<AppState>>) -> Response {
@@ -88,4 +119,33 @@ async fn lost(State(app): State<Arc<AppState>>) -> Response {
         }
     };
     site.page_with_key(&title, &main)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_passkey_counts_only_on_a_page_of_this_node() {
+        for (origin, host_header, is_ours) in [
+            ("https://club.example", "127.0.0.1:7004", true),
+            ("https://pi.local", "pi.local", true),
+            ("http://localhost:9000", "localhost:9000", true),
+            ("http://localhost:9001", "localhost:9000", false),
+            ("https://other.example", "club.example", false),
+            ("https://club.example:8443", "club.example:8443", false),
+        ] {
+            let assertion = Assertion {
+                challenge: String::new(),
+                origin: origin.to_owned(),
+                rp_id: passkey::secure_host(origin).unwrap().to_owned(),
+                sign_count: 0,
+            };
+            assert_eq!(
+                is_our_origin(&assertion, "https://Club.example:443/", host_header),
+                is_ours,
+                "{origin}"
+            );
+        }
+    }
 }

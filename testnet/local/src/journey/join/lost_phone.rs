@@ -99,7 +99,13 @@ impl<'a> Club<'a> {
         nina.shows("Is this you?").await?;
         nina.check_page("object").await?;
         nina.press("I object").await?;
-        nina.browser.read("#done").await?;
+        nina.shows("A frozen device has objected").await?;
+        self.board.press("Federation").await?;
+        self.board
+            .shows("another device of this member objects")
+            .await?;
+        self.board.press("Decline").await?;
+        self.board.read("#done").await?;
         nina.press("Account").await?;
         nina.browser
             .press_near("Device signed in by staff", "Revoke")

@@ -3,7 +3,7 @@
 use std::{
     collections::HashMap,
     net::IpAddr,
-    sync::{Arc, Mutex, PoisonError},
+    sync::{Arc, Mutex, OnceLock, PoisonError},
 };
 
 use axum::{
@@ -14,6 +14,7 @@ use axum::{
 use dctrl_auth::{
     Identity, fresh_request_id,
     proxy::Sender,
+    scopes::Scopes,
     token::{self, Terms},
 };
 use dctrl_host::clock::{self, now_ms};
@@ -39,7 +40,9 @@ const KEYS_MAX: usize = 10_000;
 
 struct Outward {
     to: Upstream,
-    sender: Sender,
+    terms: Terms,
+    /// Made once the node has said its name.
+    sender: OnceLock<(Terms, Sender)>,
     identity: Arc<Identity>,
     cluster: [u8; 32],
     /// The actions that are signed; none if the other side is no node.
@@ -67,7 +70,8 @@ pub(super) fn relay(context: &Context, args: OutArgs) -> Result<Relay, Failure> 
             Some(url) => Upstream::new(context, &url)?,
             None => nodes(context)?.swap_remove(0),
         },
-        sender: Sender::new(Arc::clone(&identity), cluster, terms),
+        terms,
+        sender: OnceLock::new(),
         identity,
         cluster,
         allow,
@@ -96,6 +100,20 @@ fn require_program(head: &Parts) -> Result<(), Refusal> {
 }
 
 impl Outward {
+    /// The terms of our tokens, and their maker. If the other side is a node, they are for it alone.
+    fn sender(&self) -> Result<&(Terms, Sender), Refusal> {
+        if let Some(sender) = self.sender.get() {
+            return Ok(sender);
+        }
+        let mut terms = self.terms.clone();
+        if self.allow.is_some() {
+            let (name, host) = self.to.node()?;
+            terms = terms.for_node(&name, &host);
+        }
+        let sender = Sender::new(Arc::clone(&self.identity), self.cluster, terms.clone());
+        Ok(self.sender.get_or_init(|| (terms, sender)))
+    }
+
     fn answer(&self, mut head: Parts, mut body: Bytes) -> Result<Response, Refusal> {
         require_program(&head)?;
         if let (Some(allow), Some(name)) = (&self.allow, head.uri.path().strip_prefix("/do/")) {
@@ -127,7 +145,7 @@ impl Outward {
             head.uri = Uri::from_static("/api/v1/actions");
             set(&mut head.headers, "content-type", "application/json")?;
         }
-        let shown = self.sender.vouch(&target(&head), &body, clock::now());
+        let shown = self.sender()?.1.vouch(&target(&head), &body, clock::now());
         set(
             &mut head.headers,
             "authorization",
@@ -145,7 +163,11 @@ impl Outward {
         json: &str,
         payload: &[u8],
     ) -> Result<Vec<u8>, Refusal> {
-        let token = token::issue(&self.identity, &self.cluster, clock::now());
+        let terms = Terms {
+            scopes: Scopes::default(),
+            ..self.sender()?.0.clone()
+        };
+        let token = token::issue_on(&terms, &self.identity, &self.cluster, clock::now());
         let headers = [
             ("authorization", format!("Bearer {token}")),
             ("idempotency-key", hex::encode(request_id)),

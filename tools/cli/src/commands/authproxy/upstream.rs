@@ -138,6 +138,18 @@ impl Upstream {
         })
     }
 
+    /// What the node calls itself, and its host.
+    pub(super) fn node(&self) -> Result<(String, String), Refusal> {
+        let request = self.agent.get(format!("{}/api/v1/status", self.base));
+        let status: serde_json::Value =
+            read(request.config().timeout_global(Some(QUICK)).build().call())?;
+        let name = status["node"].as_str().unwrap_or_default();
+        Ok((
+            name.to_owned(),
+            dctrl_proto::node_channel::host_of(&self.base),
+        ))
+    }
+
     /// Sends JSON to a node's REST.
     pub(super) fn post<T: DeserializeOwned>(
         &self,

@@ -68,7 +68,8 @@ pub(super) fn open(open: &OpenDecision, rules: &FederationRules, genesis: &Genes
     format!(
         "proposal {}\n{}    reason {}; approved by {}; {waits}\n",
         printable(&open.id),
-        indented(&lines(&decision, rules, genesis)),
+        indented(&lines(&decision, rules, genesis))
+            + &indented(dctrl_ui::features::decisions::dispute(open).as_slice()),
         printable(or_dash(&decision.reason)),
         printable(&approved.join(", ")),
     )

@@ -31,10 +31,16 @@ impl ScopeArgs {
     }
 }
 
-pub(super) fn show(context: &mut Context, scopes: ScopeArgs, once: bool) -> Result<(), Failure> {
+pub(super) fn show(
+    context: &mut Context,
+    scopes: ScopeArgs,
+    once: bool,
+    node: Option<&str>,
+) -> Result<(), Failure> {
     let (terms, cluster) = (
         Terms {
             once,
+            node: node.map(|name| name.trim().to_lowercase()),
             ..scopes.terms()?
         },
         cluster_id(context.genesis()?),

@@ -4,9 +4,11 @@ use clap::{Args, Subcommand};
 use dctrl_auth::sealed;
 use dctrl_import::matching::group_ids;
 use dctrl_proto::member_key::opaque_member_id;
+use dctrl_proto::site::{Permission, permits};
 use dctrl_proto::v1::{
-    DataKeeper, MemberId, MembershipApply, MembershipEnd, MembershipSet, MembershipTerms,
-    PersonErase, PersonSet, PersonalDetails, SealedDetails, SiteId,
+    DataKeeper, GetCallerRequest, MemberId, MembershipApply, MembershipEnd, MembershipSet,
+    MembershipTerms, PersonErase, PersonSet, PersonalDetails, Refusal, RefusalCode, SealedDetails,
+    SiteId,
 };
 use dctrl_ui::terminal::{safe::printable, text::or_dash};
 
@@ -278,8 +280,9 @@ async fn enrol(context: &mut Context, args: EnrolArgs) -> Result<(), Failure> {
 async fn details(context: &mut Context, args: DetailsArgs) -> Result<(), Failure> {
     let member_id = clubs::id_or_own(context, args.member_id).await?;
     let reply = clubs::membership(context, &member_id, !args.replace).await?;
-    let before = reply.view.and_then(|view| view.details).unwrap_or_default();
+    let mut before = reply.view.and_then(|view| view.details).unwrap_or_default();
     if args.fields == Fields::default() && !args.replace {
+        before.club_key.clear();
         return context.out.show(&before, |it| {
             // The long names are those of a mandate, which most members do not have.
             let shown = it
@@ -291,6 +294,44 @@ async fn details(context: &mut Context, args: DetailsArgs) -> Result<(), Failure
                 .collect()
         });
     }
+    let Fields {
+        number,
+        mandate_signed,
+        mandate_id,
+        ..
+    } = &args.fields;
+    if [number, mandate_signed, mandate_id]
+        .into_iter()
+        .flatten()
+        .any(|it| !it.is_empty())
+    {
+        require_club(context, &member_id, &reply.club.unwrap_or_default().site_id).await?;
+    }
     let details = Some(args.fields.sealed(&member_id, before, &reply.keepers)?);
     submit_and_show(context, &args.submit, &PersonSet { member_id, details }).await
+}
+
+/// Refuses members who enter what only their club can record, because the vault would ignore it.
+async fn require_club(
+    context: &Context,
+    member_id: &MemberId,
+    site_id: &SiteId,
+) -> Result<(), Failure> {
+    let asked = context
+        .nodes
+        .query(async |mut client| client.get_caller(GetCallerRequest::default()).await);
+    let caller = asked.await?.reply;
+    let is_treasurer = caller
+        .sites
+        .iter()
+        .any(|row| row.site_id == site_id && permits(&row.roles, Permission::Resolve));
+    if is_treasurer || caller.member.is_none_or(|it| it.id != member_id) {
+        return Ok(());
+    }
+    let message = "Only your club can record a mandate or a member number. Ask its treasurer.";
+    Err(Failure::Refused(Refusal::rule(
+        RefusalCode::Denied,
+        "site.permission",
+        message,
+    )))
 }

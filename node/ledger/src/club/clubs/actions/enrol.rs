@@ -310,7 +310,7 @@ impl Enrolment {
             people::save(scope, row);
         }
         if let Some(details) = self.details {
-            persons::keep_sealed(scope, id, details);
+            persons::keep_sealed(scope, id, details, Some(&self.membership.site_id));
             if let Some(mark) = &mut self.membership.last_import {
                 mark.person_version = persons::person(scope, id).version;
             }

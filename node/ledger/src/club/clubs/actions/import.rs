@@ -198,11 +198,11 @@ impl Action for MembershipImport {
     }
 
     fn execute(self, plan: Box<Plan>, scope: &mut Scope<'_>, _: &Caller) -> String {
-        let id = plan.at_site.member_id.clone();
+        let (id, site_id) = (plan.at_site.member_id.clone(), plan.at_site.site_id.clone());
         enrol::register(scope, &id);
         people::save(scope, plan.at_site);
         if let Some(details) = plan.details {
-            persons::keep_sealed(scope, &id, details);
+            persons::keep_sealed(scope, &id, details, Some(&site_id));
         }
         if self.only_essential {
             let mut person = persons::person(scope, &id);

@@ -110,7 +110,7 @@ impl Action for MembershipRequest {
         };
         members::save(scope, member);
         apply::carry_out(scope, membership);
-        persons::keep_sealed(scope, &id, details);
+        persons::keep_sealed(scope, &id, details, None);
         officers::application(scope, &self.site_id, &id);
         id.into()
     }

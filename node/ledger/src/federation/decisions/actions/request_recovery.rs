@@ -1,17 +1,20 @@
 //! `recovery.request`: a member asks for full rights on a new device.
 
+use dctrl_proto::action::Payload;
 use dctrl_proto::proposal::decision_id;
 use dctrl_proto::v1::decision::Kind;
 use dctrl_proto::v1::{
-    Decision, KeyRecovery, MailKind, MemberId, OpenDecision, RecoveryRequest, Refusal, SiteId,
+    Decision, KeyRecovery, MailKind, MemberFreeze, MemberId, OpenDecision, RecoveryRequest,
+    Refusal, SiteId,
 };
 
 use crate::StateRead;
+use crate::club::freeze;
 use crate::core::caller::Caller;
 use crate::core::money::DAY_MS;
 use crate::core::refuse::{ensure, exhausted, exists, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::core::{public_key, tables};
 use crate::federation::decisions::effect;
 use crate::federation::decisions::open::{self, is_request, recovers};
@@ -90,7 +93,11 @@ impl Action for RecoveryRequest {
         })
     }
 
-    fn execute(self, open: OpenDecision, scope: &mut Scope<'_>, _: &Caller) -> String {
+    fn execute(self, open: OpenDecision, scope: &mut Scope<'_>, caller: &Caller) -> String {
+        let may_freeze = caller.require_key_for(MemberFreeze::ACTION, scope.time_ms());
+        if scope.has(Change::SpendingFreeze) && may_freeze.is_ok() {
+            freeze::begin(scope, caller);
+        }
         let id = open.id.clone();
         requests(&open.proposed_by).count(scope);
         for operator in members::operators(scope) {

@@ -64,6 +64,8 @@ impl Action for KeyAdd {
             since_ms: view.time_ms,
             origin: KeyOrigin::Member.into(),
             credential_id: Vec::new(),
+            rp_id: String::new(),
+            sign_count: 0,
             ..new
         });
         Ok(member)

@@ -2,7 +2,7 @@
 
 use dctrl_proto::v1::{KeyKind, KeyRevoke, Member, Refusal};
 
-use crate::core::caller::Caller;
+use crate::core::caller::{self, Caller};
 use crate::core::refuse::{ensure, not_found, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
@@ -17,7 +17,7 @@ impl Action for KeyRevoke {
         ids::bytes32("key", &self.key)
     }
 
-    fn guard(&self, _: &View<'_>, caller: &Caller) -> Result<Member, Refusal> {
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Member, Refusal> {
         let mut member = caller.signing_member().clone();
         let is_everyday = member
             .keys
@@ -25,6 +25,10 @@ impl Action for KeyRevoke {
             .any(|one| one.key == self.key && one.is_everyday());
         if caller.key[..] != self.key[..] && !is_everyday {
             caller.require_full()?;
+        }
+        // A frozen key may still revoke limited keys, which could otherwise freeze it for ever.
+        if caller.key[..] != self.key[..] && caller::limits(&member, &self.key).is_none() {
+            members::limits::require_unfrozen(view, caller)?;
         }
         if member.key == self.key {
             // The next one takes its place.

@@ -94,6 +94,7 @@ impl Action for PersonErase {
             &Person {
                 version: before.version + 1,
                 details: None,
+                club_sealed: Vec::new(),
                 bounced: false,
                 handover: false,
                 erased_height,

@@ -3,13 +3,15 @@
 use std::collections::BTreeSet;
 
 use dctrl_proto::site::Permission;
-use dctrl_proto::v1::{DataKeeper, MemberId, Person, PersonSet, Refusal, SealedDetails};
+use dctrl_proto::v1::{
+    DataKeeper, MemberId, Membership, Person, PersonSet, Refusal, SealedDetails, SiteId,
+};
 
 use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{ensure, invalid};
 use crate::core::registry::Action;
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::identity::persons::{self, custodians};
 use crate::identity::{club_records, sites::rights};
 
@@ -36,9 +38,23 @@ pub(crate) fn require_sealed(
     })
 }
 
-/// Keeps it in the place of the version before.
-pub(crate) fn keep_sealed(scope: &mut Scope<'_>, member_id: &MemberId, details: SealedDetails) {
-    let before = persons::person(scope, member_id);
+/// Stores a new version of the details. `club` has written it, or else the member has.
+pub(crate) fn keep_sealed(
+    scope: &mut Scope<'_>,
+    member_id: &MemberId,
+    details: SealedDetails,
+    club: Option<&SiteId>,
+) {
+    let mut before = persons::person(scope, member_id);
+    if scope.has(Change::ClubMandates) {
+        if let Some(site_id) = club {
+            before.writing_site_id.clone_from(site_id);
+            before.club_sealed.clear();
+        } else if !before.is_unconfirmed {
+            before.club_sealed = before.details.take().unwrap_or_default().sealed;
+        }
+        before.is_unconfirmed = club.is_none();
+    }
     persons::save(
         scope,
         &Person {
@@ -51,31 +67,50 @@ pub(crate) fn keep_sealed(scope: &mut Scope<'_>, member_id: &MemberId, details: 
     );
 }
 
+/// Ends the mandate and the member number that another club has recorded.
+pub(crate) fn change_club(scope: &mut Scope<'_>, before: &Membership, now: &Membership) {
+    let mut person = persons::person(scope, &now.member_id);
+    // Older protocol versions did not note the club.
+    let writer = [&person.writing_site_id, &before.site_id]
+        .into_iter()
+        .find(|id| !id.is_empty());
+    if person.details.is_some() && (now.released || writer.is_some_and(|id| *id != now.site_id)) {
+        person.is_unconfirmed = true;
+        person.club_sealed.clear();
+        persons::save(scope, &person);
+    }
+}
+
 impl Action for PersonSet {
-    type Plan = SealedDetails;
+    /// The details, and the club if the signer writes in its name.
+    type Plan = (SealedDetails, Option<SiteId>);
 
     fn check(&self) -> Result<(), Refusal> {
         ids::id("member_id", &self.member_id)
     }
 
-    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<SealedDetails, Refusal> {
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         // Staff could otherwise have the warnings about their own key sent elsewhere.
         if caller.is_from_staff() {
             let details = persons::person(view.state, &self.member_id).details;
             caller.require_own_key_unless(details.is_none_or(|it| !it.has_mail))?;
         }
         let club = club_records::site_of(view.state, &self.member_id);
-        if !rights::may_assist(view, caller, &club, Permission::Resolve, &self.member_id) {
+        let is_treasurer =
+            rights::may_assist(view, caller, &club, Permission::Resolve, &self.member_id);
+        if !is_treasurer {
             persons::require_care(view.state, caller, &self.member_id)?;
         }
-        require_sealed(
+        let details = require_sealed(
             &self.details.clone().unwrap_or_default(),
             &custodians::of_member(view.state, &self.member_id),
-        )
+        )?;
+        let is_by_club = is_treasurer || caller.member_id()? != &self.member_id;
+        Ok((details, is_by_club.then_some(club)))
     }
 
-    fn execute(self, details: SealedDetails, scope: &mut Scope<'_>, _: &Caller) -> String {
-        keep_sealed(scope, &self.member_id, details);
+    fn execute(self, (details, club): Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
+        keep_sealed(scope, &self.member_id, details, club.as_ref());
         self.member_id.into()
     }
 }

@@ -1,0 +1,34 @@
+## Freezing a member's spending
+
+freeze-offer = Stop all your other devices from spending your money, at once. This device and your fobs keep working.
+freeze-other-devices = Your other devices are frozen
+freeze-other-devices-since = Since { $time }, only this device and your fobs can spend your money.
+freeze-revoke-first = Revoke the lost device under Account before you unfreeze.
+freeze-replace-keys = Get full rights, to sign the lost phone out for good
+freeze-this-device = This device is frozen
+freeze-this-device-since = On { $time }, another of your devices froze spending. You can unfreeze it on that device.
+freeze-if-not-you = If that was not you, check your devices under Account, and tell the board.
+freeze-only-if-found = A lost device that is still signed in can then spend your money again.
+freeze-end-in-14-days = Unfreeze in 14 days
+freeze-ends-on = A frozen device has asked to end the freeze. It ends on { $time }.
+freeze-keep = Keep frozen
+recovery-disputed = A frozen device has objected. More than half of the operators now have to approve, so talk to them.
+decisions-recovery-disputed = Careful: another device of this member objects. It is either the lost one, or the request is an impostor's. Ask the member in person. Declining the request unfreezes their devices.
+
+## Actions
+
+action-member-freeze = Freeze my other devices
+    .done = Froze your other devices.
+action-member-unfreeze = Unfreeze
+    .done = Saved your request to unfreeze.
+
+## Emails
+
+mail-kind-freeze = Frozen spending
+freeze-email-begun = One of your devices has stopped all the others from spending your money.
+freeze-email-ending = One of your frozen devices has asked to spend again. It will be able to within 14 days, unless you press “Keep frozen”.
+email-kind-freeze =
+    { $what }
+
+    If that was not you, sign in on the page below, and tell the board.
+    .subject = your frozen devices

@@ -1,0 +1,81 @@
+//! Lets a member freeze spending on their other devices, and says how a freeze ends.
+
+use dctrl_host::clock::now_ms;
+use dctrl_proto::{
+    action::Payload,
+    v1::{MemberFreeze, MemberUnfreeze, Refusal, SpendingFreeze},
+};
+use maud::{Markup, html};
+use serde_json::json;
+
+use super::{
+    keys::has_passkey,
+    sign_in::{full_rights, options::passkey_button},
+};
+use crate::{common::current_user::CurrentUser, forms::Form};
+
+register! {
+    section(MyPage::Home, 5, |user| Box::pin(notice(user)));
+    section(MyPage::Account, 5, |user| Box::pin(offer(user)));
+}
+
+fn present(user: &CurrentUser) -> Option<&SpendingFreeze> {
+    user.caller.sign_in.as_ref()?.freeze_at(now_ms())
+}
+
+pub(super) async fn is_available(user: &CurrentUser) -> Result<bool, Refusal> {
+    Ok(MemberFreeze::ACTION.is_in(user.own_status().await?.rules))
+}
+
+fn freeze_button(label: &str) -> Markup {
+    Form::new::<MemberFreeze>("/me", json!({})).inline(label)
+}
+
+async fn offer(user: &CurrentUser) -> Result<Markup, Refusal> {
+    if present(user).is_some() {
+        return notice(user).await;
+    }
+    Ok(html! {
+        @if is_available(user).await? {
+            section id="freeze" {
+                h2 { (t!("options-lost-your-phone")) }
+                p { (t!("freeze-offer")) }
+                (freeze_button(&t!("action-member-freeze")))
+            }
+        }
+    })
+}
+
+async fn notice(user: &CurrentUser) -> Result<Markup, Refusal> {
+    let Some(freeze) = present(user) else {
+        return Ok(html! {});
+    };
+    let zone = user.zone().await?;
+    let (since, is_stopped) = (zone.time(freeze.since_ms), freeze.stops(&user.key));
+    let has_frozen = freeze.keys.iter().any(|key| *key == user.key);
+    let can_wait = freeze.ends_ms == 0 && (!user.is_limited() || user.member.key.is_empty());
+    let unfreeze = Form::new::<MemberUnfreeze>("/me", json!({})).grave(t!("freeze-only-if-found"));
+    let in_two_weeks = t!("freeze-end-in-14-days");
+    Ok(html! {
+        section id="freeze" {
+            @if is_stopped {
+                h2 { (t!("freeze-this-device")) }
+                p { (t!("freeze-this-device-since", time = since)) }
+                p { (t!("freeze-if-not-you")) }
+            } @else {
+                h2 { (t!("freeze-other-devices")) }
+                p { (t!("freeze-other-devices-since", time = since)) }
+                @if !user.is_limited() { p { (t!("freeze-revoke-first")) } }
+            }
+            @if user.everyday_key.is_some() { p { a href=(full_rights::PATH) { (t!("freeze-replace-keys")) } } }
+            @if freeze.ends_ms > 0 { p class="fault" { (t!("freeze-ends-on", time = zone.time(freeze.ends_ms))) } }
+            @if is_stopped && has_passkey(&user.member) { (passkey_button("/me", "act")) }
+            div class="acts" {
+                @if freeze.ends_ms > 0 { (freeze_button(&t!("freeze-keep"))) }
+                @else if is_stopped && !has_frozen { (freeze_button(&t!("action-member-freeze"))) }
+                @if has_frozen || !is_stopped { (unfreeze.titled()) }
+                @else if can_wait { (unfreeze.dialog(&in_two_weeks, &in_two_weeks, &in_two_weeks)) }
+            }
+        }
+    })
+}
