@@ -1,5 +1,6 @@
 //! Running a club: memberships, dues, contracts, doors, site accounts and reports.
 
+pub(crate) mod authority;
 pub(crate) mod bank;
 pub(crate) mod bookkeeping;
 pub(crate) mod clubs;

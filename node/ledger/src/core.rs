@@ -16,6 +16,7 @@ pub(crate) mod digest;
 pub(crate) mod envelope;
 pub(crate) mod execute;
 pub(crate) mod feature;
+pub(crate) mod former_keys;
 pub(crate) mod founded;
 pub(crate) mod genesis;
 pub(crate) mod ids;

@@ -123,4 +123,11 @@ static FROM_THE_START: &[&Feature] = &[
     &club::sign_in::FEATURE,
 ];
 
-static FROM_VERSION_3: &[&Feature] = &[&community::storage_boxes::FEATURE];
+static FROM_VERSION_3: &[&Feature] = &[
+    &community::storage_boxes::FEATURE,
+    &identity::nodes::former::FEATURE,
+    &identity::grants::FEATURE,
+    &club::authority::FEATURE,
+    &hosting::authority::FEATURE,
+    &federation::decisions::authority::FEATURE,
+];

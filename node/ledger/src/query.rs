@@ -1,5 +1,6 @@
 //! Typed reads for people and programs. Lists come in pages.
 
+pub use crate::core::former_keys::has_receipts;
 pub use crate::core::page::{PAGE_ROWS_DEFAULT, PAGE_ROWS_MAX, Page};
 pub use crate::core::query::*;
 pub use crate::core::tree::prove;
@@ -26,6 +27,7 @@ pub use crate::hosting::files::query::*;
 pub use crate::hosting::webhooks::query::*;
 pub use crate::identity::invitations::issue::open_invitation;
 pub use crate::identity::members::query::*;
+pub use crate::identity::nodes::former::reused_node_names;
 pub use crate::identity::nodes::query::*;
 pub use crate::identity::persons::query::*;
 pub use crate::identity::texts::query::*;

@@ -31,8 +31,9 @@ use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::{club_records, persons};
 
-/// By club and member: the membership of who has gone on to another club.
-const FORMER: &[u8] = b"club-former/";
+pub(crate) use club_records::present_or_former;
+use club_records::{FORMER, former};
+
 /// By club: how long its list is.
 const COUNTS: &[u8] = b"club-count/";
 /// By applicant, among several operators: the price for which they have applied.
@@ -112,22 +113,6 @@ pub(crate) fn save(scope: &mut Scope<'_>, club: Club) {
 /// What a club says about itself.
 pub(crate) fn page(state: &dyn StateRead, site_id: &SiteId) -> ClubPage {
     tables::read(state, &text(PAGES, site_id)).unwrap_or_default()
-}
-
-fn former(site_id: &SiteId, member_id: &MemberId) -> Vec<u8> {
-    text(FORMER, &format!("{site_id}/{member_id}"))
-}
-
-/// A member's record at a club, also after they have gone on to another.
-pub(crate) fn present_or_former(
-    state: &dyn StateRead,
-    member_id: &MemberId,
-    site_id: &SiteId,
-) -> Option<Membership> {
-    let present = club_records::membership(state, member_id)
-        .ok()
-        .filter(|one| one.site_id == site_id);
-    present.or_else(|| tables::read(state, &former(site_id, member_id)))
 }
 
 /// An offer that has nothing but the price of a plan.

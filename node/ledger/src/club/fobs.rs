@@ -9,6 +9,7 @@ mod actions {
     pub(super) mod set;
 }
 mod account;
+pub(crate) mod authority;
 pub(crate) mod keys;
 pub(crate) mod query;
 
@@ -154,6 +155,15 @@ fn elsewhere(state: &dyn StateRead, fob: &Fob) -> Vec<Fob> {
     let mut all = of(state, &fob.member_id);
     all.retain(|one| one.origin == fob.id);
     all
+}
+
+/// Blocks a fob, also under the ids by which other sites know it.
+fn revoke(scope: &mut Scope<'_>, fob: Fob) {
+    for mut fob in elsewhere(scope, &fob).into_iter().chain([fob]) {
+        QUOTA.release(scope, &hex::encode(&fob.id));
+        fob.revoked = true;
+        save(scope, &fob);
+    }
 }
 
 fn member_erased(scope: &mut Scope<'_>, member_id: &MemberId, reaches: &Reaches<'_>) {

@@ -4,14 +4,16 @@
 //! The ledger checks a passkey itself, so that gives full rights. It cannot check an email or a
 //! face, so those give an *everyday key*, which a dishonest node or helper could have too.
 
+pub(super) mod authority;
 mod everyday;
 mod passkeys;
 
 use dctrl_proto::v1::{FederationPart, Member, MemberId, MemberKey, Refusal, SignInState};
 
-use crate::core::decided;
+use crate::core::caller::Principal;
 use crate::core::feature::Feature;
 use crate::core::scope::{Scope, View};
+use crate::core::{decided, former_keys};
 use crate::identity::members;
 
 pub(crate) static FEATURE: Feature = Feature {
@@ -27,6 +29,7 @@ const CLOCK_MS_MAX: u64 = 10 * 60 * 1000;
 fn signing_in(view: &View<'_>, member_id: &MemberId, key: &[u8]) -> Result<Member, Refusal> {
     decided::require_running(view, FederationPart::SignIns)?;
     members::require_unheld(view.state, key)?;
+    former_keys::require_own(view, key, &Principal::Member(member_id.clone()))?;
     members::require(view.state, member_id)
 }
 

@@ -76,13 +76,14 @@ impl Principal {
 /// Assigns `key` to a principal and releases their previous key, `before`, if there is one.
 pub(crate) fn hold_key(scope: &mut Scope<'_>, who: &Principal, before: &[u8], key: &[u8]) {
     if before != key && !before.is_empty() {
-        scope.delete(keys::principal(before));
+        drop_key(scope, before);
     }
     scope.put_bytes(keys::principal(key), who.encode().as_bytes());
 }
 
 /// Removes `key` from its owner.
 pub(crate) fn drop_key(scope: &mut Scope<'_>, key: &[u8]) {
+    super::former_keys::remember(scope, key);
     scope.delete(keys::principal(key));
 }
 

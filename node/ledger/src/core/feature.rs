@@ -65,6 +65,8 @@ pub(crate) struct Feature {
     // Hooks that answer a question for a guard. They change nothing.
     /// Can forbid a member to sign an action. Runs before the other checks on the signer.
     pub(crate) blocks_action: fn(&dyn StateRead, &MemberId, &Description) -> Result<(), Refusal>,
+    /// Can refuse a key that is still registered, although its reason has gone.
+    pub(crate) blocks_key: fn(&View<'_>, &Caller) -> Result<(), Refusal>,
     /// Whether a member has a permission at any site. Asked if they lack the action's role.
     pub(crate) grants_permission: fn(&dyn StateRead, &MemberId, Permission) -> bool,
     /// Can refuse `member.leave`. Runs after the club membership check and before the tab check.
@@ -91,6 +93,14 @@ pub(crate) struct Feature {
     pub(crate) member_status_changed: fn(&mut Scope<'_>, &MemberId),
     /// A member lost their last role at their home site. From protocol version 2 on.
     pub(crate) member_left_home: fn(&mut Scope<'_>, &MemberId),
+    /// A member lost their last role at some site.
+    pub(crate) member_left_site: fn(&mut Scope<'_>, &MemberId, &SiteId),
+    /// A site was removed, so its id is free for anybody.
+    pub(crate) site_removed: fn(&mut Scope<'_>, &SiteId),
+    /// The node with this name has lost its seat. Another node may have the name already.
+    pub(crate) node_removed: fn(&mut Scope<'_>, &str),
+    /// What a right rested on has gone. Takes its kind and id, as in `identity::grants`.
+    pub(crate) grant_ended: fn(&mut Scope<'_>, &str, &str),
     /// A member's data at some sites was erased. From protocol version 2 on.
     pub(crate) member_erased: fn(&mut Scope<'_>, &MemberId, &Reaches<'_>),
     /// The agreed bitcoin tip has changed. Called after the recount of payments has started.
@@ -199,6 +209,7 @@ impl Feature {
         watched: &[],
         awaits_heartbeat: |_, _, _| false,
         blocks_action: |_, _, _| Ok(()),
+        blocks_key: |_, _| Ok(()),
         grants_permission: |_, _, _| false,
         blocks_member_leaving: |_, _| Ok(()),
         blocks_erasure: |_, _, _| Ok(()),
@@ -210,6 +221,10 @@ impl Feature {
         proposer: None,
         member_status_changed: |_, _| {},
         member_left_home: |_, _| {},
+        member_left_site: |_, _, _| {},
+        site_removed: |_, _| {},
+        node_removed: |_, _| {},
+        grant_ended: |_, _, _| {},
         member_erased: |_, _, _| {},
         tip_moved: |_| {},
         vend_payment_changed: |_, _, _| {},

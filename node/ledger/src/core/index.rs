@@ -58,7 +58,7 @@ impl Index {
     }
 
     /// A group's name may be any text, so its length comes first.
-    fn prefix(&self, group: &str) -> Vec<u8> {
+    pub(crate) fn prefix(&self, group: &str) -> Vec<u8> {
         text(INDEXED, &format!("{}/{}/{group}/", self.name, group.len()))
     }
 

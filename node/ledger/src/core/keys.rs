@@ -69,6 +69,7 @@ pub(crate) const TABLES: &[&[u8]] = &[
     SWEEPS,
     MIGRATIONS,
     super::recovery::COUNT,
+    super::former_keys::OWNERS,
 ];
 
 pub(crate) fn text(table: &[u8], row: &str) -> Vec<u8> {

@@ -113,6 +113,8 @@ impl ActionKind {
 
     fn admit(&self, caller: &Caller, view: &View<'_>) -> Result<(), Refusal> {
         let is_open_to = |signer| self.description.is_open_to(signer);
+        view.features()
+            .try_for_each(|it| (it.blocks_key)(view, caller))?;
         caller.require_at_home(view, self.description)?;
         caller.require_vote_unless(view, is_open_to(Restricted::Standby))?;
         caller.require_own_key_unless(is_open_to(Restricted::EverydayKey))?;

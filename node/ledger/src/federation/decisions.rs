@@ -17,6 +17,7 @@ mod actions {
     pub(super) mod request_recovery;
     pub(super) mod withdraw;
 }
+pub(crate) mod authority;
 mod effect;
 mod handover;
 pub(crate) mod keys;

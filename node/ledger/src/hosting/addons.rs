@@ -28,7 +28,7 @@ use crate::hosting::files;
 use crate::identity::nodes;
 use crate::identity::responsibility::quota::Quota;
 
-const ADDONS: &[u8] = b"addon/";
+pub(super) const ADDONS: &[u8] = b"addon/";
 
 /// Add-ons are limited because every node rereads all of them regularly.
 const ALL_MAX: usize = 200;
@@ -119,7 +119,7 @@ fn following(state: &dyn StateRead, publisher_id: &MemberId, id: &str) -> Vec<Ad
         .collect()
 }
 
-fn save(scope: &mut Scope<'_>, addon: &Addon) {
+pub(super) fn save(scope: &mut Scope<'_>, addon: &Addon) {
     scope.put(key(&addon.site_id, &addon.id), addon);
     scope.emit_record(record(addon.clone()));
 }
@@ -149,6 +149,7 @@ pub(crate) fn boots_from(state: &dyn StateRead, site_id: &SiteId, digest: &[u8])
 
 fn remove(scope: &mut Scope<'_>, addon: &Addon) {
     scope.delete(key(&addon.site_id, &addon.id));
+    super::authority::forget_publisher(scope, addon);
     QUOTA.release(scope, &format!("{}/{}", addon.site_id, addon.id));
     scope.emit_record(record(Addon {
         removed: true,

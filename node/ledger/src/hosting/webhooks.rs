@@ -22,7 +22,7 @@ use crate::core::{ids, tables};
 use crate::identity::nodes;
 use crate::identity::responsibility::quota::Quota;
 
-const WEBHOOKS: &[u8] = b"webhook/";
+pub(super) const WEBHOOKS: &[u8] = b"webhook/";
 
 /// Each node reads all of them with every block.
 const ALL_MAX: usize = 200;
@@ -62,7 +62,7 @@ pub(crate) fn at(state: &dyn StateRead, site_id: &SiteId) -> Vec<Webhook> {
     tables::rows(state, &key(site_id, "")).collect()
 }
 
-fn save(scope: &mut Scope<'_>, hook: Webhook) -> String {
+pub(super) fn save(scope: &mut Scope<'_>, hook: Webhook) -> String {
     scope.put(key(&hook.site_id, &hook.id), &hook);
     hook.id
 }

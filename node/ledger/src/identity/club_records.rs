@@ -22,6 +22,8 @@ pub(crate) const MEMBERSHIPS: &[u8] = b"membership/";
 
 /// By club and member: the member's id.
 pub(crate) const LISTS: &[u8] = b"club-member/";
+/// By club and member: the membership of who has gone on to another club.
+pub(crate) const FORMER: &[u8] = b"club-former/";
 
 /// The club at a site.
 pub(crate) fn find(state: &dyn StateRead, site_id: &SiteId) -> Option<Club> {
@@ -48,6 +50,22 @@ pub(crate) fn membership(
 
 pub(crate) fn listed(site_id: &SiteId, member_id: &MemberId) -> Vec<u8> {
     text(LISTS, &format!("{site_id}/{member_id}"))
+}
+
+pub(crate) fn former(site_id: &SiteId, member_id: &MemberId) -> Vec<u8> {
+    text(FORMER, &format!("{site_id}/{member_id}"))
+}
+
+/// A member's record at a club, also after they have gone on to another.
+pub(crate) fn present_or_former(
+    state: &dyn StateRead,
+    member_id: &MemberId,
+    site_id: &SiteId,
+) -> Option<Membership> {
+    let present = membership(state, member_id)
+        .ok()
+        .filter(|one| one.site_id == site_id);
+    present.or_else(|| tables::read(state, &former(site_id, member_id)))
 }
 
 /// All of a club, by member.

@@ -7,6 +7,7 @@ mod actions {
     pub(super) mod cancel;
     pub(super) mod make;
 }
+pub(crate) mod authority;
 pub(crate) mod issue;
 
 use dctrl_proto::v1::bus_body::Event;
@@ -67,7 +68,8 @@ fn unknown() -> Refusal {
 
 fn save(scope: &mut Scope<'_>, issued: IssuedInvitation) {
     scope.put(text(INVITATIONS, &issued.id), &issued);
-    scope.emit_record(record(issued));
+    scope.emit_record(record(issued.clone()));
+    authority::follow(scope, &issued);
 }
 
 /// Deletes a guest's invitation entirely, as a partner can send any number. Ignores an empty key.

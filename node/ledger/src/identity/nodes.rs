@@ -34,6 +34,7 @@ pub(crate) mod audit;
 mod change;
 mod check;
 pub(crate) mod consensus;
+pub(crate) mod former;
 mod heard;
 pub(crate) mod keys;
 mod proposals;

@@ -3,9 +3,7 @@
 use std::collections::BTreeSet;
 
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{
-    BusBody, JournalEntry, KeyOrigin, MemberId, Passage, PersonalData, Receipt, Refusal,
-};
+use dctrl_proto::v1::{BusBody, JournalEntry, MemberId, Passage, PersonalData, Receipt, Refusal};
 
 use crate::StateRead;
 use crate::club::{clubs, contracts, doors, fobs, reports};
@@ -161,13 +159,14 @@ pub fn signed_by(
         )
     });
     let part = Vec::from_iter(requests.by_ref().take(limit));
-    // A sign-in names its key without a proof, so somebody else may have signed with it before.
+    // Older protocol versions let a member register a key with which somebody else had signed.
+    let main_ms = tables::read(state, &members::keys::main_key_since(&member.key)).unwrap_or(0);
     let is_earlier = |request: &[u8], receipt: &Receipt| {
-        member.keys.iter().any(|one| {
-            one.origin() != KeyOrigin::Member
-                && receipt.time_ms < one.since_ms
-                && request.starts_with(&keys::request(&one.key, &[]))
-        })
+        let further = member
+            .keys
+            .iter()
+            .find(|one| request.starts_with(&keys::request(&one.key, &[])));
+        receipt.time_ms < further.map_or(main_ms, |one| one.since_ms)
     };
     let own = |(request, id): &(Vec<u8>, Vec<u8>)| {
         receipts::find(state, id).filter(|receipt| !is_earlier(request, receipt))

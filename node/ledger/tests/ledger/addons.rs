@@ -23,7 +23,7 @@ fn manifest(sandbox: Value) -> Value {
     json!({"manifest": {"memory_mib": 64, "cpu_percent": 50, "cage": sandbox}})
 }
 
-fn publish(all: &mut Federation, by: u8, more: Value) -> String {
+pub(crate) fn publish(all: &mut Federation, by: u8, more: Value) -> String {
     let image = format!("example.org/camera:1@sha256:{}", "ab".repeat(32));
     let usual = json!({"addon_id": "camera", "version": "1", "patience_s": 60, "build_log": "built\n", "stages": [{"site_ids": ["hall"]}, {"site_ids": ["yard"]}]});
     all.says(

@@ -88,8 +88,7 @@ fn each_end_has_its_own_refusal() {
     });
     assert_eq!(accept(&mut federation, "emil", EMIL), "invitation.other");
     grant(&mut federation, OPERATOR, "hall", "alice", &["operator"]);
-    grant(&mut federation, OPERATOR, "hall", "olga", &["member"]);
-    assert_eq!(accept(&mut federation, "eva", EVA), "invitation.maker");
+
     federation.wait(50_000);
     assert_eq!(accept(&mut federation, "eva", EVA), "invitation.expired");
     let cancel = json!({"invitation_id": invitation_id(&Key::new(CODE).public())});
@@ -157,22 +156,47 @@ fn an_operator_is_invited_by_more_than_half() {
         "member.together"
     );
     decide(&mut federation, Kind::Invitation(invitation));
-    // Who holds the link does not come back by it after being voted out.
-    let olga = |role: &str| {
-        Kind::Member(MemberChange {
-            member_id: "olga".into(),
-            roles: vec![role.into()],
-            ..MemberChange::default()
-        })
-    };
-    decide(&mut federation, olga("member"));
-    assert_eq!(accept(&mut federation, "eva", EVA), "invitation.maker");
-    crate::decisions::propose(&mut federation, OTTO, olga("operator")).unwrap();
+
     assert_eq!(accept(&mut federation, "eva", EVA), "");
     assert_eq!(
         query::member(&federation.state, &"eva".into())
             .unwrap()
             .roles,
         ["member", "operator"]
+    );
+}
+
+#[test]
+fn nobody_comes_back_by_their_own_link_after_being_voted_out() {
+    let mut federation = two_sites();
+    let invitation = Invitation {
+        site_id: SiteId::NONE,
+        roles: Vec::new(),
+        member_id: "eva".into(),
+        operator: true,
+        ..to_the_hall()
+    };
+    decide(&mut federation, Kind::Invitation(invitation));
+    let change = MemberChange {
+        member_id: "olga".into(),
+        roles: vec!["member".into()],
+        ..MemberChange::default()
+    };
+    decide(&mut federation, Kind::Member(change));
+    assert_eq!(accept(&mut federation, "eva", EVA), "invitation.cancelled");
+}
+
+#[test]
+fn it_ends_within_the_block_in_which_its_maker_loses_their_role() {
+    let mut all = invited(&to_the_hall());
+    grant(&mut all, OPERATOR, "hall", "alice", &["operator"]);
+    let accept = acceptance(&all, "eva", EVA);
+    let actions = [
+        all.written(OPERATOR, "site.leave", &json!({"site_id": "hall"})),
+        all.action(CODE, &accept),
+    ];
+    assert_eq!(
+        all.block(&actions).remove(1).refusal.unwrap().rule,
+        "invitation.maker"
     );
 }

@@ -174,7 +174,7 @@ fn read(admin: &Admin, posted: &PostedForm, before: &Club) -> Result<ClubSet, Re
             decimals(&club.currency)
         };
     }
-    if before.keepers.is_empty() {
+    if admin.club().is_none() {
         club.keepers = vec![admin.site().service.gateway().node_name()];
     }
     Ok(ClubSet { club: Some(club) })

@@ -226,7 +226,12 @@ async fn come_back(first: &mut Server, ada: &Browser<'_>, ben: &Browser<'_>) -> 
     ada.shows("Tell the code").await?;
     accept(ben, "Ada").await?;
     first.prints("status", "this node is a standby").await?;
-    ada.open_until(&first.url("/desk"), "Needs you").await
+    ada.open_until(&first.url("/desk"), "Needs you").await?;
+    // Its custody has ended with the takeover, so the club names it again.
+    ada.press("Settings").await?;
+    ada.enter(&[("werkstatt", "")]).await?;
+    ada.press_near("Quiet hours begin", "Save").await?;
+    ada.shows("Saved the settings").await
 }
 
 /// Returns the first address of each wallet.

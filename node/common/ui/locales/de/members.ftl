@@ -54,6 +54,7 @@ refusal-key-count = Du hast schon so viele Geräte und Schlüssel wie möglich. 
 refusal-key-day = Das ist mehr, als dieses Gerät oder dieser Schlüssel pro Tag ausgeben darf. Nimm ein Gerät mit vollen Rechten.
 refusal-key-everyday = Dafür brauchst du volle Rechte. Melde dich mit einem Passkey an oder nimm ein Gerät, das sie hat.
 refusal-key-everyday-limit = Das ist mehr, als du ohne volle Rechte an einem Tag ausgeben kannst. Melde dich mit einem Passkey an oder nimm ein Gerät mit vollen Rechten.
+refusal-key-former = Dieser Schlüssel wurde schon einmal benutzt. Erstelle einen neuen.
 refusal-key-held = Dieser Schlüssel gehört schon jemandem.
 refusal-key-kind = Diese Art von Schlüssel gibt es nicht, oder die Angaben passen nicht dazu.
 refusal-key-own = Dieses Gerät oder diesen Schlüssel hast du nicht.

@@ -571,6 +571,7 @@ refusal-person-password = Mit dem Löschen entfällt auch die Anmeldung per E-Ma
 refusal-club-custodian = Das dürfen nur die Datenverwahrer des Vereins.
 refusal-keeper-before = Der Knoten hat inzwischen einen anderen Schlüssel bekannt gegeben.
 refusal-keeper-sites = Das sind zu viele Standorte auf einmal.
+refusal-person-moved = Diese Person gehört jetzt zu einem anderen Verein. Bitte sie, ihre Angaben selbst zu ändern.
 refusal-node-custodian = Nur dieser Knoten kann bestimmte persönliche Daten lesen, und sie gingen verloren. Zuerst muss ein anderer Datenverwahrer sie übernehmen.
 refusal-person = Dieser Knoten hat keine Adresse dieses Mitglieds.
 refusal-person-details = Eine der persönlichen Angaben ist ungültig oder zu lang. Prüfe vor allem E-Mail-Adresse, Geburtsdatum und IBAN.

@@ -94,7 +94,7 @@ pub fn club(
         without_bitcoin: !crate::core::address::has_wallet(state),
         height: tables::meta(state).height,
         name: site.name,
-        keepers: custodians::of_club(state, Some(&club)),
+        keepers: custodians::trusted(state, Some(&club)),
         page: Some(super::page(state, site_id)),
         club: Some(club),
         ..ClubReply::default()
@@ -163,7 +163,7 @@ pub fn membership(
         .filter(|one| visibility::shows(state, reader, || dues::invoices::record(one.clone())));
     Ok(MembershipReply {
         height: tables::meta(state).height,
-        keepers: custodians::of_club(state, club.as_ref()),
+        keepers: custodians::trusted(state, club.as_ref()),
         invoices: shown.collect(),
         upcoming: club
             .as_ref()
@@ -220,7 +220,7 @@ pub fn public_clubs(state: &dyn StateRead, site_id: Option<&SiteId>) -> Vec<Club
         Some(ClubReply {
             name: sites::find(state, &club.site_id)?.name,
             page: Some(super::page(state, &club.site_id)),
-            keepers: custodians::of_club(state, Some(&club)),
+            keepers: custodians::trusted(state, Some(&club)),
             club: Some(Club {
                 site_id: club.site_id,
                 currency: club.currency,

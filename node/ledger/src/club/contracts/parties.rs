@@ -14,13 +14,18 @@ use crate::StateRead;
 use crate::club::contracts;
 use crate::core::caller::Caller;
 use crate::core::refuse::{denied, ensure, not_found};
-use crate::core::scope::View;
+use crate::core::scope::{Change, View};
 use crate::core::votes::majority;
 use crate::identity::members;
 use crate::identity::sites::{self, rights};
 
-fn manages(state: &dyn StateRead, member_id: &MemberId, contract: &Contract) -> bool {
-    rights::has(state, member_id, &contract.site_id, Permission::Manage)
+fn manages(view: &View<'_>, member_id: &MemberId, contract: &Contract) -> bool {
+    let has = if view.has(Change::AuthorityEnds) {
+        rights::has_while_active
+    } else {
+        rights::has
+    };
+    has(view.state, member_id, &contract.site_id, Permission::Manage)
 }
 
 /// Whether the signer can speak for the site.
@@ -80,10 +85,11 @@ pub(super) fn own(state: &dyn StateRead, caller: &Caller, id: &str) -> Result<Co
 /// Who has not signed a version, by the roles that its signers have now. Whom an earlier one
 /// names has to agree to lose their part.
 pub(super) fn awaited(
-    state: &dyn StateRead,
+    view: &View<'_>,
     contract: &Contract,
     version: &ContractVersion,
 ) -> Vec<String> {
+    let state = view.state;
     let named = contract
         .agreed()
         .chain([version])
@@ -96,7 +102,7 @@ pub(super) fn awaited(
     let for_site = version
         .signatures
         .iter()
-        .any(|one| manages(state, &one.member_id, contract));
+        .any(|one| manages(view, &one.member_id, contract));
     if !for_site && sites::find(state, &contract.site_id).is_some() {
         awaits.push(format!("site/{}", contract.site_id));
     }

@@ -13,7 +13,7 @@ use crate::core::caller::{Caller, has_role};
 use crate::core::money::SATS_MAX;
 use crate::core::refuse::{denied, ensure, exhausted, invalid, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::core::{ids, public_key};
 use crate::identity::members::limits::PerDay;
 use crate::identity::persons::{self, custodians};
@@ -46,6 +46,14 @@ fn require_belonging(
     })
 }
 
+/// Whether a former member has given up even their role as the club's guest.
+fn has_gone(view: &View<'_>, member_id: &MemberId, site_id: &SiteId) -> bool {
+    view.has(Change::AuthorityEnds)
+        && club_records::membership(view.state, member_id)
+            .is_ok_and(|one| one.standing().has_ended())
+        && rights::roles(view.state, member_id, site_id).is_empty()
+}
+
 /// Refuses a signer who has no say about this member, and says how the key has come about.
 fn origin(
     view: &View<'_>,
@@ -57,6 +65,7 @@ fn origin(
     if !caller.has(Role::Node) {
         let may = |club: &Club| {
             caller.member_id() != Ok(id)
+                && !has_gone(view, id, &club.site_id)
                 && rights::may_assist(view, caller, &club.site_id, Permission::Invite, id)
         };
         ensure(club.is_some_and(may), || {
@@ -154,6 +163,7 @@ impl Action for KeyIssue {
                 &responsibility::for_site(scope, &site_id),
             );
         }
+        super::authority::record(scope, caller, &site_id, &self);
         if let Some(helper) = &caller.member {
             by_staff(&member.id).count(scope);
             email::enqueue(scope, &member.id, &site_id, MailKind::SignedIn, &helper.id);

@@ -15,7 +15,7 @@ use crate::core::genesis::check_policy;
 use crate::core::refuse::{aborted, denied, ensure, exists, invalid, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::core::{address, decided, ids, public_key};
+use crate::core::{address, decided, former_keys, ids, public_key};
 use crate::federation::decisions::{handover, keys, release, wallet};
 use crate::federation::partners;
 use crate::identity::invitations::issue;
@@ -49,8 +49,8 @@ pub(super) fn check(view: &View<'_>, decision: &Decision) -> Result<(), Refusal>
             refuse_if_any(payouts::check_rules(&genesis, &address::wallet(&genesis)))?;
             contracts::decided::require_open(view, rules)
         }
-        Kind::Member(change) => changed(view.state, change).map(drop),
-        Kind::Recovery(recovery) => recovered(view.state, recovery).map(drop),
+        Kind::Member(change) => require_own_key(view, changed(view.state, change)?),
+        Kind::Recovery(recovery) => require_own_key(view, recovered(view.state, recovery)?),
         Kind::Site(owner) => handover::check(view, owner),
         Kind::DebtLimit(limit) => debts::check_limit(view.state, limit),
         Kind::Release(it) => release::check(view.state, it),
@@ -283,4 +283,8 @@ fn take_key(state: &dyn StateRead, member: &mut Member, key: &[u8]) -> Result<()
     member.key = key.to_vec();
     member.keys.clear();
     Ok(())
+}
+
+fn require_own_key(view: &View<'_>, member: Member) -> Result<(), Refusal> {
+    former_keys::require_own(view, &member.key, &Principal::Member(member.id))
 }

@@ -12,7 +12,7 @@ use crate::core::refuse::{ensure, invalid, not_found};
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::federation::decisions::{keys, records};
-use crate::identity::{club_records, members::limits};
+use crate::identity::{club_records, grants, members::limits};
 use crate::jobs::email;
 
 /// Decisions that one operator may have open: a liar's are bounded.
@@ -115,6 +115,7 @@ pub(super) fn approve(scope: &mut Scope<'_>, mut open: OpenDecision, member_id: 
 pub(super) fn close(scope: &mut Scope<'_>, open: OpenDecision, state: ProposalState, detail: &str) {
     scope.delete(keys::decision(&open.id));
     keys::DUE.set(scope, &open.id, None);
+    grants::forget(scope, grants::RECOVERY, &open.id);
     if let Some(member_id) = recovers(&open).filter(|_| open.effective_at_ms > 0) {
         limits::recover(scope, member_id, false);
     }

@@ -20,6 +20,10 @@ impl Operators {
         Self(all.map(|member| member.id).collect())
     }
 
+    pub(super) fn include(&self, id: &MemberId) -> bool {
+        self.0.contains(id)
+    }
+
     /// How many must approve this.
     pub(super) fn needed(&self, decision: &Decision) -> usize {
         let majority = votes::majority(self.0.len());

@@ -3,7 +3,7 @@
 use dctrl_proto::v1::{MemberId, MemberRelease, MemberStatus, Refusal, SiteId, SiteMember};
 
 use crate::StateRead;
-use crate::club::clubs;
+use crate::club::{clubs, fobs};
 use crate::core::refuse::{ensure, invalid};
 use crate::core::scope::Scope;
 use crate::core::{ids, tables};
@@ -57,6 +57,7 @@ pub(super) fn carry_out(scope: &mut Scope<'_>, release: &MemberRelease) {
         suspension::lift(scope, id);
     }
     clubs::release::release(scope, id, site_id);
+    fobs::authority::release(scope, id, site_id);
     people::reduce(scope, id, |state, row| {
         sites::is_within(state, &row.site_id, site_id).then(Vec::new)
     });

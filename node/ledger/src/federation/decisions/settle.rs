@@ -23,7 +23,9 @@ pub(super) fn settle(scope: &mut Scope<'_>) {
         let mut operators = first.clone();
         for open in open {
             // An earlier decision may have closed this one.
-            if let Ok(open) = open::find(scope, &open.id) {
+            if let Ok(open) = open::find(scope, &open.id)
+                && let Some(open) = super::authority::review(scope, open, &operators)
+            {
                 review(scope, open, &mut operators);
             }
         }

@@ -18,7 +18,7 @@ use crate::core::deadlines::Queue;
 use crate::core::money::{DAY_MS, HOUR_MS, SATS_MAX};
 use crate::core::refuse::{denied, ensure};
 use crate::core::scope::Scope;
-use crate::core::{ids, public_key, tables};
+use crate::core::{former_keys, ids, public_key, tables};
 use crate::identity::invitations::{self, issue};
 use crate::identity::sites::{self, people};
 use crate::identity::{foreign_members, members};
@@ -157,7 +157,11 @@ pub(super) fn update(
 /// Gives a guest their reported key and invitation, unless somebody here already owns that key.
 fn let_in(scope: &mut Scope<'_>, guest: &mut Guest, reported: &Projection) {
     let member_id = &guest.member_id;
-    if !reported.key.is_empty() && Principal::find(scope, &reported.key).is_none() {
+    if !reported.key.is_empty()
+        && Principal::find(scope, &reported.key).is_none()
+        && former_keys::owner(&scope.view(), &reported.key)
+            .is_none_or(|owner| owner.member_id() == Some(member_id))
+    {
         let member = tables::must(members::require(scope, member_id));
         members::save(
             scope,

@@ -9,7 +9,7 @@ use crate::core::caller::{Principal, hold_key};
 use crate::core::money::DAY_MS;
 use crate::core::refuse::{denied, ensure, exists, invalid, precond};
 use crate::core::scope::{Scope, View};
-use crate::core::{ids, public_key};
+use crate::core::{former_keys, ids, public_key};
 use crate::identity::members::suspension;
 use crate::identity::sites::{people, rights};
 use crate::identity::{foreign_members, invitations, members};
@@ -59,7 +59,9 @@ pub(crate) fn require_new(view: &View<'_>, invitation: &Invitation) -> Result<()
         && invitations::find(view.state, &invitation_id(&invitation.key)).is_err();
     ensure(is_free, || {
         exists("invitation.key", "This code is in use already.")
-    })
+    })?;
+    let who = Principal::Invitation(invitation_id(&invitation.key));
+    former_keys::require_own(view, &invitation.key, &who)
 }
 
 /// Refuses what the operators cannot decide on.

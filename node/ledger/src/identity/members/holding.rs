@@ -6,8 +6,9 @@ use crate::StateRead;
 use crate::core::audit::Findings;
 use crate::core::caller::{Principal, drop_key, hold_key};
 use crate::core::refuse::{ensure, exhausted, exists};
-use crate::core::scope::Scope;
-use crate::core::tables;
+use crate::core::scope::{Change, Scope};
+use crate::core::{former_keys, tables};
+use crate::identity::grants;
 use crate::identity::members::{find, keys, records};
 
 /// Most keys of one member, besides their everyday keys.
@@ -45,8 +46,10 @@ pub(crate) fn save(scope: &mut Scope<'_>, member: Member) {
         if !all_keys(&member).any(|key| key == gone) {
             drop_key(scope, gone);
             scope.delete(keys::spent(gone));
+            grants::forget(scope, grants::KEY, &hex::encode(gone));
         }
     }
+    note_main_key(scope, &before, &member.key);
     let stays = member.keys.iter().any(|one| one.key == before.key);
     let replaced: &[u8] = if stays { &[] } else { &before.key };
     if !member.key.is_empty() {
@@ -62,6 +65,18 @@ pub(crate) fn save(scope: &mut Scope<'_>, member: Member) {
         for feature in scope.features() {
             (feature.member_status_changed)(scope, &before.id);
         }
+    }
+}
+
+/// The record has no date for the main key, but receipts from before that date must stay hidden.
+fn note_main_key(scope: &mut Scope<'_>, before: &Member, key: &[u8]) {
+    if scope.has(Change::KeysStayWithOwner)
+        && before.key != key
+        && former_keys::has_receipts(scope, key)
+    {
+        let further = before.keys.iter().find(|one| one.key == key);
+        let since_ms = further.map_or(scope.time_ms(), |one| one.since_ms);
+        scope.put(keys::main_key_since(key), &since_ms);
     }
 }
 

@@ -7,6 +7,7 @@ use crate::core::keys::{SUSPENDED_BY, text};
 
 const SPENT: &[u8] = b"key-spent/";
 pub(crate) const SIGN_INS: &[u8] = b"sign-in/";
+const MAIN_KEY_SINCE: &[u8] = b"main-key-since/";
 const COUNTED: &[u8] = b"member-counted/";
 const RECOVERING: &[u8] = b"recovering/";
 const SUSPENSIONS_DECIDED: &[u8] = b"suspension-decided/";
@@ -15,6 +16,7 @@ const SUSPENSIONS_DECIDED: &[u8] = b"suspension-decided/";
 pub(crate) const TABLES: &[&[u8]] = &[
     MEMBERS,
     SPENT,
+    MAIN_KEY_SINCE,
     SIGN_INS,
     COUNTED,
     RECOVERING,
@@ -35,6 +37,11 @@ pub(crate) fn spent(key: &[u8]) -> Vec<u8> {
 /// There is one while another key is about to take the place of the member's.
 pub(crate) fn recovering(member_id: &MemberId) -> Vec<u8> {
     text(RECOVERING, member_id)
+}
+
+/// From when on a main key that has earlier receipts has been its member's.
+pub(crate) fn main_key_since(key: &[u8]) -> Vec<u8> {
+    [MAIN_KEY_SINCE, key].concat()
 }
 
 /// The member's `SignInState`.

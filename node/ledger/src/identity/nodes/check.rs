@@ -4,12 +4,12 @@ use dctrl_proto::v1::node_change::Kind;
 use dctrl_proto::v1::{Genesis, Machine, Node, NodeChange, Refusal, RosterNode};
 
 use super::row;
-use crate::StateRead;
 use crate::core::caller::Principal;
 use crate::core::genesis::{Problems, Unique};
 use crate::core::refuse::{ensure, exists, invalid, precond};
+use crate::core::scope::View;
 use crate::core::wording::quoted;
-use crate::core::{ids, public_key};
+use crate::core::{former_keys, ids, public_key};
 use crate::identity::machine_records;
 use crate::identity::nodes::{NODES_MAX, keys};
 
@@ -173,7 +173,8 @@ fn new_keys(change: &NodeChange) -> (&[u8], &[u8]) {
 }
 
 /// Refuses a key that somebody holds already, or that may never come back.
-pub(crate) fn require_free(state: &dyn StateRead, change: &NodeChange) -> Result<(), Refusal> {
+pub(crate) fn require_free(view: &View<'_>, change: &NodeChange) -> Result<(), Refusal> {
+    let state = view.state;
     let (key, curve_key) = new_keys(change);
     if !key.is_empty() {
         ensure(state.get(&keys::node_banned(key)).is_none(), || {
@@ -182,6 +183,7 @@ pub(crate) fn require_free(state: &dyn StateRead, change: &NodeChange) -> Result
         ensure(Principal::find(state, key).is_none(), || {
             exists("node.key", "Somebody holds this key already.")
         })?;
+        former_keys::require_own(view, key, &Principal::Node(view.next_seat))?;
     }
     if curve_key.is_empty() {
         return Ok(());

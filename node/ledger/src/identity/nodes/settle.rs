@@ -247,7 +247,7 @@ fn fate(scope: &Scope<'_>, draft: &Draft, proposal: &NodeProposal) -> Fate {
     if approved_by.len() < view.federation.quorum() {
         return Fate::Waits;
     }
-    let fits = require_free(scope, change).and_then(|()| {
+    let fits = require_free(&view, change).and_then(|()| {
         applied_to(
             &draft.nodes,
             change,
@@ -318,5 +318,6 @@ fn install(scope: &mut Scope<'_>, draft: Draft) {
         let why = "An approval is void: its node has gone.";
         withdraw_approvals(scope, proposal, sits, why);
     }
+    super::former::end_duties(scope, &draft.before, &roster);
     scope.emit_record(records::roster(roster));
 }

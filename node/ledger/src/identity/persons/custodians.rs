@@ -1,5 +1,5 @@
 //! The nodes that are to hold a member's data key, and those that do. They go by their names,
-//! which outlast a change of their keys.
+//! so `nodes::former` ends their custody when they lose their seat.
 
 use std::collections::BTreeSet;
 
@@ -10,12 +10,15 @@ use crate::StateRead;
 use crate::core::caller::Caller;
 use crate::core::keys::text;
 use crate::core::refuse::{aborted, denied, ensure};
-use crate::core::scope::Scope;
+use crate::core::scope::{Change, Scope, View};
 use crate::core::tables;
 use crate::identity::sites::people;
 use crate::identity::{club_records, nodes, persons, texts};
 
 const WRAPPED_BYTES: usize = 80;
+
+/// By the name of a removed node: the first generation of keys that is not that node's.
+pub(crate) const FIRST_GENERATIONS: &[u8] = b"keeper-first-generation/";
 
 /// The vault details that the named node has announced.
 #[must_use]
@@ -35,7 +38,34 @@ pub(crate) fn of_club(state: &dyn StateRead, club: Option<&Club>) -> Vec<DataKee
         .into_values()
         .filter(named)
         .filter_map(|name| custodian(state, &name))
+        .filter(|one| !one.key.is_empty())
         .collect()
+}
+
+/// Those of [`of_club`] for whom honest nodes and clients encrypt. Before [`Change::CustodyEnds`],
+/// that leaves out the namesake of a removed node, unless the club has nobody else. Only for queries.
+pub(crate) fn trusted(state: &dyn StateRead, club: Option<&Club>) -> Vec<DataKeeper> {
+    let mut named = of_club(state, club);
+    if club.is_some() && named.len() > 1 {
+        let reused = nodes::former::reused_node_names(state);
+        if named.iter().any(|one| !reused.contains(&one.node)) {
+            named.retain(|one| !reused.contains(&one.node));
+        }
+    }
+    named
+}
+
+/// Forgets the vault of a removed node. The next node of this name starts without any keys.
+pub(crate) fn retire(scope: &mut Scope<'_>, node: &str) {
+    if let Some(before) = custodian(scope, node) {
+        let blank = DataKeeper {
+            node: before.node,
+            generation: before.generation + 1,
+            ..DataKeeper::default()
+        };
+        scope.put(text(FIRST_GENERATIONS, node), &blank.generation);
+        save(scope, &blank);
+    }
 }
 
 /// Refuses a node that the club has not named, and any node if there is no club.
@@ -84,9 +114,21 @@ pub(crate) fn lacking(named: &[DataKeeper], wraps: &[WrappedKey]) -> Vec<DataKee
         .collect()
 }
 
-/// Whether it was ever given the key.
-pub(crate) fn was_given(node: &str, wraps: &[WrappedKey]) -> bool {
-    wraps.iter().any(|wrap| wrap.node == node)
+/// Whether a node was ever given the key. What a removed node of its name was given counts only
+/// if it is among `named`, so that a club can have a restored server bring its keys back.
+pub(crate) fn was_given(
+    view: &View<'_>,
+    node: &str,
+    wraps: &[WrappedKey],
+    named: impl Fn() -> Vec<DataKeeper>,
+) -> bool {
+    let first = || tables::read(view.state, &text(FIRST_GENERATIONS, node)).unwrap_or(0);
+    wraps.iter().any(|wrap| {
+        wrap.node == node
+            && (!view.has(Change::CustodyEnds)
+                || wrap.generation >= first()
+                || is_among(&named(), node))
+    })
 }
 
 /// Adds a wrap if it is for a custodian that lacks the key.

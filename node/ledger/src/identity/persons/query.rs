@@ -111,7 +111,9 @@ fn with_lacking(
     let with_lacking = |person: Person| {
         let named = by_site
             .entry(club_records::site_of(state, &person.member_id))
-            .or_insert_with(|| custodians::of_member(state, &person.member_id));
+            .or_insert_with_key(|site_id| {
+                custodians::trusted(state, club_records::find(state, site_id).as_ref())
+            });
         let lacking = custodians::lacking(named, custodians::wraps(&person));
         (person, lacking)
     };

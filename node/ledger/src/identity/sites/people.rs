@@ -143,12 +143,14 @@ pub(crate) fn reduce(
     }
 }
 
-/// Removes a member's admin roles at and below a club's site when their membership ends.
+/// Makes a member a guest at and below a club's site when their membership ends. Before
+/// [`Change::AuthorityEnds`], that happened only where they had an admin role.
 pub(crate) fn end_offices(scope: &mut Scope<'_>, site_id: &SiteId, member_id: &MemberId) {
     if scope.has(Change::RolesEndWithMembership) {
+        let ends_all = scope.has(Change::AuthorityEnds);
+        let ends = |role: &String| is_admin_role(role) || (ends_all && role == "member");
         reduce(scope, member_id, |state, row| {
-            let has_office = row.roles.iter().any(|role| is_admin_role(role));
-            (has_office && sites::is_within(state, &row.site_id, site_id))
+            (row.roles.iter().any(ends) && sites::is_within(state, &row.site_id, site_id))
                 .then(|| vec!["guest".to_owned()])
         });
         offers::end_at(scope, member_id, site_id);
@@ -220,6 +222,11 @@ pub(super) fn keep(scope: &mut Scope<'_>, row: &SiteMember) {
 pub(crate) fn save(scope: &mut Scope<'_>, row: SiteMember) {
     keep(scope, &row);
     scope.emit_record(records::roles(row.clone()));
+    if row.roles.is_empty() {
+        for feature in scope.features() {
+            (feature.member_left_site)(scope, &row.member_id, &row.site_id);
+        }
+    }
     if !row.home || !scope.has(Change::ResponsibleOperators) {
         return;
     }

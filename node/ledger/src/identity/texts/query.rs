@@ -37,7 +37,7 @@ pub struct KeyChoice {
 #[must_use]
 pub fn key_choice(state: &dyn StateRead, owner: &TextOwner) -> Option<KeyChoice> {
     let (club, mut owner) = (texts::club_of(state, owner), owner.clone());
-    let named = custodians::of_club(state, club.as_ref());
+    let named = custodians::trusted(state, club.as_ref());
     let usable = if owner.kind() == TextKeyKind::Groups {
         owner.site_id.clone_from(&club.as_ref()?.site_id);
         Vec::from_iter(texts::groups_key(state, &owner))
@@ -71,7 +71,7 @@ pub fn key_choice(state: &dyn StateRead, owner: &TextOwner) -> Option<KeyChoice>
 #[must_use]
 pub fn club_custodians(state: &dyn StateRead, site_id: &SiteId) -> Vec<DataKeeper> {
     let club = club_records::nearest(state, site_id);
-    club.map(|club| custodians::of_club(state, Some(&club)))
+    club.map(|club| custodians::trusted(state, Some(&club)))
         .unwrap_or_default()
 }
 
@@ -134,15 +134,21 @@ pub(crate) fn custody(
     let mut by_site = BTreeMap::new();
     for key in keys {
         let owner = key.owner();
-        let named = by_site
+        let (named, trusted) = by_site
             .entry(texts::site_of_key(state, &key))
-            .or_insert_with_key(|site_id| texts::custodians_at(state, site_id));
+            .or_insert_with_key(|site_id| {
+                let club = club_records::nearest(state, site_id);
+                (
+                    custodians::of_club(state, club.as_ref()),
+                    custodians::trusted(state, club.as_ref()),
+                )
+            });
         let is_handed_over = key
             .wraps
             .iter()
             .any(|wrap| !custodians::is_among(named, &wrap.node));
         by_owner.entry(owner.name()).or_default().push(KeyCustody {
-            lacking: custodians::lacking(named, &key.wraps),
+            lacking: custodians::lacking(trusted, &key.wraps),
             can_take_over: named
                 .iter()
                 .filter(|_| is_handed_over)

@@ -10,7 +10,7 @@ use crate::core::caller::Caller;
 use crate::core::refuse::{ensure, precond};
 use crate::core::scope::{Change, Scope, View};
 use crate::identity::sites::{self, rights};
-use crate::identity::{machine_records, offers};
+use crate::identity::{machine_records, members, offers};
 use crate::vending::machines;
 
 /// The members who have to agree.
@@ -50,8 +50,11 @@ pub(crate) fn require_open(view: &View<'_>, offer: &Offer) -> Result<Machine, Re
     let state = view.state;
     let machine = machine_records::find(state, &offer.machine_id)?;
     let is_site = |id| sites::find(state, id).is_some();
-    let may = |id| {
-        !is_site(id) || rights::has_while_active(state, &offer.offered_by, id, Permission::Machines)
+    let is_operator =
+        || members::find(state, &offer.offered_by).is_some_and(|it| members::is_operator(&it));
+    let may = |id| match is_site(id) {
+        true => rights::has_while_active(state, &offer.offered_by, id, Permission::Machines),
+        false => !view.has(Change::AuthorityEnds) || is_operator(),
     };
     let holds = machine.site == offer.site_id
         && (is_site(&offer.site_id) || !is_site(&offer.to_site_id))

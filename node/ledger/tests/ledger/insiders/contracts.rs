@@ -7,7 +7,7 @@ use super::*;
 use crate::common::{ALICE, MACHINE};
 use crate::sites::machine;
 
-fn share(site: &str, member_id: &str) -> Value {
+pub(super) fn share(site: &str, member_id: &str) -> Value {
     json!({"terms": {
         "kind": "RevenueShare", "site_id": site, "title": "m1", "term_months": 120, "federation_per_mille": 500,
         "shares": [{"member_id": member_id, "per_mille": 500, "address": stranger(2)}],
@@ -15,7 +15,7 @@ fn share(site: &str, member_id: &str) -> Value {
 }
 
 /// Olga gets half of what the south sells.
-fn shared() -> Federation {
+pub(super) fn shared() -> Federation {
     let mut all = federation();
     agree(&mut all, share("south", "olga"));
     all.deposit(ALICE, 50_000);

@@ -161,16 +161,14 @@ fn signing_in_again_and_again_displaces_the_oldest_such_device() {
 }
 
 #[test]
-fn signing_in_with_somebody_elses_former_key_shows_none_of_their_receipts() {
+fn signing_in_with_somebody_elses_former_key_is_refused() {
     let (mut all, passkey) = with_passkey();
     add(&mut all, ALICE, "alice", PHONE, None).unwrap();
     all.does(PHONE, "key.revoke", json!({"key": public(ALICE)}));
     all.wait(HOUR);
-    all.does(NODES[3], "passkey.sign_in", passkey.sign_in(&all, ALICE));
-    let data = dctrl_ledger::personal::signed_by(&all.state, &"bob".into(), "", 100).unwrap();
-    let names = Vec::from_iter(data.receipts.iter().map(|one| one.name.as_str()));
-    assert!(
-        names.contains(&"passkey.add") && !names.contains(&"key.add"),
-        "{names:?}"
+    let sign_in = passkey.sign_in(&all, ALICE);
+    assert_eq!(
+        all.says(NODES[3], "passkey.sign_in", &sign_in),
+        "key.former"
     );
 }

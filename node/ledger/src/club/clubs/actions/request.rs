@@ -15,7 +15,7 @@ use crate::core::refuse::{ensure, exhausted, exists, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::spent::Cap;
-use crate::core::{decided, ids, public_key};
+use crate::core::{decided, former_keys, ids, public_key};
 use crate::identity::persons::{self, custodians};
 use crate::identity::sites::rights;
 use crate::identity::{club_records, members, responsibility};
@@ -76,6 +76,7 @@ impl Action for MembershipRequest {
             },
         )?;
         members::require_unheld(state, &self.key)?;
+        former_keys::require_own(view, &self.key, &Principal::Member(self.member_id.clone()))?;
         members::QUOTA.require(view, &responsibility::for_site(state, site_id))?;
         let details = persons::require_sealed(
             &self.details.clone().unwrap_or_default(),

@@ -214,7 +214,7 @@ impl Action for ContractPropose {
             proposed_at_ms: scope.time_ms(),
             ..ContractVersion::default()
         };
-        version.awaits = parties::awaited(scope, &contract, &version);
+        version.awaits = parties::awaited(&scope.view(), &contract, &version);
         contracts::file(scope, &id, &mut version);
         contract.proposed = Some(version);
         contracts::write(

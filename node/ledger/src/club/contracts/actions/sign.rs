@@ -38,7 +38,7 @@ fn require_room(
     // A site may need a new signature each time that its signer loses their role.
     let count = version.signatures.len();
     let for_site = || {
-        let awaits = parties::awaited(view.state, contract, version);
+        let awaits = parties::awaited(view, contract, version);
         count < 2 * SPARE_SIGNATURES_MAX && awaits.contains(&format!("site/{}", contract.site_id))
     };
     let is_named = contract
@@ -106,7 +106,7 @@ impl Action for ContractSign {
             action: Some((*caller.signed).clone()),
             time_ms: view.time_ms,
         });
-        version.awaits = parties::awaited(view.state, &contract, &version);
+        version.awaits = parties::awaited(view, &contract, &version);
         let from = terms::first_day(
             version.says(),
             club_records::zone(view.state, &contract.site_id).day(view.time_ms),

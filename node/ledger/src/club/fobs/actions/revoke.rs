@@ -41,16 +41,7 @@ impl Action for FobRevoke {
 
     fn execute(self, fob: Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
         let id = hex::encode(&fob.id);
-        for fob in fobs::elsewhere(scope, &fob).into_iter().chain([fob]) {
-            fobs::QUOTA.release(scope, &hex::encode(&fob.id));
-            fobs::save(
-                scope,
-                &Fob {
-                    revoked: true,
-                    ..fob
-                },
-            );
-        }
+        fobs::revoke(scope, fob);
         id
     }
 }

@@ -17,7 +17,7 @@ use crate::federation::decisions::effect;
 use crate::federation::decisions::open::{self, is_request, recovers};
 use crate::identity::members::limits::PerDay;
 use crate::identity::sites::people;
-use crate::identity::{club_records, members, responsibility};
+use crate::identity::{club_records, grants, members, responsibility};
 use crate::jobs::email;
 
 /// For how long the operators can approve.
@@ -90,8 +90,9 @@ impl Action for RecoveryRequest {
         })
     }
 
-    fn execute(self, open: OpenDecision, scope: &mut Scope<'_>, _: &Caller) -> String {
+    fn execute(self, open: OpenDecision, scope: &mut Scope<'_>, caller: &Caller) -> String {
         let id = open.id.clone();
+        grants::derive(scope, caller, grants::RECOVERY, &id);
         requests(&open.proposed_by).count(scope);
         for operator in members::operators(scope) {
             email::enqueue(scope, &operator.id, &SiteId::NONE, MailKind::Approval, &id);

@@ -14,8 +14,8 @@ use crate::core::refuse::{denied, ensure, invalid, not_found, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::hosting::addons::{self, manifest, releases, rollout};
-use crate::hosting::files;
 use crate::hosting::files::query::opens;
+use crate::hosting::{authority, files};
 use crate::identity::visibility::reader::reader;
 
 const STAGES_MAX: usize = 10;
@@ -60,6 +60,7 @@ impl Action for ReleasePublish {
         let publisher_id = caller.member_id()?;
         let mut site_ids: Vec<SiteId> = addons::following(state, publisher_id, id)
             .into_iter()
+            .filter(|one| authority::has_publisher(view, one))
             .map(|one| one.site_id)
             .collect();
         ensure(!site_ids.is_empty(), || {

@@ -9,7 +9,7 @@ use crate::core::registry::Action;
 use crate::core::scope::{Change, Scope, View};
 use crate::core::{ids, tables};
 use crate::hosting::addons::{self, ALL_MAX, releases, rollout};
-use crate::hosting::files;
+use crate::hosting::{authority, files};
 use crate::identity::sites::{self, rights};
 use crate::identity::{members, nodes, responsibility};
 
@@ -68,6 +68,7 @@ impl Action for AddonSet {
             shown_to,
             ..before.clone()
         };
+        authority::record_publisher(scope, &addon);
         if addon.publisher_id != before.publisher_id {
             let [release, earlier] = releases::last_done(scope, &addon, u64::MAX);
             addons::assign(scope, addon, release, earlier);

@@ -14,8 +14,8 @@ use crate::core::refuse::{ensure, exhausted, invalid, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Change, Scope, View};
 use crate::core::tables;
-use crate::hosting::webhooks;
 use crate::hosting::webhooks::ALL_MAX;
+use crate::hosting::{authority, webhooks};
 use crate::identity::responsibility;
 use crate::identity::sites::rights;
 
@@ -77,7 +77,7 @@ impl Action for WebhookSet {
         Ok(None)
     }
 
-    fn execute(self, before: Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
+    fn execute(self, before: Self::Plan, scope: &mut Scope<'_>, caller: &Caller) -> String {
         if before.is_none() {
             let operator_id = responsibility::for_site(scope, &self.site_id);
             webhooks::QUOTA.take(
@@ -107,6 +107,7 @@ impl Action for WebhookSet {
         // Another receiver must not get signatures that the old one would accept.
         if hook.url != self.url {
             (hook.previous_senders, hook.previous_until_ms) = (Vec::new(), 0);
+            authority::record_webhook(scope, &hook, &caller.signing_member().id);
         }
         (hook.url, hook.topics) = (self.url, self.topics);
         webhooks::renew(&mut hook);

@@ -8,7 +8,7 @@ use crate::core::caller::Caller;
 use crate::core::refuse::{ensure, invalid};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::hosting::webhooks;
+use crate::hosting::{authority, webhooks};
 use crate::identity::sites::rights;
 
 impl Action for WebhookSwitch {
@@ -30,11 +30,12 @@ impl Action for WebhookSwitch {
         webhooks::find(view.state, &self.site_id, &self.id)
     }
 
-    fn execute(self, mut hook: Webhook, scope: &mut Scope<'_>, _: &Caller) -> String {
+    fn execute(self, mut hook: Webhook, scope: &mut Scope<'_>, caller: &Caller) -> String {
         match self.step() {
             WebhookStep::Remove => {
                 scope.delete(webhooks::key(&self.site_id, &self.id));
                 webhooks::QUOTA.release(scope, &format!("{}/{}", self.site_id, self.id));
+                authority::forget_webhook(scope, &hook);
                 return self.id;
             }
             WebhookStep::Skip => {
@@ -44,6 +45,9 @@ impl Action for WebhookSwitch {
             _ => {}
         }
         hook.paused = self.step() == WebhookStep::Pause;
+        if !hook.paused {
+            authority::resume_webhook(scope, &hook, &caller.signing_member().id);
+        }
         webhooks::renew(&mut hook);
         webhooks::save(scope, hook)
     }

@@ -14,7 +14,7 @@ use crate::core::personal::{ActionTexts, TextUse};
 use crate::core::refuse::{denied, ensure, exists, unauth};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::core::{decided, ids, public_key, signatures, tables};
+use crate::core::{decided, former_keys, ids, public_key, signatures, tables};
 use crate::identity::invitations::{self, ACCEPTED, issue};
 use crate::identity::members::{self, all_keys, suspension};
 use crate::identity::sites::{people, rights};
@@ -92,6 +92,11 @@ fn newcomer(
             "This key is a member's already: accept with that id.",
         )
     })?;
+    former_keys::require_own(
+        view,
+        &accept.key,
+        &Principal::Member(accept.member_id.clone()),
+    )?;
     if let Some(guest) = listed.filter(|_| is_guest) {
         return Ok(foreign_members::with_key(guest, &accept.key, view.time_ms));
     }
@@ -153,6 +158,7 @@ impl Action for InvitationAccept {
             },
         )?;
 
+        invitations::authority::require_unbanned(view, &invitation, id)?;
         if invitation.operator || !invitation.site_id.is_empty() {
             foreign_members::require_ours(state, id)?;
         }

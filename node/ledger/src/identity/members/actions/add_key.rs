@@ -10,7 +10,7 @@ use crate::core::personal::{ActionTexts, TextUse};
 use crate::core::refuse::{ensure, invalid, unauth};
 use crate::core::registry::{self, Action};
 use crate::core::scope::{Scope, View};
-use crate::core::{ids, key_kinds, tables};
+use crate::core::{former_keys, ids, key_kinds, tables};
 use crate::identity::club_records;
 use crate::identity::members::{self};
 
@@ -53,6 +53,7 @@ impl Action for KeyAdd {
             }
         }
         members::require_unheld(view.state, &new.key)?;
+        former_keys::require_own(view, &new.key, &Principal::Member(member.id.clone()))?;
         members::require_room(&member)?;
         let cluster = tables::meta(view.state).cluster;
         let bytes = key_proof_bytes(&cluster, &member.id);

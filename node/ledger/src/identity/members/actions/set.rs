@@ -14,7 +14,7 @@ use crate::core::refuse::{denied, ensure, exists, invalid, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Change, Scope, View};
 use crate::core::wording::quoted;
-use crate::core::{ids, public_key};
+use crate::core::{former_keys, ids, public_key};
 use crate::identity::members::change::Update;
 use crate::identity::members::{self, is_operator};
 use crate::identity::sites::{people, rights};
@@ -80,6 +80,7 @@ impl Action for MemberSet {
         ensure(key_owner.is_none_or(|key_owner| key_owner == own), || {
             exists("member.key", "Somebody else holds this key.")
         })?;
+        former_keys::require_own(view, &member.key, &own)?;
         let is_another = |other: &Member| other.id != member.id && is_operator(other);
         let has_operator = is_operator(&member)
             || caller.member.iter().any(is_another)

@@ -43,7 +43,7 @@ impl Action for NodePropose {
         ensure(nodes::find(view.state, &digest).is_err(), || {
             exists("node.proposal", "The same proposal is open already.")
         })?;
-        nodes::require_free(view.state, &change)?;
+        nodes::require_free(view, &change)?;
         let before = nodes::everybody(view.state);
         let next = nodes::applied_to(&before, &change, view.next_seat, view.protocol_version)?;
         nodes::require_enough(&before, &next, change.force, view.protocol_version)?;

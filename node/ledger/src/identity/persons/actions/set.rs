@@ -7,11 +7,11 @@ use dctrl_proto::v1::{DataKeeper, MemberId, Person, PersonSet, Refusal, SealedDe
 
 use crate::core::caller::Caller;
 use crate::core::ids;
-use crate::core::refuse::{ensure, invalid};
+use crate::core::refuse::{denied, ensure, invalid};
 use crate::core::registry::Action;
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::identity::persons::{self, custodians};
-use crate::identity::{club_records, sites::rights};
+use crate::identity::{club_records, grants, responsibility, sites::rights};
 
 /// More than the longest details take.
 const SEALED_BYTES_MAX: usize = 4_096;
@@ -51,6 +51,25 @@ pub(crate) fn keep_sealed(scope: &mut Scope<'_>, member_id: &MemberId, details: 
     );
 }
 
+/// A former club keeps its records, but must not redirect the email of another operator's member.
+fn require_not_moved(view: &View<'_>, caller: &Caller, id: &MemberId) -> Result<(), Refusal> {
+    let has_moved = view.has(Change::AuthorityEnds)
+        && caller.member_id()? != id
+        && club_records::membership(view.state, id).is_ok_and(|one| {
+            let operator_id = responsibility::for_member(view.state, id);
+            one.standing().has_ended()
+                && !one.released
+                && !operator_id.is_empty()
+                && operator_id != responsibility::for_site(view.state, &one.site_id)
+        });
+    ensure(!has_moved, || {
+        denied(
+            "person.moved",
+            "They belong to another club now. Ask them to change their details.",
+        )
+    })
+}
+
 impl Action for PersonSet {
     type Plan = SealedDetails;
 
@@ -68,13 +87,20 @@ impl Action for PersonSet {
         if !rights::may_assist(view, caller, &club, Permission::Resolve, &self.member_id) {
             persons::require_care(view.state, caller, &self.member_id)?;
         }
+        require_not_moved(view, caller, &self.member_id)?;
         require_sealed(
             &self.details.clone().unwrap_or_default(),
             &custodians::of_member(view.state, &self.member_id),
         )
     }
 
-    fn execute(self, details: SealedDetails, scope: &mut Scope<'_>, _: &Caller) -> String {
+    fn execute(self, details: SealedDetails, scope: &mut Scope<'_>, caller: &Caller) -> String {
+        // An address that staff may have entered leads to further everyday keys, so those cannot confirm it.
+        if !caller.is_everyday {
+            grants::forget(scope, grants::ADDRESS, &self.member_id);
+        } else if caller.is_from_staff() && details.has_mail {
+            grants::derive(scope, caller, grants::ADDRESS, &self.member_id);
+        }
         keep_sealed(scope, &self.member_id, details);
         self.member_id.into()
     }

@@ -34,7 +34,9 @@ impl Action for PersonShare {
             let mut person = persons::person(scope, &share.member_id);
             let named = custodians::of_member(scope, &share.member_id);
             if person.version != share.version
-                || !custodians::was_given(&by, custodians::wraps(&person))
+                || !custodians::was_given(&scope.view(), &by, custodians::wraps(&person), || {
+                    named.clone()
+                })
             {
                 continue;
             }

@@ -53,6 +53,9 @@ impl Action for SiteRemove {
         scope.delete(keys::site(&site.id));
         sites::QUOTA.release(scope, &site.id);
         responsibility::forget_site(scope, &site.id);
+        for feature in scope.features() {
+            (feature.site_removed)(scope, &site.id);
+        }
         scope.emit_record(records::site(site, true));
         self.site_id.into()
     }

@@ -1,6 +1,6 @@
 //! `text_key.share`: a data custodian hands keys to one that lacks them, or completes a handover.
 
-use dctrl_proto::v1::{Refusal, TextKeyShare};
+use dctrl_proto::v1::{Refusal, TextKey, TextKeyShare};
 
 use crate::core::caller::Caller;
 use crate::core::refuse::{ensure, invalid};
@@ -32,10 +32,15 @@ impl Action for TextKeyShare {
     fn execute(self, by: String, scope: &mut Scope<'_>, _: &Caller) -> String {
         for share in self.shares {
             let found = texts::text_key(scope, &share.key_id);
-            let Some(before) = found.filter(|key| custodians::was_given(&by, &key.wraps)) else {
+            let named_for =
+                |key: &TextKey| texts::custodians_at(scope, &texts::site_of_key(scope, key));
+            let was_given = |key: &TextKey| {
+                custodians::was_given(&scope.view(), &by, &key.wraps, || named_for(key))
+            };
+            let Some(before) = found.filter(was_given) else {
                 continue;
             };
-            let named = texts::custodians_at(scope, &texts::site_of_key(scope, &before));
+            let named = named_for(&before);
             let mut key = before.clone();
             match &share.wrap {
                 Some(wrap) => custodians::add_wrap(&mut key.wraps, wrap, &named),

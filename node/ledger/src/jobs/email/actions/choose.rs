@@ -22,8 +22,10 @@ impl Action for MailChoose {
         let person = persons::person(view.state, &self.member_id);
         if caller.has(Role::Node) {
             let keeps = persons::custodians::was_given(
+                view,
                 &nodes::name(view.state, caller),
                 persons::custodians::wraps(&person),
+                Vec::new,
             );
             ensure(keeps, || {
                 not_found("person", "This node has no address of that member.")

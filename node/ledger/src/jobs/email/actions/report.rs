@@ -30,8 +30,10 @@ impl Action for MailReport {
             && !one.sender.is_empty()
             && one.state() == MailState::Waiting
             && persons::custodians::was_given(
+                view,
                 &node,
                 persons::custodians::wraps(&persons::person(view.state, &one.member_id)),
+                Vec::new,
             );
         ensure(has_sent || (one.taken && one.sender == node), || {
             precond("mail.sender", "This node does not have that mail.")

@@ -1,13 +1,28 @@
 //! `payout.approve`: a copayer finds a payout right.
 
-use dctrl_proto::v1::{FederationPart, Payout, PayoutApprove, PayoutState, Refusal};
+use dctrl_proto::action::Role;
+use dctrl_proto::v1::{
+    FederationPart, MemberId, MemberStatus, Payout, PayoutApprove, PayoutState, Refusal,
+};
 
-use crate::core::caller::Caller;
+use crate::core::caller::{Caller, has_role};
 use crate::core::refuse::{aborted, ensure, exists, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::core::{decided, ids};
+use crate::identity::members;
 use crate::money::payouts;
+
+/// Whether somebody's earlier approval still counts.
+fn is_copayer(view: &View<'_>, id: &MemberId) -> bool {
+    payouts::rules(view.genesis)
+        .copayers
+        .iter()
+        .any(|one| one.member_id == id)
+        && members::find(view.state, id).is_some_and(|one| {
+            one.status() == MemberStatus::Active && has_role(&one, Role::Copayer)
+        })
+}
 
 impl Action for PayoutApprove {
     type Plan = Payout;
@@ -19,7 +34,7 @@ impl Action for PayoutApprove {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Payout, Refusal> {
         decided::require_running(view, FederationPart::Payouts)?;
-        let payout = payouts::find(view.state, &self.payout_id)?;
+        let mut payout = payouts::find(view.state, &self.payout_id)?;
         payouts::require_approver(view, caller)?;
         ensure(payout.state() == PayoutState::Proposed, || {
             let state = payout.state().as_str_name();
@@ -29,6 +44,11 @@ impl Action for PayoutApprove {
             let message = "The payout's transaction is another one.";
             aborted("payout.txid", message)
         })?;
+        if view.has(Change::AuthorityEnds) {
+            payout
+                .approvals
+                .retain(|one| is_copayer(view, &one.member_id));
+        }
         let own = caller.member.as_ref().map(|member| &member.id);
         let before = payout
             .approvals

@@ -8,7 +8,7 @@ use crate::core::caller::{Caller, Principal, hold_key};
 use crate::core::refuse::{ensure, exists, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Change, Scope, View};
-use crate::core::tables;
+use crate::core::{former_keys, tables};
 use crate::core::{ids, public_key};
 use crate::identity::machine_records;
 use crate::identity::sites::rights;
@@ -36,6 +36,7 @@ impl Action for MachineReset {
         ensure(key_owner.is_none_or(|key_owner| key_owner == own), || {
             exists("machine.key", "Somebody else holds this key.")
         })?;
+        former_keys::require_own(view, &self.key, &own)?;
         ensure(machine.incarnation < u32::MAX, || {
             precond("machine.incarnation", "The machine was reset too often.")
         })?;

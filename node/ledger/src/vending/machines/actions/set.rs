@@ -8,7 +8,7 @@ use crate::core::caller::{Caller, Principal, hold_key};
 use crate::core::refuse::{denied, ensure, exists, invalid};
 use crate::core::registry::Action;
 use crate::core::scope::{Change, Scope, View};
-use crate::core::{ids, public_key};
+use crate::core::{former_keys, ids, public_key};
 use crate::identity::responsibility::{self, quota::Quota};
 use crate::identity::sites::{self, rights};
 use crate::identity::{machine_records, offers};
@@ -73,6 +73,7 @@ impl Action for MachineSet {
         ensure(key_owner.is_none_or(|key_owner| key_owner == own), || {
             exists("machine.key", "Somebody else holds this key.")
         })?;
+        former_keys::require_own(view, &wanted.key, &own)?;
         Ok((wanted, offers))
     }
 

@@ -1,0 +1,59 @@
+//! Keeps a revoked key from passing to somebody else.
+//!
+//! Receipts are filed under the key that signed, and most ways of registering a key need no proof
+//! that one holds it.
+
+use dctrl_proto::v1::Refusal;
+
+use crate::StateRead;
+use crate::core::caller::Principal;
+use crate::core::keys;
+use crate::core::refuse::{ensure, exists};
+use crate::core::scope::{Change, Scope, View};
+
+/// By key: whose it was.
+pub(super) const OWNERS: &[u8] = b"former-key/";
+
+/// Notes the owner of a key that is about to be released.
+pub(super) fn remember(scope: &mut Scope<'_>, key: &[u8]) {
+    if scope.has(Change::KeysStayWithOwner) && let Some(owner) = Principal::find(scope, key)
+        // A partner can send any number of invitations.
+        && !matches!(owner, Principal::Invitation(_))
+    {
+        scope.put_bytes([OWNERS, key].concat(), owner.encode().as_bytes());
+    }
+}
+
+/// Whose a key was. That is unknown if it was revoked before [`Change::KeysStayWithOwner`].
+pub(crate) fn owner(view: &View<'_>, key: &[u8]) -> Option<Principal> {
+    if !view.has(Change::KeysStayWithOwner) {
+        return None;
+    }
+    Principal::decode(&view.state.get(&[OWNERS, key].concat())?)
+}
+
+/// Whether the state has the receipt of any action that this key has signed.
+pub fn has_receipts(state: &dyn StateRead, key: &[u8]) -> bool {
+    !key.is_empty() && !state.scan(&keys::request(key, &[]), None, 1).is_empty()
+}
+
+/// Refuses to register a key for `who` if it was, or may have been, somebody else's.
+pub(crate) fn require_own(view: &View<'_>, key: &[u8], who: &Principal) -> Result<(), Refusal> {
+    if !view.has(Change::KeysStayWithOwner)
+        || Principal::find(view.state, key).as_ref() == Some(who)
+    {
+        return Ok(());
+    }
+    let is_own = match (owner(view, key), who) {
+        // A node that comes back gets a new seat, and every node has all receipts anyway.
+        (Some(Principal::Node(_)) | None, Principal::Node(_)) => true,
+        (Some(owner), _) => owner == *who,
+        (None, _) => !has_receipts(view.state, key),
+    };
+    ensure(is_own, || {
+        exists(
+            "key.former",
+            "This key has been used before. Make a new one.",
+        )
+    })
+}

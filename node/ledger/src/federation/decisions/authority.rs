@@ -1,0 +1,52 @@
+//! Ends approvals and requests for recovery together with the right to make them.
+
+use dctrl_proto::v1::{OpenDecision, ProposalState};
+
+use super::open;
+use super::operators::Operators;
+use crate::core::feature::Feature;
+use crate::core::scope::{Change, Scope};
+use crate::identity::grants::{self, RECOVERY};
+
+pub(crate) static FEATURE: Feature = Feature {
+    name: "decision_authority",
+    grant_ended: |scope, kind, id| {
+        if kind == RECOVERY
+            && let Ok(open) = open::find(scope, id)
+        {
+            close_request(scope, open);
+        }
+    },
+    ..Feature::NONE
+};
+
+fn close_request(scope: &mut Scope<'_>, open: OpenDecision) {
+    let detail = "Whoever signed in the device that asked can no longer vouch for the member.";
+    open::close(scope, open, ProposalState::Void, detail);
+}
+
+/// Drops the approvals of former operators, so that they do not count again if those come back.
+/// Returns `None` for a request that has lost its reason, and closes it.
+pub(super) fn review(
+    scope: &mut Scope<'_>,
+    mut open: OpenDecision,
+    operators: &Operators,
+) -> Option<OpenDecision> {
+    if !scope.has(Change::AuthorityEnds) {
+        return Some(open);
+    }
+    if grants::has_ended(scope, RECOVERY, &open.id) {
+        close_request(scope, open);
+        return None;
+    }
+    if operators.approving(&open) < open.approvals.len() {
+        open.approvals
+            .retain(|one| operators.include(&one.member_id));
+        open::save(
+            scope,
+            open.clone(),
+            "The approval of a former operator has ended.",
+        );
+    }
+    Some(open)
+}

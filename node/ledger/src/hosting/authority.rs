@@ -1,0 +1,141 @@
+//! Stops webhooks and releases when the people behind them lose their role, and takes add-ons off
+//! a removed node.
+
+use dctrl_proto::site::Permission;
+use dctrl_proto::v1::{Addon, AddonHealth, MemberId, Webhook};
+
+use crate::core::feature::Feature;
+use crate::core::index::{Derived, Index};
+use crate::core::keys::text;
+use crate::core::migration::Migration;
+use crate::core::scope::{Change, Scope, View};
+use crate::core::tables;
+use crate::hosting::{addons, webhooks};
+use crate::identity::grants::{self, Grant, PUBLISHER, WEBHOOK};
+use crate::identity::responsibility;
+use crate::identity::sites::rights;
+use crate::jobs::email::officers;
+
+/// By site and add-on: it takes no releases until the site names a publisher again.
+const UNPUBLISHED: &[u8] = b"addon-without-publisher/";
+
+pub(crate) static FEATURE: Feature = Feature {
+    name: "hosting_authority",
+    tables: &[&[UNPUBLISHED]],
+    derived: &[Derived::Index(&BY_NODE)],
+    migrations: &[&EXISTING_WEBHOOKS, &EXISTING_ADDONS],
+    grant_ended,
+    node_removed,
+    ..Feature::NONE
+};
+
+static BY_NODE: Index = Index {
+    name: "addons-by-node",
+    table: addons::ADDONS,
+    groups: |key, value| vec![tables::decode::<Addon>(key, value).node],
+};
+
+/// Older versions did not record who had set a webhook, so it counts as the responsible operator's.
+static EXISTING_WEBHOOKS: Migration = Migration {
+    name: "webhook-grants",
+    table: webhooks::WEBHOOKS,
+    visit: |scope, key, value| {
+        let hook: Webhook = tables::decode(key, value);
+        let mut managers = rights::holders(&scope.view(), &hook.site_id, Permission::Manage);
+        let responsible = managers.take(&responsibility::for_site(scope, &hook.site_id));
+        if let Some(by) = responsible.or_else(|| managers.pop_first()) {
+            let grant = Grant::by_member(&hook.site_id, &by, Permission::Manage);
+            grants::adopt(scope, WEBHOOK, &row(&hook.site_id, &hook.id), &grant);
+        }
+    },
+};
+
+static EXISTING_ADDONS: Migration = Migration {
+    name: "publisher-grants",
+    table: addons::ADDONS,
+    visit: |scope, key, value| {
+        let addon = tables::decode(key, value);
+        if has_publisher(&scope.view(), &addon) {
+            record_publisher(scope, &addon);
+        }
+    },
+};
+
+fn row(site_id: &str, id: &str) -> String {
+    format!("{site_id}/{id}")
+}
+
+/// Lets a webhook rest on the role of the member who has chosen its receiver.
+pub(super) fn record_webhook(scope: &mut Scope<'_>, hook: &Webhook, by: &MemberId) {
+    let grant = Grant::by_member(&hook.site_id, by, Permission::Manage);
+    grants::save(scope, WEBHOOK, &row(&hook.site_id, &hook.id), &grant);
+}
+
+/// Whoever resumes a webhook that has lost its owner takes it over.
+pub(super) fn resume_webhook(scope: &mut Scope<'_>, hook: &Webhook, by: &MemberId) {
+    if scope.has(Change::AuthorityEnds)
+        && grants::find(scope, WEBHOOK, &row(&hook.site_id, &hook.id)).is_none()
+    {
+        record_webhook(scope, hook, by);
+    }
+}
+
+pub(super) fn forget_webhook(scope: &mut Scope<'_>, hook: &Webhook) {
+    grants::forget(scope, WEBHOOK, &row(&hook.site_id, &hook.id));
+}
+
+/// Lets a publisher's right rest on their admin role or membership at the site, if they have one.
+pub(super) fn record_publisher(scope: &mut Scope<'_>, addon: &Addon) {
+    if !scope.has(Change::AuthorityEnds) {
+        return;
+    }
+    forget_publisher(scope, addon);
+    let (site_id, by) = (&addon.site_id, &addon.publisher_id);
+    let mut permissions = [Permission::Read, Permission::Tab].into_iter();
+    if let Some(permission) = permissions.find(|one| rights::has(scope, by, site_id, *one)) {
+        grants::save(
+            scope,
+            PUBLISHER,
+            &row(site_id, &addon.id),
+            &Grant::by_member(site_id, by, permission),
+        );
+    }
+}
+
+pub(super) fn forget_publisher(scope: &mut Scope<'_>, addon: &Addon) {
+    if scope.has(Change::AuthorityEnds) {
+        let row = row(&addon.site_id, &addon.id);
+        grants::forget(scope, PUBLISHER, &row);
+        scope.delete_if_present(text(UNPUBLISHED, &row));
+    }
+}
+
+/// Whether an add-on still takes its publisher's releases.
+pub(super) fn has_publisher(view: &View<'_>, addon: &Addon) -> bool {
+    let row = row(&addon.site_id, &addon.id);
+    !view.has(Change::AuthorityEnds)
+        || (view.state.get(&text(UNPUBLISHED, &row)).is_none()
+            && !grants::has_ended(view.state, PUBLISHER, &row))
+}
+
+fn grant_ended(scope: &mut Scope<'_>, kind: &str, row: &str) {
+    if kind == PUBLISHER {
+        scope.put_bytes(text(UNPUBLISHED, row), &[]);
+    } else if kind == WEBHOOK
+        && let Some(mut hook) = tables::read::<Webhook>(scope, &text(webhooks::WEBHOOKS, row))
+    {
+        hook.paused = true;
+        "the member who set it up no longer manages the site".clone_into(&mut hook.trouble);
+        officers::webhook_paused(scope, &hook);
+        webhooks::save(scope, hook);
+    }
+}
+
+fn node_removed(scope: &mut Scope<'_>, name: &str) {
+    for mut addon in BY_NODE.rows::<Addon>(scope, name) {
+        addon.node.clear();
+        addon.set_health(AddonHealth::Unavailable);
+        addon.words = format!("Node {name} has left the federation: name another one.");
+        addons::save(scope, &addon);
+    }
+}

@@ -1,0 +1,81 @@
+//! Bob has used a key and revoked it.
+
+use super::*;
+use crate::member_keys::add;
+
+fn revoked(protocol_version: u32) -> Federation {
+    let mut all = clubs(protocol_version);
+    add(&mut all, BOB, "bob", PHONE, None).unwrap();
+    all.does(PHONE, "token.revoke", json!({"id": "private"}));
+    all.does(BOB, "key.revoke", json!({"key": public(PHONE)}));
+    all
+}
+
+#[test]
+fn nobody_else_registers_it_in_any_way() {
+    let mut upgraded = revoked(2);
+    upgrade(&mut upgraded);
+    for mut all in [revoked(NEWEST), upgraded] {
+        let (key, expiry) = (public(PHONE), all.now_ms + DAY_MS);
+        let for_pupa = json!({"member_id": "pupa", "key": key});
+        let decision =
+            |kind: &str| json!({"decision": {"kind": {kind: for_pupa}, "expires_at_ms": expiry}});
+        for (by, name, payload) in [
+            (MALLORY, "member.set", member("eve", PHONE, "member")),
+            (CASHIER, "key.issue", for_pupa.clone()),
+            (PUPA, "recovery.request", json!({"key": key})),
+            (MALLORY, "decision.propose", decision("member")),
+            (MALLORY, "decision.propose", decision("recovery")),
+            (
+                MALLORY,
+                "machine.reset",
+                json!({"machine_id": "m1", "key": key}),
+            ),
+            (
+                MALLORY,
+                "machine.set",
+                json!({"machine": {"id": "m9", "site": "south", "key": key, "curve_key": key}}),
+            ),
+            (
+                MALLORY,
+                "invitation.make",
+                json!({"invitation": {"key": key, "uses": 1, "expires_at_ms": expiry}}),
+            ),
+            (
+                DELTA,
+                "membership.request",
+                json!({"member_id": "eve", "name": "Eve", "site_id": "south", "plan_id": "full", "key": key}),
+            ),
+        ] {
+            assert_eq!(all.says(by, name, &payload), "key.former", "{name}");
+        }
+        assert_eq!(
+            add(&mut all, PUPA, "pupa", PHONE, None).unwrap_err().rule,
+            "key.former"
+        );
+        roles::invite(&mut all, MALLORY, "south", "");
+        assert_eq!(
+            crate::invitations::accept(&mut all, "eve", PHONE),
+            "key.former"
+        );
+    }
+}
+
+#[test]
+fn its_owner_can_add_it_again() {
+    add(&mut revoked(NEWEST), BOB, "bob", PHONE, None).unwrap();
+}
+
+#[test]
+fn whoever_took_it_on_version_2_gets_no_receipts_by_making_it_their_main_key() {
+    let sees = |all: &Federation| {
+        let data = dctrl_ledger::personal::signed_by(&all.state, &"pupa".into(), "", 100).unwrap();
+        data.receipts.iter().any(|one| one.subject == "private")
+    };
+    let mut all = revoked(2);
+    add(&mut all, PUPA, "pupa", PHONE, None).unwrap();
+    assert!(!sees(&all));
+    upgrade(&mut all);
+    all.does(PUPA, "key.revoke", json!({"key": public(PUPA)}));
+    assert!(!sees(&all));
+}
