@@ -131,7 +131,7 @@ fn a_link_works_once_for_half_an_hour_and_only_for_somebody_with_an_address() {
 
     all.enrol("eve", json!({"terms": {"plan_id": "year"}}));
     assert_eq!(all.issue(NODES[0], "eve", PHONE), "sign_in.address");
-    assert_eq!(all.issue(OPERATOR, "eve", PHONE), "");
+    assert_eq!(all.issue(OPERATOR, "eve", TABLET), "");
 }
 
 #[test]
