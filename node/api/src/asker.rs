@@ -206,11 +206,7 @@ fn require_this_node(terms: &token::Terms, gateway: &Gateway) -> Result<(), Refu
             .with_key(&own.key)
             .is_some_and(|it| it.name() == name);
     // Another node may have given our name as its own. A tunnel's address says nothing.
-    let nodes = roster
-        .members
-        .iter()
-        .chain(&roster.standbys)
-        .filter_map(|it| it.node.as_ref());
+    let nodes = roster.all().filter_map(|it| it.node.as_ref());
     let there = Vec::from_iter(nodes.filter(|it| host_of(&it.gossip_endpoint) == terms.host));
     let is_here = there.is_empty()
         || there.iter().any(|it| it.key == own.key)

@@ -93,6 +93,14 @@ pub(crate) struct Feature {
     pub(crate) member_status_changed: fn(&mut Scope<'_>, &MemberId),
     /// A member lost their last role at their home site. From protocol version 2 on.
     pub(crate) member_left_home: fn(&mut Scope<'_>, &MemberId),
+    /// A member lost their last role at some site.
+    pub(crate) member_left_site: fn(&mut Scope<'_>, &MemberId, &SiteId),
+    /// A site was removed, so its id is free for anybody.
+    pub(crate) site_removed: fn(&mut Scope<'_>, &SiteId),
+    /// The node with this name has lost its seat. Another node may have the name already.
+    pub(crate) node_removed: fn(&mut Scope<'_>, &str),
+    /// What a right rested on has gone. Takes its kind and id, as in `identity::grants`.
+    pub(crate) grant_ended: fn(&mut Scope<'_>, &str, &str),
     /// A member's data at some sites was erased. From protocol version 2 on.
     pub(crate) member_erased: fn(&mut Scope<'_>, &MemberId, &Reaches<'_>),
     /// The agreed bitcoin tip has changed. Called after the recount of payments has started.
@@ -202,6 +210,7 @@ impl Feature {
         awaits_heartbeat: |_, _, _| false,
         blocks_key: |_, _, _| Ok(()),
         blocks_action: |_, _, _| Ok(()),
+
         grants_permission: |_, _, _| false,
         blocks_member_leaving: |_, _| Ok(()),
         blocks_erasure: |_, _, _| Ok(()),
@@ -213,6 +222,10 @@ impl Feature {
         proposer: None,
         member_status_changed: |_, _| {},
         member_left_home: |_, _| {},
+        member_left_site: |_, _, _| {},
+        site_removed: |_, _| {},
+        node_removed: |_, _| {},
+        grant_ended: |_, _, _| {},
         member_erased: |_, _, _| {},
         tip_moved: |_| {},
         vend_payment_changed: |_, _, _| {},

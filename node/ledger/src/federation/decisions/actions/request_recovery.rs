@@ -20,7 +20,7 @@ use crate::federation::decisions::effect;
 use crate::federation::decisions::open::{self, is_request, recovers};
 use crate::identity::members::limits::PerDay;
 use crate::identity::sites::people;
-use crate::identity::{club_records, members, responsibility};
+use crate::identity::{club_records, grants, members, responsibility};
 use crate::jobs::email;
 
 /// For how long the operators can approve.
@@ -99,6 +99,7 @@ impl Action for RecoveryRequest {
             freeze::begin(scope, caller);
         }
         let id = open.id.clone();
+        grants::derive(scope, caller, grants::RECOVERY, &id);
         requests(&open.proposed_by).count(scope);
         for operator in members::operators(scope) {
             email::enqueue(scope, &operator.id, &SiteId::NONE, MailKind::Approval, &id);
