@@ -1,5 +1,6 @@
 //! What concerns the federation as a whole: joint decisions, partner federations and side chains.
 
+pub(crate) mod bounds;
 pub(crate) mod decisions;
 pub(crate) mod partners;
 pub(crate) mod side_chains;

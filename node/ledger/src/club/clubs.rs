@@ -205,13 +205,22 @@ fn last_reference(state: &dyn StateRead, site_id: &SiteId) -> Option<u32> {
     tables::read(state, &text(REFERENCES, site_id))
 }
 
-/// Whether somebody on the club's list has this number in their references.
-fn has_reference(state: &dyn StateRead, site_id: &SiteId, number: u32) -> bool {
+/// Who on the club's list has this number in their references.
+fn with_reference(state: &dyn StateRead, site_id: &SiteId, number: u32) -> Option<Membership> {
     let highest = last_reference(state, site_id).or_else(|| tables::read(state, NUMBER));
-    (1..=highest.unwrap_or(0)).contains(&number)
-        && club_records::memberships(state, site_id)
-            .iter()
-            .any(|one| one.number_in_references() == number)
+    if !(1..=highest.unwrap_or(0)).contains(&number) {
+        return None;
+    }
+    let mut all = club_records::memberships(state, site_id).into_iter();
+    all.find(|one| one.number_in_references() == number)
+}
+
+/// Gives somebody the next number for references, at a club that has imported members.
+fn renumber(scope: &mut Scope<'_>, mut membership: Membership) {
+    let site_id = &membership.site_id;
+    membership.reference_number = last_reference(scope, site_id).unwrap_or(0) + 1;
+    scope.put(text(REFERENCES, site_id), &membership.reference_number);
+    keep(scope, &membership);
 }
 
 /// Saves a membership, and emits it if it has changed.

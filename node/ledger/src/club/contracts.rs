@@ -58,7 +58,7 @@ pub(crate) static FEATURE: Feature = Feature {
     blocks_erasure: texts::blocks_erasure,
     blocks_member_leaving: require_unbound,
     machine_move_parties: reach::move_parties,
-    blocks_site_removal: &[SiteBlocker::any(3, "contracts", exist_at)],
+    blocks_site_removal: &[SiteBlocker::any(3, "contracts", exist_at).reserving(exist_at)],
     ..Feature::NONE
 };
 
@@ -79,6 +79,17 @@ static LIVE: Index = Index {
         }
         let members = row.member_ids.iter().map(|id| format!("member/{id}"));
         members.chain([format!("site/{}", row.site_id)]).collect()
+    },
+};
+
+/// The contracts that all parties have ever agreed to, by site.
+pub(crate) static AGREED_BY_SITE: Index = Index {
+    name: "agreed-contracts",
+    table: keys::CONTRACTS,
+    groups: |key, value| {
+        let row: Contract = tables::decode(key, value);
+        let is_agreed = row.current.is_some() || row.next.is_some();
+        Vec::from_iter(is_agreed.then(|| row.site_id.into()))
     },
 };
 

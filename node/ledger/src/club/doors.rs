@@ -29,6 +29,8 @@ use crate::core::tables;
 use crate::identity::sites::{groups, rights};
 use crate::identity::{club_records, machine_records, members};
 
+pub(crate) use actions::set::QUOTA;
+
 pub(crate) static FEATURE: Feature = Feature {
     name: "doors",
     tables: &[

@@ -52,7 +52,7 @@ pub(crate) const FOBS_MAX: u64 = 15_000;
 const PER_MEMBER_MAX: usize = 8;
 
 /// Only those that are not blocked count.
-static QUOTA: Quota = Quota {
+pub(crate) static QUOTA: Quota = Quota {
     things: "fobs",
     rule: "fob.count",
     max: FOBS_MAX,

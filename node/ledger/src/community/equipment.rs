@@ -61,8 +61,9 @@ pub(crate) static FEATURE: Feature = Feature {
         SiteBlocker::each(1, |state, id| {
             let all = at(state, id).into_iter();
             all.map(|one| format!("asset {}", one.id)).collect()
-        }),
-        SiteBlocker::any(4, "retired assets", retired_at),
+        })
+        .reserving(|state, id| BY_SITE.has(state, id)),
+        SiteBlocker::any(4, "retired assets", retired_at).reserving(|_, _| false),
     ],
     ..Feature::NONE
 };
@@ -75,6 +76,13 @@ static BY_SITE: Index = Index {
         let row: Asset = tables::decode(key, value);
         vec![row.site_id.into(), row.to_site_id.into()]
     },
+};
+
+/// Assets by the site that owns them, which it does until they have arrived at another.
+pub(crate) static BY_OWNER: Index = Index {
+    name: "assets-by-owner",
+    table: ASSETS,
+    groups: |key, value| vec![tables::decode::<Asset>(key, value).site_id.into()],
 };
 
 static OVERDUE: Queue = Queue {
@@ -116,6 +124,23 @@ fn find(state: &dyn StateRead, id: &str) -> Option<Asset> {
 pub(crate) fn at(state: &dyn StateRead, site_id: &SiteId) -> Vec<Asset> {
     let all = BY_SITE.rows(state, site_id).into_iter();
     all.filter(|one: &Asset| !one.retired).collect()
+}
+
+/// Names a site's own assets, for the refusal to remove it.
+pub(crate) fn owned_by(state: &dyn StateRead, site_id: &SiteId) -> Vec<String> {
+    let name = |one: Asset| {
+        let kind = if one.retired {
+            "retired asset"
+        } else {
+            "asset"
+        };
+        format!("{kind} {}", one.id)
+    };
+    BY_OWNER
+        .rows(state, site_id)
+        .into_iter()
+        .map(name)
+        .collect()
 }
 
 /// Whether a site has any retired assets.

@@ -21,6 +21,8 @@ use crate::core::tables;
 use crate::identity::club_records;
 use crate::identity::sites::{people, rights};
 
+pub(crate) use actions::QUOTA;
+
 /// By site and id.
 const BOXES: &[u8] = b"storage-box/";
 const TOPIC: &str = "storage-box";

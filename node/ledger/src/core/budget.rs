@@ -100,7 +100,7 @@ enum Group {
     Other,
 }
 
-/// Whom an action is charged to. All keys of a member share one account.
+/// Whom an action is charged to. All keys of a member share one account, as do a partner's guests.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Account(Group, Principal);
 
@@ -115,7 +115,10 @@ impl Account {
             _ if is_sale => Group::Sales,
             _ => Group::Other,
         };
-        Self(group, signer)
+        let payer = signer
+            .member_id()
+            .and_then(|id| scope.features().find_map(|it| (it.charged_to)(scope, id)));
+        Self(group, payer.map_or(signer, Principal::Member))
     }
 }
 

@@ -79,6 +79,8 @@ pub(crate) struct Feature {
     pub(crate) member_tab: Option<fn(&dyn StateRead, &MemberId) -> TabView>,
     /// What the federation owes its partners. Asked when a payout must leave all debts covered.
     pub(crate) owed_to_partners_sats: fn(&dyn StateRead) -> SignedSats,
+    /// The member whose share of a block pays for this member's actions, if it is not their own.
+    pub(crate) charged_to: fn(&dyn StateRead, &MemberId) -> Option<MemberId>,
     /// The members who have to agree before a machine moves to a site.
     pub(crate) machine_move_parties: fn(&View<'_>, &Machine, &SiteId) -> Vec<MemberId>,
     /// Whether it would react to a heartbeat, which then needs consensus. Only used outside blocks.
@@ -93,6 +95,8 @@ pub(crate) struct Feature {
     pub(crate) member_left_home: fn(&mut Scope<'_>, &MemberId),
     /// A member's data at some sites was erased. From protocol version 2 on.
     pub(crate) member_erased: fn(&mut Scope<'_>, &MemberId, &Reaches<'_>),
+    /// `site.set` has created a site.
+    pub(crate) site_created: fn(&mut Scope<'_>, &SiteId),
     /// The agreed bitcoin tip has changed. Called after the recount of payments has started.
     pub(crate) tip_moved: fn(&mut Scope<'_>),
     /// The votes on a payment to a vend were counted. Takes the payment before and after. Exactly
@@ -139,6 +143,8 @@ pub(crate) struct SiteBlocker {
     /// Its position in the refusal's text, which is frozen. A new kind takes the next free number.
     pub(crate) position: u8,
     records: Records,
+    /// See [`Self::reserving`].
+    pub(crate) reserves: Option<fn(&dyn StateRead, &SiteId) -> bool>,
 }
 
 enum Records {
@@ -154,7 +160,11 @@ impl SiteBlocker {
         exist_at: fn(&dyn StateRead, &SiteId) -> bool,
     ) -> Self {
         let records = Records::Any(name, exist_at);
-        Self { position, records }
+        Self {
+            position,
+            records,
+            reserves: None,
+        }
     }
 
     /// Records that the refusal names one by one.
@@ -163,7 +173,18 @@ impl SiteBlocker {
         names: fn(&dyn StateRead, &SiteId) -> Vec<String>,
     ) -> Self {
         let records = Records::Each(names);
-        Self { position, records }
+        Self {
+            position,
+            records,
+            reserves: None,
+        }
+    }
+
+    /// Marks records that others can address to a site unasked. From protocol version 3 on they do
+    /// not block its removal. If any `exist_at` the site, its id is reserved instead.
+    pub(crate) const fn reserving(mut self, exist_at: fn(&dyn StateRead, &SiteId) -> bool) -> Self {
+        self.reserves = Some(exist_at);
+        self
     }
 
     /// The names to list in the refusal. Empty if the site has no such records.
@@ -206,11 +227,13 @@ impl Feature {
         blocks_site_removal: &[],
         member_tab: None,
         owed_to_partners_sats: |_| SignedSats::ZERO,
+        charged_to: |_, _| None,
         machine_move_parties: |_, _, _| Vec::new(),
         proposer: None,
         member_status_changed: |_, _| {},
         member_left_home: |_, _| {},
         member_erased: |_, _, _| {},
+        site_created: |_, _| {},
         tip_moved: |_| {},
         vend_payment_changed: |_, _, _| {},
         dues_payment_changed: |_, _, _| {},

@@ -73,6 +73,11 @@ impl Index {
         self.first(state, group, usize::MAX)
     }
 
+    /// Whether a group has any rows.
+    pub(crate) fn has(&self, state: &dyn StateRead, group: &str) -> bool {
+        !self.first::<()>(state, group, 1).is_empty()
+    }
+
     /// The first `count` rows of a group.
     pub(crate) fn first<M: Message + Default>(
         &self,

@@ -15,11 +15,13 @@ pub(crate) mod agree;
 mod calls;
 pub(crate) mod guests;
 mod keys;
+pub(super) mod limits;
 mod messages;
 pub(crate) mod money;
 mod origin;
 pub(crate) mod query;
 mod records;
+pub(super) mod rounds;
 pub(crate) mod visits;
 mod watch;
 

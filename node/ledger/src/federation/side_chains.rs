@@ -5,7 +5,9 @@ mod actions {
     pub(super) mod close;
     pub(super) mod create;
 }
+pub(super) mod anchors;
 pub(crate) mod query;
+mod quota;
 pub mod side;
 
 use dctrl_proto::v1::bus_body::Event;
@@ -30,7 +32,7 @@ const RUNNING_MAX: usize = 8;
 /// The limit including closed side chains, whose folders stay on disk.
 const ALL_MAX: usize = 256;
 
-static RUNNING: Quota = Quota {
+pub(crate) static RUNNING: Quota = Quota {
     things: "running side chains",
     rule: "chain.count",
     max: RUNNING_MAX as u64,

@@ -33,7 +33,7 @@ const ADDONS: &[u8] = b"addon/";
 /// Add-ons are limited because every node rereads all of them regularly.
 const ALL_MAX: usize = 200;
 
-static QUOTA: Quota = Quota {
+pub(crate) static QUOTA: Quota = Quota {
     things: "add-ons",
     rule: "addon.count",
     max: ALL_MAX as u64,

@@ -27,7 +27,7 @@ const WEBHOOKS: &[u8] = b"webhook/";
 /// Each node reads all of them with every block.
 const ALL_MAX: usize = 200;
 
-static QUOTA: Quota = Quota {
+pub(crate) static QUOTA: Quota = Quota {
     things: "webhooks",
     rule: "webhook.count",
     max: ALL_MAX as u64,

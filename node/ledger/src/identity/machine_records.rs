@@ -10,6 +10,7 @@ use crate::core::index::Index;
 use crate::core::keys::text;
 use crate::core::refuse::not_found;
 use crate::core::tables;
+use crate::identity::responsibility::quota::Quota;
 
 pub(crate) const MACHINES: &[u8] = b"machine/";
 
@@ -18,6 +19,22 @@ pub(crate) fn key(id: &MachineId) -> Vec<u8> {
 }
 
 pub(crate) const DOORS: &[u8] = b"door/";
+
+/// Only enabled machines count, since machines are never deleted.
+pub(crate) static ENABLED: Quota = Quota {
+    things: "machines",
+    rule: "machine.quota",
+    max: 1_000,
+    binds_sole_operator: false,
+};
+
+/// Counts a machine for the operator who put it where it is, from protocol version 3 on. One action
+/// can move this many out of the way of a new site.
+pub(crate) static REGISTERED: Quota = Quota {
+    things: "registered machines",
+    max: 4_000,
+    ..ENABLED
+};
 
 /// Machines by their location, which need not be a site.
 pub(crate) static BY_SITE: Index = Index {

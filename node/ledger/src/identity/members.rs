@@ -151,3 +151,10 @@ pub(crate) fn tab(state: &dyn StateRead, member_id: &MemberId) -> TabView {
     let read = feature::all().find_map(|feature| feature.member_tab);
     read.expect("one feature keeps the tabs")(state, member_id)
 }
+
+/// The operator whose quotas a member uses. Leaving their home site does not change it.
+pub(crate) fn counted_for(state: &dyn StateRead, id: &MemberId) -> MemberId {
+    QUOTA
+        .holder(state, id)
+        .unwrap_or_else(|| super::responsibility::for_member(state, id))
+}

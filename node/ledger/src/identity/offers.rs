@@ -18,7 +18,7 @@ use crate::core::keys::text;
 use crate::core::money::DAY_MS;
 use crate::core::records::{RecordEvent, Source};
 use crate::core::refuse::{ensure, exhausted, not_found};
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::core::{ids, tables};
 use crate::identity::{responsibility, sites};
 
@@ -110,7 +110,12 @@ pub(crate) fn prepare(view: &View<'_>, caller: &Caller, offer: Offer) -> Result<
         expires_at_ms: view.time_ms + VALID_MS,
         ..offer
     };
-    let operator_of = |one: &Offer| responsibility::for_site(view.state, &one.site_id);
+    let operator_of = |one: &Offer| {
+        if view.has(Change::NoBlocking) && sites::find(view.state, &one.site_id).is_none() {
+            return one.offered_by.clone();
+        }
+        responsibility::for_site(view.state, &one.site_id)
+    };
     let mut others = to_member(view.state, &offer.member_id);
     others.retain(|one| row(one) != row(&offer) && operator_of(one) == operator_of(&offer));
     ensure(others.len() < OPEN_MAX, || {

@@ -15,6 +15,7 @@ pub(crate) mod keys;
 pub(crate) mod people;
 pub(crate) mod query;
 pub(crate) mod records;
+pub(crate) mod reserved;
 pub(crate) mod rights;
 
 use dctrl_proto::v1::{Genesis, Machine, MachineId, Refusal, Site, SiteId, SiteOwner};
@@ -43,7 +44,7 @@ pub(crate) static FEATURE: Feature = Feature {
     ..Feature::NONE
 };
 
-static QUOTA: Quota = Quota {
+pub(crate) static QUOTA: Quota = Quota {
     things: "sites",
     rule: "site.quota",
     max: 1_000,

@@ -126,10 +126,6 @@ fn an_asset_is_another_sites_when_that_says_it_has_come() {
         all.says(OPERATOR, "asset.lend", &drill(json!({"member_id": "bob"}))),
         "asset.state"
     );
-    assert_eq!(
-        all.says(OTTO, "site.remove", &json!({"site_id": "yard"})),
-        "site.empty"
-    );
     all.does(OTTO, "asset.move", to("yard", true));
     assert_eq!(
         (

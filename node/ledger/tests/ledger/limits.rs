@@ -47,7 +47,7 @@ impl Federation {
         self.signed_with_padding(by, name, json, 0)
     }
 
-    fn signed_with_padding(
+    pub(crate) fn signed_with_padding(
         &mut self,
         by: By<'_>,
         name: &str,
@@ -119,7 +119,7 @@ impl Federation {
     }
 
     /// Empty blocks until nothing is due any more. Returns the work of each.
-    fn catch_up(&mut self) -> Vec<u64> {
+    pub(crate) fn catch_up(&mut self) -> Vec<u64> {
         let mut work = Vec::new();
         let is_due =
             |all: &Self| query::next_deadline_ms(&all.state).is_some_and(|at| at <= all.now_ms + 1);

@@ -1,5 +1,6 @@
 //! Alice of the north is a guest in the south. The simulation `partners` has chance and liars.
 
+mod bounds;
 mod limits;
 mod paying;
 

@@ -1,5 +1,7 @@
 //! A side chain of the hall: what the main chain knows of it, and its own ledger.
 
+mod bounds;
+
 use dctrl_ledger::{BlockInput, MemoryState, query, replay, side};
 use dctrl_proto::action::signing_bytes;
 use dctrl_proto::side::{MACHINE as VOTE, READINGS, body};

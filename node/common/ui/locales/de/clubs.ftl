@@ -293,6 +293,7 @@ refusal-club-size = Mehr Personen kann ein Verein nicht führen.
 refusal-club-terms = Eine Einstellung des Vereins ist ungültig. Prüfe Fristen, Beitragsarten, Zeitzone und Datenverwahrer.
 refusal-club-transfers = Frag nach höchstens 1000 Überweisungen auf einmal.
 refusal-membership = Diese Mitgliedschaft gibt es nicht, oder sie besteht schon. Prüfe, in welchem Verein das Mitglied ist.
+refusal-membership-applicants = Zu viele Mitglieder deines Betreibers haben offene oder abgelehnte Anträge bei anderen Vereinen. Wende dich direkt an den Verein.
 refusal-membership-banned = Dieser Verein hat dich ausgeschlossen.
 refusal-membership-billed-from = Die Abrechnung darf höchstens ein Jahr vor oder nach heute beginnen. Wer einen Antrag gestellt hat, zahlt nicht rückwirkend.
 refusal-membership-end = Ein Ausschluss endet nur dadurch, dass das Mitglied neu aufgenommen wird.

@@ -22,7 +22,7 @@ field-ChainsClose-name = Nebenkette
 ## A member's copy of their data
 
 data-section-chain = Bitcoin-Blockchain
-data-section-chains = Nebenkettes
+data-section-chains = Nebenketten
 
 ## Error messages
 
@@ -35,4 +35,5 @@ refusal-chain-machine = Die Nebenkette nimmt nur Messwerte an, und nur von Autom
 refusal-chain-name = Diesen Namen hat oder hatte schon eine Nebenkette. Wähle einen anderen.
 refusal-chain-node = Dieser Knoten kann zu dieser Nebenkette gerade nichts sagen. Frag einen anderen.
 refusal-chain-port = Der Port-Versatz muss zwischen 3 und 99 liegen und auf allen Knoten frei sein. Wähle einen anderen.
+refusal-chain-quota = Die Nebenkette nimmt heute nichts mehr davon an. Lass die Automaten seltener messen.
 refusal-chain-time = Dieser Zeitpunkt liegt in der Zukunft. Prüfe die Uhr des Automaten.

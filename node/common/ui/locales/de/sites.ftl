@@ -88,5 +88,6 @@ refusal-site-parent = Ein Standort bleibt Teil des Standorts, in dem er angelegt
 refusal-site-permission = Deine Rolle an diesem Standort erlaubt das nicht. Wende dich an seinen Betreiber.
 refusal-site-quota = Mehr Standorte kann ein Betreiber nicht haben.
 refusal-site-responsible = Dieser Betreiber ist für den Standort verantwortlich. Nur er selbst oder ein Beschluss kann diese Rolle beenden.
+refusal-site-reserved = Diese ID hatte ein Standort eines anderen Betreibers. Wähle eine andere.
 refusal-site-role = Eine Rolle gibt es an Standorten nicht, oder sie ist doppelt angegeben.
 refusal-site-together = Wem das gehören soll, entscheidet mehr als die Hälfte der Betreiber. Schlag es vor.

@@ -9,6 +9,7 @@ use crate::club::contracts::{self, keys, membership};
 use crate::core::refuse::{ensure, invalid};
 use crate::core::scope::View;
 use crate::core::{address, ids};
+use crate::identity::sites::reserved;
 use crate::identity::{machine_records, members};
 use crate::money::exchange_rates::costs;
 use crate::money::payouts::shares::SHARES_MAX;
@@ -127,6 +128,11 @@ pub(super) fn require(
     from: Day,
 ) -> Result<(), Refusal> {
     let state = view.state;
+    rule(
+        reserved::holder(view, &terms.site_id).is_none(),
+        "site_id",
+        "This site has been removed.",
+    )?;
     let is_member = |id: &MemberId| {
         members::find(state, id).is_some_and(|one| one.status() != MemberStatus::Left)
     };

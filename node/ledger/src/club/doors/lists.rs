@@ -262,6 +262,18 @@ fn handed_over(scope: &Scope<'_>) -> BTreeSet<SiteId> {
         .collect()
 }
 
+/// The locked members of the clubs that this block has handed over. A lock applies at all sites of
+/// the club's operator, so only their access changes at the doors of other sites.
+pub(super) fn relocked(scope: &Scope<'_>) -> Vec<MemberId> {
+    handed_over(scope)
+        .iter()
+        .flat_map(|id| sites::subtree(scope, id))
+        .flat_map(|site| club_records::memberships(scope, &site.id))
+        .filter(|one| one.standing() == Standing::Locked)
+        .map(|one| one.member_id)
+        .collect()
+}
+
 /// The machines that were moved, handed over, switched on or off, or reset.
 pub(super) fn displaced(scope: &Scope<'_>) -> BTreeSet<MachineId> {
     let placement = |one: &Machine| (one.site.clone(), one.enabled, one.incarnation);
@@ -297,9 +309,8 @@ pub(super) fn doors_in_doubt(scope: &Scope<'_>) -> BTreeSet<MachineId> {
             .into_iter()
             .map(|door| door.machine_id),
     );
-    // Lockouts and suspensions apply per operator, so a site's handover can affect any list.
-    if !handed_over(scope).is_empty() {
-        ids.extend(doors::all(scope).into_iter().map(|at| at.machine.id));
+    if !scope.has(Change::BoundedWork) {
+        ids.extend(legacy_after_handover(scope));
     }
     ids
 }
@@ -369,4 +380,12 @@ fn legacy_conclude(scope: &mut Scope<'_>) {
     for door in due_for_renewal(scope) {
         sign(scope, door);
     }
+}
+
+/// Before [`Change::BoundedWork`], any handover had every door's list rebuilt.
+fn legacy_after_handover(scope: &Scope<'_>) -> Vec<MachineId> {
+    if handed_over(scope).is_empty() {
+        return Vec::new();
+    }
+    Vec::from_iter(doors::all(scope).into_iter().map(|at| at.machine.id))
 }

@@ -20,6 +20,9 @@ use crate::money::{books, tabs, wallet};
 /// Caps an invoice at one bitcoin, so that no club can make the books overflow.
 const SATS_MAX: Sats = Sats(100_000_000);
 
+/// With this many waived invoices for future periods, a member is no longer billed in advance.
+const WAIVED_AHEAD_MAX: usize = 4;
+
 /// A preview of the next invoice, without the fields that are set when it is issued.
 pub(crate) fn upcoming(
     state: &dyn StateRead,
@@ -220,6 +223,15 @@ pub(crate) fn fee(scope: &mut Scope<'_>, file: &mut File, amount: u64) -> String
     id
 }
 
+/// Whether the next invoice has to wait until its period begins. A notice waives the invoices for
+/// future periods and withdrawing it issues them again, which must not go on without end.
+fn is_often_waived(scope: &Scope<'_>, file: &File) -> bool {
+    let recent = invoices::newest(scope, &file.membership).take(OPEN_MAX);
+    let waived =
+        recent.filter(|one| one.state() == DuesState::Waived && day(&one.from_on) > file.today);
+    waived.count() >= WAIVED_AHEAD_MAX
+}
+
 /// Bills the next period if it is due. Returns whether the membership advanced by a period.
 pub(super) fn next(scope: &mut Scope<'_>, file: &mut File) -> bool {
     file.membership.paused.clear();
@@ -228,6 +240,11 @@ pub(super) fn next(scope: &mut Scope<'_>, file: &mut File) -> bool {
         return false;
     };
     if !file.reaches(day(&invoice.from_on).plus(-notice)) {
+        return false;
+    }
+    let from = day(&invoice.from_on);
+    if scope.has(Change::BoundedWork) && from > file.today && is_often_waived(scope, file) {
+        file.wake(file.zone.at_ms(from, 0));
         return false;
     }
     let after = day(&invoice.to_on).plus(1);

@@ -17,7 +17,7 @@ use crate::identity::responsibility::{self, quota::Quota};
 use crate::identity::sites::rights;
 
 /// The pages read all boxes of a site at once.
-static QUOTA: Quota = Quota {
+pub(crate) static QUOTA: Quota = Quota {
     things: "storage boxes",
     rule: "storage_box.count",
     max: 5_000,

@@ -1,5 +1,7 @@
 //! The operators give a site to somebody, because it had no owner or its operator is gone.
 
+mod quotas;
+
 use dctrl_proto::site::is_admin_role;
 use dctrl_proto::v1::{Machine, Refusal, Site, SiteId, SiteOwner};
 
@@ -98,5 +100,8 @@ pub(super) fn carry_out(scope: &mut Scope<'_>, owner: &SiteOwner) {
         let machine = tables::must(machine_records::find(scope, id));
         let site = owner.site_id.clone();
         machines::save(scope, Machine { site, ..machine });
+    }
+    if scope.has(Change::NoBlocking) {
+        quotas::pass_on(scope, owner);
     }
 }

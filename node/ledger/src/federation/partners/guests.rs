@@ -25,7 +25,7 @@ use crate::identity::{foreign_members, members};
 use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 
 /// The maximum number of guests per partner, including former ones.
-const GUESTS_MAX: u32 = 2_000;
+pub(super) const GUESTS_MAX: u32 = 2_000;
 /// How long to wait before repeating an unanswered request for money.
 const AGAIN_MS: u64 = 10_000;
 
@@ -191,15 +191,13 @@ fn take_keys(scope: &mut Scope<'_>, guest: &mut Guest) {
     }
 }
 
-/// Ends all of a partner's visits when its contract ends.
-pub(super) fn end_all(scope: &mut Scope<'_>, partner: &mut Partner) {
-    partner.guests = 0;
-    for mut guest in all(scope, &partner.id) {
-        if let Some(reported) = guest.projection.as_mut().filter(|reported| !reported.ended) {
-            reported.ended = true;
-            take_keys(scope, &mut guest);
-            review(scope, partner, guest);
-        }
+/// Ends a guest's visit because the contract has ended.
+pub(super) fn end(scope: &mut Scope<'_>, partner: &mut Partner, mut guest: Guest) {
+    if let Some(reported) = guest.projection.as_mut().filter(|reported| !reported.ended) {
+        reported.ended = true;
+        partner.guests = partner.guests.saturating_sub(1);
+        take_keys(scope, &mut guest);
+        review(scope, partner, guest);
     }
 }
 
@@ -284,4 +282,12 @@ pub(super) fn called_back(scope: &mut Scope<'_>, partner: &mut Partner, call: &P
     };
     (guest.call, guest.rest_until_ms) = (0, scope.time_ms() + rest_ms);
     review(scope, partner, guest);
+}
+
+/// Before there were [`rounds`](super::rounds), all visits ended in the same block as the contract.
+pub(super) fn legacy_end_all(scope: &mut Scope<'_>, partner: &mut Partner) {
+    partner.guests = 0;
+    for guest in all(scope, &partner.id) {
+        end(scope, partner, guest);
+    }
 }

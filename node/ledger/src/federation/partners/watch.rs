@@ -6,9 +6,9 @@ use std::collections::BTreeSet;
 use dctrl_proto::v1::partner_letter::Kind;
 use dctrl_proto::v1::{MemberId, Partner, PartnerOffer, Sats};
 
-use super::{all, calls, guests, keys, messages, money, save, visits};
+use super::{all, calls, guests, keys, messages, money, rounds, save, visits};
 use crate::core::deadlines::Queue;
-use crate::core::scope::Scope;
+use crate::core::scope::{Change, Scope};
 use crate::core::tables;
 use crate::identity::{club_records, foreign_members, members};
 use crate::money::{books, tabs};
@@ -44,19 +44,19 @@ fn touched(scope: &Scope<'_>) -> BTreeSet<MemberId> {
     tables.into_iter().flat_map(ids).collect()
 }
 
+/// The partner as it was before this block.
+fn earlier(scope: &Scope<'_>, partner: &Partner) -> Partner {
+    tables::read(scope.overlay().base(), &keys::partner(&partner.id)).unwrap_or_default()
+}
+
 pub(super) fn conclude(scope: &mut Scope<'_>) {
+    let mut needs_round = false;
     for mut partner in all(scope) {
-        let before: Partner =
-            tables::read(scope.overlay().base(), &keys::partner(&partner.id)).unwrap_or_default();
+        let before = earlier(scope, &partner);
         money::square(scope, &mut partner);
         offer(scope, &mut partner);
-        if before.is_in_force() && !partner.is_in_force() {
-            for visit in visits::all(scope, &partner.id) {
-                visits::review(scope, &mut partner, visit);
-            }
-        }
-        if partner.guests > 0 && !partner.is_in_force() {
-            guests::end_all(scope, &mut partner);
+        if !scope.has(Change::BoundedWork) {
+            legacy_end(scope, &before, &mut partner);
         }
         for id in touched(scope) {
             if let Some(visit) = visits::find(scope, &partner.id, &id) {
@@ -68,20 +68,32 @@ pub(super) fn conclude(scope: &mut Scope<'_>) {
             }
         }
         probe(scope, &mut partner);
-        if (before.welcomes, &before.site_ids) != (partner.welcomes, &partner.site_ids) {
-            for guest in guests::all(scope, &partner.id) {
-                guests::seat(scope, &partner, &guest);
-            }
+        if scope.has(Change::BoundedWork) {
+            needs_round |= rounds::request(scope, &before, &partner);
+        } else {
+            legacy_reseat(scope, &before, &partner);
         }
-        // What went back home is no longer owed by the partner.
-        money::square(scope, &mut partner);
-        if (before.written, before.acknowledged, before.read)
-            != (partner.written, partner.acknowledged, partner.read)
-        {
-            messages::dispatch(scope, &partner);
-        }
-        save(scope, &partner);
+        finish(scope, &before, partner);
     }
+    // This has to come before the doors conclude the block, since their lists follow the roles.
+    if needs_round {
+        rounds::QUEUE.fire_due(scope);
+        for partner in all(scope) {
+            finish(scope, &earlier(scope, &partner), partner);
+        }
+    }
+}
+
+/// Saves the partner, and shows it the block's messages.
+fn finish(scope: &mut Scope<'_>, before: &Partner, mut partner: Partner) {
+    // What went back home is no longer owed by the partner.
+    money::square(scope, &mut partner);
+    if (before.written, before.acknowledged, before.read)
+        != (partner.written, partner.acknowledged, partner.read)
+    {
+        messages::dispatch(scope, &partner);
+    }
+    save(scope, &partner);
 }
 
 /// Says this side's half anew if it has changed. An address is paid to once.
@@ -121,4 +133,25 @@ fn probe(scope: &mut Scope<'_>, partner: &mut Partner) {
         &partner.id,
         times.filter(|at_ms| has_guests && *at_ms > now_ms).min(),
     );
+}
+
+/// Before [`Change::BoundedWork`], one block ended all visits in both directions.
+fn legacy_end(scope: &mut Scope<'_>, before: &Partner, partner: &mut Partner) {
+    if before.is_in_force() && !partner.is_in_force() {
+        for visit in visits::all(scope, &partner.id) {
+            visits::review(scope, partner, visit);
+        }
+    }
+    if partner.guests > 0 && !partner.is_in_force() {
+        guests::legacy_end_all(scope, partner);
+    }
+}
+
+/// Before [`Change::BoundedWork`], one block changed the roles of all guests.
+fn legacy_reseat(scope: &mut Scope<'_>, before: &Partner, partner: &Partner) {
+    if (before.welcomes, &before.site_ids) != (partner.welcomes, &partner.site_ids) {
+        for guest in guests::all(scope, &partner.id) {
+            guests::seat(scope, partner, &guest);
+        }
+    }
 }

@@ -55,7 +55,9 @@ pub fn chains_of(state: &dyn StateRead, key: &[u8]) -> Vec<ChainDuty> {
                 .filter(|one| one.enabled)
                 .map(|one| (one.id, one.key))
                 .collect(),
-            anchor_ms: last.time_ms + 1000 * u64::from(chain.anchor_s) + wait_ms,
+            anchor_ms: last.time_ms
+                + 1000 * u64::from(super::anchors::interval_s(state, &chain))
+                + wait_ms,
             wait_ms,
             chain,
         })

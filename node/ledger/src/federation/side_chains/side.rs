@@ -13,11 +13,13 @@ use dctrl_proto::v1::{
 };
 use prost::Message;
 
+use super::quota::DailyQuota;
 use crate::core::keys::text;
 use crate::core::money::DAY_MS;
 use crate::core::refuse::{denied, ensure, invalid, precond, unauth};
+use crate::core::scope::Change;
 use crate::core::votes::Federation;
-use crate::core::{digest, ids, signatures, tables};
+use crate::core::{budget, digest, ids, signatures, tables};
 use crate::identity::nodes;
 use crate::{Applied, BlockInput, Overlay, StateRead};
 
@@ -104,6 +106,7 @@ fn read(
         let is_newer = tables::read(state, &at)
             .is_none_or(|last: Vote| last.expires_at_ms < body.expires_at_ms);
         ensure(is_newer && key.len() <= ids::DIGEST_BYTES, unfit)?;
+        DailyQuota::votes(chain, &signed.key).require(state, time_ms)?;
         let expires_at_ms = body.expires_at_ms;
         return Ok(Said::Machine(at, Vote { key, expires_at_ms }));
     }
@@ -126,6 +129,10 @@ fn read(
             "The chain does not know this machine by this key.",
         )
     })?;
+    let is_new = |one| is_news(state, &said.machine_id, one, time_ms);
+    if said.readings.iter().any(is_new) {
+        DailyQuota::readings(chain, &said.machine_id).require(state, time_ms)?;
+    }
     Ok(Said::Readings(said))
 }
 
@@ -164,16 +171,24 @@ fn is_news(
 #[must_use]
 pub fn apply(chain: &SideChain, state: &dyn StateRead, block: &BlockInput<'_>) -> Applied {
     let (mut state, mut outputs) = (Overlay::new(state), Vec::new());
-    for signed in block
-        .transactions
+    // Machines and nodes submit again what a block has left out.
+    let examined = if Change::BoundedWork.is_in(chain.rules) {
+        budget::examined(block.transactions)
+    } else {
+        block.transactions.len()
+    };
+    for signed in block.transactions[..examined]
         .iter()
         .filter_map(|bytes| SignedAction::decode(*bytes).ok())
     {
         match read(chain, &state, block.time_ms, &signed) {
-            Ok(Said::Machine(at, vote)) => state.put(at, vote.encode_to_vec()),
+            Ok(Said::Machine(at, vote)) => {
+                state.put(at, vote.encode_to_vec());
+                DailyQuota::votes(chain, &signed.key).count(&mut state, block.time_ms, 1);
+            }
             Ok(Said::Readings(said)) => {
                 let sub_index = u32::try_from(outputs.len()).expect("a block has few outputs");
-                outputs.extend(keep(&mut state, said, block, sub_index));
+                outputs.extend(keep(chain, &mut state, said, block, sub_index));
             }
             Err(_) => {}
         }
@@ -193,6 +208,7 @@ pub fn apply(chain: &SideChain, state: &dyn StateRead, block: &BlockInput<'_>) -
 
 /// Keeps what is new, which is returned as an output, and forgets some more that are old.
 fn keep(
+    chain: &SideChain,
     state: &mut Overlay<'_>,
     mut said: Readings,
     block: &BlockInput<'_>,
@@ -211,6 +227,9 @@ fn keep(
         }
         is_new
     });
+    if !said.readings.is_empty() {
+        DailyQuota::readings(chain, id).count(state, block.time_ms, said.readings.len());
+    }
     let oldest = row(id, block.time_ms.saturating_sub(KEPT_MS), "");
     for (key, _) in state.scan(&rows_of(id), Some(&oldest), 2 * said.readings.len()) {
         state.delete(key);

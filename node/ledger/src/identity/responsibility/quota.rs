@@ -1,11 +1,12 @@
 //! Per-operator quotas, so that no operator can use up another's capacity.
 //!
-//! An item counts against the operator who was responsible at its creation, until it is removed.
+//! An item counts against the operator who was responsible at its creation, until it is removed
+//! or, from protocol version 3 on, its site is handed over.
 //! Items from before protocol version 2 are not counted, since the old limits already bound them.
 
 use std::collections::BTreeMap;
 
-use dctrl_proto::v1::{MemberId, Refusal};
+use dctrl_proto::v1::{MemberId, Refusal, SiteId};
 
 use crate::StateRead;
 use crate::core::audit::Findings;
@@ -63,6 +64,27 @@ impl Quota {
             let count = self.count(scope, operator_id) + 1;
             scope.put(self.key(COUNTS, operator_id), &count);
         }
+    }
+
+    /// The operator for whom the item with this id is counted.
+    pub(crate) fn holder(&self, state: &dyn StateRead, id: &str) -> Option<MemberId> {
+        tables::read::<String>(state, &self.key(ITEMS, id)).map(MemberId::from)
+    }
+
+    /// Counts a counted item for another operator, even if that exceeds their quota.
+    pub(crate) fn pass_on(&self, scope: &mut Scope<'_>, id: &str, operator_id: &MemberId) {
+        if self.holder(scope, id).is_some_and(|it| it != operator_id) {
+            self.release(scope, id);
+            self.take(scope, id, operator_id);
+        }
+    }
+
+    /// The counted items of a site, for a quota whose ids have the form `SITE/ID`.
+    pub(crate) fn ids_at(&self, state: &dyn StateRead, site_id: &SiteId) -> Vec<String> {
+        let start = self.key(ITEMS, "").len();
+        tables::walk(state, &self.key(ITEMS, &format!("{site_id}/")))
+            .map(|(key, _)| String::from_utf8_lossy(&key[start..]).into_owned())
+            .collect()
     }
 
     /// Stops counting the item with this id, if it was counted.

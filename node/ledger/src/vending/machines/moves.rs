@@ -85,3 +85,12 @@ pub(crate) fn accept(scope: &mut Scope<'_>, offer: Offer, machine: Machine) {
         machines::save(scope, Machine { site, ..machine });
     }
 }
+
+/// Renames the location of the machines that stood at a new site's id, so that they still belong to
+/// no site. Its operator must not gain them, and their keys must not gain access to the site.
+pub(crate) fn make_way(scope: &mut Scope<'_>, site_id: &SiteId) {
+    for machine in machine_records::BY_SITE.rows::<Machine>(scope, site_id) {
+        let site = format!("{site_id} (no site)").into();
+        machines::save(scope, Machine { site, ..machine });
+    }
+}

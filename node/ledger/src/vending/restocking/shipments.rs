@@ -22,6 +22,13 @@ pub(super) static BY_SITE: Index = Index {
     },
 };
 
+/// Shipments by the site that has sent them.
+pub(crate) static BY_ORIGIN: Index = Index {
+    name: "shipments-by-origin",
+    table: TABLE,
+    groups: |key, value| vec![tables::decode::<Shipment>(key, value).from_site_id.into()],
+};
+
 pub(super) const TABLE: &[u8] = b"shipment/";
 const SHOWN_MAX: usize = 200;
 

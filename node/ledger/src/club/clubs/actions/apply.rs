@@ -1,8 +1,9 @@
 //! `membership.apply`: a member asks to be taken into a club.
 
 use crate::StateRead;
+use crate::identity::responsibility::quota::Quota;
 use dctrl_proto::v1::{
-    Club, MemberId, Membership, MembershipApply, MembershipTerms, Refusal, Standing,
+    Club, MemberId, Membership, MembershipApply, MembershipTerms, Refusal, SiteId, Standing,
 };
 
 use crate::club::{clubs, dues};
@@ -10,9 +11,24 @@ use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{denied, ensure, exists};
 use crate::core::registry::Action;
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::identity::sites::rights;
-use crate::identity::{club_records, responsibility};
+use crate::identity::{club_records, members, responsibility};
+
+/// An applicant stays on a club's list even if it declines, so one operator's members could fill
+/// the list of another's club. They count until a club accepts them or they apply at home.
+pub(super) static ELSEWHERE: Quota = Quota {
+    things: "applicants to other clubs",
+    rule: "membership.applicants",
+    max: 500,
+    binds_sole_operator: false,
+};
+
+/// The operator who has brought an applicant into the federation, unless that is the club's own.
+fn sender(state: &dyn StateRead, id: &MemberId, site_id: &SiteId) -> Option<MemberId> {
+    let operator_id = members::counted_for(state, id);
+    (operator_id != responsibility::for_site(state, site_id)).then_some(operator_id)
+}
 
 /// The membership of somebody who applies for a plan.
 pub(super) fn plan(
@@ -69,6 +85,12 @@ impl Action for MembershipApply {
         ensure(rights::is_shown(state, Some(id), &self.site_id), || {
             club_records::unknown(&self.site_id)
         })?;
+        if view.has(Change::NoBlocking)
+            && ELSEWHERE.holder(state, id).is_none()
+            && let Some(operator_id) = sender(state, id, &self.site_id)
+        {
+            ELSEWHERE.require(view, &operator_id)?;
+        }
         plan(
             state,
             &club_records::require(state, &self.site_id)?,
@@ -79,6 +101,12 @@ impl Action for MembershipApply {
 
     fn execute(self, membership: Membership, scope: &mut Scope<'_>, _: &Caller) -> String {
         let id = membership.member_id.clone();
+        if scope.has(Change::NoBlocking) {
+            match sender(scope, &id, &self.site_id) {
+                Some(operator_id) => ELSEWHERE.take(scope, &id, &operator_id),
+                None => ELSEWHERE.release(scope, &id),
+            }
+        }
         carry_out(scope, membership);
         id.into()
     }

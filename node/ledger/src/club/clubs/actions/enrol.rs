@@ -13,7 +13,7 @@ use crate::club::{contracts, dues};
 use crate::core::caller::Caller;
 use crate::core::refuse::{denied, ensure, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::core::{ids, tables};
 use crate::identity::members::suspension;
 use crate::identity::sites::{people, rights};
@@ -306,6 +306,9 @@ impl Enrolment {
         };
         offers::end(scope, &offered);
         scope.delete_if_present(clubs::applied_for(id));
+        if scope.has(Change::NoBlocking) {
+            super::apply::ELSEWHERE.release(scope, id);
+        }
         if let Some(row) = self.at_site {
             people::save(scope, row);
         }

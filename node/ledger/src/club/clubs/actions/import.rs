@@ -13,6 +13,7 @@ use crate::club::{
     clubs::{self, terms},
     dues::{self, issue},
 };
+use crate::core::scope::Change;
 use crate::core::{
     caller::Caller,
     ids,
@@ -41,6 +42,8 @@ pub(crate) struct Plan {
     /// A guest has none.
     membership: Option<Membership>,
     open: Vec<DuesInvoice>,
+    /// An applicant who has to give up the imported reference.
+    displaced: Option<Membership>,
 }
 
 fn check_invoice(invoice: &ImportedInvoice) -> Result<(), Refusal> {
@@ -84,17 +87,20 @@ fn require_near(today: Day, import: &MembershipImport, set: &MembershipSet) -> R
     )
 }
 
+/// The new membership, and the applicant whose reference it takes.
 fn membership(
     view: &View<'_>,
     import: &MembershipImport,
     set: &MembershipSet,
-) -> Result<Membership, Refusal> {
+) -> Result<(Membership, Option<Membership>), Refusal> {
     let club = club_records::require(view.state, &set.site_id)?;
     let today = club.clocks().day(view.time_ms);
     require_near(today, import, set)?;
     // Otherwise one member's bank transfers would pay another's dues.
-    let is_taken = clubs::has_reference(view.state, &set.site_id, import.reference_number);
-    ensure(!is_taken, || {
+    let holder = clubs::with_reference(view.state, &set.site_id, import.reference_number);
+    // Anybody can apply, but an applicant has no invoice with that reference yet.
+    let gives_way = |one: &Membership| view.has(Change::NoBlocking) && one.next_on.is_empty();
+    ensure(holder.as_ref().is_none_or(gives_way), || {
         exists(
             "membership.import",
             "Somebody in this club has this reference already.",
@@ -118,7 +124,7 @@ fn membership(
         membership.next_on = billed.to_string().max(membership.next_on);
         terms::require(view.state, &club, &membership)?;
     }
-    Ok(Membership {
+    let imported = Membership {
         reference_number: if import.reference_number == 0 {
             membership.reference_number
         } else {
@@ -131,7 +137,8 @@ fn membership(
         club_notice: !import.own_notice && !import.last_on.is_empty(),
         is_new: import.is_new,
         ..membership
-    })
+    };
+    Ok((imported, holder))
 }
 
 impl Action for MembershipImport {
@@ -176,10 +183,10 @@ impl Action for MembershipImport {
         })?;
         let is_guest = self.standing() == Standing::Unspecified;
         // Guests count towards no club's size, so one is taken only where a member would be.
-        let membership = if is_guest {
-            clubs::at(state, &set.member_id, &set.site_id).map(|_| None)?
+        let (membership, displaced) = if is_guest {
+            clubs::at(state, &set.member_id, &set.site_id).map(|_| (None, None))?
         } else {
-            Some(membership(view, self, &set)?)
+            membership(view, self, &set).map(|(it, displaced)| (Some(it), displaced))?
         };
         let mut at_site = enrol::at_site(state, &set.site_id, &set.member_id)?;
         if is_guest || self.standing().has_ended() {
@@ -194,6 +201,7 @@ impl Action for MembershipImport {
             details: enrol::details(state, &club, &set)?,
             membership,
             open: open.collect::<Result<_, _>>()?,
+            displaced,
         }))
     }
 
@@ -220,6 +228,9 @@ impl Action for MembershipImport {
             if !self.last_on.is_empty() {
                 dues::review(scope, &id);
             }
+        }
+        if let Some(applicant) = plan.displaced {
+            clubs::renumber(scope, applicant);
         }
         id.into()
     }

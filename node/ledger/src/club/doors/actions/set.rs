@@ -19,7 +19,7 @@ const OFFLINE_HOURS_MAX: u32 = 720;
 /// One block may put every fob on every list, and has to fit into one batch of the store.
 const DOORS_MAX: usize = 100;
 
-static QUOTA: Quota = Quota {
+pub(crate) static QUOTA: Quota = Quota {
     things: "doors",
     rule: "door.count",
     max: DOORS_MAX as u64,

@@ -9,7 +9,7 @@ use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::money::SATS_MAX;
 use crate::core::registry::Action;
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::federation::partners::origin::{self, Proven};
 use crate::federation::partners::{self, calls, guests, messages, money};
 
@@ -29,8 +29,8 @@ fn carry_out(
                 (offer.credit_sats_max, offer.address) = (Sats::ZERO, String::new());
             }
             partner.theirs = Some(offer);
-            if !partner.is_in_force() {
-                guests::end_all(scope, partner);
+            if !partner.is_in_force() && !scope.has(Change::BoundedWork) {
+                guests::legacy_end_all(scope, partner);
             }
             return is_fit;
         }
@@ -53,7 +53,9 @@ impl Action for PartnerDeliver {
     }
 
     fn guard(&self, view: &View<'_>, _: &Caller) -> Result<Proven, Refusal> {
-        origin::prove(view.state, self, view.protocol_version)
+        let proven = origin::prove(view.state, self, view.protocol_version)?;
+        partners::limits::require_delivery(view, &proven.partner)?;
+        Ok(proven)
     }
 
     fn execute(
@@ -62,6 +64,7 @@ impl Action for PartnerDeliver {
         scope: &mut Scope<'_>,
         _: &Caller,
     ) -> String {
+        let read_before = partner.read;
         if let Some((dispatch, source)) = said {
             let through = dispatch.read.min(partner.written);
             messages::acknowledge(scope, &mut partner, through);
@@ -75,6 +78,7 @@ impl Action for PartnerDeliver {
                 }
             }
         }
+        partners::limits::count_delivery(scope, &partner, partner.read - read_before);
         partners::save(scope, &partner);
         partner.id
     }

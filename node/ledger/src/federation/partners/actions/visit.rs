@@ -44,6 +44,7 @@ impl Action for VisitBegin {
             )
         })?;
         messages::require_room(&partner)?;
+        partners::limits::require_visit(view, &partner.id, &member.id)?;
         club_records::require_unlocked(view.state, &member.id, &SiteId::NONE)?;
         ensure(member.status() == MemberStatus::Active, || {
             denied(
@@ -93,6 +94,7 @@ impl Action for VisitBegin {
     }
 
     fn execute(self, (visit, reported): Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
+        partners::limits::count_visit(scope, &self.partner_id, &visit.member_id);
         partners::change(scope, &self.partner_id, |scope, partner| {
             visits::project(scope, partner, visit, reported)
         });

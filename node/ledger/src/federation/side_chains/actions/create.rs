@@ -84,6 +84,11 @@ impl Action for ChainsCreate {
             } else {
                 self.anchor_s
             },
+            rules: if view.has(Change::BoundedWork) {
+                view.protocol_version
+            } else {
+                0
+            },
             ..SideChain::default()
         })
     }

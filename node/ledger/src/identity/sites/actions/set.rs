@@ -1,13 +1,14 @@
 //! `site.set`: make a site, or change its name or whether it is private.
 
 use dctrl_proto::action::{Payload, Role};
-use dctrl_proto::v1::{Refusal, SiteMember, SiteSet};
+use dctrl_proto::v1::{MachineId, Refusal, Site, SiteMember, SiteSet};
 
 use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{denied, ensure, exhausted, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
+use crate::identity::machine_records;
 use crate::identity::responsibility;
 use crate::identity::sites::{self, lineage, people, rights};
 
@@ -34,14 +35,7 @@ impl Action for SiteSet {
             })?;
             return Ok(None);
         }
-        let mut shares = view.genesis.payouts.iter().flat_map(|rules| &rules.shares);
-        let is_free = !shares.any(|one| one.site == site.id)
-            && sites::machines_at(state, &site.id).is_empty();
-        ensure(is_free, || {
-            let message = "Machines or shares name this site already. More than half of the \
-                           operators decide whose it is: propose it.";
-            denied("site.together", message)
-        })?;
+        require_unclaimed(view, caller, &site)?;
         if site.parent.is_empty() {
             caller.require(&[Role::Operator])?;
             sites::QUOTA.require(view, caller.member_id()?)?;
@@ -71,7 +65,36 @@ impl Action for SiteSet {
         }
         if is_new {
             sites::QUOTA.take(scope, &id, &responsibility::for_site(scope, &id));
+            for feature in scope.features() {
+                (feature.site_created)(scope, &id);
+            }
         }
         id.into()
     }
+}
+
+/// Refuses a new site at a location that only a decision can assign.
+///
+/// A machine that another operator has put there is no such claim, and makes way for the site.
+fn require_unclaimed(view: &View<'_>, caller: &Caller, site: &Site) -> Result<(), Refusal> {
+    let (state, mut creator) = (view.state, None);
+    if view.has(Change::NoBlocking) && responsibility::is_enforced(view) {
+        let operator_id = responsibility::for_action(state, caller, &site.parent);
+        sites::reserved::require_free(view, &site.id, &operator_id)?;
+        creator = Some(operator_id);
+    }
+    let claims = |id: &MachineId| {
+        let mut founded = view.genesis.machines.iter();
+        creator.is_none()
+            || founded.any(|one| one.id == *id && one.site == site.id)
+            || machine_records::REGISTERED.holder(state, id) == creator
+    };
+    let mut shares = view.genesis.payouts.iter().flat_map(|rules| &rules.shares);
+    let is_free = !shares.any(|one| one.site == site.id)
+        && !sites::machines_at(state, &site.id).iter().any(claims);
+    ensure(is_free, || {
+        let message = "Machines or shares name this site already. More than half of the \
+                       operators decide whose it is: propose it.";
+        denied("site.together", message)
+    })
 }

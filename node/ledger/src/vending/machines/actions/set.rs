@@ -9,7 +9,7 @@ use crate::core::refuse::{denied, ensure, exists, invalid};
 use crate::core::registry::Action;
 use crate::core::scope::{Change, Scope, View};
 use crate::core::{ids, public_key};
-use crate::identity::responsibility::{self, quota::Quota};
+use crate::identity::responsibility;
 use crate::identity::sites::{self, rights};
 use crate::identity::{machine_records, offers};
 use crate::vending::machines::{self, FIRST_INCARNATION, moves};
@@ -21,14 +21,6 @@ pub(crate) fn check_machine(at: &str, machine: &Machine) -> Result<(), Refusal> 
     ids::bytes32(&format!("{at}.key"), &machine.key)?;
     ids::bytes32(&format!("{at}.curve_key"), &machine.curve_key)
 }
-
-/// Only enabled machines count, since machines are never deleted.
-static QUOTA: Quota = Quota {
-    things: "machines",
-    rule: "machine.quota",
-    max: 1_000,
-    binds_sole_operator: false,
-};
 
 impl Action for MachineSet {
     /// The machine, and the offers that must be accepted before it moves.
@@ -59,8 +51,19 @@ impl Action for MachineSet {
                 wanted.site.clone_from(&before.site);
             }
         }
+        if view.has(Change::BoundedWork) && !before.as_ref().is_ok_and(|it| it.site == wanted.site)
+        {
+            let operator_id = responsibility::for_action(view.state, caller, &wanted.site);
+            if machine_records::REGISTERED
+                .holder(view.state, &wanted.id)
+                .as_ref()
+                != Some(&operator_id)
+            {
+                machine_records::REGISTERED.require(view, &operator_id)?;
+            }
+        }
         if wanted.enabled && !before.is_ok_and(|one| one.enabled) {
-            QUOTA.require(
+            machine_records::ENABLED.require(
                 view,
                 &responsibility::for_action(view.state, caller, &wanted.site),
             )?;
@@ -93,13 +96,19 @@ impl Action for MachineSet {
         let who = Principal::Machine(id.clone());
         hold_key(scope, &who, &machine.key, &wanted.key);
         if !wanted.enabled {
-            QUOTA.release(scope, &id);
+            machine_records::ENABLED.release(scope, &id);
         } else if !machine.enabled {
-            QUOTA.take(
+            machine_records::ENABLED.take(
                 scope,
                 &id,
                 &responsibility::for_action(scope, caller, &wanted.site),
             );
+        }
+        let is_placed = machine.key.is_empty() || machine.site != wanted.site;
+        if is_placed && scope.has(Change::BoundedWork) {
+            let operator_id = responsibility::for_action(scope, caller, &wanted.site);
+            machine_records::REGISTERED.release(scope, &id);
+            machine_records::REGISTERED.take(scope, &id, &operator_id);
         }
         machine.site = wanted.site;
         machine.key = wanted.key;

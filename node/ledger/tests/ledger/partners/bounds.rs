@@ -1,0 +1,144 @@
+//! The work that a partner and its guests cause is limited, and nobody can use up a partner alone.
+
+use dctrl_ledger::StateRead;
+use dctrl_proto::v1::Spent;
+use prost::Message;
+
+use super::*;
+use crate::limits::{By, member};
+use crate::sites::{BOB, OTTO, decide, two_sites};
+
+/// A pair with the guests `g0`, `g1` and so on in the south.
+fn crowded(guests: usize) -> Pair {
+    let mut pair = Pair::new(0);
+    let ids = Vec::from_iter((0..guests).map(|number| format!("g{number}")));
+    pair.north
+        .does_all(OPERATOR, "member.set", ids.iter().map(|id| member(id)));
+    let visit = json!({"partner_id": "south"});
+    let visits = Vec::from_iter(
+        ids.iter()
+            .map(|id| pair.north.signed(By::Name(id), "visit.begin", &visit)),
+    );
+    pair.north.block(&visits);
+    pair.talk();
+    pair
+}
+
+fn open(site_id: &str, close: bool) -> Value {
+    json!({"partner_id": "north", "site_id": site_id, "close": close})
+}
+
+fn add_sites(all: &mut Federation, by: u8, numbers: std::ops::Range<u32>) {
+    let ids = numbers.map(|number| format!("s{number}"));
+    all.does_all(
+        by,
+        "site.set",
+        ids.clone()
+            .map(|id| json!({"site": {"id": id, "name": "Site"}})),
+    );
+    all.does_all(by, "partner.open", ids.map(|id| open(&id, false)));
+}
+
+#[test]
+fn many_guests_are_seated_and_sent_home_over_several_blocks() {
+    let mut south = crowded(96).south;
+    let seated = |all: &Federation, site: &str| {
+        let prefix = format!("site-role/{site}/north-");
+        all.state.scan(prefix.as_bytes(), None, 999).len()
+    };
+    add_sites(&mut south, OPERATOR, 0..15);
+    assert!((1..96).contains(&seated(&south, "s0")));
+    // Changes in every block do not keep the hall's closure from reaching all guests.
+    south.does_all(OPERATOR, "partner.open", [open("hall", true)].into_iter());
+    for close in [true, false].repeat(3) {
+        south.does_all(OPERATOR, "partner.open", [open("s1", close)].into_iter());
+    }
+    assert_eq!(seated(&south, "hall"), 0);
+    south.catch_up();
+    assert_eq!(["s0", "s1"].map(|id| seated(&south, id)), [96; 2]);
+
+    south.does_all(
+        OPERATOR,
+        "partner.end",
+        [json!({"partner_id": "north"})].into_iter(),
+    );
+    let work = south.catch_up();
+    assert!(
+        work.len() > 1 && work.iter().all(|it| *it < 30_000),
+        "{work:?}"
+    );
+    south.wait(1);
+    assert_eq!((partner(&south).guests, seated(&south, "s0")), (0, 0));
+}
+
+#[test]
+fn a_partners_guests_have_one_share_of_a_block() {
+    let (mut south, door) = (crowded(2).south, json!({"machine_id": "m1"}));
+    let signers = ["g0", "g1"].repeat(60).into_iter();
+    let flood = Vec::from_iter(
+        signers.map(|id| south.signed_with_padding(By::Name(id), "door.open", &door, 32_000)),
+    );
+    assert!(!south.unaudited(&flood).deferred.is_empty());
+}
+
+#[test]
+fn a_partner_delivers_a_limited_number_of_messages_an_hour() {
+    let Pair {
+        mut north,
+        mut south,
+    } = Pair::visiting();
+    let key = "partner-delivered/north";
+    let mut counted = Spent::decode(&*south.state.get(key.as_bytes()).unwrap()).unwrap();
+    assert!(counted.parts[0].sats.0 >= partner(&south).read);
+    counted.parts[0].sats = Sats(20_000);
+    north.does(OPERATOR, "partner.ask", json!({"partner_id": "south"}));
+    for rule in ["partner.busy", ""] {
+        let delivery = south.action(NODES[0], &post(&north, &south));
+        assert_eq!(south.says_with(key, &counted, &delivery), rule);
+        south.wait(3_600_000);
+    }
+}
+
+/// Olga and Otto, with a contract in force with the north.
+fn shared() -> Federation {
+    let (mut north, mut south) = (federation("north", GUEST), two_sites());
+    decide(&mut south, agreement("north", &north, 0));
+    propose(&mut north, OPERATOR, agreement("south", &south, 0)).unwrap();
+    let mut pair = Pair { north, south };
+    pair.talk();
+    pair.south
+}
+
+#[test]
+fn no_member_fills_the_queue_to_a_partner_and_no_operator_its_guest_list() {
+    let (mut all, visit) = (shared(), json!({"partner_id": "north"}));
+    all.does(BOB, "visit.begin", visit.clone());
+    all.does(OPERATOR, "member.set", member("eve"));
+    for (by, rule) in [
+        (By::Name("eve"), "visit.quota"),
+        (By::Seed(BOB), ""),
+        (By::Seed(OTTO), ""),
+    ] {
+        let action = all.signed(by, "visit.begin", &visit);
+        assert_eq!(
+            all.says_with("partner-visitors/north/olga", &1_000_u32, &action),
+            rule
+        );
+    }
+    all.does_all(BOB, "visit.begin", std::iter::repeat_n(visit.clone(), 99));
+    assert_eq!(
+        [BOB, ALICE].map(|by| all.says(by, "visit.begin", &visit)),
+        ["visit.count", ""]
+    );
+}
+
+#[test]
+fn an_operator_who_was_handed_too_many_open_sites_can_close_them() {
+    let mut all = shared();
+    add_sites(&mut all, OTTO, 0..16);
+    add_sites(&mut all, OPERATOR, 16..18);
+    for id in ["s16", "s17"] {
+        decide(&mut all, Kind::Site(owner(id, "otto")));
+    }
+    all.does(OTTO, "partner.open", open("s0", true));
+}
