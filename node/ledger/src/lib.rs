@@ -131,4 +131,5 @@ static FROM_VERSION_3: &[&Feature] = &[
     &hosting::authority::FEATURE,
     &federation::decisions::authority::FEATURE,
     &club::freeze::FEATURE,
+    &federation::bounds::FEATURE,
 ];
