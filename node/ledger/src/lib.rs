@@ -123,4 +123,9 @@ static FROM_THE_START: &[&Feature] = &[
     &club::sign_in::FEATURE,
 ];
 
-static FROM_VERSION_3: &[&Feature] = &[&community::storage_boxes::FEATURE];
+static FROM_VERSION_3: &[&Feature] = &[
+    &community::storage_boxes::FEATURE,
+    &money::provisional::FEATURE,
+    &money::payouts::consolidations::FEATURE,
+    &club::fridge::offline_spending::FEATURE,
+];

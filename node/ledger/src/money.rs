@@ -6,6 +6,7 @@ pub(crate) mod debts;
 pub(crate) mod exchange_rates;
 pub(crate) mod payments;
 pub(crate) mod payouts;
+pub(crate) mod provisional;
 pub(crate) mod tabs;
 pub(crate) mod vend_records;
 pub(crate) mod wallet;

@@ -37,6 +37,7 @@ pub use crate::money::debts::query::unbacked_sats;
 pub use crate::money::exchange_rates::query::*;
 pub use crate::money::payments::query::*;
 pub use crate::money::payouts::cover::cover;
+pub use crate::money::payouts::finality::{PayoutDoubts, payout_doubts};
 pub use crate::money::payouts::query::*;
 pub use crate::money::tabs::query::*;
 pub use crate::money::tabs::statement::tab_statement;

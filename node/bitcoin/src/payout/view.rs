@@ -92,12 +92,24 @@ impl Payouts {
         }
         let own = (self.seat)();
         let vote = payout.votes.iter().find(|vote| Some(vote.node) == own);
-        let said = vote.and_then(|vote| vote.spend.clone());
+        let voted = vote.and_then(|vote| vote.spend.as_ref());
+        let is_asked_again = is_asked_again(&payout, voted);
+        let said = voted.map(|spend| match is_asked_again {
+            // A location that is never seen, so that whatever the backend shows is news.
+            true => PayoutSpend::default(),
+            false => PayoutSpend {
+                confirmations: 0,
+                ..spend.clone()
+            },
+        });
         if let Some(known) = self.open.get_mut(&payout.id) {
             let before: BTreeSet<OutputId> = inputs(&known.payout).collect();
             if inputs(&payout).any(|input| !before.contains(&input)) {
                 // A later transaction may spend more coins.
                 self.walk.back_to(payout.chain_height);
+            }
+            if is_asked_again {
+                known.said = said;
             }
             known.payout = payout;
             return true;
@@ -229,6 +241,16 @@ fn wanted(payout: &Payout) -> Option<&PayoutVersion> {
         .iter()
         .find(settled)
         .filter(|_| payout.frozen)
+}
+
+/// Whether the ledger waits to hear that the block of this node's vote is still there, now that it
+/// is deep enough to settle the payout.
+fn is_asked_again(payout: &Payout, voted: Option<&PayoutSpend>) -> bool {
+    const SETTLED_DEPTH: u32 = 6;
+    let is_deep = |spend: &PayoutSpend| spend.confirmations >= SETTLED_DEPTH;
+    !payout.settled
+        && payout.seen.as_ref().is_some_and(is_deep)
+        && voted.is_some_and(|it| it.view() == PaymentView::InBlock && !is_deep(it))
 }
 
 fn is_over(payout: &Payout) -> bool {

@@ -329,7 +329,7 @@ impl Action for AccountConvert {
         prepaid_balance::spend(
             scope,
             &entry.site_id,
-            "into the site account",
+            money::books::CONVERSION,
             &tab,
             &budget,
             entry.paid_sats,

@@ -7,6 +7,7 @@
 mod actions;
 mod allowances;
 mod offline;
+pub(crate) mod offline_spending;
 
 use dctrl_proto::account::{books, named};
 use dctrl_proto::v1::bus_body::Event;

@@ -173,7 +173,7 @@ pub(crate) fn fire_due(scope: &mut Scope<'_>) {
 
 /// The consensus time at which a deadline or migration next needs a block.
 pub(crate) fn next_ms(scope: &Scope<'_>) -> Option<u64> {
-    if scope.has(Change::Indexes) && migration::are_running(&scope.view()) {
+    if scope.has(Change::Indexes) && migration::need_a_block(scope) {
         return Some(scope.time_ms());
     }
     let next_ms = queues(scope.protocol_version())

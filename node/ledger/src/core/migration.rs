@@ -54,10 +54,25 @@ fn all(view: &View<'_>) -> impl Iterator<Item = &'static Migration> + use<> {
 
 /// Whether migrations have started and are not all finished.
 pub(crate) fn are_running(view: &View<'_>) -> bool {
-    all(view)
-        .last()
-        .is_some_and(|last| !last.is_done(view.state))
-        && !view.state.scan(MIGRATIONS, None, 1).is_empty()
+    are_running_up_to(view.state, view.protocol_version)
+}
+
+/// Like [`are_running`], but ignores the migrations of later protocol versions.
+pub(crate) fn are_running_up_to(state: &dyn StateRead, protocol_version: u32) -> bool {
+    let all = super::feature::of(protocol_version).flat_map(|feature| feature.migrations);
+    all.last().is_some_and(|last| !last.is_done(state))
+        && !state.scan(MIGRATIONS, None, 1).is_empty()
+}
+
+/// Whether migrations ask for the next block. Those of a new version do so only after its first
+/// block, because the block that agrees on the upgrade runs under the old one.
+pub(crate) fn need_a_block(scope: &Scope<'_>) -> bool {
+    let mut view = scope.view();
+    are_running(&view) && {
+        view.protocol_version = super::protocol_version::at(scope.overlay(), scope.height());
+        view.state = scope.overlay();
+        are_running(&view)
+    }
 }
 
 /// Marks all as done, for a genesis.

@@ -15,7 +15,7 @@ use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::core::tree::Provable;
-use crate::money::debts;
+use crate::money::{debts, provisional};
 
 pub(crate) static FEATURE: Feature = Feature {
     name: "books",
@@ -62,6 +62,15 @@ pub(crate) const RESERVED: &str = "liability:payout:";
 pub(crate) const BUDGETS: &str = "liability:budget:";
 /// The text of an entry that pays for a chore. Its reference is who has done it.
 pub(crate) const REWARD: &str = "reward for a chore";
+/// The text of an entry that converts sats into a site's currency. Its reference is the site.
+pub(crate) const CONVERSION: &str = "into the site account";
+/// The text of an entry that takes back what was derived from a vanished payment.
+pub(crate) const TAKEN_BACK: &str = "taken back because a payment vanished";
+/// Earnings that were taken back, until the payer of the vanished payment makes it good.
+pub(crate) const WITHHELD: &str = "income:withheld";
+/// The prices of unfinished sales, and of those with an unknown outcome, by vend.
+pub(crate) const VENDS: &str = "liability:vend:";
+pub(crate) const HELD: &str = "liability:held:";
 /// All that is owed begins so.
 pub(crate) const LIABILITIES: &str = "liability:";
 /// The common prefix of all liabilities to partner federations.
@@ -100,12 +109,12 @@ pub(crate) fn payout(id: &str) -> String {
 
 /// Received for a vend whose end is open.
 pub(crate) fn vend(vend: &Vend) -> String {
-    format!("liability:vend:{}", vend.id)
+    format!("{VENDS}{}", vend.id)
 }
 
 /// Held while nobody knows whether the vend dispensed.
 pub(crate) fn held(vend: &Vend) -> String {
-    format!("liability:held:{}", vend.id)
+    format!("{HELD}{}", vend.id)
 }
 
 /// Set aside to be paid back on the chain.
@@ -202,5 +211,6 @@ pub(crate) fn post(
         postings,
     };
     scope.put(keys::journal(number), &entry);
-    debts::follow::booked(scope, &entry, &before);
+    let backed = debts::follow::booked(scope, &entry, &before);
+    provisional::follow::booked(scope, &entry, &before, &backed);
 }

@@ -76,9 +76,14 @@ pub(crate) fn name(operator_id: &MemberId) -> &str {
     }
 }
 
+/// Whether the upgrade that introduced debts is still working them out. Later upgrades do not count.
+pub(crate) fn are_being_counted(view: &View<'_>) -> bool {
+    migration::are_running_up_to(view.state, Change::OperatorDebts.version())
+}
+
 /// Whether limits apply, but the debts are not known yet.
 pub(crate) fn are_unknown(view: &View<'_>) -> bool {
-    responsibility::is_enforced(view) && migration::are_running(view)
+    responsibility::is_enforced(view) && are_being_counted(view)
 }
 
 /// Refuses what depends on the debts while they are not known.
@@ -92,7 +97,7 @@ pub(crate) fn require_known(view: &View<'_>) -> Result<(), Refusal> {
 
 /// How much more an operator may come to owe.
 pub(crate) fn room_sats(view: &View<'_>, operator_id: &MemberId) -> Sats {
-    match responsibility::is_enforced(view) && !migration::are_running(view) {
+    match responsibility::is_enforced(view) && !are_being_counted(view) {
         true => of(view, operator_id).room_sats(),
         false => Sats::MAX,
     }

@@ -19,6 +19,7 @@ mod recount;
 mod tip;
 
 pub(crate) use booking::account;
+pub(crate) use recount::UNCONFIRMED_TOP_UPS;
 pub(crate) use tip::observe_tip;
 
 use dctrl_proto::v1::{
@@ -29,7 +30,7 @@ use crate::StateRead;
 use crate::core::feature::Feature;
 use crate::core::scope::Scope;
 use crate::core::tables;
-use crate::money::{payouts, tabs, vend_records};
+use crate::money::{payouts, provisional, tabs, vend_records};
 
 pub(crate) static FEATURE: Feature = Feature {
     name: "payments",
@@ -121,6 +122,7 @@ fn conclude(scope: &mut Scope<'_>, mut payment: Payment) {
         attach(scope, &mut payment);
     }
     keep_index(scope, &payment);
+    provisional::end_if_final(scope, &payment);
     if payment.vend_id.is_empty() {
         booking::follow_top_up(scope, &before, &mut payment);
         keep(scope, &before, payment);

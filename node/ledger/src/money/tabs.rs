@@ -28,11 +28,11 @@ use crate::StateRead;
 use crate::core::feature::Feature;
 use crate::core::money::SATS_MAX;
 use crate::core::refuse::{denied, ensure, invalid, precond};
-use crate::core::scope::Scope;
+use crate::core::scope::{Scope, View};
 use crate::core::tables;
 use crate::core::tree::Provable;
 use crate::money::tabs::prepaid_balance::PrepaidBalance;
-use crate::money::wallet;
+use crate::money::{provisional, wallet};
 
 pub(crate) static FEATURE: Feature = Feature {
     name: "tabs",
@@ -135,13 +135,11 @@ pub(crate) fn owns(
 }
 
 /// Refuses to buy for more than balance and credit limit give.
-pub(crate) fn can_spend(
-    state: &dyn StateRead,
-    member_id: &MemberId,
-    sats: Sats,
-) -> Result<(), Refusal> {
-    not_frozen(state, &PrepaidBalance::tab(member_id))?;
-    let available = view(state, member_id).available_sats;
+pub(crate) fn can_spend(view: &View<'_>, member_id: &MemberId, sats: Sats) -> Result<(), Refusal> {
+    let tab = PrepaidBalance::tab(member_id);
+    not_frozen(view.state, &tab)?;
+    provisional::require_few(view, &tab.credit(), sats)?;
+    let available = self::view(view.state, member_id).available_sats;
     ensure(sats <= available, || {
         let message = format!("{available} sats can be spent, not {sats}.");
         precond("tab.balance", message)

@@ -2,6 +2,7 @@
 
 mod limits;
 mod paying;
+mod reversals;
 
 use dctrl_consensus::RosterStep;
 use dctrl_ledger::audience::Reader;
@@ -392,6 +393,7 @@ fn a_month_ends_with_one_statement_and_what_is_paid_makes_room_again() {
         ..Default::default()
     };
     pair.south.pay(&paid, 9, 4_000);
+    pair.south.tip(105);
     pair.talk();
     assert_eq!(partner(&pair.south).due_from_them_sats, Sats::ZERO);
     assert_ne!(partner(&pair.north).theirs.unwrap().address, address);

@@ -8,6 +8,7 @@ refusal-payment-address = Diese Adresse wurde noch nicht ausgegeben.
 refusal-payment-amount = Ein Betrag muss zwischen 1 Sat und 21 Millionen Bitcoin liegen.
 refusal-payment-block = Einen Block gibt es genau dann, wenn die Zahlung bestätigt ist.
 refusal-payment-doubts = Zweifel lassen sich nur zu einer unbestätigten Zahlung melden.
+refusal-payment-not-final = Das Geld stammt aus Bitcoin-Zahlungen, die noch nicht endgültig sind. Versuch es wieder, wenn sie genug Bestätigungen haben.
 refusal-payment-outpoint = Diese Zahlung hat niemand gesehen.
 refusal-payment-reported = Dieser Knoten hat zu viele Zahlungen gemeldet, die kein anderer gesehen hat.
 refusal-payment-view = Es fehlt, wo die Zahlung gesehen wurde.

@@ -8,9 +8,9 @@ use crate::club::dues;
 use crate::core::scope::Scope;
 use crate::identity::members;
 use crate::jobs::email;
-use crate::money::books;
 use crate::money::exchange_rates::costs;
 use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
+use crate::money::{books, provisional};
 
 /// Charges what is due, and takes what it can.
 pub(super) fn settle(scope: &mut Scope<'_>, contract: &mut Contract, today: Day) {
@@ -26,6 +26,7 @@ pub(super) fn settle(scope: &mut Scope<'_>, contract: &mut Contract, today: Day)
     let has_charged = contract.owed_sats > before;
     let tab = PrepaidBalance::tab(&payer);
     let sats = prepaid_balance::own_sats(scope, &tab).min(contract.owed_sats);
+    let sats = provisional::final_part(&scope.view(), &tab.credit(), sats);
     if sats > Sats::ZERO && members::limits::require_undisputed(&scope.view(), &payer).is_ok() {
         prepaid_balance::spend(
             scope,

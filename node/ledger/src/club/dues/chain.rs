@@ -1,15 +1,15 @@
 //! Payments to invoices' addresses, and whether the federation would know of one.
 
-use dctrl_proto::v1::{Payment, Sats};
+use dctrl_proto::v1::{Payment, PaymentState, Sats};
 
 use super::money::{self, Way};
 use super::{File, HOUR_MS, keys};
 use crate::club::clubs;
 use crate::core::keys::outpoint;
-use crate::core::scope::Scope;
+use crate::core::scope::{Change, Scope};
 use crate::core::tables;
 use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
-use crate::money::{books, payments};
+use crate::money::{books, payments, provisional};
 
 /// Without a block for so long, it is the nodes that do not see them.
 const GAP_MS_MAX: u64 = 3 * HOUR_MS;
@@ -47,6 +47,14 @@ pub(crate) fn follow(scope: &mut Scope<'_>, before: &Payment, payment: &Payment)
         Sats::ZERO
     };
     if (from, came) == (to, comes) {
+        // What a former member has paid too much can go onto their tab now.
+        let became_final = payment.state() == PaymentState::Final && before.state != payment.state;
+        if became_final
+            && scope.has(Change::FinalMoney)
+            && money::credit_sats(scope, id) > Sats::ZERO
+        {
+            super::review(scope, id);
+        }
         return;
     }
     let mut file = File::of(scope, id);
@@ -57,31 +65,40 @@ pub(crate) fn follow(scope: &mut Scope<'_>, before: &Payment, payment: &Payment)
     }
     match (from, to) {
         (None, Some(to)) => {
-            books::transfer(scope, reference, "for dues", to, &money::credit(id), sats)
+            provisional::begin(scope, payment);
+            books::transfer(scope, reference, "for dues", to, &money::credit(id), sats);
         }
         (Some(from), Some(to)) => {
             books::transfer(scope, reference, "moved in the chain", to, from, sats)
         }
-        (Some(from), None) => {
-            let missing = sats.saturating_sub(money::credit_sats(scope, id));
-            money::reopen(scope, &mut file, Way::Bitcoin, missing.0);
-            let (found, words) = (
-                sats.min(money::credit_sats(scope, id)),
-                "gone from the chain",
-            );
-            books::transfer(scope, reference, words, &money::credit(id), from, found);
-            if found < sats {
-                prepaid_balance::take_back(
-                    scope,
-                    reference,
-                    words,
-                    from,
-                    &PrepaidBalance::tab(id),
-                    sats - found,
-                );
-            }
-        }
+        (Some(from), None) => take_back(scope, &mut file, payment, from),
         (None, None) => {}
     }
     file.close(scope);
+}
+
+/// Takes a vanished payment out of the member's prepaid dues, and reopens the invoices that it paid.
+fn take_back(scope: &mut Scope<'_>, file: &mut File, payment: &Payment, from: &str) {
+    let reference = &payments::booking::reference(payment);
+    let (id, sats) = (&payment.member_id, payment.amount_sats);
+    let (credit, text) = (money::credit(id), "gone from the chain");
+    let takes_shares = provisional::is_traced(&scope.view(), payment);
+    let unused = match takes_shares {
+        true => provisional::sats_of(scope, &credit, payment),
+        false => money::credit_sats(scope, id),
+    };
+    provisional::reversal::reverse(scope, payment, credit.clone(), |scope| {
+        money::reopen(
+            scope,
+            file,
+            Way::Bitcoin { takes_shares },
+            sats.saturating_sub(unused).0,
+        );
+        let found = sats.min(money::credit_sats(scope, id));
+        books::transfer(scope, reference, text, &credit, from, found);
+        if found < sats {
+            let tab = PrepaidBalance::tab(id);
+            prepaid_balance::take_back(scope, reference, text, from, &tab, sats - found);
+        }
+    });
 }

@@ -12,15 +12,15 @@ use crate::StateRead;
 use crate::club::dues;
 use crate::core::scope::{Change, Scope};
 use crate::jobs::email;
-use crate::money::books;
 use crate::money::payouts::shares;
 use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
+use crate::money::{books, provisional};
 
 /// The payment method.
 #[derive(Clone, Copy)]
 pub(super) enum Way {
-    /// Satoshi, to the federation.
-    Bitcoin,
+    /// Satoshi, to the federation. A reversal with `takes_shares` has taken their shares back too.
+    Bitcoin { takes_shares: bool },
     /// The club's currency, to the club.
     Bank,
 }
@@ -29,7 +29,7 @@ impl Way {
     /// In sats for bitcoin, and in the smallest unit of the club's currency for transfers.
     pub(super) fn paid(self, invoice: &DuesInvoice) -> u64 {
         match self {
-            Self::Bitcoin => invoice.paid_sats.0,
+            Self::Bitcoin { .. } => invoice.paid_sats.0,
             Self::Bank => invoice.transferred_amount,
         }
     }
@@ -66,8 +66,9 @@ pub(crate) fn receive(
     dues::review(scope, member_id);
 }
 
-/// Moves prepaid dues to the member's tab, where they can be spent.
+/// Moves prepaid dues to the member's tab, where they can be spent, as far as they are final.
 pub(super) fn onto_tab(scope: &mut Scope<'_>, member_id: &MemberId, sats: Sats) {
+    let sats = provisional::final_part(&scope.view(), &credit(member_id), sats);
     if sats > Sats::ZERO {
         prepaid_balance::give(
             scope,
@@ -239,16 +240,29 @@ pub(crate) fn recent(state: &dyn StateRead, membership: &Membership) -> Vec<Dues
         .collect()
 }
 
+/// The invoices that a reversal reopens, in that order.
+fn reopenable(scope: &Scope<'_>, file: &File, way: Way) -> Vec<DuesInvoice> {
+    // What is not found here is taken from the tab, so a club must not be able to bury an invoice.
+    const SEARCHED_MAX: usize = 2_000;
+    let mut all = match way {
+        Way::Bitcoin { takes_shares: true } => invoices::newest(scope, &file.membership)
+            .take(SEARCHED_MAX)
+            .take_while(|one| one.site_id == file.membership.site_id)
+            .collect(),
+        _ => recent(scope, &file.membership),
+    };
+    if file.is_undoing {
+        // Where possible, leave invoices that were paid on other days settled.
+        all.sort_by_key(|one| (!one.is_open(), one.paid_on != file.booked_on));
+    }
+    all.sort_by_key(|one| one.id != file.returned_invoice_id);
+    all
+}
+
 /// Reverses up to `wanted` of payments: first on the invoice that the return names, then on the
 /// newest. A reopened invoice gets the full time to pay. Sats go back to the member's credit.
 pub(super) fn reopen(scope: &mut Scope<'_>, file: &mut File, way: Way, mut wanted: u64) {
-    let mut recent = recent(scope, &file.membership);
-    if file.is_undoing {
-        // Where possible, leave invoices that were paid on other days settled.
-        recent.sort_by_key(|one| (!one.is_open(), one.paid_on != file.booked_on));
-    }
-    recent.sort_by_key(|one| one.id != file.returned_invoice_id);
-    for mut invoice in recent {
+    for mut invoice in reopenable(scope, file, way) {
         let (taken, was_settled) = (wanted.min(way.paid(&invoice)), !invoice.is_open());
         if taken == 0 {
             continue;
@@ -256,8 +270,11 @@ pub(super) fn reopen(scope: &mut Scope<'_>, file: &mut File, way: Way, mut wante
         wanted -= taken;
         invoice.paid_on.clear();
         let (to, sats, cause) = match way {
-            Way::Bitcoin => {
+            Way::Bitcoin { takes_shares } => {
                 invoice.paid_sats -= Sats(taken);
+                if takes_shares {
+                    invoice.shared_sats = invoice.shared_sats.saturating_sub(Sats(taken));
+                }
                 (
                     credit(&invoice.member_id),
                     Sats(taken),

@@ -54,6 +54,16 @@ fn time(state: &dyn StateRead, table: &[u8], id: &str) -> u64 {
     tables::read(state, &text(table, id)).unwrap_or_default()
 }
 
+/// A number that changes with each list that a machine gets.
+pub(super) fn newest(state: &dyn StateRead, machine_id: &MachineId) -> u64 {
+    time(state, NEXT, machine_id)
+}
+
+/// Gives a site's machines new lists with their next heartbeats.
+pub(super) fn renew(scope: &mut Scope<'_>, site_id: &SiteId) {
+    scope.put(text(CHANGED, &top(scope, site_id)), &scope.time_ms());
+}
+
 fn life_ms(terms: &AccountTerms) -> u64 {
     u64::from(terms.offline_hours) * HOUR_MS
 }

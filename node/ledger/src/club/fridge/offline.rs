@@ -51,11 +51,18 @@ fn book(scope: &mut Scope<'_>, machine: &Machine, charge: &SaleCharge, at_ms: u6
     let is_allowed = !machine.quarantined
         && total <= terms.offline_allowance.cast_signed()
         && accounts::require_holder(scope, &terms, &machine.site, &member_id).is_ok()
-        && spending::is_within_day(&view, &terms, &member_id, total, terms.offline_allowance);
+        && spending::is_within_day(&view, &terms, &member_id, total, terms.offline_allowance)
+        && fridge::offline_spending::take(scope, &terms, machine, &member_id, charge, total);
     let entry = if is_allowed {
         theirs
     } else {
-        fridge::entry(&view, &terms, machine, &MemberId::NONE, theirs.lines)
+        fridge::entry(
+            &scope.view(),
+            &terms,
+            machine,
+            &MemberId::NONE,
+            theirs.lines,
+        )
     };
     let entry = SiteEntry {
         sold_offline_ms: at_ms.clamp(1, scope.time_ms()),

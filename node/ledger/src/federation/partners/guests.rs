@@ -17,7 +17,7 @@ use crate::core::caller::{Principal, drop_key};
 use crate::core::deadlines::Queue;
 use crate::core::money::{DAY_MS, HOUR_MS, SATS_MAX};
 use crate::core::refuse::{denied, ensure};
-use crate::core::scope::Scope;
+use crate::core::scope::{Change, Scope};
 use crate::core::{ids, public_key, tables};
 use crate::identity::invitations::{self, issue};
 use crate::identity::sites::{self, people};
@@ -244,8 +244,18 @@ pub(super) fn review(scope: &mut Scope<'_>, partner: &mut Partner, mut guest: Gu
     if reported.ended {
         money::send_back(scope, partner, &guest.member_id, &reported.member_id);
     }
-    if reported.ended && own > Sats::ZERO {
-        money::send(scope, partner, &guest.member_id, &reported.member_id, own);
+    let leaving = match reported.ended && scope.has(Change::FinalMoney) {
+        true => own.min(super::visits::portable_sats(scope, &guest.member_id)),
+        false => own,
+    };
+    if reported.ended && leaving > Sats::ZERO {
+        money::send(
+            scope,
+            partner,
+            &guest.member_id,
+            &reported.member_id,
+            leaving,
+        );
     } else if !reported.ended
         && reported.in_good_standing
         && lacks > Sats::ZERO
@@ -261,11 +271,11 @@ pub(super) fn review(scope: &mut Scope<'_>, partner: &mut Partner, mut guest: Gu
             guest.call = calls::ask(scope, partner, &reported.member_id, lacks);
         }
     }
-    RESTS.set(
-        scope,
-        &guest.member_id,
-        Some(guest.rest_until_ms).filter(|until_ms| *until_ms > now_ms && !reported.ended),
-    );
+    let rest_ms =
+        Some(guest.rest_until_ms).filter(|until_ms| *until_ms > now_ms && !reported.ended);
+    // Money that is not final or not backed yet goes home later.
+    let retry_ms = (leaving < own).then_some(now_ms + HOUR_MS);
+    RESTS.set(scope, &guest.member_id, rest_ms.or(retry_ms));
     save(scope, guest);
 }
 

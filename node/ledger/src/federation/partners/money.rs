@@ -13,12 +13,12 @@ use crate::StateRead;
 use crate::core::audit::Findings;
 use crate::core::deadlines::Queue;
 use crate::core::money::SATS_MAX;
-use crate::core::scope::Scope;
+use crate::core::scope::{Change, Scope};
 use crate::core::tables;
 use crate::identity::foreign_members;
 use crate::money::books::{self, balance_sats};
-use crate::money::payouts;
 use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
+use crate::money::{payouts, provisional};
 
 /// Sent, and received, since the last statement.
 const SENT: &str = "liability:partner:";
@@ -202,7 +202,11 @@ pub(super) fn receive(
 /// Puts what is held on the tabs, as far as the partner's credit goes.
 fn release(scope: &mut Scope<'_>, partner: &mut Partner) {
     let prefix = held(partner, &MemberId::NONE);
-    let mut room = partner.terms().credit_sats_max.signed() - net_sats(scope, partner)
+    let tab = PrepaidBalance::tab(&partner.member_id());
+    let mut room = partner.terms().credit_sats_max.signed()
+        - provisional::sats(&scope.view(), &tab.credit()).signed()
+        - provisional::sats(&scope.view(), &tab.debt()).signed()
+        - net_sats(scope, partner)
         + partner.held_sats.signed();
     if partner.held_sats == Sats::ZERO || room <= SignedSats::ZERO {
         return;
@@ -235,7 +239,14 @@ pub(super) fn square(scope: &mut Scope<'_>, partner: &mut Partner) {
         account(DUE_TO, partner),
         account(DUE_FROM, partner),
     );
+    if scope.has(Change::Reversals) {
+        let owed = prepaid_balance::debt_sats(scope, &tab).min(due_to(scope, partner).1);
+        if owed > Sats::ZERO {
+            prepaid_balance::give(scope, &partner.id, "set off", &to, &tab, owed);
+        }
+    }
     let paid = prepaid_balance::own_sats(scope, &tab);
+    let paid = provisional::final_part(&scope.view(), &tab.credit(), paid);
     if paid > Sats::ZERO {
         prepaid_balance::spend(scope, &partner.id, "paid for statements", &tab, &to, paid);
     }

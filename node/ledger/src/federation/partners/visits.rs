@@ -13,8 +13,8 @@ use crate::core::tables;
 use crate::identity::members::{self, limits};
 use crate::identity::{club_records, responsibility};
 use crate::money::debts::{self, unbacked};
-use crate::money::tabs;
 use crate::money::tabs::prepaid_balance::PrepaidBalance;
+use crate::money::{provisional, tabs};
 
 pub(super) fn find(
     state: &dyn StateRead,
@@ -38,17 +38,16 @@ pub(super) fn is_in_good_standing(state: &dyn StateRead, member_id: &MemberId) -
         && club_records::require_unlocked(state, member_id, &SiteId::NONE).is_ok()
 }
 
-/// What a member can take along. The wallet has to pay the partner for it, so among several
-/// operators that is only what has reached the wallet.
-fn portable_sats(scope: &Scope<'_>, member_id: &MemberId) -> Sats {
+/// What a member can take along. The wallet has to pay the partner for it, so it has to be final.
+/// Among several operators, it also has to have reached the wallet.
+pub(super) fn portable_sats(scope: &Scope<'_>, member_id: &MemberId) -> Sats {
     let available = tabs::view(scope, member_id).available_sats;
+    let account = PrepaidBalance::tab(member_id).credit();
+    let available = provisional::final_part(&scope.view(), &account, available);
     if debts::are_unknown(&scope.view()) {
         Sats::ZERO
     } else if responsibility::is_enforced(&scope.view()) {
-        available.min(unbacked::backed_sats(
-            scope,
-            &PrepaidBalance::tab(member_id).credit(),
-        ))
+        available.min(unbacked::backed_sats(scope, &account))
     } else {
         available
     }

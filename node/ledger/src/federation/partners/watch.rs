@@ -11,7 +11,7 @@ use crate::core::deadlines::Queue;
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::{club_records, foreign_members, members};
-use crate::money::{books, tabs};
+use crate::money::{books, provisional, tabs};
 
 /// A partner is asked to vouch so often within the silence that is borne.
 const PROBES: u64 = 3;
@@ -26,11 +26,13 @@ pub(super) static CHECKS: Queue = Queue {
 /// The members of whom the block has changed the record, the membership or the tab.
 fn touched(scope: &Scope<'_>) -> BTreeSet<MemberId> {
     let balances = books::keys::account(books::TABS);
+    let not_final = [provisional::SUMS, books::TABS.as_bytes()].concat();
     let tables = [
         members::keys::MEMBERS,
         club_records::MEMBERSHIPS,
         tabs::keys::TABS,
         &balances,
+        &not_final,
     ];
     let ids = |table: &[u8]| {
         let keys = scope.changed(table).into_iter();

@@ -127,16 +127,25 @@ impl<'e> Move<'e> {
     }
 }
 
-/// An entry has just been booked. `before` has the balance that each posting found.
-pub(crate) fn booked(scope: &mut Scope<'_>, entry: &JournalEntry, before: &[SignedSats]) {
+/// An entry has just been booked. `before` has the balance that each posting found. Returns the
+/// sats that had been spent on credit and are backed now.
+pub(crate) fn booked(
+    scope: &mut Scope<'_>,
+    entry: &JournalEntry,
+    before: &[SignedSats],
+) -> unbacked::Replaced {
     if upgrade::has_read_journal(scope) {
-        follow(scope, entry, before);
-    } else {
-        upgrade::keep_up(scope);
+        return follow(scope, entry, before);
     }
+    upgrade::keep_up(scope);
+    Vec::new()
 }
 
-pub(super) fn follow(scope: &mut Scope<'_>, entry: &JournalEntry, before: &[SignedSats]) {
+pub(super) fn follow(
+    scope: &mut Scope<'_>,
+    entry: &JournalEntry,
+    before: &[SignedSats],
+) -> unbacked::Replaced {
     let postings = entry.postings.iter().zip(before);
     let moves: Vec<Move<'_>> = postings
         .map(|(posting, before)| Move::new(scope, posting, *before))
@@ -145,7 +154,8 @@ pub(super) fn follow(scope: &mut Scope<'_>, entry: &JournalEntry, before: &[Sign
         .iter()
         .find(|one| one.account.starts_with(books::RESERVED))
     {
-        return follow_payout(scope, payout.account, &moves);
+        follow_payout(scope, payout.account, &moves);
+        return Vec::new();
     }
     moves.iter().for_each(|one| one.count(scope));
     let mut flow = gather(scope, entry, &moves);
@@ -163,8 +173,10 @@ pub(super) fn follow(scope: &mut Scope<'_>, entry: &JournalEntry, before: &[Sign
             unbacked::change(scope, one.account, |own| own.extend(parts));
         }
     }
+    let mut backed = Vec::new();
     for (debt, sats, parts) in paid_in {
-        repay(scope, debt, sats, &parts);
+        let replaced = repay(scope, debt, sats, &parts);
+        backed.extend(replaced.into_iter().filter(|_| debt.credit));
     }
     let credits = |prefixes: &[&str]| moves.iter().any(|one| one.is_credit_to(prefixes));
     flow.is_income = credits(&[books::SALES, books::DUES_OWED]);
@@ -172,11 +184,12 @@ pub(super) fn follow(scope: &mut Scope<'_>, entry: &JournalEntry, before: &[Sign
         (flow.next_entry, flow.reference) = (entry.number + 1, entry.reference.clone());
         scope.put(CARRIED.to_vec(), &flow);
     }
+    backed
 }
 
 /// A debt has fallen by `sats`, of which `parts` were unbacked themselves.
-fn repay(scope: &mut Scope<'_>, debt: &Source, sats: Sats, parts: &Parts) {
-    unbacked::replace(scope, debt, sats - parts.sum(), None);
+fn repay(scope: &mut Scope<'_>, debt: &Source, sats: Sats, parts: &Parts) -> unbacked::Replaced {
+    let backed = unbacked::replace(scope, debt, sats - parts.sum(), None);
     // What was spent on credit now rests on what has paid for it. Otherwise false cash would come out
     // as another operator's credit. Nobody's cash is handed over to somebody else's debt.
     for part in parts
@@ -187,6 +200,7 @@ fn repay(scope: &mut Scope<'_>, debt: &Source, sats: Sats, parts: &Parts) {
         unbacked::replace(scope, debt, part.sats, Some(part));
     }
     unbacked::trim(scope, &debt.operator_id);
+    backed
 }
 
 /// Takes the unbacked parts out of the accounts that an entry draws on, and adds its new debts.

@@ -5,7 +5,6 @@ use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{DebtSettle, MemberId, Refusal, Sats};
 
 use crate::core::caller::Caller;
-use crate::core::migration;
 use crate::core::refuse::{ensure, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
@@ -14,13 +13,13 @@ use crate::identity::{members, responsibility};
 use crate::money::debts::unbacked::{self, First};
 use crate::money::debts::{self, cash_boxes};
 use crate::money::tabs::prepaid_balance::PrepaidBalance;
-use crate::money::{books, tabs};
+use crate::money::{books, provisional, tabs};
 
 /// The journal's text for `lightning.settle`.
 pub(crate) const LIGHTNING_TEXT: &str = "Lightning settled";
 const TEXT: &str = "debt settled";
 /// The entries with these texts take backed sats.
-pub(super) const TEXTS: [&str; 2] = [LIGHTNING_TEXT, TEXT];
+pub(super) const TEXTS: [&str; 3] = [LIGHTNING_TEXT, TEXT, books::TAKEN_BACK];
 
 /// The most cash boxes paid off by one action, and by one share.
 const CASH_BOXES_MAX: usize = 1_000;
@@ -45,7 +44,7 @@ pub(crate) fn require_backed(
         .first()
         .filter(|_| responsibility::is_enforced(view))
     else {
-        return Ok(());
+        return require_final(view, member_id, sats, first);
     };
     let (usable, who) = (sats - parts.sum(), debts::name(&part.operator_id));
     let message = format!(
@@ -53,6 +52,27 @@ pub(crate) fn require_backed(
          by {who}, for cash, Lightning or credit."
     );
     Err(precond("debt.unbacked", message))
+}
+
+/// Refuses to pay out cash, or to settle a debt to other operators, with sats that can still vanish.
+fn require_final(
+    view: &View<'_>,
+    member_id: &MemberId,
+    sats: Sats,
+    first: First<'_>,
+) -> Result<(), Refusal> {
+    let account = PrepaidBalance::tab(member_id).credit();
+    if provisional::sats(view, &account) == Sats::ZERO {
+        return Ok(());
+    }
+    let from_wallet = match (first, responsibility::is_enforced(view)) {
+        (First::Own(operator_id), true) => {
+            sats.saturating_sub(owed_by(view, member_id, operator_id))
+        }
+        (First::Backed, false) => Sats::ZERO,
+        _ => sats,
+    };
+    provisional::require_final(view, &account, from_wallet)
 }
 
 /// How much of a tab rests on one operator's debt.
@@ -84,12 +104,13 @@ pub(crate) fn shares_to_set_off(view: &View<'_>, member_id: &MemberId, sats: Sat
     if !responsibility::is_enforced(view) {
         return sats;
     }
-    if migration::are_running(view) {
+    if debts::are_being_counted(view) {
         return Sats::ZERO;
     }
     let account = books::share(member_id);
     let own = unbacked::of(view.state, &account).split_of(member_id, sats);
-    sats.min(unbacked::backed_sats(view.state, &account) + own.sum())
+    let backed = unbacked::backed_sats(view.state, &account);
+    sats.min(provisional::final_part(view, &account, backed) + own.sum())
 }
 
 /// Pays off a member's cash boxes from a new share, after their Lightning debt has been set off.

@@ -58,6 +58,9 @@ pub(crate) struct Parts {
     pub(crate) all: Vec<UnbackedPart>,
 }
 
+/// Accounts, each with the sats in it that no longer rest on a debt.
+pub(crate) type Replaced = Vec<(String, Sats)>;
+
 /// Which sats leave an account first.
 #[derive(Clone, Copy)]
 pub(crate) enum First<'a> {
@@ -206,13 +209,14 @@ pub(super) fn change<T>(
 }
 
 /// Takes `sats` out of the oldest parts with a source. They are backed from now on, or rest on what
-/// `instead` does. Returns the sats for which there was no part.
+/// `instead` does. Returns the accounts that had them.
 pub(super) fn replace(
     scope: &mut Scope<'_>,
     source: &Source,
     mut sats: Sats,
     instead: Option<&UnbackedPart>,
-) -> Sats {
+) -> Replaced {
+    let mut replaced = Vec::new();
     let (prefix, mut after) = (source.prefix(), None);
     for _ in 0..BACKED_AT_ONCE_MAX {
         let oldest = (sats > Sats::ZERO).then(|| scope.scan(&prefix, after.as_deref(), 1).pop());
@@ -220,7 +224,7 @@ pub(super) fn replace(
             break;
         };
         let account = String::from_utf8_lossy(&key[prefix.len() + size_of::<u64>()..]);
-        sats -= change(scope, &account, |parts| {
+        let taken = change(scope, &account, |parts| {
             let sats = parts.split_from(source, sats).sum();
             if let Some(other) = instead {
                 parts.add(UnbackedPart {
@@ -230,9 +234,11 @@ pub(super) fn replace(
             }
             sats
         });
+        sats -= taken;
+        replaced.push((account.into_owned(), taken));
         after = Some(key);
     }
-    sats
+    replaced
 }
 
 /// No more can rest on a debt than the operator owes. The federation stands for any excess.
@@ -240,14 +246,12 @@ pub(super) fn trim(scope: &mut Scope<'_>, operator_id: &MemberId) {
     let debt = debts::stored(scope, operator_id);
     let mut excess = debt.unbacked_sats.saturating_sub(debt.total_sats());
     for credit in [false, true] {
-        excess = replace(
-            scope,
-            &Source {
-                operator_id: operator_id.clone(),
-                credit,
-            },
-            excess,
-            None,
-        );
+        let source = Source {
+            operator_id: operator_id.clone(),
+            credit,
+        };
+        for (_, sats) in replace(scope, &source, excess, None) {
+            excess -= sats;
+        }
     }
 }

@@ -7,9 +7,9 @@ use dctrl_proto::v1::PaymentState::{self, Confirmed, Final, Reorged, Seen};
 use dctrl_proto::v1::{Payment, Policy, Sats};
 
 use crate::core::money::COINBASE_DEPTH;
-use crate::core::scope::Scope;
+use crate::core::scope::{Change, Scope};
 use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
-use crate::money::{books, tabs};
+use crate::money::{books, provisional, tabs};
 
 /// The account that holds a booked payment in this state. `None` if it has vanished.
 pub(crate) fn account(state: PaymentState) -> Option<&'static str> {
@@ -24,13 +24,22 @@ pub(crate) fn account(state: PaymentState) -> Option<&'static str> {
 pub(super) fn follow_top_up(scope: &mut Scope<'_>, before: &Payment, payment: &mut Payment) {
     let prepaid_balance = PrepaidBalance::tab(&payment.member_id);
     if tabs::top_up(scope, payment.address_index).is_some_and(|one| one.for_dues) {
-        payment.booked |= is_deep(scope.policy(), payment);
+        let credit = format!("{}{}", books::DUES_CREDIT, payment.member_id);
+        payment.booked |= is_deep(scope.policy(), payment) && has_room(scope, payment, &credit);
         for feature in scope.features() {
             (feature.dues_payment_changed)(scope, before, payment);
         }
     } else if payment.booked {
         let (from, to) = (account(before.state()), account(payment.state()));
-        moved(scope, &prepaid_balance, payment, from, to);
+        // Outside a block its payer can replace it at will, so it has to earn its confirmations again.
+        payment.booked = !scope.has(Change::Reversals) || to != Some(books::UNCONFIRMED);
+        moved(
+            scope,
+            &prepaid_balance,
+            payment,
+            from,
+            to.filter(|_| payment.booked),
+        );
     } else if is_deep(scope.policy(), payment) {
         payment.booked = true;
         let from = current_account(payment);
@@ -53,17 +62,15 @@ pub(crate) fn moved(
             books::transfer(scope, &reference, "moved in the chain", to, from, sats);
         }
         (Some(from), None) => {
-            let text = "gone from the chain";
-            prepaid_balance::take_back(
-                scope,
-                &reference(payment),
-                text,
-                from,
-                prepaid_balance,
-                sats,
-            );
+            provisional::reversal::reverse(scope, payment, prepaid_balance.credit(), |scope| {
+                let (reference, text) = (reference(payment), "gone from the chain");
+                prepaid_balance::take_back(scope, &reference, text, from, prepaid_balance, sats);
+            });
         }
-        (None, Some(to)) => give(scope, payment, "back in the chain", to, prepaid_balance),
+        (None, Some(to)) => {
+            give(scope, payment, "back in the chain", to, prepaid_balance);
+            provisional::payer::square(scope, prepaid_balance);
+        }
         _ => {}
     }
 }
@@ -76,6 +83,7 @@ pub(crate) fn give(
     prepaid_balance: &PrepaidBalance,
 ) {
     let sats = payment.amount_sats;
+    provisional::begin(scope, payment);
     prepaid_balance::give(
         scope,
         &reference(payment),
@@ -103,6 +111,11 @@ pub(crate) fn is_deep(policy: &Policy, payment: &Payment) -> bool {
         Confirmed => payment.confirmations >= depth(policy, payment.amount_sats).max(least),
         _ => false,
     }
+}
+
+/// Whether the account of a sale or of dues can take this payment now. It always takes a final one.
+pub(crate) fn has_room(scope: &Scope<'_>, payment: &Payment, account: &str) -> bool {
+    payment.state() == Final || !provisional::is_crowded(&scope.view(), account)
 }
 
 /// Confirmations that an amount needs.

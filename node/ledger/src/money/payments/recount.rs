@@ -7,6 +7,7 @@ use dctrl_proto::v1::{Outpoint, PaymentState};
 
 use super::{conclude, find, keys};
 use crate::core::deadlines::Queue;
+use crate::core::migration::Migration;
 use crate::core::scope::{Change, Scope};
 use crate::core::{sweep, tables};
 
@@ -21,6 +22,13 @@ pub(super) static QUEUE: Queue = Queue {
     fire: |scope, table| {
         sweep::resume(scope, &QUEUE, table, vec![table.into()], recount);
     },
+};
+
+/// Takes back the top-ups that an older protocol version has left on tabs after a reorganisation.
+pub(crate) static UNCONFIRMED_TOP_UPS: Migration = Migration {
+    name: "unconfirmed-top-ups",
+    table: keys::SEEN,
+    visit: recount,
 };
 
 /// Recounts the payments that a table of outpoints lists.

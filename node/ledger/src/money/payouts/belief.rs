@@ -9,7 +9,7 @@ use dctrl_proto::v1::{
 use super::{INPUTS_SEEN_MAX, coins, current, keep, settle, version_of};
 use crate::StateRead;
 use crate::core::refuse::{ensure, invalid};
-use crate::core::scope::Scope;
+use crate::core::scope::{Change, Scope};
 use crate::core::tables;
 use crate::core::votes::Federation;
 use crate::money::payments;
@@ -39,13 +39,21 @@ pub(crate) fn check_observation(payout: &Payout, said: &PayoutObserve) -> Result
 
 /// Takes in what a node sees.
 pub(crate) fn observe(scope: &mut Scope<'_>, node: u32, said: PayoutObserve, mut payout: Payout) {
+    // A vote remembers how deep its block was when the node still saw it.
+    let confirmations = match scope.has(Change::FinalMoney) && said.view() == PaymentView::InBlock {
+        true => payments::tip(scope)
+            .height
+            .saturating_add(1)
+            .saturating_sub(said.block_height),
+        false => 0,
+    };
     let spend = PayoutSpend {
         view: said.view,
         txid: said.txid,
         block_height: said.block_height,
         block_hash: said.block_hash,
         spends: said.spends,
-        confirmations: 0,
+        confirmations,
         gone: said.gone,
     };
     payout.votes.retain(|vote| vote.node != node);
@@ -126,11 +134,12 @@ fn spends(payout: &Payout) -> impl Iterator<Item = &PayoutSpend> {
     payout.votes.iter().flat_map(|vote| &vote.spend)
 }
 
-/// Nodes that see it in exactly this block.
-pub(super) fn votes_for(payout: &Payout, seen: &PayoutSpend) -> usize {
+/// Nodes that see it in exactly this block, and have said so when it was at least `depth` deep.
+pub(super) fn votes_for(payout: &Payout, seen: &PayoutSpend, depth: u32) -> usize {
     let wanted = vote_key(seen);
     spends(payout)
         .filter(|one| one.view() == PaymentView::InBlock && vote_key(one) == wanted)
+        .filter(|one| one.confirmations >= depth)
         .count()
 }
 
@@ -157,7 +166,7 @@ fn believed(payout: &Payout, federation: &Federation) -> Option<PayoutSpend> {
         return Some(seen.clone());
     }
     if let Some(seen) = before.filter(|seen| seen.view() == PaymentView::InBlock) {
-        let others = payout.votes.len() - votes_for(payout, seen);
+        let others = payout.votes.len() - votes_for(payout, seen, 0);
         if others < enough {
             return Some(seen.clone());
         }
@@ -181,6 +190,7 @@ fn in_mempools(payout: &Payout, enough: usize) -> Option<PayoutSpend> {
         let mut seen = PayoutSpend {
             block_height: 0,
             block_hash: Vec::new(),
+            confirmations: 0,
             ..seen.clone()
         };
         seen.set_view(PaymentView::InMempool);

@@ -8,11 +8,12 @@
 //! Liabilities are the credit balances of all liability accounts, not reduced by overdrawn tabs.
 //! Money reserved by other payouts counts as spent. Paying off a liability reduces the total.
 //!
-//! Later fee increases are ignored, because `fee_sats_max` bounds them.
+//! Income counts only once it is final. A higher fee is checked like the first, except that a
+//! payout can always be cancelled.
 
 use dctrl_proto::v1::{
-    Account, Cover, MemberId, MemberStatus, PayoutCover, PayoutFunds, Refund, Refusal, Sats,
-    SignedSats,
+    Account, Cover, MemberId, MemberStatus, Payout, PayoutCover, PayoutFunds, PayoutKind, Refund,
+    Refusal, Sats, SignedSats,
 };
 
 use super::rules::rules;
@@ -21,11 +22,11 @@ use crate::StateRead;
 use crate::core::index::Total;
 use crate::core::refuse::{ensure, precond};
 use crate::core::scope::{Change, Scope, View};
-use crate::core::{feature, migration, tables};
+use crate::core::{feature, tables};
 use crate::identity::sites::people;
 use crate::identity::{members, responsibility};
 use crate::money::debts::unbacked::{self, First};
-use crate::money::{books, debts, tabs};
+use crate::money::{books, debts, provisional, tabs};
 
 /// The credits in all liability accounts, except those of payouts and partners.
 pub(super) static OWED: Total = Total {
@@ -82,7 +83,7 @@ pub fn cover(state: &dyn StateRead) -> Option<Cover> {
     view.has(Change::PayoutCover).then(|| Cover {
         debts: debts::query::all(&view),
         limited: responsibility::is_enforced(&view),
-        upgrading: migration::are_running(&view),
+        upgrading: debts::are_being_counted(&view),
         ..figures(state)
     })
 }
@@ -94,7 +95,10 @@ pub(crate) fn is_checked(view: &View<'_>) -> bool {
 
 /// What may leave the wallet besides backed balances, or `None` if anything may.
 pub(super) fn spare_sats(view: &View<'_>) -> Option<Sats> {
-    is_checked(view).then(|| figures(view.state).surplus_sats.positive_part())
+    is_checked(view).then(|| {
+        let surplus = figures(view.state).surplus_sats.positive_part();
+        surplus.saturating_sub(provisional::income_sats(view))
+    })
 }
 
 /// Refuses a payout that takes what is owed to others. Returns what it does to the cover, if the
@@ -106,15 +110,8 @@ pub(crate) fn require_cover(
 ) -> Result<Option<PayoutCover>, Refusal> {
     let pays: Sats = source.recipients.iter().map(|one| one.amount_sats).sum();
     let expense = if source.is_typed() { pays } else { Sats::ZERO };
-    if rules(view.genesis).cover_liabilities {
-        let now = figures(view.state);
-        let left = now.wallet_sats - pays.signed() - fee_sats.signed();
-        let needed = now.owed_sats - (pays - expense).signed();
-        ensure(left >= needed, || {
-            let message = format!("It would leave {left} sats, and {needed} are owed to others.");
-            precond("payout.liabilities", message)
-        })?;
-    }
+    require_liabilities(view, pays, expense, fee_sats)?;
+    super::finality::require(view, &source.accounts)?;
     if !view.has(Change::PayoutCover) {
         return Ok(None);
     }
@@ -122,16 +119,7 @@ pub(crate) fn require_cover(
     if !source.accounts.is_empty() {
         super::late::require_swept(view)?;
     }
-    if let Some(spare) = spare_sats(view).filter(|_| expense > Sats::ZERO) {
-        ensure(expense + fee_sats <= spare, || {
-            let message = format!(
-                "The wallet can spare {spare} sats, and this takes {} with its fee. The rest \
-                 belongs to members.",
-                expense + fee_sats
-            );
-            precond("payout.cover", message)
-        })?;
-    }
+    require_spare(view, expense > Sats::ZERO, expense + fee_sats)?;
     let owed = source.accounts.iter().zip(&source.recipients);
     let funds: Vec<PayoutFunds> = owed
         .map(|(account, to)| funds(view.state, account, to.amount_sats))
@@ -145,6 +133,63 @@ pub(crate) fn require_cover(
         after_sats: before_sats - (expense + unbacked + fee_sats).signed(),
         funds,
     }))
+}
+
+/// Refuses to add `more` to a payout's fee if its proposal could not have had that fee.
+pub(super) fn require_higher_fee(
+    view: &View<'_>,
+    payout: &Payout,
+    more: Sats,
+) -> Result<(), Refusal> {
+    let is_cancelled = super::current(payout).kind() == PayoutKind::Cancel;
+    if is_cancelled || !view.has(Change::PayoutLimits) {
+        return Ok(());
+    }
+    require_liabilities(view, Sats::ZERO, Sats::ZERO, more)?;
+    let lifted = payout
+        .parent
+        .as_ref()
+        .and_then(|it| super::find(view.state, &it.payout_id).ok());
+    let paying = lifted.as_ref().unwrap_or(payout);
+    require_spare(
+        view,
+        paying.accounts.is_empty() && paying.reserved_sats > Sats::ZERO,
+        more,
+    )
+}
+
+/// Enforces `cover_liabilities`. `expense` is the part of `pays` that nobody was owed.
+fn require_liabilities(
+    view: &View<'_>,
+    pays: Sats,
+    expense: Sats,
+    fee_sats: Sats,
+) -> Result<(), Refusal> {
+    if !rules(view.genesis).cover_liabilities {
+        return Ok(());
+    }
+    let now = figures(view.state);
+    let left =
+        now.wallet_sats - pays.signed() - (fee_sats + provisional::income_sats(view)).signed();
+    let needed = now.owed_sats - (pays - expense).signed();
+    ensure(left >= needed, || {
+        let message = format!("It would leave {left} sats, and {needed} are owed to others.");
+        precond("payout.liabilities", message)
+    })
+}
+
+/// Refuses an expense that takes more than the surplus.
+fn require_spare(view: &View<'_>, is_expense: bool, sats: Sats) -> Result<(), Refusal> {
+    let Some(spare) = spare_sats(view).filter(|_| is_expense) else {
+        return Ok(());
+    };
+    ensure(sats <= spare, || {
+        let message = format!(
+            "The wallet can spare {spare} sats, and this takes {sats} with its fee. The rest \
+             belongs to members."
+        );
+        precond("payout.cover", message)
+    })
 }
 
 /// Whose money a recipient gets from an account, and where it came from.

@@ -80,6 +80,14 @@ pub(crate) fn of(view: &View<'_>, propose: &PayoutPropose) -> Result<Source, Ref
         );
         precond("payout.cover", message)
     })?;
+    ensure(!owed.is_empty() || spare.not_final == Sats::ZERO, || {
+        let message = format!(
+            "{} sats have to wait until the payments behind them are final, and until their owners \
+             have paid for any that vanished.",
+            spare.not_final
+        );
+        precond("payout.not_final", message)
+    })?;
     ensure(!owed.is_empty(), || {
         precond(
             "payout.nothing",
@@ -111,6 +119,8 @@ struct Spare {
     /// What each such recipient adds to the fee, generously.
     fee: Sats,
     held_back: Sats,
+    /// What waits for a payment to become final, or for a vanished one to be made good.
+    not_final: Sats,
 }
 
 impl Spare {
@@ -121,8 +131,14 @@ impl Spare {
         Ok(self)
     }
 
-    /// How much of `sats` from an account is covered. With `whole`, that is all or nothing.
+    /// How much of `sats` from an account is final and covered. With `whole`, it is all or nothing.
     fn take(&mut self, view: &View<'_>, account: &str, sats: Sats, whole: bool) -> Sats {
+        let waiting = sats - super::finality::payable(view, account, sats);
+        self.not_final += waiting;
+        if whole && waiting > Sats::ZERO {
+            return Sats::ZERO;
+        }
+        let sats = sats - waiting;
         let Some(left) = self.left else {
             return sats;
         };

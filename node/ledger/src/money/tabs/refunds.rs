@@ -6,8 +6,9 @@ use crate::StateRead;
 use crate::core::audit::Findings;
 use crate::core::scope::Scope;
 use crate::core::tables;
+use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 use crate::money::tabs::{keys, records};
-use crate::money::{books, payouts};
+use crate::money::{books, payouts, vend_records};
 
 /// Saves and emits a refund.
 pub(crate) fn save(scope: &mut Scope<'_>, refund: Refund) {
@@ -19,6 +20,29 @@ pub(crate) fn save(scope: &mut Scope<'_>, refund: Refund) {
     }
     scope.put(keys::refund(&refund.id), &refund);
     scope.emit_record(records::refund(refund));
+}
+
+/// The tab or claim that a refund belongs to. A claim may have been redeemed onto a tab since.
+pub(crate) fn source(state: &dyn StateRead, refund: &Refund) -> PrepaidBalance {
+    match vend_records::find(state, &refund.vend_id) {
+        Ok(vend) => PrepaidBalance::of(&vend),
+        Err(_) => PrepaidBalance::tab(&refund.member_id),
+    }
+}
+
+/// Ends an open refund, and gives back what was set aside for it.
+pub(crate) fn withdraw(scope: &mut Scope<'_>, mut refund: Refund) {
+    let (from, to) = (books::refund(&refund.id), source(scope, &refund));
+    prepaid_balance::give(
+        scope,
+        &refund.id,
+        "refund withdrawn",
+        &from,
+        &to,
+        refund.sats,
+    );
+    refund.set_state(RefundState::RefundWithdrawn);
+    save(scope, refund);
 }
 
 /// The refunds that wait for a payout, those that have waited longest first.

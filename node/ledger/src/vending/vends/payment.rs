@@ -10,7 +10,7 @@ use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::money::payments::booking::{account, current_account, give, is_deep, moved, reference};
 use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
-use crate::money::{books, payments, tabs, vend_records};
+use crate::money::{books, payments, provisional, tabs, vend_records};
 use crate::vending::lightning;
 use crate::vending::vends::{
     at_stake_sats, is_open, leave_queue, note, reconsider, reschedule, save, step,
@@ -44,7 +44,7 @@ const LISTED_MAX: usize = 64;
 /// Brings the books in line with a payment to a vend, which was as `before`.
 fn follow(scope: &mut Scope<'_>, vend: &mut Vend, before: &Payment, payment: &mut Payment) {
     if payment.booked {
-        let prepaid_balance = PrepaidBalance::of(vend);
+        let prepaid_balance = provisional::payer::of(scope, vend);
         let dropped = payment.state() == Reorged && before.state() != Reorged;
         match (account(before.state()), account(payment.state())) {
             // No order rests on what the chain has dropped.
@@ -61,7 +61,9 @@ fn follow(scope: &mut Scope<'_>, vend: &mut Vend, before: &Payment, payment: &mu
         return;
     }
     let deep = is_deep(scope.policy(), payment);
-    if deep || risk::is_taken(scope, vend, payment) {
+    if (deep || risk::is_taken(scope, vend, payment))
+        && payments::booking::has_room(scope, payment, &books::vend(vend))
+    {
         payment.booked = true;
         payment.at_risk = !deep;
         if payment.at_risk {
@@ -79,6 +81,7 @@ fn follow(scope: &mut Scope<'_>, vend: &mut Vend, before: &Payment, payment: &mu
 fn count(scope: &mut Scope<'_>, vend: &mut Vend, payment: &Payment) {
     let sats = payment.amount_sats;
     let (debit, credit) = (current_account(payment), books::vend(vend));
+    provisional::begin(scope, payment);
     books::transfer(scope, &reference(payment), "received", debit, &credit, sats);
     vend.received_sats += sats;
     lightning::sale::follow(scope, vend);
@@ -125,7 +128,7 @@ fn lose(scope: &mut Scope<'_>, vend: &mut Vend, payment: &mut Payment, from: &st
         uncount(scope, vend, payment, from);
         return;
     }
-    let prepaid_balance = PrepaidBalance::of(vend);
+    let prepaid_balance = provisional::payer::of(scope, vend);
     moved(scope, &prepaid_balance, payment, Some(from), None);
     if payment.at_risk {
         tabs::withdraw_zero_conf(scope, &prepaid_balance);
@@ -144,19 +147,20 @@ fn uncount(scope: &mut Scope<'_>, vend: &mut Vend, payment: &mut Payment, from: 
     let out_of_vend = if beyond { Sats::ZERO } else { sats.min(held) };
     let out_of_prepaid_balance = sats - out_of_vend;
     let (reference, text) = (reference(payment), "gone from the chain");
-    let account = books::vend(vend);
-    books::transfer(scope, &reference, text, &account, from, out_of_vend);
-    if out_of_prepaid_balance > Sats::ZERO {
-        let prepaid_balance = PrepaidBalance::of(vend);
-        prepaid_balance::take_back(
-            scope,
-            &reference,
-            text,
-            from,
-            &prepaid_balance,
-            out_of_prepaid_balance,
-        );
-    }
+    let (account, payer) = (books::vend(vend), provisional::payer::of(scope, vend));
+    provisional::reversal::reverse(scope, payment, payer.credit(), |scope| {
+        books::transfer(scope, &reference, text, &account, from, out_of_vend);
+        if out_of_prepaid_balance > Sats::ZERO {
+            prepaid_balance::take_back(
+                scope,
+                &reference,
+                text,
+                from,
+                &payer,
+                out_of_prepaid_balance,
+            );
+        }
+    });
     vend.received_sats -= sats;
     vend.credited_sats -= out_of_prepaid_balance;
     vend.payments

@@ -81,6 +81,7 @@ fn a_sale_is_booked_once_by_whichever_way_it_arrives() {
 fn the_member_pays_even_beyond_her_balance_but_the_site_bears_what_was_not_allowed() {
     let mut all = site();
     report(&mut all, "s1", 2);
+    next_list(&mut all, 0).unwrap();
     report(&mut all, "s2", 2);
     assert_eq!(all.bobs().balance, -60);
     report(&mut all, "s3", 3);
@@ -126,4 +127,26 @@ fn a_machine_cannot_undo_what_is_older_than_an_outage() {
         ..Default::default()
     });
     assert_eq!(all.bobs().balance, 735);
+}
+
+#[test]
+fn one_allowance_covers_all_purchases_of_a_fob_until_a_new_list_finds_money_in_the_account() {
+    let mut all = site();
+    for sale_id in ["s1", "s2", "s3"] {
+        report(&mut all, sale_id, 1);
+    }
+    let sums = |all: &Federation| (all.bobs().balance, all.booked(books::OFFLINE_LOSSES));
+    assert_eq!(sums(&all), (470, 250));
+    all.tell(MachineReport {
+        undone_sale_id: "s2".into(),
+        ..Default::default()
+    });
+    report(&mut all, "s4", 1);
+    assert_eq!(sums(&all), (470, 250), "an undone sale does not count");
+    for (sale_id, losses) in [("s5", 250), ("s6", 750)] {
+        let issued_ms = all.now_ms - 1;
+        next_list(&mut all, issued_ms).unwrap();
+        report(&mut all, sale_id, 2);
+        assert_eq!(sums(&all), (-60, losses));
+    }
 }

@@ -99,6 +99,7 @@ fn a_payment_that_is_undone_opens_its_invoice_with_new_time_and_is_shared_once()
         ),
         (Issued, Sats(7_000), "2027-03-11")
     );
+    assert_eq!(club.balance("liability:share:olga"), -2_500);
     club.confirm(&double, 101);
     assert_eq!(
         (club.first().state(), club.balance("liability:share:olga")),
@@ -159,6 +160,8 @@ fn notice_waives_what_has_not_begun_and_money_that_comes_afterwards_is_on_the_ta
     assert_eq!(club.says(BOB, "member.leave", &json!({})), "member.club");
     let late = club.send(1, 4_800);
     club.confirm(&late, 500);
+    assert_eq!(club.balance("liability:tab:bob"), 0, "not final yet");
+    club.tip(505);
     assert_eq!(
         (club.stands("bob"), club.record("bob").invoices),
         (Standing::Left, 2)

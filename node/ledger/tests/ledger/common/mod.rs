@@ -321,7 +321,13 @@ impl Federation {
         self.tip(height);
     }
 
+    /// All nodes see this tip, and repeat what they have said of the payouts that are now deep enough.
     pub(crate) fn tip(&mut self, height: u32) {
+        self.tip_alone(height);
+        self.repeat_payout_votes();
+    }
+
+    pub(crate) fn tip_alone(&mut self, height: u32) {
         for node in NODES {
             self.submit(node, &tip(height)).unwrap();
         }

@@ -6,6 +6,7 @@ use bitcoin::bip32::{DerivationPath, Xpriv};
 use bitcoin::secp256k1::Secp256k1;
 use bitcoin::{Address, Network, Psbt, Transaction, consensus};
 use dctrl_ledger::query;
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{
     Copayer, Genesis, Member, MemberStatus, Outpoint, PaymentView, Payout, PayoutApprove,
     PayoutObserve, PayoutPropose, PayoutRecipient, PayoutRules, PayoutSign, PayoutState,
@@ -183,6 +184,30 @@ impl Federation {
             self.submit(*node, said).unwrap();
         }
         self.payout(&said.payout_id)
+    }
+
+    /// Does what the nodes' workers do when a payout has six confirmations.
+    pub(super) fn repeat_payout_votes(&mut self) {
+        if !Change::FinalMoney.is_in(query::meta(&self.state).rules) {
+            return;
+        }
+        for payout in query::payouts(&self.state, 100, "").unwrap().rows {
+            for vote in &payout.votes {
+                let (now, spend) = (self.payout(&payout.id), vote.spend.clone().unwrap());
+                if !now.settled && now.seen.is_some_and(|it| it.confirmations >= 6) {
+                    let said = PayoutObserve {
+                        payout_id: now.id,
+                        view: spend.view,
+                        txid: spend.txid,
+                        block_height: spend.block_height,
+                        block_hash: spend.block_hash,
+                        spends: spend.spends,
+                        gone: spend.gone,
+                    };
+                    self.see_payout(&[NODES[vote.node as usize]], &said);
+                }
+            }
+        }
     }
 
     /// All nodes see it in the block at `height`, and `tip` as newest.

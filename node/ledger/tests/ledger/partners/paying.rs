@@ -6,7 +6,7 @@ use super::*;
 use crate::common::payouts::{CAROL, DAVE, newest, with_payouts};
 
 /// The north with coins in its wallet, and 20,000 sats on Alice's tab.
-fn north_with_coins(cover_liabilities: bool) -> Federation {
+pub(super) fn north_with_coins(cover_liabilities: bool) -> Federation {
     let mut north = Federation::with(|genesis| {
         with_payouts(genesis);
         genesis.payouts.as_mut().unwrap().cover_liabilities = cover_liabilities;

@@ -5,7 +5,7 @@ use dctrl_proto::v1::{FeeObserve, Payout, PayoutKind, PayoutPropose, PayoutState
 use super::chain::{bump, cancel};
 use super::room::with_coins;
 use crate::common::payouts::{
-    CAROL, DAVE, ERIN, newest, propose, transaction, waiting, with_payouts,
+    CAROL, DAVE, ERIN, PROPOSAL_MS, newest, propose, transaction, waiting, with_payouts,
 };
 use crate::common::{Federation, NODES};
 
@@ -54,11 +54,12 @@ fn the_smallest_coins_become_one_for_the_fee_alone() {
             .all(|input| input.amount_sats == Sats(1_500))
     );
     assert_eq!(version.change_sats, Sats(88 * 1_500) - version.fee_sats);
+    let payout = federation.approve_payout(DAVE, &payout).unwrap();
     let of_the_others = consolidate(&mut federation).unwrap();
-    assert_eq!(rule(consolidate(&mut federation)), "payout.coins");
+    let second = federation.submit(ERIN, &consolidation());
+    assert_eq!(rule(second), "payout.consolidations", "one at a time");
     cancel(&mut federation, &of_the_others.id).unwrap();
 
-    let payout = federation.approve_payout(DAVE, &payout).unwrap();
     let payout = federation.signed_by(&payout, &[0, 1]);
     assert_eq!(payout.state(), PayoutState::Ready);
     let version = newest(&payout).clone();
@@ -158,4 +159,15 @@ fn its_fee_is_raised_and_a_child_lifts_it_but_there_is_nothing_to_take_back() {
     let child = federation.submit(CAROL, &lift).unwrap();
     let child = federation.payout(&child);
     assert_eq!(child.parent.unwrap().payout_id, payout.id);
+}
+
+#[test]
+fn whoever_got_no_approval_cannot_reserve_the_coins_again_at_once() {
+    let mut federation = with_coins(3, 20_000);
+    consolidate(&mut federation).unwrap();
+    federation.wait(PROPOSAL_MS);
+    assert_eq!(rule(consolidate(&mut federation)), "payout.consolidations");
+    federation.submit(ERIN, &consolidation()).unwrap();
+    federation.wait(PROPOSAL_MS);
+    consolidate(&mut federation).unwrap();
 }

@@ -8,8 +8,8 @@ use crate::core::refuse::{ensure, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::identity::{club_records, members};
-use crate::money::tabs;
 use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
+use crate::money::{provisional, tabs};
 
 impl Action for DuesPay {
     type Plan = MemberId;
@@ -26,10 +26,16 @@ impl Action for DuesPay {
             ensure(self.sats <= has, || {
                 precond("dues.credit", format!("{has} sats are paid in advance."))
             })?;
+            provisional::require_final(view, &money::credit(&id), self.sats)?;
         } else {
             club_records::require_billed(view.state, &id)?;
             members::limits::require(view, caller, self.sats)?;
-            tabs::owns(view.state, &PrepaidBalance::tab(&id), self.sats)?;
+            let tab = PrepaidBalance::tab(&id);
+            tabs::owns(view.state, &tab, self.sats)?;
+            provisional::require_few(view, &tab.credit(), self.sats)?;
+            if provisional::is_crowded(view, &money::credit(&id)) {
+                provisional::require_final(view, &tab.credit(), self.sats)?;
+            }
         }
         Ok(id)
     }

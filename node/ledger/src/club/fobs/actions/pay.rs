@@ -29,7 +29,7 @@ fn may_buy(view: &View<'_>, member_id: &MemberId, site_id: &SiteId, sats: Sats) 
         && foreign_members::require_welcome(state, member_id, site_id).is_ok()
         && club_records::require_unlocked(state, member_id, site_id).is_ok()
         && members::limits::require_undisputed(view, member_id).is_ok()
-        && tabs::can_spend(state, member_id, sats).is_ok()
+        && tabs::can_spend(view, member_id, sats).is_ok()
 }
 
 /// Checks the fob's limits, but not its PIN: a guard's failures do not count as wrong attempts.

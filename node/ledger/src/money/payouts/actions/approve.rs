@@ -37,6 +37,7 @@ impl Action for PayoutApprove {
         ensure(!before, || {
             exists("payout.approved", "You have approved it already.")
         })?;
+        payouts::finality::require(view, &payout.accounts)?;
         Ok(payout)
     }
 

@@ -35,6 +35,8 @@ impl Action for PayoutBump {
             )
         })?;
         let version = payouts::again(view, &payout, self.fee_rate)?;
+        let more = version.fee_sats.saturating_sub(payout.reserved_fee_sats);
+        payouts::cover::require_higher_fee(view, &payout, more)?;
         Ok((payout, version))
     }
 

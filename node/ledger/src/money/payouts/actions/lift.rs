@@ -28,6 +28,7 @@ impl Action for PayoutLift {
         payouts::require_room(view, caller)?;
         payouts::require_free_id(view, caller)?;
         let version = payouts::child(view, &parent, &change, self.fee_rate)?;
+        payouts::cover::require_higher_fee(view, &payout, version.fee_sats)?;
         Ok(Plan {
             payout,
             parent,

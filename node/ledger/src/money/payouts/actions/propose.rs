@@ -35,14 +35,21 @@ impl Action for PayoutPropose {
             Self { sweep: true, .. } => Some(payouts::sweep),
             Self {
                 consolidate: true, ..
-            } => Some(payouts::consolidation),
+            } => {
+                payouts::consolidations::require_turn(view, caller)?;
+                Some(payouts::consolidation)
+            }
             _ => None,
         };
         Proposed::new(view, caller, payouts::source(view, self)?, inward)
     }
 
     fn execute(self, plan: Proposed, scope: &mut Scope<'_>, caller: &Caller) -> String {
-        plan.carry_out(scope, caller, self.purpose)
+        let id = plan.carry_out(scope, caller, self.purpose);
+        if self.consolidate && !self.sweep {
+            payouts::consolidations::note(scope, caller, &id);
+        }
+        id
     }
 }
 

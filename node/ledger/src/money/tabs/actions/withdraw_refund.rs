@@ -7,9 +7,7 @@ use crate::core::refuse::{denied, ensure, exists, not_found};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
-use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 use crate::money::tabs::{keys, refunds};
-use crate::money::{books, vend_records};
 
 impl Action for RefundWithdraw {
     type Plan = Refund;
@@ -35,25 +33,8 @@ impl Action for RefundWithdraw {
         Ok(refund)
     }
 
-    fn execute(self, mut refund: Refund, scope: &mut Scope<'_>, _: &Caller) -> String {
-        // A claim may have been redeemed since: its credit is on a tab now.
-        let prepaid_balance = match vend_records::find(scope, &refund.vend_id) {
-            Ok(vend) => PrepaidBalance::of(&vend),
-            Err(_) => PrepaidBalance::tab(&refund.member_id),
-        };
-        let from = books::refund(&refund.id);
-        let text = "refund withdrawn";
-        prepaid_balance::give(
-            scope,
-            &refund.id,
-            text,
-            &from,
-            &prepaid_balance,
-            refund.sats,
-        );
-        refund.set_state(RefundState::RefundWithdrawn);
-        let id = refund.id.clone();
-        refunds::save(scope, refund);
-        id
+    fn execute(self, refund: Refund, scope: &mut Scope<'_>, _: &Caller) -> String {
+        refunds::withdraw(scope, refund);
+        self.refund_id
     }
 }

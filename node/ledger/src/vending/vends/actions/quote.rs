@@ -207,7 +207,7 @@ impl Action for VendQuote {
             foreign_members::require_welcome(view.state, &self.member_id, &machine.site)?;
             club_records::require_unlocked(view.state, &self.member_id, &machine.site)?;
             members::limits::require(view, caller, price_sats)?;
-            tabs::can_spend(view.state, &self.member_id, price_sats)?;
+            tabs::can_spend(view, &self.member_id, price_sats)?;
         }
         let free = vend_records::find(view.state, &vend_id(caller)).is_err();
         ensure(free, || {

@@ -1,6 +1,7 @@
 //! `claim.redeem`: put a guest's credit onto the own tab.
 //!
-//! What comes for the vend later goes the same way, and so does what vanishes.
+//! What comes for the vend later goes the same way. If a payment vanishes, the member gives back
+//! what they were credited.
 
 use dctrl_proto::claim::redeem_bytes;
 use dctrl_proto::v1::{ClaimRedeem, MemberId, Refusal, Sats, Vend};

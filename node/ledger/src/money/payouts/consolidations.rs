@@ -1,0 +1,55 @@
+//! Limits proposals to consolidate, which reserve coins without counting towards the daily limit.
+
+use dctrl_proto::v1::{PayoutState, Refusal};
+
+use super::{find, rules};
+use crate::core::caller::Caller;
+use crate::core::feature::Feature;
+use crate::core::keys::text;
+use crate::core::refuse::{ensure, exhausted};
+use crate::core::scope::{Change, Scope, View};
+use crate::core::tables;
+
+/// By member: the id of their latest consolidation. Without a member: the latest of all.
+const LATEST: &[u8] = b"payout-consolidation/";
+
+pub(crate) static FEATURE: Feature = Feature {
+    name: "consolidations",
+    tables: &[&[LATEST]],
+    ..Feature::NONE
+};
+
+/// Only one consolidation waits for approval at a time. If it gets none, its proposer has to pause.
+pub(super) fn require_turn(view: &View<'_>, caller: &Caller) -> Result<(), Refusal> {
+    if !view.has(Change::PayoutLimits) {
+        return Ok(());
+    }
+    let latest = |who: &str| {
+        let id: String = tables::read(view.state, &text(LATEST, who))?;
+        find(view.state, &id).ok()
+    };
+    ensure(
+        latest("").is_none_or(|it| it.state() != PayoutState::Proposed),
+        || {
+            let message = "Another consolidation is waiting. Approve or reject that one first.";
+            exhausted("payout.consolidations", message)
+        },
+    )?;
+    let pause_ms = rules(view.genesis).proposal_ms;
+    let own = latest(caller.member_id()?);
+    ensure(
+        own.is_none_or(|it| it.sign_from_ms > 0 || it.expires_at_ms + pause_ms <= view.time_ms),
+        || {
+            let message = "Your last consolidation was not approved. Ask another copayer to propose this one.";
+            exhausted("payout.consolidations", message)
+        },
+    )
+}
+
+pub(super) fn note(scope: &mut Scope<'_>, caller: &Caller, payout_id: &str) {
+    if scope.has(Change::PayoutLimits) {
+        for who in ["", caller.signing_member().id.as_str()] {
+            scope.put(text(LATEST, who), &payout_id.to_owned());
+        }
+    }
+}

@@ -1,0 +1,96 @@
+//! Keeps payouts from paying what a reorganisation has taken away, or could still take.
+
+use dctrl_proto::v1::{Payout, Refund, Refusal, Sats};
+
+use crate::StateRead;
+use crate::core::refuse::{ensure, precond};
+use crate::core::scope::{Change, Scope, View};
+use crate::core::tables;
+use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
+use crate::money::tabs::{self, refunds};
+use crate::money::{books, provisional};
+
+/// The tab or claim of whoever gets the money in an account of a refund, a share or a partner.
+fn recipient(state: &dyn StateRead, account: &str) -> Option<PrepaidBalance> {
+    let (_, id) = account.rsplit_once(':')?;
+    if !account.starts_with(books::REFUNDS) {
+        return Some(PrepaidBalance::Tab(id.into()));
+    }
+    let refund: Refund = tables::read(state, &tabs::keys::refund(id))?;
+    Some(refunds::source(state, &refund))
+}
+
+/// What the recipients of these accounts owe for vanished payments.
+fn owed_sats(state: &dyn StateRead, accounts: &[String]) -> Sats {
+    let mut all = Vec::from_iter(accounts.iter().filter_map(|it| recipient(state, it)));
+    all.sort_by_key(PrepaidBalance::debt);
+    all.dedup();
+    all.iter()
+        .map(|it| prepaid_balance::debt_sats(state, it))
+        .sum()
+}
+
+/// How many of an account's `sats` may be paid out: the final ones, unless their recipient is in debt.
+pub(super) fn payable(view: &View<'_>, account: &str, sats: Sats) -> Sats {
+    match require_no_debts(view, &[account.to_owned()]) {
+        Ok(()) => provisional::final_part(view, account, sats),
+        Err(_) => Sats::ZERO,
+    }
+}
+
+fn require_no_debts(view: &View<'_>, accounts: &[String]) -> Result<(), Refusal> {
+    ensure(
+        !view.has(Change::FinalMoney) || owed_sats(view.state, accounts) == Sats::ZERO,
+        || {
+            let message = "A recipient owes money for a payment that has vanished. Cancel this payout and \
+                       propose it again, which leaves them out.";
+            precond("payout.debtor", message)
+        },
+    )
+}
+
+/// Refuses to propose or approve a payout from these accounts while its money is in doubt.
+pub(super) fn require(view: &View<'_>, accounts: &[String]) -> Result<(), Refusal> {
+    if accounts.is_empty() || !view.has(Change::FinalMoney) {
+        return Ok(());
+    }
+    require_no_debts(view, accounts)?;
+    let untraced = provisional::untraced_sats(view);
+    ensure(untraced == Sats::ZERO, || {
+        provisional::not_final(view, untraced)
+    })
+}
+
+/// What copayers should know about the money behind an open payout, in any protocol version.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct PayoutDoubts {
+    /// What its recipients owe for vanished payments.
+    pub recipients_owe_sats: Sats,
+    /// Other payments that have vanished or are not final, and whose sats it might pay out.
+    pub doubtful_sats: Sats,
+}
+
+/// The doubts about a payout of refunds, shares or a partner's statements, as of now.
+#[must_use]
+pub fn payout_doubts(state: &dyn StateRead, payout: &Payout) -> PayoutDoubts {
+    if payout.accounts.is_empty() || payout.reserved_sats == Sats::ZERO || super::is_over(payout) {
+        return PayoutDoubts::default();
+    }
+    let scope = Scope::present(state);
+    let recipients_owe_sats = owed_sats(state, &payout.accounts);
+    let mut doubtful_sats = provisional::untraced_sats(&scope.view());
+    if !scope.has(Change::FinalMoney) {
+        let accounts =
+            [books::DEBTS, books::UNCONFIRMED].map(|it| books::query::balances(state, it));
+        let all: Sats = accounts
+            .iter()
+            .flatten()
+            .map(|it| it.balance_sats.positive_part())
+            .sum();
+        doubtful_sats += all.saturating_sub(recipients_owe_sats);
+    }
+    PayoutDoubts {
+        recipients_owe_sats,
+        doubtful_sats,
+    }
+}

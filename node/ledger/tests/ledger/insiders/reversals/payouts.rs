@@ -1,0 +1,90 @@
+//! What may leave the wallet, and what the copayers are told.
+
+use super::*;
+use crate::common::PRICE;
+use crate::common::payouts::{DAVE, mined_at, newest, waiting};
+
+#[test]
+fn the_review_warns_in_version_2_and_the_payout_is_not_approved_after_the_upgrade() {
+    let mut all = shop(2);
+    let paid = top_up(&mut all, PUPA, 50_000);
+    all.does(PUPA, "refund.request", refund(50_000));
+    let id = all.makes(CAROL, "payout.propose", json!({"refunds": true}));
+    let payout = all.payout(&id);
+    let doubts = |all: &Federation| {
+        let it = query::payout_doubts(&all.state, &payout);
+        (it.doubtful_sats.0, it.recipients_owe_sats.0)
+    };
+    assert_eq!(doubts(&all), (50_000, 0));
+    vanish(&mut all, &paid);
+    assert_eq!(doubts(&all), (0, 50_000));
+    all.upgrade_to(NEWEST);
+    assert_eq!(
+        all.approve_payout(DAVE, &payout).unwrap_err().rule,
+        "payout.debtor"
+    );
+    all.does(CAROL, "payout.cancel", json!({"payout_id": id}));
+    assert_eq!(pay_out(&mut all, "refunds"), "payout.not_final");
+}
+
+#[test]
+fn payouts_wait_for_the_payments_that_were_counted_before_the_upgrade() {
+    let mut all = shop(2);
+    top_up(&mut all, PUPA, 50_000);
+    all.does(PUPA, "tab.transfer", gift("cashier", 50_000));
+    all.upgrade_to(NEWEST);
+    all.does(CASHIER, "refund.request", refund(50_000));
+    assert_eq!(pay_out(&mut all, "refunds"), "payment.not_final");
+    bury(&mut all);
+    assert_eq!(pay_out(&mut all, "refunds"), "");
+}
+
+#[test]
+fn an_expense_and_a_higher_fee_for_it_are_paid_from_final_income_only() {
+    let mut all = shop(NEWEST);
+    for _ in 0..2 {
+        let vend = all.guest_quote();
+        pay(&mut all, vend.address_index, PRICE);
+        all.finish(&vend, Outcome::Dispensed);
+    }
+    assert_eq!(
+        all.propose_payout(CAROL, &[900]).unwrap_err().rule,
+        "payout.cover"
+    );
+    bury(&mut all);
+    let payout = all.ready(&[1_000]);
+    all.see_payout(&NODES, &waiting(&payout, &newest(&payout).txid));
+    let higher = json!({"payout_id": payout.id, "fee_rate": 3_000});
+    assert_eq!(all.says(CAROL, "payout.lift", &higher), "payout.cover");
+    all.does(CAROL, "payout.cancel", json!({"payout_id": payout.id}));
+}
+
+#[test]
+fn a_higher_fee_cannot_take_what_is_owed_to_members() {
+    let mut all = founded(|genesis| genesis.payouts.as_mut().unwrap().cover_liabilities = true);
+    all.deposit(BOB, 200_000);
+    let vend = quote(&mut all, BOB, "bob", true);
+    all.finish(&vend, Outcome::Dispensed);
+    all.does(BOB, "refund.request", refund(50_000));
+    let id = all.makes(CAROL, "payout.propose", json!({"refunds": true}));
+    all.approve_payout(DAVE, &all.payout(&id)).unwrap();
+    let bump = |rate: u64| {
+        all.says(
+            CAROL,
+            "payout.bump",
+            &json!({"payout_id": id, "fee_rate": rate}),
+        )
+    };
+    assert_eq!([20_000, 2_000].map(bump), ["payout.liabilities", ""]);
+}
+
+#[test]
+fn a_payout_settles_only_when_a_quorum_still_sees_its_block_six_deep() {
+    let mut all = Federation::rich(&[60_000]);
+    let payout = all.ready(&[20_000]);
+    let mined = mined_at(&payout, &newest(&payout).txid, 111);
+    all.see_payout(&NODES, &mined);
+    all.tip_alone(120);
+    assert!(!all.see_payout(&NODES[..2], &mined).settled);
+    assert!(all.see_payout(&NODES[2..3], &mined).settled);
+}

@@ -1,0 +1,134 @@
+//! Sales, claims and the shares in them.
+
+use super::*;
+use crate::common::{MACHINE, PRICE};
+
+#[test]
+fn a_member_whom_somebody_else_has_named_as_the_buyer_loses_nothing() {
+    for (rules, seed) in [
+        (NEWEST, MALLORY),
+        (NEWEST, MACHINE),
+        (NEWEST, NODES[0]),
+        (2, MALLORY),
+    ] {
+        let mut all = shop(rules);
+        let vend = quote(&mut all, seed, "bob", false);
+        let paid = pay(&mut all, vend.address_index, PRICE + 400);
+        all.finish(&vend, Outcome::Dispensed);
+        if rules == 2 {
+            all.upgrade_to(NEWEST);
+        }
+        vanish(&mut all, &paid);
+        assert_eq!(tab(&all, "bob"), (200_000, 0));
+        mine(&mut all, &paid);
+        assert_eq!(tab(&all, "bob"), (200_400, 0));
+        assert!(query::balances(&all.state, "asset:debt:").is_empty());
+    }
+}
+
+#[test]
+fn a_replaced_payment_in_a_members_name_does_not_cost_them_their_trust() {
+    let mut all =
+        founded(|genesis| genesis.policy.as_mut().unwrap().zero_conf_sats_max = Sats(PRICE));
+    let vend = quote(&mut all, MALLORY, "bob", false);
+    let paid = payment(&vend, 1, PRICE);
+    see(&mut all, &paid);
+    all.wait(10_000);
+    all.finish(&vend, Outcome::Dispensed);
+    let before = query::tab(&all.state, &"bob".into());
+    vanish(&mut all, &paid);
+    assert_eq!(query::tab(&all.state, &"bob".into()), before);
+}
+
+#[test]
+fn whoever_redeems_a_claim_gives_back_only_what_they_got() {
+    let mut all = shop(NEWEST);
+    let vend = quote(&mut all, BOB, "", false);
+    let paid = pay(&mut all, vend.address_index, PRICE + 1);
+    all.finish(&vend, Outcome::Dispensed);
+    all.does(BOB, "claim.redeem", json!({"vend_id": vend.id}));
+    vanish(&mut all, &paid);
+    assert_eq!(tab(&all, "bob"), (200_000, 0));
+}
+
+#[test]
+fn shares_are_taken_back_and_return_when_the_debt_is_paid_with_final_money() {
+    let mut all = shop(NEWEST);
+    let paid = top_up(&mut all, PUPA, 2 * PRICE);
+    let [first, second] = [(); 2].map(|()| quote(&mut all, PUPA, "pupa", true));
+    all.finish(&first, Outcome::Dispensed);
+    assert_eq!(pay_out(&mut all, "split"), "payout.not_final");
+    vanish(&mut all, &paid);
+    all.finish(&second, Outcome::Dispensed);
+    assert_eq!(pay_out(&mut all, "split"), "payout.nothing");
+    assert_eq!(tab(&all, "pupa"), (0, 2 * PRICE));
+    top_up(&mut all, PUPA, 2 * PRICE);
+    assert_eq!(pay_out(&mut all, "split"), "payout.nothing");
+    bury(&mut all);
+    assert_eq!(all.balance(SHARE), -1_500);
+    assert_eq!(pay_out(&mut all, "split"), "");
+}
+
+#[test]
+fn a_top_up_that_repays_credit_backs_its_shares_only_when_it_is_final() {
+    let mut all = shop(NEWEST);
+    all.does(
+        MALLORY,
+        "tab.limit",
+        json!({"member_id": "pupa", "credit_limit_sats": PRICE}),
+    );
+    let vend = quote(&mut all, PUPA, "pupa", true);
+    all.finish(&vend, Outcome::Dispensed);
+    let paid = top_up(&mut all, PUPA, PRICE);
+    assert_eq!(pay_out(&mut all, "split"), "payout.not_final");
+    vanish(&mut all, &paid);
+    assert_eq!(all.balance(SHARE), 0);
+}
+
+#[test]
+fn a_share_is_set_off_against_an_operators_debt_when_it_is_final() {
+    let mut all = shop(NEWEST);
+    all.does(MALLORY, "tab.cash", cash("pupa", 1_000));
+    let vend = all.guest_quote();
+    pay(&mut all, vend.address_index, PRICE);
+    all.finish(&vend, Outcome::Dispensed);
+    assert_eq!(all.debt_of("mallory").cash_sats, Sats(1_000));
+    bury(&mut all);
+    assert_eq!(all.debt_of("mallory").cash_sats, Sats(250));
+}
+
+#[test]
+fn a_strangers_payment_of_an_invoice_reopens_it_and_leaves_the_tab_alone() {
+    let mut all = shop(NEWEST);
+    all.does(OPERATOR, "club.set", club("hall", 3_000));
+    let address_index = query::meta(&all.state).next_address_index;
+    all.does(OPERATOR, "membership.set", enrol("hall", "bob"));
+    let owed = all.balance("asset:dues:bob");
+    let paid = pay(&mut all, address_index, 9_000);
+    assert_eq!(
+        all.says(BOB, "dues.pay", &json!({"sats": 1, "back": true})),
+        "payment.not_final"
+    );
+    vanish(&mut all, &paid);
+    assert_eq!(
+        (tab(&all, "bob"), all.balance("asset:dues:bob")),
+        ((200_000, 0), owed)
+    );
+}
+
+#[test]
+fn a_sale_rests_on_a_limited_number_of_provisional_payments() {
+    let mut all = shop(NEWEST);
+    let (vend, first) = (all.guest_quote(), top_up(&mut all, PUPA, 46));
+    pay(&mut all, vend.address_index, 46);
+    for _ in 0..32 {
+        for index in [vend.address_index, first.address_index] {
+            pay(&mut all, index, 46);
+        }
+    }
+    assert_eq!(all.buys(PUPA, "pupa"), Err("payment.not_final".into()));
+    assert_eq!(all.vend(&vend.id).received_sats, Sats(32 * 46));
+    bury(&mut all);
+    assert_eq!(all.buys(PUPA, "pupa"), Ok(()));
+    all.finish(&vend, Outcome::Dispensed);
+}
