@@ -132,4 +132,7 @@ static FROM_VERSION_3: &[&Feature] = &[
     &federation::decisions::authority::FEATURE,
     &club::freeze::FEATURE,
     &federation::bounds::FEATURE,
+    &money::provisional::FEATURE,
+    &money::payouts::consolidations::FEATURE,
+    &club::fridge::offline_spending::FEATURE,
 ];
