@@ -87,7 +87,7 @@ changes! {
     3 PasskeyChecks: "Passkeys are verified by the steps of the WebAuthn specification."
     3 SpendingFreeze: "Any of a member's devices can freeze their spending, and a request for recovery does so too."
     3 ClubMandates: "Only a member's club can record their direct debit mandate and their member number."
-    3 OwnPurchases: "Nobody can be named as a buyer without having agreed to it."
+    3 OwnPurchases: "A member who was only named as a buyer, or has redeemed a claim, does not owe the price if its payment vanishes."
     3 Reversals: "What was derived from a vanished or returned payment is taken back, or becomes the debt of whoever took the risk."
     3 FinalMoney: "Only money from final payments can be paid out or leave for a partner federation."
     3 OfflineAllowance: "The offline allowance limits all of a fob's purchases at a machine together."

@@ -176,6 +176,8 @@ impl Asker {
 
     /// Who they are in the federation.
     pub(crate) fn caller(&self, state: &dyn StateRead) -> Result<CallerReply, Refusal> {
+        // A key can expire long after the last block.
+        audience::require_known(&self.reader(state)?)?;
         let token_owner = self.token_owner();
         let mut caller = query::caller(
             state,

@@ -7,7 +7,7 @@ use dctrl_api::{Gateway, Progress};
 use dctrl_auth::{Identity, token};
 use dctrl_host::clock;
 use dctrl_proto::{
-    node_channel::{NodeChannel, NodeTokens},
+    node_channel::NodeChannel,
     v1::{GetBlocksRequest, history_client::HistoryClient},
 };
 use dctrl_recovery::replay;
@@ -17,10 +17,7 @@ use tokio::{
     task::spawn_blocking,
     time::{Instant, sleep},
 };
-use tonic::{
-    service::interceptor::InterceptedService,
-    transport::{Certificate, Channel, ClientTlsConfig, Endpoint},
-};
+use tonic::transport::{Certificate, ClientTlsConfig, Endpoint};
 
 use super::{ReadOnly, progress};
 

@@ -52,6 +52,17 @@ impl Service {
             .await
     }
 
+    /// Whether a key has signed actions for somebody, and is nobody's now.
+    ///
+    /// # Errors
+    /// If the store cannot be read.
+    pub async fn is_former_key(&self, key: Vec<u8>) -> Result<bool, Refusal> {
+        self.read_state(move |state| {
+            Ok(query::caller(state, &key).is_err() && query::has_receipts(state, &key))
+        })
+        .await
+    }
+
     /// The records of a topic with these ids that the caller may see: [`records::with_ids`].
     ///
     /// # Errors

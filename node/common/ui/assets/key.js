@@ -386,6 +386,18 @@ function tell(form, error) {
   place.scrollIntoView({ block: "nearest" });
 }
 
+/**
+ * Makes a new key if a sign-in has failed because ours was revoked, and returns whether it did.
+ * @param {unknown} error
+ */
+async function replaceRevokedKey(error) {
+  if (!(error instanceof Refused && error.rule === "key.former")) return false;
+  if ((await ask("/api/v1/caller")).status !== 401) return false;
+  await database("readwrite", (keys) => keys.delete(cluster));
+  await keepPass();
+  return true;
+}
+
 /** @param {SubmitEvent} event */
 async function submit(event) {
   const form = /** @type {HTMLFormElement} */ (event.target);
@@ -414,7 +426,9 @@ async function submit(event) {
     await show();
     document.querySelector("#done, #pending")?.scrollIntoView({ block: "nearest" });
   } catch (error) {
-    tell(form, error);
+    const namesOwnKey = !isSigned && (withPasskey || invitation || signIn);
+    if (namesOwnKey && await replaceRevokedKey(error)) setTimeout(() => form.requestSubmit());
+    else tell(form, error);
   } finally {
     delete form.dataset.busy;
   }

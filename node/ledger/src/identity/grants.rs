@@ -11,7 +11,7 @@ use dctrl_proto::v1::{KeyOrigin, Member, MemberId, SiteId};
 use prost::Message;
 
 use crate::StateRead;
-use crate::core::caller::{Caller, has_role};
+use crate::core::caller::{Caller, Principal, has_role};
 use crate::core::feature::Feature;
 use crate::core::index::Derived;
 use crate::core::keys::text;
@@ -46,8 +46,8 @@ pub(crate) static FEATURE: Feature = Feature {
     conclude: reviews::conclude,
     site_removed: reviews::site_removed,
     blocks_key: |view, caller, _| {
-        let has_ended =
-            caller.is_everyday && has_key_ended(view.state, caller.signing_member(), &caller.key);
+        let has_ended = caller.limits.is_some()
+            && has_key_ended(view.state, caller.signing_member(), &caller.key);
         ensure(!has_ended, || {
             unauth(
                 "key.issuer",
@@ -224,15 +224,18 @@ pub(crate) fn has_ended(state: &dyn StateRead, kind: &str, id: &str) -> bool {
     find(state, kind, id).is_some_and(|grant| grant.renewed(state, kind).is_none())
 }
 
-/// The same for one of a member's keys. It reads the state only for an everyday key.
+/// The same for one of a member's keys. It reads the state only for a key that somebody else holds.
 pub(crate) fn has_key_ended(state: &dyn StateRead, member: &Member, key: &[u8]) -> bool {
-    let Some(found) = member
-        .keys
-        .iter()
-        .find(|one| one.key == key && one.is_everyday())
-    else {
+    let Some(found) = member.keys.iter().find(|one| one.key == key) else {
         return false;
     };
+    if !found.is_everyday() {
+        let is_node = |key: &[u8]| matches!(Principal::find(state, key), Some(Principal::Node(_)));
+        return found
+            .limits
+            .iter()
+            .any(|it| !it.node_key.is_empty() && !is_node(&it.node_key));
+    }
     match find(state, KEY, &hex::encode(key)) {
         Some(grant) => grant.renewed(state, KEY).is_none(),
         // Older versions did not record which of the staff had issued a key.

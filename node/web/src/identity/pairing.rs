@@ -229,6 +229,7 @@ pub(crate) fn admit(user: &CurrentUser, request: &PairingRequest, then: &str) ->
     let has_label = user.caller.custodians_elsewhere.is_empty();
     if request.is_password {
         key["limits"] = json!({"expires_at_ms": time::in_days(PASSWORD_DAYS)});
+        key["limits"]["node_key"] = hex::encode(user.site().identity.public_key()).into();
         if has_label {
             // It is stored in English, and translated where it is shown.
             let node = &user.site().service.gateway().node_name();

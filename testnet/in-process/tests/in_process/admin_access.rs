@@ -130,3 +130,43 @@ fn an_operator_proposes_to_let_in_the_new_phone_of_a_member() {
     snapshot!("admin_federation", admin.assert_shows("Takes effect"));
     old_phone.open("/me").assert_shows("form decision.");
 }
+
+#[test]
+fn without_the_setting_api_readers_nothing_is_decrypted_for_a_stranger() {
+    let mut federation = start_club();
+    federation.operator().cli("messages post alpha between-us");
+    let file = "node-1/node.toml";
+    let settings = std::fs::read_to_string(federation.path(file)).unwrap();
+    federation.write(file, settings.replace("\nreaders", "\n# readers"));
+    federation.restart_node(0);
+    federation
+        .operator()
+        .wait_for("--json facts message.", "between-us");
+    let shown = federation
+        .user("stranger")
+        .cli("--json facts message.")
+        .to_string();
+    assert!(
+        shown.contains("operator") && !shown.contains("between-us"),
+        "{shown}"
+    );
+}
+
+#[test]
+fn a_sign_in_link_leaves_no_key_behind_when_the_browser_fails() {
+    let federation = Federation::start();
+    let operator = federation.operator();
+    let link = SignInLink::new(
+        &operator.identity(),
+        "operator".into(),
+        &federation.cluster(),
+        now_ms() + 600_000,
+    );
+    let body = serde_json::json!({"key": hex::encode(federation.user("phone").identity().public_key()), "proof": ""});
+    assert_eq!(
+        federation.rest().post(&link.path(), &body).field("rule"),
+        "key.proof"
+    );
+    let page = operator.browser().open("/me/account").to_string();
+    assert_eq!(page.matches("- Device ").count(), 1, "{page}");
+}

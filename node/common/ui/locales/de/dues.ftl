@@ -13,6 +13,7 @@ dues-also-pays-for = zahlt auch für { $family }
 dues-collected-by-biller = wird vom Abrechnungsdienst eingezogen
 dues-node-keeps-nothing-it = Der Knoten { $name } verwahrt nichts: Er braucht einen entsiegelten Tresor.
 dues-node-has-not-destroyed = Der Knoten { $name } hat die Schlüssel zu gelöschten Daten noch nicht vernichtet.
+dues-no-custodian = Der Verein hat keinen Datenverwahrer, deshalb können keine Mitgliederdaten gespeichert werden. Wähle in den Einstellungen einen aus.
 dues-mail-waits-and-no = E-Mails warten auf den Versand, aber kein Datenverwahrer hat einen Mailserver.
 dues-month = { $amount } im Monat
 dues-year = { $amount } im Jahr

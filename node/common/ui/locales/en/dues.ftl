@@ -13,6 +13,7 @@ dues-also-pays-for = also pays for { $family }
 dues-collected-by-biller = collected by the biller
 dues-node-keeps-nothing-it = Node { $name } keeps nothing: it needs an unsealed vault.
 dues-node-has-not-destroyed = Node { $name } has not destroyed the keys to erased data yet.
+dues-no-custodian = The club has no data custodian, so its members' details cannot be saved. Choose one in its settings.
 dues-mail-waits-and-no = Mail waits, and no data custodian has a mail server.
 dues-month = { $amount } a month
 dues-year = { $amount } a year

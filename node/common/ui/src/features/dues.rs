@@ -201,6 +201,13 @@ pub fn troubles(reply: &ClubReply) -> Vec<String> {
         );
     let is_stuck = reply.mails_waiting > 0 && !reply.keepers.iter().any(|one| one.sends_mail);
     of_one
+        .chain(
+            reply
+                .club
+                .iter()
+                .filter(|club| club.keepers.is_empty())
+                .map(|_| t!("dues-no-custodian")),
+        )
         .chain(is_stuck.then(|| t!("dues-mail-waits-and-no")))
         .collect()
 }

@@ -10,14 +10,14 @@ use axum::{
 };
 use dctrl_proto::{
     passkey::{self, Assertion},
-    v1::PasskeySignIn,
+    v1::{PasskeySignIn, Refusal, RefusalCode},
 };
 use dctrl_ui::components::form;
 use maud::{Markup, html};
 
 use super::by_email;
 use crate::{
-    AppState,
+    AppState, Site,
     common::{
         json::{self, Problem},
         language,
@@ -63,6 +63,15 @@ pub(crate) fn passkey_button(then: &str, class: &str) -> Markup {
     }
 }
 
+/// Refuses a key that was revoked. The page's script then makes a new one.
+pub(super) async fn require_unused(site: &Site, key: &[u8]) -> Result<(), Refusal> {
+    if site.service.is_former_key(key.to_vec()).await? {
+        let message = "This key has been used before. Make a new one.";
+        return Err(Refusal::rule(RefusalCode::Exists, "key.former", message));
+    }
+    Ok(())
+}
+
 /// Whether we serve pages at this origin. A server can have more names than the one in `web.url`,
 /// but another port of that name is somebody else's.
 fn is_our_origin(assertion: &Assertion, url: &str, host_header: &str) -> bool {
@@ -91,6 +100,8 @@ async fn with_passkey(
         .assertion()
         .filter(|it| is_our_origin(it, url, host.unwrap_or_default()));
     sign_in.origin = assertion.ok_or_else(passkey::unknown)?.origin;
+    // Before protocol version 3, the ledger would hand over somebody else's receipts with the key.
+    require_unused(&app.site, &sign_in.key).await?;
     json::answer(app.site.submit_as_node(&sign_in).await)
 }
 

@@ -106,7 +106,7 @@ async fn next(app: &AppState, ticket: Secret, refusal: Option<&Refusal>) -> Resp
             proof,
         }) => {
             let member_id = MemberId::from(member_id);
-            let main = admit(&key, &proof);
+            let main = admit(site, &key, &proof);
             app.pairings.add_password(member_id, key, proof);
             (t!("set-up-allow-password"), main)
         }
@@ -122,7 +122,7 @@ async fn next(app: &AppState, ticket: Secret, refusal: Option<&Refusal>) -> Resp
     page(site, &title, refusal, &main)
 }
 
-fn admit(key: &[u8; 32], proof: &[u8]) -> Markup {
+fn admit(site: &Site, key: &[u8; 32], proof: &[u8]) -> Markup {
     let code = key_code::of(key);
     html! {
         p { (t!("set-up-allow-it-on-device")) }
@@ -134,7 +134,8 @@ fn admit(key: &[u8; 32], proof: &[u8]) -> Markup {
         details {
             summary { (t!("pairing-by-command-line")) }
             code class="code" {
-                "dctrl key add --label password --valid 365 --day 20000 " (hex::encode(key)) (hex::encode(proof))
+                "dctrl key add --label password --kept-by " (hex::encode(site.identity.public_key()))
+                " --valid 365 --day 20000 " (hex::encode(key)) (hex::encode(proof))
             }
             p class="quiet" {
                 (t!("set-up-with-it-works-on", option = "--desk"))

@@ -50,6 +50,10 @@ pub struct AddArgs {
     /// Despite its limits, the key can read and sign what your roles allow, as on the admin pages
     #[arg(long)]
     desk: bool,
+    /// For the key behind a password: the public key of the node that keeps it. The key ends when that
+    /// node leaves the federation
+    #[arg(long, value_name = "HEX", requires = "valid")]
+    kept_by: Option<super::KeyArg>,
     /// How to submit.
     #[command(flatten)]
     submit: SubmitArgs,
@@ -124,6 +128,10 @@ pub(super) async fn add(context: &mut Context, args: AddArgs) -> Result<(), Fail
         day_sats_max: args.day.unwrap_or_default(),
         actions: args.actions,
         desk: args.desk,
+        node_key: args
+            .kept_by
+            .map(|it| it.public.to_vec())
+            .unwrap_or_default(),
     });
     let add = KeyAdd {
         key: Some(MemberKey {

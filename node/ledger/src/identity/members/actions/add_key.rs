@@ -29,6 +29,9 @@ impl Action for KeyAdd {
         key_kinds::check(key)?;
         ids::text("key.label", &key.label)?;
         let limits = key.limits.clone().unwrap_or_default();
+        if !limits.node_key.is_empty() {
+            ids::bytes32("key.limits.node_key", &limits.node_key)?;
+        }
         ensure(limits.day_sats_max <= SATS_MAX, || {
             let message = "That is more than there will ever be.";
             invalid("key.sats", "key.limits.day_sats_max", message)

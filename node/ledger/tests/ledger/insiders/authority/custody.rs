@@ -113,3 +113,16 @@ fn honest_nodes_encrypt_nothing_for_a_namesake_on_version_2() {
     all.does(MALLORY, "club.set", kept_by("south", &["node-3"]));
     assert!(is_owed_keys(&all));
 }
+
+#[test]
+fn the_key_behind_a_password_ends_with_the_node_that_keeps_it() {
+    let mut all = clubs(NEWEST);
+    let limits = dctrl_proto::v1::KeyLimits {
+        node_key: Key::new(DELTA).public(),
+        ..Default::default()
+    };
+    crate::member_keys::add(&mut all, PUPA, "pupa", PHONE, Some(limits)).unwrap();
+    assert!(works(&mut all, PHONE));
+    remove_node(&mut all);
+    assert!(!works(&mut all, PHONE));
+}
