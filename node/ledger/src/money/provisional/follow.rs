@@ -12,6 +12,7 @@ use crate::core::scope::{Change, Scope};
 use crate::core::tables;
 use crate::money::accounts::journal;
 use crate::money::books;
+use crate::money::tabs::prepaid_balance::PrepaidBalance;
 
 /// The [`Flow`] that the next entry goes on with.
 pub(super) const CARRIED: &[u8] = b"provisional-carried";
@@ -113,12 +114,18 @@ pub(crate) fn booked(
     if is_income {
         flow.income_of.clone_from(&entry.reference);
         scope.put(CARRIED.to_vec(), &flow);
-    } else if let Some(payer) =
-        super::trace(scope, &entry.reference).and_then(|it| payer::owner(&it.charged))
-    {
+    } else if let Some(payer) = charged(scope, entry) {
         // Other provisional payments have made up for the one that is gone.
         flow.pour(scope, &payer.debt(), Sats(flow.sats), |_| {});
     }
+}
+
+/// The tab or claim that an entry charges for a vanished payment, if it does.
+fn charged(scope: &Scope<'_>, entry: &JournalEntry) -> Option<PrepaidBalance> {
+    let trace = super::trace(scope, &entry.reference).filter(|it| it.is_gone)?;
+    let debits = entry.postings.iter().filter(|it| it.amount_sats.0 > 0);
+    let mut accounts = debits.map(|it| &it.account).chain([&trace.charged]);
+    accounts.find_map(|account| payer::owner(account))
 }
 
 /// Takes the marks off the sats that an entry draws from its accounts.

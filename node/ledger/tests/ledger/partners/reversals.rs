@@ -64,3 +64,43 @@ fn what_a_guest_has_overpaid_goes_home_once_it_is_final() {
     pair.talk();
     assert_eq!(pair.tabs(), (30_000, 0));
 }
+
+#[test]
+fn recorded_cash_does_not_go_home_with_a_guest() {
+    let mut pair = Pair::visiting();
+    let south = &mut pair.south;
+    south.does(
+        OPERATOR,
+        "site.grant",
+        json!({"site_id": "hall", "member_id": "alice", "roles": ["member"]}),
+    );
+    let second = json!({"member_id": "stefan", "roles": ["operator"]});
+    propose(
+        south,
+        OPERATOR,
+        Kind::Member(serde_json::from_value(second).unwrap()),
+    )
+    .unwrap();
+    let list = south.makes(
+        OPERATOR,
+        "list.set",
+        json!({"name": "All", "member_ids": ["alice", "north-alice"]}),
+    );
+    south.does(
+        ALICE,
+        "promise.make",
+        json!({
+            "list_id": list, "promise_id": "gift", "kind": "Settlement", "to_id": "north-alice",
+            "fields": {"title": "Gift", "sats": 9_000},
+        }),
+    );
+    south.does(
+        ALICE,
+        "promise.step",
+        json!({"list_id": list, "promise_id": "gift", "round": 1, "step": "Done", "sats": 9_000}),
+    );
+    pair.north
+        .does(GUEST, "visit.end", json!({"partner_id": "south"}));
+    pair.talk();
+    assert_eq!(pair.tabs(), (20_000, 9_000));
+}
