@@ -218,10 +218,13 @@ impl Dctrl for Service {
         let id = request.into_inner().id;
         self.read_for(asker, move |snapshot, reader| {
             audience::require_officer(reader)?;
-            let payout = Some(query::payout(snapshot, &id)?);
+            let payout = query::payout(snapshot, &id)?;
+            let doubts = query::payout_doubts(snapshot, &payout);
             Ok(PayoutReply {
                 height: snapshot.height()?,
-                payout,
+                payout: Some(payout),
+                recipients_owe_sats: doubts.recipients_owe_sats,
+                doubtful_sats: doubts.doubtful_sats,
             })
         })
         .await

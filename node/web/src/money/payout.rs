@@ -3,7 +3,7 @@
 use axum::{extract::Path, response::Response};
 use dctrl_proto::v1::{
     GetPayoutRequest, Payout, PayoutApprove, PayoutBump, PayoutCancel, PayoutLift, PayoutReject,
-    PayoutState, Refusal, dctrl_server::Dctrl,
+    PayoutReply, PayoutState, Refusal, dctrl_server::Dctrl,
 };
 use dctrl_ui::{
     features::{cover, names::Names},
@@ -22,17 +22,22 @@ use crate::{
 
 register! { member("/desk/bitcoin/{payout}", get(page)); }
 
-pub(super) async fn load(admin: &Admin, id: &str) -> Result<Payout, Refusal> {
-    let reply = admin
+async fn ask(admin: &Admin, id: &str) -> Result<PayoutReply, Refusal> {
+    admin
         .call(GetPayoutRequest { id: id.to_owned() }, |api, it| {
             api.get_payout(it)
         })
-        .await?;
-    Ok(reply.payout.unwrap_or_default())
+        .await
+}
+
+pub(super) async fn load(admin: &Admin, id: &str) -> Result<Payout, Refusal> {
+    Ok(ask(admin, id).await?.payout.unwrap_or_default())
 }
 
 async fn page(admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorPage> {
-    let (payout, people) = (load(&admin, &id).await?, admin.federation_people().await?);
+    let (reply, people) = (ask(&admin, &id).await?, admin.federation_people().await?);
+    let doubts = cover::doubts(&reply);
+    let payout = reply.payout.unwrap_or_default();
     let names = &people.names;
     let (tone, word) = bitcoin::state_tag(&payout);
     let subtitle = html! {
@@ -56,6 +61,7 @@ async fn page(admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorPag
                 @if let Some(address) = dctrl_ui::features::wallet::swept_to(&payout) {
                     p class="note" id="sweep" { (t!("payout-this-moves-coins-into", address = address)) }
                 }
+                @for doubt in &doubts { p class="fault" { (doubt) } }
                 (review(&admin, &payout, names).await?)
                 @if needs_signatures && (admin.is("copayer") || admin.is("operator")) { (psbt::card(&admin, &payout).await?) }
             }

@@ -23,6 +23,10 @@ pub(crate) fn deposit(federation: &Federation, user: &User<'_>, sats: u64) {
     let tab = format!("tabs/{}", top_up["member_id"].as_str().unwrap());
     user.rest()
         .wait_for(&tab, |reply| reply["tab"]["balance_sats"] == sats);
+    user.rest().wait_for("payments", |reply| {
+        let all = reply["payments"].as_array().unwrap();
+        all.iter().all(|payment| payment["state"] == "Final")
+    });
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Errors that are planted, so that each check is seen to find one.
 
 use dctrl_ledger::{Applied, ChangeSet};
-use dctrl_proto::v1::{Account, PaymentView, Payout, PayoutVote, Sats, SignedSats};
+use dctrl_proto::v1::{Account, PaymentView, Payout, PayoutObserve, PayoutVote, Sats, SignedSats};
 use prost::Message;
 
 /// An error.
@@ -99,18 +99,19 @@ pub(super) fn spoil_watched(planted: Option<Planted>, payout: &mut Payout) {
     }
 }
 
-/// Whether the ledger knows from this node of a block that holds the payout's
-/// transaction.
-pub(super) fn is_said_in_block(reported: &Payout, seat: usize) -> bool {
+/// This node's last report, if it named a block that holds the payout's transaction.
+pub(super) fn said_in_block(reported: &Payout, seat: usize) -> Option<PayoutObserve> {
     let said = |vote: &&PayoutVote| usize::try_from(vote.node).ok() == Some(seat);
-    let spends = reported
-        .votes
-        .iter()
-        .filter(said)
-        .flat_map(|vote| &vote.spend);
-    spends
-        .into_iter()
-        .any(|spend| spend.view() == PaymentView::InBlock)
+    let spend = reported.votes.iter().find(said)?.spend.clone()?;
+    (spend.view() == PaymentView::InBlock).then(|| PayoutObserve {
+        payout_id: reported.id.clone(),
+        view: spend.view,
+        txid: spend.txid,
+        block_height: spend.block_height,
+        block_hash: spend.block_hash,
+        spends: spend.spends,
+        gone: spend.gone,
+    })
 }
 
 fn change<M: Message + Default>(changes: &mut ChangeSet, prefix: &[u8], spoil: impl Fn(&mut M)) {

@@ -143,13 +143,13 @@ impl World {
         if !self.poll_backend(seat) {
             return;
         }
-        for (id, said) in self.watchers[seat].payouts.unsaid() {
+        for (id, mut said) in self.watchers[seat].payouts.unsaid() {
             self.watchers[seat].payouts.said(&id);
             if self.plan.planted == Some(Planted::StaysInBlock)
-                && query::payout(self.replicas.state(), &id)
-                    .is_ok_and(|reported| planted::is_said_in_block(&reported, seat))
+                && let Ok(reported) = query::payout(self.replicas.state(), &id)
+                && let Some(stale) = planted::said_in_block(&reported, seat)
             {
-                continue;
+                said = stale;
             }
             if self.loses() {
                 self.hit("observations_lost");

@@ -21,9 +21,9 @@ use std::path::PathBuf;
 use clap::{Args, Subcommand};
 use dctrl_proto::v1::{
     GetPayoutRequest, Payout, PayoutApprove, PayoutBump, PayoutLift, PayoutPropose,
-    PayoutRecipient, Sats,
+    PayoutRecipient, PayoutReply, Sats,
 };
-use dctrl_ui::parse;
+use dctrl_ui::{features::cover, parse, terminal::text::plain};
 
 use crate::{
     context::Context,
@@ -186,7 +186,10 @@ pub async fn run(context: &mut Context, command: PayoutCommand) -> Result<(), Fa
                 .query(async |mut client| client.get_payout(request.clone()).await)
                 .await?;
             context.out.answer(&answer, |reply| {
-                reply.payout.as_ref().map_or_else(String::new, show::one)
+                let shown = reply.payout.as_ref().map_or_else(String::new, show::one);
+                doubts(reply)
+                    .iter()
+                    .fold(shown, |text, it| format!("{text}  UNUSUAL  {it}\n"))
             })
         }
         PayoutCommand::Review(which) => {
@@ -249,15 +252,21 @@ async fn decide(context: &mut Context, command: PayoutCommand) -> Result<(), Fai
     }
 }
 
-/// The payout as a node shows it, not yet certified.
-async fn ask(context: &Context, id: &str) -> Result<Payout, Failure> {
+fn doubts(reply: &PayoutReply) -> Vec<String> {
+    cover::doubts(reply).iter().map(|it| plain(it)).collect()
+}
+
+/// The payout as a node shows it, not yet certified, and that node's warnings about its money.
+async fn ask(context: &Context, id: &str) -> Result<(Payout, Vec<String>), Failure> {
     let request = GetPayoutRequest { id: id.to_owned() };
     let answer = context
         .nodes
         .query(async |mut client| client.get_payout(request.clone()).await)
         .await?;
+    let doubts = doubts(&answer.reply);
     answer
         .reply
         .payout
+        .map(|payout| (payout, doubts))
         .ok_or_else(|| Failure::not_found("payout.id", format!("there is no payout {id}")))
 }

@@ -220,6 +220,20 @@ fn chain_with_a_settled_payout() -> (SimChain, Payout) {
 }
 
 #[test]
+fn a_node_repeats_its_vote_when_the_payout_is_deep_enough_to_settle() {
+    let (chain, mut payout) = chain_with_a_settled_payout();
+    payout.settled = false;
+    let mut payouts = Payouts::new(Arc::new(|| Some(2)), 10_000);
+    for (voted_depth, reports) in [(1, 1), (5, 1), (6, 0)] {
+        payout.votes[0].spend.as_mut().unwrap().confirmations = voted_depth;
+        payouts.on_event(payout.clone());
+        payouts.poll(&chain).unwrap();
+        assert_eq!(payouts.unsaid().len(), reports);
+        payouts.said("p001");
+    }
+}
+
+#[test]
 fn a_node_that_begins_again_finds_a_settled_payout_however_old_it_is() {
     let (mut chain, payout) = chain_with_a_settled_payout();
     chain.mine(50).unwrap();

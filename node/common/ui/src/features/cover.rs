@@ -1,7 +1,9 @@
 //! Describes operators' debts, and how far the wallet covers what the federation owes.
 
 use dctrl_proto::protocol_version::Change;
-use dctrl_proto::v1::{Cover, MemberId, OperatorDebt, Payout, PayoutFunds, Sats, SignedSats};
+use dctrl_proto::v1::{
+    Cover, MemberId, OperatorDebt, Payout, PayoutFunds, PayoutReply, Sats, SignedSats,
+};
 
 use crate::format::money::sats;
 
@@ -174,6 +176,22 @@ pub fn warnings(payout: &Payout) -> Vec<String> {
         if funds.inactive {
             all.push(t!("cover-is-suspended-or-has", member = funds.member_id));
         }
+    }
+    all
+}
+
+/// Warns of payments behind a payout that have vanished, or still can.
+#[must_use]
+pub fn doubts(reply: &PayoutReply) -> Vec<String> {
+    let mut all = Vec::new();
+    if reply.recipients_owe_sats > Sats::ZERO {
+        all.push(t!(
+            "cover-recipients-owe",
+            sats = sats(reply.recipients_owe_sats)
+        ));
+    }
+    if reply.doubtful_sats > Sats::ZERO {
+        all.push(t!("cover-not-final", sats = sats(reply.doubtful_sats)));
     }
     all
 }

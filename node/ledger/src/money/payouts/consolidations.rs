@@ -40,7 +40,8 @@ pub(super) fn require_turn(view: &View<'_>, caller: &Caller) -> Result<(), Refus
     ensure(
         own.is_none_or(|it| it.sign_from_ms > 0 || it.expires_at_ms + pause_ms <= view.time_ms),
         || {
-            let message = "Your last consolidation was not approved. Ask another copayer to propose this one.";
+            let message = "Your last consolidation was not approved. Ask another copayer to \
+                           propose this one.";
             exhausted("payout.consolidations", message)
         },
     )

@@ -36,6 +36,8 @@ pub(super) struct Dossier {
     /// What a file has of the transactions that made its inputs; none if nodes
     /// can be asked.
     pub(super) inputs: Option<PayoutInputs>,
+    /// One node's warnings about the money behind it. They are not certified, and a file has none.
+    pub(super) doubts: Vec<String>,
 }
 
 /// The file.
@@ -78,7 +80,7 @@ pub(super) async fn open(context: &mut Context, which: &WhichArgs) -> Result<Dos
 }
 
 async fn fetch(context: &mut Context, id: &str) -> Result<Dossier, Failure> {
-    let shown = ask(context, id).await?;
+    let (shown, doubts) = ask(context, id).await?;
     let txid = newest(&shown)?.txid.clone();
     let steps = shown.history.len();
     let height = shown.history.last().map_or(0, |step| step.height);
@@ -99,6 +101,7 @@ async fn fetch(context: &mut Context, id: &str) -> Result<Dossier, Failure> {
                 as_of: AsOf::of(verified),
                 frame: verified.frame.clone(),
                 inputs: None,
+                doubts: doubts.clone(),
             });
             return Ok(ControlFlow::Break(()));
         }
@@ -138,6 +141,7 @@ fn read(context: &Context, file: &Path) -> Result<Dossier, Failure> {
         as_of: AsOf::of(&verified),
         frame,
         inputs: Some(inputs.unwrap_or_default()),
+        doubts: Vec::new(),
     })
 }
 

@@ -128,7 +128,9 @@ pub(crate) fn wallet(genesis: &Genesis) -> Result<Wallet, Failure> {
 /// # Errors
 /// UNVERIFIED: something in it is not what its words say.
 pub(super) fn review(genesis: &Genesis, dossier: &Dossier) -> Result<Review, Failure> {
-    check(genesis, &dossier.payout, dossier.as_of)
+    let mut review = check(genesis, &dossier.payout, dossier.as_of)?;
+    review.unusual.extend_from_slice(&dossier.doubts);
+    Ok(review)
 }
 
 fn check(genesis: &Genesis, payout: &Payout, as_of: AsOf) -> Result<Review, Failure> {

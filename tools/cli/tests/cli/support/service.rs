@@ -122,6 +122,7 @@ impl dctrl_server::Dctrl for Script {
         Ok(Response::new(PayoutReply {
             height: HEIGHT,
             payout: payout.cloned(),
+            ..PayoutReply::default()
         }))
     }
     async fn get_payout_inputs(&self, _: Request<GetPayoutRequest>) -> Answer<PayoutInputs> {

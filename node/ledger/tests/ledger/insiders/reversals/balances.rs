@@ -125,7 +125,7 @@ fn a_deposit_cannot_use_up_the_id_of_another_clubs_transfer() {
     keep_accounts(&mut all, MALLORY, "south");
     let terms = json!({"site_id": "hall", "currency": "EUR", "self_service": true});
     all.does(OPERATOR, "account.terms", json!({"terms": terms}));
-    let deposit = |site: &str, member: &str| json!({"site_id": site, "member_id": member, "amount": 1, "transfer_id": "hall"});
+    let deposit = |at: &str, id: &str| json!({"site_id": at, "member_id": id, "amount": 1, "transfer_id": "hall"});
     all.does(MALLORY, "account.deposit", deposit("south", "cashier"));
     for seed in [MALLORY, BOB] {
         assert_eq!(
