@@ -10,18 +10,19 @@ use crate::core::migration::Migration;
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::club_records;
-use crate::identity::persons::custodians;
+use crate::identity::persons::{addresses, custodians};
 use crate::identity::sites::{self, people};
 
 const TABLES: &[&[u8]] = &[b"custody-handover/", b"custody-handover-at/"];
 
 pub(crate) static FEATURE: Feature = Feature {
     name: "club_authority",
-    tables: &[TABLES],
+    tables: &[TABLES, &[addresses::CLUBS]],
     derived: &[Derived::Index(&BY_NODE)],
     deadlines: &[&HANDOVERS],
     migrations: &[
         &sign_in::authority::EXISTING,
+        &addresses::EXISTING,
         &FORMER_MEMBERS,
         &fobs::authority::EXISTING,
     ],

@@ -9,6 +9,7 @@ use dctrl_proto::v1::{MailKind, MemberFreeze, MemberId, MemberUnfreeze, Refusal,
 
 use crate::core::caller::Caller;
 use crate::core::feature::Feature;
+use crate::core::index::Derived;
 use crate::core::money::DAY_MS;
 use crate::core::refuse::precond;
 use crate::core::registry::Action;
@@ -16,10 +17,14 @@ use crate::core::scope::{Scope, View};
 use crate::identity::members::limits::{self, PerDay};
 use crate::identity::{club_records, members};
 use crate::jobs::email;
+use crate::money::tabs::requests;
 
 pub(crate) static FEATURE: Feature = Feature {
     name: "freeze",
     actions: actions![MemberFreeze, MemberUnfreeze],
+    tables: &[requests::TABLES],
+    derived: &[Derived::Index(&requests::OPEN_REFUNDS)],
+    deadlines: &[&requests::QUEUE],
     blocks_key,
     ..Feature::NONE
 };
@@ -52,7 +57,7 @@ fn save(scope: &mut Scope<'_>, member_id: &MemberId, freeze: Option<SpendingFree
     scope.put(members::keys::sign_in(member_id), &state);
 }
 
-/// Freezes all keys of the signer but the one that has signed.
+/// Freezes all keys of the signer but the one that has signed, and cancels what they have asked for.
 pub(crate) fn begin(scope: &mut Scope<'_>, caller: &Caller) {
     let member = caller.signing_member();
     let mut freeze = limits::freeze(&scope.view(), &member.id).unwrap_or(SpendingFreeze {
@@ -69,6 +74,7 @@ pub(crate) fn begin(scope: &mut Scope<'_>, caller: &Caller) {
     freeze.keys.dedup();
     freeze.ends_ms = 0;
     save(scope, &member.id, Some(freeze));
+    requests::cancel(scope, &member.id);
 }
 
 /// Ends a freeze, because operators have settled which key is the member's.

@@ -7,7 +7,9 @@ use crate::community::equipment;
 use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::index::Derived;
 use crate::federation::{partners, side_chains};
-use crate::identity::sites;
+use crate::identity::{responsibility, sites};
+use crate::vending::catalogue::owner;
+use crate::vending::lightning::takers;
 use crate::vending::machines;
 use crate::vending::restocking::shipments;
 
@@ -22,6 +24,8 @@ pub(crate) static FEATURE: Feature = Feature {
         Derived::Index(&contracts::AGREED_BY_SITE),
         Derived::Index(&equipment::BY_OWNER),
         Derived::Index(&shipments::BY_ORIGIN),
+        Derived::Index(&owner::BY_SITE),
+        Derived::Index(&responsibility::BY_OPERATOR),
     ],
     deadlines: &[&partners::rounds::QUEUE],
     blocks_site_removal: &[
@@ -32,8 +36,14 @@ pub(crate) static FEATURE: Feature = Feature {
         SiteBlocker::any(19, "goods that it has sent", |state, id| {
             shipments::BY_ORIGIN.has(state, id)
         }),
+        SiteBlocker::any(20, "products", owner::owns_any).reserving(owner::owns_any),
     ],
     charged_to: partners::limits::charged_to,
-    site_created: machines::moves::make_way,
+    site_created: |scope, id| {
+        machines::moves::make_way(scope, id);
+        // An earlier site of this id may have been removed before the upgrade.
+        takers::forget_site(scope, id);
+    },
+    site_removed: takers::forget_site,
     ..Feature::NONE
 };

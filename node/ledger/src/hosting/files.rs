@@ -16,9 +16,9 @@ use crate::core::index::{Derived, Index};
 use crate::core::keys::text;
 use crate::core::records::{RecordEvent, Source};
 use crate::core::refuse::{ensure, exhausted, invalid, not_found};
-use crate::core::scope::Scope;
+use crate::core::scope::{Change, Scope, View};
 use crate::core::{ids, tables};
-use crate::identity::sites;
+use crate::identity::{responsibility, sites};
 
 const FILES: &[u8] = b"file/";
 const NAME_BYTES_MAX: usize = 120;
@@ -26,6 +26,9 @@ const FILE_BYTES_MAX: u64 = 64 << 20;
 /// The quota of a top-level site and all below it, so that adding a sub-site adds no space.
 const QUOTA_BYTES: u64 = 1 << 30;
 const QUOTA_FILES: usize = 2_000;
+/// The quota of all of an operator's sites, if there are several operators.
+const OPERATOR_BYTES: u64 = 4 * QUOTA_BYTES;
+const OPERATOR_FILES: usize = 4 * QUOTA_FILES;
 
 pub(crate) static FEATURE: Feature = Feature {
     name: "files",
@@ -139,6 +142,36 @@ fn require_room(
             ),
         )
     })
+}
+
+/// The same for the operator's quota, so that adding top-level sites adds only so much space.
+fn require_operator_room(
+    view: &View<'_>,
+    site_id: &SiteId,
+    name: &str,
+    bytes: u64,
+) -> Result<(), Refusal> {
+    if !view.has(Change::BoundedWork) || !responsibility::is_enforced(view) {
+        return Ok(());
+    }
+    let state = view.state;
+    let tops = responsibility::tops_of(state, &responsibility::for_site(state, site_id));
+    let (mut used, mut count) = (bytes, 1);
+    for site in tops.iter().flat_map(|top| sites::subtree(state, top)) {
+        for file in tables::rows::<SiteFile>(state, &key(&site.id, "")) {
+            if file.site_id != site_id || file.name != name {
+                (used, count) = (used + file.bytes, count + 1);
+            }
+        }
+        ensure(used <= OPERATOR_BYTES && count <= OPERATOR_FILES, || {
+            let message = format!(
+                "One operator's sites have room for {} MiB in {OPERATOR_FILES} files: remove some.",
+                OPERATOR_BYTES >> 20
+            );
+            exhausted("file.quota", message)
+        })?;
+    }
+    Ok(())
 }
 
 fn emit_removal(scope: &mut Scope<'_>, file: SiteFile) {

@@ -1,18 +1,20 @@
 //! Members who belong to a partner federation, and what is refused to them here.
 //!
-//! `federation::partners` writes these records and lists the table.
+//! `federation::partners` writes these records and lists the tables.
 
-use dctrl_proto::site::Permission;
-use dctrl_proto::v1::{Guest, Member, MemberId, Refusal, SiteId};
+use dctrl_proto::site::{Permission, is_admin_role};
+use dctrl_proto::v1::{Guest, Member, MemberId, Partner, Refusal, SiteId};
 
 use crate::StateRead;
 use crate::core::keys::text;
 use crate::core::refuse::{denied, ensure};
+use crate::core::scope::{Change, View};
 use crate::core::tables;
 use crate::identity::members;
-use crate::identity::sites::rights;
+use crate::identity::sites::{self, rights};
 
 pub(crate) const FOREIGN: &[u8] = b"partner-member/";
+pub(crate) const PARTNERS: &[u8] = b"partner/";
 
 /// Of a member who is none of ours: the key of the guest, or nothing for a partner itself.
 pub(crate) fn key(member_id: &MemberId) -> Vec<u8> {
@@ -44,14 +46,31 @@ pub(crate) fn require_ours(state: &dyn StateRead, member_id: &MemberId) -> Resul
     })
 }
 
+/// Whether a site is closed to a guest's federation. Taking all guests' roles away can take many blocks.
+pub(crate) fn is_shut_out(view: &View<'_>, member_id: &MemberId, site_id: &SiteId) -> bool {
+    let state = view.state;
+    let is_open = |partner: Partner| {
+        partner.welcomes
+            && sites::lineage(state, site_id).any(|site| partner.site_ids.contains(&site.id))
+    };
+    view.has(Change::BoundedWork)
+        && guest(state, member_id).is_some_and(|it| {
+            !tables::read(state, &text(PARTNERS, &it.partner_id)).is_some_and(is_open)
+        })
+        && !rights::roles(state, member_id, site_id)
+            .iter()
+            .any(|role| is_admin_role(role))
+}
+
 /// Refuses a guest's prepaid balance where they are not welcome.
 pub(crate) fn require_welcome(
-    state: &dyn StateRead,
+    view: &View<'_>,
     member_id: &MemberId,
     site_id: &SiteId,
 ) -> Result<(), Refusal> {
-    let may =
-        !is_foreign(state, member_id) || rights::has(state, member_id, site_id, Permission::Tab);
+    let may = !is_foreign(view.state, member_id)
+        || (rights::has(view.state, member_id, site_id, Permission::Tab)
+            && !is_shut_out(view, member_id, site_id));
     ensure(may, || {
         denied(
             "guest.welcome",

@@ -6,6 +6,7 @@ mod actions {
     pub(super) mod set;
     pub(super) mod share;
 }
+pub(crate) mod addresses;
 pub(crate) mod custodians;
 pub(crate) mod holders;
 pub(crate) mod query;

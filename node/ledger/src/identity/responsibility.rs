@@ -14,6 +14,7 @@ use dctrl_proto::v1::{Member, MemberId, Site, SiteId};
 use crate::StateRead;
 use crate::core::caller::{Caller, has_role};
 use crate::core::feature::Feature;
+use crate::core::index::Index;
 use crate::core::keys::text;
 use crate::core::migration::Migration;
 use crate::core::scope::{Change, Scope, View};
@@ -64,6 +65,25 @@ static EXISTING_SITES: Migration = Migration {
         }
     },
 };
+
+/// Top-level sites by their operator, from protocol version 3 on.
+pub(crate) static BY_OPERATOR: Index = Index {
+    name: "sites-by-operator",
+    table: SITES,
+    groups: |key, value| vec![tables::decode(key, value)],
+};
+
+/// An operator's top-level sites. Some are missing while the index is being built.
+pub(crate) fn tops_of(state: &dyn StateRead, operator_id: &MemberId) -> Vec<SiteId> {
+    let prefix = BY_OPERATOR.prefix(operator_id);
+    tables::walk(state, &prefix)
+        .map(|(key, _)| {
+            String::from_utf8_lossy(&key[prefix.len()..])
+                .as_ref()
+                .into()
+        })
+        .collect()
+}
 
 /// Whether limits and consent apply. A sole operator is exempt, being able to decide anything.
 pub(crate) fn is_enforced(view: &View<'_>) -> bool {

@@ -16,6 +16,7 @@ pub(crate) mod prepaid_balance;
 pub(crate) mod query;
 pub(crate) mod records;
 pub(crate) mod refunds;
+pub(crate) mod requests;
 pub(crate) mod statement;
 pub(crate) mod texts;
 pub(crate) mod unclaimed;

@@ -247,6 +247,7 @@ refusal-password-wrong = Die E-Mail-Adresse oder das Passwort ist falsch.
 refusal-session-ended = Diese Sitzung ist beendet. Melde dich neu an.
 refusal-session-rate = Ein Token gilt 15 Minuten. Nutze es so lange, bevor du ein neues holst.
 refusal-sign-in-address = Dieses Mitglied hat keine E-Mail-Adresse.
+refusal-sign-in-former-club = Diese E-Mail-Adresse hat dein früherer Verein eingetragen. Bitte deinen Verein, deine Angaben zu prüfen und zu speichern.
 refusal-key-issuer = Wer dieses Gerät angemeldet hat, kann nicht mehr für dich bürgen. Melde dich neu an.
 refusal-sign-in-club = Dieser Verein kann nur anmelden, wer ihm gerade angehört.
 refusal-sign-in-count = Das Team hat dieses Mitglied heute schon dreimal angemeldet. Versuch es morgen noch einmal.

@@ -5,7 +5,7 @@ use dctrl_proto::v1::MemberId;
 use crate::core::keys::text;
 use crate::identity::foreign_members;
 
-pub(super) const PARTNERS: &[u8] = b"partner/";
+pub(super) const PARTNERS: &[u8] = crate::identity::foreign_members::PARTNERS;
 pub(super) const DISPATCHES: &[u8] = b"dispatch/";
 pub(super) const CALLS: &[u8] = b"partner-call/";
 pub(super) const VISITS: &[u8] = b"partner-visit/";

@@ -6,6 +6,7 @@ use super::{assign, following, releases};
 use crate::StateRead;
 use crate::core::deadlines::Queue;
 use crate::core::scope::Scope;
+use crate::hosting::authority;
 use crate::jobs::email::officers;
 
 const ENDS: &[u8] = b"release-end/";
@@ -34,7 +35,7 @@ pub(super) fn rolling(
 }
 
 /// Those that have it.
-fn reached(state: &dyn StateRead, release: &Release) -> Vec<Addon> {
+pub(super) fn reached(state: &dyn StateRead, release: &Release) -> Vec<Addon> {
     let mut all = following(state, &release.publisher_id, &release.addon_id);
     all.retain(|one| one.release == release.number);
     all
@@ -71,7 +72,9 @@ pub(super) fn advance(scope: &mut Scope<'_>, publisher_id: &MemberId, addon_id: 
             Some(scope.time_ms() + 1000 * u64::from(release.patience_s)),
         );
         for addon in following(scope, publisher_id, addon_id) {
-            if stage.site_ids.contains(&addon.site_id) {
+            if stage.site_ids.contains(&addon.site_id)
+                && authority::has_publisher(&scope.view(), &addon)
+            {
                 let before = addon.release;
                 assign(scope, addon, release.number, before);
             }
@@ -105,8 +108,13 @@ fn end(scope: &mut Scope<'_>, mut release: Release, state: ReleaseState) {
     releases::save(scope, &release);
 }
 
-pub(super) fn roll_back(scope: &mut Scope<'_>, release: Release, reason: String) {
-    let (reached, release) = (reached(scope, &release), Release { reason, ..release });
+fn roll_back(scope: &mut Scope<'_>, release: Release, reason: String) {
+    let reached = reached(scope, &release);
+    take_back(scope, Release { reason, ..release }, reached);
+}
+
+/// Ends a release, and returns these add-ons to the one that they had before.
+pub(super) fn take_back(scope: &mut Scope<'_>, release: Release, reached: Vec<Addon>) {
     officers::rolled_back(scope, &release, &reached);
     end(scope, release, ReleaseState::RolledBack);
     for addon in reached {

@@ -2,9 +2,10 @@
 //!
 //! Clubs and add-ons refer to nodes by name, and a later node may take that name.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
-use dctrl_proto::v1::NodeRoster;
+use dctrl_proto::v1::node_change::Kind;
+use dctrl_proto::v1::{NodeRoster, RosterNode};
 
 use crate::StateRead;
 use crate::core::feature::Feature;
@@ -36,24 +37,58 @@ static EARLIER_REMOVALS: Migration = Migration {
             && !Change::CustodyEnds.is_in(protocol_version::at(scope, next.since_height - 1))
         {
             scope.put(LAST_REMOVAL.to_vec(), &next.since_ms);
-            end_duties(scope, &before, &next);
+            for name in dismissed(&before, &next) {
+                if !is_alone(scope, name) {
+                    retire(scope, name);
+                }
+            }
         }
     },
 };
 
-fn gone<'r>(before: &'r NodeRoster, next: &NodeRoster) -> impl Iterator<Item = &'r str> {
-    let gone = before
+fn gone<'r>(before: &'r NodeRoster, next: &NodeRoster) -> impl Iterator<Item = &'r RosterNode> {
+    before
         .all()
-        .filter(|old| next.all().all(|new| new.seat != old.seat));
-    gone.map(|old| old.name())
+        .filter(|old| next.all().all(|new| new.seat != old.seat))
+}
+
+/// Whether a node has approved its own new key. It could have handed everything over anyway.
+fn has_changed_key(old: &RosterNode, next: &NodeRoster) -> bool {
+    let mut approved = next
+        .changes
+        .iter()
+        .filter(|made| made.approved_by.contains(&old.seat))
+        .filter_map(|made| made.change.as_ref()?.kind.as_ref());
+    approved.any(|kind| match kind {
+        Kind::Reincarnate(anew) => {
+            anew.key == nodes::row(old).key && next.with_key(&anew.new_key).is_some()
+        }
+        _ => false,
+    })
+}
+
+/// The names of the nodes whose duties end with the next roster.
+fn dismissed<'r>(before: &'r NodeRoster, next: &NodeRoster) -> impl Iterator<Item = &'r str> {
+    gone(before, next)
+        .filter(|old| !has_changed_key(old, next))
+        .map(RosterNode::name)
+}
+
+/// Whether this is the federation's only node, so that no club could choose another.
+fn is_alone(state: &dyn StateRead, name: &str) -> bool {
+    nodes::names(state).values().all(|one| one == name)
+}
+
+fn retire(scope: &mut Scope<'_>, name: &str) {
+    for feature in scope.features() {
+        (feature.node_removed)(scope, name);
+    }
 }
 
 /// Tells all features which nodes have no seat in the next roster.
 pub(super) fn end_duties(scope: &mut Scope<'_>, before: &NodeRoster, next: &NodeRoster) {
-    for name in gone(before, next) {
-        for feature in scope.features() {
-            (feature.node_removed)(scope, name);
-        }
+    for name in dismissed(before, next) {
+        retire(scope, name);
     }
 }
 
@@ -63,15 +98,13 @@ pub fn reused_node_names(state: &dyn StateRead) -> BTreeSet<String> {
     if EARLIER_REMOVALS.is_done(state) {
         return BTreeSet::new();
     }
-    let mut first_seats = BTreeMap::new();
-    for roster in tables::rows::<NodeRoster>(state, keys::ROSTERS) {
-        for node in roster.all() {
-            first_seats
-                .entry(node.name().to_owned())
-                .or_insert(node.seat);
-        }
-    }
-    let mut names = nodes::names(state);
-    names.retain(|seat, name| first_seats.get(name) != Some(seat));
-    names.into_values().collect()
+    let rosters: Vec<NodeRoster> = tables::rows(state, keys::ROSTERS).collect();
+    let former: BTreeSet<&str> = rosters
+        .windows(2)
+        .flat_map(|pair| dismissed(&pair[0], &pair[1]))
+        .collect();
+    nodes::names(state)
+        .into_values()
+        .filter(|name| former.contains(name.as_str()) && !is_alone(state, name))
+        .collect()
 }

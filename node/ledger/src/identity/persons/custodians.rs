@@ -233,3 +233,8 @@ pub(crate) fn settle_club(scope: &mut Scope<'_>, site_id: &SiteId) {
     wake_custodians(scope);
     texts::custody_changed(scope);
 }
+
+/// Whether a removed node of this name was given the key. It may be the same server, with its vault.
+pub(super) fn may_have_kept(view: &View<'_>, node: &str, wraps: &[WrappedKey]) -> bool {
+    wraps.iter().any(|wrap| wrap.node == node) && !was_given(view, node, wraps, Vec::new)
+}

@@ -72,7 +72,7 @@ pub(crate) fn require_handed_over(view: &View<'_>, node: &str) -> Result<(), Ref
         )));
     }
     let is_lost = |(_, wraps): &(SiteId, Vec<WrappedKey>)| {
-        custodians::holds(&leaving, wraps)
+        (custodians::holds(&leaving, wraps) || custodians::may_have_kept(view, node, wraps))
             && !others.iter().any(|one| custodians::holds(one, wraps))
     };
     let lost = samples(state)

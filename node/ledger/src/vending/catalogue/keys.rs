@@ -7,7 +7,7 @@ use crate::core::ring::Ring;
 
 pub(crate) const PRODUCTS: &[u8] = b"product/";
 pub(crate) const SLOTS: &[u8] = b"slot/";
-const OWNERS: &[u8] = b"product-site/";
+pub(super) const OWNERS: &[u8] = b"product-site/";
 /// By product: the versions that it had.
 pub(super) const EARLIER: Ring = Ring {
     table: b"product-earlier/",

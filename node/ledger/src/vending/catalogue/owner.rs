@@ -2,14 +2,27 @@
 //! by selling it. A decision on it makes it everybody's.
 
 use dctrl_proto::site::Permission;
-use dctrl_proto::v1::{MemberId, Refusal};
+use dctrl_proto::v1::{MemberId, Refusal, SiteId};
 
 use crate::StateRead;
 use crate::core::caller::Caller;
+use crate::core::index::Index;
 use crate::core::refuse::{denied, ensure};
 use crate::core::scope::Scope;
 use crate::identity::sites::{self, rights};
 use crate::vending::catalogue::keys;
+
+/// The ids of products by the site that owns them.
+pub(crate) static BY_SITE: Index = Index {
+    name: "products-by-site",
+    table: keys::OWNERS,
+    groups: |_, site_id| vec![String::from_utf8_lossy(site_id).into_owned()],
+};
+
+/// Whether a site owns any product. It is taken to while the index is being built.
+pub(crate) fn owns_any(state: &dyn StateRead, site_id: &SiteId) -> bool {
+    !BY_SITE.is_complete(state) || !state.scan(&BY_SITE.prefix(site_id), None, 1).is_empty()
+}
 
 /// Refuses who would change or sell another site's product.
 pub(super) fn require(

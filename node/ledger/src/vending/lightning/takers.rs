@@ -168,3 +168,14 @@ pub(super) fn realign(scope: &mut Scope<'_>) {
         );
     }
 }
+
+/// Takes a site's id out of all terms, which were decided for another site than the next with that id.
+pub(crate) fn forget_site(scope: &mut Scope<'_>, site_id: &SiteId) {
+    let naming: Vec<_> = all(scope)
+        .filter(|node| node.sites.contains(site_id))
+        .collect();
+    for mut node in naming {
+        node.sites.retain(|id| id != site_id);
+        save(scope, node);
+    }
+}

@@ -230,9 +230,14 @@ impl Federation {
 
     /// All nodes approve a protocol version.
     pub(crate) fn upgrade_to(&mut self, rules: u32) {
+        self.upgrade_by(NODES, rules);
+    }
+
+    /// The same, if these are the nodes.
+    pub(crate) fn upgrade_by<const N: usize>(&mut self, nodes: [u8; N], rules: u32) {
         let (request_id, expiry) = (approval(rules), self.now_ms + 60_000);
         let body = body(&self.cluster, request_id, expiry, &NodeUpgrade { rules });
-        self.block(&NODES.map(|node| self.sign(node, body.encode_to_vec())));
+        self.block(&nodes.map(|node| self.sign(node, body.encode_to_vec())));
         assert_eq!(query::meta(&self.state).rules, rules);
     }
 

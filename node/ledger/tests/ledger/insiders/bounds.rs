@@ -1,8 +1,8 @@
 //! One participant causes only bounded work and refusals for others.
 
 use dctrl_ledger::StateRead;
-use dctrl_proto::v1::Standing;
 use dctrl_proto::v1::bus_body::Event;
+use dctrl_proto::v1::{LightningNode, Standing};
 use prost::Message;
 
 use super::*;
@@ -300,4 +300,52 @@ fn an_applicant_cannot_take_the_reference_of_a_member_who_is_being_imported() {
         all.says(OTTO, "membership.import", &import("cem", 72)),
         "membership.import"
     );
+}
+
+#[test]
+fn a_namesake_of_a_site_gets_no_lightning_terms() {
+    for version in [2, NEWEST] {
+        let mut all = founded(|genesis| genesis.rules = version);
+        let terms = json!({"node": "node-0", "operator_id": "olga", "sites": ["hall", "yard"], "debt_sats_max": 10_000});
+        all.overrule(json!({"lightning": terms}));
+        all.does(OTTO, "site.remove", json!({"site_id": "yard"}));
+        if version == 2 {
+            all.upgrade_to(3);
+            all.does(MALLORY, "site.set", site("yard", ""));
+        }
+        let (_, row) = all.state.scan(b"lightning-node/", None, 1).remove(0);
+        assert_eq!(
+            LightningNode::decode(&*row).unwrap().sites,
+            [SiteId::from("hall")]
+        );
+    }
+}
+
+#[test]
+fn a_site_that_owns_products_keeps_its_id() {
+    let mut all = federation();
+    let product = json!({"id": "tea", "name": "Tea", "price": {"price_sats": 1_000}});
+    all.does(OTTO, "product.set", json!({"product": product}));
+    all.does(OTTO, "site.remove", json!({"site_id": "yard"}));
+    assert_eq!(
+        [MALLORY, OTTO].map(|by| all.says(by, "site.set", &site("yard", ""))),
+        ["site.reserved", ""]
+    );
+}
+
+#[test]
+fn more_sites_give_an_operator_only_so_much_room_for_files() {
+    let mut all = federation();
+    let file = |site: &str, number: u32| json!({"site_id": site, "name": number.to_string(), "digest": "07".repeat(32), "bytes": 64 << 20, "node": "node-0"});
+    for id in ["s0", "s1", "s2", "s3"] {
+        all.does(MALLORY, "site.set", site(id, ""));
+        all.does_all(MALLORY, "file.put", (0..16).map(|number| file(id, number)));
+    }
+    for (by, id, rule) in [
+        (MALLORY, "south", "file.quota"),
+        (MALLORY, "s0", ""),
+        (OTTO, "yard", ""),
+    ] {
+        assert_eq!(all.says(by, "file.put", &file(id, 0)), rule);
+    }
 }

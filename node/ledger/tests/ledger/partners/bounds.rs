@@ -142,3 +142,31 @@ fn an_operator_who_was_handed_too_many_open_sites_can_close_them() {
     }
     all.does(OTTO, "partner.open", open("s0", true));
 }
+
+#[test]
+fn a_closed_site_refuses_a_guest_who_still_has_the_role() {
+    let mut south = Pair::visiting().south;
+    south.does(
+        OPERATOR,
+        "machine.set",
+        crate::sites::machine("gate", 100, "hall"),
+    );
+    south.does(
+        OPERATOR,
+        "door.set",
+        json!({"machine_id": "gate", "name": "Gate", "offline_hours": 72, "roles": ["member"]}),
+    );
+    south.heartbeat(true);
+    let quote =
+        json!({"machine_id": "m1", "slot": "A1", "member_id": "north-alice", "from_tab": true});
+    let actions = [
+        south.written(OPERATOR, "partner.open", &open("hall", true)),
+        south.written(GUEST, "vend.quote", &quote),
+        south.written(GUEST, "door.open", &json!({"machine_id": "gate"})),
+    ];
+    let rules = south
+        .block(&actions)
+        .into_iter()
+        .map(|it| it.refusal.unwrap_or_default().rule);
+    assert_eq!(Vec::from_iter(rules), ["", "guest.welcome", "door.role"]);
+}

@@ -115,3 +115,26 @@ fn machines_nodes_and_the_whole_chain_have_a_daily_quota() {
         [true, false, true]
     );
 }
+
+#[test]
+fn a_block_is_read_only_up_to_its_size_limit() {
+    let (all, mut chain) = founded();
+    let vote = SideMachine {
+        machine_id: "m1".into(),
+        key: Key::new(MACHINE).public(),
+    };
+    let vote = all
+        .sign(NODES[0], body(&chain.id, VOTE, START_MS, &vote))
+        .encode_to_vec();
+    for (version, excess, is_read) in [(3, 0, true), (3, 1, false), (2, 1, true)] {
+        chain.rules = version;
+        let filler = vec![0; (16 << 20) - vote.len() + excess];
+        let block = BlockInput {
+            height: 1,
+            time_ms: START_MS,
+            transactions: &[&filler, &vote],
+        };
+        let changes = side::apply(&chain, &MemoryState::default(), &block).changes;
+        assert_eq!(changes.keys().any(|key| key.starts_with(b"vote/")), is_read);
+    }
+}

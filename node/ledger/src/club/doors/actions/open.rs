@@ -9,6 +9,7 @@ use crate::core::ids;
 use crate::core::refuse::{denied, ensure};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
+use crate::identity::foreign_members;
 use crate::identity::sites::rights;
 use crate::vending::machines;
 
@@ -18,11 +19,11 @@ pub(super) fn require_entry(
     at: &Entrance,
     member_id: &MemberId,
 ) -> Result<(), Refusal> {
-    match at.verdict(
-        view.state,
-        at.for_member(view.state, member_id),
-        view.time_ms,
-    ) {
+    let access = match foreign_members::is_shut_out(view, member_id, &at.machine.site) {
+        true => Err(Verdict::NoRole),
+        false => at.for_member(view.state, member_id),
+    };
+    match at.verdict(view.state, access, view.time_ms) {
         Verdict::Open | Verdict::SwitchedOff => Ok(()),
         Verdict::Locked => Err(denied(
             "member.locked",

@@ -4,10 +4,11 @@ use dctrl_proto::v1::{Refusal, Release, ReleaseState, ReleaseUndo};
 
 use crate::core::caller::Caller;
 use crate::core::ids;
-use crate::core::refuse::{ensure, not_found, precond};
+use crate::core::refuse::{denied, ensure, not_found, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::hosting::addons::{releases, rollout};
+use crate::hosting::authority;
 
 impl Action for ReleaseUndo {
     type Plan = Release;
@@ -28,15 +29,27 @@ impl Action for ReleaseUndo {
         ensure(release.state() != ReleaseState::RolledBack, || {
             precond("release.state", "It is rolled back already.")
         })?;
+        if view.has(Change::AuthorityEnds) {
+            let reached = rollout::reached(view.state, &release);
+            let may = reached.is_empty()
+                || reached
+                    .iter()
+                    .any(|one| authority::has_publisher(view, one));
+            ensure(may, || {
+                denied(
+                    "release.publisher",
+                    "You no longer publish for any site that runs this release. Ask its operator.",
+                )
+            })?;
+        }
         Ok(release)
     }
 
     fn execute(self, release: Release, scope: &mut Scope<'_>, _: &Caller) -> String {
-        rollout::roll_back(
-            scope,
-            release,
-            "Its publisher has taken it back.".to_owned(),
-        );
+        let mut reached = rollout::reached(scope, &release);
+        reached.retain(|one| authority::has_publisher(&scope.view(), one));
+        let reason = "Its publisher has taken it back.".to_owned();
+        rollout::take_back(scope, Release { reason, ..release }, reached);
         self.number.to_string()
     }
 }

@@ -28,7 +28,8 @@ impl Action for FilePut {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<(), Refusal> {
         rights::site(view.state, caller, Self::ACTION, &self.site_id)?;
         nodes::require_named(view.state, &self.node)?;
-        files::require_room(view.state, &self.site_id, &self.name, self.bytes)
+        files::require_room(view.state, &self.site_id, &self.name, self.bytes)?;
+        files::require_operator_room(view, &self.site_id, &self.name, self.bytes)
     }
 
     fn execute(self, (): (), scope: &mut Scope<'_>, caller: &Caller) -> String {

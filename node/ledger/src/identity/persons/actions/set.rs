@@ -12,7 +12,7 @@ use crate::core::ids;
 use crate::core::refuse::{denied, ensure, invalid};
 use crate::core::registry::Action;
 use crate::core::scope::{Change, Scope, View};
-use crate::identity::persons::{self, custodians};
+use crate::identity::persons::{self, addresses, custodians};
 use crate::identity::{club_records, grants, responsibility, sites::rights};
 
 /// More than the longest details take.
@@ -45,6 +45,7 @@ pub(crate) fn keep_sealed(
     details: SealedDetails,
     club: Option<&SiteId>,
 ) {
+    addresses::record(scope, member_id, club);
     let mut before = persons::person(scope, member_id);
     if scope.has(Change::ClubMandates) {
         if let Some(site_id) = club {
@@ -142,6 +143,13 @@ impl Action for PersonSet {
             grants::derive(scope, caller, grants::ADDRESS, &self.member_id);
         }
         keep_sealed(scope, &self.member_id, details, club.as_ref());
+        if scope.has(Change::AuthorityEnds) && caller.member_id() == Ok(&self.member_id) {
+            // The club may be behind an everyday key.
+            let club = caller
+                .is_everyday
+                .then(|| club_records::site_of(scope, &self.member_id));
+            addresses::record(scope, &self.member_id, club.as_ref());
+        }
         self.member_id.into()
     }
 }

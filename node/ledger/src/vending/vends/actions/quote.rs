@@ -204,7 +204,7 @@ impl Action for VendQuote {
         })?;
         if self.from_tab {
             own_tab(caller, &self.member_id)?;
-            foreign_members::require_welcome(view.state, &self.member_id, &machine.site)?;
+            foreign_members::require_welcome(view, &self.member_id, &machine.site)?;
             club_records::require_unlocked(view.state, &self.member_id, &machine.site)?;
             members::limits::require(view, caller, price_sats)?;
             tabs::can_spend(view, &self.member_id, price_sats)?;

@@ -1,6 +1,6 @@
 //! A new node takes the name of node 3.
 
-use dctrl_proto::v1::{Node, NodeAdd, NodeReplace, node_change::Kind};
+use dctrl_proto::v1::{Node, NodeAdd, NodeReincarnate, NodeReplace, TimeTick, node_change::Kind};
 
 use super::*;
 use crate::common::nodes::{ECHO, row};
@@ -125,4 +125,60 @@ fn the_key_behind_a_password_ends_with_the_node_that_keeps_it() {
     assert!(works(&mut all, PHONE));
     remove_node(&mut all);
     assert!(!works(&mut all, PHONE));
+}
+
+fn change_key(all: &mut Federation, approvers: &[u8]) {
+    let anew = NodeReincarnate {
+        key: Key::new(DELTA).public(),
+        incarnation: 2,
+        new_key: Key::new(ECHO).public(),
+        ..Default::default()
+    };
+    all.decide(Kind::Reincarnate(anew), approvers);
+}
+
+#[test]
+fn a_node_stays_a_custodian_if_it_has_approved_its_new_key() {
+    for version in [2, NEWEST] {
+        for (approvers, rule) in [(&NODES[1..], ""), (&NODES[..3], "club.custodian")] {
+            let mut all = clubs(version);
+            change_key(&mut all, approvers);
+            if version == 2 {
+                assert_eq!(
+                    query::reused_node_names(&all.state).is_empty(),
+                    rule.is_empty()
+                );
+                upgrade(&mut all);
+            }
+            assert_eq!(sign_in(&mut all, ECHO, "pupa", PHONE), rule);
+        }
+    }
+}
+
+#[test]
+fn the_upgrade_leaves_the_only_server_its_custody() {
+    let mut all = clubs(2);
+    change_key(&mut all, &NODES[..3]);
+    crate::recovery::recover(&mut all, ECHO);
+    all.upgrade_by([ECHO], 3);
+    all.submit(ECHO, &TimeTick {}).unwrap();
+    assert_eq!(all.file("pupa").club.unwrap().keepers, ["node-3"]);
+}
+
+#[test]
+fn a_server_that_may_still_have_the_only_keys_goes_only_by_force() {
+    let mut all = clubs(NEWEST);
+    all.does(
+        PUPA,
+        "person.set",
+        json!({"member_id": "pupa", "details": sealed(&[3])}),
+    );
+    change_key(&mut all, &NODES[..3]);
+    for node in &NODES[..3] {
+        all.submit(*node, &TimeTick {}).unwrap();
+    }
+    assert_eq!(
+        all.propose(OPERATOR, remove(ECHO)).unwrap_err().rule,
+        "node.custodian"
+    );
 }

@@ -137,3 +137,67 @@ fn the_upgrade_keeps_only_keys_from_email_links_that_are_not_in_doubt() {
         assert!(!works(&mut all, PHONE));
     }
 }
+
+#[test]
+fn an_address_from_a_former_club_signs_nobody_in_until_it_is_saved_again() {
+    fn save(all: &mut Federation, by: u8) {
+        all.does(
+            by,
+            "person.set",
+            json!({"member_id": "pupa", "details": sealed(&[0])}),
+        );
+    }
+    const STALE: &str = "sign_in.former_club";
+    let by_link: Step = |all| {
+        sign_in(all, DELTA, "pupa", TABLET);
+        save(all, TABLET);
+    };
+    let by_member: Step = |all| save(all, PUPA);
+    let apply: Step = |all| {
+        all.does(
+            PUPA,
+            "membership.apply",
+            json!({"site_id": "hall", "plan_id": "full"}),
+        );
+        all.does(OPERATOR, "membership.set", enrol("hall", "pupa"));
+    };
+    let cases: [(u32, &[Step], &str); 6] = [
+        (NEWEST, &[release], STALE),
+        (NEWEST, &[release, apply], STALE),
+        (NEWEST, &[by_link, release], STALE),
+        (2, &[release, upgrade], STALE),
+        (NEWEST, &[by_member, release], ""),
+        (NEWEST, &[release, |all| save(all, OPERATOR)], ""),
+    ];
+    for (version, steps, rule) in cases {
+        let mut all = clubs(version);
+        for step in steps {
+            step(&mut all);
+        }
+        assert_eq!(sign_in(&mut all, DELTA, "pupa", PHONE), rule);
+    }
+}
+
+#[test]
+fn a_freeze_cancels_the_requests_that_a_thief_has_made() {
+    let mut all = clubs(NEWEST);
+    all.deposit(PUPA, 50_000);
+    all.does(MALLORY, "tab.cash", cash("bob", 1_000));
+    let before = all.balance("liability:tab:pupa");
+    all.does_all(
+        PUPA,
+        "refund.request",
+        std::iter::repeat_n(refund(1_000), 40),
+    );
+    all.does(
+        PUPA,
+        "tab.request_cash",
+        json!({"from_member_id": "mallory", "sats": 1_000}),
+    );
+    sign_in(&mut all, DELTA, "pupa", PHONE);
+    all.does(PHONE, "member.freeze", json!({}));
+    all.wait(1);
+    assert_eq!(all.balance("liability:tab:pupa"), before);
+    let paid = merged(cash("pupa", 1_000), json!({"paid_out": true}));
+    assert_eq!(all.says(MALLORY, "tab.cash", &paid), "tab.unasked");
+}

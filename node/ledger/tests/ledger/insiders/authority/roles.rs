@@ -243,3 +243,25 @@ fn a_suspended_managers_signature_does_not_bind_the_site() {
     all.does(OPERATOR, "contract.sign", sign);
     assert!(proposed(&all).awaits.contains(&"site/south".to_owned()));
 }
+
+#[test]
+fn a_publisher_undoes_a_release_only_where_they_still_publish() {
+    for (site_ids, rule) in [
+        (&["south"][..], "release.publisher"),
+        (&["south", "hall"], ""),
+    ] {
+        let mut all = clubs(NEWEST);
+        for (site_id, by) in site_ids.iter().zip([MALLORY, OPERATOR]) {
+            all.does(by, "addon.set", json!({"site_id": site_id, "id": "camera", "node": "node-0", "publisher_id": "cashier"}));
+        }
+        let stages = json!({"stages": [{"site_ids": site_ids}]});
+        assert_eq!(crate::addons::publish(&mut all, CASHIER, stages), "");
+        dismiss(&mut all);
+        let undo = json!({"addon_id": "camera", "number": 1});
+        assert_eq!(all.says(CASHIER, "release.undo", &undo), rule);
+        for (site_id, release) in site_ids.iter().zip([1, 0]) {
+            let addon = query::addon(&all.state, &Reader::Officer, &(*site_id).into(), "camera");
+            assert_eq!(addon.unwrap().release, release);
+        }
+    }
+}
