@@ -7,6 +7,7 @@
 //! socket, so the simulator can run it too.
 //!
 //! [`payout`] broadcasts the transactions that copayers have signed, and reports their progress.
+//! [`coin_watch`] notices coins that are spent without a payout.
 //!
 //! A backend's notifications are only hints, which a query always confirms. Amounts are in satoshi.
 
@@ -17,6 +18,7 @@ mod bitcoind;
 mod board;
 mod checker;
 mod client;
+pub mod coin_watch;
 mod crash;
 mod cross;
 mod electrum;

@@ -9,7 +9,7 @@ use std::{
 
 use bitcoin::Network;
 use dctrl_bitcoin::{
-    Backends, Board, Hash,
+    Backends, Board, Hash, coin_watch,
     notifier::{self as chain_notifier, ChainNotifierConfig},
     payout::{self, PayoutConfig},
 };
@@ -60,7 +60,8 @@ pub(super) fn start_when_decided(
         if genesis.network == "regtest" && config.chain.simulated().is_some() {
             genesis.chain_genesis_hash = dctrl_proto::genesis::simulated_chain_genesis().to_vec();
         }
-        let started = BitcoinWorkers::new(&config, genesis, common).and_then(|it| it.start(&board));
+        let started =
+            BitcoinWorkers::new(&config, genesis, common).and_then(|it| it.start(&board, store));
         let all = started.unwrap_or_else(|error| {
  health.raise("settings", format!("This node cannot watch the wallet: {error}. Correct its settings, on the page This server or in the file."));
  Vec::new() });
@@ -96,8 +97,12 @@ impl BitcoinWorkers {
     }
 
     /// Starts all of them. `board` then says how the backends are doing.
-    pub(super) fn start(&self, board: &OnceLock<Board>) -> Result<Vec<Running>, WorkersError> {
-        let mut running = vec![self.chain()?, self.price()?];
+    pub(super) fn start(
+        &self,
+        board: &OnceLock<Board>,
+        store: Store,
+    ) -> Result<Vec<Running>, WorkersError> {
+        let mut running = vec![self.chain()?, self.price()?, self.coins(store)?];
         running.extend(self.payout()?);
         running.extend(self.lightning()?);
         board.get_or_init(|| self.backends.board());
@@ -122,6 +127,24 @@ impl BitcoinWorkers {
             ),
         };
         Ok(exchange_rates::start(self.common.clone(), config)?)
+    }
+
+    fn coins(&self, store: Store) -> Result<Running, WorkersError> {
+        let free_coins = move || -> Vec<coin_watch::Coin> {
+            let all = query::free_coins(&store.snapshot()).into_iter();
+            all.filter_map(|coin| {
+                Some(coin_watch::Coin {
+                    outpoint: (Hash::from_slice(&coin.outpoint.txid)?, coin.outpoint.vout),
+                    script: coin.script,
+                })
+            })
+            .collect()
+        };
+        Ok(coin_watch::start(
+            &self.backends,
+            self.chain_genesis()?,
+            free_coins,
+        )?)
     }
 
     /// Starts the payout worker, if the genesis allows payouts.

@@ -182,7 +182,7 @@ pub(crate) fn start(
     );
     let common = settings.common.clone();
     if membership.genesis.has_wallet() && !config.awaits_backend() {
-        running.extend(BitcoinWorkers::new(config, decided, common)?.start(&chain)?);
+        running.extend(BitcoinWorkers::new(config, decided, common)?.start(&chain, store)?);
     } else {
         running.push(start_when_decided(
             config.clone(),

@@ -248,9 +248,18 @@ fn wanted(payout: &Payout) -> Option<&PayoutVersion> {
 fn is_asked_again(payout: &Payout, voted: Option<&PayoutSpend>) -> bool {
     const SETTLED_DEPTH: u32 = 6;
     let is_deep = |spend: &PayoutSpend| spend.confirmations >= SETTLED_DEPTH;
+    // A vote for a higher block would not be deep the next time either, and be repeated without end.
     !payout.settled
-        && payout.seen.as_ref().is_some_and(is_deep)
-        && voted.is_some_and(|it| it.view() == PaymentView::InBlock && !is_deep(it))
+        && payout
+            .seen
+            .as_ref()
+            .zip(voted)
+            .is_some_and(|(seen, voted)| {
+                is_deep(seen)
+                    && !is_deep(voted)
+                    && voted.view() == PaymentView::InBlock
+                    && voted.block_height <= seen.block_height
+            })
 }
 
 fn is_over(payout: &Payout) -> bool {

@@ -7,6 +7,7 @@
 
 pub(crate) mod follow;
 mod marks;
+mod overdrafts;
 pub(crate) mod payer;
 pub(crate) mod reversal;
 mod withheld;
@@ -32,6 +33,8 @@ pub(crate) use marks::SUMS;
 const TRACES: &[u8] = b"provisional-payment/";
 const DEADLINES: &[u8] = b"provisional-deadline/";
 const DUE: &[u8] = b"provisional-due/";
+/// The time of the first payout proposed since the upgrade, or since an untraced payment vanished.
+const SURE_SINCE: &[u8] = b"provisional-sure-since";
 
 /// The most marks that one step releases or takes back. The rest follow in the next blocks.
 const STEP_MARKS_MAX: usize = 64;
@@ -43,7 +46,7 @@ const CONFIRMING_READ_MAX: usize = 10_000;
 pub(crate) static FEATURE: Feature = Feature {
     name: "provisional",
     tables: &[
-        &[TRACES, DEADLINES, DUE, follow::CARRIED],
+        &[TRACES, DEADLINES, DUE, SURE_SINCE, follow::CARRIED],
         marks::TABLES,
         withheld::TABLES,
     ],
@@ -75,6 +78,9 @@ struct Trace {
     /// Once it is gone, the account that was charged for it: a tab, a claim or prepaid dues.
     #[prost(string, tag = "3")]
     charged: String,
+    /// The overdrawn tabs that it has paid into.
+    #[prost(message, repeated, tag = "4")]
+    repaid: Vec<overdrafts::Repaid>,
 }
 
 fn trace(state: &dyn StateRead, reference: &str) -> Option<Trace> {
@@ -210,4 +216,16 @@ pub(crate) fn income_sats(view: &View<'_>) -> Sats {
     }
     let all: Sats = confirming(view.state).map(|it| it.amount_sats).sum();
     (all.signed() - SignedSats(marks::IN_BALANCES.sum(view.state))).positive_part()
+}
+
+/// Notes that a payout is being proposed.
+pub(crate) fn note_proposal(scope: &mut Scope<'_>) {
+    if scope.has(Change::FinalMoney) && scope.get(SURE_SINCE).is_none() {
+        scope.put(SURE_SINCE.to_vec(), &scope.time_ms());
+    }
+}
+
+/// Whether a payout proposed at this time is known to contain nothing of a vanished payment.
+pub(crate) fn is_sure(state: &dyn StateRead, proposed_at_ms: u64) -> bool {
+    tables::read(state, SURE_SINCE).is_some_and(|since_ms: u64| since_ms <= proposed_at_ms)
 }

@@ -14,6 +14,7 @@ mod old_reports;
 mod paying;
 mod records;
 mod reports;
+mod returns;
 
 use dctrl_ledger::audience::Reader;
 use dctrl_ledger::query;

@@ -306,3 +306,16 @@ fn another_operators_door_does_not_say_where_a_strangers_fob_was_last_used() {
     });
     assert_eq!(has_trace, [true, false]);
 }
+
+#[test]
+fn returned_dues_close_it_again_when_the_new_time_to_pay_is_over() {
+    let mut all = hall();
+    all.lock_bob();
+    all.transfer(12_000, false);
+    all.transfer(12_000, true);
+    expect(&mut all, 1, Verdict::Open);
+    all.sleep_to("2027-02-19", 9);
+    all.live_to("2027-02-22");
+    beat(&mut all);
+    expect(&mut all, 1, Verdict::Locked);
+}

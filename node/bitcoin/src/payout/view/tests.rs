@@ -450,3 +450,13 @@ fn a_node_that_hears_of_a_payout_behind_that_looks_at_blocks_again_that_it_knows
     let named: Vec<&[u8]> = said.iter().map(|(_, one)| &one.txid[..]).collect();
     assert_eq!(named, [&replacement.0[..]]);
 }
+
+#[test]
+fn a_node_that_sees_the_payout_in_a_higher_block_does_not_repeat_its_vote() {
+    let (_, mut payout) = chain_with_a_settled_payout();
+    payout.settled = false;
+    let mut voted = payout.votes[0].spend.clone().unwrap();
+    assert!(is_asked_again(&payout, Some(&voted)));
+    voted.block_height += 1;
+    assert!(!is_asked_again(&payout, Some(&voted)));
+}

@@ -9,9 +9,9 @@ use prost::Message;
 use crate::core::keys::text;
 use crate::core::scope::Scope;
 use crate::core::tables;
-use crate::money::books;
 use crate::money::debts::unbacked::{self, First, IN_PAYOUTS, Parts, Source};
 use crate::money::debts::{self, cash_boxes, credit, settle, upgrade};
+use crate::money::{books, provisional};
 
 /// The last [`Flow`] that another entry may go on with.
 pub(super) const CARRIED: &[u8] = b"unbacked-carried";
@@ -26,7 +26,7 @@ struct Flow {
     sats: u64,
     #[prost(message, required, tag = "2")]
     parts: Parts,
-    /// The number and the reference of the entry that may go on with it.
+    /// The number and the reference of the entry that may go on with it. 0 is whichever comes next.
     #[prost(uint64, tag = "3")]
     next_entry: u64,
     #[prost(string, tag = "4")]
@@ -178,6 +178,7 @@ pub(super) fn follow(
         let replaced = repay(scope, debt, sats, &parts);
         backed.extend(replaced.into_iter().filter(|_| debt.credit));
     }
+    provisional::follow::used_up(scope, entry, &flow.parts);
     let credits = |prefixes: &[&str]| moves.iter().any(|one| one.is_credit_to(prefixes));
     flow.is_income = credits(&[books::SALES, books::DUES_OWED]);
     if !flow.parts.all.is_empty() && (flow.is_income || credits(&[books::LIGHTNING_HELD])) {
@@ -185,6 +186,21 @@ pub(super) fn follow(
         scope.put(CARRIED.to_vec(), &flow);
     }
     backed
+}
+
+/// Calls `book`, whose first entry moves these unbacked parts, as far as their operators still owe.
+pub(crate) fn with_parts(scope: &mut Scope<'_>, parts: Parts, book: impl FnOnce(&mut Scope<'_>)) {
+    let flow = Flow {
+        parts,
+        ..Flow::default()
+    };
+    if !flow.parts.all.is_empty() {
+        scope.put(CARRIED.to_vec(), &flow);
+    }
+    book(scope);
+    for part in &flow.parts.all {
+        unbacked::trim(scope, &part.operator_id);
+    }
 }
 
 /// A debt has fallen by `sats`, of which `parts` were unbacked themselves.
@@ -207,6 +223,10 @@ fn repay(scope: &mut Scope<'_>, debt: &Source, sats: Sats, parts: &Parts) -> unb
 fn gather(scope: &mut Scope<'_>, entry: &JournalEntry, moves: &[Move<'_>]) -> Flow {
     let books_shares = moves.iter().any(|one| one.account == books::SHARED);
     let carried = tables::read::<Flow>(scope, CARRIED).filter(|flow| {
+        if flow.next_entry == 0 {
+            scope.delete(CARRIED.to_vec());
+            return true;
+        }
         (flow.next_entry, &flow.reference) == (entry.number, &entry.reference)
             && (books_shares || !flow.is_income)
     });

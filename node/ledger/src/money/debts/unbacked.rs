@@ -93,12 +93,12 @@ impl Parts {
         }
     }
 
-    pub(super) fn extend(&mut self, more: Self) {
+    pub(crate) fn extend(&mut self, more: Self) {
         more.all.into_iter().for_each(|part| self.add(part));
     }
 
     /// Takes out what `wanted` says of each part, and `most` at most in all.
-    pub(super) fn split(&mut self, mut most: Sats, wanted: impl Fn(&UnbackedPart) -> Sats) -> Self {
+    pub(crate) fn split(&mut self, mut most: Sats, wanted: impl Fn(&UnbackedPart) -> Sats) -> Self {
         let mut taken = Self::default();
         for part in &mut self.all {
             let sats = wanted(part).min(part.sats).min(most);

@@ -49,12 +49,31 @@ fn require_no_debts(view: &View<'_>, accounts: &[String]) -> Result<(), Refusal>
     )
 }
 
-/// Refuses to propose or approve a payout from these accounts while its money is in doubt.
+/// Refuses to propose a payout from these accounts while its money is in doubt.
 pub(super) fn require(view: &View<'_>, accounts: &[String]) -> Result<(), Refusal> {
     if accounts.is_empty() || !view.has(Change::FinalMoney) {
         return Ok(());
     }
     require_no_debts(view, accounts)?;
+    require_traced(view)
+}
+
+/// Refuses to approve or sign a payout whose money has come into doubt since it was proposed.
+///
+/// A debt for a traced payment is no such doubt, since none of its sats are in the payout.
+/// Otherwise one recipient could stop everybody's payout by replacing a tiny payment.
+pub(super) fn require_still(view: &View<'_>, payout: &Payout) -> Result<(), Refusal> {
+    let is_signed = payout.versions.iter().any(|it| !it.transaction.is_empty());
+    if is_signed || payout.accounts.is_empty() || !view.has(Change::FinalMoney) {
+        return Ok(());
+    }
+    if !provisional::is_sure(view.state, payout.proposed_at_ms) {
+        require_no_debts(view, &payout.accounts)?;
+    }
+    require_traced(view)
+}
+
+fn require_traced(view: &View<'_>) -> Result<(), Refusal> {
     let untraced = provisional::untraced_sats(view);
     ensure(untraced == Sats::ZERO, || {
         provisional::not_final(view, untraced)

@@ -111,6 +111,26 @@ pub fn coins(state: &dyn StateRead) -> Vec<WalletCoin> {
     all_coins(state).map(coin).collect()
 }
 
+/// The coins that a payout would choose among: the largest that are deep enough and not reserved.
+#[must_use]
+pub fn free_coins(state: &dyn StateRead) -> Vec<WalletCoin> {
+    let founded = Founded::of(state);
+    let largest = super::coins::largest(super::coins::free(state));
+    let coins = largest.iter().filter_map(|coin| {
+        let wallet = founded
+            .wallets()
+            .of(coin.chain, coin.index)
+            .expect("a coin belongs to a wallet");
+        Some(WalletCoin {
+            outpoint: super::coins::input(coin).outpoint?,
+            sats: Sats(coin.sats),
+            script: wallet.script(coin.chain, coin.index).into_bytes(),
+            leaves_by: None,
+        })
+    });
+    coins.collect()
+}
+
 fn all_coins(state: &dyn StateRead) -> impl Iterator<Item = (Option<Outpoint>, Sats, Chain, u32)> {
     let paid = tables::rows(state, keys::COINS)
         .filter_map(|outpoint: Outpoint| payments::find(state, &outpoint));

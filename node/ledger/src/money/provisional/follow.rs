@@ -7,11 +7,12 @@ use dctrl_proto::v1::{JournalEntry, Sats, SignedSats};
 use prost::Message;
 
 use super::marks::{self, Mark};
-use super::{payer, withheld};
+use super::{overdrafts, payer, withheld};
 use crate::core::scope::{Change, Scope};
 use crate::core::tables;
 use crate::money::accounts::journal;
 use crate::money::books;
+use crate::money::debts::unbacked::Parts;
 use crate::money::tabs::prepaid_balance::PrepaidBalance;
 
 /// The [`Flow`] that the next entry goes on with.
@@ -52,6 +53,7 @@ impl Flow {
                     .min(room),
                 is_earned: mark.is_earned || mark.conversion > 0,
                 conversion: 0,
+                was_on_credit: mark.was_on_credit,
                 payment: mark.payment.clone(),
             };
             label(&mut moved);
@@ -105,18 +107,37 @@ pub(crate) fn booked(
                 Some(number) if !mark.is_earned => mark.conversion = number,
                 _ => mark.is_earned |= earns,
             });
+            overdrafts::note(scope, account, &flow.marks, sats - kept);
         }
         is_income |= account == books::SALES || account.starts_with(books::DUES_OWED);
     }
     for (account, sats) in backed {
-        flow.pour(scope, account, *sats, |mark| mark.is_earned = true);
+        flow.pour(scope, account, *sats, |mark| {
+            (mark.is_earned, mark.was_on_credit) = (true, true);
+        });
     }
     if is_income {
         flow.income_of.clone_from(&entry.reference);
         scope.put(CARRIED.to_vec(), &flow);
     } else if let Some(payer) = charged(scope, entry) {
         // Other provisional payments have made up for the one that is gone.
+        overdrafts::inherit(scope, &entry.reference, &payer.credit(), &flow.marks);
         flow.pour(scope, &payer.debt(), Sats(flow.sats), |_| {});
+    }
+}
+
+/// An entry has moved these unbacked parts into no balance. They may have paid for a vanished payment.
+pub(crate) fn used_up(scope: &mut Scope<'_>, entry: &JournalEntry, parts: &Parts) {
+    if parts.all.is_empty() || !scope.has(Change::Reversals) {
+        return;
+    }
+    let paid = entry
+        .postings
+        .iter()
+        .find(|it| it.amount_sats.0 < 0 && it.account.starts_with(books::DEBTS));
+    let payer = paid.and_then(|it| payer::owner(&it.account));
+    if let Some(payer) = payer.or_else(|| charged(scope, entry)) {
+        withheld::change_unbacked(scope, &payer, |all| all.extend(parts.clone()));
     }
 }
 

@@ -50,6 +50,9 @@ pub(super) struct Mark {
     /// In a budget: the number of the site's entry that has converted them into its currency, or 0.
     #[prost(uint64, tag = "5")]
     pub(super) conversion: u64,
+    /// The sats were earned on credit, and the payment has repaid that credit.
+    #[prost(bool, tag = "6")]
+    pub(super) was_on_credit: bool,
 }
 
 impl Mark {
@@ -60,7 +63,8 @@ impl Mark {
 
     fn keys(&self) -> [Vec<u8>; 2] {
         let (payment, account) = (&self.payment, &self.account);
-        let kind = format!("{}/{}", u8::from(self.is_earned), self.conversion);
+        let flags = u8::from(self.is_earned) + 2 * u8::from(self.was_on_credit);
+        let kind = format!("{flags}/{}", self.conversion);
         let order = u8::from(self.is_in_sale());
         [
             text(

@@ -6,7 +6,9 @@
 use dctrl_proto::v1::{MemberId, Payment, Refund, RefundState, Sats, SiteEntry};
 
 use super::marks::{self, Mark};
-use super::{QUEUE, STEP_MARKS_MAX, TRACES, Trace, follow, payer, withheld};
+use super::{
+    QUEUE, STEP_MARKS_MAX, SURE_SINCE, TRACES, Trace, follow, overdrafts, payer, withheld,
+};
 use crate::core::keys::text;
 use crate::core::scope::{Change, Scope};
 use crate::core::tables;
@@ -25,11 +27,15 @@ pub(crate) fn reverse(
     if !scope.has(Change::Reversals) {
         return charge(scope);
     }
+    if !super::is_traced(&scope.view(), payment) {
+        scope.delete_if_present(SURE_SINCE.to_vec());
+    }
     let reference = booking::reference(payment);
     let trace = Trace {
         is_final: false,
         is_gone: true,
         charged,
+        ..super::trace(scope, &reference).unwrap_or_default()
     };
     scope.put(text(TRACES, &reference), &trace);
     resume(scope, &reference, &trace, charge);
@@ -53,7 +59,12 @@ pub(super) fn resume(
         payer::square(scope, &payer);
     }
     match marks::first_of(scope, reference) {
-        None => scope.delete(text(TRACES, reference)),
+        None => {
+            // Taking sats back may have repaid an overdraft too, so the trace is read again.
+            let trace = super::trace(scope, reference).unwrap_or_default();
+            scope.delete(text(TRACES, reference));
+            overdrafts::reopen(scope, reference, &trace);
+        }
         Some(mark) if mark.is_in_sale() => {}
         Some(_) => super::continue_later(scope, &QUEUE, reference),
     }

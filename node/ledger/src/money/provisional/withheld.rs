@@ -10,15 +10,20 @@ use crate::core::keys::text;
 use crate::core::money::DAY_MS;
 use crate::core::scope::Scope;
 use crate::core::tables;
-use crate::money::books::{self, WITHHELD};
+use crate::money::books::{self, TAKEN_BACK, WITHHELD};
+use crate::money::debts::{self, unbacked::Parts};
 use crate::money::payouts::shares;
 use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 
-/// By the account of the payer's debt and the account that had earned them: the sats.
+/// By the account of the payer's debt, 1 if they were earned on credit or else 0, and the account
+/// that had earned them: the sats.
 const EARNINGS: &[u8] = b"withheld/";
+/// By the account of the payer's debt: the unbacked [`Parts`] with which it was paid. Earnings come
+/// back with them, or a vanished payment would turn an operator's false cash into backed sats.
+const UNBACKED: &[u8] = b"withheld-unbacked/";
 const DEADLINES: &[u8] = b"withheld-deadline/";
 const DUE: &[u8] = b"withheld-due/";
-pub(super) const TABLES: &[&[u8]] = &[EARNINGS, DEADLINES, DUE];
+pub(super) const TABLES: &[&[u8]] = &[EARNINGS, UNBACKED, DEADLINES, DUE];
 
 const TEXT: &str = "a vanished payment was made good";
 
@@ -35,7 +40,8 @@ fn prefix(debt: &str) -> Vec<u8> {
 
 /// Records that a mark's sats were taken from its account.
 pub(super) fn note(scope: &mut Scope<'_>, payer: &PrepaidBalance, mark: &Mark) {
-    let key = text(&prefix(&payer.debt()), &mark.account);
+    let name = format!("{}{}", u8::from(mark.was_on_credit), mark.account);
+    let key = text(&prefix(&payer.debt()), &name);
     let before: u64 = tables::read(scope, &key).unwrap_or(0);
     scope.put(key, &(before + mark.sats));
     review(scope, &payer.debt());
@@ -48,6 +54,20 @@ pub(super) fn review(scope: &mut Scope<'_>, account: &str) {
     }
 }
 
+pub(super) fn change_unbacked(
+    scope: &mut Scope<'_>,
+    payer: &PrepaidBalance,
+    edit: impl FnOnce(&mut Parts),
+) {
+    let key = text(UNBACKED, &payer.debt());
+    let mut parts: Parts = tables::read(scope, &key).unwrap_or_default();
+    edit(&mut parts);
+    match parts.all.is_empty() {
+        true => scope.delete_if_present(key),
+        false => scope.put(key, &parts),
+    }
+}
+
 fn has_paid(state: &dyn StateRead, payer: &PrepaidBalance) -> bool {
     prepaid_balance::debt_sats(state, payer) + marks::total(state, &payer.debt()) == Sats::ZERO
 }
@@ -57,23 +77,77 @@ fn restore(scope: &mut Scope<'_>, debt: &str) {
         return;
     };
     // A claim's debt may have moved to a tab, whose changes do not lead here.
-    if payer::passed_on(scope, &payer)
-        .is_some_and(|vend| !has_paid(scope, &PrepaidBalance::of(&vend)))
-    {
+    let tab = payer::passed_on(scope, &payer).map(|vend| PrepaidBalance::of(&vend));
+    if tab.as_ref().is_some_and(|tab| !has_paid(scope, tab)) {
         return QUEUE.set(scope, debt, Some(scope.time_ms() + DAY_MS));
     }
     let prefix = prefix(debt);
     for (key, value) in scope.scan(&prefix, None, STEP_MARKS_MAX) {
-        let account = String::from_utf8_lossy(&key[prefix.len()..]).into_owned();
+        let account = String::from_utf8_lossy(&key[prefix.len() + 1..]).into_owned();
         let sats = Sats(tables::decode(&key, &value));
         scope.delete(key);
-        match payer::owner(&account) {
-            Some(owner) => prepaid_balance::give(scope, "", TEXT, WITHHELD, &owner, sats),
-            None => books::transfer(scope, "", TEXT, WITHHELD, &account, sats),
+        let mut parts = Parts::default();
+        for one in std::iter::once(&payer).chain(&tab) {
+            let most = sats - parts.sum();
+            change_unbacked(scope, one, |all| {
+                parts.extend(all.split(most, |it| it.sats))
+            });
         }
-        if let Some(id) = account.strip_prefix(books::SHARES) {
-            shares::release(scope, std::iter::once(id.into()));
-        }
+        debts::follow::with_parts(scope, parts, |scope| {
+            give_back(scope, "", TEXT, WITHHELD, &account, sats);
+        });
     }
     review(scope, debt);
+}
+
+fn give_back(
+    scope: &mut Scope<'_>,
+    reference: &str,
+    text: &str,
+    from: &str,
+    account: &str,
+    sats: Sats,
+) {
+    match payer::owner(account) {
+        Some(owner) => prepaid_balance::give(scope, reference, text, from, &owner, sats),
+        None => books::transfer(scope, reference, text, from, account, sats),
+    }
+    if let Some(id) = account.strip_prefix(books::SHARES) {
+        shares::release(scope, std::iter::once(id.into()));
+    }
+}
+
+/// Gives back up to `most` of what was earned on credit and waits for `payer`. It comes from `tab`,
+/// so that it rests on credit again, and `debtor` owes that much less. Returns what is left of
+/// `most`, or nothing if more earnings may be waiting than one step gives back.
+pub(super) fn put_on_credit(
+    scope: &mut Scope<'_>,
+    reference: &str,
+    payer: &PrepaidBalance,
+    debtor: &PrepaidBalance,
+    tab: &PrepaidBalance,
+    mut most: Sats,
+) -> Sats {
+    let prefix = text(&prefix(&payer.debt()), "1");
+    for _ in 0..STEP_MARKS_MAX {
+        most = most.min(prepaid_balance::debt_sats(scope, debtor));
+        let Some((key, value)) = scope
+            .scan(&prefix, None, 1)
+            .pop()
+            .filter(|_| most > Sats::ZERO)
+        else {
+            return most;
+        };
+        let account = String::from_utf8_lossy(&key[prefix.len()..]).into_owned();
+        let all = Sats(tables::decode(&key, &value));
+        let sats = all.min(most);
+        match all - sats {
+            Sats::ZERO => scope.delete(key),
+            rest => scope.put(key, &rest.0),
+        }
+        books::transfer(scope, reference, TAKEN_BACK, WITHHELD, &debtor.debt(), sats);
+        give_back(scope, reference, TAKEN_BACK, &tab.credit(), &account, sats);
+        most -= sats;
+    }
+    Sats::ZERO
 }

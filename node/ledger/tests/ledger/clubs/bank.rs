@@ -148,7 +148,7 @@ fn journal() -> ListAccountsRequest {
     }
 }
 
-fn to_balance(amount: u64) -> Value {
+pub(super) fn to_balance(amount: u64) -> Value {
     merged(part("bob", amount), json!({"to_balance": true}))
 }
 

@@ -4,6 +4,7 @@
 
 mod any_order;
 mod balances;
+mod overdrafts;
 mod payouts;
 mod sales;
 

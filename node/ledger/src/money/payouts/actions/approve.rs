@@ -57,7 +57,7 @@ impl Action for PayoutApprove {
         ensure(!before, || {
             exists("payout.approved", "You have approved it already.")
         })?;
-        payouts::finality::require(view, &payout.accounts)?;
+        payouts::finality::require_still(view, &payout)?;
         Ok(payout)
     }
 

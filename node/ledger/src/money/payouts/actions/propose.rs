@@ -10,6 +10,7 @@ use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{decided, ids};
 use crate::money::payouts::{self, Source, keys};
+use crate::money::provisional;
 
 /// What the guard has found out: whom it pays, the tier, and the transaction.
 pub(crate) struct Proposed {
@@ -87,6 +88,7 @@ impl Proposed {
         caller: &Caller,
         purpose: String,
     ) -> String {
+        provisional::note_proposal(scope);
         let Self {
             source,
             tier,

@@ -22,6 +22,7 @@ impl Action for PayoutSign {
         // What takes a payout back is signed even while payouts are paused.
         if payouts::current(&payout).kind() != PayoutKind::Cancel {
             decided::require_running(view, FederationPart::Payouts)?;
+            payouts::finality::require_still(view, &payout)?;
         }
         let signers = payouts::signers(view, &payout, &self.psbt)?;
         Ok((payout, signers))

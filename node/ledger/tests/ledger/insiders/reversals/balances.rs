@@ -161,3 +161,27 @@ fn the_migrations_of_a_later_version_do_not_lift_the_limits_on_debts() {
         "debt.limit"
     );
 }
+
+#[test]
+fn false_cash_that_makes_good_a_vanished_payment_does_not_become_backed() {
+    for is_paid_first in [false, true] {
+        let mut all = shop(NEWEST);
+        let paid = top_up(&mut all, PUPA, 20_000);
+        all.does(
+            PUPA,
+            "budget.move",
+            json!({"site_id": "south", "sats": 20_000}),
+        );
+        if !is_paid_first {
+            vanish(&mut all, &paid);
+        }
+        all.does(CASHIER, "tab.cash", cash("pupa", 20_000));
+        vanish(&mut all, &paid);
+        all.does(
+            MALLORY,
+            "budget.move",
+            json!({"site_id": "south", "sats": 20_000, "out": true}),
+        );
+        assert_eq!(all.unbacked("mallory"), 20_000);
+    }
+}

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::common::PRICE;
-use crate::common::payouts::{DAVE, mined_at, newest, waiting};
+use crate::common::payouts::{DAVE, mined_at, newest, signed, waiting};
 
 #[test]
 fn the_review_warns_in_version_2_and_the_payout_is_not_approved_after_the_upgrade() {
@@ -87,4 +87,56 @@ fn a_payout_settles_only_when_a_quorum_still_sees_its_block_six_deep() {
     all.tip_alone(120);
     assert!(!all.see_payout(&NODES[..2], &mined).settled);
     assert!(all.see_payout(&NODES[2..3], &mined).settled);
+}
+
+#[test]
+fn an_approved_payout_whose_money_has_vanished_can_only_be_cancelled() {
+    for rules in [2, NEWEST] {
+        let mut all = shop(rules);
+        let paid = top_up(&mut all, PUPA, 50_000);
+        if rules == NEWEST {
+            bury(&mut all);
+        }
+        all.does(PUPA, "refund.request", refund(50_000));
+        let id = all.makes(CAROL, "payout.propose", json!({"refunds": true}));
+        let payout = all.approve_payout(DAVE, &all.payout(&id)).unwrap();
+        all.signed_by(&payout, &[0]);
+        vanish(&mut all, &paid);
+        if rules == 2 {
+            all.upgrade_to(NEWEST);
+        }
+        let refusal = all
+            .hand_in(&payout, signed(newest(&payout), 1))
+            .unwrap_err();
+        assert_eq!(refusal.rule, "payout.debtor");
+        all.does(CAROL, "payout.cancel", json!({"payout_id": id}));
+        all.signed_by(&payout, &[0, 1]);
+    }
+}
+
+#[test]
+fn a_recipient_cannot_stop_a_payout_of_final_money_by_running_up_a_debt() {
+    let mut all = shop(NEWEST);
+    all.does(BOB, "tab.transfer", gift("pupa", 50_000));
+    for seed in [BOB, PUPA] {
+        all.does(seed, "refund.request", refund(50_000));
+    }
+    let id = all.makes(CAROL, "payout.propose", json!({"refunds": true}));
+    let paid = top_up(&mut all, PUPA, 600);
+    all.does(PUPA, "budget.move", json!({"site_id": "south", "sats": 1}));
+    vanish(&mut all, &paid);
+    assert_eq!(tab(&all, "pupa"), (0, 1));
+    let payout = all.approve_payout(DAVE, &all.payout(&id)).unwrap();
+    all.signed_by(&payout, &[0, 1]);
+}
+
+#[test]
+fn only_unreserved_coins_are_watched_for_spending_outside() {
+    let mut all = Federation::rich(&[60_000]);
+    assert_eq!(
+        query::free_coins(&all.state)[0].script,
+        query::coins(&all.state)[0].script
+    );
+    all.approved(&[20_000]);
+    assert!(query::free_coins(&all.state).is_empty());
 }

@@ -70,22 +70,6 @@ fn shares_are_taken_back_and_return_when_the_debt_is_paid_with_final_money() {
 }
 
 #[test]
-fn a_top_up_that_repays_credit_backs_its_shares_only_when_it_is_final() {
-    let mut all = shop(NEWEST);
-    all.does(
-        MALLORY,
-        "tab.limit",
-        json!({"member_id": "pupa", "credit_limit_sats": PRICE}),
-    );
-    let vend = quote(&mut all, PUPA, "pupa", true);
-    all.finish(&vend, Outcome::Dispensed);
-    let paid = top_up(&mut all, PUPA, PRICE);
-    assert_eq!(pay_out(&mut all, "split"), "payout.not_final");
-    vanish(&mut all, &paid);
-    assert_eq!(all.balance(SHARE), 0);
-}
-
-#[test]
 fn a_share_is_set_off_against_an_operators_debt_when_it_is_final() {
     let mut all = shop(NEWEST);
     all.does(MALLORY, "tab.cash", cash("pupa", 1_000));
