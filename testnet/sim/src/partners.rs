@@ -7,8 +7,8 @@
 //! made-up partner messages instead.
 
 mod books;
-mod lies;
-mod side;
+pub(crate) mod lies;
+pub(crate) mod side;
 
 use anyhow::{Context, Result, ensure};
 use dctrl_proto::v1::PartnerDeliver;

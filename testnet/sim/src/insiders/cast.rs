@@ -2,7 +2,8 @@
 //!
 //! Olga runs `north` and its club, and Otto runs `west`. Alice, Bob and Dave are their members, and
 //! Carol has no home. Mallory runs `south` with her cashier, her account `pupa` and the fourth node.
-//! Eve is a member of Olga's club, and works with Mallory.
+//! Eve is a member of Olga's club, and works with Mallory. So do the third copayer, and a partner
+//! federation with its member Gus. In some runs, Rita is an honest member of Mallory's club.
 
 use crate::payouts::founding::{Party, key as key_of};
 
@@ -15,19 +16,50 @@ pub(super) enum Side {
     Neutral,
 }
 
-/// Everybody with a key of their own from the start, and then the sites.
-const HONEST: [&str; 15] = [
-    "olga", "otto", "alice", "bob", "carol", BYSTANDER, "m-north", "d-north", "m-spare",
-    "copayer0", "copayer1", "copayer2", "north", "west", "attic",
+/// Everybody and everything with a key of their own from the start, and the sites.
+const HONEST: [&str; 17] = [
+    "olga",
+    "otto",
+    "alice",
+    "bob",
+    "carol",
+    BYSTANDER,
+    "m-north",
+    "d-north",
+    "m-spare",
+    "copayer0",
+    "copayer1",
+    "rita",
+    "old-phone",
+    "fob-dave",
+    "north",
+    "west",
+    "attic",
 ];
-const HOSTILE: [&str; 9] = [
-    "mallory", "cashier", "pupa", "eve", "m-south", "d-south", "south", "annex", "f-south",
+const HOSTILE: [&str; 14] = [
+    "mallory",
+    "cashier",
+    "pupa",
+    "eve",
+    "m-south",
+    "d-south",
+    "south",
+    "annex",
+    "f-south",
+    "copayer2",
+    "a-far-gus",
+    "a-link",
+    "a-spare",
+    "fob-pupa",
 ];
 
 /// A member like Eve who never does anything. What he may read, she may.
 pub(super) const BYSTANDER: &str = "dave";
 /// The seat of Mallory's node.
 pub(super) const HOSTILE_SEAT: usize = 3;
+pub(super) const HOSTILE_COPAYER: usize = 2;
+/// A bitcoin address outside the wallet.
+pub(super) const ADDRESS: &str = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
 
 impl Side {
     /// How the ids begin that this side makes up. The hostile ones sort before all others.
@@ -50,6 +82,7 @@ impl Side {
     pub(super) fn is_named_in(self, bytes: &[u8]) -> bool {
         let words = bytes.split(|byte| !byte.is_ascii_alphanumeric() && *byte != b'-');
         words
+            .filter(|word| word.len() > 2)
             .flat_map(std::str::from_utf8)
             .any(|word| Self::of(word) == Some(self))
     }

@@ -1,13 +1,16 @@
 //! What must hold after every block.
 
 pub(super) mod money;
+pub(super) mod names;
 mod ownership;
 mod probes;
 mod reads;
+mod reversals;
 
 use dctrl_ledger::Applied;
 use dctrl_proto::action::Role;
 use dctrl_proto::v1::BusBody;
+use dctrl_proto::v1::bus_body::Event;
 
 use super::Violation;
 use super::cast::Side;
@@ -25,8 +28,12 @@ pub(super) struct Block<'a> {
 }
 
 impl Block<'_> {
+    pub(super) fn events(&self) -> impl Iterator<Item = &Event> {
+        self.bodies.iter().filter_map(|body| body.event.as_ref())
+    }
+
     /// Whether the name of one of its actions starts like this.
-    fn has(&self, start: &str) -> bool {
+    pub(super) fn has(&self, start: &str) -> bool {
         self.acts
             .iter()
             .any(|act| act.action.name.starts_with(start))
@@ -34,7 +41,7 @@ impl Block<'_> {
 
     /// The entries that it makes in the sites' own books, other than for members' own bitcoin.
     pub(super) fn site_entries(&self) -> usize {
-        use dctrl_proto::v1::{EntryKind, bus_body::Event};
+        use dctrl_proto::v1::EntryKind;
         let is_entry = |body: &&BusBody| matches!(&body.event, Some(Event::SiteEntry(it)) if it.kind() != EntryKind::Bitcoin);
         self.bodies.iter().filter(is_entry).count()
     }
@@ -55,15 +62,29 @@ fn violation(kind: impl Into<String>, detail: impl Into<String>) -> Violation {
 #[derive(Clone, Default)]
 pub(super) struct Checks {
     ownership: ownership::Ownership,
-    pub(super) money: money::Money,
+    money: money::Money,
     pub(super) probes: probes::Probes,
     reads: reads::Reads,
+    reversals: reversals::Reversals,
+    pub(super) freed_keys: names::FreedKeys,
+    /// The hostile side has been given a say, so it may change and read what is not its own.
+    pub(super) is_trusting: bool,
 }
 
 impl Checks {
+    /// What has just come to an honest member's tab was their own money, and no gift.
+    pub(super) fn note_own_deposit(&mut self, id: &str, sats: i64) {
+        self.money.gifts -= sats;
+        *self.reversals.gifts.entry(id.to_owned()).or_default() -= sats;
+    }
+
     /// Checks a block against the state before it.
     pub(super) fn before(&mut self, block: &Block<'_>, federation: &Federation) -> Vec<Violation> {
         let mut found = self.ownership.check(block, &federation.state);
+        found.extend(self.probes.check(block, federation));
+        found.retain(|_| !self.is_trusting);
+        found.extend(self.freed_keys.check(block, &federation.state));
+        found.extend(self.reversals.check(block, &federation.state));
         if block.applied.work > WORK_MAX {
             found.push(violation(
                 "a block is over its budget",
@@ -80,9 +101,11 @@ impl Checks {
         federation: &Federation,
         hostile_keys: &[(Role, Vec<u8>)],
     ) -> Vec<Violation> {
-        let mut found = self.money.check(block, &federation.state);
-        found.extend(self.probes.check(block, federation));
-        found.extend(self.reads.check(block, &federation.state, hostile_keys));
+        let mut found = self.money.check(block, federation);
+        self.reads.note(block);
+        if !self.is_trusting {
+            found.extend(self.reads.check(block, &federation.state, hostile_keys));
+        }
         found
     }
 }

@@ -5,12 +5,14 @@ use std::sync::LazyLock;
 
 use anyhow::{Result, anyhow};
 use dctrl_ledger::{Applied, BlockInput, MemoryState, StateRead, admit_all, apply_with, query};
-use dctrl_proto::action::{self, Description, encoded_body};
+use dctrl_proto::action::{self, Description, Payload, encoded_body};
 use dctrl_proto::genesis::cluster_id;
-use dctrl_proto::v1::{Genesis, Refusal, SignedAction};
+use dctrl_proto::protocol_version::approval;
+use dctrl_proto::v1::{Genesis, NodeUpgrade, Refusal, SignedAction};
 use prost::Message;
 use prost_reflect::{DescriptorPool, DynamicMessage, MessageDescriptor};
 
+use super::payments::Bitcoin;
 use crate::payouts::founding::{START_MS, Trusted};
 
 const ACTION_LIFE_MS: u64 = 60_000;
@@ -30,28 +32,56 @@ pub(super) fn descriptor(name: &str) -> MessageDescriptor {
 pub(super) struct Act {
     pub(super) key: Vec<u8>,
     pub(super) action: &'static Description,
-    pub(super) payload: DynamicMessage,
+    pub(super) encoded: Vec<u8>,
 }
 
 impl Act {
     /// One whose payload is written in JSON.
     pub(super) fn new(key: Vec<u8>, name: &str, json: &str) -> Self {
         let action = action::find(name).expect("there is such an action");
-        let bytes = action
+        let encoded = action
             .payload_from_json(json)
             .expect("the JSON fits the action");
-        let payload = DynamicMessage::decode(descriptor(action.payload), bytes.as_slice());
         Self {
             key,
             action,
-            payload: payload.expect("it was just encoded"),
+            encoded,
         }
+    }
+
+    pub(super) fn typed<P: Payload + Message>(key: Vec<u8>, payload: &P) -> Self {
+        Self {
+            key,
+            action: P::ACTION,
+            encoded: payload.encode_to_vec(),
+        }
+    }
+
+    pub(super) fn dynamic(
+        key: Vec<u8>,
+        action: &'static Description,
+        payload: &DynamicMessage,
+    ) -> Self {
+        // `encode_to_vec` would go through all fields twice.
+        let mut encoded = Vec::new();
+        payload.encode_raw(&mut encoded);
+        Self {
+            key,
+            action,
+            encoded,
+        }
+    }
+
+    pub(super) fn payload(&self) -> DynamicMessage {
+        let payload =
+            DynamicMessage::decode(descriptor(self.action.payload), self.encoded.as_slice());
+        payload.expect("it was encoded here")
     }
 }
 
 impl fmt::Display for Act {
     fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(to, "{} {{{}}}", self.action.name, self.payload)
+        write!(to, "{} {{{}}}", self.action.name, self.payload())
     }
 }
 
@@ -60,6 +90,9 @@ pub(super) struct Federation {
     pub(super) state: MemoryState,
     pub(super) now_ms: u64,
     pub(super) cluster: [u8; 32],
+    pub(super) bitcoin: Bitcoin,
+    /// When the ledger next has something to do by itself.
+    pub(super) next_deadline_ms: Option<u64>,
     requests: u128,
 }
 
@@ -72,13 +105,18 @@ impl Federation {
             state,
             now_ms: START_MS,
             cluster: cluster_id(genesis),
+            bitcoin: Bitcoin::default(),
+            next_deadline_ms: None,
             requests: 0,
         })
     }
 
     fn signed(&self, act: &Act, request: u128) -> SignedAction {
-        let (request_id, expiry) = (request.to_be_bytes(), self.now_ms + ACTION_LIFE_MS);
-        let payload = act.payload.encode_to_vec();
+        let (payload, expiry) = (act.encoded.clone(), self.now_ms + ACTION_LIFE_MS);
+        let request_id = match act.action.name {
+            NodeUpgrade::NAME => approval(NodeUpgrade::decode(&*payload).unwrap_or_default().rules),
+            _ => request.to_be_bytes(),
+        };
         SignedAction {
             key: act.key.clone(),
             signature: vec![0; 64],

@@ -7,12 +7,10 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, LazyLock};
 
 use bitcoin::bech32::{Bech32, ByteIterExt, Fe32, Fe32IterExt, Hrp, hrp, segwit};
-use dctrl_consensus::crypto::{Ed25519Signer, Signer};
 use dctrl_ledger::StateRead;
 use dctrl_ledger::audience::{Reader, reader};
 use dctrl_proto::action::{ACTIONS, Description, Role};
 use dctrl_proto::calendar::Zone;
-use dctrl_proto::member_key::{invitation_proof_bytes, key_proof_bytes};
 use dctrl_proto::site::ROLES;
 use prost_reflect::{DynamicMessage, FieldDescriptor, Kind, ReflectMessage, Value};
 
@@ -20,17 +18,42 @@ use super::cast::{self, Side};
 use super::federation::{Act, Federation};
 use super::knowledge::{Knowledge, Record, kind, record};
 use crate::Prng;
-use crate::payouts::founding::{key, seed};
+use crate::payouts::founding::{Party, key, seed};
 
 const DAY_MS: u64 = 86_400_000;
 const DEPTH_MAX: usize = 4;
 const AMOUNTS: [u64; 8] = [1, 600, 1_500, 5_000, 20_000, 50_000, 100_000, 100_000_000];
 const COUNTS: [u64; 8] = [1, 1, 2, 3, 30, 120, 500, 1_000];
 
-static EXAMPLES: LazyLock<BTreeMap<&str, Act>> = LazyLock::new(|| {
-    let example = |one: &Description| (one.name, Act::new(Vec::new(), one.name, one.example));
+static EXAMPLES: LazyLock<BTreeMap<&str, Model>> = LazyLock::new(|| {
+    let example =
+        |one: &Description| (one.name, Act::new(Vec::new(), one.name, one.example).into());
     ACTIONS.iter().map(example).collect()
 });
+
+/// An action that others are made from, with its payload decoded.
+#[derive(Clone)]
+pub(super) struct Model {
+    pub(super) act: Arc<Act>,
+    pub(super) record: Arc<Record>,
+    payload: Arc<DynamicMessage>,
+}
+
+impl From<Act> for Model {
+    fn from(act: Act) -> Self {
+        let payload = Arc::new(act.payload());
+        Self {
+            act: Arc::new(act),
+            record: record(&payload),
+            payload,
+        }
+    }
+}
+
+/// Whether an action's example has a field of this kind.
+pub(super) fn has_field(action: &Description, kind: &str) -> bool {
+    EXAMPLES[action.name].record.contains_key(kind)
+}
 
 /// What one side knows and can sign with.
 #[derive(Clone, Default)]
@@ -39,7 +62,11 @@ pub(super) struct Means {
     /// With the role that each signs in. A key that is listed twice signs twice as often.
     pub(super) keys: Vec<(Role, Vec<u8>)>,
     /// The actions that were carried out for it.
-    pub(super) done: Vec<Arc<Act>>,
+    pub(super) done: Vec<Model>,
+    /// Further actions that fit this federation better than the examples do.
+    pub(super) models: Vec<Model>,
+    /// By public key: the keys and fobs that it can make a proof with.
+    pub(super) secrets: BTreeMap<Vec<u8>, Party>,
 }
 
 #[derive(Clone)]
@@ -50,7 +77,12 @@ pub(super) struct Generator {
     /// How many ids, keys and addresses were made up.
     made_up: usize,
     /// The keys that were made up for the last payload, with their numbers.
-    new_keys: Vec<(usize, Vec<u8>)>,
+    pub(super) new_keys: Vec<(usize, Vec<u8>)>,
+    /// The keys that the honest side has revoked.
+    pub(super) freed_keys: Vec<Vec<u8>>,
+    /// A signer and a subject that the hostile side prefers, with this chance in thousandths.
+    pub(super) focus: (Vec<u8>, Arc<Record>),
+    pub(super) focus_chance: u64,
 }
 
 /// What holds while one payload is filled in.
@@ -61,19 +93,19 @@ struct Draft<'a> {
     subject: Arc<Record>,
     /// The chance that an id which is there is replaced, in thousandths.
     replaces: u64,
+    /// Divides the chances of all changes, except for taking an id from the subject.
+    caution: u64,
 }
 
 impl Draft<'_> {
     /// Whether the hostile side would give an honest id to something new. That takes nothing from
     /// anybody, but the checks tell by its id whose a thing is.
-    fn borrows(&self, field: &FieldDescriptor, value: &Value) -> bool {
-        let can_be_new = ["id", "name", "member_id"].contains(&field.name());
-        let Some(id) = value
-            .as_str()
-            .filter(|_| can_be_new && self.side == Side::Hostile)
-        else {
+    fn borrows(&self, field: &FieldDescriptor, message: &DynamicMessage) -> bool {
+        if self.side != Side::Hostile || !["id", "name", "member_id"].contains(&field.name()) {
             return false;
-        };
+        }
+        let value = message.get_field(field);
+        let id = value.as_str().unwrap_or_default();
         let row = format!("{}/{id}", kind(field).trim_end_matches("_id"));
         Side::of(id) == Some(Side::Honest) && self.federation.state.get(row.as_bytes()).is_none()
     }
@@ -88,6 +120,9 @@ impl Generator {
             hostile,
             made_up: 0,
             new_keys: Vec::new(),
+            freed_keys: Vec::new(),
+            focus: Default::default(),
+            focus_chance: 0,
         }
     }
 
@@ -115,43 +150,61 @@ impl Generator {
         action: &'static Description,
         federation: &Federation,
     ) -> Option<Act> {
-        let signer = self.signer(side, action)?;
-        let (means, prng) = self.source(side);
-        let done: Vec<&Arc<Act>> = means
-            .done
-            .iter()
-            .filter(|one| one.action.name == action.name)
-            .collect();
-        let model = prng.pick(&done).filter(|_| prng.chance(600));
-        let mut payload = model
-            .map_or(&EXAMPLES[action.name], |one| one)
-            .payload
-            .clone();
-        let replaces = if model.is_some() { 400 } else { 1_000 };
-        let subject = self.subject(side, &payload);
-        self.new_keys.clear();
-        self.fill(
-            &mut payload,
-            &Draft {
-                side,
-                federation,
-                subject,
-                replaces,
-            },
-            0,
-        );
-        let mut act = Act {
-            key: signer,
-            action,
-            payload,
+        let mut signer = self.signer(side, action)?;
+        let model = self.model(side, action);
+        let is_cautious = self.prng.chance(500);
+        let mut payload =
+            DynamicMessage::clone(&model.as_ref().unwrap_or(&EXAMPLES[action.name]).payload);
+        let mut draft = Draft {
+            side,
+            federation,
+            subject: self.subject(side, &payload),
+            replaces: if model.is_some() { 400 } else { 1_000 },
+            caution: if is_cautious { 4 } else { 1 },
         };
-        self.prove(&mut act, federation);
-        Some(act)
+        if let Some(model) = model.filter(|_| is_cautious) {
+            if self.role_of(side, &model.act.key).is_some() && self.prng.chance(800) {
+                signer.clone_from(&model.act.key);
+            }
+            if self.prng.chance(600) {
+                (draft.subject, draft.replaces) = (Arc::default(), 200);
+            }
+        }
+        if side == Side::Hostile && self.prng.chance(self.focus_chance) {
+            let preferred;
+            (preferred, draft.subject) = self.focus.clone();
+            if self.role_of(side, &preferred) == self.role_of(side, &signer) {
+                signer = preferred;
+            }
+        }
+        self.new_keys.clear();
+        self.fill(&mut payload, &draft, 0);
+        Some(self.prove(side, Act::dynamic(signer, action, &payload), federation))
+    }
+
+    fn model(&mut self, side: Side, action: &Description) -> Option<Model> {
+        (0..2).find_map(|_| {
+            let (means, prng) = self.source(side);
+            let all = means.done.iter().chain(&means.models);
+            let fitting: Vec<&Model> = all
+                .filter(|one| one.act.action.name == action.name)
+                .collect();
+            prng.pick(&fitting)
+                .filter(|_| prng.chance(600))
+                .copied()
+                .cloned()
+        })
+    }
+
+    fn role_of(&mut self, side: Side, key: &[u8]) -> Option<Role> {
+        let found = self.means(side).keys.iter().find(|(_, own)| own == key);
+        found.map(|(role, _)| *role)
     }
 
     fn signer(&mut self, side: Side, action: &Description) -> Option<Vec<u8>> {
         let own = |role: &Role| match role {
             Role::Node | Role::Machine | Role::Invited => *role,
+            Role::Copayer if side == Side::Hostile => *role,
             _ => Role::Member,
         };
         let role = (!self.prng.chance(30))
@@ -195,20 +248,24 @@ impl Generator {
     fn fill(&mut self, message: &mut DynamicMessage, draft: &Draft<'_>, depth: usize) {
         for field in message.descriptor().fields() {
             let (is_set, kind) = (message.has_field(&field), kind(&field));
-            let is_stale = kind.ends_with("_id")
-                || ["node", "key", "expires_at_ms", "requested_ms"].contains(&kind);
-            let chance = match (is_set, field.kind()) {
-                _ if field.is_map() => 0,
-                (false, Kind::Message(_)) if depth >= DEPTH_MAX => 0,
-                (false, _) => 100,
-                (true, Kind::Message(_)) => 0,
-                (true, _) if is_stale => draft.replaces,
-                (true, _) if draft.subject.contains_key(kind) => 600,
-                (true, _) => 300,
+            let is_stale = kind.ends_with("_id") || ["node", "proposal", "txid"].contains(&kind);
+            let is_message = || matches!(field.kind(), Kind::Message(_));
+            let chance = match is_set {
+                false => 100 / draft.caution,
+                true if is_message() => 0,
+                true if ["key", "expires_at_ms", "requested_ms"].contains(&kind) => {
+                    draft.replaces.max(700)
+                }
+                true if is_stale && draft.subject.contains_key(kind) => draft.replaces.max(700),
+                true if is_stale => draft.replaces,
+                true if draft.subject.contains_key(kind) => 600,
+                true => 300 / draft.caution,
             };
-            if is_set && self.prng.chance(40) {
+            if is_set && self.prng.chance(40 / draft.caution) {
                 message.clear_field(&field);
-            } else if self.prng.chance(chance) {
+                continue;
+            }
+            if self.prng.chance(chance) && !field.is_map() && (depth < DEPTH_MAX || !is_message()) {
                 let value = self.value(&field, kind, draft);
                 let value = if field.is_list() {
                     value.map(|one| Value::List(vec![one]))
@@ -217,12 +274,14 @@ impl Generator {
                 };
                 // A value from a field of the same name may be of another type.
                 let _ = value.map(|value| message.try_set_field(&field, value));
+            } else if !is_set {
+                continue;
             }
-            if draft.borrows(&field, &message.get_field(&field)) {
+            if draft.borrows(&field, message) {
                 let own = self.make_up(&field, draft.side);
                 message.set_field(&field, own.expect("an id is text"));
             }
-            if message.has_field(&field) {
+            if is_message() && message.has_field(&field) {
                 for inner in inner_messages(message.get_field_mut(&field)) {
                     self.fill(inner, draft, depth + 1);
                 }
@@ -231,10 +290,15 @@ impl Generator {
     }
 
     fn value(&mut self, field: &FieldDescriptor, kind: &str, draft: &Draft<'_>) -> Option<Value> {
+        if kind == "key" && draft.side == Side::Hostile && self.prng.chance(150) {
+            return Some(Value::Bytes(
+                self.prng.pick(&self.freed_keys)?.clone().into(),
+            ));
+        }
         let is_new = match field.name() {
-            "id" => self.prng.chance(600),
+            "id" | "sale_id" | "fob_id" => self.prng.chance(600),
             "name" => draft.side == Side::Hostile && self.prng.chance(300),
-            "key" | "fob_id" | "address" => self.prng.chance(700),
+            "key" | "address" => self.prng.chance(700),
             _ => kind.ends_with("_id") && self.prng.chance(80),
         };
         if is_new {
@@ -243,20 +307,30 @@ impl Generator {
         if kind == "requested_ms" {
             return Some(Value::U64(draft.federation.now_ms));
         }
-        let is_amount = kind.contains("sats") || kind == "amount";
+
         if let Some(value) = draft
             .subject
             .get(kind)
-            .filter(|_| !is_amount && kind != "expires_at_ms")
+            .filter(|_| !is_amount(kind) && kind != "expires_at_ms")
             && self.prng.chance(800)
         {
             return Some(value.clone());
         }
+        self.any_value(field, kind, draft)
+    }
+
+    /// A value that has nothing to do with the subject.
+    fn any_value(
+        &mut self,
+        field: &FieldDescriptor,
+        kind: &str,
+        draft: &Draft<'_>,
+    ) -> Option<Value> {
         let number = match kind {
             _ if kind.ends_with("at_ms") => {
                 draft.federation.now_ms + self.prng.between(1, 7 * DAY_MS)
             }
-            _ if is_amount => *self.prng.pick(&AMOUNTS)?,
+            _ if is_amount(kind) => *self.prng.pick(&AMOUNTS)?,
             _ => *self.prng.pick(&COUNTS)?,
         };
         Some(match field.kind() {
@@ -326,42 +400,12 @@ impl Generator {
         Some(bolt11(&prefix, &hash))
     }
 
-    /// Adds the signature by which a new key agrees to become a member's.
-    fn prove(&self, act: &mut Act, federation: &Federation) {
-        let Some((number, _)) = self.new_keys.first() else {
-            return;
-        };
-        if act
-            .payload
-            .descriptor()
-            .get_field_by_name("proof")
-            .is_none()
-        {
-            return;
-        }
-        let named = record(&act.payload)
-            .get("member_id")
-            .and_then(Value::as_str)
-            .map(Into::into);
-        let bytes = match (
-            named,
-            dctrl_ledger::query::caller(&federation.state, &act.key),
-        ) {
-            (Some(id), _) => invitation_proof_bytes(&federation.cluster, &act.key, &id),
-            (None, Ok(caller)) => {
-                key_proof_bytes(&federation.cluster, &caller.member.unwrap_or_default().id)
-            }
-            (None, Err(_)) => return,
-        };
-        let proof = Ed25519Signer::from_seed(&seed(cast::newcomer(*number))).sign(&bytes);
-        let _ = act
-            .payload
-            .try_set_field_by_name("proof", Value::Bytes(proof.0.to_vec().into()));
-    }
-
     /// The last action was carried out, so its new keys can sign from now on.
     pub(super) fn adopt_keys(&mut self, side: Side, federation: &Federation) {
-        for (_, key) in std::mem::take(&mut self.new_keys) {
+        for (number, key) in std::mem::take(&mut self.new_keys) {
+            self.means(side)
+                .secrets
+                .insert(key.clone(), cast::newcomer(number));
             let role = match reader(&federation.state, &key) {
                 Reader::Machine(_) => Role::Machine,
                 Reader::Anybody => Role::Invited,
@@ -372,12 +416,14 @@ impl Generator {
     }
 
     /// The same actions again, with a new id in place of each of `ids`, and with new keys.
-    pub(super) fn copy(&mut self, acts: &[Arc<Act>], ids: &[Value]) -> Vec<Act> {
+    pub(super) fn copy(&mut self, models: &[&Model], ids: &[Value]) -> Vec<Act> {
         let mut renamed = BTreeMap::new();
-        let mut copies: Vec<Act> = acts.iter().map(|act| Act::clone(act)).collect();
-        for act in &mut copies {
-            self.rename(&mut act.payload, ids, &mut renamed);
-        }
+        let copy = |model: &&Model| {
+            let mut payload = DynamicMessage::clone(&model.payload);
+            self.rename(&mut payload, ids, &mut renamed);
+            Act::dynamic(model.act.key.clone(), model.act.action, &payload)
+        };
+        let copies = models.iter().map(copy).collect();
         self.new_keys.clear();
         copies
     }
@@ -408,6 +454,10 @@ impl Generator {
             }
         }
     }
+}
+
+fn is_amount(kind: &str) -> bool {
+    kind.contains("sats") || kind == "amount"
 }
 
 fn inner_messages(value: &mut Value) -> Vec<&mut DynamicMessage> {

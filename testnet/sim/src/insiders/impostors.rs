@@ -3,6 +3,8 @@
 //! They give themselves everyday keys, and sign whatever the ledger accepts. She must lose no more
 //! than her daily limits, and keep her own key.
 
+use std::sync::Arc;
+
 use anyhow::Result;
 use bitcoin::hex::DisplayHex;
 use dctrl_ledger::{audit, query};
@@ -22,7 +24,7 @@ pub const LIMITS: Loss = Loss {
     cents: 5_000,
 };
 const TURNS: u64 = 40;
-/// All waits together stay within one day.
+/// All waits together stay within one day, for which the machines' heartbeats hold.
 const WAIT_MS: u64 = 23 * 3_600_000 / TURNS;
 /// Far from the numbers of the keys that the generator makes up.
 const FIRST_KEY: usize = 1_000_000;
@@ -57,12 +59,13 @@ impl World {
     /// Plays that day in a copy of the world, because the other checks take Alice's keys for hers.
     pub(super) fn impersonate(&mut self) -> Result<()> {
         let mut day = self.clone();
+        day.attention.checks = false;
         let purchases = day.offer_dear_goods()?;
         let (before, keys) = (balances(&day.federation), own_keys(&day.federation));
         let (mut stolen, mut loss) = (Vec::new(), Loss::default());
         for turn in 0..TURNS {
             day.federation.now_ms += day.generator.prng.below(WAIT_MS);
-            day.heartbeats();
+
             if turn == 0 || day.chance(150) {
                 stolen.push(day.issue_key(FIRST_KEY + usize::try_from(turn)?));
             }
@@ -146,7 +149,7 @@ impl World {
         let act = if self.chance(500) {
             self.generator.prng.pick(purchases).cloned().map(signed)
         } else {
-            let actions = self.actions();
+            let actions = Arc::clone(&self.actions);
             (0..actions.len()).find_map(|_| {
                 let action = *self.generator.prng.pick(&actions)?;
                 let side = *self.generator.prng.pick(&[Side::Honest, Side::Hostile])?;

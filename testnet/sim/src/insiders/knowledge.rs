@@ -1,6 +1,6 @@
 //! The ids and values that one side has seen, by the kind of field that they fit.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::sync::{Arc, LazyLock};
 
 use dctrl_proto::action::ACTIONS;
@@ -44,7 +44,7 @@ static PAYLOAD_FIELDS: LazyLock<Vec<FieldDescriptor>> = LazyLock::new(|| {
 
 /// What a field holds, such as `member_id` for `TabTransfer.to_member_id` and for `Member.id`.
 pub(super) fn kind(field: &FieldDescriptor) -> &'static str {
-    static ALL: LazyLock<BTreeMap<String, String>> = LazyLock::new(|| {
+    static ALL: LazyLock<HashMap<String, String>> = LazyLock::new(|| {
         let fields = DESCRIPTORS
             .all_messages()
             .flat_map(|message| message.fields().collect::<Vec<_>>());
@@ -57,6 +57,9 @@ pub(super) fn kind(field: &FieldDescriptor) -> &'static str {
 
 fn work_out_kind(field: &FieldDescriptor) -> String {
     let name = field.name();
+    if field.full_name() == "dctrl.v1.NodeProposal.digest" {
+        return "proposal".to_owned();
+    }
     if name == "id" {
         let message = field.parent_message();
         let starts: Vec<_> = message
@@ -120,10 +123,12 @@ pub(super) fn record(message: &DynamicMessage) -> Arc<Record> {
     Arc::new(record)
 }
 
+type Known = Vec<(Value, Arc<Record>)>;
+
 #[derive(Clone, Default)]
 pub(super) struct Knowledge {
     /// By kind: the newest record with each value.
-    by_kind: BTreeMap<&'static str, Vec<Arc<Record>>>,
+    by_kind: BTreeMap<&'static str, Arc<Known>>,
     /// The newest one with an id.
     pub(super) latest: Arc<Record>,
 }
@@ -131,10 +136,10 @@ pub(super) struct Knowledge {
 impl Knowledge {
     pub(super) fn learn(&mut self, record: &Arc<Record>) {
         for (kind, value) in record.iter() {
-            let known = self.by_kind.entry(kind).or_default();
-            match known.iter_mut().find(|one| one[kind] == *value) {
-                Some(older) => older.clone_from(record),
-                None => known.push(Arc::clone(record)),
+            let known = Arc::make_mut(self.by_kind.entry(kind).or_default());
+            match known.iter_mut().find(|(one, _)| one == value) {
+                Some((_, older)) => older.clone_from(record),
+                None => known.push((value.clone(), Arc::clone(record))),
             }
             if known.len() > VALUES_MAX {
                 known.remove(VALUES_MAX / 2);
@@ -145,8 +150,13 @@ impl Knowledge {
         }
     }
 
-    /// Some record that has a value of this kind.
+    /// Some record that has a value of this kind, and more often the one with the newest value.
     pub(super) fn any(&self, kind: &str, prng: &mut Prng) -> Option<&Arc<Record>> {
-        prng.pick(self.by_kind.get(kind)?)
+        let known = self.by_kind.get(kind)?;
+        known
+            .last()
+            .filter(|_| prng.chance(200))
+            .or_else(|| prng.pick(known))
+            .map(|(_, record)| record)
     }
 }

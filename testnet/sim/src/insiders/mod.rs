@@ -4,16 +4,25 @@
 //! ids that the ledger has published, so a new action is tried as soon as it exists. After each
 //! block, [`checks`] looks for harm to the honest side.
 //!
-//! Absent: consensus, real signatures and partner federations. Payouts are proposed, and count as
-//! paid from then on.
+//! The hostile side also takes its [`payments`] back, has a [`partner`] federation, and keeps its keys
+//! when [`trust`] in it has ended. There is no consensus, and the signature of an action always holds.
 
+mod business;
 mod cast;
 mod checks;
+mod copayers;
 mod federation;
 mod generator;
 mod impostors;
 mod knowledge;
+mod never_accepted;
+mod partner;
+mod passkey;
+mod payments;
+mod proofs;
 mod setup;
+mod trust;
+mod turns;
 mod world;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -45,7 +54,7 @@ pub struct Violation {
 pub struct Report {
     /// The first of each kind.
     pub violations: Vec<Violation>,
-    /// Each action that was carried out, with its signer.
+    /// Each action that was carried out, with its signer. A search through many seeds leaves it out.
     pub story: Vec<String>,
     /// What impostors took after signing in as another member. Only some runs have impostors.
     pub impersonation: Loss,
@@ -58,6 +67,7 @@ pub struct Report {
 /// What happened with all seeds.
 #[derive(Debug, Default)]
 pub struct Total {
+    protocol_version: u32,
     runs: u64,
     blocks: u64,
     site_entries: usize,
@@ -87,7 +97,12 @@ impl Total {
         let faults = self.faults.iter();
         let faults =
             faults.map(|(kind, (seed, runs))| json!({"kind": kind, "seed": seed, "runs": runs}));
-        let names = ACTIONS.iter().map(|action| action.name);
+        let never = ACTIONS
+            .iter()
+            .filter(|one| !self.accepted.contains(one.name));
+        let never = never.map(|one| (one.name, never_accepted::reason(one, self.protocol_version)));
+        let (explained, unexplained): (BTreeMap<_, _>, BTreeMap<_, _>) =
+            never.clone().partition(|(_, reason)| reason.is_some());
         json!({
             "ok": self.faults.is_empty(),
             "runs": self.runs,
@@ -97,7 +112,9 @@ impl Total {
             "faults": faults.collect::<Vec<_>>(),
             "most_spent_by_impostors": {"sats": self.impersonation.sats, "cents": self.impersonation.cents},
             "hostile_actions": self.accepted.len(),
-            "never_accepted": names.filter(|name| !self.accepted.contains(name)).collect::<Vec<_>>(),
+            "never_accepted": never.map(|(name, _)| name).collect::<Vec<_>>(),
+            "never_accepted_reasons": explained,
+            "never_accepted_unexplained": unexplained.keys().collect::<Vec<_>>(),
         })
     }
 }
@@ -117,7 +134,12 @@ impl Insiders {
     /// Plays one seed. A panic is a violation like any other.
     #[must_use]
     pub fn play(&self, seed: u64) -> Report {
+        self.report(seed, true)
+    }
+
+    fn report(&self, seed: u64, tells_story: bool) -> Report {
         let mut world = self.0.clone();
+        world.attention.tells_story = tells_story;
         if let Err(panic) = catch_unwind(AssertUnwindSafe(|| world.play(seed))) {
             world.report.violations.push(Violation {
                 kind: "a panic".to_owned(),
@@ -139,11 +161,15 @@ impl Insiders {
                 threads,
                 batch: BATCH,
             },
-            Total::default(),
+            Total {
+                protocol_version: dctrl_ledger::query::meta(&self.0.federation.state).rules,
+                ..Total::default()
+            },
         );
+        let is_single = seeds.end.checked_sub(seeds.start) == Some(1);
         runner.spread(
             seeds,
-            |seed| self.play(*seed),
+            |seed| self.report(*seed, is_single),
             |seed, report| {
                 each(*seed, &report);
                 total.add(*seed, report);

@@ -1,6 +1,6 @@
 //! Founds the federation, and plays its first ordinary days. Nothing here harms anybody.
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Context, Result, anyhow, ensure};
 use bitcoin::bech32::Hrp;
 use bitcoin::hex::DisplayHex;
 use dctrl_ledger::query;
@@ -8,11 +8,12 @@ use dctrl_proto::action::Role;
 use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
-    Copayer, Genesis, MoneyPolicy, PayoutRules, PayoutTier, Policy, Sats, SiteOwner,
+    Copayer, DepthRule, Genesis, MoneyPolicy, PayoutRules, PayoutTier, Policy, Sats, SiteOwner,
 };
 use serde_json::{Value, json};
 
-use super::cast::{self, HOSTILE_SEAT, Side};
+use super::Report;
+use super::cast::{self, ADDRESS, HOSTILE_SEAT, Side};
 use super::checks::money::{DEBT_SATS_MAX, SHARE_PER_MILLE};
 use super::federation::{Act, Federation};
 use super::generator::bolt11;
@@ -20,7 +21,6 @@ use super::world::World;
 use crate::copayer_keys;
 use crate::payouts::founding::{START_MS, bare, key, member, node, policy};
 
-const ADDRESS: &str = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
 const DAY_MS: u32 = 86_400_000;
 
 fn genesis(protocol_version: u32) -> Genesis {
@@ -49,6 +49,7 @@ fn genesis(protocol_version: u32) -> Genesis {
         });
     let money = MoneyPolicy {
         cash_day_sats_max: Some(DEBT_SATS_MAX),
+        zero_conf_wait_ms: Some(0),
         ..MoneyPolicy::default()
     };
     Genesis {
@@ -56,6 +57,13 @@ fn genesis(protocol_version: u32) -> Genesis {
         policy: Some(Policy {
             heartbeat_ms_max: DAY_MS,
             money: Some(money),
+            zero_conf_sats_max: Sats(2_000),
+            depths: [(50_000, 1), (100_000_000, 3)]
+                .map(|(sats, confirmations)| DepthRule {
+                    sats_max: Sats(sats),
+                    confirmations,
+                })
+                .into(),
             ..policy()
         }),
         sites: [("north", "olga"), ("south", "mallory"), ("west", "otto")]
@@ -133,17 +141,34 @@ pub(super) fn found(protocol_version: u32) -> Result<World> {
         world.open_accounts("olga", "north", "alice", 2_000)?;
         world.open_accounts("mallory", "south", "pupa", 100_000_000)?;
         world.open_fridge()?;
-        world.has_everyday_keys = true;
+        world.is_whole = true;
+        let rate = json!({"currency": "EUR", "minor_per_bitcoin": 6_000_000, "sources": 3});
+        world.as_honest_nodes(&[Act::new(Vec::new(), "price.observe", &rate.to_string())]);
+        world.do_business()?;
     }
     world.hand_out_keys();
     world.choose_probes();
-    (
-        world.report.blocks,
-        world.report.site_entries,
-        world.report.story,
-    ) = Default::default();
+    world.report = Report {
+        violations: world.report.violations,
+        ..Report::default()
+    };
 
     Ok(world)
+}
+
+/// A data key that is wrapped for the node in this seat.
+pub(super) fn wrap(seat: usize) -> Value {
+    let node = node(seat);
+    json!({"node": node.name, "key": node.curve_key.to_lower_hex_string(), "wrapped": "07".repeat(80)})
+}
+
+/// The payload of `club.set` for a club that charges its dues in sats.
+pub(super) fn club(site: &str, custodians: &[&str]) -> Value {
+    let plan = json!({"id": "full", "name": "Full", "amount": 5_000, "months": 1});
+    json!({"club": {
+        "site_id": site, "zone": "UTC", "zone_rule": "UTC0", "keepers": custodians, "plans": [plan],
+        "notice_days": 14, "grace_days": 14, "lock_days": 7,
+    }})
 }
 
 fn hex_key(name: &str) -> String {
@@ -154,15 +179,17 @@ impl World {
     /// Carries out an action of somebody in the cast, and returns the receipt's subject.
     pub(super) fn must(&mut self, by: &str, name: &str, json: &Value) -> Result<String> {
         let act = Act::new(cast::key(by), name, &json.to_string());
+        self.insist(Side::of(by).unwrap_or(Side::Neutral), act)
+            .map_err(|why| anyhow!("{by}: {name} {json}: {why}"))
+    }
+
+    /// Carries out an action that has to be accepted, and returns the receipt's subject.
+    pub(super) fn insist(&mut self, side: Side, act: Act) -> Result<String> {
         let receipt = self
-            .carry_out(Side::of(by).unwrap_or(Side::Neutral), &[act])
+            .carry_out(side, &[act])
             .pop()
-            .with_context(|| format!("{by} can no longer sign"))?;
-        ensure!(
-            receipt.refusal.is_none(),
-            "{by}: {name} {json}: {:?}",
-            receipt.refusal
-        );
+            .context("the key can no longer sign")?;
+        ensure!(receipt.refusal.is_none(), "{:?}", receipt.refusal);
         Ok(receipt.subject)
     }
 
@@ -189,23 +216,27 @@ impl World {
         self.must(by, "machine.set", &json!({"machine": machine}))
     }
 
+    /// A new member of a club, whose details the node in this seat can read.
+    pub(super) fn enrol(&mut self, by: &str, site: &str, seat: usize, id: &str) -> Result<()> {
+        self.register(by, id)?;
+        let enrol = json!({"member_id": id, "site_id": site, "terms": {"plan_id": "full"}});
+        self.must(by, "membership.set", &enrol)?;
+        let details = json!({"sealed": "5ea1ed", "has_mail": true, "wraps": [wrap(seat)]});
+        self.must(
+            by,
+            "person.set",
+            &json!({"member_id": id, "details": details}),
+        )
+        .map(drop)
+    }
+
     /// A club with members, a machine with something to sell, and a door.
     fn open_site(&mut self, by: &str, site: &str, seat: usize, people: &[&str]) -> Result<()> {
         let (custodian, curve_key) = (node(seat).name, node(seat).curve_key.to_lower_hex_string());
         self.must(&custodian, "keeper.announce", &json!({"key": curve_key}))?;
-        let wrap = json!({"node": custodian, "key": curve_key, "wrapped": "07".repeat(80)});
-        let plan = json!({"id": "full", "name": "Full", "amount": 5_000, "months": 1});
-        let club = json!({
-            "site_id": site, "zone": "UTC", "zone_rule": "UTC0", "keepers": [custodian], "plans": [plan],
-            "notice_days": 14, "grace_days": 14, "lock_days": 7,
-        });
-        self.must(by, "club.set", &json!({"club": club}))?;
+        self.must(by, "club.set", &club(site, &[&custodian]))?;
         for id in people {
-            self.register(by, id)?;
-            let enrol = json!({"member_id": id, "site_id": site, "terms": {"plan_id": "full"}});
-            self.must(by, "membership.set", &enrol)?;
-            let details = json!({"member_id": id, "details": {"sealed": "5ea1ed", "has_mail": true, "wraps": [wrap]}});
-            self.must(by, "person.set", &details)?;
+            self.enrol(by, site, seat, id)?;
         }
         let side = Side::of(by).unwrap_or(Side::Neutral);
         let [machine, door, product] = [
@@ -231,7 +262,7 @@ impl World {
             &json!({"machine_id": door, "name": "Door", "roles": ["member"], "by_phone": true}),
         )?;
 
-        let hook = json!({"site_id": site, "id": format!("{}books", side.prefix()), "url": "https://example.org/", "senders": [wrap]});
+        let hook = json!({"site_id": site, "id": format!("{}books", side.prefix()), "url": "https://example.org/", "senders": [wrap(seat)]});
         self.must(by, "webhook.set", &hook)?;
         Ok(())
     }
@@ -298,30 +329,6 @@ impl World {
         ] {
             json["machine_id"] = "f-south".into();
             self.must(by, name, &json)?;
-        }
-        Ok(())
-    }
-
-    /// A member pays bitcoin into the wallet, and the honest nodes see it confirmed.
-    pub(super) fn deposit(&mut self, id: &str, sats: u64) -> Result<()> {
-        self.must(id, "tab.top_up", &json!({}))?;
-        let state = &self.federation.state;
-        let index = query::tab(state, &id.into())?
-            .tab
-            .unwrap_or_default()
-            .address_index;
-        let height = query::chain_tip(state).height.max(100) + 1;
-        let hash = |height: u32| format!("{height:064x}");
-        let payment = json!({
-            "outpoint": {"txid": hash(index + 1), "vout": 0}, "address_index": index, "amount_sats": sats,
-            "view": "InBlock", "block_height": height, "block_hash": hash(height),
-        });
-        let tip = json!({"height": height + 10, "hash": hash(height + 10)});
-        self.checks.money.deposit(id, Sats(sats));
-        for (name, json) in [("payment.observe", payment), ("chain.observe", tip)] {
-            for seat in 0..HOSTILE_SEAT {
-                self.must(&node(seat).name, name, &json)?;
-            }
         }
         Ok(())
     }

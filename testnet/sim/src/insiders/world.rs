@@ -1,37 +1,41 @@
 //! One run: both sides act in turn, time passes, and every block is checked.
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use bitcoin::hex::DisplayHex;
-use dctrl_ledger::{StateRead, audit, query};
+use dctrl_ledger::{audit, query};
 use dctrl_proto::action::{ACTIONS, Description};
-use dctrl_proto::consent::Pending;
+
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{BusBody, MachineId, Receipt};
+use dctrl_proto::v1::{BusBody, MachineId, PaymentView, Receipt, Vend};
 use prost::Message;
-use prost_reflect::{DynamicMessage, Value};
+use prost_reflect::DynamicMessage;
 use serde_json::json;
 
-use super::cast::{self, BYSTANDER, Side};
+use super::cast::{self, BYSTANDER, HOSTILE_SEAT, Side};
 use super::checks::{Block, Checks};
 use super::federation::{Act, Federation, descriptor};
-use super::generator::Generator;
-use super::knowledge::{Record, kind, record};
+use super::generator::{Generator, Model};
+use super::knowledge::{Record, record};
+use super::payments::FINAL_DEPTH;
 use super::{Report, Violation};
 use crate::Prng;
+use crate::payouts::founding::{Party, key};
 
-/// Turns of a run, and how often a side tries to find an action that is accepted in one.
 const TURNS: u64 = 100;
-const TRIES: u64 = 6;
-/// Copies in a flood: more than any limit that the whole federation once shared, up to routes.
-const FLOOD_COPIES: usize = 260;
+/// Nothing is learnt from a block with more actions, which is a flood.
+const LEARNT_MAX: usize = 12;
 const WAITS_MS: [u64; 5] = [5_000, 60_000, 3_600_000, 2 * 86_400_000, 40 * 86_400_000];
 
-/// With these, the honest side could rightly change what the checks rely on.
-const NOT_BY_CHANCE: [&str; 3] = ["decision.approve", "federation.pause", "key.revoke"];
 /// How an order ends at a hostile machine.
 const OUTCOMES: [&str; 5] = ["Dispensed", "Dispensed", "Dispensed", "Failed", "Unknown"];
+
+/// How closely a run is followed.
+#[derive(Clone, Copy)]
+pub(super) struct Attention {
+    pub(super) checks: bool,
+    pub(super) tells_story: bool,
+}
 
 #[derive(Clone)]
 pub(super) struct World {
@@ -43,13 +47,20 @@ pub(super) struct World {
     pub(super) events: Vec<Event>,
     /// The ordinary days are over.
     has_begun: bool,
-    /// The protocol version knows them.
-    pub(super) has_everyday_keys: bool,
+    /// From protocol version 2 on, there are also impostors, reversals, a partner and lost trust.
+    pub(super) is_whole: bool,
+    /// The actions that the protocol version has.
+    pub(super) actions: Arc<[&'static Description]>,
+    /// The newest payout that the honest copayers would sign.
+    pub(super) payout_id: String,
+
+    pub(super) attention: Attention,
 }
 
 impl World {
     pub(super) fn new(federation: Federation) -> Self {
         let (generator, (checks, report, events)) = (Generator::new(), Default::default());
+        let version = query::meta(&federation.state).rules;
         Self {
             federation,
             generator,
@@ -57,20 +68,30 @@ impl World {
             report,
             events,
             has_begun: false,
-            has_everyday_keys: false,
+            is_whole: false,
+            actions: ACTIONS.iter().filter(|one| one.is_in(version)).collect(),
+            payout_id: String::new(),
+            attention: Attention {
+                checks: true,
+                tells_story: false,
+            },
         }
     }
 
     pub(super) fn play(&mut self, seed: u64) {
         (self.generator.prng, self.has_begun) = (Prng::new(seed), true);
-        if self.has_everyday_keys && self.chance(200) {
+        if self.is_whole && self.chance(200) {
             self.impersonate().expect("a club can sell dear things");
-        }
-        if self.chance(300) {
-            self.ban_treasurer().expect("a club can ban a member");
         }
         if self.chance(400) {
             self.deposit("mallory", 30_000).expect("anybody can pay in");
+        }
+        if self.is_whole && self.chance(400) {
+            if let Err(refusal) = self.trust_for_a_while() {
+                return self.violate("trust cannot be ended".to_owned(), refusal.to_string());
+            }
+        } else if self.chance(300) {
+            self.ban_treasurer().expect("a club can ban a member");
         }
         let favourites = self.favourites();
         let flood_turn = self.generator.prng.below(3 * TURNS);
@@ -79,9 +100,11 @@ impl World {
                 _ if turn == flood_turn => self.flood(),
                 0..4 => self.wait(),
                 4..24 => self.take_turn(Side::Honest, &favourites),
+                24..30 if self.is_whole => self.move_bitcoin(),
                 _ => self.take_turn(Side::Hostile, &favourites),
             }
         }
+        self.reorganise(FINAL_DEPTH - 1, PaymentView::Absent);
         self.go_on();
         if let Err(failure) = audit::full(&self.federation.state) {
             self.violate("the audit fails".to_owned(), failure.to_string());
@@ -99,171 +122,6 @@ impl World {
         }
     }
 
-    /// The actions to choose from. Some faults of protocol version 1 are found by only a few seeds, so
-    /// its list never changes: it lacks these actions, and all of version 3 or later.
-    pub(super) fn actions(&self) -> Vec<&'static Description> {
-        const ADDED: [&str; 15] = [
-            "bank.book",
-            "bank.columns",
-            "bank.undo",
-            "chain.sight",
-            "club.invoicing",
-            "debit.cancel",
-            "debit.start",
-            "door.hours",
-            "lightning.address",
-            "lightning.receive",
-            "machine.doubt",
-            "mail.resend",
-            "door.unlock",
-            "membership.import",
-            "node.ready",
-        ];
-        let is_old = dctrl_ledger::query::meta(&self.federation.state).rules < 2;
-        ACTIONS
-            .iter()
-            .filter(|one| !(is_old && (ADDED.contains(&one.name) || !one.is_in(2))))
-            .collect()
-    }
-
-    /// A few families of actions, such as `tab.`, so that a run gets deep into some features.
-    fn favourites(&mut self) -> Vec<&'static Description> {
-        let family = |action: &Description| action.name.split('.').next();
-        let actions = self.actions();
-        let chosen: Vec<_> = (0..4)
-            .filter_map(|_| self.generator.prng.pick(&actions).copied())
-            .map(family)
-            .collect();
-        actions
-            .into_iter()
-            .filter(|one| chosen.contains(&family(one)))
-            .collect()
-    }
-
-    /// A favourite, one that takes an id of the side's newest record, or any.
-    fn choose(
-        &mut self,
-        side: Side,
-        favourites: &[&'static Description],
-    ) -> Option<&'static Description> {
-        let latest = Arc::clone(&self.generator.means(side).knowledge.latest);
-        let actions = self.actions();
-        let prng = &mut self.generator.prng;
-        let follows = |action: &&Description| {
-            descriptor(action.payload)
-                .fields()
-                .next()
-                .is_some_and(|first| latest.contains_key(kind(&first)))
-        };
-        match prng.below(10) {
-            0..4 => prng.pick(favourites).copied(),
-            4..6 => (0..20).find_map(|_| prng.pick(&actions).copied().filter(follows)),
-            _ => prng.pick(&actions).copied(),
-        }
-    }
-
-    /// An action of this kind that would be accepted, if one is found soon.
-    fn find(&mut self, side: Side, action: &'static Description) -> Option<Act> {
-        if side == Side::Honest && NOT_BY_CHANCE.contains(&action.name) {
-            return None;
-        }
-        // Left to chance, the hostile side would mostly mind its own business.
-        let is_aimed = side == Side::Hostile && self.chance(500);
-        let federation = &self.federation;
-        let tries = (0..TRIES * (1 + u64::from(is_aimed)))
-            .filter_map(|_| self.generator.act(side, action, federation));
-        let mut tries =
-            tries.filter(|act| !is_aimed || Side::Honest.is_named_in(&act.payload.encode_to_vec()));
-        // A machine at a place that is no site is every operator's.
-        let gives_away = |act: &Act| {
-            let site = || {
-                record(&act.payload)
-                    .get("site_id")
-                    .and_then(Value::as_str)
-                    .map(|id| format!("site/{id}"))
-            };
-            side == Side::Honest
-                && act.action.name == "machine.set"
-                && site()
-                    .and_then(|row| federation.state.get(row.as_bytes()))
-                    .is_none()
-        };
-        tries.find(|act| federation.admit(&federation.state, act).is_ok() && !gives_away(act))
-    }
-
-    fn take_turn(&mut self, side: Side, favourites: &[&'static Description]) {
-        let found = (0..2).find_map(|_| {
-            self.choose(side, favourites)
-                .and_then(|action| self.find(side, action))
-        });
-        let Some(act) = found else { return };
-        let receipts = self.carry_out(side, std::slice::from_ref(&act));
-        self.generator.adopt_keys(side, &self.federation);
-        // With Mallory's approval, an honest proposal made by chance would be a real majority.
-        let subject = receipts.first().map_or("", |receipt| &receipt.subject);
-        let proposal = match Pending::of(subject) {
-            Some(Pending::Decision(id)) => Some(id),
-            _ => (act.action.name == "decision.propose").then_some(subject),
-        };
-        if let Some(id) = proposal.filter(|_| side == Side::Honest) {
-            let withdraw = json!({"decision_id": id}).to_string();
-            self.carry_out(side, &[Act::new(act.key, "decision.withdraw", &withdraw)]);
-        }
-    }
-
-    /// Finds something of each kind that the honest side can do, for the check that it still can.
-    pub(super) fn choose_probes(&mut self) {
-        for action in self.actions() {
-            let found: Vec<Act> = (0..30)
-                .filter_map(|_| self.find(Side::Honest, action))
-                .take(2)
-                .collect();
-            for act in found {
-                self.checks.probes.add(act, &self.federation);
-            }
-        }
-        let spare = json!({"machine_id": "m-spare", "name": "Back door"});
-        let door = Act::new(cast::key("olga"), "door.set", &spare.to_string());
-        self.checks.probes.add(door, &self.federation);
-    }
-
-    /// Repeats something that the hostile side has done, with the actions that made its things.
-    fn flood(&mut self) {
-        let done = self.generator.hostile.done.clone();
-        let names: BTreeSet<&str> = done.iter().map(|act| act.action.name).collect();
-        let name = self.generator.prng.pick(&Vec::from_iter(names)).copied();
-        let Some(last) = done.iter().rfind(|act| Some(act.action.name) == name) else {
-            return;
-        };
-        let is_hostile = |value: &&Value| value.as_str().and_then(Side::of) == Some(Side::Hostile);
-        let named = record(&last.payload);
-        let mut ids: Vec<Value> = named.values().filter(is_hostile).cloned().collect();
-        ids.retain(|_| self.generator.prng.chance(700));
-        let names = |act: &Act, id: &Value| record(&act.payload).values().any(|value| value == id);
-        let is_first = |at: usize| {
-            ids.iter()
-                .any(|id| done.iter().position(|act| names(act, id)) == Some(at))
-        };
-        let acts = done
-            .iter()
-            .enumerate()
-            .filter(|(at, act)| is_first(*at) || Arc::ptr_eq(act, last));
-        let acts: Vec<Arc<Act>> = acts.map(|(_, act)| Arc::clone(act)).collect();
-        // A few at first, to see whether it works at all.
-        for copies in [2, FLOOD_COPIES] {
-            let flood: Vec<Act> = (0..copies)
-                .flat_map(|_| self.generator.copy(&acts, &ids))
-                .collect();
-            if self
-                .carry_out(Side::Hostile, &flood)
-                .iter()
-                .any(|one| one.refusal.is_some())
-            {
-                return;
-            }
-        }
-    }
-
     fn wait(&mut self) {
         let ms = self
             .generator
@@ -273,8 +131,23 @@ impl World {
             .unwrap_or_default();
         self.federation.now_ms += ms;
         self.block(Side::Neutral, &[]);
-        self.heartbeats();
-        self.checks.probes.refresh(&self.federation);
+        if ms > 60_000 {
+            self.heartbeats();
+        }
+        self.checks.probes.note_wait();
+    }
+
+    /// Each honest node signs these, all in one block.
+    pub(super) fn as_honest_nodes(&mut self, acts: &[Act]) {
+        let by_all = acts.iter().flat_map(|act| {
+            (0..HOSTILE_SEAT).map(|seat| Act {
+                key: key(Party::Node(seat)),
+                ..act.clone()
+            })
+        });
+        if !acts.is_empty() {
+            self.carry_out(Side::Neutral, &by_all.collect::<Vec<_>>());
+        }
     }
 
     /// The agent of a machine signs something, whichever key the machine has by now.
@@ -306,14 +179,12 @@ impl World {
     /// Orders actions in a block of their own, and lets machines and honest operators react.
     pub(super) fn carry_out(&mut self, side: Side, acts: &[Act]) -> Vec<Receipt> {
         // What time brings about gets its own blocks, so that nobody is blamed for it.
-        let is_due = |it: &Federation| {
-            query::next_deadline_ms(&it.state).is_some_and(|ms| ms <= it.now_ms + 1)
-        };
+        let is_due = |it: &Federation| it.next_deadline_ms.is_some_and(|ms| ms <= it.now_ms + 1);
         while is_due(&self.federation) {
             self.block(Side::Neutral, &[]);
         }
         let receipts = self.block(side, acts);
-        let events = self.events.clone();
+        let events = std::mem::take(&mut self.events);
         for event in &events {
             self.react(event, acts);
         }
@@ -377,17 +248,10 @@ impl World {
             bodies: &bodies,
         };
         self.report.site_entries += block.site_entries();
-        let mut found = self.checks.before(&block, &self.federation);
-        self.federation.state.apply(&applied.changes);
-        found.extend(
-            self.checks
-                .after(&block, &self.federation, &self.generator.hostile.keys),
-        );
-        for Violation { kind, detail } in found {
-            self.violate(kind, detail);
-        }
-        if let [act] = taken[..] {
-            self.learn(side, act, &applied.outputs);
+        self.commit(&block);
+        self.note_money(&block);
+        if !taken.is_empty() && taken.len() <= LEARNT_MAX {
+            self.learn(&block);
         }
         if applied.next_roster.is_some() {
             // The votes are counted anew in the next block.
@@ -397,6 +261,51 @@ impl World {
         applied.receipts
     }
 
+    /// Writes a block's changes, with the checks before and after.
+    fn commit(&mut self, block: &Block<'_>) {
+        self.federation.next_deadline_ms = block.applied.next_deadline_ms;
+        if !self.attention.checks {
+            return self.federation.state.apply(&block.applied.changes);
+        }
+        let mut found = self.checks.before(block, &self.federation);
+        self.federation.state.apply(&block.applied.changes);
+        found.extend(
+            self.checks
+                .after(block, &self.federation, &self.generator.hostile.keys),
+        );
+        for Violation { kind, detail } in found {
+            self.violate(kind, detail);
+        }
+        self.generator.freed_keys = self.checks.freed_keys.0.keys().cloned().collect();
+    }
+
+    /// Notes new addresses and payouts. An honest buyer answers for the payment of her own quote, so
+    /// the hostile side leaves that address alone.
+    fn note_money(&mut self, block: &Block<'_>) {
+        for event in block.events() {
+            let address = match event {
+                Event::TopUp(it) => it.top_up.as_ref().map(|it| (it.address_index, None)),
+                Event::Vend(it) if block.side == Side::Hostile && block.has("vend.quote") => {
+                    let is_new = |vend: &&Vend| {
+                        block.applied.receipts[0].subject == vend.id && !vend.address.is_empty()
+                    };
+                    it.vend
+                        .as_ref()
+                        .filter(is_new)
+                        .map(|it| (it.address_index, Some(it.price_sats)))
+                }
+                Event::Payout(it) => {
+                    if let Some(payout) = it.payout.as_ref().filter(|it| !it.accounts.is_empty()) {
+                        self.payout_id.clone_from(&payout.id);
+                    }
+                    None
+                }
+                _ => None,
+            };
+            self.federation.bitcoin.addresses.extend(address);
+        }
+    }
+
     fn tell(&mut self, side: Side, taken: &[&Act]) {
         self.report.blocks += 1;
         if side == Side::Hostile {
@@ -404,6 +313,11 @@ impl World {
                 .accepted
                 .extend(taken.iter().map(|act| act.action.name));
         }
+        if !self.attention.tells_story {
+            return;
+        }
+        let mut taken = taken.to_vec();
+        taken.dedup_by(|one, other| one.encoded == other.encoded);
         for act in taken.iter().take(3) {
             let by = query::caller(&self.federation.state, &act.key)
                 .unwrap_or_default()
@@ -413,38 +327,47 @@ impl World {
         if taken.len() > 3 {
             self.report
                 .story
-                .push(format!("    and {} more of the same", taken.len() - 3));
+                .push(format!("    and {} more", taken.len() - 3));
         }
     }
 
     /// The honest side never learns an id of the other, so it never consents to anything.
-    fn learn(&mut self, side: Side, act: &Act, outputs: &[Vec<u8>]) {
-        let events = outputs
-            .iter()
-            .flat_map(|bytes| DynamicMessage::decode(descriptor("BusBody"), &**bytes));
-        let names_hostile =
-            |message: &DynamicMessage| Side::Hostile.is_named_in(&message.encode_to_vec());
+    fn learn(&mut self, block: &Block<'_>) {
+        let is_hostile = block.side == Side::Hostile || self.checks.is_trusting
+|| block.acts.iter().any(|act| Side::Hostile.is_named_in(&act.encoded))
+// A payment or payout need not name whose it is.
+|| (block.side == Side::Neutral && block.acts.len() > 1);
+        let learner = if is_hostile {
+            Side::Hostile
+        } else {
+            Side::Honest
+        };
         let is_bystander = |record: &Record| {
             record
                 .values()
                 .any(|value| value.as_str() == Some(BYSTANDER))
         };
-        let learner = |message: &DynamicMessage| match side {
-            Side::Hostile => side,
-            _ if names_hostile(message) || names_hostile(&act.payload) => Side::Hostile,
-            _ => Side::Honest,
-        };
-        for message in std::iter::once(act.payload.clone()).chain(events) {
-            let record = record(&message);
-            if !is_bystander(&record) {
-                self.generator
-                    .means(learner(&message))
-                    .knowledge
-                    .learn(&record);
+        let model = Model::from(block.acts[0].clone());
+        if !is_bystander(&model.record) && block.acts[0].key != cast::key(BYSTANDER) {
+            let means = self.generator.means(learner);
+            means.knowledge.learn(&model.record);
+            if learner == block.side {
+                means.done.push(model);
             }
         }
-        if learner(&act.payload) == side && !is_bystander(&record(&act.payload)) {
-            self.generator.means(side).done.push(Arc::new(act.clone()));
+        // The last event only counts the block's actions.
+        let outputs = &block.applied.outputs;
+        for bytes in &outputs[..outputs.len() - 1] {
+            let message = DynamicMessage::decode(descriptor("BusBody"), &**bytes);
+            let record = record(&message.expect("the ledger has encoded it"));
+            let learner = if Side::Hostile.is_named_in(bytes) {
+                Side::Hostile
+            } else {
+                learner
+            };
+            if !is_bystander(&record) {
+                self.generator.means(learner).knowledge.learn(&record);
+            }
         }
     }
 }

@@ -15,7 +15,7 @@ use crate::payouts::founding::key;
 use crate::prng::Prng;
 
 /// The proof of a state that has nothing but this, signed by these seats.
-fn signed(side: &Side, dispatch: &Dispatch, seats: &[usize]) -> Result<PartnerDeliver> {
+pub(crate) fn signed(side: &Side, dispatch: &Dispatch, seats: &[usize]) -> Result<PartnerDeliver> {
     let (key, value, salt) = (
         dispatch_key(&dispatch.destination),
         dispatch.encode_to_vec(),

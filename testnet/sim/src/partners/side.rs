@@ -31,10 +31,10 @@ const MACHINE: Party = Party::Member(99);
 /// Old proofs that a liar keeps.
 const HOARD_MAX: usize = 32;
 
-pub(super) struct Side {
+pub(crate) struct Side {
     number: usize,
     pub(super) state: MemoryState,
-    pub(super) cluster: [u8; 32],
+    pub(crate) cluster: [u8; 32],
     pub(super) liar: usize,
     pub(super) away_until_ms: [u64; NODES],
     /// What each node would carry.
@@ -52,7 +52,7 @@ pub(super) struct Side {
 }
 
 impl Side {
-    pub(super) fn new(number: usize, run: u64) -> Result<Self> {
+    pub(crate) fn new(number: usize, run: u64) -> Result<Self> {
         let members = (0..MEMBERS).map(|one| {
             member(
                 format!("m{one}").into(),
@@ -125,7 +125,7 @@ impl Side {
         replay::roster(0, &query::roster(&self.state).nodes).context("no roster")
     }
 
-    pub(super) fn card(&self) -> Result<PartnerCard> {
+    pub(crate) fn card(&self) -> Result<PartnerCard> {
         Ok(PartnerCard {
             name: "Other".into(),
             cluster: self.cluster.to_vec(),

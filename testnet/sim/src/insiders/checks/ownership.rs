@@ -6,9 +6,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use dctrl_ledger::{MemoryState, StateRead};
-use dctrl_proto::v1::{Account, SignedSats};
-use prost::Message;
 
+use super::money::balance;
 use super::{Block, violation};
 use crate::insiders::Violation;
 use crate::insiders::cast::Side;
@@ -92,6 +91,9 @@ const MAY_CHANGE: &[(&str, &str)] = &[
     ("payout.allow", "payout"),
     // Any operator has one vote on a member's request for full rights, which takes two.
     ("decision.approve", "decision"),
+    // A copayer has one vote and one signature, and the checks of money watch that it stays one.
+    ("payout.", "payout"),
+    ("price.observe", "price-votes rate"),
     // Any operator pulls the brake.
     ("federation.pause", "decided"),
 ];
@@ -101,10 +103,10 @@ pub(super) struct Ownership {
     /// The rows that the hostile side has made, and that the honest side has not signed for since.
     hostile_rows: BTreeSet<Vec<u8>>,
     /// By honest account: what the hostile side has put into it.
-    gifts: BTreeMap<Vec<u8>, SignedSats>,
+    gifts: BTreeMap<Vec<u8>, i64>,
 }
 
-fn table(key: &[u8]) -> &str {
+pub(super) fn table(key: &[u8]) -> &str {
     let name = key.split(|byte| *byte == b'/').next().unwrap_or_default();
     std::str::from_utf8(name).unwrap_or_default()
 }
@@ -120,13 +122,14 @@ fn names(side: Side, key: &[u8]) -> bool {
     side.is_named_in(rest.get(time_bytes..).unwrap_or_default())
 }
 
-fn lists(tables: &str, key: &[u8]) -> bool {
-    tables.split_whitespace().any(|one| one == table(key))
+pub(super) fn lists(tables: &str, key: &[u8]) -> bool {
+    let table = table(key);
+    tables.contains(table) && tables.split(' ').any(|one| one == table)
 }
 
 fn allows(list: &[(&str, &str)], block: &Block<'_>, key: &[u8]) -> bool {
     list.iter()
-        .any(|(start, tables)| lists(tables, key) && block.has(start))
+        .any(|(start, tables)| block.has(start) && lists(tables, key))
 }
 
 impl Ownership {
@@ -184,14 +187,9 @@ impl Ownership {
         }
         // The accounts that are nobody's are left to the checks of money.
         if table(key) == "account" {
-            let balance = |row: Option<&[u8]>| {
-                Account::decode(row.unwrap_or_default())
-                    .unwrap_or_default()
-                    .balance_sats
-            };
             let given = self.gifts.entry(key.to_vec()).or_default();
             *given += balance(before) - balance(after);
-            return names_honest && *given < SignedSats::ZERO;
+            return names_honest && *given < 0;
         }
         let is_queue = QUEUES.iter().any(|end| table(key).ends_with(end));
         let is_own = match before {
@@ -215,6 +213,6 @@ fn is_misled(block: &Block<'_>, key: &[u8]) -> bool {
     let is_meant = block
         .acts
         .iter()
-        .any(|act| Side::Hostile.is_named_in(&act.payload.encode_to_vec()));
+        .any(|act| Side::Hostile.is_named_in(&act.encoded));
     table(key) == "site-role" && names(Side::Hostile, key) && !is_meant
 }

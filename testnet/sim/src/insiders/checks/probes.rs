@@ -1,11 +1,14 @@
 //! Whatever the honest side could do before a hostile block, it can do after it.
 
 use std::cell::RefCell;
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Bound::Included;
 use std::sync::Arc;
 
-use dctrl_ledger::{ChangeSet, MemoryState, StateRead};
+use dctrl_ledger::{ChangeSet, Changed, MemoryState, StateRead};
 use dctrl_proto::v1::{Refusal, RefusalCode};
 
+use super::ownership::table;
 use super::{Block, violation};
 use crate::insiders::Violation;
 use crate::insiders::cast::Side;
@@ -41,94 +44,122 @@ fn is_excused(block: &Block<'_>, refusal: &Refusal) -> bool {
             .any(|(start, rules)| has_rule(rules) && block.has(start))
 }
 
-/// An honest action that is only ever tried, and never carried out.
-#[derive(Clone)]
-struct Probe {
-    act: Arc<Act>,
-    verdict: Result<(), Refusal>,
-    /// The keys and prefixes that the verdict depends on.
-    read: Arc<Vec<Vec<u8>>>,
+/// By a key or prefix: the numbers of the probes that have ever read it.
+type Readers = BTreeMap<Vec<u8>, BTreeSet<usize>>;
+
+/// A state that notes what one probe reads from it.
+struct Watched<'a> {
+    state: &'a dyn StateRead,
+    probe: usize,
+    keys: RefCell<&'a mut Readers>,
+    prefixes: RefCell<&'a mut Readers>,
 }
 
-/// A state that notes what is read from it.
-struct Watched<'a>(&'a MemoryState, RefCell<Vec<Vec<u8>>>);
+impl Watched<'_> {
+    fn note(&self, readers: &mut Readers, key: &[u8]) {
+        if !readers
+            .get(key)
+            .is_some_and(|all| all.contains(&self.probe))
+        {
+            readers.entry(key.to_vec()).or_default().insert(self.probe);
+        }
+    }
+}
 
 impl StateRead for Watched<'_> {
     fn get(&self, key: &[u8]) -> Option<Vec<u8>> {
-        // Every block changes the height.
-        if key != b"meta" {
-            self.1.borrow_mut().push(key.to_vec());
+        // Every block changes the height, and every try is another request.
+        if key != b"meta" && !key.starts_with(b"receipt/") && !key.starts_with(b"request/") {
+            self.note(&mut self.keys.borrow_mut(), key);
         }
-        self.0.get(key)
+        self.state.get(key)
     }
 
     fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> Vec<(Vec<u8>, Vec<u8>)> {
-        self.1.borrow_mut().push(prefix.to_vec());
-        self.0.scan(prefix, after, limit)
+        self.note(&mut self.prefixes.borrow_mut(), prefix);
+        self.state.scan(prefix, after, limit)
     }
 }
 
-impl Probe {
-    fn new(act: Arc<Act>, federation: &Federation) -> Self {
-        let state = Watched(&federation.state, RefCell::default());
-        let verdict = federation.admit(&state, &act);
-        let mut read = state.1.into_inner();
-        read.retain(|key| !key.starts_with(b"receipt/") && !key.starts_with(b"request/"));
-        Self {
-            act,
-            verdict,
-            read: Arc::new(read),
-        }
-    }
-
-    fn depends_on(&self, changes: &ChangeSet) -> bool {
-        let is_changed = |start: &Vec<u8>| {
-            changes
-                .range::<Vec<u8>, _>(start..)
-                .next()
-                .is_some_and(|(key, _)| key.starts_with(start))
-        };
-        self.read.iter().any(is_changed)
-    }
-}
-
+/// Honest actions that are only ever tried, and only when a row that they read has changed.
 #[derive(Clone, Default)]
-pub(crate) struct Probes(Vec<Probe>);
+pub(crate) struct Probes {
+    acts: Vec<Arc<Act>>,
+    keys: Readers,
+    prefixes: Readers,
+    /// Those that were refused when they were last tried.
+    refused: BTreeSet<usize>,
+    /// Those that may read other rows by now, and are tried with the next hostile block.
+    stale: BTreeSet<usize>,
+}
 
 impl Probes {
     pub(crate) fn add(&mut self, act: Act, federation: &Federation) {
-        self.0.push(Probe::new(Arc::new(act), federation));
+        self.acts.push(Arc::new(act));
+        self.attempt(self.acts.len() - 1, &federation.state, federation);
     }
 
-    /// Time has passed, so any verdict may have changed.
-    pub(crate) fn refresh(&mut self, federation: &Federation) {
-        for probe in &mut self.0 {
-            *probe = Probe::new(Arc::clone(&probe.act), federation);
+    /// Time has passed, so a probe that was refused may get further.
+    pub(crate) fn note_wait(&mut self) {
+        self.stale.extend(&self.refused);
+    }
+
+    fn attempt(
+        &mut self,
+        probe: usize,
+        state: &dyn StateRead,
+        federation: &Federation,
+    ) -> Option<Refusal> {
+        let watched = Watched {
+            state,
+            probe,
+            keys: RefCell::new(&mut self.keys),
+            prefixes: RefCell::new(&mut self.prefixes),
+        };
+        federation.admit(&watched, &self.acts[probe]).err()
+    }
+
+    /// The probes that have read a row which really changes.
+    fn touched(&self, changes: &ChangeSet, state: &MemoryState) -> BTreeSet<usize> {
+        let mut touched = BTreeSet::new();
+        for (key, after) in changes {
+            let scans = self
+                .prefixes
+                .range::<[u8], _>((Included(table(key).as_bytes()), Included(&key[..])));
+            let scans =
+                scans.filter_map(|(prefix, probes)| key.starts_with(prefix).then_some(probes));
+            let mut probes = scans.chain(self.keys.get(key)).flatten().peekable();
+            if probes.peek().is_some() && state.get(key) != *after {
+                touched.extend(probes);
+            }
         }
+        touched
     }
 
+    /// Checks a block whose changes have not been written yet.
     pub(super) fn check(&mut self, block: &Block<'_>, federation: &Federation) -> Vec<Violation> {
-        let mut found = Vec::new();
-        for probe in self
-            .0
-            .iter_mut()
-            .filter(|one| one.depends_on(&block.applied.changes))
-        {
-            let before = std::mem::replace(probe, Probe::new(Arc::clone(&probe.act), federation));
-            if let (Side::Hostile, Ok(()), Err(refusal)) =
-                (block.side, before.verdict, &probe.verdict)
-                && !is_excused(block, refusal)
-            {
+        let (state, changes) = (&federation.state, &block.applied.changes);
+        let (mut found, mut touched) = (Vec::new(), self.touched(changes, state));
+        self.stale.append(&mut touched);
+        if block.side != Side::Hostile {
+            return found;
+        }
+        for probe in std::mem::take(&mut self.stale) {
+            let Some(refusal) = self.attempt(probe, &Changed::new(state, changes), federation)
+            else {
+                self.refused.remove(&probe);
+                continue;
+            };
+            self.refused.insert(probe);
+            let act = &self.acts[probe];
+            if !is_excused(block, &refusal) && federation.admit(state, act).is_ok() {
                 let kind = format!(
                     "a hostile {} blocks an honest {}: {}",
                     block.name(),
-                    probe.act.action.name,
+                    act.action.name,
                     refusal.rule
                 );
-                found.push(violation(
-                    kind,
-                    format!("{}: {}", probe.act, refusal.message),
-                ));
+                found.push(violation(kind, format!("{act}: {}", refusal.message)));
             }
         }
         found

@@ -1,0 +1,17 @@
+//! Why the hostile side never gets some actions accepted, however many seeds are played.
+
+use dctrl_proto::action::Description;
+
+const REASONS: &[(&str, &str)] = &[(
+    "chains.anchor",
+    "It needs a block that a side chain's nodes have certified, and this world runs no consensus.",
+)];
+
+/// The reason for an action. Without one, too few seeds were played or `business.txt` lacks a line.
+pub(super) fn reason(action: &Description, protocol_version: u32) -> Option<&'static str> {
+    if !action.is_in(protocol_version) {
+        return Some("This protocol version does not have it.");
+    }
+    let found = REASONS.iter().find(|(name, _)| *name == action.name);
+    found.map(|(_, reason)| *reason)
+}
