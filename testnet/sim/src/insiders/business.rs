@@ -4,8 +4,10 @@ use anyhow::{Context, Result};
 use bitcoin::bech32::Hrp;
 use bitcoin::hashes::{Hash, sha256};
 use bitcoin::hex::DisplayHex;
-use dctrl_ledger::query;
+use dctrl_ledger::{StateRead, query};
 use dctrl_proto::action::{Role, find};
+use dctrl_proto::v1::{MemberMail, Program, Webhook};
+use prost::Message;
 use serde_json::json;
 
 use super::cast::{self, ADDRESS, HOSTILE_SEAT, Side};
@@ -68,6 +70,14 @@ impl World {
         Ok(())
     }
 
+    fn rows<M: Message + Default>(&self, prefix: &str) -> impl Iterator<Item = M> {
+        let rows = self
+            .federation
+            .state
+            .scan(prefix.as_bytes(), None, usize::MAX);
+        rows.into_iter().flat_map(|(_, value)| M::decode(&*value))
+    }
+
     /// Replaces each `<word>` by its value.
     fn expand(&self, json: &str, last: &str) -> Result<String> {
         let Some((start, rest)) = json.split_once('<') else {
@@ -79,6 +89,25 @@ impl World {
             "now" => json!(self.federation.now_ms),
             "later" => json!(self.federation.now_ms + 6 * 86_400_000),
             "next-version" => json!(query::meta(&self.federation.state).rules + 1),
+            "webhook-turn" => json!(
+                self.rows::<Webhook>("webhook/south/")
+                    .next()
+                    .unwrap_or_default()
+                    .turn
+            ),
+            "program-turn" => json!(
+                self.rows::<Program>("program/")
+                    .next()
+                    .unwrap_or_default()
+                    .turn
+            ),
+            "taken-mail" => json!(
+                self.rows::<MemberMail>("mail/")
+                    .find(|one| one.taken)
+                    .unwrap_or_default()
+                    .id
+            ),
+            "other-invoice" => json!(bolt11(&Hrp::parse("lnbcrt10u")?, &[8; 32])),
             "address" => json!(ADDRESS),
             "wrap" => wrap(HOSTILE_SEAT),
             "passkey" => json!(passkey::PUBLIC),

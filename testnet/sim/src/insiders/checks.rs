@@ -2,6 +2,7 @@
 
 pub(super) mod money;
 pub(super) mod names;
+mod offline;
 mod ownership;
 mod probes;
 mod reads;
@@ -65,6 +66,7 @@ pub(super) struct Checks {
     money: money::Money,
     pub(super) probes: probes::Probes,
     reads: reads::Reads,
+    offline: offline::Offline,
     reversals: reversals::Reversals,
     pub(super) freed_keys: names::FreedKeys,
     /// The hostile side has been given a say, so it may change and read what is not its own.
@@ -85,6 +87,7 @@ impl Checks {
         found.retain(|_| !self.is_trusting);
         found.extend(self.freed_keys.check(block, &federation.state));
         found.extend(self.reversals.check(block, &federation.state));
+        found.extend(self.offline.check(block, &federation.state));
         if block.applied.work > WORK_MAX {
             found.push(violation(
                 "a block is over its budget",

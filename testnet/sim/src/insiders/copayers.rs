@@ -64,11 +64,9 @@ impl World {
                 if state == PayoutState::Broadcast {
                     seen.set_view(PaymentView::InBlock);
                     (seen.block_height, seen.block_hash) = self.federation.bitcoin.block(1);
-                }
-                self.as_honest_nodes(&[Act::typed(Vec::new(), &seen)]);
-                if state == PayoutState::Broadcast {
                     self.mine(FINAL_DEPTH);
                 }
+                self.as_honest_nodes(&[Act::typed(Vec::new(), &seen)]);
             }
             _ => {}
         }

@@ -40,6 +40,8 @@ fn sign(bytes: &[u8]) -> Option<Vec<u8>> {
 
 /// Fills in the authenticator's response.
 pub(super) fn respond(cluster: &[u8], mut it: PasskeySignIn) -> Option<PasskeySignIn> {
+    // The example of `passkey.add`, which the honest side uses, has the same key under another id.
+    it.credential_id = vec![2];
     let challenge = base64_url(&passkey_challenge(cluster, &it.key, it.requested_ms));
     it.authenticator_data = [
         &digest(HOST.as_bytes())[..],

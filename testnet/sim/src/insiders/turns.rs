@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use dctrl_ledger::StateRead;
+use dctrl_ledger::{StateRead, query};
 use dctrl_proto::action::Description;
 use dctrl_proto::consent::Pending;
 use prost_reflect::Value;
@@ -13,6 +13,7 @@ use super::cast::{self, Side};
 use super::federation::{Act, descriptor};
 use super::generator::Model;
 use super::knowledge::{kind, record};
+use super::partner::PARTNER;
 use super::world::World;
 
 /// How often a side tries to find an action of one kind that is accepted.
@@ -119,16 +120,8 @@ impl World {
         let known = self.federation.bitcoin.addresses.len();
         let receipts = self.carry_out(side, std::slice::from_ref(&act));
         self.generator.adopt_keys(side, &self.federation);
-        if let Some(address) = self.federation.bitcoin.addresses.get(known).copied()
-            && self.is_whole
-            && side == Side::Hostile
-            && !self.checks.is_trusting
-            && self.chance(700)
-        {
-            self.pay_by_chance(address);
-        }
-        if act.action.name == "payout.propose" && self.is_whole && self.chance(400) {
-            self.advance_payout();
+        if self.is_whole && side == Side::Hostile && !self.checks.is_trusting {
+            self.follow_up(act.action.name, known);
         }
         // With Mallory's approval, an honest proposal made by chance would be a real majority.
         let subject = receipts.first().map_or("", |receipt| &receipt.subject);
@@ -139,6 +132,21 @@ impl World {
         if let Some(id) = proposal.filter(|_| side == Side::Honest) {
             let withdraw = json!({"decision_id": id}).to_string();
             self.carry_out(side, &[Act::new(act.key, "decision.withdraw", &withdraw)]);
+        }
+    }
+
+    /// Often pays to an address beyond the `known` ones or for the partner, or has a new payout signed.
+    fn follow_up(&mut self, name: &str, known: usize) {
+        let address = self.federation.bitcoin.addresses.get(known).copied();
+        if let Some(address) = address.filter(|_| self.chance(700)) {
+            self.pay_by_chance(address);
+        } else if ["payout.propose", "partner.pay"].contains(&name) && self.chance(500) {
+            self.advance_payout();
+        } else if name == "partner.settle" && self.chance(300) {
+            let tab = query::tab(&self.federation.state, &PARTNER.into())
+                .unwrap_or_default()
+                .tab;
+            self.pay_by_chance((tab.unwrap_or_default().address_index, None));
         }
     }
 

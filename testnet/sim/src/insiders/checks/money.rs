@@ -117,12 +117,18 @@ impl Books {
     fn of(state: &MemoryState, settled: &BTreeMap<String, Payout>) -> Self {
         let mut books = Self::default();
         for payout in settled.values() {
-            books.deposits += books.pay_out(state, payout);
+            let sent = payout
+                .versions
+                .iter()
+                .find(|one| one.txid == payout.settled_txid);
+            let fee = sent.map_or(0, |one| one.fee_sats.signed().0);
+            books.deposits += books.pay_out(state, payout) + fee;
+            books.wallet += fee;
         }
         for Account { name, balance_sats } in query::balances(state, "") {
             let (sats, whose) = (balance_sats.0, owner(state, &name));
             match (name.as_str(), whose) {
-                ("asset:bitcoin" | "asset:unconfirmed" | "expense:network-fees", _) => {
+                ("asset:bitcoin" | "asset:unconfirmed", _) => {
                     books.wallet += sats;
                     books.deposits += sats;
                 }
@@ -330,7 +336,8 @@ fn owed_shares(block: &Block<'_>) -> i64 {
         sold.filter(|vend| vend.machine_id == "m-south" && vend.state() == VendState::Dispensed);
     let sold = sold.filter(|vend| {
         vend.history
-            .last()
+            .iter()
+            .find(|step| step.state() == VendState::Dispensed)
             .is_some_and(|step| step.height == block.bodies[0].height)
     });
     sold.map(|vend| vend.price_sats.signed().0 * i64::from(SHARE_PER_MILLE) / 1_000)

@@ -17,7 +17,8 @@ const BOOKKEEPING: &str = "meta receipt request forgotten cursor index index-tot
     unbacked unbacked-by-age unbacked-in-payout unbacked-carried cash-box-filled persons-changed \
     report-last report-day membership-number fob-count message-count club-count payout-meta \
     mail-number mail-lane mail-waiting mail-end door-pass allowance-changed text-custody-changed text-key-count \
-    erasure-round";
+    erasure-round dispatch provisional provisional-by-payment provisional-sum provisional-carried \
+    payout-consolidation";
 
 /// How the names of tables end that say when something is looked at next. Their keys often name
 /// nobody, so only a change of a row that names the honest side alone is a fault.
@@ -68,6 +69,8 @@ const MAY_CHANGE: &[(&str, &str)] = &[
     ("person.erase", "site-role site-of"),
     ("person.", "keeper"),
     ("key.revoke", "principal"),
+    // An applicant draws the club's next number. The probes check that this blocks no import.
+    ("membership.apply", "club-reference"),
     // A club's members share its lists and its equipment.
     ("promise.", "promise promise-change list-clock"),
     ("asset.reserve", "asset"),
@@ -197,6 +200,11 @@ impl Ownership {
                 true
             }
             None => !names_honest || allows(MAY_ADD, block, key),
+            // A payment moves a sale's deadline, in a block that is nobody's.
+            Some(_) if table(key) == "deadline" => {
+                let vend_id = &key[b"deadline/".len() + size_of::<u64>()..];
+                self.hostile_rows.contains(&[b"vend/", vend_id].concat())
+            }
             Some(_) => {
                 self.hostile_rows.contains(key) || (!names_honest && names(Side::Hostile, key))
             }

@@ -5,10 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Bound::Included;
 use std::sync::Arc;
 
-use dctrl_ledger::{ChangeSet, Changed, MemoryState, StateRead};
+use dctrl_ledger::{ChangeSet, Changed, MemoryState, StateRead, query};
 use dctrl_proto::v1::{Refusal, RefusalCode};
 
-use super::ownership::table;
+use super::ownership::{lists, table};
 use super::{Block, violation};
 use crate::insiders::Violation;
 use crate::insiders::cast::Side;
@@ -32,9 +32,21 @@ const EXCUSED: &[(&str, &str)] = &[
     ("", "lightning.room"),
     // A proposed payout holds coins and surplus until the copayers reject it.
     ("payout.", "payout.nothing payout.cover payout.funds"),
+    // The surplus stands for the credit that the operators have granted the partner.
+    ("partner.deliver", "payout.cover"),
     // An unpaid quote holds one item until it expires.
     ("vend.quote", "slot.stock"),
 ];
+
+/// Building a payout's transaction takes as long as a hundred other probes. A payout depends on these
+/// tables through the wallet's surplus, so it is tried again when that falls, and not on each booking.
+const SURPLUS: &str = "account index-total debt unbacked partner";
+
+fn lowers_surplus(state: &MemoryState, changes: &ChangeSet) -> bool {
+    let surplus = |state: &dyn StateRead| query::cover(state).map(|it| it.surplus_sats);
+    changes.keys().any(|key| lists(SURPLUS, key))
+        && surplus(&Changed::new(state, changes)) < surplus(state)
+}
 
 fn is_excused(block: &Block<'_>, refusal: &Refusal) -> bool {
     let has_rule = |rules: &str| rules.split(' ').any(|rule| rule == refusal.rule);
@@ -51,12 +63,16 @@ type Readers = BTreeMap<Vec<u8>, BTreeSet<usize>>;
 struct Watched<'a> {
     state: &'a dyn StateRead,
     probe: usize,
+    is_payout: bool,
     keys: RefCell<&'a mut Readers>,
     prefixes: RefCell<&'a mut Readers>,
 }
 
 impl Watched<'_> {
     fn note(&self, readers: &mut Readers, key: &[u8]) {
+        if self.is_payout && lists(SURPLUS, key) {
+            return;
+        }
         if !readers
             .get(key)
             .is_some_and(|all| all.contains(&self.probe))
@@ -91,10 +107,15 @@ pub(crate) struct Probes {
     refused: BTreeSet<usize>,
     /// Those that may read other rows by now, and are tried with the next hostile block.
     stale: BTreeSet<usize>,
+    /// Those that propose a payout.
+    payouts: BTreeSet<usize>,
 }
 
 impl Probes {
     pub(crate) fn add(&mut self, act: Act, federation: &Federation) {
+        if act.action.name == "payout.propose" {
+            self.payouts.insert(self.acts.len());
+        }
         self.acts.push(Arc::new(act));
         self.attempt(self.acts.len() - 1, &federation.state, federation);
     }
@@ -113,6 +134,7 @@ impl Probes {
         let watched = Watched {
             state,
             probe,
+            is_payout: self.payouts.contains(&probe),
             keys: RefCell::new(&mut self.keys),
             prefixes: RefCell::new(&mut self.prefixes),
         };
@@ -140,19 +162,30 @@ impl Probes {
     pub(super) fn check(&mut self, block: &Block<'_>, federation: &Federation) -> Vec<Violation> {
         let (state, changes) = (&federation.state, &block.applied.changes);
         let (mut found, mut touched) = (Vec::new(), self.touched(changes, state));
-        self.stale.append(&mut touched);
         if block.side != Side::Hostile {
+            self.stale.append(&mut touched);
             return found;
         }
-        for probe in std::mem::take(&mut self.stale) {
+        if lowers_surplus(state, changes) {
+            touched.extend(&self.payouts);
+        }
+        let stale = std::mem::take(&mut self.stale);
+        // Payouts read whole tables, so they would find no other rows.
+        touched.extend(stale.difference(&self.payouts));
+        self.refused
+            .retain(|probe| !stale.contains(probe) && !self.payouts.contains(probe));
+        for probe in touched {
             let Some(refusal) = self.attempt(probe, &Changed::new(state, changes), federation)
             else {
                 self.refused.remove(&probe);
                 continue;
             };
-            self.refused.insert(probe);
+
             let act = &self.acts[probe];
-            if !is_excused(block, &refusal) && federation.admit(state, act).is_ok() {
+            if self.refused.insert(probe)
+                && !is_excused(block, &refusal)
+                && federation.admit(state, act).is_ok()
+            {
                 let kind = format!(
                     "a hostile {} blocks an honest {}: {}",
                     block.name(),

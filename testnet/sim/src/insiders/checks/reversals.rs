@@ -1,8 +1,10 @@
 //! When a hostile payment vanishes, nobody honest loses more than the hostile side has given them.
+//! Nor does anybody keep a share of a sale that no known payer owes.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use dctrl_ledger::{MemoryState, StateRead};
+use dctrl_ledger::{MemoryState, StateRead, query};
+use dctrl_proto::v1::VendState;
 
 use super::money::balance;
 use super::{Block, violation};
@@ -13,9 +15,23 @@ use crate::insiders::cast::Side;
 pub(super) struct Reversals {
     /// By honest member or site: what has come into their accounts without their doing.
     pub(super) gifts: BTreeMap<String, i64>,
+    /// The guests' sales whose payment has vanished before.
+    unpaid: BTreeSet<String>,
 }
 
 impl Reversals {
+    /// Whether a block takes away the whole price of a guest's purchase from Olga's machine.
+    fn loses_shared_sale(&mut self, block: &Block<'_>, state: &MemoryState) -> bool {
+        let lost = block.applied.changes.iter().filter_map(|(key, after)| {
+            let id = std::str::from_utf8(key.strip_prefix(b"account/asset:debt:claim:")?).ok()?;
+            let vend = query::vend(state, id).ok()?;
+            let is_shared = vend.machine_id == "m-south" && vend.state() == VendState::Dispensed;
+            let (price, owed) = (vend.price_sats.signed().0, balance(after.as_deref()));
+            (self.unpaid.insert(vend.id) && is_shared && price > 1 && owed >= price).then_some(())
+        });
+        lost.count() > 0
+    }
+
     pub(super) fn check(&mut self, block: &Block<'_>, state: &MemoryState) -> Vec<Violation> {
         let mut gains = BTreeMap::<&str, i64>::new();
         for (key, after) in &block.applied.changes {
@@ -29,6 +45,12 @@ impl Reversals {
         let is_reversal = block.has("payment.observe");
         gains.retain(|_, gain| block.side != Side::Honest && (*gain > 0 || is_reversal));
         let mut found = Vec::new();
+        if self.loses_shared_sale(block, state)
+            && is_reversal
+            && gains.get("olga").is_none_or(|gain| *gain >= 0)
+        {
+            found.push(violation("a share outlives its payment", "olga"));
+        }
         for (id, gain) in gains {
             let given = self.gifts.entry(id.to_owned()).or_default();
             *given += gain;
