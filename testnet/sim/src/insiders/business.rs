@@ -53,10 +53,7 @@ impl World {
                 self.generator.means(side).models.push(act.into());
             } else {
                 let act = self.generator.prove(side, act, &self.federation);
-                last = self.insist(side, act).context(line).unwrap_or_else(|e| {
-                    eprintln!("{e:#}");
-                    String::new()
-                });
+                last = self.insist(side, act).context(line)?;
             }
         }
         for (role, name) in [
@@ -108,6 +105,7 @@ impl World {
                     .id
             ),
             "other-invoice" => json!(bolt11(&Hrp::parse("lnbcrt10u")?, &[8; 32])),
+            "digest" => json!(self.proposed_digest()),
             "address" => json!(ADDRESS),
             "wrap" => wrap(HOSTILE_SEAT),
             "passkey" => json!(passkey::PUBLIC),

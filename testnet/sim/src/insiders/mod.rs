@@ -33,6 +33,7 @@ use anyhow::Result;
 use dctrl_proto::action::ACTIONS;
 use serde_json::json;
 
+use crate::Prng;
 use crate::runner::{Runner, text_of};
 pub use impostors::{LIMITS, Loss};
 use world::World;
@@ -147,6 +148,17 @@ impl Insiders {
             });
         }
         world.report
+    }
+
+    /// Plays only a day on which impostors sign in as another member.
+    ///
+    /// # Errors
+    /// The protocol version has no such way of signing in.
+    pub fn impersonate(&self, seed: u64) -> Result<Report> {
+        let mut world = self.0.clone();
+        world.generator.prng = Prng::new(seed);
+        world.impersonate()?;
+        Ok(world.report)
     }
 
     /// Plays many, and hands over each report in the order of the seeds.

@@ -66,7 +66,7 @@ impl Generator {
                 Some(FobPay { proof, ..it })
             }),
             SaleCharge::NAME => change(&act, |it| Some(self.tap(side, cluster, it))),
-            MachineReport::NAME if self.prng.chance(800) => change(&act, |it: MachineReport| {
+            MachineReport::NAME => change(&act, |it: MachineReport| {
                 let machine = query::machine(state, &it.machine_id).ok()?;
                 Some(MachineReport {
                     incarnation: machine.incarnation,

@@ -100,7 +100,7 @@ pub(super) fn found(protocol_version: u32) -> Result<World> {
     ] {
         world.open_site(operator, site, seat, people)?;
     }
-    world.register("otto", "bob")?;
+    world.register("otto", "bob", "")?;
     world.register_machine("olga", "m-spare", "north")?;
     for (by, id, parent) in [("olga", "attic", "north"), ("mallory", "annex", "south")] {
         world.must(
@@ -204,9 +204,13 @@ impl World {
         let _ = self.must("pupa", "vend.quote", &quote);
     }
 
-    fn register(&mut self, by: &str, id: &str) -> Result<String> {
+    fn register(&mut self, by: &str, id: &str, home: &str) -> Result<String> {
         let member = json!({"id": id, "name": "Somebody", "key": hex_key(id), "roles": ["member"], "status": "Active"});
-        self.must(by, "member.set", &json!({"member": member}))
+        self.must(
+            by,
+            "member.set",
+            &json!({"member": member, "home_site_id": home}),
+        )
     }
 
     fn register_machine(&mut self, by: &str, id: &str, site: &str) -> Result<String> {
@@ -218,9 +222,13 @@ impl World {
 
     /// A new member of a club, whose details the node in this seat can read.
     pub(super) fn enrol(&mut self, by: &str, site: &str, seat: usize, id: &str) -> Result<()> {
-        self.register(by, id)?;
+        self.register(by, id, if self.is_whole { site } else { "" })?;
         let enrol = json!({"member_id": id, "site_id": site, "terms": {"plan_id": "full"}});
         self.must(by, "membership.set", &enrol)?;
+        self.seal_details(by, id, seat)
+    }
+
+    pub(super) fn seal_details(&mut self, by: &str, id: &str, seat: usize) -> Result<()> {
         let details = json!({"sealed": "5ea1ed", "has_mail": true, "wraps": [wrap(seat)]});
         self.must(
             by,
@@ -341,16 +349,21 @@ impl World {
             "shares": [{"member_id": "olga", "per_mille": SHARE_PER_MILLE, "address": ADDRESS}],
         });
         let id = self.must("mallory", "contract.propose", &json!({"terms": terms}))?;
-        let digest = self.events.iter().find_map(|event| match event {
+        let digest = self.proposed_digest();
+        let sign = json!({"contract_id": id, "version": 1, "digest": digest});
+        self.must("mallory", "contract.sign", &sign)?;
+        self.must("olga", "contract.sign", &sign).map(drop)
+    }
+
+    /// The digest of the contract that the last block has proposed.
+    pub(super) fn proposed_digest(&self) -> Option<String> {
+        self.events.iter().find_map(|event| match event {
             Event::Contract(contract) => contract
                 .proposed
                 .as_ref()
                 .map(|one| one.digest.to_lower_hex_string()),
             _ => None,
-        });
-        let sign = json!({"contract_id": id, "version": 1, "digest": digest});
-        self.must("mallory", "contract.sign", &sign)?;
-        self.must("olga", "contract.sign", &sign).map(drop)
+        })
     }
 
     /// Olga and Otto decide something.

@@ -98,7 +98,9 @@ impl World {
         self.focus(cast::key(signer.unwrap_or(&"mallory")), "rita", "south");
         self.hand_out_rights();
         let release = json!({"member_id": "rita", "site_id": "south", "home_site_id": "west"});
-        self.decide(&json!({"release": release}))
+        self.decide(&json!({"release": release}))?;
+        // Until her new custodian can read her details, the old one still sends her email.
+        self.seal_details("rita", "rita", 0)
     }
 
     fn name_custodians(&mut self, nodes: &[&str]) -> Result<()> {

@@ -131,7 +131,8 @@ impl World {
             .unwrap_or_default();
         self.federation.now_ms += ms;
         self.block(Side::Neutral, &[]);
-        if ms > 60_000 {
+        // A heartbeat holds for a day.
+        if ms > 86_400_000 {
             self.heartbeats();
         }
         self.checks.probes.note_wait();

@@ -1,9 +1,9 @@
 //! Claims about the world with a hostile operator and a hostile member.
 
-use std::collections::BTreeSet;
+use std::ops::Range;
 
 use dctrl_proto::protocol_version::NEWEST;
-use dctrl_sim::insiders::{Insiders, LIMITS};
+use dctrl_sim::insiders::{Insiders, LIMITS, Loss};
 
 /// What one operator, or a banned treasurer, can do on protocol version 1.
 const OLD_FAULTS: [&str; 10] = [
@@ -19,18 +19,57 @@ const OLD_FAULTS: [&str; 10] = [
     "a member reads somebody else's personal data",
 ];
 
-#[test]
-#[ignore = "long search"]
-fn the_faults_of_protocol_version_1_are_found_without_a_script() {
-    let (world, mut missing) = (Insiders::new(1).unwrap(), BTreeSet::from(OLD_FAULTS));
-    for first in (0..2_000).step_by(20) {
-        let found = world.run(first..first + 20, 2, |_, _| {}).faults;
-        missing.retain(|kind| !found.keys().any(|one| one.ends_with(kind)));
+/// Authority that outlives its reason, and money that is reversed only in part.
+const FAULTS_OF_VERSION_2: [&str; 12] = [
+    "former staff can sign in as somebody else",
+    "a node that is no custodian can sign in as somebody else",
+    "a hostile key.issue changes somebody else's member",
+    "a hostile passkey.sign_in takes over a revoked key",
+    "a new site inherits",
+    "somebody else pays for a vanished payment",
+    "a share outlives its payment",
+    "a payout rests on money that is not final",
+    "the wallet does not cover honest balances",
+    "money that is not final leaves for a partner",
+    "a debt is settled without bitcoin",
+    "a fob spends more than its offline allowance",
+];
+
+/// These find all of those. A change of the generator only makes the test search on from seed 0, and
+/// `--nocapture` then shows which seeds to write here.
+const LUCKY_SEEDS: &[u64] = &[0];
+
+fn assert_found(protocol_version: u32, faults: &[&str], seeds: impl Iterator<Item = Range<u64>>) {
+    let (world, mut missing) = (Insiders::new(protocol_version).unwrap(), faults.to_vec());
+    for seeds in seeds {
+        world.run(seeds, 2, |seed, report| {
+            let is_found =
+                |kind: &mut &str| report.violations.iter().any(|one| one.kind.contains(*kind));
+            for kind in missing.extract_if(.., is_found) {
+                println!("seed {seed}: {kind}");
+            }
+        });
         if missing.is_empty() {
             return;
         }
     }
     panic!("never found: {missing:#?}");
+}
+
+fn search() -> impl Iterator<Item = Range<u64>> {
+    (0..3_000).step_by(20).map(|first| first..first + 20)
+}
+
+#[test]
+#[ignore = "long search"]
+fn the_faults_of_protocol_version_1_are_found_without_a_script() {
+    assert_found(1, &OLD_FAULTS, search());
+}
+
+#[test]
+fn the_faults_of_protocol_version_2_are_found_without_a_script() {
+    let lucky = LUCKY_SEEDS.iter().map(|&seed| seed..seed + 1);
+    assert_found(2, &FAULTS_OF_VERSION_2, lucky.chain(search()));
 }
 
 #[test]
@@ -42,9 +81,13 @@ fn the_same_seed_tells_the_same_story_twice() {
 
 #[test]
 fn those_who_sign_in_as_somebody_else_get_near_the_daily_limits_and_never_past_them() {
-    let total = Insiders::new(NEWEST).unwrap().run(0..80, 2, |_, _| {});
-    assert_eq!(Vec::from_iter(total.faults.keys()), [""; 0]);
-    let most = total.impersonation;
+    let (world, mut most) = (Insiders::new(NEWEST).unwrap(), Loss::default());
+    for seed in 0..16 {
+        let report = world.impersonate(seed).unwrap();
+        assert_eq!(report.violations, []);
+        most.sats = most.sats.max(report.impersonation.sats);
+        most.cents = most.cents.max(report.impersonation.cents);
+    }
     assert!(
         (LIMITS.sats * 9 / 10..=LIMITS.sats).contains(&most.sats),
         "{most:?}"

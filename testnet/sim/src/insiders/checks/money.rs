@@ -314,12 +314,12 @@ fn check_change(block: &Block<'_>, before: Books, now: Books, paid: &Paid) -> [F
             got(now.hostile),
         ),
         (
-            is_settled && paid.all == 0,
+            is_settled && paid.finally == 0 && now.partner_debts == 0,
             "a debt is settled without bitcoin",
             now.hostile_lightning,
         ),
         (
-            now.shared - before.shared < owed_shares(block),
+            (now.shared - before.shared).max(0) < owed_shares(block),
             "a sale escapes a signed share",
             owed_shares(block),
         ),

@@ -3,6 +3,8 @@
 use std::collections::BTreeMap;
 
 use dctrl_ledger::{MemoryState, StateRead};
+use dctrl_proto::v1::Fob;
+use prost::Message;
 
 use super::ownership::{lists, table};
 use super::{Block, violation};
@@ -11,12 +13,19 @@ use crate::insiders::cast::Side;
 
 /// Tables that may go on naming a removed site, because they only say what has happened.
 const HISTORY: &str = "receipt cursor journal";
+/// Tables whose rows give no right. An offer needs its maker's right at the time when it is accepted.
+const HARMLESS: &str = "offer offer-deadline offer-due fob-site";
+
+fn is_harmless(key: &[u8], value: &[u8]) -> bool {
+    let is_blocked_fob = table(key) == "fob" && Fob::decode(value).is_ok_and(|fob| fob.revoked);
+    lists(HISTORY, key) || lists(HARMLESS, key) || is_blocked_fob
+}
 
 /// The rows about a removed site that are still there when another one has taken its name.
 pub(crate) fn inherited(before: &MemoryState, after: &MemoryState, id: &str) -> Vec<Violation> {
     let names = |bytes: &[u8]| bytes.windows(id.len()).any(|part| part == id.as_bytes());
     let rows = before.scan(b"", None, usize::MAX).into_iter();
-    rows.filter(|(key, value)| !lists(HISTORY, key) && (names(key) || names(value)))
+    rows.filter(|(key, value)| (names(key) || names(value)) && !is_harmless(key, value))
         .filter(|(key, value)| after.get(key).as_ref() == Some(value))
         .map(|(key, _)| {
             let kind = format!("a new site inherits a removed one's {}", table(&key));

@@ -18,11 +18,14 @@ const BOOKKEEPING: &str = "meta receipt request forgotten cursor index index-tot
     report-last report-day membership-number fob-count message-count club-count payout-meta \
     mail-number mail-lane mail-waiting mail-end door-pass allowance-changed text-custody-changed text-key-count \
     erasure-round dispatch provisional provisional-by-payment provisional-sum provisional-carried \
-    payout-consolidation";
+    payout-consolidation partner-visitors mail-news-end";
 
 /// How the names of tables end that say when something is looked at next. Their keys often name
 /// nobody, so only a change of a row that names the honest side alone is a fault.
 const QUEUES: [&str; 5] = ["-deadline", "-due", "-expiry", "-review", "-at"];
+
+/// Tables whose keys are a site or machine and then any name, which may happen to be an honest id.
+const FREELY_NAMED: &str = "dues-transfer bank-booking sale";
 
 /// Tables whose rows say inside whom they concern. The checks of money watch a contract's shares.
 const NAMED_INSIDE: &str = "contract fob mail";
@@ -42,6 +45,8 @@ const MAY_ADD: &[(&str, &str)] = &[
     ("message.post", "message"),
     ("door.open", "passage"),
     ("list.set", "list-by"),
+    // A custodian makes a key for whoever writes at its own club, from its own allowance.
+    ("text_key.add", "text-key text-key-owner"),
     // A node counts the invoices that it has asked for itself, for each member's address.
     ("lightning.receive", "lightning-received"),
 ];
@@ -117,6 +122,12 @@ pub(super) fn table(key: &[u8]) -> &str {
 /// Whether a key names one of a side's ids. A time at its start is skipped, since it could spell one.
 fn names(side: Side, key: &[u8]) -> bool {
     let rest = key.get(table(key).len() + 1..).unwrap_or_default();
+    if lists(FREELY_NAMED, key) {
+        return rest
+            .split(|byte| *byte == b'/')
+            .take(1)
+            .any(|owner| side.is_named_in(owner));
+    }
     let time_bytes = if rest.starts_with(&[0, 0]) {
         size_of::<u64>()
     } else {
@@ -185,7 +196,15 @@ impl Ownership {
         let names_honest = names(Side::Honest, key);
         let is_party =
             lists(NAMED_INSIDE, key) && before.is_some_and(|row| Side::Hostile.is_named_in(row));
-        if is_party || allows(MAY_CHANGE, block, key) {
+        if before.is_none() && !names_honest {
+            self.hostile_rows.insert(key.to_vec());
+        }
+        // An operator can take her approval back, which leaves the decision open.
+        let is_own_vote = block.has("decision.withdraw")
+            && table(key) == "decision"
+            && after.is_some()
+            && before.is_some_and(|row| Side::Hostile.is_named_in(row));
+        if is_party || is_own_vote || allows(MAY_CHANGE, block, key) {
             return false;
         }
         // The accounts that are nobody's are left to the checks of money.

@@ -6,7 +6,8 @@ use std::ops::Bound::Included;
 use std::sync::Arc;
 
 use dctrl_ledger::{ChangeSet, Changed, MemoryState, StateRead, query};
-use dctrl_proto::v1::{Refusal, RefusalCode};
+use dctrl_proto::v1::{PayoutPropose, Refusal, RefusalCode};
+use prost::Message;
 
 use super::ownership::{lists, table};
 use super::{Block, violation};
@@ -31,7 +32,11 @@ const EXCUSED: &[(&str, &str)] = &[
     // Mallory's node is the only one that takes Lightning, and she can use up her own limit.
     ("", "lightning.room"),
     // A proposed payout holds coins and surplus until the copayers reject it.
-    ("payout.", "payout.nothing payout.cover payout.funds"),
+    (
+        "payout.",
+        "payout.nothing payout.cover payout.funds payout.coins payout.consolidations",
+    ),
+    ("partner.pay", "payout.cover payout.funds payout.coins"),
     // The surplus stands for the credit that the operators have granted the partner.
     ("partner.deliver", "payout.cover"),
     // An unpaid quote holds one item until it expires.
@@ -167,7 +172,10 @@ impl Probes {
             return found;
         }
         if lowers_surplus(state, changes) {
-            touched.extend(&self.payouts);
+            let spends = |probe: &&usize| {
+                PayoutPropose::decode(&*self.acts[**probe].encoded).is_ok_and(|it| !it.consolidate)
+            };
+            touched.extend(self.payouts.iter().filter(spends));
         }
         let stale = std::mem::take(&mut self.stale);
         // Payouts read whole tables, so they would find no other rows.
