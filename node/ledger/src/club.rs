@@ -1,5 +1,6 @@
 //! Running a club: memberships, dues, contracts, doors, site accounts and reports.
 
+pub(crate) mod authority;
 pub(crate) mod bank;
 pub(crate) mod bookkeeping;
 pub(crate) mod clubs;
@@ -8,6 +9,7 @@ pub(crate) mod directory;
 pub(crate) mod doors;
 pub(crate) mod dues;
 pub(crate) mod fobs;
+pub(crate) mod freeze;
 pub(crate) mod fridge;
 pub(crate) mod reports;
 pub(crate) mod sign_in;

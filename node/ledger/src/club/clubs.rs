@@ -27,12 +27,13 @@ use crate::club::reports;
 use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::keys::text;
 use crate::core::refuse::{ensure, exhausted, precond};
-use crate::core::scope::Scope;
+use crate::core::scope::{Change, Scope};
 use crate::core::tables;
 use crate::identity::{club_records, persons};
 
-/// By club and member: the membership of who has gone on to another club.
-const FORMER: &[u8] = b"club-former/";
+pub(crate) use club_records::present_or_former;
+use club_records::{FORMER, former};
+
 /// By club: how long its list is.
 const COUNTS: &[u8] = b"club-count/";
 /// By applicant, among several operators: the price for which they have applied.
@@ -114,22 +115,6 @@ pub(crate) fn page(state: &dyn StateRead, site_id: &SiteId) -> ClubPage {
     tables::read(state, &text(PAGES, site_id)).unwrap_or_default()
 }
 
-fn former(site_id: &SiteId, member_id: &MemberId) -> Vec<u8> {
-    text(FORMER, &format!("{site_id}/{member_id}"))
-}
-
-/// A member's record at a club, also after they have gone on to another.
-pub(crate) fn present_or_former(
-    state: &dyn StateRead,
-    member_id: &MemberId,
-    site_id: &SiteId,
-) -> Option<Membership> {
-    let present = club_records::membership(state, member_id)
-        .ok()
-        .filter(|one| one.site_id == site_id);
-    present.or_else(|| tables::read(state, &former(site_id, member_id)))
-}
-
 /// An offer that has nothing but the price of a plan.
 fn price(club: &Club, plan_id: &str) -> Offer {
     Offer {
@@ -205,13 +190,22 @@ fn last_reference(state: &dyn StateRead, site_id: &SiteId) -> Option<u32> {
     tables::read(state, &text(REFERENCES, site_id))
 }
 
-/// Whether somebody on the club's list has this number in their references.
-fn has_reference(state: &dyn StateRead, site_id: &SiteId, number: u32) -> bool {
+/// Who on the club's list has this number in their references.
+fn with_reference(state: &dyn StateRead, site_id: &SiteId, number: u32) -> Option<Membership> {
     let highest = last_reference(state, site_id).or_else(|| tables::read(state, NUMBER));
-    (1..=highest.unwrap_or(0)).contains(&number)
-        && club_records::memberships(state, site_id)
-            .iter()
-            .any(|one| one.number_in_references() == number)
+    if !(1..=highest.unwrap_or(0)).contains(&number) {
+        return None;
+    }
+    let mut all = club_records::memberships(state, site_id).into_iter();
+    all.find(|one| one.number_in_references() == number)
+}
+
+/// Gives somebody the next number for references, at a club that has imported members.
+fn renumber(scope: &mut Scope<'_>, mut membership: Membership) {
+    let site_id = &membership.site_id;
+    membership.reference_number = last_reference(scope, site_id).unwrap_or(0) + 1;
+    scope.put(text(REFERENCES, site_id), &membership.reference_number);
+    keep(scope, &membership);
 }
 
 /// Saves a membership, and emits it if it has changed.
@@ -250,6 +244,9 @@ pub(crate) fn keep(scope: &mut Scope<'_>, now: &Membership) {
         );
     }
     if (&before.site_id, before.released) != (&now.site_id, now.released) {
+        if scope.has(Change::ClubMandates) {
+            persons::change_club(scope, &before, now);
+        }
         persons::custodians::settle(scope, persons::person(scope, id));
     }
     scope.emit_record(records::membership(now.clone()));

@@ -65,6 +65,8 @@ pub(crate) struct Feature {
     // Hooks that answer a question for a guard. They change nothing.
     /// Can forbid a member to sign an action. Runs before the other checks on the signer.
     pub(crate) blocks_action: fn(&dyn StateRead, &MemberId, &Description) -> Result<(), Refusal>,
+    /// Refuses an action that the signing key may not sign at present.
+    pub(crate) blocks_key: fn(&View<'_>, &Caller, &Description) -> Result<(), Refusal>,
     /// Whether a member has a permission at any site. Asked if they lack the action's role.
     pub(crate) grants_permission: fn(&dyn StateRead, &MemberId, Permission) -> bool,
     /// Can refuse `member.leave`. Runs after the club membership check and before the tab check.
@@ -79,6 +81,8 @@ pub(crate) struct Feature {
     pub(crate) member_tab: Option<fn(&dyn StateRead, &MemberId) -> TabView>,
     /// What the federation owes its partners. Asked when a payout must leave all debts covered.
     pub(crate) owed_to_partners_sats: fn(&dyn StateRead) -> SignedSats,
+    /// The member whose share of a block pays for this member's actions, if it is not their own.
+    pub(crate) charged_to: fn(&dyn StateRead, &MemberId) -> Option<MemberId>,
     /// The members who have to agree before a machine moves to a site.
     pub(crate) machine_move_parties: fn(&View<'_>, &Machine, &SiteId) -> Vec<MemberId>,
     /// Whether it would react to a heartbeat, which then needs consensus. Only used outside blocks.
@@ -91,8 +95,18 @@ pub(crate) struct Feature {
     pub(crate) member_status_changed: fn(&mut Scope<'_>, &MemberId),
     /// A member lost their last role at their home site. From protocol version 2 on.
     pub(crate) member_left_home: fn(&mut Scope<'_>, &MemberId),
+    /// A member lost their last role at some site.
+    pub(crate) member_left_site: fn(&mut Scope<'_>, &MemberId, &SiteId),
+    /// A site was removed, so its id is free for anybody.
+    pub(crate) site_removed: fn(&mut Scope<'_>, &SiteId),
+    /// The node with this name has lost its seat. Another node may have the name already.
+    pub(crate) node_removed: fn(&mut Scope<'_>, &str),
+    /// What a right rested on has gone. Takes its kind and id, as in `identity::grants`.
+    pub(crate) grant_ended: fn(&mut Scope<'_>, &str, &str),
     /// A member's data at some sites was erased. From protocol version 2 on.
     pub(crate) member_erased: fn(&mut Scope<'_>, &MemberId, &Reaches<'_>),
+    /// `site.set` has created a site.
+    pub(crate) site_created: fn(&mut Scope<'_>, &SiteId),
     /// The agreed bitcoin tip has changed. Called after the recount of payments has started.
     pub(crate) tip_moved: fn(&mut Scope<'_>),
     /// The votes on a payment to a vend were counted. Takes the payment before and after. Exactly
@@ -139,6 +153,8 @@ pub(crate) struct SiteBlocker {
     /// Its position in the refusal's text, which is frozen. A new kind takes the next free number.
     pub(crate) position: u8,
     records: Records,
+    /// See [`Self::reserving`].
+    pub(crate) reserves: Option<fn(&dyn StateRead, &SiteId) -> bool>,
 }
 
 enum Records {
@@ -154,7 +170,11 @@ impl SiteBlocker {
         exist_at: fn(&dyn StateRead, &SiteId) -> bool,
     ) -> Self {
         let records = Records::Any(name, exist_at);
-        Self { position, records }
+        Self {
+            position,
+            records,
+            reserves: None,
+        }
     }
 
     /// Records that the refusal names one by one.
@@ -163,7 +183,18 @@ impl SiteBlocker {
         names: fn(&dyn StateRead, &SiteId) -> Vec<String>,
     ) -> Self {
         let records = Records::Each(names);
-        Self { position, records }
+        Self {
+            position,
+            records,
+            reserves: None,
+        }
+    }
+
+    /// Marks records that others can address to a site unasked. From protocol version 3 on they do
+    /// not block its removal. If any `exist_at` the site, its id is reserved instead.
+    pub(crate) const fn reserving(mut self, exist_at: fn(&dyn StateRead, &SiteId) -> bool) -> Self {
+        self.reserves = Some(exist_at);
+        self
     }
 
     /// The names to list in the refusal. Empty if the site has no such records.
@@ -198,7 +229,9 @@ impl Feature {
         audit: |_, _| {},
         watched: &[],
         awaits_heartbeat: |_, _, _| false,
+        blocks_key: |_, _, _| Ok(()),
         blocks_action: |_, _, _| Ok(()),
+
         grants_permission: |_, _, _| false,
         blocks_member_leaving: |_, _| Ok(()),
         blocks_erasure: |_, _, _| Ok(()),
@@ -206,11 +239,17 @@ impl Feature {
         blocks_site_removal: &[],
         member_tab: None,
         owed_to_partners_sats: |_| SignedSats::ZERO,
+        charged_to: |_, _| None,
         machine_move_parties: |_, _, _| Vec::new(),
         proposer: None,
         member_status_changed: |_, _| {},
         member_left_home: |_, _| {},
+        member_left_site: |_, _, _| {},
+        site_removed: |_, _| {},
+        node_removed: |_, _| {},
+        grant_ended: |_, _, _| {},
         member_erased: |_, _, _| {},
+        site_created: |_, _| {},
         tip_moved: |_| {},
         vend_payment_changed: |_, _, _| {},
         dues_payment_changed: |_, _, _| {},

@@ -58,7 +58,7 @@ impl Index {
     }
 
     /// A group's name may be any text, so its length comes first.
-    fn prefix(&self, group: &str) -> Vec<u8> {
+    pub(crate) fn prefix(&self, group: &str) -> Vec<u8> {
         text(INDEXED, &format!("{}/{}/{group}/", self.name, group.len()))
     }
 
@@ -71,6 +71,11 @@ impl Index {
     /// The rows of a group, in the order of their keys.
     pub(crate) fn rows<M: Message + Default>(&self, state: &dyn StateRead, group: &str) -> Vec<M> {
         self.first(state, group, usize::MAX)
+    }
+
+    /// Whether a group has any rows.
+    pub(crate) fn has(&self, state: &dyn StateRead, group: &str) -> bool {
+        !self.first::<()>(state, group, 1).is_empty()
     }
 
     /// The first `count` rows of a group.

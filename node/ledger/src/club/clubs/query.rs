@@ -94,7 +94,7 @@ pub fn club(
         without_bitcoin: !crate::core::address::has_wallet(state),
         height: tables::meta(state).height,
         name: site.name,
-        keepers: custodians::of_club(state, Some(&club)),
+        keepers: custodians::trusted(state, Some(&club)),
         page: Some(super::page(state, site_id)),
         club: Some(club),
         ..ClubReply::default()
@@ -119,6 +119,7 @@ pub(crate) fn view(state: &dyn StateRead, member_id: &MemberId) -> MembershipVie
         .iter()
         .flat_map(|one| dues::invoices::open(state, one));
     let mut person = persons::person(state, member_id);
+    person.club_sealed.clear();
     person.details = person.details.map(|one| SealedDetails {
         has_mail: one.has_mail,
         ..SealedDetails::default()
@@ -163,7 +164,7 @@ pub fn membership(
         .filter(|one| visibility::shows(state, reader, || dues::invoices::record(one.clone())));
     Ok(MembershipReply {
         height: tables::meta(state).height,
-        keepers: custodians::of_club(state, club.as_ref()),
+        keepers: custodians::trusted(state, club.as_ref()),
         invoices: shown.collect(),
         upcoming: club
             .as_ref()
@@ -220,7 +221,7 @@ pub fn public_clubs(state: &dyn StateRead, site_id: Option<&SiteId>) -> Vec<Club
         Some(ClubReply {
             name: sites::find(state, &club.site_id)?.name,
             page: Some(super::page(state, &club.site_id)),
-            keepers: custodians::of_club(state, Some(&club)),
+            keepers: custodians::trusted(state, Some(&club)),
             club: Some(Club {
                 site_id: club.site_id,
                 currency: club.currency,

@@ -8,14 +8,14 @@ use dctrl_proto::v1::{
 };
 
 use crate::StateRead;
-use crate::club::contracts;
+use crate::club::{contracts, freeze};
 use crate::core::caller::Principal;
 use crate::core::founded::overruled;
 use crate::core::genesis::check_policy;
 use crate::core::refuse::{aborted, denied, ensure, exists, invalid, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::core::{address, decided, ids, public_key};
+use crate::core::{address, decided, former_keys, ids, public_key};
 use crate::federation::decisions::{handover, keys, release, wallet};
 use crate::federation::partners;
 use crate::identity::invitations::issue;
@@ -49,8 +49,8 @@ pub(super) fn check(view: &View<'_>, decision: &Decision) -> Result<(), Refusal>
             refuse_if_any(payouts::check_rules(&genesis, &address::wallet(&genesis)))?;
             contracts::decided::require_open(view, rules)
         }
-        Kind::Member(change) => changed(view.state, change).map(drop),
-        Kind::Recovery(recovery) => recovered(view.state, recovery).map(drop),
+        Kind::Member(change) => require_own_key(view, changed(view.state, change)?),
+        Kind::Recovery(recovery) => require_own_key(view, recovered(view.state, recovery)?),
         Kind::Site(owner) => handover::check(view, owner),
         Kind::DebtLimit(limit) => debts::check_limit(view.state, limit),
         Kind::Release(it) => release::check(view.state, it),
@@ -124,6 +124,9 @@ pub(super) fn carry_out(scope: &mut Scope<'_>, decision: &Decision, proposed_by:
                 row.key.clone_from(&known.key);
             }
             decided::follow(scope, &row);
+            if !change.key.is_empty() {
+                freeze::end(scope, &row.id);
+            }
             match change.status() {
                 MemberStatus::Unspecified => members::save(scope, member),
                 _ => suspension::save(scope, member, Origin::Decision),
@@ -131,6 +134,7 @@ pub(super) fn carry_out(scope: &mut Scope<'_>, decision: &Decision, proposed_by:
         }
         Some(Kind::Recovery(recovery)) => {
             let member = recovered(scope, recovery).expect("it was checked");
+            freeze::end(scope, &member.id);
             members::save(scope, member);
         }
         Some(Kind::Resume(resume)) => {
@@ -283,4 +287,8 @@ fn take_key(state: &dyn StateRead, member: &mut Member, key: &[u8]) -> Result<()
     member.key = key.to_vec();
     member.keys.clear();
     Ok(())
+}
+
+fn require_own_key(view: &View<'_>, member: Member) -> Result<(), Refusal> {
+    former_keys::require_own(view, &member.key, &Principal::Member(member.id))
 }

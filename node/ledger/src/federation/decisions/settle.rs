@@ -23,7 +23,9 @@ pub(super) fn settle(scope: &mut Scope<'_>) {
         let mut operators = first.clone();
         for open in open {
             // An earlier decision may have closed this one.
-            if let Ok(open) = open::find(scope, &open.id) {
+            if let Ok(open) = open::find(scope, &open.id)
+                && let Some(open) = super::authority::review(scope, open, &operators)
+            {
                 review(scope, open, &mut operators);
             }
         }
@@ -48,7 +50,7 @@ fn review(scope: &mut Scope<'_>, open: OpenDecision, operators: &mut Operators) 
     if open.effective_at_ms > now_ms {
         return;
     }
-    let is_approved = operators.approving(&open) >= operators.needed(of(&open));
+    let is_approved = operators.approving(&open) >= operators.needed(&open);
     if open.effective_at_ms == 0 {
         if of(&open).expires_at_ms <= now_ms {
             let detail = "Too few approvals came in time.";

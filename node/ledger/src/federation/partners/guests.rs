@@ -17,15 +17,15 @@ use crate::core::caller::{Principal, drop_key};
 use crate::core::deadlines::Queue;
 use crate::core::money::{DAY_MS, HOUR_MS, SATS_MAX};
 use crate::core::refuse::{denied, ensure};
-use crate::core::scope::Scope;
-use crate::core::{ids, public_key, tables};
+use crate::core::scope::{Change, Scope};
+use crate::core::{former_keys, ids, public_key, tables};
 use crate::identity::invitations::{self, issue};
 use crate::identity::sites::{self, people};
 use crate::identity::{foreign_members, members};
 use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 
 /// The maximum number of guests per partner, including former ones.
-const GUESTS_MAX: u32 = 2_000;
+pub(super) const GUESTS_MAX: u32 = 2_000;
 /// How long to wait before repeating an unanswered request for money.
 const AGAIN_MS: u64 = 10_000;
 
@@ -157,7 +157,11 @@ pub(super) fn update(
 /// Gives a guest their reported key and invitation, unless somebody here already owns that key.
 fn let_in(scope: &mut Scope<'_>, guest: &mut Guest, reported: &Projection) {
     let member_id = &guest.member_id;
-    if !reported.key.is_empty() && Principal::find(scope, &reported.key).is_none() {
+    if !reported.key.is_empty()
+        && Principal::find(scope, &reported.key).is_none()
+        && former_keys::owner(&scope.view(), &reported.key)
+            .is_none_or(|owner| owner.member_id() == Some(member_id))
+    {
         let member = tables::must(members::require(scope, member_id));
         members::save(
             scope,
@@ -191,15 +195,13 @@ fn take_keys(scope: &mut Scope<'_>, guest: &mut Guest) {
     }
 }
 
-/// Ends all of a partner's visits when its contract ends.
-pub(super) fn end_all(scope: &mut Scope<'_>, partner: &mut Partner) {
-    partner.guests = 0;
-    for mut guest in all(scope, &partner.id) {
-        if let Some(reported) = guest.projection.as_mut().filter(|reported| !reported.ended) {
-            reported.ended = true;
-            take_keys(scope, &mut guest);
-            review(scope, partner, guest);
-        }
+/// Ends a guest's visit because the contract has ended.
+pub(super) fn end(scope: &mut Scope<'_>, partner: &mut Partner, mut guest: Guest) {
+    if let Some(reported) = guest.projection.as_mut().filter(|reported| !reported.ended) {
+        reported.ended = true;
+        partner.guests = partner.guests.saturating_sub(1);
+        take_keys(scope, &mut guest);
+        review(scope, partner, guest);
     }
 }
 
@@ -244,8 +246,18 @@ pub(super) fn review(scope: &mut Scope<'_>, partner: &mut Partner, mut guest: Gu
     if reported.ended {
         money::send_back(scope, partner, &guest.member_id, &reported.member_id);
     }
-    if reported.ended && own > Sats::ZERO {
-        money::send(scope, partner, &guest.member_id, &reported.member_id, own);
+    let leaving = match reported.ended && scope.has(Change::FinalMoney) {
+        true => own.min(super::visits::portable_sats(scope, &guest.member_id)),
+        false => own,
+    };
+    if reported.ended && leaving > Sats::ZERO {
+        money::send(
+            scope,
+            partner,
+            &guest.member_id,
+            &reported.member_id,
+            leaving,
+        );
     } else if !reported.ended
         && reported.in_good_standing
         && lacks > Sats::ZERO
@@ -261,11 +273,11 @@ pub(super) fn review(scope: &mut Scope<'_>, partner: &mut Partner, mut guest: Gu
             guest.call = calls::ask(scope, partner, &reported.member_id, lacks);
         }
     }
-    RESTS.set(
-        scope,
-        &guest.member_id,
-        Some(guest.rest_until_ms).filter(|until_ms| *until_ms > now_ms && !reported.ended),
-    );
+    let rest_ms =
+        Some(guest.rest_until_ms).filter(|until_ms| *until_ms > now_ms && !reported.ended);
+    // Money that is not final or not backed yet goes home later.
+    let retry_ms = (leaving < own).then_some(now_ms + HOUR_MS);
+    RESTS.set(scope, &guest.member_id, rest_ms.or(retry_ms));
     save(scope, guest);
 }
 
@@ -284,4 +296,12 @@ pub(super) fn called_back(scope: &mut Scope<'_>, partner: &mut Partner, call: &P
     };
     (guest.call, guest.rest_until_ms) = (0, scope.time_ms() + rest_ms);
     review(scope, partner, guest);
+}
+
+/// Before there were [`rounds`](super::rounds), all visits ended in the same block as the contract.
+pub(super) fn legacy_end_all(scope: &mut Scope<'_>, partner: &mut Partner) {
+    partner.guests = 0;
+    for guest in all(scope, &partner.id) {
+        end(scope, partner, guest);
+    }
 }

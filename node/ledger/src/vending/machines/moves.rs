@@ -10,7 +10,7 @@ use crate::core::caller::Caller;
 use crate::core::refuse::{ensure, precond};
 use crate::core::scope::{Change, Scope, View};
 use crate::identity::sites::{self, rights};
-use crate::identity::{machine_records, offers};
+use crate::identity::{machine_records, members, offers};
 use crate::vending::machines;
 
 /// The members who have to agree.
@@ -50,8 +50,11 @@ pub(crate) fn require_open(view: &View<'_>, offer: &Offer) -> Result<Machine, Re
     let state = view.state;
     let machine = machine_records::find(state, &offer.machine_id)?;
     let is_site = |id| sites::find(state, id).is_some();
-    let may = |id| {
-        !is_site(id) || rights::has_while_active(state, &offer.offered_by, id, Permission::Machines)
+    let is_operator =
+        || members::find(state, &offer.offered_by).is_some_and(|it| members::is_operator(&it));
+    let may = |id| match is_site(id) {
+        true => rights::has_while_active(state, &offer.offered_by, id, Permission::Machines),
+        false => !view.has(Change::AuthorityEnds) || is_operator(),
     };
     let holds = machine.site == offer.site_id
         && (is_site(&offer.site_id) || !is_site(&offer.to_site_id))
@@ -82,6 +85,15 @@ pub(crate) fn accept(scope: &mut Scope<'_>, offer: Offer, machine: Machine) {
     if let Some(all) = parties.iter().map(accepted).collect::<Option<Vec<_>>>() {
         all.iter().for_each(|one| offers::end(scope, one));
         let site = offer.to_site_id;
+        machines::save(scope, Machine { site, ..machine });
+    }
+}
+
+/// Renames the location of the machines that stood at a new site's id, so that they still belong to
+/// no site. Its operator must not gain them, and their keys must not gain access to the site.
+pub(crate) fn make_way(scope: &mut Scope<'_>, site_id: &SiteId) {
+    for machine in machine_records::BY_SITE.rows::<Machine>(scope, site_id) {
+        let site = format!("{site_id} (no site)").into();
         machines::save(scope, Machine { site, ..machine });
     }
 }

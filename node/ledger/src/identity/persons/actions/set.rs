@@ -3,15 +3,17 @@
 use std::collections::BTreeSet;
 
 use dctrl_proto::site::Permission;
-use dctrl_proto::v1::{DataKeeper, MemberId, Person, PersonSet, Refusal, SealedDetails};
+use dctrl_proto::v1::{
+    DataKeeper, MemberId, Membership, Person, PersonSet, Refusal, SealedDetails, SiteId,
+};
 
 use crate::core::caller::Caller;
 use crate::core::ids;
-use crate::core::refuse::{ensure, invalid};
+use crate::core::refuse::{denied, ensure, invalid};
 use crate::core::registry::Action;
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::identity::persons::{self, custodians};
-use crate::identity::{club_records, sites::rights};
+use crate::identity::{club_records, grants, responsibility, sites::rights};
 
 /// More than the longest details take.
 const SEALED_BYTES_MAX: usize = 4_096;
@@ -36,9 +38,23 @@ pub(crate) fn require_sealed(
     })
 }
 
-/// Keeps it in the place of the version before.
-pub(crate) fn keep_sealed(scope: &mut Scope<'_>, member_id: &MemberId, details: SealedDetails) {
-    let before = persons::person(scope, member_id);
+/// Stores a new version of the details. `club` has written it, or else the member has.
+pub(crate) fn keep_sealed(
+    scope: &mut Scope<'_>,
+    member_id: &MemberId,
+    details: SealedDetails,
+    club: Option<&SiteId>,
+) {
+    let mut before = persons::person(scope, member_id);
+    if scope.has(Change::ClubMandates) {
+        if let Some(site_id) = club {
+            before.writing_site_id.clone_from(site_id);
+            before.club_sealed.clear();
+        } else if !before.is_unconfirmed {
+            before.club_sealed = before.details.take().unwrap_or_default().sealed;
+        }
+        before.is_unconfirmed = club.is_none();
+    }
     persons::save(
         scope,
         &Person {
@@ -51,31 +67,81 @@ pub(crate) fn keep_sealed(scope: &mut Scope<'_>, member_id: &MemberId, details: 
     );
 }
 
+/// Ends the mandate and the member number that another club has recorded.
+pub(crate) fn change_club(scope: &mut Scope<'_>, before: &Membership, now: &Membership) {
+    let mut person = persons::person(scope, &now.member_id);
+    // Older protocol versions did not note the club.
+    let writer = [&person.writing_site_id, &before.site_id]
+        .into_iter()
+        .find(|id| !id.is_empty());
+    if person.details.is_some() && (now.released || writer.is_some_and(|id| *id != now.site_id)) {
+        person.is_unconfirmed = true;
+        person.club_sealed.clear();
+        persons::save(scope, &person);
+    }
+}
+
+/// A former club keeps its records, but must not redirect the email of another operator's member.
+fn require_not_moved(view: &View<'_>, caller: &Caller, id: &MemberId) -> Result<(), Refusal> {
+    let has_moved = view.has(Change::AuthorityEnds)
+        && caller.member_id()? != id
+        && club_records::membership(view.state, id).is_ok_and(|one| {
+            let operator_id = responsibility::for_member(view.state, id);
+            one.standing().has_ended()
+                && !one.released
+                && !operator_id.is_empty()
+                && operator_id != responsibility::for_site(view.state, &one.site_id)
+        });
+    ensure(!has_moved, || {
+        denied(
+            "person.moved",
+            "They belong to another club now. Ask them to change their details.",
+        )
+    })
+}
+
 impl Action for PersonSet {
-    type Plan = SealedDetails;
+    /// The details, and the club if the signer writes in its name.
+    type Plan = (SealedDetails, Option<SiteId>);
 
     fn check(&self) -> Result<(), Refusal> {
         ids::id("member_id", &self.member_id)
     }
 
-    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<SealedDetails, Refusal> {
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         // Staff could otherwise have the warnings about their own key sent elsewhere.
         if caller.is_from_staff() {
             let details = persons::person(view.state, &self.member_id).details;
             caller.require_own_key_unless(details.is_none_or(|it| !it.has_mail))?;
         }
         let club = club_records::site_of(view.state, &self.member_id);
-        if !rights::may_assist(view, caller, &club, Permission::Resolve, &self.member_id) {
+        let is_treasurer =
+            rights::may_assist(view, caller, &club, Permission::Resolve, &self.member_id);
+        if !is_treasurer {
             persons::require_care(view.state, caller, &self.member_id)?;
         }
-        require_sealed(
+        require_not_moved(view, caller, &self.member_id)?;
+        let details = require_sealed(
             &self.details.clone().unwrap_or_default(),
             &custodians::of_member(view.state, &self.member_id),
-        )
+        )?;
+        let is_by_club = is_treasurer || caller.member_id()? != &self.member_id;
+        Ok((details, is_by_club.then_some(club)))
     }
 
-    fn execute(self, details: SealedDetails, scope: &mut Scope<'_>, _: &Caller) -> String {
-        keep_sealed(scope, &self.member_id, details);
+    fn execute(
+        self,
+        (details, club): Self::Plan,
+        scope: &mut Scope<'_>,
+        caller: &Caller,
+    ) -> String {
+        // An address that staff may have entered leads to further everyday keys, so those cannot confirm it.
+        if !caller.is_everyday {
+            grants::forget(scope, grants::ADDRESS, &self.member_id);
+        } else if caller.is_from_staff() && details.has_mail {
+            grants::derive(scope, caller, grants::ADDRESS, &self.member_id);
+        }
+        keep_sealed(scope, &self.member_id, details, club.as_ref());
         self.member_id.into()
     }
 }
