@@ -53,8 +53,9 @@ pub(in crate::club) fn member_left_site(
     }
 }
 
-/// The next site with this id must not inherit its fobs.
+/// The next site with this id must inherit neither its fobs nor its choice of a fob key.
 pub(in crate::club) fn site_removed(scope: &mut Scope<'_>, site_id: &SiteId) {
+    scope.delete(keys::rekeyed(site_id));
     for fob in fobs::given_by(scope, site_id) {
         review(scope, fob);
     }

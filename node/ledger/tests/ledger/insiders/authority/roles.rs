@@ -138,6 +138,19 @@ fn a_fob_rests_on_the_site_that_gave_it_out() {
 }
 
 #[test]
+fn a_new_site_does_not_inherit_the_fob_key_of_a_removed_one() {
+    for version in [2, NEWEST] {
+        let mut all = clubs(version);
+        add_loft(&mut all);
+        all.does(MALLORY, "fob.rekey", json!({"site_id": "loft"}));
+        all.does(MALLORY, "site.remove", json!({"site_id": "loft"}));
+        add_loft(&mut all);
+        give_fob(&mut all, "loft");
+        assert_eq!(fob(&all).is_local, version == 2);
+    }
+}
+
+#[test]
 fn a_webhook_pauses_when_its_owner_no_longer_manages_the_site() {
     let is_paused = |all: &Federation| {
         query::webhook(&all.state, &"south".into(), "books")
