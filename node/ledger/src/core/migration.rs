@@ -75,17 +75,6 @@ pub(crate) fn need_a_block(scope: &Scope<'_>) -> bool {
     }
 }
 
-/// Whether migrations ask for the next block. Those of a new version do so only after its first
-/// block, because the block that agrees on the upgrade runs under the old one.
-pub(crate) fn need_a_block(scope: &Scope<'_>) -> bool {
-    let mut view = scope.view();
-    are_running(&view) && {
-        view.protocol_version = super::protocol_version::at(scope.overlay(), scope.height());
-        view.state = scope.overlay();
-        are_running(&view)
-    }
-}
-
 /// Marks all as done, for a genesis.
 pub(crate) fn skip_all(scope: &mut Scope<'_>) {
     for migration in all(&scope.view()) {
