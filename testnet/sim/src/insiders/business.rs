@@ -106,6 +106,7 @@ impl World {
             ),
             "other-invoice" => json!(bolt11(&Hrp::parse("lnbcrt10u")?, &[8; 32])),
             "digest" => json!(self.proposed_digest()),
+            "sale-invoice" => json!(bolt11(&Hrp::parse("lnbcrt15u")?, &cast::key("a-link"))),
             "address" => json!(ADDRESS),
             "wrap" => wrap(HOSTILE_SEAT),
             "passkey" => json!(passkey::PUBLIC),

@@ -2,16 +2,10 @@
 
 use dctrl_proto::action::Description;
 
-const REASONS: &[(&str, &str)] = &[
-    (
-        "chains.anchor",
-        "It needs a block that a side chain's nodes have certified, and this world runs no consensus.",
-    ),
-    (
-        "lightning.dismiss",
-        "It needs goods that came out for a Lightning payment, and the machines here never reveal a preimage.",
-    ),
-];
+const REASONS: &[(&str, &str)] = &[(
+    "chains.anchor",
+    "It needs a block that a side chain's nodes have certified, and this world runs no consensus.",
+)];
 
 /// The reason for an action. Without one, too few seeds were played or `business.txt` lacks a line.
 pub(super) fn reason(action: &Description, protocol_version: u32) -> Option<&'static str> {

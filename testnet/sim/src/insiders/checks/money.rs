@@ -168,7 +168,10 @@ impl Books {
         let Some(payout) = id.and_then(|id| query::payout(state, id).ok()) else {
             return;
         };
-        self.wallet -= self.pay_out(state, &payout);
+        // One that is being cancelled reserves only its fee.
+        if payout.reserved_sats > Sats::ZERO {
+            self.wallet -= self.pay_out(state, &payout);
+        }
     }
 
     /// Counts a payout for its recipients, and returns its sum.

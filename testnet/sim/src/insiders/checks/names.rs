@@ -14,7 +14,8 @@ use crate::insiders::cast::Side;
 /// Tables that may go on naming a removed site, because they only say what has happened.
 const HISTORY: &str = "receipt cursor journal";
 /// Tables whose rows give no right. An offer needs its maker's right at the time when it is accepted.
-const HARMLESS: &str = "offer offer-deadline offer-due fob-site";
+/// A text key stays with its club, and without a club every node has it anyway.
+const HARMLESS: &str = "offer offer-deadline offer-due fob-site text-key text-key-owner index";
 
 fn is_harmless(key: &[u8], value: &[u8]) -> bool {
     let is_blocked_fob = table(key) == "fob" && Fob::decode(value).is_ok_and(|fob| fob.revoked);

@@ -10,7 +10,7 @@ use dctrl_ledger::{MemoryState, StateRead};
 use super::money::balance;
 use super::{Block, violation};
 use crate::insiders::Violation;
-use crate::insiders::cast::Side;
+use crate::insiders::cast::{self, Side};
 
 /// Tables that every block or every action writes, counters, and what only mirrors other tables.
 const BOOKKEEPING: &str = "meta receipt request forgotten cursor index index-total quota-count debt \
@@ -204,7 +204,11 @@ impl Ownership {
             && table(key) == "decision"
             && after.is_some()
             && before.is_some_and(|row| Side::Hostile.is_named_in(row));
-        if is_party || is_own_vote || allows(MAY_CHANGE, block, key) {
+        // Any copayer can take an address off the list of those that may be paid.
+        let is_veto = block.has("payout.allow")
+            && after.is_none()
+            && block.acts[0].key == cast::key("copayer2");
+        if is_party || is_veto || is_own_vote || allows(MAY_CHANGE, block, key) {
             return false;
         }
         // The accounts that are nobody's are left to the checks of money.

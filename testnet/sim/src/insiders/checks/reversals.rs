@@ -3,8 +3,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use dctrl_ledger::{MemoryState, StateRead, query};
-use dctrl_proto::v1::VendState;
+use dctrl_ledger::{MemoryState, query};
+use dctrl_proto::v1::{JournalEntry, VendState};
+use prost::Message;
 
 use super::money::balance;
 use super::{Block, violation};
@@ -17,6 +18,33 @@ pub(super) struct Reversals {
     pub(super) gifts: BTreeMap<String, i64>,
     /// The guests' sales whose payment has vanished before.
     unpaid: BTreeSet<String>,
+}
+
+/// What each honest member or site gains in a block, apart from the dues that it is billed there.
+fn gains(block: &Block<'_>) -> BTreeMap<String, i64> {
+    let rows = block
+        .applied
+        .changes
+        .iter()
+        .filter(|(key, _)| key.starts_with(b"journal/"));
+    let entries = rows.filter_map(|(_, row)| JournalEntry::decode(row.as_deref()?).ok());
+    let entries = entries.filter(|entry| {
+        entry
+            .postings
+            .iter()
+            .all(|one| one.account != "income:dues")
+    });
+    let mut gains = BTreeMap::new();
+    for posting in entries.flat_map(|entry| entry.postings) {
+        if let Some(id) = posting
+            .account
+            .split(':')
+            .find(|id| Side::of(id) == Some(Side::Honest))
+        {
+            *gains.entry(id.to_owned()).or_default() -= posting.amount_sats.0;
+        }
+    }
+    gains
 }
 
 impl Reversals {
@@ -33,15 +61,7 @@ impl Reversals {
     }
 
     pub(super) fn check(&mut self, block: &Block<'_>, state: &MemoryState) -> Vec<Violation> {
-        let mut gains = BTreeMap::<&str, i64>::new();
-        for (key, after) in &block.applied.changes {
-            let account = key.strip_prefix(b"account/").unwrap_or_default();
-            let mut parts = std::str::from_utf8(account).unwrap_or_default().split(':');
-            if let Some(id) = parts.find(|id| Side::of(id) == Some(Side::Honest)) {
-                *gains.entry(id).or_default() +=
-                    balance(state.get(key).as_deref()) - balance(after.as_deref());
-            }
-        }
+        let mut gains = gains(block);
         let is_reversal = block.has("payment.observe");
         gains.retain(|_, gain| block.side != Side::Honest && (*gain > 0 || is_reversal));
         let mut found = Vec::new();
@@ -52,7 +72,7 @@ impl Reversals {
             found.push(violation("a share outlives its payment", "olga"));
         }
         for (id, gain) in gains {
-            let given = self.gifts.entry(id.to_owned()).or_default();
+            let given = self.gifts.entry(id.clone()).or_default();
             *given += gain;
             if *given < 0 {
                 let detail = format!("{id} loses {} sats", -*given);
