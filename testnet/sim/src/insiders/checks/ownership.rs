@@ -199,11 +199,12 @@ impl Ownership {
         if before.is_none() && !names_honest {
             self.hostile_rows.insert(key.to_vec());
         }
-        // An operator can take her approval back, which leaves the decision open.
-        let is_own_vote = block.has("decision.withdraw")
-            && table(key) == "decision"
-            && after.is_some()
-            && before.is_some_and(|row| Side::Hostile.is_named_in(row));
+        // Whoever has approved a proposal can take that back, which leaves the proposal open.
+        let votes = [
+            ("decision.withdraw", "decision"),
+            ("node.withdraw", "node-proposal"),
+        ];
+        let is_own_vote = after.is_some() && allows(&votes, block, key);
         // Any copayer can take an address off the list of those that may be paid.
         let is_veto = block.has("payout.allow")
             && after.is_none()
