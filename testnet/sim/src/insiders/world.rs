@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use bitcoin::hex::DisplayHex;
-use dctrl_ledger::{audit, query};
+use dctrl_ledger::{StateRead, audit, query};
 use dctrl_proto::action::{ACTIONS, Description};
 
 use dctrl_proto::v1::bus_body::Event;
@@ -267,6 +267,14 @@ impl World {
         self.federation.next_deadline_ms = block.applied.next_deadline_ms;
         if !self.attention.checks {
             return self.federation.state.apply(&block.applied.changes);
+        }
+        if block.side == Side::Hostile {
+            // Signing with a key that the other side has registered would be consent.
+            self.generator.honest.keys.retain(|(_, key)| {
+                let row = [b"principal/", &key[..]].concat();
+                !block.applied.changes.contains_key(&row)
+                    || self.federation.state.get(&row).is_some()
+            });
         }
         let mut found = self.checks.before(block, &self.federation);
         self.federation.state.apply(&block.applied.changes);
