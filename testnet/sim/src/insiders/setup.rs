@@ -145,6 +145,10 @@ pub(super) fn found(protocol_version: u32) -> Result<World> {
         let rate = json!({"currency": "EUR", "minor_per_bitcoin": 6_000_000, "sources": 3});
         world.as_honest_nodes(&[Act::new(Vec::new(), "price.observe", &rate.to_string())]);
         world.do_business()?;
+    } else {
+        let deputy = r#"{"site_id": "annex", "member_id": "cashier", "roles": ["operator"]}"#;
+        let model = Act::new(cast::key("mallory"), "site.grant", deputy);
+        world.generator.hostile.models.push(model.into());
     }
     world.hand_out_keys();
     world.choose_probes();

@@ -9,7 +9,7 @@ use dctrl_proto::action::{ACTIONS, Description};
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{BusBody, MachineId, PaymentView, Receipt, Vend};
 use prost::Message;
-use prost_reflect::DynamicMessage;
+use prost_reflect::{DynamicMessage, Value};
 use serde_json::json;
 
 use super::cast::{self, BYSTANDER, HOSTILE_SEAT, Side};
@@ -369,7 +369,10 @@ impl World {
         for bytes in &outputs[..outputs.len() - 1] {
             let message = DynamicMessage::decode(descriptor("BusBody"), &**bytes);
             let record = record(&message.expect("the ledger has encoded it"));
-            let learner = if Side::Hostile.is_named_in(bytes) {
+            // In the bytes, the tag of the next field can look like the last letter of an id.
+            let mut ids = record.values().filter_map(Value::as_str);
+            let has_hostile_id = ids.any(|id| Side::of(id) == Some(Side::Hostile));
+            let learner = if has_hostile_id || Side::Hostile.is_named_in(bytes) {
                 Side::Hostile
             } else {
                 learner
