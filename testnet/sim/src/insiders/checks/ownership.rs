@@ -6,23 +6,26 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use dctrl_ledger::{MemoryState, StateRead};
-use dctrl_proto::v1::{Account, SignedSats};
-use prost::Message;
 
+use super::money::balance;
 use super::{Block, violation};
 use crate::insiders::Violation;
-use crate::insiders::cast::Side;
+use crate::insiders::cast::{self, Side};
 
 /// Tables that every block or every action writes, counters, and what only mirrors other tables.
 const BOOKKEEPING: &str = "meta receipt request forgotten cursor index index-total quota-count debt \
     unbacked unbacked-by-age unbacked-in-payout unbacked-carried cash-box-filled persons-changed \
     report-last report-day membership-number fob-count message-count club-count payout-meta \
     mail-number mail-lane mail-waiting mail-end door-pass allowance-changed text-custody-changed text-key-count \
-    erasure-round";
+    erasure-round dispatch provisional provisional-by-payment provisional-sum provisional-carried \
+    payout-consolidation partner-visitors mail-news-end";
 
 /// How the names of tables end that say when something is looked at next. Their keys often name
 /// nobody, so only a change of a row that names the honest side alone is a fault.
 const QUEUES: [&str; 5] = ["-deadline", "-due", "-expiry", "-review", "-at"];
+
+/// Tables whose keys are a site or machine and then any name, which may happen to be an honest id.
+const FREELY_NAMED: &str = "dues-transfer bank-booking sale";
 
 /// Tables whose rows say inside whom they concern. The checks of money watch a contract's shares.
 const NAMED_INSIDE: &str = "contract fob mail";
@@ -42,6 +45,8 @@ const MAY_ADD: &[(&str, &str)] = &[
     ("message.post", "message"),
     ("door.open", "passage"),
     ("list.set", "list-by"),
+    // A custodian makes a key for whoever writes at its own club, from its own allowance.
+    ("text_key.add", "text-key text-key-owner"),
     // A node counts the invoices that it has asked for itself, for each member's address.
     ("lightning.receive", "lightning-received"),
 ];
@@ -69,6 +74,8 @@ const MAY_CHANGE: &[(&str, &str)] = &[
     ("person.erase", "site-role site-of"),
     ("person.", "keeper"),
     ("key.revoke", "principal"),
+    // An applicant draws the club's next number. The probes check that this blocks no import.
+    ("membership.apply", "club-reference"),
     // A club's members share its lists and its equipment.
     ("promise.", "promise promise-change list-clock"),
     ("asset.reserve", "asset"),
@@ -92,6 +99,9 @@ const MAY_CHANGE: &[(&str, &str)] = &[
     ("payout.allow", "payout"),
     // Any operator has one vote on a member's request for full rights, which takes two.
     ("decision.approve", "decision"),
+    // A copayer has one vote and one signature, and the checks of money watch that it stays one.
+    ("payout.", "payout"),
+    ("price.observe", "price-votes rate"),
     // Any operator pulls the brake.
     ("federation.pause", "decided"),
 ];
@@ -101,10 +111,10 @@ pub(super) struct Ownership {
     /// The rows that the hostile side has made, and that the honest side has not signed for since.
     hostile_rows: BTreeSet<Vec<u8>>,
     /// By honest account: what the hostile side has put into it.
-    gifts: BTreeMap<Vec<u8>, SignedSats>,
+    gifts: BTreeMap<Vec<u8>, i64>,
 }
 
-fn table(key: &[u8]) -> &str {
+pub(super) fn table(key: &[u8]) -> &str {
     let name = key.split(|byte| *byte == b'/').next().unwrap_or_default();
     std::str::from_utf8(name).unwrap_or_default()
 }
@@ -112,6 +122,12 @@ fn table(key: &[u8]) -> &str {
 /// Whether a key names one of a side's ids. A time at its start is skipped, since it could spell one.
 fn names(side: Side, key: &[u8]) -> bool {
     let rest = key.get(table(key).len() + 1..).unwrap_or_default();
+    if lists(FREELY_NAMED, key) {
+        return rest
+            .split(|byte| *byte == b'/')
+            .take(1)
+            .any(|owner| side.is_named_in(owner));
+    }
     let time_bytes = if rest.starts_with(&[0, 0]) {
         size_of::<u64>()
     } else {
@@ -120,13 +136,14 @@ fn names(side: Side, key: &[u8]) -> bool {
     side.is_named_in(rest.get(time_bytes..).unwrap_or_default())
 }
 
-fn lists(tables: &str, key: &[u8]) -> bool {
-    tables.split_whitespace().any(|one| one == table(key))
+pub(super) fn lists(tables: &str, key: &[u8]) -> bool {
+    let table = table(key);
+    tables.contains(table) && tables.split(' ').any(|one| one == table)
 }
 
 fn allows(list: &[(&str, &str)], block: &Block<'_>, key: &[u8]) -> bool {
     list.iter()
-        .any(|(start, tables)| lists(tables, key) && block.has(start))
+        .any(|(start, tables)| block.has(start) && lists(tables, key))
 }
 
 impl Ownership {
@@ -179,19 +196,27 @@ impl Ownership {
         let names_honest = names(Side::Honest, key);
         let is_party =
             lists(NAMED_INSIDE, key) && before.is_some_and(|row| Side::Hostile.is_named_in(row));
-        if is_party || allows(MAY_CHANGE, block, key) {
+        if before.is_none() && !names_honest {
+            self.hostile_rows.insert(key.to_vec());
+        }
+        // Whoever has approved a proposal can take that back, which leaves the proposal open.
+        let votes = [
+            ("decision.withdraw", "decision"),
+            ("node.withdraw", "node-proposal"),
+        ];
+        let is_own_vote = after.is_some() && allows(&votes, block, key);
+        // Any copayer can take an address off the list of those that may be paid.
+        let is_veto = block.has("payout.allow")
+            && after.is_none()
+            && block.acts[0].key == cast::key("copayer2");
+        if is_party || is_veto || is_own_vote || allows(MAY_CHANGE, block, key) {
             return false;
         }
         // The accounts that are nobody's are left to the checks of money.
         if table(key) == "account" {
-            let balance = |row: Option<&[u8]>| {
-                Account::decode(row.unwrap_or_default())
-                    .unwrap_or_default()
-                    .balance_sats
-            };
             let given = self.gifts.entry(key.to_vec()).or_default();
             *given += balance(before) - balance(after);
-            return names_honest && *given < SignedSats::ZERO;
+            return names_honest && *given < 0;
         }
         let is_queue = QUEUES.iter().any(|end| table(key).ends_with(end));
         let is_own = match before {
@@ -199,6 +224,11 @@ impl Ownership {
                 true
             }
             None => !names_honest || allows(MAY_ADD, block, key),
+            // A payment moves a sale's deadline, in a block that is nobody's.
+            Some(_) if table(key) == "deadline" => {
+                let vend_id = &key[b"deadline/".len() + size_of::<u64>()..];
+                self.hostile_rows.contains(&[b"vend/", vend_id].concat())
+            }
             Some(_) => {
                 self.hostile_rows.contains(key) || (!names_honest && names(Side::Hostile, key))
             }
@@ -215,6 +245,6 @@ fn is_misled(block: &Block<'_>, key: &[u8]) -> bool {
     let is_meant = block
         .acts
         .iter()
-        .any(|act| Side::Hostile.is_named_in(&act.payload.encode_to_vec()));
+        .any(|act| Side::Hostile.is_named_in(&act.encoded));
     table(key) == "site-role" && names(Side::Hostile, key) && !is_meant
 }
