@@ -144,8 +144,9 @@ fn ten_wrong_passwords_lock_an_account_until_its_password_is_reset() {
     let federation = Federation::start();
     let codes = federation.user("alice").set_password("--day 2000");
     let (rest, huge) = (federation.rest(), "x".repeat(1 << 20));
-    for guess in ["", &huge].into_iter().chain(["hunter2"; 8]) {
-        for member_id in ["alice", "nobody", "alice@example.org", "nobody@example.org"] {
+    let names = ["alice", "alice@example.org"].repeat(5);
+    for (guess, alice) in ["", &huge].into_iter().chain(["hunter2"; 8]).zip(names) {
+        for member_id in [alice, "nobody", "nobody@example.org"] {
             let refused = try_password(&rest, member_id, guess);
             assert_eq!(refused.field("rule"), "password.wrong");
         }

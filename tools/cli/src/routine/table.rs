@@ -33,8 +33,10 @@ pub(super) const ROUTINES: &[Routine] = &[
     routine::<v1::LightningSettle>("lightning settle", "--sats"),
     routine::<v1::LightningDismiss>("lightning dismiss", "invoice_id"),
     routine::<v1::BudgetMove>("lists budget", "site_id sats --out"),
-    routine::<v1::MemberFreeze>("members freeze", ""),
-    routine::<v1::MemberUnfreeze>("members unfreeze", ""),
+    routine::<v1::MemberFreeze>("members freeze", "")
+        .about("Stop all your other keys from spending, such as that of a lost phone"),
+    routine::<v1::MemberUnfreeze>("members unfreeze", "")
+        .about("Let all your keys spend again; a frozen key waits 14 days for that"),
     routine::<v1::MemberSuspend>("members suspend", "member_id --lift"),
     routine::<v1::OfferAccept>("offers accept", "offer_id"),
     routine::<v1::OfferDecline>("offers decline", "offer_id --member=member_id"),

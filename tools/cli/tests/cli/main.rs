@@ -380,3 +380,22 @@ fn a_nodes_latest_events_are_drawn_as_it_has_decided_them() {
     let ruled = dctrl(folder.path(), &["dag", "draw", "--profile", "classic"]);
     assert_eq!(ruled.status.code(), Some(2));
 }
+
+#[test]
+fn a_node_is_shown_only_a_token_for_itself() {
+    let (script, genesis) = (Script::default(), federation().genesis);
+    let folder = folder(&genesis, &[url(serve(script.clone()))]);
+    dctrl(folder.path(), &["key", "revoke-token", "one"]);
+    let printed = dctrl(folder.path(), &["key", "token", "--for-node", " Bravo"]);
+    let (cluster, now) = (
+        dctrl_proto::genesis::cluster_id(&genesis),
+        dctrl_host::clock::now(),
+    );
+    for token in [
+        script.token.lock().unwrap().as_str(),
+        text(&printed.stdout).trim(),
+    ] {
+        let owner = dctrl_auth::token::owner(token, &cluster, now).unwrap();
+        assert_eq!(owner.terms.node.as_deref(), Some("bravo"));
+    }
+}

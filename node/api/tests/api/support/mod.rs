@@ -132,7 +132,7 @@ impl TestNode {
         let (progress, receiver) = watch::channel(Progress::default());
         let pool = Arc::new(Mutex::new(Vec::new()));
         let identity = NodeIdentity {
-            key: Vec::new(),
+            key: genesis.nodes[0].key.clone(),
             name: "node-1".to_owned(),
             index: 0,
             cluster,

@@ -246,6 +246,8 @@ pub(crate) struct Script {
     pub(crate) inbox: Vec<InboxItem>,
     /// The node's blocks and state.
     pub(crate) history: history::History,
+    /// The token that came with the last action.
+    pub(crate) token: Arc<Mutex<String>>,
     /// Every action that was handed in.
     pub(crate) submitted: Arc<Mutex<Vec<SignedAction>>>,
 }

@@ -22,6 +22,8 @@ impl dctrl_server::Dctrl for Script {
     type FollowStream = ReceiverStream<Result<BusFrame, Status>>;
 
     async fn submit(&self, request: Request<SubmitRequest>) -> Answer<SubmitReply> {
+        let token = dctrl_proto::bearer::token(request.metadata());
+        *self.token.lock().unwrap() = token.unwrap_or_default().into();
         let action = request.into_inner().action.unwrap();
         let id = action_id(&action).to_vec();
         self.submitted.lock().unwrap().push(action);
