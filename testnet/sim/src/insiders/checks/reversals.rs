@@ -63,7 +63,15 @@ impl Reversals {
     pub(super) fn check(&mut self, block: &Block<'_>, state: &MemoryState) -> Vec<Violation> {
         let mut gains = gains(block);
         let is_reversal = block.has("payment.observe");
-        gains.retain(|_, gain| block.side != Side::Honest && (*gain > 0 || is_reversal));
+        if block.side == Side::Honest {
+            // A gift that somebody passes on can be taken back from whoever has it then.
+            let givers = gains.iter().filter(|(_, gain)| **gain < 0);
+            let passed_on: i64 = givers.filter_map(|(id, _)| self.gifts.get(id)).sum();
+            for gain in gains.values_mut() {
+                *gain = passed_on.min(*gain);
+            }
+        }
+        gains.retain(|_, gain| *gain > 0 || is_reversal);
         let mut found = Vec::new();
         if self.loses_shared_sale(block, state)
             && is_reversal
