@@ -185,12 +185,7 @@ pub async fn run(context: &mut Context, command: PayoutCommand) -> Result<(), Fa
                 .nodes
                 .query(async |mut client| client.get_payout(request.clone()).await)
                 .await?;
-            context.out.answer(&answer, |reply| {
-                let shown = reply.payout.as_ref().map_or_else(String::new, show::one);
-                doubts(reply)
-                    .iter()
-                    .fold(shown, |text, it| format!("{text}  UNUSUAL  {it}\n"))
-            })
+            context.out.answer(&answer, with_doubts)
         }
         PayoutCommand::Review(which) => {
             let dossier = dossier::open(context, &which).await?;
@@ -213,6 +208,13 @@ pub async fn run(context: &mut Context, command: PayoutCommand) -> Result<(), Fa
         }
         decision => decide(context, decision).await,
     }
+}
+
+fn with_doubts(reply: &dctrl_proto::v1::PayoutReply) -> String {
+    let shown = reply.payout.as_ref().map_or_else(String::new, show::one);
+    doubts(reply)
+        .iter()
+        .fold(shown, |text, it| format!("{text}  UNUSUAL  {it}\n"))
 }
 
 /// The commands that are one action.

@@ -8,9 +8,10 @@ use dctrl_proto::v1::{
 
 use crate::StateRead;
 use crate::core::audit::Findings;
+use crate::core::caller::Principal;
 use crate::core::refuse::{ensure, invalid, not_found};
 use crate::core::scope::Scope;
-use crate::core::tables;
+use crate::core::{former_keys, tables};
 use crate::federation::decisions::{keys, records};
 use crate::identity::{club_records, grants, members::limits};
 use crate::jobs::email;
@@ -93,6 +94,9 @@ pub(super) fn audit(state: &dyn StateRead, found: &mut Findings) {
 /// Saves and emits a decision.
 pub(super) fn save(scope: &mut Scope<'_>, open: OpenDecision, detail: &str) {
     scope.put(keys::decision(&open.id), &open);
+    if let Some(Kind::Recovery(it)) = &of(&open).kind {
+        former_keys::reserve(scope, &it.key, &Principal::Member(it.member_id.clone()));
+    }
     let due_ms = match open.effective_at_ms {
         0 => of(&open).expires_at_ms,
         effective_at_ms => effective_at_ms,

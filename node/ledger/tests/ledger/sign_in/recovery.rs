@@ -83,3 +83,14 @@ fn requests_are_limited_and_leave_room_for_the_operators_proposals() {
     )
     .unwrap();
 }
+
+#[test]
+fn nobody_can_stop_a_recovery_by_registering_its_key() {
+    let (mut all, _) = requested();
+    let member =
+        json!({"id": "zoe", "key": public(TABLET), "roles": ["member"], "status": "Active"});
+    assert_eq!(
+        all.says(OTTO, "member.set", &json!({"member": member})),
+        "key.former"
+    );
+}

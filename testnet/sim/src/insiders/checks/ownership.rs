@@ -209,7 +209,9 @@ impl Ownership {
         let is_veto = block.has("payout.allow")
             && after.is_none()
             && block.acts[0].key == cast::key("copayer2");
-        if is_party || is_veto || is_own_vote || allows(MAY_CHANGE, block, key) {
+        // A club gives its own blocked fob to somebody else. The fob's row says whose it is.
+        let is_reissued = block.has("fob.") && after.is_none() && table(key) == "fob-member";
+        if is_party || is_veto || is_own_vote || is_reissued || allows(MAY_CHANGE, block, key) {
             return false;
         }
         // The accounts that are nobody's are left to the checks of money.

@@ -126,7 +126,7 @@ impl Action for PersonSet {
             &self.details.clone().unwrap_or_default(),
             &custodians::of_member(view.state, &self.member_id),
         )?;
-        let is_by_club = is_treasurer || caller.member_id()? != &self.member_id;
+        let is_by_club = is_treasurer || caller.member_id()? != self.member_id;
         Ok((details, is_by_club.then_some(club)))
     }
 
