@@ -306,9 +306,8 @@ fn a_key_belongs_to_one_principal_and_the_last_operator_stays() {
         federation.block(&[old_key]).is_empty(),
         "the old key is nobody's"
     );
-    federation
-        .submit(OPERATOR, &member("bob", ALICE, &[]))
-        .unwrap();
+    let refusal = federation.submit(OPERATOR, &member("bob", ALICE, &[]));
+    assert_eq!(refusal.unwrap_err().rule, "key.former");
 }
 
 #[test]

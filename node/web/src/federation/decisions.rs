@@ -235,7 +235,7 @@ pub(super) fn open(admin: &Admin, open: &OpenDecision, records: &Records, names:
             code = recovery::code(open)
         )];
     }
-    lines.extend(decisions::dispute(open));
+    let dispute = html! { @if let Some(warning) = decisions::dispute(open) { p class="fault" { (warning) } } };
     let approvals: Vec<&str> = open
         .approvals
         .iter()
@@ -250,11 +250,12 @@ pub(super) fn open(admin: &Admin, open: &OpenDecision, records: &Records, names:
                 @if recovery::recovery(open).is_some_and(|it| it.member_id == open.proposed_by) {
                     (admin.form::<DecisionWithdraw>(body.clone()).inline(&t!("membership-decline")))
                 }
-                (admin.form::<DecisionApprove>(body).note(lines.join("; ")).main().dialog(&t!("common-approve"), &t!("decisions-approve-this-decision"), &t!("common-approve")))
+                (admin.form::<DecisionApprove>(body).with(&dispute).note(lines.join("; ")).main().dialog(&t!("common-approve"), &t!("decisions-approve-this-decision"), &t!("common-approve")))
             }
         }
     };
     let content = html! {
+        (dispute)
         ul class="rows" { @for line in &lines { li { span class="what" { (line) } } } }
         (parts::facts(&[
             (t!("decisions-reason"), decision.reason.clone()),

@@ -11,6 +11,7 @@ use crate::{
     },
     common::error::ErrorPage,
     forms::Choices,
+    identity::recovery,
 };
 
 register! {
@@ -36,6 +37,15 @@ async fn page(admin: Admin) -> Result<Response, ErrorPage> {
         nodes: admin.node_choices().await?,
         ..Choices::default()
     };
+    // Operators have to know whose keys they replace, and a member may have no nickname.
+    let mut names = people.names.clone();
+    let recovered = records.open.iter().filter_map(recovery::recovery);
+    names.0.extend(
+        admin
+            .full_names(recovered.map(|it| it.member_id.clone()).collect())
+            .await?
+            .0,
+    );
     let officers = html! { div class="list" {
         @for one in people.all().filter(|one| !one.offices().is_empty()) {
             (parts::row(&one.name, "", &html! { @for office in one.offices() { (parts::tag(Tone::Plain, &office)) } }))
@@ -50,7 +60,7 @@ async fn page(admin: Admin) -> Result<Response, ErrorPage> {
         div class="columns" {
             div class="stack" {
                 @for pause in &records.rules.paused { (decisions::paused(&admin, pause, &records, &people.names)) }
-                @for open in &records.open { (decisions::open(&admin, open, &records, &people.names)) }
+                @for open in &records.open { (decisions::open(&admin, open, &records, &names)) }
                 @if records.open.is_empty() { section { p class="quiet" { (t!("overview-no-decision-is-open")) } } }
                 @if is_operator { (decisions::proposals(&admin, &choices)) }
             }

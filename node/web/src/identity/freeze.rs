@@ -55,10 +55,13 @@ async fn notice(user: &CurrentUser) -> Result<Markup, Refusal> {
     let has_frozen = freeze.keys.iter().any(|key| *key == user.key);
     let can_wait = freeze.ends_ms == 0 && (!user.is_limited() || user.member.key.is_empty());
     let unfreeze = Form::new::<MemberUnfreeze>("/me", json!({})).grave(t!("freeze-only-if-found"));
-    let in_two_weeks = t!("freeze-end-in-14-days");
+    let (in_two_weeks, release) = (t!("freeze-end-in-14-days"), t!("freeze-release-other"));
     Ok(html! {
         section id="freeze" {
-            @if is_stopped {
+            @if is_stopped && has_frozen {
+                h2 { (t!("freeze-all-devices")) }
+                p { (t!("freeze-each-other")) }
+            } @else if is_stopped {
                 h2 { (t!("freeze-this-device")) }
                 p { (t!("freeze-this-device-since", time = since)) }
                 p { (t!("freeze-if-not-you")) }
@@ -73,7 +76,8 @@ async fn notice(user: &CurrentUser) -> Result<Markup, Refusal> {
             div class="acts" {
                 @if freeze.ends_ms > 0 { (freeze_button(&t!("freeze-keep"))) }
                 @else if is_stopped && !has_frozen { (freeze_button(&t!("action-member-freeze"))) }
-                @if has_frozen || !is_stopped { (unfreeze.titled()) }
+                @if !is_stopped { (unfreeze.titled()) }
+                @else if has_frozen { (unfreeze.grave(t!("freeze-stays-frozen")).dialog(&release, &release, &release)) }
                 @else if can_wait { (unfreeze.dialog(&in_two_weeks, &in_two_weeks, &in_two_weeks)) }
             }
         }

@@ -42,7 +42,9 @@ pub(crate) fn objection(open: &OpenDecision, zone: &LocalZone, is_everyday: bool
             h2 { (t!("recovery-is-this-you")) }
             p { (t!("recovery-on-full-rights-to", time = zone.time(open.time_ms), code = code(open))) }
             p {
-                @if open.is_disputed {
+                @if open.is_disputed && open.effective_at_ms > 0 {
+                    (t!("recovery-overruled", time = zone.time(open.effective_at_ms)))
+                } @else if open.is_disputed {
                     (t!("recovery-disputed"))
                 } @else if open.effective_at_ms > 0 {
                     (t!("recovery-operators-have-approved-unless", time = zone.time(open.effective_at_ms)))

@@ -221,7 +221,14 @@ fn a_member_freezes_her_lost_phone_by_email() {
     federation.mailbox().take(CARLA, "your frozen devices");
     lost.submit("Soldering kit", &[])
         .assert_shows("has frozen this one");
-    new.submit("Unfreeze", &[]).assert_lacks("are frozen");
+    lost.open("/me").submit("Freeze my other devices", &[]);
+    new.open("/me")
+        .assert_shows("All your devices are frozen")
+        .assert_lacks("Unfreeze");
+    lost.submit("Let the other device spend", &[]);
+    new.open("/me")
+        .submit("Unfreeze", &[])
+        .assert_lacks("are frozen");
     lost.open("/me/buy")
         .submit("Soldering kit", &[])
         .wait_for("€17.50 left");

@@ -30,7 +30,7 @@ pub fn title(open: &dctrl_proto::v1::OpenDecision, name: &str) -> String {
 /// Warns the operators that a device of the member has objected to a recovery.
 #[must_use]
 pub fn dispute(open: &dctrl_proto::v1::OpenDecision) -> Option<String> {
-    open.is_disputed.then(|| t!("decisions-recovery-disputed"))
+    (open.is_disputed && open.effective_at_ms == 0).then(|| t!("decisions-recovery-disputed"))
 }
 
 /// What a decision does, a line for each change.

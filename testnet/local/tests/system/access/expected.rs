@@ -242,7 +242,8 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
 /// All that somebody may sign whom an email link or the staff have let in.
 pub(super) const EVERYDAY: &str = "account.convert account.deposit account.pay_dues asset.reserve \
     decision.withdraw door.open dues.dispute dues.pay fob.revoke key.revoke \
-    lightning.top_up list.set mail.choose membership.end message.edit message.post person.set \
+    lightning.top_up list.set mail.choose member.freeze member.unfreeze \
+    membership.end message.edit message.post person.set \
     presence.set promise.edit promise.make promise.step recovery.request sale.take sale.undo \
     tab.top_up vend.cancel vend.quote";
 
