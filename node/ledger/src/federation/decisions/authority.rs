@@ -13,12 +13,18 @@ pub(crate) static FEATURE: Feature = Feature {
     grant_ended: |scope, kind, id| {
         if kind == RECOVERY
             && let Ok(open) = open::find(scope, id)
+            && !is_due(scope, &open)
         {
             close_request(scope, open);
         }
     },
     ..Feature::NONE
 };
+
+/// After an outage, one block can reach both the end of a recovery's wait and that of a membership.
+fn is_due(scope: &Scope<'_>, open: &OpenDecision) -> bool {
+    (1..=scope.time_ms()).contains(&open.effective_at_ms)
+}
 
 fn close_request(scope: &mut Scope<'_>, open: OpenDecision) {
     let detail = "Whoever signed in the device that asked can no longer vouch for the member.";
@@ -35,7 +41,7 @@ pub(super) fn review(
     if !scope.has(Change::AuthorityEnds) {
         return Some(open);
     }
-    if grants::has_ended(scope, RECOVERY, &open.id) {
+    if !is_due(scope, &open) && grants::has_ended(scope, RECOVERY, &open.id) {
         close_request(scope, open);
         return None;
     }

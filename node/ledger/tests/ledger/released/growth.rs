@@ -136,14 +136,22 @@ fn under(version: u32, recorded: &MemoryState) -> ChangeSet {
         time_ms: meta.time_ms,
         transactions: &[],
     };
-    let upgrade = apply(&Changed::new(recorded, &changes), &empty).changes;
-    // An upgrade makes all door lists anew, which would leave no deadline of theirs to compare.
-    changes.extend(
-        upgrade
-            .into_iter()
-            .filter(|(key, _)| !key.starts_with(b"door-d")),
-    );
-    changes
+    loop {
+        let upgrade = apply(&Changed::new(recorded, &changes), &empty).changes;
+        // An unfinished migration would go on through the other club's rows.
+        let is_migrating = upgrade.iter().any(|(key, cursor)| {
+            key.starts_with(b"migration/") && cursor.as_ref().is_some_and(|it| !it.is_empty())
+        });
+        // An upgrade makes all door lists anew, which would leave no deadline of theirs to compare.
+        changes.extend(
+            upgrade
+                .into_iter()
+                .filter(|(key, _)| !key.starts_with(b"door-d")),
+        );
+        if !is_migrating {
+            return changes;
+        }
+    }
 }
 
 /// Counts the rows that are read from a state.

@@ -94,3 +94,15 @@ fn nobody_can_stop_a_recovery_by_registering_its_key() {
         "key.former"
     );
 }
+
+#[test]
+fn an_approved_recovery_survives_an_outage_in_which_the_membership_ends() {
+    let (mut all, decision) = requested();
+    for operator in [OPERATOR, OTTO] {
+        all.does(operator, "decision.approve", decision.clone());
+    }
+    all.does(PHONE, "membership.end", json!({"member_id": "bob"}));
+    all.now_ms += 800 * 24 * HOUR;
+    all.block(&[]);
+    assert!(all.can_sign(TABLET));
+}
