@@ -25,9 +25,11 @@ pub(super) fn follow(scope: &mut Scope<'_>, issued: &IssuedInvitation) {
     else {
         return;
     };
+    // A partner's guest gets such a link before their record is saved. It ends with their visit.
+    let is_own = it.member_id == issued.made_by && it.site_id.is_empty();
     if issued.cancelled || issued.used >= it.uses || it.expires_at_ms <= scope.time_ms() {
         grants::forget(scope, INVITATION, &issued.id);
-    } else if !issue::is_of_guest(scope, &issued.made_by, it) {
+    } else if !is_own {
         let grant = Grant::by_member(&it.site_id, &issued.made_by, issue::permission(it))
             .about(scope, &it.member_id);
         grants::adopt(scope, INVITATION, &issued.id, &grant);
