@@ -18,7 +18,7 @@ use crate::identity::{club_records, nodes, persons, texts};
 const WRAPPED_BYTES: usize = 80;
 
 /// By the name of a removed node: the first generation of keys that is not that node's.
-pub(crate) const FIRST_GENERATIONS: &[u8] = b"keeper-first-generation/";
+pub(crate) const FIRST_GENERATIONS: &[u8] = b"custodian-first-generation/";
 
 /// The vault details that the named node has announced.
 #[must_use]
