@@ -119,12 +119,16 @@ impl MailKind {
 }
 
 impl Person {
+    /// Whether their details contain an email address.
+    #[must_use]
+    pub fn has_mail(&self) -> bool {
+        self.details.as_ref().is_some_and(|one| one.has_mail)
+    }
+
     /// Whether this person can receive email and has not opted out of this kind.
     #[must_use]
     pub fn gets(&self, kind: MailKind) -> bool {
-        self.details.as_ref().is_some_and(|one| one.has_mail)
-            && !self.bounced
-            && (kind.is_essential() || !self.only_essential)
+        self.has_mail() && !self.bounced && (kind.is_essential() || !self.only_essential)
     }
 }
 

@@ -70,6 +70,7 @@ impl PersonalDetails {
             account_holder,
             before_import: _,
             club_key: _,
+            mail_salt: _,
         } = &mut self;
         *iban = iban.split_whitespace().collect::<String>().to_uppercase();
         for text in [

@@ -158,8 +158,14 @@ impl DataKeys {
             wraps.filter_map(|wrap| Some((&wrap.node, sealed::unwrap(wrap, &own.key())?)))
         });
         kept.into_iter().chain(unwrapped).find_map(|(node, key)| {
-            sealed::open(&person.member_id, &details.sealed, &key)
-                .map(|opened| (node.clone(), key, opened))
+            let mut opened = sealed::open(&person.member_id, &details.sealed, &key)?;
+            // Staff could otherwise change the address without the ledger noticing.
+            if !details.mail_digest.is_empty()
+                && details.mail_digest != sealed::mail_digest(&opened)
+            {
+                opened.mail.clear();
+            }
+            Some((node.clone(), key, opened))
         })
     }
 

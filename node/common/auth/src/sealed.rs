@@ -6,12 +6,15 @@ use dctrl_proto::v1::{
 use dryoc::classic::crypto_box::{crypto_box_seal, crypto_box_seal_open};
 use prost::Message;
 use ring::aead::{AES_256_GCM, Aad, LessSafeKey, NONCE_LEN, Nonce, UnboundKey};
+use ring::hmac;
 use zeroize::Zeroizing;
 
 use crate::{curve_public_of, random};
 
 /// A data key, or the secret key of a data custodian.
 pub type Key = Zeroizing<[u8; 32]>;
+
+const SALT_BYTES: usize = 16;
 
 /// What is sealed for one member opens in no other's record.
 fn cipher(key: &Key, member_id: &str) -> (LessSafeKey, Aad<String>) {
@@ -31,8 +34,11 @@ pub fn seal(
     details: PersonalDetails,
     keepers: &[DataKeeper],
 ) -> Result<SealedDetails, Refusal> {
-    let details = details.tidied();
+    let mut details = details.tidied();
     details.check()?;
+    if details.mail_salt.len() != SALT_BYTES {
+        details.mail_salt = random::<SALT_BYTES>().to_vec();
+    }
     let (key, nonce) = (Key::new(random()), random::<NONCE_LEN>());
     let wraps: Vec<_> = keepers
         .iter()
@@ -54,7 +60,16 @@ pub fn seal(
         sealed: [&nonce, &bytes[..]].concat(),
         wraps,
         has_mail: !details.mail.is_empty(),
+        mail_digest: mail_digest(&details),
     })
+}
+
+/// Lets the ledger see whether an email address has changed, without learning the address.
+#[must_use]
+pub fn mail_digest(details: &PersonalDetails) -> Vec<u8> {
+    let key = hmac::Key::new(hmac::HMAC_SHA256, &details.mail_salt);
+    let tag = hmac::sign(&key, details.mail.to_lowercase().as_bytes());
+    tag.as_ref().to_vec()
 }
 
 /// Decrypts details, which may not be tidied. Returns `None` for the wrong key or member.

@@ -28,7 +28,7 @@ const GRANTS: &[u8] = b"grant/";
 pub(crate) const KEY: &str = "key";
 /// A request for recovery that an everyday key has made, by the decision's id.
 pub(crate) const RECOVERY: &str = "recovery";
-/// An email address that was entered with a key from staff, by member.
+/// An email address that staff have changed, or that was entered with a key from them, by member.
 pub(crate) const ADDRESS: &str = "address";
 /// An invitation, by its id.
 pub(crate) const INVITATION: &str = "invitation";
@@ -163,7 +163,9 @@ impl Grant {
             && club_records::site_of(state, &id) == site_id
             && !has_role(&member, Role::Operator)
             && !has_role(&member, Role::Copayer)
-            && (self.issuer_id.is_empty() || rights::is_ordinary(state, &id))
+            && (self.issuer_id.is_empty()
+                || self.permission == Permission::People.word()
+                || rights::is_ordinary(state, &id))
     }
 
     /// The grant with any ties that its member has gained since, or `None` if its reason has gone.

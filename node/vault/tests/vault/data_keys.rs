@@ -203,3 +203,42 @@ fn a_member_can_keep_or_end_their_mandate_but_not_make_one() {
     assert!(write(&mut node, recorded, Some(&clubs)).has_mandate());
     assert!(write(&mut Node::new(), shown, Some(&clubs)).has_mandate());
 }
+
+#[test]
+fn an_address_counts_only_if_the_ledger_has_seen_its_digest() {
+    let mut node = Node::new();
+    let mut write = |mail: &str, before: &PersonalDetails, digest: Option<&[u8]>| {
+        let details = PersonalDetails {
+            mail: mail.into(),
+            ..before.clone()
+        };
+        let custodians = std::slice::from_ref(&node.ledger.custodian);
+        let mut details = sealed::seal("eve", details, custodians).unwrap();
+        let digest = digest.unwrap_or(&details.mail_digest).to_vec();
+        details.mail_digest.clone_from(&digest);
+        let person = Person {
+            member_id: "eve".into(),
+            details: Some(details),
+            ..Default::default()
+        };
+        node.ledger.persons = vec![(person.clone(), vec![])];
+        node.turn();
+        let mut vault = boot(&node.folder).unwrap();
+        let read = vault.unsealed().unwrap().details("test", &[person], NOW);
+        (read.unwrap().remove(0).unwrap(), digest)
+    };
+    let (first, digest) = write("eve@example.org", &Default::default(), None);
+    assert_eq!(write("Eve@example.org", &first, None).1, digest);
+    assert_ne!(write("tom@example.org", &first, None).1, digest);
+    // Without the salt, a guessed address cannot be tested against the ledger.
+    assert_ne!(
+        write("eve@example.org", &Default::default(), None).1,
+        digest
+    );
+    assert_eq!(write("tom@example.org", &first, Some(&digest)).0.mail, "");
+    // Older programs and protocol versions leave the digest out.
+    assert_eq!(
+        write("tom@example.org", &first, Some(&[])).0.mail,
+        "tom@example.org"
+    );
+}

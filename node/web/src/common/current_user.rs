@@ -14,7 +14,7 @@ use dctrl_proto::{
     action::Description,
     site::{Permission, is_admin_role, permits},
     v1::{
-        CallerReply, GetCallerRequest, GetFacts, MachineView, Member, MemberId, Refusal,
+        CallerReply, GetCallerRequest, GetFacts, KeyOrigin, MachineView, Member, MemberId, Refusal,
         RefusalCode, SiteId, bus_body::Event, dctrl_server::Dctrl,
     },
 };
@@ -309,6 +309,12 @@ impl CurrentUser {
             .keys
             .iter()
             .any(|one| one.key == self.key && one.limits.is_some())
+    }
+
+    /// Whether staff have signed in this device.
+    pub(crate) fn is_from_staff(&self) -> bool {
+        let mut keys = self.member.keys.iter();
+        keys.any(|one| one.key == self.key && one.origin() == KeyOrigin::Staff)
     }
 
     /// Whether to offer the user an action at a site. `records` must include the site, if it

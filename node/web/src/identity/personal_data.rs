@@ -38,7 +38,7 @@ async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
     );
     let main = html! {
         h1 data-still { (title) }
-        (sections(&reply))
+        (sections(&user, &reply))
         div class="acts" { (data_copy::link(&user, &user.member.id)) }
     };
     Ok(user.page(&title, &main))
@@ -74,7 +74,7 @@ pub(crate) fn form(reply: &MembershipReply, then: &str) -> Form {
         .with(&inputs)
 }
 
-fn sections(reply: &MembershipReply) -> Markup {
+fn sections(user: &CurrentUser, reply: &MembershipReply) -> Markup {
     let view = reply.view.clone().unwrap_or_default();
     let person = view.person.unwrap_or_default();
     let custodians: Vec<&str> = reply.keepers.iter().map(|one| one.node.as_str()).collect();
@@ -92,9 +92,12 @@ fn sections(reply: &MembershipReply) -> Markup {
                 p role="status" { (dctrl_ui::text::recorded(&view.withheld)) }
             } @else if custodians.is_empty() {
                 p { (t!("personal-data-no-node-keeps-personal")) }
+            } @else if user.is_from_staff() && person.has_mail() {
+                p { (t!("personal-data-not-on-this-device")) }
             } @else {
                 p class="quiet" { (t!("personal-data-all-of-it-is", nodes = custodians.join(", "))) }
                 @if person.bounced { p class="fault" { (t!("common-email-to-this-address-has")) } }
+                @if reply.is_mail_unconfirmed { p class="fault" { (t!("personal-data-check-your-address")) } }
                 (form(reply, PATH).main().inline(&t!("common-save")))
             }
         }
@@ -142,11 +145,8 @@ async fn seal_for_program(user: CurrentUser, body: Bytes) -> Result<Response, Pr
     let reply = user
         .membership(&member_id, member_id == user.member.id)
         .await?;
-    plain.club_key = reply
-        .view
-        .and_then(|it| it.details)
-        .unwrap_or_default()
-        .club_key;
+    let before = reply.view.and_then(|it| it.details).unwrap_or_default();
+    (plain.club_key, plain.mail_salt) = (before.club_key, before.mail_salt);
     let details = sealed::seal(&member_id, plain, &reply.keepers)?;
     json::answer(Ok(json!({"member_id": member_id, "details": details})))
 }

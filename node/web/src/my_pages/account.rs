@@ -2,7 +2,7 @@
 
 use axum::response::Response;
 use dctrl_auth::sealed;
-use dctrl_proto::v1::{KeyOrigin, PersonSet, Refusal};
+use dctrl_proto::v1::{PersonSet, Refusal};
 use dctrl_ui::text::{self, Language};
 use maud::{Markup, html};
 use serde_json::json;
@@ -84,11 +84,7 @@ async fn language_section(user: &CurrentUser) -> Result<Markup, Refusal> {
         .unwrap_or_default();
     let is_saved = view.person.is_some_and(|it| it.details.is_some())
         && user.caller.custodians_elsewhere.is_empty()
-        && !user
-            .member
-            .keys
-            .iter()
-            .any(|one| one.key == user.key && one.origin() == KeyOrigin::Staff);
+        && !user.is_from_staff();
     let list = html! { label { (t!("account-for-these-pages-and")) (forms::select("chosen", &language::options(), Language::current().code(), false, false)) } };
     let form = Form::new::<PersonSet>(PATH, json!({}))
         .to("/me/do/language".to_owned())

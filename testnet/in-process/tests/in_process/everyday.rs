@@ -147,6 +147,10 @@ fn staff_sign_in_an_impostor_and_the_member_is_told_objects_and_removes_the_devi
     let (link, mut impostor) = (staff.text_of("link"), federation.user("mallory").browser());
     snapshot!("sign_in_by_staff", impostor.open(&link));
     impostor.submit("Sign in", &[]);
+    impostor
+        .open("/me/details")
+        .assert_shows("it cannot change your details")
+        .assert_lacks("Save");
     federation
         .browser()
         .open(&link)
@@ -219,6 +223,10 @@ fn a_member_freezes_her_lost_phone_by_email() {
     new.submit("Freeze my other devices", &[])
         .assert_shows("Your other devices are frozen");
     federation.mailbox().take(CARLA, "your frozen devices");
+    operator
+        .browser()
+        .open("/desk/members/carla")
+        .assert_shows("has stopped the others from spending");
     lost.submit("Soldering kit", &[])
         .assert_shows("has frozen this one");
     lost.open("/me").submit("Freeze my other devices", &[]);
@@ -241,4 +249,54 @@ fn a_member_freezes_her_lost_phone_by_email() {
         .browser()
         .open(email.link("/sign-in/"))
         .assert_shows("has expired");
+}
+
+#[test]
+fn a_dismissed_treasurer_does_not_stay_in_through_his_own_mailbox() {
+    let federation = start_club();
+    let (operator, treasurer) = (federation.operator(), federation.user("alice"));
+    let appoint = |role| operator.cli(&format!("sites grant alpha alice --role {role}"));
+    let change = |field, value| {
+        let mut browser = treasurer.browser();
+        browser
+            .open("/desk/members/carla")
+            .submit_near("Details of", "Save", &[(field, value)]);
+    };
+    // Other changes leave her signed in when he steps down.
+    appoint("treasurer");
+    change("Phone", "030 1234");
+    let mut phone = federation.browser();
+    sign_in(&federation, &mut phone, "/me");
+    appoint("member");
+    phone.open("/me/details").assert_shows("030 1234");
+
+    appoint("treasurer");
+    change("Email address", "tom@example.org");
+    let sign_in_as_carla = || {
+        let mut browser = federation.browser();
+        ask(&mut browser, "/me", "tom@example.org");
+        let email = federation
+            .mailbox()
+            .take("tom@example.org", "your link to sign in");
+        browser.open(email.link("/sign-in/")).submit("Sign in", &[]);
+        browser
+    };
+    let mut his = sign_in_as_carla();
+    his.open("/me/details").assert_shows("Carla Weiß");
+    appoint("member");
+    his.reload().assert_lacks("Carla Weiß");
+    sign_in_as_carla().assert_shows("can no longer vouch for it");
+    phone
+        .reload()
+        .assert_shows("Somebody else entered your email address");
+
+    let (mut board, warning) = (operator.browser(), "They cannot sign in by email");
+    board
+        .open("/desk/members/carla")
+        .assert_shows(warning)
+        .submit_near("Details of", "Save", &[("Email address", CARLA)])
+        .assert_lacks(warning);
+    let mut laptop = federation.browser();
+    sign_in(&federation, &mut laptop, "/me/details");
+    laptop.assert_shows("Carla Weiß");
 }

@@ -52,12 +52,24 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     admit(&phone, &code).await?;
     second.read("#balance").await?;
     phone.shows("Added the key.").await?;
+    phone.press("Freeze my other devices").await?;
+    phone.shows("Your other devices are frozen").await?;
+    second.reload_until("This device is frozen").await?;
+    second.check_page("member-frozen").await?;
+    phone.press("Account").await?;
     phone.press_near("tablet", "Revoke").await?;
     phone.check_page("member-devices").await?;
     phone.press("Revoke").await?;
     phone.shows("Revoked the key.").await?;
     second.open(&me).await?;
     second.shows("Use a passkey").await?;
+
+    story.step("The operator signs in on that tablet, which replaces its revoked key by itself");
+    second
+        .open(&federation.sign_in_link(0, "operator").await?)
+        .await?;
+    second.press("Sign in").await?;
+    second.shows("Needs you").await?;
     for browser in [phone, second] {
         browser.close().await?;
     }

@@ -5,11 +5,12 @@ use std::time::Duration;
 use dctrl_auth::{Identity, token};
 use dctrl_host::clock;
 use dctrl_proto::{
+    member_key::key_proof_bytes,
     status::from_status,
     v1::{
         BusBody, BusFrame, FollowRequest, GetBlockRequest, GetCallerRequest, GetStatusRequest,
-        ListRequest, Member, MemberSet, MemberStatus, Product, ProductSet, Site, SiteSet,
-        bus_body::Event, product::Price,
+        KeyAdd, KeyLimits, ListRequest, Member, MemberKey, MemberSet, MemberStatus, Product,
+        ProductSet, RefusalCode, Site, SiteSet, bus_body::Event, product::Price,
     },
 };
 use prost::Message;
@@ -193,4 +194,35 @@ async fn a_token_for_one_node_counts_nowhere_else() {
             "{name} at {host}"
         );
     }
+}
+
+#[tokio::test]
+async fn a_key_expires_even_if_no_block_has_come_since() {
+    let node = TestNode::start_as(true).await;
+    let (phone, then_ms) = (Identity::generate().unwrap(), clock::now_ms() - 5_000);
+    let add = KeyAdd {
+        key: Some(MemberKey {
+            key: phone.public_key().to_vec(),
+            limits: Some(KeyLimits {
+                expires_at_ms: then_ms + 1_000,
+                ..KeyLimits::default()
+            }),
+            ..MemberKey::default()
+        }),
+        proof: phone
+            .sign(&key_proof_bytes(&node.cluster, &"olga".into()))
+            .to_vec(),
+    };
+    node.take(&add);
+    node.certify(node.order_at(then_ms));
+    let state = node.gateway().store.snapshot();
+    dctrl_ledger::query::caller(&state, &phone.public_key()).unwrap();
+    let answer = shown(&node, &phone)
+        .await
+        .get_caller(GetCallerRequest::default())
+        .await;
+    assert_eq!(
+        from_status(&answer.unwrap_err()).unwrap().code(),
+        RefusalCode::Unauth
+    );
 }

@@ -67,6 +67,7 @@ membership-their-fobs-stop-opening =
 membership-their-balance-of-stays = Das Guthaben von { $amount } gehört weiterhin der Person.
 member-change-details = Angaben ändern
 member-details-of = Angaben zu { $name }
+member-check-their-address = Das Mitglied kann sich nicht per E-Mail anmelden, denn wer die Adresse eingetragen hat, kann nicht mehr für sie bürgen. Frag nach, ob sie stimmt, und speichere die Angaben noch einmal.
 member-this-erases-details-name = Das löscht die Angaben, den Namen, die Nachrichten, die Transponder und die Einträge im Zutrittsprotokoll von { $name }. Niemand kann sie wiederherstellen. Die Beträge in der Buchhaltung bleiben erhalten.
 members-applications = Anträge
 members-owe-money = Offene Rechnungen

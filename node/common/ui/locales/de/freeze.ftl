@@ -17,6 +17,7 @@ freeze-only-if-found = Ein verlorenes Gerät, das noch angemeldet ist, kann dann
 freeze-end-in-14-days = In 14 Tagen entsperren
 freeze-ends-on = Ein gesperrtes Gerät hat um das Ende der Sperre gebeten. Sie endet am { $time }.
 freeze-keep = Gesperrt lassen
+freeze-of-member = Ein Gerät des Mitglieds hat die anderen für Zahlungen gesperrt, vielleicht weil ein Handy verloren ging.
 recovery-disputed = Ein gesperrtes Gerät hat widersprochen. Jetzt muss mehr als die Hälfte der Betreiber zustimmen. Sprich mit ihnen.
 decisions-recovery-disputed = Vorsicht: Ein anderes Gerät dieses Mitglieds widerspricht. Entweder ist es das verlorene, oder die Anfrage stammt von jemand anderem. Frag das Mitglied persönlich. Wenn du die Anfrage ablehnst, werden seine Geräte entsperrt.
 

@@ -67,6 +67,7 @@ membership-their-fobs-stop-opening =
 membership-their-balance-of-stays = Their balance of { $amount } stays theirs.
 member-change-details = Change details
 member-details-of = Details of { $name }
+member-check-their-address = They cannot sign in by email, because whoever entered their address can no longer vouch for it. Ask them whether it is right, and save their details again.
 member-this-erases-details-name = This erases the details, name, messages, fobs and door entries of { $name }. Nobody can bring them back. The amounts in the books stay.
 members-applications = Applications
 members-owe-money = Open invoices

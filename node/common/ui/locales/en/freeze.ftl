@@ -17,6 +17,7 @@ freeze-only-if-found = A lost device that is still signed in can then spend your
 freeze-end-in-14-days = Unfreeze in 14 days
 freeze-ends-on = A frozen device has asked to end the freeze. It ends on { $time }.
 freeze-keep = Keep frozen
+freeze-of-member = One of their devices has stopped the others from spending, perhaps because they have lost a phone.
 recovery-disputed = A frozen device has objected. More than half of the operators now have to approve, so talk to them.
 decisions-recovery-disputed = Careful: another device of this member objects. It is either the lost one, or the request is an impostor's. Ask the member in person. Declining the request unfreezes their devices.
 

@@ -3,8 +3,8 @@
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
     CallerReply, Club, ClubReply, DuesInvoice, GetClubRequest, ListMembershipsRequest, MemberId,
-    MembershipList, MembershipReply, MembershipSet, MembershipView, Refusal, SealedDetails, SiteId,
-    SiteMember,
+    MembershipList, MembershipReply, MembershipSet, MembershipView, Person, Refusal, SealedDetails,
+    SiteId, SiteMember,
 };
 
 use super::records;
@@ -162,8 +162,14 @@ pub fn membership(
     let shown = all
         .take(INVOICES_MAX)
         .filter(|one| visibility::shows(state, reader, || dues::invoices::record(one.clone())));
+    let meta = tables::meta(state);
+    let has_mail = view.person.as_ref().is_some_and(Person::has_mail);
     Ok(MembershipReply {
-        height: tables::meta(state).height,
+        height: meta.height,
+        is_mail_unconfirmed: has_mail && !persons::addresses::is_vouched(state, member_id),
+        is_frozen: members::sign_in_state(state, member_id)
+            .freeze_at(meta.time_ms)
+            .is_some(),
         keepers: custodians::trusted(state, club.as_ref()),
         invoices: shown.collect(),
         upcoming: club

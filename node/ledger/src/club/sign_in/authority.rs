@@ -34,12 +34,7 @@ pub(in crate::club) fn end(scope: &mut Scope<'_>, kind: &str, id: &str) {
             &hex::decode(id).expect("a key was written in hexadecimal"),
         );
     } else if kind == ADDRESS {
-        // The address counts again once the details are saved again.
-        let mut person = persons::person(scope, &id.into());
-        if let Some(details) = &mut person.details {
-            details.has_mail = false;
-            persons::save(scope, &person);
-        }
+        persons::addresses::distrust(scope, &id.into());
     }
 }
 

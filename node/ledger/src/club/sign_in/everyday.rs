@@ -83,12 +83,9 @@ fn origin(
         return Ok(KeyOrigin::Staff);
     }
     custodians::require_named(state, caller, club)?;
-    ensure(
-        persons::person(state, id)
-            .details
-            .is_some_and(|it| it.has_mail),
-        || precond("sign_in.address", "This member has no email address."),
-    )?;
+    ensure(persons::person(state, id).has_mail(), || {
+        precond("sign_in.address", "This member has no email address.")
+    })?;
     persons::addresses::require_vouched(view, id)?;
     let last_ms = members::sign_in_state(state, id).link_ms;
     ensure(is_fresh(view, issue.requested_ms, last_ms, LINK_MS), || {

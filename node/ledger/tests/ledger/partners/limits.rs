@@ -84,6 +84,20 @@ fn a_guest_is_shown_nothing_that_is_for_the_sites_members() {
 }
 
 #[test]
+fn the_link_of_a_new_guest_lasts_as_long_as_their_visit() {
+    let (mut pair, key) = (Pair::new(0), Key::new(90).public());
+    pair.begin(json!({"partner_id": "south", "invitation_key": hex::encode(&key)}));
+    let is_open =
+        |south: &Federation| query::open_invitation(&south.state, &key, south.now_ms).is_ok();
+    pair.south.wait(1);
+    assert!(is_open(&pair.south));
+    pair.north
+        .makes(GUEST, "visit.end", json!({"partner_id": "south"}));
+    pair.talk();
+    assert!(!is_open(&pair.south));
+}
+
+#[test]
 fn a_guests_invitations_do_not_pile_up() {
     let mut pair = Pair::new(0);
     for seed in 90..94 {

@@ -76,7 +76,15 @@ fn suspension(admin: &Admin, person: &Person, member: &Member) -> Markup {
     )
 }
 
-pub(super) fn keys(admin: &Admin, Profile { person, member, .. }: &Profile) -> Markup {
+pub(super) fn keys(
+    admin: &Admin,
+    Profile {
+        person,
+        member,
+        reply,
+        ..
+    }: &Profile,
+) -> Markup {
     let (name, has_key) = (&person.name, person.view.has_key || !member.key.is_empty());
     let link = format!(
         "/desk/invite?role=member&days=30&site={}&member={}",
@@ -107,6 +115,7 @@ pub(super) fn keys(admin: &Admin, Profile { person, member, .. }: &Profile) -> M
         p {
             @if has_key { (t!("access-they-sign-in-with", count = member.keys.len() + usize::from(!member.key.is_empty()))) } @else { (t!("access-they-have-never-signed")) }
         }
+        @if reply.is_frozen { p class="fault" { (t!("freeze-of-member")) } }
         small { (t!("access-member-id", id = person.id)) }
         @if !buttons.0.is_empty() { div class="acts" { (buttons) } }
     };

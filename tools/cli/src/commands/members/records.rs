@@ -283,6 +283,7 @@ async fn details(context: &mut Context, args: DetailsArgs) -> Result<(), Failure
     let mut before = reply.view.and_then(|view| view.details).unwrap_or_default();
     if args.fields == Fields::default() && !args.replace {
         before.club_key.clear();
+        before.mail_salt.clear();
         return context.out.show(&before, |it| {
             // The long names are those of a mandate, which most members do not have.
             let shown = it

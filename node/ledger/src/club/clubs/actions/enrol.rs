@@ -185,10 +185,17 @@ impl Action for MembershipSet {
         Ok(Plan::Offer(Box::new(offers::prepare(view, caller, offer)?)))
     }
 
-    fn execute(self, plan: Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
+    fn execute(self, plan: Plan, scope: &mut Scope<'_>, caller: &Caller) -> String {
         match plan {
             Plan::Offer(offer) => offers::save(scope, *offer),
             Plan::Enrol(enrolment) => {
+                // A whole imported list would otherwise stop working when its importer steps down.
+                if scope.has(Change::AuthorityEnds)
+                    && let Some(details) = &enrolment.details
+                    && members::find(scope, &self.member_id).is_some()
+                {
+                    persons::addresses::follow(scope, caller, &self.member_id, details);
+                }
                 enrolment.carry_out(scope);
                 self.member_id.into()
             }

@@ -13,10 +13,11 @@ use crate::core::refuse::{denied, ensure, invalid};
 use crate::core::registry::Action;
 use crate::core::scope::{Change, Scope, View};
 use crate::identity::persons::{self, addresses, custodians};
-use crate::identity::{club_records, grants, responsibility, sites::rights};
+use crate::identity::{club_records, responsibility, sites::rights};
 
 /// More than the longest details take.
 const SEALED_BYTES_MAX: usize = 4_096;
+const DIGEST_BYTES: usize = 32;
 
 /// What is to be kept, if it is sealed for some of these data custodians and for nobody else.
 pub(crate) fn require_sealed(
@@ -24,7 +25,9 @@ pub(crate) fn require_sealed(
     named: &[DataKeeper],
 ) -> Result<SealedDetails, Refusal> {
     let nodes: BTreeSet<&String> = details.wraps.iter().map(|wrap| &wrap.node).collect();
-    let fits = details.sealed.len() <= SEALED_BYTES_MAX && nodes.len() == details.wraps.len();
+    let fits = details.sealed.len() <= SEALED_BYTES_MAX
+        && details.mail_digest.len() <= DIGEST_BYTES
+        && nodes.len() == details.wraps.len();
     ensure(fits && !nodes.is_empty(), || {
         invalid(
             "person.sealed",
@@ -112,8 +115,8 @@ impl Action for PersonSet {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         // Staff could otherwise have the warnings about their own key sent elsewhere.
         if caller.is_from_staff() {
-            let details = persons::person(view.state, &self.member_id).details;
-            caller.require_own_key_unless(details.is_none_or(|it| !it.has_mail))?;
+            caller
+                .require_own_key_unless(!persons::person(view.state, &self.member_id).has_mail())?;
         }
         let club = club_records::site_of(view.state, &self.member_id);
         let is_treasurer =
@@ -136,12 +139,7 @@ impl Action for PersonSet {
         scope: &mut Scope<'_>,
         caller: &Caller,
     ) -> String {
-        // An address that staff may have entered leads to further everyday keys, so those cannot confirm it.
-        if !caller.is_everyday {
-            grants::forget(scope, grants::ADDRESS, &self.member_id);
-        } else if caller.is_from_staff() && details.has_mail {
-            grants::derive(scope, caller, grants::ADDRESS, &self.member_id);
-        }
+        addresses::follow(scope, caller, &self.member_id, &details);
         keep_sealed(scope, &self.member_id, details, club.as_ref());
         if scope.has(Change::AuthorityEnds) && caller.member_id() == Ok(&self.member_id) {
             // The club may be behind an everyday key.

@@ -101,6 +101,76 @@ fn staff_do_not_stay_in_through_an_address_that_their_key_has_entered() {
     }
 }
 
+/// Saves Pupa's details with the address that this number stands for.
+fn save_address(all: &mut Federation, by: u8, action: &str, address: u8) {
+    let digest = json!({"mail_digest": hex::encode([address; 32])});
+    let details = json!({"member_id": "pupa", "details": merged(sealed(&[0]), digest)});
+    match action {
+        "person.set" => all.does(by, action, details),
+        _ => all.does(by, action, merged(enrol("south", "pupa"), details)),
+    }
+}
+
+#[test]
+fn an_address_that_staff_have_changed_signs_in_only_while_they_have_their_role() {
+    // Who saves which address after Pupa's own, and whether it outlasts the cashier's dismissal.
+    let cases: [(&[(u8, u8)], bool); 7] = [
+        (&[(CASHIER, 1)], true),
+        (&[(CASHIER, 2)], false),
+        (&[(CASHIER, 2), (CASHIER, 2)], false),
+        (&[(CASHIER, 2), (MALLORY, 2)], false),
+        (&[(CASHIER, 2), (PHONE, 3)], false),
+        (&[(CASHIER, 2), (MALLORY, 3)], true),
+        (&[(CASHIER, 2), (PUPA, 2)], true),
+    ];
+    for (role, action) in [("treasurer", "person.set"), ("operator", "membership.set")] {
+        for (saves, is_kept) in cases {
+            let mut all = clubs(NEWEST);
+            appoint(&mut all, role);
+            save_address(&mut all, PUPA, "person.set", 1);
+            save_address(&mut all, CASHIER, action, saves[0].1);
+            assert_eq!(sign_in(&mut all, DELTA, "pupa", PHONE), "");
+            for (by, address) in &saves[1..] {
+                save_address(&mut all, *by, "person.set", *address);
+            }
+            assert!(works(&mut all, PHONE));
+            dismiss(&mut all);
+            assert_eq!(works(&mut all, PHONE), saves[0].1 == 1, "{saves:?}");
+            let rule = if is_kept { "" } else { "sign_in.unconfirmed" };
+            assert_eq!(sign_in(&mut all, DELTA, "pupa", TABLET), rule, "{saves:?}");
+            assert!(all.file("pupa").view.unwrap().person.unwrap().has_mail());
+        }
+    }
+}
+
+#[test]
+fn whoever_saves_an_unconfirmed_address_vouches_for_it_from_then_on() {
+    let mut all = clubs(NEWEST);
+    for key in [PHONE, TABLET] {
+        appoint(&mut all, "treasurer");
+        all.accept_offers();
+        save_address(&mut all, CASHIER, "person.set", 2);
+        assert!(!all.file("pupa").is_mail_unconfirmed);
+        assert_eq!(sign_in(&mut all, DELTA, "pupa", key), "");
+        dismiss(&mut all);
+        assert!(all.file("pupa").is_mail_unconfirmed && !works(&mut all, key));
+    }
+}
+
+#[test]
+fn the_address_of_a_new_member_outlasts_whoever_enrolled_them() {
+    let mut all = clubs(NEWEST);
+    appoint(&mut all, "operator");
+    let details = json!({"details": sealed(&[0])});
+    all.does(
+        CASHIER,
+        "membership.set",
+        merged(enrol("south", "nora"), details),
+    );
+    dismiss(&mut all);
+    assert_eq!(sign_in(&mut all, DELTA, "nora", PHONE), "");
+}
+
 #[test]
 fn a_former_club_neither_signs_a_member_in_nor_changes_their_address() {
     let mut all = clubs(NEWEST);
@@ -147,7 +217,7 @@ fn an_address_from_a_former_club_signs_nobody_in_until_it_is_saved_again() {
             json!({"member_id": "pupa", "details": sealed(&[0])}),
         );
     }
-    const STALE: &str = "sign_in.former_club";
+    const STALE: &str = "sign_in.unconfirmed";
     let by_link: Step = |all| {
         sign_in(all, DELTA, "pupa", TABLET);
         save(all, TABLET);
