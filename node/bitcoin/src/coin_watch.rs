@@ -1,6 +1,6 @@
-//! Raises an alert when a coin that no payout has reserved is spent.
+//! Raises an alert when a coin that no approved payout has is spent.
 //!
-//! It compares the inputs of each block with the wallet's free coins. It stores nothing, so after a
+//! It compares the inputs of each block with the wallet's coins. It stores nothing, so after a
 //! restart it knows only of the last few hours. `dctrl audit` checks every coin.
 
 use std::collections::BTreeSet;
@@ -26,14 +26,14 @@ pub struct Coin {
     pub script: Vec<u8>,
 }
 
-/// Starts the worker. `free_coins` returns a bounded number of coins that no payout has reserved.
+/// Starts the worker. `resting_coins` returns a bounded number of coins that no approved payout has.
 ///
 /// # Errors
 /// If the configuration is unusable.
 pub fn start(
     backends: &Backends,
     genesis_hash: Hash,
-    free_coins: impl Fn() -> Vec<Coin> + Send + 'static,
+    resting_coins: impl Fn() -> Vec<Coin> + Send + 'static,
 ) -> Result<Running, StartError> {
     let mut running = Running::new("coins", Health::default());
     let (health, stop) = (running.health(), running.stop_flag());
@@ -43,7 +43,7 @@ pub fn start(
         let mut watch = CoinWatch::default();
         while !stop.wait(POLL) {
             // A failing backend has an alert of its own.
-            if let Err(error) = watch.step(&adaptor, &free_coins, &health) {
+            if let Err(error) = watch.step(&adaptor, &resting_coins, &health) {
                 tracing::debug!(%error, "the wallet's coins were not checked");
             }
         }
@@ -65,7 +65,7 @@ impl CoinWatch {
     fn step(
         &mut self,
         chain: &dyn ChainSource,
-        free_coins: &dyn Fn() -> Vec<Coin>,
+        resting_coins: &dyn Fn() -> Vec<Coin>,
         health: &Health,
     ) -> Result<(), ChainError> {
         let newest = chain.tip()?.height.saturating_sub(BLOCKS_ABOVE);
@@ -76,15 +76,15 @@ impl CoinWatch {
         if next > newest && self.spent.is_empty() {
             return Ok(());
         }
-        let coins = free_coins();
-        let free: BTreeSet<_> = coins.iter().map(|coin| coin.outpoint).collect();
+        let coins = resting_coins();
+        let resting: BTreeSet<_> = coins.iter().map(|coin| coin.outpoint).collect();
         if next <= newest {
             let inputs = self.inputs(chain, next, coins)?;
             self.spent.extend(inputs);
             self.height = Some(next);
         }
         // This also ends the alert of a node that was behind, and has now learned of the payout.
-        self.spent.retain(|outpoint| free.contains(outpoint));
+        self.spent.retain(|outpoint| resting.contains(outpoint));
         match self.spent.first() {
             Some((txid, vout)) => health.raise(
                 CAUSE,

@@ -130,8 +130,8 @@ impl BitcoinWorkers {
     }
 
     fn coins(&self, store: Store) -> Result<Running, WorkersError> {
-        let free_coins = move || -> Vec<coin_watch::Coin> {
-            let all = query::free_coins(&store.snapshot()).into_iter();
+        let resting_coins = move || -> Vec<coin_watch::Coin> {
+            let all = query::resting_coins(&store.snapshot()).into_iter();
             all.filter_map(|coin| {
                 Some(coin_watch::Coin {
                     outpoint: (Hash::from_slice(&coin.outpoint.txid)?, coin.outpoint.vout),
@@ -143,7 +143,7 @@ impl BitcoinWorkers {
         Ok(coin_watch::start(
             &self.backends,
             self.chain_genesis()?,
-            free_coins,
+            resting_coins,
         )?)
     }
 

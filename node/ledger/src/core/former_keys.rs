@@ -26,7 +26,10 @@ pub(super) fn remember(scope: &mut Scope<'_>, key: &[u8]) {
 
 /// Keeps a key for `who`, who will get it later. Anybody else who registered it would prevent that.
 pub(crate) fn reserve(scope: &mut Scope<'_>, key: &[u8], who: &Principal) {
-    if scope.has(Change::KeysStayWithOwner) && require_own(&scope.view(), key, who).is_ok() {
+    if scope.has(Change::KeysStayWithOwner)
+        && !key.is_empty()
+        && require_own(&scope.view(), key, who).is_ok()
+    {
         scope.put_bytes([OWNERS, key].concat(), who.encode().as_bytes());
     }
 }

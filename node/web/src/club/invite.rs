@@ -23,7 +23,10 @@ const DAYS: u64 = 30;
 register! { member("/desk/do/invite", composed(send)); }
 
 pub(super) fn can_be_invited(one: &Person) -> bool {
-    one.status().runs() && !one.view.has_key && !one.email().is_empty()
+    one.status().runs()
+        && !one.view.has_key
+        && !one.email().is_empty()
+        && !one.view.is_mail_unconfirmed
 }
 
 /// The form that invites these people, or everybody who can be invited if there are none.

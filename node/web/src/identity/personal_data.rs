@@ -97,7 +97,7 @@ fn sections(user: &CurrentUser, reply: &MembershipReply) -> Markup {
             } @else {
                 p class="quiet" { (t!("personal-data-all-of-it-is", nodes = custodians.join(", "))) }
                 @if person.bounced { p class="fault" { (t!("common-email-to-this-address-has")) } }
-                @if reply.is_mail_unconfirmed { p class="fault" { (t!("personal-data-check-your-address")) } }
+                @if view.is_mail_unconfirmed { p class="fault" { (t!("personal-data-check-your-address")) } }
                 (form(reply, PATH).main().inline(&t!("common-save")))
             }
         }

@@ -300,3 +300,17 @@ fn a_dismissed_treasurer_does_not_stay_in_through_his_own_mailbox() {
     sign_in(&federation, &mut laptop, "/me/details");
     laptop.assert_shows("Carla Weiß");
 }
+
+#[test]
+fn no_invitation_goes_to_the_mailbox_of_a_dismissed_treasurer() {
+    let federation = start_club();
+    let (operator, invite) = (federation.operator(), "Invite by email");
+    operator.cli("sites grant alpha alice --role treasurer");
+    federation
+        .user("alice")
+        .cli("members details carla --mail tom@example.org");
+    let mut board = operator.browser();
+    board.open("/desk/members/carla").assert_shows(invite);
+    operator.cli("sites grant alpha alice --role member");
+    board.reload().assert_lacks(invite);
+}

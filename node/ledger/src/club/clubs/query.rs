@@ -3,8 +3,8 @@
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
     CallerReply, Club, ClubReply, DuesInvoice, GetClubRequest, ListMembershipsRequest, MemberId,
-    MembershipList, MembershipReply, MembershipSet, MembershipView, Person, Refusal, SealedDetails,
-    SiteId, SiteMember,
+    MembershipList, MembershipReply, MembershipSet, MembershipView, Refusal, SealedDetails, SiteId,
+    SiteMember,
 };
 
 use super::records;
@@ -132,6 +132,7 @@ pub(crate) fn view(state: &dyn StateRead, member_id: &MemberId) -> MembershipVie
             })
             .collect(),
         membership,
+        is_mail_unconfirmed: person.has_mail() && !persons::addresses::is_vouched(state, member_id),
         person: Some(person),
         credit_sats: dues::money::credit_sats(state, member_id),
         has_key: members::find(state, member_id)
@@ -163,10 +164,8 @@ pub fn membership(
         .take(INVOICES_MAX)
         .filter(|one| visibility::shows(state, reader, || dues::invoices::record(one.clone())));
     let meta = tables::meta(state);
-    let has_mail = view.person.as_ref().is_some_and(Person::has_mail);
     Ok(MembershipReply {
         height: meta.height,
-        is_mail_unconfirmed: has_mail && !persons::addresses::is_vouched(state, member_id),
         is_frozen: members::sign_in_state(state, member_id)
             .freeze_at(meta.time_ms)
             .is_some(),

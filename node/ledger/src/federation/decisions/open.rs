@@ -1,5 +1,6 @@
 //! Decisions that wait: opened, approved, closed.
 
+use dctrl_proto::member_key::invitation_id;
 use dctrl_proto::proposal::decision_id;
 use dctrl_proto::v1::decision::Kind;
 use dctrl_proto::v1::{
@@ -91,11 +92,21 @@ pub(super) fn audit(state: &dyn StateRead, found: &mut Findings) {
     }
 }
 
+/// The key that a decision would register, and for whom.
+fn new_key(decision: &Decision) -> Option<(&[u8], Principal)> {
+    match decision.kind.as_ref()? {
+        Kind::Recovery(it) => Some((&it.key, Principal::Member(it.member_id.clone()))),
+        Kind::Member(it) => Some((&it.key, Principal::Member(it.member_id.clone()))),
+        Kind::Invitation(it) => Some((&it.key, Principal::Invitation(invitation_id(&it.key)))),
+        _ => None,
+    }
+}
+
 /// Saves and emits a decision.
 pub(super) fn save(scope: &mut Scope<'_>, open: OpenDecision, detail: &str) {
     scope.put(keys::decision(&open.id), &open);
-    if let Some(Kind::Recovery(it)) = &of(&open).kind {
-        former_keys::reserve(scope, &it.key, &Principal::Member(it.member_id.clone()));
+    if let Some((key, who)) = new_key(of(&open)) {
+        former_keys::reserve(scope, key, &who);
     }
     let due_ms = match open.effective_at_ms {
         0 => of(&open).expires_at_ms,

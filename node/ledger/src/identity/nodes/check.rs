@@ -158,7 +158,7 @@ pub(super) fn held_against(change: &NodeChange) -> Option<(&[u8], &[u8])> {
 
 /// The keys that a change brings in: of the node itself, and for the wire.
 /// Empty if there is none.
-fn new_keys(change: &NodeChange) -> (&[u8], &[u8]) {
+pub(super) fn new_keys(change: &NodeChange) -> (&[u8], &[u8]) {
     let node = match &change.kind {
         Some(Kind::Add(add)) => &add.node,
         Some(Kind::Replace(replace)) => &replace.node,

@@ -6,13 +6,13 @@ use dctrl_proto::proposal::proposal_digest;
 use dctrl_proto::v1::node_change::Kind;
 use dctrl_proto::v1::{NodeApproval, NodeChange, NodeProposal, ProposalState, Refusal, RosterNode};
 
-use super::{applied_to, position, require_enough, require_heard, standbys, voters};
+use super::{applied_to, check, position, require_enough, require_heard, standbys, voters};
 use crate::StateRead;
 use crate::core::caller::Principal;
 use crate::core::refuse::not_found;
 use crate::core::scope::{Scope, View};
-use crate::core::tables;
 use crate::core::votes::Federation;
+use crate::core::{former_keys, tables};
 use crate::identity::nodes::{keys, records};
 
 /// Proposals that one node or operator may have open: a liar's are bounded.
@@ -46,6 +46,12 @@ pub(crate) fn find(state: &dyn StateRead, digest: &[u8]) -> Result<NodeProposal,
 
 /// Opens a proposal; returns it. Its guard saw that there is none like it.
 pub(crate) fn open(scope: &mut Scope<'_>, change: NodeChange, by: &Principal) -> NodeProposal {
+    let (node, (key, curve_key)) = (
+        Principal::Node(scope.view().next_seat),
+        check::new_keys(&change),
+    );
+    former_keys::reserve(scope, key, &node);
+    former_keys::reserve(scope, curve_key, &node);
     let proposal = NodeProposal {
         digest: proposal_digest(scope.cluster(), &change).to_vec(),
         change: Some(change),

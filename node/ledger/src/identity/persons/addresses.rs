@@ -35,7 +35,7 @@ pub(crate) static EXISTING: Migration = Migration {
 };
 
 /// Notes that a club vouches for a member's address, or else that the member does.
-pub(super) fn record(scope: &mut Scope<'_>, member_id: &MemberId, club: Option<&SiteId>) {
+pub(crate) fn record(scope: &mut Scope<'_>, member_id: &MemberId, club: Option<&SiteId>) {
     if scope.has(Change::AuthorityEnds) {
         match club {
             Some(site_id) => scope.put(text(CLUBS, member_id), &site_id.to_string()),

@@ -1,6 +1,8 @@
 //! Payouts, and the addresses that may be paid.
 
-use dctrl_proto::v1::{AllowedAddress, ChangeCoin, Outpoint, Payout, Refusal, Sats};
+use std::collections::BTreeSet;
+
+use dctrl_proto::v1::{AllowedAddress, ChangeCoin, Outpoint, Payout, PayoutState, Refusal, Sats};
 use dctrl_wallet::Chain;
 use prost::Message;
 
@@ -111,12 +113,24 @@ pub fn coins(state: &dyn StateRead) -> Vec<WalletCoin> {
     all_coins(state).map(coin).collect()
 }
 
-/// The coins that a payout would choose among: the largest that are deep enough and not reserved.
+/// The coins that must not be spent: the largest that are deep enough and not reserved, and those of
+/// payouts that lack their approvals.
 #[must_use]
-pub fn free_coins(state: &dyn StateRead) -> Vec<WalletCoin> {
+pub fn resting_coins(state: &dyn StateRead) -> Vec<WalletCoin> {
     let founded = Founded::of(state);
-    let largest = super::coins::largest(super::coins::free(state));
-    let coins = largest.iter().filter_map(|coin| {
+    let mut resting = super::coins::largest(super::coins::free(state));
+    let locks = state.scan(keys::COINS_LOCKED, None, usize::MAX);
+    let ids = BTreeSet::from_iter(locks.iter().map(|(_, id)| String::from_utf8_lossy(id)));
+    for payout in ids.iter().filter_map(|id| payouts::find(state, id).ok()) {
+        if payout.state() == PayoutState::Proposed {
+            resting.extend(
+                super::coins::inputs(&payout)
+                    .values()
+                    .map(super::coins::coin),
+            );
+        }
+    }
+    let coins = resting.iter().filter_map(|coin| {
         let wallet = founded
             .wallets()
             .of(coin.chain, coin.index)

@@ -15,7 +15,7 @@ use crate::core::tables;
 use crate::money::books;
 use crate::money::debts::{self, unbacked};
 use crate::money::payouts::{cover, shares};
-use crate::money::tabs::{self, refunds};
+use crate::money::tabs::{self, refunds, requests};
 
 /// Less is dust for some kind of address, satoshi.
 const SHARE_SATS_MIN: Sats = Sats(546);
@@ -235,6 +235,9 @@ pub(super) fn follow(scope: &mut Scope<'_>, payout: &Payout) {
             ..refund.clone()
         };
         if own && now != refund {
+            if state == RefundState::RefundOpen {
+                requests::cancel_if_frozen(scope, &refund.member_id);
+            }
             refunds::save(scope, now);
         }
     }

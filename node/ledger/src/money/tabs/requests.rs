@@ -7,6 +7,7 @@ use crate::core::deadlines::Queue;
 use crate::core::index::Index;
 use crate::core::scope::Scope;
 use crate::core::tables;
+use crate::identity::members::limits;
 use crate::money::tabs::{keys, refunds};
 
 pub(crate) const TABLES: &[&[u8]] = &[b"tab-cancel/", b"tab-cancel-at/"];
@@ -44,5 +45,13 @@ pub(crate) fn cancel(scope: &mut Scope<'_>, member_id: &MemberId) {
     }
     for (key, _) in cash {
         scope.delete(key);
+    }
+}
+
+/// A payout has let go of a refund, which a freeze could not cancel while the payout had it.
+pub(crate) fn cancel_if_frozen(scope: &mut Scope<'_>, member_id: &MemberId) {
+    if limits::freeze(&scope.view(), member_id).is_some() {
+        // Its sats are back in the refund's account only by the next block.
+        QUEUE.set(scope, member_id, Some(scope.time_ms() + 1));
     }
 }

@@ -190,7 +190,7 @@ fn details(
     let content = html! {
         @if !view.withheld.is_empty() { p role="status" { (text::recorded(&view.withheld)) } }
         @if view.person.iter().any(|it| it.bounced) { p class="fault" { (t!("common-email-to-this-address-has")) } }
-        @if reply.is_mail_unconfirmed { p class="fault" { (t!("member-check-their-address")) } }
+        @if view.is_mail_unconfirmed { p class="fault" { (t!("member-check-their-address")) } }
         (parts::facts(&Vec::from_iter(facts)))
         @if admin.can(Permission::People) {
             div class="acts" {

@@ -112,6 +112,8 @@ impl Action for MembershipRequest {
         members::save(scope, member);
         apply::carry_out(scope, membership);
         persons::keep_sealed(scope, &id, details, None);
+        // Only the club's custodian has signed for this address.
+        persons::addresses::record(scope, &id, Some(&self.site_id));
         officers::application(scope, &self.site_id, &id);
         id.into()
     }

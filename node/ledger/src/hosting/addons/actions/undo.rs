@@ -47,7 +47,10 @@ impl Action for ReleaseUndo {
 
     fn execute(self, release: Release, scope: &mut Scope<'_>, _: &Caller) -> String {
         let mut reached = rollout::reached(scope, &release);
-        reached.retain(|one| authority::has_publisher(&scope.view(), one));
+        // A rollout ends for all its sites, or nothing would bring the others back if it fails.
+        if release.state() != ReleaseState::Rolling {
+            reached.retain(|one| authority::has_publisher(&scope.view(), one));
+        }
         let reason = "Its publisher has taken it back.".to_owned();
         rollout::take_back(scope, Release { reason, ..release }, reached);
         self.number.to_string()

@@ -77,6 +77,14 @@ impl Action for MachineSet {
             exists("machine.key", "Somebody else holds this key.")
         })?;
         former_keys::require_own(view, &wanted.key, &own)?;
+        // Taking it would make the proposal void that brings in this node.
+        let is_nodes = matches!(
+            former_keys::owner(view, &wanted.curve_key),
+            Some(Principal::Node(_))
+        );
+        ensure(!is_nodes, || {
+            exists("machine.key", "Somebody else holds this key.")
+        })?;
         Ok((wanted, offers))
     }
 

@@ -1,6 +1,7 @@
 //! Keys that staff or a custodian have issued, and what those keys have made.
 
 use super::*;
+use crate::common::payouts::CAROL;
 
 #[test]
 fn a_key_ends_with_its_issuers_say_over_the_member() {
@@ -150,10 +151,10 @@ fn whoever_saves_an_unconfirmed_address_vouches_for_it_from_then_on() {
         appoint(&mut all, "treasurer");
         all.accept_offers();
         save_address(&mut all, CASHIER, "person.set", 2);
-        assert!(!all.file("pupa").is_mail_unconfirmed);
+        assert!(!all.file("pupa").view.unwrap().is_mail_unconfirmed);
         assert_eq!(sign_in(&mut all, DELTA, "pupa", key), "");
         dismiss(&mut all);
-        assert!(all.file("pupa").is_mail_unconfirmed && !works(&mut all, key));
+        assert!(all.file("pupa").view.unwrap().is_mail_unconfirmed && !works(&mut all, key));
     }
 }
 
@@ -246,6 +247,36 @@ fn an_address_from_a_former_club_signs_nobody_in_until_it_is_saved_again() {
         }
         assert_eq!(sign_in(&mut all, DELTA, "pupa", PHONE), rule);
     }
+}
+
+#[test]
+fn the_address_in_an_application_counts_only_at_that_club() {
+    let mut all = clubs(NEWEST);
+    let request = json!({"member_id": "nora", "name": "Nora", "site_id": "south", "plan_id": "full", "details": sealed(&[0, 3])});
+    all.does(DELTA, "membership.request", request);
+    all.does(MALLORY, "membership.set", enrol("south", "nora"));
+    assert_eq!(sign_in(&mut all, DELTA, "nora", TABLET), "");
+    all.overrule(
+        json!({"release": {"member_id": "nora", "site_id": "south", "home_site_id": "hall"}}),
+    );
+    assert_eq!(
+        sign_in(&mut all, DELTA, "nora", PHONE),
+        "sign_in.unconfirmed"
+    );
+}
+
+#[test]
+fn a_thiefs_refund_does_not_come_back_when_its_payout_is_cancelled() {
+    let mut all = clubs(NEWEST);
+    all.deposit(PUPA, 50_000);
+    let before = all.balance("liability:tab:pupa");
+    all.does(PUPA, "refund.request", refund(40_000));
+    let id = all.makes(CAROL, "payout.propose", json!({"refunds": true}));
+    sign_in(&mut all, DELTA, "pupa", PHONE);
+    all.does(PHONE, "member.freeze", json!({}));
+    all.does(CAROL, "payout.cancel", json!({"payout_id": id}));
+    all.wait(1);
+    assert_eq!(all.balance("liability:tab:pupa"), before);
 }
 
 #[test]

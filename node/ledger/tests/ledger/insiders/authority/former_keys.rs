@@ -1,6 +1,7 @@
 //! Bob has used a key and revoked it.
 
 use super::*;
+use crate::common::nodes::{self, ECHO};
 use crate::member_keys::add;
 
 fn revoked(protocol_version: u32) -> Federation {
@@ -78,4 +79,37 @@ fn whoever_took_it_on_version_2_gets_no_receipts_by_making_it_their_main_key() {
     upgrade(&mut all);
     all.does(PUPA, "key.revoke", json!({"key": public(PUPA)}));
     assert!(!sees(&all));
+}
+
+#[test]
+fn nobody_makes_a_proposal_void_by_registering_its_key_first() {
+    let mut all = clubs(NEWEST);
+    let proposal = all.propose(OPERATOR, nodes::add(ECHO)).unwrap();
+    let kind = json!({"member": {"member_id": "mallory", "key": public(TABLET)}});
+    let decision = json!({"decision": {"kind": kind, "expires_at_ms": all.now_ms + DAY_MS}});
+    let id = all.makes(OPERATOR, "decision.propose", decision);
+    for key in [ECHO, TABLET] {
+        assert_eq!(
+            all.says(PUPA, "recovery.request", &json!({"key": public(key)})),
+            "key.former"
+        );
+        assert_eq!(
+            all.says(MALLORY, "member.set", &member("eve", key, "member")),
+            "key.former"
+        );
+    }
+    let curve_key = hex::encode(nodes::row(ECHO).curve_key);
+    let machine =
+        json!({"id": "m9", "site": "south", "key": public(PHONE), "curve_key": curve_key});
+    assert_eq!(
+        all.says(MALLORY, "machine.set", &json!({"machine": machine})),
+        "machine.key"
+    );
+
+    all.does(OTTO, "decision.approve", json!({"decision_id": id}));
+    assert!(works(&mut all, TABLET));
+    for seed in &NODES[..3] {
+        all.approve(*seed, &proposal).unwrap();
+    }
+    assert_eq!(all.standbys(), [nodes::row(ECHO).name]);
 }

@@ -258,10 +258,11 @@ fn a_suspended_managers_signature_does_not_bind_the_site() {
 }
 
 #[test]
-fn a_publisher_undoes_a_release_only_where_they_still_publish() {
-    for (site_ids, rule) in [
-        (&["south"][..], "release.publisher"),
-        (&["south", "hall"], ""),
+fn a_publisher_undoes_a_finished_release_only_where_they_still_publish() {
+    for (site_ids, is_finished, rule, running) in [
+        (&["south"][..], false, "release.publisher", [1, 0]),
+        (&["south", "hall"], true, "", [1, 0]),
+        (&["south", "hall"], false, "", [0, 0]),
     ] {
         let mut all = clubs(NEWEST);
         for (site_id, by) in site_ids.iter().zip([MALLORY, OPERATOR]) {
@@ -269,10 +270,15 @@ fn a_publisher_undoes_a_release_only_where_they_still_publish() {
         }
         let stages = json!({"stages": [{"site_ids": site_ids}]});
         assert_eq!(crate::addons::publish(&mut all, CASHIER, stages), "");
+        for site_id in site_ids.iter().filter(|_| is_finished) {
+            let report =
+                json!({"site_id": site_id, "id": "camera", "release": 1, "health": "Healthy"});
+            all.does(NODES[0], "addon.report", report);
+        }
         dismiss(&mut all);
         let undo = json!({"addon_id": "camera", "number": 1});
         assert_eq!(all.says(CASHIER, "release.undo", &undo), rule);
-        for (site_id, release) in site_ids.iter().zip([1, 0]) {
+        for (site_id, release) in site_ids.iter().zip(running) {
             let addon = query::addon(&all.state, &Reader::Officer, &(*site_id).into(), "camera");
             assert_eq!(addon.unwrap().release, release);
         }

@@ -131,12 +131,14 @@ fn a_recipient_cannot_stop_a_payout_of_final_money_by_running_up_a_debt() {
 }
 
 #[test]
-fn only_unreserved_coins_are_watched_for_spending_outside() {
+fn a_coin_is_watched_for_spending_outside_until_its_payout_is_approved() {
     let mut all = Federation::rich(&[60_000]);
     assert_eq!(
-        query::free_coins(&all.state)[0].script,
+        query::resting_coins(&all.state)[0].script,
         query::coins(&all.state)[0].script
     );
-    all.approved(&[20_000]);
-    assert!(query::free_coins(&all.state).is_empty());
+    let payout = all.propose_payout(CAROL, &[20_000]).unwrap();
+    assert_eq!(query::resting_coins(&all.state).len(), 1);
+    all.approve_payout(DAVE, &payout).unwrap();
+    assert!(query::resting_coins(&all.state).is_empty());
 }
