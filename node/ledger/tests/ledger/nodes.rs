@@ -363,8 +363,8 @@ fn what_is_no_change_is_refused() {
 }
 
 #[test]
-fn a_key_that_is_taken_while_the_proposal_waits_makes_it_void() {
-    let mut federation = Federation::new();
+fn on_version_2_a_key_that_is_taken_while_the_proposal_waits_makes_it_void() {
+    let mut federation = Federation::with(|genesis| genesis.rules = 2);
     let digest = federation.decide(replace(DELTA, ECHO), &[ALPHA, BRAVO, DELTA]);
     assert_eq!(federation.next_roster(), None);
     let mut bob = query::member(&federation.state, &"alice".into()).unwrap();

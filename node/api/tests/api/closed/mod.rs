@@ -215,8 +215,7 @@ async fn a_key_expires_even_if_no_block_has_come_since() {
     };
     node.take(&add);
     node.certify(node.order_at(then_ms));
-    let state = node.gateway().store.snapshot();
-    dctrl_ledger::query::caller(&state, &phone.public_key()).unwrap();
+    dctrl_ledger::query::caller(&node.gateway().store.snapshot(), &phone.public_key()).unwrap();
     let answer = shown(&node, &phone)
         .await
         .get_caller(GetCallerRequest::default())

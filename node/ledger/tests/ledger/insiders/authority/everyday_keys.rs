@@ -8,7 +8,8 @@ fn a_key_ends_with_its_issuers_say_over_the_member() {
     let cases: [(Step, [bool; 2]); 10] = [
         (|all| appoint(all, "operator"), [true, true]),
         (dismiss, [false, true]),
-        (hand_over, [false, true]),
+        // The former operator has entered the address that the link went to.
+        (hand_over, [false, false]),
         (
             |all| all.does(MALLORY, "member.suspend", json!({"member_id": "cashier"})),
             [false, true],
