@@ -147,7 +147,9 @@ fn staff_sign_in_an_impostor_and_the_member_is_told_objects_and_removes_the_devi
     let (link, mut impostor) = (staff.text_of("link"), federation.user("mallory").browser());
     snapshot!("sign_in_by_staff", impostor.open(&link));
     impostor.submit("Sign in", &[]);
-    impostor
+    let mut without_scripts = federation.browser();
+    without_scripts.cookies().clone_from(impostor.cookies());
+    without_scripts
         .open("/me/details")
         .assert_shows("it cannot change your details")
         .assert_lacks("Save");

@@ -199,12 +199,12 @@ async fn a_token_for_one_node_counts_nowhere_else() {
 #[tokio::test]
 async fn a_key_expires_even_if_no_block_has_come_since() {
     let node = TestNode::start_as(true).await;
-    let (phone, then_ms) = (Identity::generate().unwrap(), clock::now_ms() - 5_000);
+    let (phone, then_ms) = (Identity::generate().unwrap(), clock::now_ms());
     let add = KeyAdd {
         key: Some(MemberKey {
             key: phone.public_key().to_vec(),
             limits: Some(KeyLimits {
-                expires_at_ms: then_ms + 1_000,
+                expires_at_ms: then_ms + 1,
                 ..KeyLimits::default()
             }),
             ..MemberKey::default()
@@ -216,6 +216,9 @@ async fn a_key_expires_even_if_no_block_has_come_since() {
     node.take(&add);
     node.certify(node.order_at(then_ms));
     dctrl_ledger::query::caller(&node.gateway().store.snapshot(), &phone.public_key()).unwrap();
+    while clock::now_ms() <= then_ms {
+        tokio::task::yield_now().await;
+    }
     let answer = shown(&node, &phone)
         .await
         .get_caller(GetCallerRequest::default())
