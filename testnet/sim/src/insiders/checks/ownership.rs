@@ -83,6 +83,7 @@ const MAY_CHANGE: &[(&str, &str)] = &[
     ("addon.", "release release-end release-end-at release-log"),
     // A node has one vote on what happens outside and on the roster, and may leave.
     ("chain.observe", "tip"),
+    ("machine.doubt", "machine"),
     ("payment.observe", "payment"),
     ("payout.observe", "payout"),
     ("node.propose", "node-proposal"),
