@@ -20,6 +20,7 @@ pub(crate) static FEATURE: Feature = Feature {
     tables: &[TABLES, &[addresses::CLUBS]],
     derived: &[Derived::Index(&BY_NODE)],
     deadlines: &[&HANDOVERS],
+    watched: &[addresses::CLUBS],
     migrations: &[
         &sign_in::authority::EXISTING,
         &addresses::EXISTING,

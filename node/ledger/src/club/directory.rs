@@ -151,6 +151,7 @@ pub fn members_changed(state: &dyn StateRead, since: u64) -> Option<BTreeSet<Mem
         (members::keys::MEMBERS, 0),
         (members::keys::SIGN_INS, 0),
         (persons::PERSONS, 0),
+        (persons::addresses::CLUBS, 0),
         (texts::KEYS, 0),
         (sites::keys::MEMBERSHIPS, 0),
         (sites::keys::ROLES, 1),

@@ -53,6 +53,13 @@ async fn notice(user: &CurrentUser) -> Result<Markup, Refusal> {
     let zone = user.zone().await?;
     let (since, is_stopped) = (zone.time(freeze.since_ms), freeze.stops(&user.key));
     let has_frozen = freeze.keys.iter().any(|key| *key == user.key);
+    let mut own_keys = user
+        .member
+        .keys
+        .iter()
+        .map(|one| &one.key)
+        .chain([&user.member.key]);
+    let is_by_present_device = own_keys.any(|key| !key.is_empty() && freeze.keys.contains(key));
     let can_wait = freeze.ends_ms == 0 && (!user.is_limited() || user.member.key.is_empty());
     let unfreeze = Form::new::<MemberUnfreeze>("/me", json!({})).grave(t!("freeze-only-if-found"));
     let (in_two_weeks, release) = (t!("freeze-end-in-14-days"), t!("freeze-release-other"));
@@ -61,6 +68,9 @@ async fn notice(user: &CurrentUser) -> Result<Markup, Refusal> {
             @if is_stopped && has_frozen {
                 h2 { (t!("freeze-all-devices")) }
                 p { (t!("freeze-each-other")) }
+            } @else if is_stopped && !is_by_present_device {
+                h2 { (t!("freeze-this-device")) }
+                p { (t!("freeze-by-former-device", time = since)) }
             } @else if is_stopped {
                 h2 { (t!("freeze-this-device")) }
                 p { (t!("freeze-this-device-since", time = since)) }

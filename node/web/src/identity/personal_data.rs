@@ -3,15 +3,16 @@
 use axum::{body::Bytes, response::Response};
 use dctrl_auth::sealed;
 use dctrl_proto::v1::{
-    MemberId, MembershipReply, PersonErase, PersonSet, PersonalDetails, Refusal,
+    MemberId, MembershipReply, MembershipView, PersonErase, PersonSet, PersonalDetails, Refusal,
 };
-use dctrl_ui::components::form;
+use dctrl_ui::{components::form, format::date, text};
 use maud::{Markup, html};
 use serde::Deserialize;
 use serde_json::json;
 
 use super::data_copy;
 use crate::{
+    admin::parts,
     common::{
         current_user::CurrentUser,
         error::{ErrorPage, changed_meanwhile},
@@ -74,13 +75,26 @@ pub(crate) fn form(reply: &MembershipReply, then: &str) -> Form {
         .with(&inputs)
 }
 
+/// A member's details, only for reading.
+pub(crate) fn facts(view: &MembershipView) -> Markup {
+    let details = json!(view.details.clone().unwrap_or_default());
+    let facts = dctrl_proto::field::of("PersonalDetails")
+        .iter()
+        .map(|field| {
+            let value = details[field.path].as_str().unwrap_or_default();
+            let day = Some(date::day(value)).filter(|day| !day.is_empty());
+            (text::label(field), day.unwrap_or_else(|| value.to_owned()))
+        });
+    parts::facts(&Vec::from_iter(facts))
+}
+
 fn sections(user: &CurrentUser, reply: &MembershipReply) -> Markup {
     let view = reply.view.clone().unwrap_or_default();
-    let person = view.person.unwrap_or_default();
+    let person = view.person.clone().unwrap_or_default();
     let custodians: Vec<&str> = reply.keepers.iter().map(|one| one.node.as_str()).collect();
     let (id, is_member) = (
         &person.member_id,
-        view.membership.is_some_and(|one| one.standing().runs()),
+        view.membership.iter().any(|one| one.standing().runs()),
     );
     let choose = json!({"member_id": id, "only_essential": !person.only_essential});
     let erase = Form::new::<PersonErase>("/me", json!({"member_id": id}));
@@ -89,10 +103,11 @@ fn sections(user: &CurrentUser, reply: &MembershipReply) -> Markup {
         section id="details" {
             h2 { (t!("personal-data-personal-data")) }
             @if !view.withheld.is_empty() {
-                p role="status" { (dctrl_ui::text::recorded(&view.withheld)) }
+                p role="status" { (text::recorded(&view.withheld)) }
             } @else if custodians.is_empty() {
                 p { (t!("personal-data-no-node-keeps-personal")) }
             } @else if user.is_from_staff() && person.has_mail() {
+                (facts(&view))
                 p { (t!("personal-data-not-on-this-device")) }
             } @else {
                 p class="quiet" { (t!("personal-data-all-of-it-is", nodes = custodians.join(", "))) }

@@ -151,6 +151,7 @@ fn staff_sign_in_an_impostor_and_the_member_is_told_objects_and_removes_the_devi
     without_scripts.cookies().clone_from(impostor.cookies());
     without_scripts
         .open("/me/details")
+        .assert_shows(CARLA)
         .assert_shows("it cannot change your details")
         .assert_lacks("Save");
     federation
@@ -243,6 +244,13 @@ fn a_member_freezes_her_lost_phone_by_email() {
         .submit("Soldering kit", &[])
         .wait_for("€17.50 left");
 
+    // Signing out the device that has frozen it does not free the lost phone.
+    new.open("/me/account")
+        .submit("Freeze my other devices", &[]);
+    new.open("/me/account").submit("Sign out", &[]);
+    lost.open("/me")
+        .assert_shows("it has been signed out since");
+
     // A link ends with the address that it was sent to.
     ask(&mut federation.browser(), "/me", CARLA);
     let email = federation.mailbox().take(CARLA, "your link to sign in");
@@ -312,7 +320,13 @@ fn no_invitation_goes_to_the_mailbox_of_a_dismissed_treasurer() {
         .user("alice")
         .cli("members details carla --mail tom@example.org");
     let mut board = operator.browser();
+    board.open("/desk").assert_lacks("cannot sign in by email");
+    board.open("/desk/members").assert_shows("Invite all");
     board.open("/desk/members/carla").assert_shows(invite);
     operator.cli("sites grant alpha alice --role member");
     board.reload().assert_lacks(invite);
+    board.open("/desk/members").assert_lacks("Invite all");
+    board
+        .open("/desk")
+        .assert_shows("Carla Weiß cannot sign in by email");
 }

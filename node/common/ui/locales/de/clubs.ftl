@@ -67,7 +67,7 @@ membership-their-fobs-stop-opening =
 membership-their-balance-of-stays = Das Guthaben von { $amount } gehört weiterhin der Person.
 member-change-details = Angaben ändern
 member-details-of = Angaben zu { $name }
-member-check-their-address = Das Mitglied kann sich nicht per E-Mail anmelden, denn wer die Adresse eingetragen hat, kann nicht mehr für sie bürgen. Frag nach, ob sie stimmt, und speichere die Angaben noch einmal.
+member-check-their-address = Das Mitglied kann sich nicht per E-Mail anmelden, denn die Adresse stammt von jemandem, der die Rolle dafür nicht mehr hat, oder von einem anderen Verein. Frag nach, ob sie stimmt, und speichere die Angaben noch einmal.
 member-this-erases-details-name = Das löscht die Angaben, den Namen, die Nachrichten, die Transponder und die Einträge im Zutrittsprotokoll von { $name }. Niemand kann sie wiederherstellen. Die Beträge in der Buchhaltung bleiben erhalten.
 members-applications = Anträge
 members-owe-money = Offene Rechnungen
@@ -330,6 +330,7 @@ recorded-membership-mistake = Das wurde versehentlich importiert.
 
 recorded-need-custodian = Für { $count } der Mitglieder hat kein Datenverwahrer die Schlüssel zu den persönlichen Daten. Ein früherer Datenverwahrer übergibt sie, sobald er mit entsiegeltem Tresor läuft.
 recorded-need-applies = { $id } beantragt die Mitgliedschaft.
+recorded-need-check-address = { $id } kann sich erst wieder per E-Mail anmelden, wenn du die Adresse geprüft hast.
 recorded-need-mail-came-back = Eine E-Mail an { $id } kam zurück. Es gehen keine mehr hinaus, bis die Angaben neu gespeichert sind.
 recorded-need-disputed = Gegen Rechnung { $id } gibt es einen Widerspruch.
 recorded-need-paused = Rechnung { $id } ruht. { $why }

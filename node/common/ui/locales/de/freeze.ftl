@@ -7,6 +7,7 @@ freeze-revoke-first = Widerrufe das verlorene Gerät unter „Konto“, bevor du
 freeze-replace-keys = Volle Rechte anfordern, um das verlorene Handy endgültig abzumelden
 freeze-this-device = Dieses Gerät ist gesperrt
 freeze-this-device-since = Am { $time } hat ein anderes deiner Geräte Zahlungen gesperrt. Auf jenem Gerät kannst du die Sperre aufheben.
+freeze-by-former-device = Am { $time } hat eines deiner Geräte Zahlungen gesperrt, und inzwischen ist es abgemeldet. Wenn du es nicht abgemeldet hast, benutzt jemand anderes dein Konto. Sag dann dem Vorstand Bescheid.
 freeze-all-devices = Alle deine Geräte sind gesperrt
 freeze-each-other = Du hast die anderen gesperrt, und eines von ihnen hat dieses gesperrt. Wenn das dein verlorenes Handy ist, lass es so und sprich mit dem Vorstand. Keines kann solange bezahlen.
 freeze-release-other = Das andere Gerät freigeben

@@ -67,7 +67,7 @@ membership-their-fobs-stop-opening =
 membership-their-balance-of-stays = Their balance of { $amount } stays theirs.
 member-change-details = Change details
 member-details-of = Details of { $name }
-member-check-their-address = They cannot sign in by email, because whoever entered their address can no longer vouch for it. Ask them whether it is right, and save their details again.
+member-check-their-address = They cannot sign in by email, because their address was entered by somebody who has since lost their role, or by another club. Ask them whether it is right, and save their details again.
 member-this-erases-details-name = This erases the details, name, messages, fobs and door entries of { $name }. Nobody can bring them back. The amounts in the books stay.
 members-applications = Applications
 members-owe-money = Open invoices
@@ -252,6 +252,7 @@ recorded-membership-mistake = It was imported by mistake.
 
 recorded-need-custodian = No data custodian has the keys to the personal data of { $count } of the members. A former one hands them over while it runs with its vault unsealed.
 recorded-need-applies = { $id } applies.
+recorded-need-check-address = { $id } cannot sign in by email until you have checked their address.
 recorded-need-mail-came-back = Mail to { $id } has come back: they get none until their details are saved again.
 recorded-need-disputed = Invoice { $id } is disputed.
 recorded-need-paused = Invoice { $id } is paused. { $why }

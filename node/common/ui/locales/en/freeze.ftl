@@ -7,6 +7,7 @@ freeze-revoke-first = Revoke the lost device under Account before you unfreeze.
 freeze-replace-keys = Get full rights, to sign the lost phone out for good
 freeze-this-device = This device is frozen
 freeze-this-device-since = On { $time }, another of your devices froze spending. You can unfreeze it on that device.
+freeze-by-former-device = On { $time }, one of your devices froze spending, and it has been signed out since. If you did not sign it out, somebody else is using your account, so tell the board.
 freeze-all-devices = All your devices are frozen
 freeze-each-other = You have frozen the others, and one of them has frozen this one. If that is your lost phone, leave it like this and talk to the board. None of them can spend meanwhile.
 freeze-release-other = Let the other device spend

@@ -98,6 +98,13 @@ impl Needs {
                 ),
             );
         }
+        if one.standing().runs() && person.has_mail() && !persons::addresses::is_vouched(state, id)
+        {
+            add(
+                1,
+                format!("{id} cannot sign in by email until you have checked their address."),
+            );
+        }
         for invoice in dues::invoices::open(state, one) {
             match (invoice.state(), invoice.history.last()) {
                 (DuesState::Disputed, _) => add(1, format!("Invoice {} is disputed.", invoice.id)),

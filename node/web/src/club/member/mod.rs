@@ -13,7 +13,7 @@ use dctrl_proto::{
         PersonErase, Rate, Refusal, TabView, dctrl_server::Dctrl,
     },
 };
-use dctrl_ui::{features::names::Names, format::date, text};
+use dctrl_ui::{features::names::Names, text};
 use maud::{Markup, html};
 use serde_json::json;
 
@@ -163,18 +163,6 @@ fn details(
     }: &Profile,
 ) -> Markup {
     let (view, name) = (&person.view, &person.name);
-    let details = json!(view.details.clone().unwrap_or_default());
-    let facts = dctrl_proto::field::of("PersonalDetails")
-        .iter()
-        .map(|field| {
-            let value = details[field.path].as_str().unwrap_or_default();
-            (
-                text::label(field),
-                Some(date::day(value))
-                    .filter(|day| !day.is_empty())
-                    .unwrap_or_else(|| value.to_owned()),
-            )
-        });
     let assists = Change::StaffAssist.is_in(*protocol_version)
         && admin.can(Permission::Resolve)
         && person.offices().is_empty();
@@ -191,7 +179,7 @@ fn details(
         @if !view.withheld.is_empty() { p role="status" { (text::recorded(&view.withheld)) } }
         @if view.person.iter().any(|it| it.bounced) { p class="fault" { (t!("common-email-to-this-address-has")) } }
         @if view.is_mail_unconfirmed { p class="fault" { (t!("member-check-their-address")) } }
-        (parts::facts(&Vec::from_iter(facts)))
+        (personal_data::facts(view))
         @if admin.can(Permission::People) {
             div class="acts" {
                 (data_copy::link(admin, &person.id))

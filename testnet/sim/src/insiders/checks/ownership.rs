@@ -18,7 +18,7 @@ const BOOKKEEPING: &str = "meta receipt request forgotten cursor index index-tot
     report-last report-day membership-number fob-count message-count club-count payout-meta \
     mail-number mail-lane mail-waiting mail-end door-pass allowance-changed text-custody-changed text-key-count \
     erasure-round dispatch provisional provisional-by-payment provisional-sum provisional-carried \
-    payout-consolidation partner-visitors mail-news-end";
+    payout-consolidation partner-visitors mail-news-end fob-site";
 
 /// How the names of tables end that say when something is looked at next. Their keys often name
 /// nobody, so only a change of a row that names the honest side alone is a fault.
