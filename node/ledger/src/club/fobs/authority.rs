@@ -2,6 +2,7 @@
 
 use dctrl_proto::v1::{Fob, MemberId, SiteId};
 
+use crate::StateRead;
 use crate::club::fobs::{self, keys};
 use crate::core::migration::Migration;
 use crate::core::scope::{Change, Scope};
@@ -48,7 +49,9 @@ pub(in crate::club) fn member_left_site(
     member_id: &MemberId,
     site_id: &SiteId,
 ) {
-    for fob in given_within(scope, member_id, site_id) {
+    let mut given = fobs::of(scope, member_id);
+    given.retain(|fob| !fob.revoked && sites::is_within(scope, &fob.site_id, site_id));
+    for fob in given {
         review(scope, fob);
     }
 }
@@ -61,17 +64,17 @@ pub(in crate::club) fn site_removed(scope: &mut Scope<'_>, site_id: &SiteId) {
     }
 }
 
-/// Blocks the fobs that a member has from a site from which a decision has released them.
-pub(crate) fn release(scope: &mut Scope<'_>, member_id: &MemberId, site_id: &SiteId) {
+/// Blocks the fobs that a member has from the sites from which a decision has released them.
+pub(crate) fn release(
+    scope: &mut Scope<'_>,
+    member_id: &MemberId,
+    is_left: impl Fn(&dyn StateRead, &SiteId) -> bool,
+) {
     if scope.has(Change::AuthorityEnds) {
-        for fob in given_within(scope, member_id, site_id) {
-            fobs::revoke(scope, fob);
+        for fob in fobs::of(scope, member_id) {
+            if !fob.revoked && is_left(scope, &fob.site_id) {
+                fobs::revoke(scope, fob);
+            }
         }
     }
-}
-
-fn given_within(scope: &Scope<'_>, member_id: &MemberId, site_id: &SiteId) -> Vec<Fob> {
-    let mut all = fobs::of(scope, member_id);
-    all.retain(|fob| !fob.revoked && sites::is_within(scope, &fob.site_id, site_id));
-    all
 }
