@@ -1,6 +1,6 @@
 //! Typed reads for people and programs. Lists come in pages.
 
-pub use crate::core::former_keys::has_receipts;
+pub use crate::core::former_keys::is_used as is_used_key;
 pub use crate::core::page::{PAGE_ROWS_DEFAULT, PAGE_ROWS_MAX, Page};
 pub use crate::core::query::*;
 pub use crate::core::tree::prove;

@@ -52,13 +52,13 @@ impl Service {
             .await
     }
 
-    /// Whether a key has signed actions for somebody, and is nobody's now.
+    /// Whether a key is nobody's now, but has signed actions or was somebody else's than this member's.
     ///
     /// # Errors
     /// If the store cannot be read.
-    pub async fn is_former_key(&self, key: Vec<u8>) -> Result<bool, Refusal> {
+    pub async fn is_former_key(&self, key: Vec<u8>, member_id: MemberId) -> Result<bool, Refusal> {
         self.read_state(move |state| {
-            Ok(query::caller(state, &key).is_err() && query::has_receipts(state, &key))
+            Ok(query::caller(state, &key).is_err() && query::is_used_key(state, &key, &member_id))
         })
         .await
     }

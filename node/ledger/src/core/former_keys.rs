@@ -3,7 +3,7 @@
 //! Receipts are filed under the key that signed, and most ways of registering a key need no proof
 //! that one holds it.
 
-use dctrl_proto::v1::Refusal;
+use dctrl_proto::v1::{MemberId, Refusal};
 
 use crate::StateRead;
 use crate::core::caller::Principal;
@@ -43,8 +43,16 @@ pub(crate) fn owner(view: &View<'_>, key: &[u8]) -> Option<Principal> {
 }
 
 /// Whether the state has the receipt of any action that this key has signed.
-pub fn has_receipts(state: &dyn StateRead, key: &[u8]) -> bool {
+pub(crate) fn has_receipts(state: &dyn StateRead, key: &[u8]) -> bool {
     !key.is_empty() && !state.scan(&keys::request(key, &[]), None, 1).is_empty()
+}
+
+/// Whether a member's browser should not keep a key that is nobody's now: it has signed actions, or
+/// has been somebody else's.
+pub fn is_used(state: &dyn StateRead, key: &[u8], member_id: &MemberId) -> bool {
+    let own = Principal::Member(member_id.clone()).encode();
+    let owner = state.get(&[OWNERS, key].concat());
+    has_receipts(state, key) || owner.is_some_and(|it| it != own.as_bytes())
 }
 
 /// Refuses to register a key for `who` if it was, or may have been, somebody else's.

@@ -90,7 +90,7 @@ async fn accept(
     let BrowserKey { key, proof } = json::read(&body)?;
     let [key, proof] = [key, proof].map(|text| hex::decode(text).unwrap_or_default());
     // The browser then tries again with a new key, so the link must not be used up.
-    super::options::require_unused(site, &key).await?;
+    super::options::require_unused(site, &key, &link.member_id).await?;
     let add = KeyAdd {
         key: Some(MemberKey {
             key,

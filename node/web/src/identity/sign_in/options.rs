@@ -10,7 +10,7 @@ use axum::{
 };
 use dctrl_proto::{
     passkey::{self, Assertion},
-    v1::{PasskeySignIn, Refusal, RefusalCode},
+    v1::{MemberId, PasskeySignIn, Refusal, RefusalCode},
 };
 use dctrl_ui::components::form;
 use maud::{Markup, html};
@@ -64,8 +64,16 @@ pub(crate) fn passkey_button(then: &str, class: &str) -> Markup {
 }
 
 /// Refuses a key that was revoked. The page's script then makes a new one.
-pub(super) async fn require_unused(site: &Site, key: &[u8]) -> Result<(), Refusal> {
-    if site.service.is_former_key(key.to_vec()).await? {
+pub(super) async fn require_unused(
+    site: &Site,
+    key: &[u8],
+    member_id: &MemberId,
+) -> Result<(), Refusal> {
+    if site
+        .service
+        .is_former_key(key.to_vec(), member_id.clone())
+        .await?
+    {
         let message = "This key has been used before. Make a new one.";
         return Err(Refusal::rule(RefusalCode::Exists, "key.former", message));
     }
@@ -101,7 +109,7 @@ async fn with_passkey(
         .filter(|it| is_our_origin(it, url, host.unwrap_or_default()));
     sign_in.origin = assertion.ok_or_else(passkey::unknown)?.origin;
     // Before protocol version 3, the ledger would hand over somebody else's receipts with the key.
-    require_unused(&app.site, &sign_in.key).await?;
+    require_unused(&app.site, &sign_in.key, &sign_in.member_id).await?;
     json::answer(app.site.submit_as_node(&sign_in).await)
 }
 
