@@ -117,6 +117,8 @@ fn rows_of_other_club(count: usize) -> ChangeSet {
             .any(is_of);
         // Their deadlines would be more work, rightly, and Olga has no part in the other club.
         let is_left_out = DEADLINES.iter().any(|(table, _)| is_of(table)) || has(key, "olga");
+        // So would the review of its grants, when the node that is its custodian leaves.
+        let is_left_out = is_left_out || has(key, "grants-by-subject");
         (has(key, OTHER) || (by_value && has(value, OTHER))) && !is_left_out
     };
     let rows = other_club(count).state.scan(b"", None, usize::MAX);
