@@ -165,6 +165,10 @@ impl World {
             }
         }
         self.must("mallory", "site.remove", &id)?;
+        // A flood would make the site again, and the checks take its id for an honest one.
+        let shed = Value::String(SHED.to_owned());
+        let done = &mut self.generator.hostile.done;
+        done.retain(|one| one.record.values().all(|value| *value != shed));
         let before = self.federation.state.clone();
         if self.must("olga", "site.set", &site).is_ok() {
             for found in inherited(&before, &self.federation.state, SHED) {

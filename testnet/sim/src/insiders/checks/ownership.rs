@@ -76,6 +76,8 @@ const MAY_CHANGE: &[(&str, &str)] = &[
     ("key.revoke", "principal"),
     // An applicant draws the club's next number. The probes check that this blocks no import.
     ("membership.apply", "club-reference"),
+    // The last invoice of a member who leaves draws the club's next invoice number.
+    ("membership.end", "club-invoice-number"),
     // A club's members share its lists and its equipment.
     ("promise.", "promise promise-change list-clock"),
     ("asset.reserve", "asset"),
