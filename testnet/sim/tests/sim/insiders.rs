@@ -37,7 +37,7 @@ const FAULTS_OF_VERSION_2: [&str; 12] = [
 
 /// These find all of those. A change of the generator only makes the test search on from seed 0, and
 /// `--nocapture` then shows which seeds to write here.
-const LUCKY_SEEDS: &[u64] = &[2, 3, 6, 14, 45, 71, 107, 176, 369];
+const LUCKY_SEEDS: &[u64] = &[2, 3, 6, 45, 71, 105, 107, 176, 369];
 
 fn assert_found(protocol_version: u32, faults: &[&str], seeds: impl Iterator<Item = Range<u64>>) {
     let (world, mut missing) = (Insiders::new(protocol_version).unwrap(), faults.to_vec());
