@@ -98,7 +98,7 @@ pub struct Agent {
     fob_key: Option<Identity>,
     drivers: Vec<Arc<Driver>>,
     /// The slot that was last chosen on the machine's own keys, while it is being sold.
-    chosen: Option<String>,
+    chosen: Option<(String, dctrl_driver::ChoiceId)>,
     tested: Option<Instant>,
     phase: Arc<Phase>,
 }

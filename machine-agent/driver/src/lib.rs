@@ -79,6 +79,8 @@ pub enum Event {
     Chosen {
         /// The slot's name.
         slot: String,
+        /// Tells this choice from earlier and later ones.
+        id: ChoiceId,
     },
     /// The buyer has cancelled that choice at the machine. This is not sent if the wait merely
     /// ran out: a later vend then leads to [`Event::AwaitsChoice`].
@@ -93,6 +95,10 @@ pub enum Event {
         slot: String,
     },
 }
+
+/// Names one [`Event::Chosen`] of a driver, also across its restarts.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct ChoiceId(u64);
 
 /// How a vend ended.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -156,12 +162,10 @@ impl Driver {
         self.shared.change(|queues| queues.order_payout(minor));
     }
 
-    /// Denies the waiting [`Event::Chosen`], which will not be paid. Does not block, and does
-    /// nothing if no choice is waiting.
-    pub fn decline(&self) {
-        let mut queues = self.shared.lock();
-        // A vend that was ordered earlier settles the choice, and must not be overtaken.
-        queues.decline |= queues.connected && queues.vends.is_empty();
+    /// Denies a choice that will not be paid. Does not block, and does nothing if that choice is no
+    /// longer waiting: the next buyer may have pressed a key already.
+    pub fn decline(&self, choice: ChoiceId) {
+        self.shared.lock().decline(choice);
     }
 
     /// Dispenses at most once, and waits for the result. A driver that does not answer within

@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 use std::sync::{Condvar, Mutex, MutexGuard, PoisonError, mpsc};
 use std::time::{Duration, Instant};
 
-use crate::{Event, Vended};
+use crate::{ChoiceId, Event, Vended};
 
 /// With so many events waiting, a reading replaces the last one of its sensor.
 const EVENTS_CROWDED: usize = 256;
@@ -32,13 +32,23 @@ pub(crate) struct Queues {
     pub(crate) connected: bool,
     pub(crate) due_minor: u32,
     pub(crate) due_sent: bool,
-    /// The waiting choice is to be denied.
-    pub(crate) decline: bool,
+    last_choice: ChoiceId,
+    choice: Choice,
     pub(crate) payouts: VecDeque<u32>,
     /// One for each thread that waits in a vend.
     pub(crate) vends: VecDeque<Vend>,
     health: Option<Result<(), String>>,
     events: VecDeque<Event>,
+}
+
+/// What has become of the last choice. The frame that declines a choice does not name it, so it may
+/// only be sent while that choice keeps the machine from taking another.
+#[derive(Default, PartialEq, Eq)]
+enum Choice {
+    #[default]
+    Settled,
+    Waiting,
+    ToBeDeclined,
 }
 
 pub(crate) struct Vend {
@@ -106,8 +116,32 @@ impl Queues {
         }
     }
 
+    pub(crate) fn choose(&mut self, slot: String) {
+        let id = ChoiceId(self.last_choice.0 + 1);
+        (self.last_choice, self.choice) = (id, Choice::Waiting);
+        self.emit(Event::Chosen { slot, id });
+    }
+
+    pub(crate) fn decline(&mut self, choice: ChoiceId) {
+        if choice == self.last_choice && self.choice == Choice::Waiting {
+            self.choice = Choice::ToBeDeclined;
+        }
+    }
+
+    /// Whether the driver is to be told now that its waiting choice is declined.
+    pub(crate) fn take_decline(&mut self) -> bool {
+        let is_due = self.choice == Choice::ToBeDeclined;
+        if is_due {
+            self.choice = Choice::Settled;
+        }
+        is_due
+    }
+
     pub(crate) fn order_vend(&mut self, vend: Vend) {
         if self.connected {
+            if self.choice == Choice::Waiting {
+                self.choice = Choice::Settled;
+            }
             self.vends.push_back(vend);
         } else {
             let reason = self.health().err();
@@ -121,7 +155,7 @@ impl Queues {
     pub(crate) fn disconnect(&mut self) {
         self.connected = false;
         self.due_sent = false;
-        self.decline = false;
+        self.choice = Choice::Settled;
         for minor in std::mem::take(&mut self.payouts) {
             self.order_payout(minor);
         }
@@ -134,6 +168,7 @@ impl Queues {
         match &event {
             Event::Health(health) if self.health.as_ref() == Some(health) => return,
             Event::Health(health) => self.health = Some(health.clone()),
+            Event::ChoiceCancelled => self.choice = Choice::Settled,
             Event::CashIn { minor } => self.due_minor = self.due_minor.saturating_sub(*minor),
             Event::Sensor { name, .. } if self.events.len() >= EVENTS_CROWDED => {
                 let same =

@@ -165,6 +165,8 @@ impl<'a> Run<'a> {
                 let vend = self.vend.as_mut().ok_or(unasked)?;
                 vend.extend((time + ANSWER_MAX).min(MORE_TIME_MAX));
             }
+            (Report::Chosen(_), _) if self.ending => {}
+            (Report::Chosen(slot), _) => self.shared.change(|queues| queues.choose(slot)),
             (Report::Event(Event::AwaitsChoice(None)), _) => self.stop_awaiting_choice(),
             (Report::Event(event), _) => self.pass_on(event)?,
         }
@@ -244,8 +246,7 @@ impl<'a> Run<'a> {
 
     fn order_vend(&mut self) -> Result<(), Fault> {
         let mut queues = self.shared.lock();
-        // A driver of version 1.0 has no choices, and is not sent a frame that it does not know.
-        if std::mem::take(&mut queues.decline) && self.minor_version >= Some(1) {
+        if queues.take_decline() {
             self.process.send(&Order::Decline)?;
         }
         let Some(vend) = queues.vends.pop_front() else {

@@ -35,6 +35,8 @@ pub(crate) enum Report {
     Pong,
     Vended(Vended),
     Event(Event),
+    /// The buyer has chosen this slot.
+    Chosen(String),
     /// The running vend may take so long from now.
     MoreTime(Duration),
     /// Of a kind that this version does not have.
@@ -47,11 +49,9 @@ impl Report {
         match self {
             Self::Other => MINOR + 1,
             Self::MoreTime(_)
+            | Self::Chosen(_)
             | Self::Event(
-                Event::Chosen { .. }
-                | Event::ChoiceCancelled
-                | Event::AwaitsChoice(_)
-                | Event::SoldForCash { .. },
+                Event::ChoiceCancelled | Event::AwaitsChoice(_) | Event::SoldForCash { .. },
             ) => 1,
             _ => 0,
         }
@@ -125,7 +125,7 @@ fn parse(kind: u8, body: &[u8]) -> Option<Report> {
         }
         (9, uid) if UID_BYTES.contains(&uid.len()) => Report::Event(Event::Fob(uid.to_vec())),
         (10, _) => Report::Event(Event::Key(word()?)),
-        (11, _) => Report::Event(Event::Chosen { slot: word()? }),
+        (11, _) => Report::Chosen(word()?),
         (12, []) => Report::Event(Event::ChoiceCancelled),
         (13, []) => Report::Event(Event::AwaitsChoice(None)),
         (13, _) => Report::Event(Event::AwaitsChoice(Some(word()?))),

@@ -196,7 +196,7 @@ impl Agent {
             DriverEvent::CashIn { minor } => self.on_cash(minor, 0)?,
             DriverEvent::CashOut { minor } => self.on_cash(0, minor)?,
             DriverEvent::Sensor { name, value } => self.on_sensor(&name, value, 0)?,
-            DriverEvent::Chosen { slot } => self.on_chosen(slot),
+            DriverEvent::Chosen { slot, id } => self.on_chosen(slot, id),
             DriverEvent::ChoiceCancelled => self.on_choice_cancelled(),
             DriverEvent::SoldForCash { slot } => self.on_sold_for_cash(slot)?,
             // These are handled where they are emitted.

@@ -7,7 +7,7 @@ use std::time::Duration;
 use dctrl_driver::testing::Controller;
 use dctrl_driver::{Event, Vended};
 
-use crate::rig::{EXAMPLE, Rig, TIMEOUT, awaits, chosen, mdb, sold, until};
+use crate::rig::{EXAMPLE, Rig, TIMEOUT, awaits, mdb, sold, until};
 
 const RESET: &[u8] = &[0x10];
 const POLL: &[u8] = &[0x12];
@@ -221,26 +221,25 @@ fn with_always_idle_the_buyer_chooses_first() {
 
     assert_eq!(bus.ask(REQUEST).unwrap(), []);
     leads_to(&mut bus, REQUEST, &[]);
-    assert_eq!(rig.next(), chosen("A1"));
+    rig.hears_choice("A1");
     leads_to(&mut bus, CANCEL, DENIED);
     assert_eq!(rig.next(), Event::ChoiceCancelled);
     ends_session(&mut bus);
 
     leads_to(&mut bus, REQUEST, &[]);
-    assert_eq!(rig.next(), chosen("A1"));
-    rig.driver.decline();
+    rig.driver.decline(rig.hears_choice("A1"));
     assert_eq!(bus.news().unwrap(), DENIED);
     ends_session(&mut bus);
 
     leads_to(&mut bus, REQUEST, &[]);
-    assert_eq!(rig.next(), chosen("A1"));
+    rig.hears_choice("A1");
     let vended = rig.vend("A1", TIMEOUT, || {
         assert_eq!(bus.news().unwrap(), APPROVED);
         leads_to(&mut bus, SUCCESS, PLEASE_END);
     });
     assert_eq!(vended, Vended::Dispensed);
     leads_to(&mut bus, REQUEST, &[]);
-    assert_eq!(rig.next(), chosen("A1"));
+    rig.hears_choice("A1");
 }
 
 #[test]
@@ -249,7 +248,7 @@ fn a_choice_that_ran_out_is_asked_for_again_when_it_is_paid() {
     assert_eq!(bus.ask(REQUEST).unwrap(), []);
     assert_eq!(bus.news().unwrap(), DENIED);
     ends_session(&mut bus);
-    assert_eq!(rig.next(), chosen("A1"));
+    rig.hears_choice("A1");
     let vended = rig.vend("A1", TIMEOUT, || {
         assert_eq!(rig.next(), awaits("A1"));
         assert_eq!(bus.news().unwrap(), [BEGIN, &[0xFF; 4], &[0; 3]].concat());
@@ -265,7 +264,7 @@ fn a_session_that_is_kept_open_lets_the_buyer_of_an_old_machine_choose_first() {
     for _ in 0..2 {
         assert_eq!(bus.news().unwrap(), [3, 0xFF, 0xFF]);
         leads_to(&mut bus, REQUEST, &[]);
-        assert_eq!(rig.next(), chosen("A1"));
+        rig.hears_choice("A1");
         let vended = rig.vend("A1", TIMEOUT, || {
             assert_eq!(bus.news().unwrap(), APPROVED);
             leads_to(&mut bus, SUCCESS, PLEASE_END);

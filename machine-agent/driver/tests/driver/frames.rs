@@ -105,15 +105,28 @@ fn the_frames_of_version_1_1_are_checked_too() {
 }
 
 #[test]
-fn only_a_driver_of_version_1_1_is_sent_a_decline() {
-    for (hello, expected) in [(HELLO, false), (HELLO_1_1, true)] {
-        let (dir, rig) = says(&[hello, HEALTHY], LISTEN);
+fn a_driver_is_sent_a_decline_only_while_its_choice_is_waiting() {
+    let (chosen, cancelled): (&[u8], &[u8]) = (b"\0\0\0\x03\x0bA1", b"\0\0\0\x01\x0c");
+    for (frames, expected) in [
+        (vec![HELLO, HEALTHY], false),
+        (vec![HELLO_1_1, chosen, HEALTHY], true),
+        (vec![HELLO_1_1, chosen, cancelled, HEALTHY], false),
+        (vec![HELLO_1_1, chosen, chosen, HEALTHY], false),
+    ] {
+        let (dir, rig) = says(&frames, LISTEN);
         let heard = |frame: &[u8]| {
             let heard = fs::read(dir.path().join("heard")).unwrap_or_default();
             heard.windows(frame.len()).any(|bytes| bytes == frame)
         };
-        rig.becomes_healthy();
-        rig.driver.decline();
+        let mut first = None;
+        loop {
+            match rig.next() {
+                Event::Chosen { id, .. } => first = first.or(Some(id)),
+                Event::Health(Ok(())) => break,
+                _ => {}
+            }
+        }
+        rig.driver.decline(first.unwrap_or_default());
         for due in [77, 78] {
             rig.driver.accept(due.into());
             until(|| heard(&[0, 0, 0, 5, 3, 0, 0, 0, due]));

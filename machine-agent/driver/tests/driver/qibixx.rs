@@ -6,9 +6,9 @@ use std::os::unix::fs::symlink;
 use std::process::{Command, Stdio};
 
 use dctrl_driver::testing::QibixxMachine;
-use dctrl_driver::{Event, Vended};
+use dctrl_driver::{ChoiceId, Event, Vended};
 
-use crate::rig::{EXAMPLE, Rig, TIMEOUT, awaits, chosen, mdb, scratch, sold, until};
+use crate::rig::{EXAMPLE, Rig, TIMEOUT, awaits, mdb, scratch, sold, until};
 
 const SLOTS: &str = "--slot A1=7 --slot A2=9";
 
@@ -19,9 +19,9 @@ fn connect(machine: &QibixxMachine, options: &str) -> Rig {
 }
 
 #[track_caller]
-fn chooses(machine: &QibixxMachine, rig: &Rig) {
+fn chooses(machine: &QibixxMachine, rig: &Rig) -> ChoiceId {
     assert!(machine.press(7));
-    assert_eq!(rig.next(), chosen("A1"));
+    rig.hears_choice("A1")
 }
 
 #[test]
@@ -37,8 +37,7 @@ fn the_buyer_chooses_and_then_pays_or_cancels() {
         chooses(&machine, &rig);
         machine.cancel();
         assert_eq!(rig.next(), Event::ChoiceCancelled);
-        chooses(&machine, &rig);
-        rig.driver.decline();
+        rig.driver.decline(chooses(&machine, &rig));
         assert!(machine.press(8));
         until(|| machine.denied() == 2);
         assert!(machine.sell_for_cash(8) && machine.sell_for_cash(9));
@@ -48,10 +47,26 @@ fn the_buyer_chooses_and_then_pays_or_cancels() {
 }
 
 #[test]
+fn declining_a_choice_that_is_over_does_not_deny_the_next_one() {
+    let machine = QibixxMachine::start().unwrap();
+    let rig = connect(&machine, "");
+    let abandoned = chooses(&machine, &rig);
+    machine.time_out();
+    let mut previous = abandoned;
+    for _ in 0..2 {
+        let next = chooses(&machine, &rig);
+        rig.driver.decline(previous);
+        assert_eq!(rig.driver.vend("A1", TIMEOUT), Vended::Dispensed);
+        previous = next;
+    }
+    assert_eq!((machine.dispensed(), machine.denied()), (2, 0));
+}
+
+#[test]
 fn on_an_old_machine_the_buyer_pays_and_then_presses_the_right_key() {
     let machine = QibixxMachine::start_without_always_idle().unwrap();
     let rig = connect(&machine, "");
-    rig.driver.decline();
+    rig.driver.decline(ChoiceId::default());
     let vended = rig.vend("A1", TIMEOUT, || {
         assert_eq!(rig.next(), awaits("A1"));
         assert!(machine.press(9) && machine.press(7));

@@ -6,7 +6,7 @@ use std::sync::{LazyLock, mpsc};
 use std::time::{Duration, Instant};
 use std::{fs, thread};
 
-use dctrl_driver::{Driver, Event, Program, Vended, testing};
+use dctrl_driver::{ChoiceId, Driver, Event, Program, Vended, testing};
 
 /// Only a test that fails waits so long.
 pub(crate) const TIMEOUT: Duration = Duration::from_secs(60);
@@ -80,11 +80,6 @@ pub(crate) fn mdb(mut arguments: Vec<String>, options: &str) -> Rig {
     Rig::start(program(&EXAMPLE, arguments))
 }
 
-pub(crate) fn chosen(slot: &str) -> Event {
-    let slot = slot.to_owned();
-    Event::Chosen { slot }
-}
-
 pub(crate) fn sold(slot: &str) -> Event {
     let slot = slot.to_owned();
     Event::SoldForCash { slot }
@@ -131,6 +126,14 @@ impl Rig {
     #[track_caller]
     pub(crate) fn next(&self) -> Event {
         self.events.recv_timeout(TIMEOUT).unwrap()
+    }
+
+    #[track_caller]
+    pub(crate) fn hears_choice(&self, expected: &str) -> ChoiceId {
+        match self.next() {
+            Event::Chosen { slot, id } if slot == expected => id,
+            event => panic!("{event:?} instead of a choice of {expected}"),
+        }
     }
 
     /// Runs a vend, during which the test plays the buyer and the machine.
