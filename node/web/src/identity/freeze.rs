@@ -1,5 +1,6 @@
 //! Lets a member freeze spending on their other devices, and says how a freeze ends.
 
+use axum::response::Response;
 use dctrl_host::clock::now_ms;
 use dctrl_proto::{
     action::Payload,
@@ -12,15 +13,44 @@ use super::{
     keys::has_passkey,
     sign_in::{full_rights, options::passkey_button},
 };
-use crate::{common::current_user::CurrentUser, forms::Form};
+use crate::{
+    common::{current_user::CurrentUser, posted_form::PostedForm},
+    forms::Form,
+    signing::Plan,
+};
+
+const UNFREEZE: &str = "/me/do/unfreeze";
 
 register! {
+    member(UNFREEZE, composed(unfreeze));
     section(MyPage::Home, 5, |user| Box::pin(notice(user)));
     section(MyPage::Account, 5, |user| Box::pin(offer(user)));
 }
 
 fn present(user: &CurrentUser) -> Option<&SpendingFreeze> {
     user.caller.sign_in.as_ref()?.freeze_at(now_ms())
+}
+
+/// Whether this device may not spend.
+pub(crate) fn is_frozen(user: &CurrentUser) -> bool {
+    present(user).is_some_and(|freeze| freeze.stops(&user.key))
+}
+
+/// What a frozen device gets in place of a page for buying.
+pub(crate) async fn cannot_buy(user: &CurrentUser) -> Result<Response, Refusal> {
+    let title = t!("my-balance-buy-something");
+    Ok(user.page(&title, &html! { h1 { (title) } (notice(user).await?) }))
+}
+
+async fn unfreeze(user: CurrentUser, _: PostedForm) -> Result<Plan, Refusal> {
+    let plan = Plan::of(&MemberUnfreeze {});
+    Ok(match present(&user) {
+        Some(freeze) if !freeze.stops(&user.key) => plan.saying(t!("freeze-ended")),
+        Some(freeze) if freeze.keys.iter().any(|key| *key == user.key) => {
+            plan.saying(t!("freeze-taken-back"))
+        }
+        _ => plan,
+    })
 }
 
 pub(super) async fn is_available(user: &CurrentUser) -> Result<bool, Refusal> {
@@ -61,7 +91,9 @@ async fn notice(user: &CurrentUser) -> Result<Markup, Refusal> {
         .chain([&user.member.key]);
     let is_by_present_device = own_keys.any(|key| !key.is_empty() && freeze.keys.contains(key));
     let can_wait = freeze.ends_ms == 0 && (!user.is_limited() || user.member.key.is_empty());
-    let unfreeze = Form::new::<MemberUnfreeze>("/me", json!({})).grave(t!("freeze-only-if-found"));
+    let unfreeze = Form::new::<MemberUnfreeze>("/me", json!({}))
+        .to(UNFREEZE.to_owned())
+        .grave(t!("freeze-only-if-found"));
     let (in_two_weeks, release) = (t!("freeze-end-in-14-days"), t!("freeze-release-other"));
     Ok(html! {
         section id="freeze" {

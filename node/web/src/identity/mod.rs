@@ -2,7 +2,7 @@
 
 pub(crate) mod data_copy;
 pub(crate) mod everyday;
-mod freeze;
+pub(crate) mod freeze;
 mod invite;
 mod join;
 pub(crate) mod keys;

@@ -27,6 +27,7 @@ use crate::{
         time::LocalZone,
     },
     forms::{Choices, Form},
+    identity::freeze,
 };
 
 /// Entries on the member's own page, and on one page of the statement.
@@ -98,7 +99,7 @@ async fn summary(user: &CurrentUser) -> Result<Markup, Refusal> {
                 h2 { (t!("my-balance-my-balance-at", site = sites.name_of(site_id))) }
                 (balance(&statement))
                 div class="acts" {
-                    a class="act" href="/me/buy" { (t!("my-balance-buy-something")) }
+                    @if !freeze::is_frozen(user) { a class="act" href="/me/buy" { (t!("my-balance-buy-something")) } }
                     a class="act second" href=(path(site_id)) { (t!("my-balance-top-up-and-statement")) }
                 }
                 (rows(&statement, &zone(user, site_id).await?, "/me"))

@@ -13,6 +13,7 @@ use serde_json::json;
 use super::{my_balance::SUMMARY_ROWS, tab_statement, top_up};
 use crate::common::{current_user::CurrentUser, error::ErrorPage, query::QueryParams};
 use crate::forms::{Choices, Form};
+use crate::identity::freeze;
 
 register! {
     rare_action::<v1::RefundRequest>(10);
@@ -38,6 +39,7 @@ pub(crate) async fn section(
     let entries = tab_statement::load(user, SUMMARY_ROWS, 0).await?.entries;
     let view = reply.tab.clone().unwrap_or_default();
     let address = view.tab.clone().unwrap_or_default();
+    let can_spend = !freeze::is_frozen(user);
     Ok(html! {
         section {
             h2 { (t!("tab-my-tab")) }
@@ -58,7 +60,7 @@ pub(crate) async fn section(
                 }
             }
             div class="acts" {
-                a class="act" href="/me/buy" id="buy" { (t!("tab-buy-on-tab")) }
+                @if can_spend { a class="act" href="/me/buy" id="buy" { (t!("tab-buy-on-tab")) } }
                 @if !is_guest && (address.address.is_empty() || address.address_used) {
                     (form::signed_then("tab.top_up", &json!({}), "/me?show=address", &html! {
                         button class="act second" { (t!("my-balance-top-up")) }
@@ -80,7 +82,7 @@ pub(crate) async fn section(
                 (tab_statement::rows(user, &entries).await?)
                 p { a href=(tab_statement::PATH) { (t!("tab-whole-statement")) } }
             }
-            @if !is_guest && user.everyday_key.is_none() {
+            @if can_spend && !is_guest && user.everyday_key.is_none() {
                 (to_somebody(&t!("tab-give-some-to-member"), "tab.transfer", "to_member_id", &t!("tab-give-sats")))
                 (to_somebody(&t!("tab-ask-staff-for-cash"), "tab.request_cash", "from_member_id", &t!("tab-ask")))
                 @if view.balance_sats.0 > 0 { (refund(view.balance_sats.0)) }

@@ -16,6 +16,7 @@ use serde_json::json;
 
 use super::shop;
 use crate::common::{current_user::CurrentUser, error::ErrorPage, service::product_ids};
+use crate::identity::freeze;
 
 /// With more machines than this, a member first chooses one.
 const MACHINES_MAX: usize = 5;
@@ -66,6 +67,9 @@ fn choice(machines: &[MachineView]) -> Markup {
 
 /// `GET /me/buy` and `GET /me/buy/{machine}`
 async fn page(user: CurrentUser, machine: Option<Path<String>>) -> Result<Response, ErrorPage> {
+    if freeze::is_frozen(&user) {
+        return Ok(freeze::cannot_buy(&user).await?);
+    }
     let (site, member) = (user.site(), &user.member);
     let id = machine.map(|Path(id)| id).unwrap_or_default();
     let mut machines = user.machines(&id).await?;

@@ -26,6 +26,7 @@ use crate::{
         service::product_ids,
     },
     forms::Form,
+    identity::freeze,
 };
 
 register! { member("/me/fridge/{machine}", get(page)).help("members/buy").under("/me/buy"); }
@@ -109,6 +110,9 @@ async fn page(
     Path(id): Path<String>,
     RawQuery(query): RawQuery,
 ) -> Result<Response, ErrorPage> {
+    if freeze::is_frozen(&user) {
+        return Ok(freeze::cannot_buy(&user).await?);
+    }
     let (fridge, params) = (
         load(&user, &id).await?,
         QueryParams::parse(&query.unwrap_or_default()),

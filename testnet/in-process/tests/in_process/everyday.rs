@@ -232,13 +232,20 @@ fn a_member_freezes_her_lost_phone_by_email() {
         .assert_shows("has stopped the others from spending");
     lost.submit("Soldering kit", &[])
         .assert_shows("has frozen this one");
-    lost.open("/me").submit("Freeze my other devices", &[]);
+    lost.open("/me/buy")
+        .assert_shows("This device is frozen")
+        .assert_lacks("Soldering kit");
+    lost.open("/me")
+        .assert_lacks("Buy something")
+        .submit("Freeze my other devices", &[]);
     new.open("/me")
         .assert_shows("All your devices are frozen")
         .assert_lacks("Unfreeze");
-    lost.submit("Let the other device spend", &[]);
+    lost.submit("Let the other device spend", &[])
+        .assert_shows("Took back your freeze");
     new.open("/me")
         .submit("Unfreeze", &[])
+        .assert_shows("All your devices can spend again")
         .assert_lacks("are frozen");
     lost.open("/me/buy")
         .submit("Soldering kit", &[])
