@@ -6,6 +6,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use dctrl_ledger::{MemoryState, StateRead};
+use dctrl_proto::v1::Machine;
+use prost::Message;
 
 use super::money::balance;
 use super::{Block, violation};
@@ -85,7 +87,6 @@ const MAY_CHANGE: &[(&str, &str)] = &[
     ("addon.", "release release-end release-end-at release-log"),
     // A node has one vote on what happens outside and on the roster, and may leave.
     ("chain.observe", "tip"),
-    ("machine.doubt", "machine"),
     ("payment.observe", "payment"),
     ("payout.observe", "payout"),
     ("node.propose", "node-proposal"),
@@ -207,7 +208,9 @@ impl Ownership {
             ("decision.withdraw", "decision"),
             ("node.withdraw", "node-proposal"),
         ];
-        let is_own_vote = after.is_some() && allows(&votes, block, key);
+        let is_own_vote = (after.is_some() && allows(&votes, block, key))
+            || (allows(&[("machine.doubt", "machine")], block, key)
+                && without_doubts(before) == without_doubts(after));
         // Any copayer can take an address off the list of those that may be paid.
         let is_veto = block.has("payout.allow")
             && after.is_none()
@@ -243,6 +246,13 @@ impl Ownership {
         }
         !is_own
     }
+}
+
+/// A machine's row, without the nodes' votes on whether it is still there.
+fn without_doubts(row: Option<&[u8]>) -> Option<Machine> {
+    let mut machine = Machine::decode(row?).ok()?;
+    machine.doubted_by.clear();
+    Some(machine)
 }
 
 /// Whether an honest action puts somebody at a hostile site that it has not named.
