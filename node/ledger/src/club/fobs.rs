@@ -22,10 +22,10 @@ use crate::StateRead;
 use crate::core::feature::{Feature, Reaches};
 use crate::core::personal::{PersonalTable, TextUse};
 use crate::core::refuse::{ensure, exhausted, not_found, precond};
-use crate::core::scope::Scope;
+use crate::core::scope::{Change, Scope, View};
 use crate::core::tables;
 use crate::identity::responsibility::quota::Quota;
-use crate::identity::sites;
+use crate::identity::{responsibility, sites};
 
 pub(crate) static FEATURE: Feature = Feature {
     name: "fobs",
@@ -51,6 +51,9 @@ pub(crate) const FOBS_MAX: u64 = 15_000;
 
 /// From one site, with those that are revoked, of which the oldest makes room.
 const PER_MEMBER_MAX: usize = 8;
+
+/// The same from all sites of one operator, because much that a member does reads all their fobs.
+const PER_MEMBER_AND_OPERATOR_MAX: usize = 32;
 
 /// Only those that are not blocked count.
 pub(crate) static QUOTA: Quota = Quota {
@@ -111,24 +114,43 @@ fn indexes(fob: &Fob) -> [Vec<u8>; 2] {
 
 /// The blocked fob that has to go so that a member can get the one with this id from a site.
 fn make_room(
-    state: &dyn StateRead,
+    view: &View<'_>,
     member_id: &MemberId,
     site_id: &SiteId,
     id: &[u8],
 ) -> Result<Option<Fob>, Refusal> {
+    let state = view.state;
     let mut theirs = of(state, member_id);
-    theirs.retain(|one| one.id != id && one.site_id == site_id);
-    if theirs.len() < PER_MEMBER_MAX {
+    theirs.retain(|one| one.id != id);
+    let from_site = theirs.iter().filter(|one| one.site_id == site_id);
+    let gone = oldest_blocked(from_site.collect(), PER_MEMBER_MAX, "a site")?;
+    if gone.is_some() || !view.has(Change::BoundedWork) {
+        return Ok(gone);
+    }
+    let operator_id = responsibility::for_site(state, site_id);
+    // The fobs of removed sites are blocked, so they are in nobody's way.
+    let from_operator = theirs.iter().filter(|one| {
+        responsibility::for_site(state, &one.site_id) == operator_id
+            || (one.revoked && sites::find(state, &one.site_id).is_none())
+    });
+    oldest_blocked(
+        from_operator.collect(),
+        PER_MEMBER_AND_OPERATOR_MAX,
+        "one operator's sites",
+    )
+}
+
+/// The fob that has to go if there are `max` already.
+fn oldest_blocked(fobs: Vec<&Fob>, max: usize, whose: &str) -> Result<Option<Fob>, Refusal> {
+    if fobs.len() < max {
         return Ok(None);
     }
-    let oldest = theirs
-        .into_iter()
-        .filter(|one| one.revoked)
-        .min_by_key(|one| one.added_ms);
+    let blocked = fobs.into_iter().filter(|one| one.revoked);
+    let oldest = blocked.min_by_key(|one| one.added_ms).cloned();
     oldest.map(Some).ok_or_else(|| {
         exhausted(
             "fob.count",
-            format!("A member has {PER_MEMBER_MAX} fobs of a site at most."),
+            format!("A member has {max} fobs of {whose} at most."),
         )
     })
 }
@@ -159,11 +181,16 @@ fn elsewhere(state: &dyn StateRead, fob: &Fob) -> Vec<Fob> {
 
 /// Blocks a fob, also under the ids by which other sites know it.
 fn revoke(scope: &mut Scope<'_>, fob: Fob) {
-    for mut fob in elsewhere(scope, &fob).into_iter().chain([fob]) {
-        QUOTA.release(scope, &hex::encode(&fob.id));
-        fob.revoked = true;
-        save(scope, &fob);
+    for fob in elsewhere(scope, &fob).into_iter().chain([fob]) {
+        block(scope, fob);
     }
+}
+
+/// Blocks a fob under this one id.
+fn block(scope: &mut Scope<'_>, mut fob: Fob) {
+    QUOTA.release(scope, &hex::encode(&fob.id));
+    fob.revoked = true;
+    save(scope, &fob);
 }
 
 fn member_erased(scope: &mut Scope<'_>, member_id: &MemberId, reaches: &Reaches<'_>) {

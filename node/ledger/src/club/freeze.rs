@@ -7,6 +7,7 @@
 use dctrl_proto::action::{Description, Restricted, Role};
 use dctrl_proto::v1::{MailKind, MemberFreeze, MemberId, MemberUnfreeze, Refusal, SpendingFreeze};
 
+use crate::club::fobs;
 use crate::core::caller::Caller;
 use crate::core::feature::Feature;
 use crate::core::index::Derived;
@@ -75,6 +76,7 @@ pub(crate) fn begin(scope: &mut Scope<'_>, caller: &Caller) {
     freeze.ends_ms = 0;
     save(scope, &member.id, Some(freeze));
     requests::cancel(scope, &member.id);
+    fobs::authority::device_lost(scope, &member.id);
 }
 
 /// Ends a freeze, because operators have settled which key is the member's.
@@ -82,6 +84,12 @@ pub(crate) fn end(scope: &mut Scope<'_>, member_id: &MemberId) {
     if limits::freeze(&scope.view(), member_id).is_some() {
         save(scope, member_id, None);
     }
+}
+
+/// The operators have replaced a member's keys, whether or not those were frozen first.
+pub(crate) fn keys_replaced(scope: &mut Scope<'_>, member_id: &MemberId) {
+    end(scope, member_id);
+    fobs::authority::device_lost(scope, member_id);
 }
 
 /// Emails the member how their freeze stands, a few times a day at most.

@@ -6,7 +6,7 @@ use dctrl_proto::v1::{SignedAction, Verdict, bus_body::Event};
 use serde_json::{Value, json};
 
 use crate::clubs::merged;
-use crate::common::{Federation, OPERATOR};
+use crate::common::{Federation, Key, OPERATOR};
 use crate::fobs::{buy_with, hall, id, sums, tap};
 use crate::sites::{BOB, OTTO, grant, machine};
 
@@ -89,6 +89,32 @@ fn a_fob_works_at_another_site_once_its_member_allows_it_and_until_it_is_blocked
     assert_ne!(buy_with(&mut all, &at_the_yard(1), None, None), "");
     all.does(BOB, "fob.revoke", id(1));
     assert_eq!(hold(&mut all, &at_the_yard(1)), Verdict::Revoked);
+}
+
+#[test]
+fn a_fob_that_a_thief_may_have_allowed_ends_with_a_freeze_or_a_recovery() {
+    const DAY_MS: u64 = 86_400_000;
+    let freeze: fn(&mut Federation) = |all| all.does(BOB, "member.freeze", json!({}));
+    let recover: fn(&mut Federation) = |all| {
+        let kind =
+            json!({"recovery": {"member_id": "bob", "key": hex::encode(Key::new(99).public())}});
+        let decision = json!({"kind": kind, "expires_at_ms": all.now_ms + 2 * DAY_MS});
+        let id = all.makes(OPERATOR, "decision.propose", json!({"decision": decision}));
+        all.does(OTTO, "decision.approve", json!({"decision_id": id}));
+        all.wait(DAY_MS + 1);
+    };
+    for (days, act, is_blocked) in [(2, freeze, true), (2, recover, true), (31, freeze, false)] {
+        let mut all = with_gate();
+        hold(&mut all, &at_the_yard(7));
+        all.does(BOB, "fob.allow", allow());
+        all.wait(days * DAY_MS);
+        act(&mut all);
+        assert_eq!(
+            hold(&mut all, &at_the_yard(7)) == Verdict::Revoked,
+            is_blocked
+        );
+        assert_ne!(hold(&mut all, &tap(1)), Verdict::Revoked);
+    }
 }
 
 #[test]

@@ -1,6 +1,6 @@
 ## Freezing a member's spending
 
-freeze-offer = Sperre sofort alle deine anderen Geräte für Zahlungen. Dieses Gerät und deine Transponder funktionieren weiter.
+freeze-offer = Sperre sofort alle deine anderen Geräte für Zahlungen. Dieses Gerät und deine Transponder funktionieren weiter. Wenn du in den letzten 30 Tagen einen Transponder an einem anderen Standort freigegeben hast, musst du das wiederholen.
 freeze-other-devices = Deine anderen Geräte sind gesperrt
 freeze-other-devices-since = Seit { $time } können nur dieses Gerät und deine Transponder dein Geld ausgeben.
 freeze-revoke-first = Widerrufe das verlorene Gerät unter „Konto“, bevor du die Sperre aufhebst.

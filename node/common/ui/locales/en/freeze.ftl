@@ -1,6 +1,6 @@
 ## Freezing a member's spending
 
-freeze-offer = Stop all your other devices from spending your money, at once. This device and your fobs keep working.
+freeze-offer = Stop all your other devices from spending your money, at once. This device and your fobs keep working. If you have allowed a fob at another site in the last 30 days, you have to do that again.
 freeze-other-devices = Your other devices are frozen
 freeze-other-devices-since = Since { $time }, only this device and your fobs can spend your money.
 freeze-revoke-first = Revoke the lost device under Account before you unfreeze.

@@ -3,13 +3,14 @@
 
 use dctrl_proto::v1::{MemberId, Membership, SiteId, Standing};
 
+use crate::StateRead;
 use crate::club::contracts;
 use crate::club::dues::{File, money, status};
 use crate::core::migration::Migration;
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::club_records;
-use crate::identity::sites::{self, people};
+use crate::identity::sites::people;
 
 pub(super) static BANNED_OFFICERS: Migration = Migration {
     name: "banned-officers",
@@ -22,11 +23,14 @@ pub(super) static BANNED_OFFICERS: Migration = Migration {
     },
 };
 
-/// If the member's club is at this site or below it, the membership ends today and owes nothing.
-pub(crate) fn release(scope: &mut Scope<'_>, member_id: &MemberId, site_id: &SiteId) {
+/// If the member's club is at a site that they leave, the membership ends today and owes nothing.
+pub(crate) fn release(
+    scope: &mut Scope<'_>,
+    member_id: &MemberId,
+    is_left: impl Fn(&dyn StateRead, &SiteId) -> bool,
+) {
     let found = club_records::membership(scope, member_id).ok();
-    let Some(membership) = found.filter(|one| sites::is_within(scope, &one.site_id, site_id))
-    else {
+    let Some(membership) = found.filter(|one| is_left(scope, &one.site_id)) else {
         return;
     };
     let (mut file, cause) = (

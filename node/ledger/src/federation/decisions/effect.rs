@@ -53,7 +53,7 @@ pub(super) fn check(view: &View<'_>, decision: &Decision) -> Result<(), Refusal>
         Kind::Recovery(recovery) => require_own_key(view, recovered(view.state, recovery)?),
         Kind::Site(owner) => handover::check(view, owner),
         Kind::DebtLimit(limit) => debts::check_limit(view.state, limit),
-        Kind::Release(it) => release::check(view.state, it),
+        Kind::Release(it) => release::check(view, it),
         Kind::Lightning(terms) => {
             address::require_wallet(view.genesis.has_wallet())?;
             takers::check(view.state, terms).map(drop)
@@ -125,7 +125,7 @@ pub(super) fn carry_out(scope: &mut Scope<'_>, decision: &Decision, proposed_by:
             }
             decided::follow(scope, &row);
             if !change.key.is_empty() {
-                freeze::end(scope, &row.id);
+                freeze::keys_replaced(scope, &row.id);
             }
             match change.status() {
                 MemberStatus::Unspecified => members::save(scope, member),
@@ -134,7 +134,7 @@ pub(super) fn carry_out(scope: &mut Scope<'_>, decision: &Decision, proposed_by:
         }
         Some(Kind::Recovery(recovery)) => {
             let member = recovered(scope, recovery).expect("it was checked");
-            freeze::end(scope, &member.id);
+            freeze::keys_replaced(scope, &member.id);
             members::save(scope, member);
         }
         Some(Kind::Resume(resume)) => {

@@ -5,14 +5,56 @@ use dctrl_proto::v1::{MemberId, MemberRelease, MemberStatus, Refusal, SiteId, Si
 use crate::StateRead;
 use crate::club::{clubs, fobs};
 use crate::core::refuse::{ensure, invalid};
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::{Change, Scope, View};
 use crate::core::{ids, tables};
 use crate::identity::members::{self, suspension};
 use crate::identity::sites::{self, people};
-use crate::identity::{club_records, foreign_members, offers, persons, responsibility};
+use crate::identity::{foreign_members, offers, persons, responsibility};
+
+/// The sites that a release frees its member from.
+enum Reach<'a> {
+    /// A site and those below it.
+    Site(&'a SiteId),
+    /// All sites of an operator, who could give the member roles and a membership at any of them
+    /// without asking.
+    Operator(MemberId),
+}
+
+impl<'a> Reach<'a> {
+    fn of(view: &View<'_>, release: &'a MemberRelease) -> Self {
+        let (state, id, site_id) = (view.state, &release.member_id, &release.site_id);
+        if !view.has(Change::AuthorityEnds) || !responsibility::is_enforced(view) {
+            return Self::Site(site_id);
+        }
+        let operator_id = responsibility::for_site(state, site_id);
+        // An operator can make their member nobody's while the release waits for its approval.
+        let responsible_id = responsibility::for_member(state, id);
+        let is_visitor = !responsible_id.is_empty() && responsible_id != operator_id;
+        let home = if release.home_site_id.is_empty() {
+            people::home(state, id)
+        } else {
+            release.home_site_id.clone()
+        };
+        let stays = !sites::is_within(state, &home, site_id)
+            && responsibility::for_site(state, &home) == operator_id;
+        if is_visitor || stays || operator_id.is_empty() || operator_id == *id {
+            Self::Site(site_id)
+        } else {
+            Self::Operator(operator_id)
+        }
+    }
+
+    fn has(&self, state: &dyn StateRead, site_id: &SiteId) -> bool {
+        match self {
+            Self::Site(top) => sites::is_within(state, site_id, top),
+            Self::Operator(id) => responsibility::for_site(state, site_id) == *id,
+        }
+    }
+}
 
 /// Refuses what could not be carried out now.
-pub(super) fn check(state: &dyn StateRead, release: &MemberRelease) -> Result<(), Refusal> {
+pub(super) fn check(view: &View<'_>, release: &MemberRelease) -> Result<(), Refusal> {
+    let state = view.state;
     let MemberRelease {
         member_id,
         site_id,
@@ -37,6 +79,13 @@ pub(super) fn check(state: &dyn StateRead, release: &MemberRelease) -> Result<()
             message,
         )
     })?;
+    if view.has(Change::NoBlocking) {
+        // A role that ends makes room for the one at the new home.
+        let (reach, rows) = (Reach::of(view, release), people::of(state, member_id));
+        if rows.iter().any(|row| reach.has(state, &row.site_id)) {
+            return Ok(());
+        }
+    }
     people::require_fit(
         state,
         &people::with(state, home, member_id, &["member".to_owned()]),
@@ -46,8 +95,9 @@ pub(super) fn check(state: &dyn StateRead, release: &MemberRelease) -> Result<()
 /// Carries out what [`check`] let pass.
 pub(super) fn carry_out(scope: &mut Scope<'_>, release: &MemberRelease) {
     let (id, site_id) = (&release.member_id, &release.site_id);
-    let operator_id = responsibility::for_member(scope, id);
-    let was_theirs = operator_id == responsibility::for_site(scope, site_id);
+    let reach = Reach::of(&scope.view(), release);
+    let was_theirs =
+        responsibility::for_member(scope, id) == responsibility::for_site(scope, site_id);
     let member = tables::must(members::require(scope, id));
     // A suspension from before protocol version 2 does not say who made it.
     let is_old_suspension = member.status() == MemberStatus::Suspended
@@ -56,10 +106,13 @@ pub(super) fn carry_out(scope: &mut Scope<'_>, release: &MemberRelease) {
     if suspension::holds_at(scope, id, site_id) || is_old_suspension {
         suspension::lift(scope, id);
     }
-    clubs::release::release(scope, id, site_id);
-    fobs::authority::release(scope, id, |state, at| sites::is_within(state, at, site_id));
+    if scope.has(Change::AuthorityEnds) {
+        return_sites(scope, id, &reach);
+    }
+    clubs::release::release(scope, id, |state, at| reach.has(state, at));
+    fobs::authority::release(scope, id, |state, at| reach.has(state, at));
     people::reduce(scope, id, |state, row| {
-        sites::is_within(state, &row.site_id, site_id).then(Vec::new)
+        reach.has(state, &row.site_id).then(Vec::new)
     });
     offers::end_at(scope, id, site_id);
     if was_theirs {
@@ -68,32 +121,24 @@ pub(super) fn carry_out(scope: &mut Scope<'_>, release: &MemberRelease) {
     if !release.home_site_id.is_empty() {
         move_home(scope, id, &release.home_site_id);
     }
-    if was_theirs && scope.has(Change::AuthorityEnds) {
-        leave_other_sites(scope, id, &operator_id);
-    }
     persons::custodians::settle(scope, persons::person(scope, id));
 }
 
-/// An operator gives their own members roles at all their sites without asking, so those end too.
-fn leave_other_sites(scope: &mut Scope<'_>, id: &MemberId, operator_id: &MemberId) {
-    if !responsibility::is_enforced(&scope.view())
-        || responsibility::for_member(scope, id) == *operator_id
-    {
-        return;
+/// A site's last operator has to stay. So where the member was left in that role, the operator who
+/// is responsible for the site gets it back.
+fn return_sites(scope: &mut Scope<'_>, member_id: &MemberId, reach: &Reach<'_>) {
+    for mut row in people::of(scope, member_id) {
+        row.roles.clear();
+        if !reach.has(scope, &row.site_id) || people::require_fit(scope, &row).is_ok() {
+            continue;
+        }
+        let id = responsibility::for_site(scope, &row.site_id);
+        if id != *member_id && members::find(scope, &id).is_some_and(|it| members::is_operator(&it))
+        {
+            let successor = people::with(scope, &row.site_id, &id, &people::operator());
+            people::save(scope, successor);
+        }
     }
-    let membership = club_records::membership(scope, id)
-        .ok()
-        .filter(|one| one.standing().runs());
-    let is_left = |state: &dyn StateRead, site_id: &SiteId| {
-        responsibility::for_site(state, site_id) == *operator_id
-            && !membership
-                .iter()
-                .any(|one| sites::is_within(state, site_id, &one.site_id))
-    };
-    fobs::authority::release(scope, id, is_left);
-    people::reduce(scope, id, |state, row| {
-        is_left(state, &row.site_id).then(Vec::new)
-    });
 }
 
 fn move_home(scope: &mut Scope<'_>, member_id: &MemberId, home: &SiteId) {

@@ -61,7 +61,7 @@ fn owed(state: &dyn StateRead) -> (SignedSats, SignedSats) {
     sums
 }
 
-fn figures(state: &dyn StateRead) -> Cover {
+pub(super) fn figures(state: &dyn StateRead) -> Cover {
     let (owed_sats, reserved) = owed(state);
     let wallet_sats = books::balance_sats(state, books::BITCOIN) - reserved;
     let unbacked_sats = debts::query::all_unbacked_sats(state);

@@ -89,27 +89,34 @@ pub struct PayoutDoubts {
     pub doubtful_sats: Sats,
 }
 
-/// The doubts about a payout of refunds, shares or a partner's statements, as of now.
+/// The doubts about a payout, as of now.
 #[must_use]
 pub fn payout_doubts(state: &dyn StateRead, payout: &Payout) -> PayoutDoubts {
-    if payout.accounts.is_empty() || payout.reserved_sats == Sats::ZERO || super::is_over(payout) {
+    if payout.reserved_sats == Sats::ZERO || super::is_over(payout) {
         return PayoutDoubts::default();
     }
     let scope = Scope::present(state);
     let recipients_owe_sats = owed_sats(state, &payout.accounts);
     let mut doubtful_sats = provisional::untraced_sats(&scope.view());
-    if !scope.has(Change::FinalMoney) {
-        let accounts =
-            [books::DEBTS, books::UNCONFIRMED].map(|it| books::query::balances(state, it));
-        let all: Sats = accounts
-            .iter()
-            .flatten()
-            .map(|it| it.balance_sats.positive_part())
-            .sum();
-        doubtful_sats += all.saturating_sub(recipients_owe_sats);
+    if payout.accounts.is_empty() {
+        // An expense is in doubt as far as the surplus would not cover it without such payments.
+        let not_final = doubtful_sats.max(provisional::income_sats(&scope.view()));
+        let uncovered = not_final.signed() - super::cover::figures(state).surplus_sats;
+        doubtful_sats = uncovered
+            .positive_part()
+            .min(not_final + missing_sats(state));
+    } else if !scope.has(Change::FinalMoney) {
+        doubtful_sats += missing_sats(state).saturating_sub(recipients_owe_sats);
     }
     PayoutDoubts {
         recipients_owe_sats,
         doubtful_sats,
     }
+}
+
+/// What was booked for payments that have vanished, or are in no block yet.
+fn missing_sats(state: &dyn StateRead) -> Sats {
+    let accounts = [books::DEBTS, books::UNCONFIRMED].map(|it| books::query::balances(state, it));
+    let accounts = accounts.iter().flatten();
+    accounts.map(|it| it.balance_sats.positive_part()).sum()
 }

@@ -5,6 +5,7 @@
 mod custody;
 mod everyday_keys;
 mod former_keys;
+mod releases;
 mod roles;
 
 use dctrl_ledger::audience::Reader;

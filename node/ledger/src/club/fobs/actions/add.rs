@@ -87,7 +87,7 @@ impl Action for FobAdd {
             },
         )?;
         gone.extend(fobs::make_room(
-            state,
+            view,
             &self.member_id,
             &self.site_id,
             &self.fob_id,

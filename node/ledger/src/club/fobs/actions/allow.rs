@@ -75,7 +75,7 @@ impl Action for FobAllow {
         let site = site.ok_or_else(|| precond("fob.site", "That machine stands at no site."))?;
         let id = just_read(view, self)?;
         let mut gone = Vec::from_iter(fobs::find(state, &id));
-        gone.extend(fobs::make_room(state, &origin.member_id, &site.id, &id)?);
+        gone.extend(fobs::make_room(view, &origin.member_id, &site.id, &id)?);
         let operator_id = responsibility::for_site(state, &origin.site_id);
         fobs::QUOTA.require(view, &operator_id)?;
         let fob = Fob {

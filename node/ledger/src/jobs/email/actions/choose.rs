@@ -8,8 +8,9 @@ use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{ensure, not_found};
 use crate::core::registry::Action;
-use crate::core::scope::{Scope, View};
-use crate::identity::{nodes, persons};
+use crate::core::scope::{Change, Scope, View};
+use crate::identity::nodes;
+use crate::identity::persons::{self, custodians};
 
 impl Action for MailChoose {
     type Plan = Person;
@@ -21,12 +22,11 @@ impl Action for MailChoose {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         let person = persons::person(view.state, &self.member_id);
         if caller.has(Role::Node) {
-            let keeps = persons::custodians::was_given(
-                view,
-                &nodes::name(view.state, caller),
-                persons::custodians::wraps(&person),
-                Vec::new,
-            );
+            let node = nodes::name(view.state, caller);
+            let is_named =
+                || custodians::is_among(&custodians::of_member(view.state, &self.member_id), &node);
+            let keeps = custodians::was_given(view, &node, custodians::wraps(&person), Vec::new)
+                && (!view.has(Change::CustodyEnds) || is_named());
             ensure(keeps, || {
                 not_found("person", "This node has no address of that member.")
             })?;

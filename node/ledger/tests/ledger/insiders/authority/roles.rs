@@ -284,19 +284,3 @@ fn a_publisher_undoes_a_finished_release_only_where_they_still_publish() {
         }
     }
 }
-
-#[test]
-fn a_released_member_keeps_no_role_at_another_site_of_their_former_operator() {
-    for (version, rule) in [(2, ""), (NEWEST, "fob.member")] {
-        let mut all = clubs(version);
-        all.does(
-            MALLORY,
-            "site.set",
-            json!({"site": {"id": "shed", "name": "Shed"}}),
-        );
-        all.does(MALLORY, "site.grant", roles("shed", "pupa", &["guest"]));
-        release(&mut all);
-        let fob = json!({"site_id": "shed", "member_id": "pupa", "fob_id": public(PHONE)});
-        assert_eq!(all.says(MALLORY, "fob.add", &fob), rule);
-    }
-}

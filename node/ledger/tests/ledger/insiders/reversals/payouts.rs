@@ -60,6 +60,30 @@ fn an_expense_and_a_higher_fee_for_it_are_paid_from_final_income_only() {
 }
 
 #[test]
+fn the_review_of_an_expense_warns_while_its_income_is_not_final_or_has_vanished() {
+    for version in [2, NEWEST] {
+        let mut all = shop(version);
+        let paid = [(); 2].map(|()| {
+            let vend = all.guest_quote();
+            let paid = pay(&mut all, vend.address_index, PRICE);
+            all.finish(&vend, Outcome::Dispensed);
+            paid
+        });
+        if version == NEWEST {
+            bury(&mut all);
+        }
+        let payout = all.propose_payout(CAROL, &[1_000]).unwrap();
+        let warns =
+            |all: &Federation| query::payout_doubts(&all.state, &payout).doubtful_sats.0 > 0;
+        assert_eq!(warns(&all), version == 2);
+        bury(&mut all);
+        assert!(!warns(&all));
+        vanish(&mut all, &paid[1]);
+        assert!(warns(&all));
+    }
+}
+
+#[test]
 fn a_higher_fee_cannot_take_what_is_owed_to_members() {
     let mut all = founded(|genesis| genesis.payouts.as_mut().unwrap().cover_liabilities = true);
     all.deposit(BOB, 200_000);

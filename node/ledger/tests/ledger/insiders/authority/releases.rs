@@ -1,0 +1,119 @@
+//! An operator can neither get around a member's release, nor make it fail or expensive.
+
+use dctrl_proto::v1::{Fob, ListFobsRequest};
+
+use super::*;
+use crate::fobs::give;
+
+fn add_site(all: &mut Federation, id: &str, parent: &str) {
+    let site = json!({"id": id, "name": id, "parent": parent});
+    all.does(MALLORY, "site.set", json!({"site": site}));
+}
+
+fn sites_of(all: &Federation, seed: u8) -> Vec<String> {
+    let caller = query::caller(&all.state, &Key::new(seed).public()).unwrap();
+    caller
+        .sites
+        .iter()
+        .map(|row| row.site_id.to_string())
+        .collect()
+}
+
+fn fobs(all: &Federation) -> Vec<Fob> {
+    let request = ListFobsRequest {
+        member_id: "pupa".into(),
+        ..ListFobsRequest::default()
+    };
+    query::fobs(&all.state, &Reader::Officer, &request)
+        .unwrap()
+        .fobs
+}
+
+#[test]
+fn a_released_member_keeps_no_role_or_fob_at_another_site_of_their_former_operator() {
+    let tricks: [Step; 4] = [
+        |_| {},
+        |all| all.does(MALLORY, "site.grant", roles("south", "pupa", &[])),
+        |all| {
+            all.does(MALLORY, "club.set", club("shed", 0));
+            all.does(MALLORY, "membership.set", enrol("shed", "pupa"));
+        },
+        |all| {
+            all.does(MALLORY, "site.grant", roles("shed", "pupa", &["operator"]));
+            all.does(MALLORY, "site.grant", roles("shed", "mallory", &["staff"]));
+        },
+    ];
+    for version in [2, NEWEST] {
+        let is_freed = tricks.map(|trick| {
+            let mut all = founded(|genesis| genesis.rules = version);
+            add_site(&mut all, "shed", "");
+            all.does(MALLORY, "site.grant", roles("shed", "pupa", &["guest"]));
+            assert_eq!(give(&mut all, MALLORY, "shed", "pupa", 1), "");
+            trick(&mut all);
+            release(&mut all);
+            (sites_of(&all, PUPA) == ["hall"], fobs(&all)[0].revoked)
+        });
+        assert_eq!(is_freed, [(version == NEWEST, version == NEWEST); 4]);
+    }
+}
+
+#[test]
+fn a_visitor_and_a_member_who_stays_are_released_from_the_one_site_only() {
+    let mut all = federation();
+    for site in ["barn", "shed"] {
+        add_site(&mut all, site, "");
+        all.does(MALLORY, "site.grant", roles(site, "pupa", &["member"]));
+        let offer = all.offers(MALLORY, "site.grant", roles(site, "bob", &["staff"]));
+        all.does(BOB, "offer.accept", offer);
+    }
+    for id in ["bob", "pupa"] {
+        all.overrule(json!({"release": {"member_id": id, "site_id": "shed"}}));
+    }
+    assert_eq!(sites_of(&all, BOB), ["barn", "hall"]);
+    assert_eq!(sites_of(&all, PUPA), ["barn", "south"]);
+}
+
+#[test]
+fn roles_at_many_sites_do_not_keep_a_member_from_a_new_home() {
+    let mut all = federation();
+    for number in 0..255 {
+        let id = format!("room-{number}");
+        add_site(&mut all, &id, "south");
+        all.does(MALLORY, "site.grant", roles(&id, "pupa", &["guest"]));
+    }
+    release(&mut all);
+    assert_eq!(sites_of(&all, PUPA), ["hall"]);
+}
+
+#[test]
+fn one_operator_cannot_pile_up_fobs_on_a_member() {
+    let mut all = federation();
+    let fill = |all: &mut Federation, room: u128| {
+        let id = format!("room-{room}");
+        add_site(all, &id, "south");
+        for number in 0..8 {
+            assert_eq!(give(all, MALLORY, &id, "pupa", 8 * room + number), "");
+        }
+    };
+    (1..=4).for_each(|room| fill(&mut all, room));
+    assert_eq!(give(&mut all, MALLORY, "south", "pupa", 1), "fob.count");
+    all.does(MALLORY, "site.remove", json!({"site_id": "room-1"}));
+    fill(&mut all, 5);
+    assert_eq!(fobs(&all).len(), 32);
+
+    let offer = all.offers(OTTO, "site.grant", roles("yard", "pupa", &["staff"]));
+    all.does(PUPA, "offer.accept", offer);
+    assert_eq!(give(&mut all, OTTO, "yard", "pupa", 1), "");
+}
+
+#[test]
+fn a_former_custodian_cannot_switch_off_a_released_members_email() {
+    for (version, rule) in [(2, ""), (NEWEST, "person")] {
+        let mut all = clubs(version);
+        all.does(OPERATOR, "club.set", kept_by("hall", &["node-0"]));
+        release(&mut all);
+        let choice = json!({"member_id": "pupa", "only_essential": true});
+        let said = [NODES[0], NODES[3]].map(|node| all.says(node, "mail.choose", &choice));
+        assert_eq!(said, ["", rule]);
+    }
+}
