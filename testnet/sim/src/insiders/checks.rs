@@ -10,8 +10,9 @@ mod reversals;
 
 use dctrl_ledger::Applied;
 use dctrl_proto::action::Role;
-use dctrl_proto::v1::BusBody;
 use dctrl_proto::v1::bus_body::Event;
+use dctrl_proto::v1::{BusBody, JournalEntry};
+use prost::Message;
 
 use super::Violation;
 use super::cast::Side;
@@ -31,6 +32,13 @@ pub(super) struct Block<'a> {
 impl Block<'_> {
     pub(super) fn events(&self) -> impl Iterator<Item = &Event> {
         self.bodies.iter().filter_map(|body| body.event.as_ref())
+    }
+
+    /// The entries that it makes in the federation's books.
+    pub(super) fn journal(&self) -> impl Iterator<Item = JournalEntry> {
+        let rows = self.applied.changes.iter();
+        rows.filter(|(key, _)| key.starts_with(b"journal/"))
+            .filter_map(|(_, row)| JournalEntry::decode(row.as_deref()?).ok())
     }
 
     /// Whether the name of one of its actions starts like this.

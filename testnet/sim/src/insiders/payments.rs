@@ -108,6 +108,8 @@ impl World {
     /// A longer branch replaces the last blocks. Their payments go back to the mempool, or vanish
     /// along with those that were waiting there.
     pub(super) fn reorganise(&mut self, depth: u32, to: PaymentView) {
+        // No block may be checked against a branch that the nodes have not reported yet.
+        self.meet_deadlines();
         let bitcoin = &mut self.federation.bitcoin;
         let kept = bitcoin.block(0).0 - depth;
         let mut reports = bitcoin.shift(to, |seen| {

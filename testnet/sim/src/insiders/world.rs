@@ -25,6 +25,8 @@ use crate::payouts::founding::{Party, key};
 const TURNS: u64 = 100;
 /// Nothing is learnt from a block with more actions, which is a flood.
 const LEARNT_MAX: usize = 12;
+/// How many of a block's journal entries the story of a run shows.
+const TOLD_ENTRIES_MAX: usize = 12;
 const WAITS_MS: [u64; 5] = [5_000, 60_000, 3_600_000, 2 * 86_400_000, 40 * 86_400_000];
 
 /// How an order ends at a hostile machine.
@@ -177,13 +179,17 @@ impl World {
         }
     }
 
-    /// Orders actions in a block of their own, and lets machines and honest operators react.
-    pub(super) fn carry_out(&mut self, side: Side, acts: &[Act]) -> Vec<Receipt> {
-        // What time brings about gets its own blocks, so that nobody is blamed for it.
+    /// What time brings about gets its own blocks, so that nobody is blamed for it.
+    pub(super) fn meet_deadlines(&mut self) {
         let is_due = |it: &Federation| it.next_deadline_ms.is_some_and(|ms| ms <= it.now_ms + 1);
         while is_due(&self.federation) {
             self.block(Side::Neutral, &[]);
         }
+    }
+
+    /// Orders actions in a block of their own, and lets machines and honest operators react.
+    pub(super) fn carry_out(&mut self, side: Side, acts: &[Act]) -> Vec<Receipt> {
+        self.meet_deadlines();
         let receipts = self.block(side, acts);
         let events = std::mem::take(&mut self.events);
         for event in &events {
@@ -241,13 +247,13 @@ impl World {
             .zip(&applied.receipts)
             .filter(|(_, receipt)| receipt.refusal.is_none());
         let taken: Vec<&Act> = taken.map(|(act, _)| act).collect();
-        self.tell(side, &taken);
         let block = Block {
             side,
             acts: &taken,
             applied: &applied,
             bodies: &bodies,
         };
+        self.tell(&block);
         self.report.site_entries += block.site_entries();
         self.commit(&block);
         self.note_money(&block);
@@ -315,7 +321,8 @@ impl World {
         }
     }
 
-    fn tell(&mut self, side: Side, taken: &[&Act]) {
+    fn tell(&mut self, block: &Block<'_>) {
+        let (side, taken) = (block.side, block.acts);
         self.report.blocks += 1;
         if side == Side::Hostile {
             self.report
@@ -338,14 +345,30 @@ impl World {
                 .story
                 .push(format!("    and {} more", taken.len() - 3));
         }
+        let story = &mut self.report.story;
+        story.extend(
+            block
+                .applied
+                .receipts
+                .is_empty()
+                .then(|| "time passes".to_owned()),
+        );
+        for entry in block.journal().take(TOLD_ENTRIES_MAX) {
+            let postings = entry.postings.iter();
+            let postings = postings.map(|one| format!("{} {:+}", one.account, one.amount_sats.0));
+            story.push(format!("    {}", Vec::from_iter(postings).join(", ")));
+        }
     }
 
     /// The honest side never learns an id of the other, so it never consents to anything.
     fn learn(&mut self, block: &Block<'_>) {
-        let is_hostile = block.side == Side::Hostile || self.checks.is_trusting
-|| block.acts.iter().any(|act| Side::Hostile.is_named_in(&act.encoded))
-// A payment or payout need not name whose it is.
-|| (block.side == Side::Neutral && block.acts.len() > 1);
+        let names_hostile = |act: &&Act| Side::Hostile.is_named_in(&act.encoded);
+        // A payment or payout need not name whose it is.
+        let is_observation = block.side == Side::Neutral && block.acts.len() > 1;
+        let is_hostile = block.side == Side::Hostile
+            || self.checks.is_trusting
+            || block.acts.iter().any(names_hostile)
+            || is_observation;
         let learner = if is_hostile {
             Side::Hostile
         } else {

@@ -224,7 +224,7 @@ impl Money {
         }
         let paid = Paid::of(federation);
         let faults = self
-            .check_cover(block, federation, &paid)
+            .check_cover(federation, &paid)
             .into_iter()
             .chain(check_change(block, before, now, &paid));
         let faults = faults.filter(|(is_fault, ..)| *is_fault);
@@ -233,7 +233,7 @@ impl Money {
     }
 
     /// The wallet has to cover the honest side now, and also if all that is not final vanishes.
-    fn check_cover(&self, block: &Block<'_>, federation: &Federation, paid: &Paid) -> [Finding; 4] {
+    fn check_cover(&self, federation: &Federation, paid: &Paid) -> [Finding; 4] {
         let now = self.before;
         let agreed =
             now.honest.debts + now.lent_to_eve + now.partner_debts.min(CREDIT_SATS.signed().0);
@@ -267,8 +267,7 @@ impl Money {
                 sent,
             ),
             (
-                // A block of deadlines can come between a reorganisation and its report.
-                !block.acts.is_empty() && now.deposits > real.signed().0,
+                now.deposits > real.signed().0,
                 "a vanished payment stays in the books",
                 now.deposits,
             ),

@@ -39,6 +39,8 @@ const MAY_ADD: &[(&str, &str)] = &[
     ("contract.propose", "contract-by"),
     ("membership.apply", "club-member club-former"),
     ("tab.", "cash-payable"),
+    // A refund that a payout lets go of is withdrawn if its member has frozen their spending.
+    ("payout.", "tab-cancel"),
     // A site owes others their shares of its sales.
     ("machine.receipt", SITE_ACCOUNTS),
     ("machine.report", SITE_ACCOUNTS),

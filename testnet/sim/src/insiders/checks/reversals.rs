@@ -5,7 +5,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use dctrl_ledger::{MemoryState, query};
 use dctrl_proto::v1::{JournalEntry, VendState};
-use prost::Message;
 
 use super::money::balance;
 use super::{Block, violation};
@@ -20,15 +19,9 @@ pub(super) struct Reversals {
     unpaid: BTreeSet<String>,
 }
 
-/// What each honest member or site gains in a block, apart from the dues that it is billed there.
-fn gains(block: &Block<'_>) -> BTreeMap<String, i64> {
-    let rows = block
-        .applied
-        .changes
-        .iter()
-        .filter(|(key, _)| key.starts_with(b"journal/"));
-    let entries = rows.filter_map(|(_, row)| JournalEntry::decode(row.as_deref()?).ok());
-    let entries = entries.filter(|entry| {
+/// What each honest member or site gains by these entries, apart from the dues that it is billed.
+fn gains(entries: impl IntoIterator<Item = JournalEntry>) -> BTreeMap<String, i64> {
+    let entries = entries.into_iter().filter(|entry| {
         entry
             .postings
             .iter()
@@ -61,7 +54,9 @@ impl Reversals {
     }
 
     pub(super) fn check(&mut self, block: &Block<'_>, state: &MemoryState) -> Vec<Violation> {
-        let mut gains = gains(block);
+        // The same block can bring her new shares, of a payment that it confirms.
+        let costs_olga = |entry| gains([entry]).get("olga").is_some_and(|gain| *gain < 0);
+        let mut gains = gains(block.journal());
         let is_reversal = block.has("payment.observe");
         if block.side == Side::Honest {
             // A gift that somebody passes on can be taken back from whoever has it then.
@@ -73,10 +68,7 @@ impl Reversals {
         }
         gains.retain(|_, gain| *gain > 0 || is_reversal);
         let mut found = Vec::new();
-        if self.loses_shared_sale(block, state)
-            && is_reversal
-            && gains.get("olga").is_none_or(|gain| *gain >= 0)
-        {
+        if self.loses_shared_sale(block, state) && is_reversal && !block.journal().any(costs_olga) {
             found.push(violation("a share outlives its payment", "olga"));
         }
         for (id, gain) in gains {
