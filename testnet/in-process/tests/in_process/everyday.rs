@@ -235,6 +235,8 @@ fn a_member_freezes_her_lost_phone_by_email() {
     lost.open("/me/buy")
         .assert_shows("This device is frozen")
         .assert_lacks("Soldering kit");
+    lost.open("/me/fridge/m1")
+        .assert_shows("This device is frozen");
     lost.open("/me")
         .assert_lacks("Buy something")
         .submit("Freeze my other devices", &[]);

@@ -30,6 +30,7 @@ decisions-whoever-gets-proposers-link = wer den Link der vorschlagenden Person b
 decisions-is-called-and-costs = { $id } heißt { $name } und kostet { $price }, überall, wo es verkauft wird
 decisions-limit-on-what-may = das Limit dafür, was { $operator } aus Bargeld, Lightning und Kredit schulden darf, ändert sich auf { $sats_max }
 decisions-is-released-from-their = { $who } wird vom Standort { $site } freigegeben: Rollen, Aussetzung und Mitgliedschaft dort enden, offene Rechnungen werden erlassen
+decisions-release-can-reach-further = Bleibt kein Heimatstandort bei diesem Betreiber, kann das für alle seine Standorte gelten
 decisions-becomes-home-of = { $home } wird der Heimatstandort von { $who }
 decisions-go-on = { $part } laufen weiter
 decisions-is-called = heißt { $name }

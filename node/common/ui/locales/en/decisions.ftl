@@ -30,6 +30,7 @@ decisions-whoever-gets-proposers-link = whoever gets the proposer's link becomes
 decisions-is-called-and-costs = { $id } is called { $name } and costs { $price }, wherever it is sold
 decisions-limit-on-what-may = the limit on what { $operator } may owe for cash, Lightning and credit changes to { $sats_max }
 decisions-is-released-from-their = { $who } is released from { $site }: their roles, suspension and membership there end, and open invoices are waived
+decisions-release-can-reach-further = If they are left without a home at that operator, this can extend to all the operator’s sites
 decisions-becomes-home-of = { $home } becomes the home of { $who }
 decisions-go-on = { $part } go on
 decisions-is-called = is called { $name }

@@ -93,7 +93,10 @@ pub fn lines(decision: &Decision, rules: &FederationRules, genesis: &Genesis) ->
             let ends = t!("decisions-is-released-from-their", who = who, site = site);
             let moves =
                 (!home.is_empty()).then(|| t!("decisions-becomes-home-of", home = home, who = who));
-            [ends].into_iter().chain(moves).collect()
+            [ends, t!("decisions-release-can-reach-further")]
+                .into_iter()
+                .chain(moves)
+                .collect()
         }
         Some(Kind::Resume(it)) => vec![t!("decisions-go-on", part = part_name(it.part()))],
     }

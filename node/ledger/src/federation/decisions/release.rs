@@ -109,7 +109,13 @@ pub(super) fn carry_out(scope: &mut Scope<'_>, release: &MemberRelease) {
     if scope.has(Change::AuthorityEnds) {
         return_sites(scope, id, &reach);
     }
-    clubs::release::release(scope, id, |state, at| reach.has(state, at));
+    // A member can give up their home while the release waits. That must not waive their invoices there.
+    let waived = if release.home_site_id.is_empty() {
+        &Reach::Site(site_id)
+    } else {
+        &reach
+    };
+    clubs::release::release(scope, id, |state, at| waived.has(state, at));
     fobs::authority::release(scope, id, |state, at| reach.has(state, at));
     people::reduce(scope, id, |state, row| {
         reach.has(state, &row.site_id).then(Vec::new)

@@ -1,5 +1,6 @@
 //! An operator can neither get around a member's release, nor make it fail or expensive.
 
+use dctrl_ledger::StateRead;
 use dctrl_proto::v1::{Fob, ListFobsRequest};
 
 use super::*;
@@ -19,7 +20,7 @@ fn sites_of(all: &Federation, seed: u8) -> Vec<String> {
         .collect()
 }
 
-fn fobs(all: &Federation) -> Vec<Fob> {
+pub(super) fn fobs(all: &Federation) -> Vec<Fob> {
     let request = ListFobsRequest {
         member_id: "pupa".into(),
         ..ListFobsRequest::default()
@@ -71,6 +72,18 @@ fn a_visitor_and_a_member_who_stays_are_released_from_the_one_site_only() {
     }
     assert_eq!(sites_of(&all, BOB), ["barn", "hall"]);
     assert_eq!(sites_of(&all, PUPA), ["barn", "south"]);
+}
+
+#[test]
+fn a_member_cannot_stretch_a_release_to_the_club_where_they_owe_dues() {
+    let mut all = clubs(NEWEST);
+    add_site(&mut all, "shed", "");
+    all.does(MALLORY, "site.grant", roles("shed", "pupa", &["guest"]));
+    all.does(PUPA, "site.leave", json!({"site_id": "south"}));
+    let membership = |all: &Federation| all.state.get(b"membership/pupa").unwrap().to_vec();
+    let before = membership(&all);
+    all.overrule(json!({"release": {"member_id": "pupa", "site_id": "shed"}}));
+    assert_eq!((membership(&all), sites_of(&all, PUPA)), (before, vec![]));
 }
 
 #[test]

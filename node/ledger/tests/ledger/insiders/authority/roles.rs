@@ -1,6 +1,6 @@
 //! Roles, and the invitations, fobs, webhooks and approvals that rest on them.
 
-use dctrl_proto::v1::{Fob, ListFobsRequest, PayoutState, bus_body::Event};
+use dctrl_proto::v1::{Fob, PayoutState, bus_body::Event};
 
 use super::*;
 use crate::common::payouts::{CAROL, DAVE, ERIN, SMALL};
@@ -108,14 +108,7 @@ fn give_fob(all: &mut Federation, site: &str) {
 }
 
 fn fob(all: &Federation) -> Fob {
-    let request = ListFobsRequest {
-        member_id: "pupa".into(),
-        ..ListFobsRequest::default()
-    };
-    query::fobs(&all.state, &Reader::Officer, &request)
-        .unwrap()
-        .fobs
-        .remove(0)
+    super::releases::fobs(all).remove(0)
 }
 
 #[test]
