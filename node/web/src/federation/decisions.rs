@@ -222,12 +222,12 @@ pub(super) fn paused(
 
 pub(super) fn open(admin: &Admin, open: &OpenDecision, records: &Records, names: &Names) -> Markup {
     let decision = open.decision.clone().unwrap_or_default();
-    let lines = decisions::lines(
+    let mut lines = decisions::lines_with_names(
         &decision,
         &records.rules,
         &admin.site().service.gateway().identity.genesis,
+        names,
     );
-    let mut lines: Vec<String> = lines.iter().map(|line| names.in_sentence(line)).collect();
     if let Some(it) = recovery::recovery(open) {
         lines = vec![t!(
             "decisions-is-to-get-full",

@@ -136,7 +136,7 @@ fn the_admin_pages_say_that_a_role_waits_for_consent_and_release_a_member() {
     let mut club = operator.browser();
     club.open("/desk/federation")
         .assert_shows("Alice is released from alpha")
-        .assert_shows("this can extend to all")
+        .assert_shows("this can extend to all the operator’s sites")
         .submit("Approve", &[]);
     club.open("/desk/members")
         .assert_lacks("That does not work");

@@ -1,9 +1,9 @@
 ## Freezing a member's spending
 
-freeze-offer = Sperre sofort alle deine anderen Geräte für Zahlungen. Dieses Gerät und deine Transponder funktionieren weiter. Wenn du in den letzten 30 Tagen einen Transponder an einem anderen Standort freigegeben hast, musst du das wiederholen.
+freeze-offer = Sperre sofort alle deine anderen Geräte für Zahlungen. Türen können sie weiterhin öffnen. Dieses Gerät und deine Transponder funktionieren weiter. Wenn du in den letzten 30 Tagen einen Transponder an einem anderen Standort freigegeben hast, musst du das wiederholen.
 freeze-other-devices = Deine anderen Geräte sind gesperrt
 freeze-other-devices-since = Seit { $time } können nur dieses Gerät und deine Transponder dein Geld ausgeben.
-freeze-revoke-first = Widerrufe das verlorene Gerät unter „Konto“, bevor du die Sperre aufhebst.
+freeze-revoke-first = Wenn das Gerät noch fehlt, widerrufe es unter „Konto“, bevor du die Sperre aufhebst.
 freeze-replace-keys = Volle Rechte anfordern, um das verlorene Handy endgültig abzumelden
 freeze-this-device = Dieses Gerät ist gesperrt
 freeze-this-device-since = Am { $time } hat ein anderes deiner Geräte Zahlungen gesperrt. Auf jenem Gerät kannst du die Sperre aufheben.
@@ -29,7 +29,7 @@ decisions-recovery-disputed = Vorsicht: Ein anderes Gerät dieses Mitglieds wide
 action-member-freeze = Meine anderen Geräte sperren
     .done = Deine anderen Geräte sind jetzt gesperrt.
 action-member-unfreeze = Sperre aufheben
-    .done = Deine Anfrage zum Entsperren ist gespeichert.
+    .done = Wenn dieses Gerät gesperrt hat, ist das jetzt zurückgenommen. Sonst endet die Sperre binnen 14 Tagen.
 
 ## Emails
 

@@ -1,9 +1,9 @@
 ## Freezing a member's spending
 
-freeze-offer = Stop all your other devices from spending your money, at once. This device and your fobs keep working. If you have allowed a fob at another site in the last 30 days, you have to do that again.
+freeze-offer = Stop all your other devices from spending your money, at once. They can still open doors. This device and your fobs keep working. If you have allowed a fob at another site in the last 30 days, you have to do that again.
 freeze-other-devices = Your other devices are frozen
 freeze-other-devices-since = Since { $time }, only this device and your fobs can spend your money.
-freeze-revoke-first = Revoke the lost device under Account before you unfreeze.
+freeze-revoke-first = If the device is still lost, revoke it under Account before you unfreeze.
 freeze-replace-keys = Get full rights, to sign the lost phone out for good
 freeze-this-device = This device is frozen
 freeze-this-device-since = On { $time }, another of your devices froze spending. You can unfreeze it on that device.
@@ -29,7 +29,7 @@ decisions-recovery-disputed = Careful: another device of this member objects. It
 action-member-freeze = Freeze my other devices
     .done = Froze your other devices.
 action-member-unfreeze = Unfreeze
-    .done = Saved your request to unfreeze.
+    .done = If this device made the freeze, it is taken back now. Otherwise it ends within 14 days.
 
 ## Emails
 

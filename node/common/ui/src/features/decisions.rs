@@ -1,6 +1,9 @@
 //! Describes what an operators' decision would change.
 
-use super::{names, wallet};
+use super::{
+    names::{self, Names},
+    wallet,
+};
 use dctrl_proto::v1::{
     Decision, FederationPart, FederationRules, Genesis, MemberChange, MemberStatus, PayoutRules,
     Policy, decision::Kind,
@@ -36,23 +39,35 @@ pub fn dispute(open: &dctrl_proto::v1::OpenDecision) -> Option<String> {
 /// What a decision does, a line for each change.
 #[must_use]
 pub fn lines(decision: &Decision, rules: &FederationRules, genesis: &Genesis) -> Vec<String> {
+    lines_with_names(decision, rules, genesis, &Names::default())
+}
+
+/// The same with members' names. They go only where an id stands, because a member could otherwise
+/// reword a proposal by having one of its words as their id.
+#[must_use]
+pub fn lines_with_names(
+    decision: &Decision,
+    rules: &FederationRules,
+    genesis: &Genesis,
+    names: &Names,
+) -> Vec<String> {
     let (policy, payouts) = present(rules, genesis);
     match &decision.kind {
         None => vec![t!("decisions-nothing-that-this-version")],
         Some(Kind::Policy(new)) => changes("policy", &policy, new),
         Some(Kind::Payouts(new)) => changes("payouts", &payouts, new),
-        Some(Kind::Member(change)) => [member(change)]
+        Some(Kind::Member(change)) => [member(change, names)]
             .into_iter()
             .chain(wallet::shortage(rules, genesis, Some(change)))
             .collect(),
         Some(Kind::Wallet(change)) => wallet::lines(change, rules, genesis),
         Some(Kind::Recovery(it)) => vec![t!(
             "decisions-has-lost-all-keys",
-            member = it.member_id,
+            member = names.of(&it.member_id),
             key = hex::encode(&it.key)
         )],
         Some(Kind::Site(it)) => {
-            let (site, operator) = (&it.site_id, &it.operator_id);
+            let (site, operator) = (&it.site_id, names.of(&it.operator_id));
             let moved = it
                 .machine_ids
                 .iter()
@@ -68,7 +83,7 @@ pub fn lines(decision: &Decision, rules: &FederationRules, genesis: &Genesis) ->
         }
         Some(Kind::Invitation(it)) => vec![t!(
             "decisions-whoever-gets-proposers-link",
-            member = it.member_id
+            member = names.of(&it.member_id)
         )],
         Some(Kind::Product(it)) => {
             let product = it.product.clone().unwrap_or_default();
@@ -80,16 +95,20 @@ pub fn lines(decision: &Decision, rules: &FederationRules, genesis: &Genesis) ->
                 name = product.name
             )]
         }
-        Some(Kind::Lightning(it)) => vec![crate::features::lightning::terms(it)],
+        Some(Kind::Lightning(it)) => {
+            let mut named = it.clone();
+            named.operator_id = names.of(&it.operator_id).into();
+            vec![crate::features::lightning::terms(&named)]
+        }
         Some(Kind::Program(it)) => crate::features::program::deploy(it),
         Some(Kind::Partner(it)) => crate::features::partner::agree(it),
         Some(Kind::DebtLimit(it)) => vec![t!(
             "decisions-limit-on-what-may",
-            operator = crate::features::cover::debtor(&it.operator_id),
+            operator = crate::features::cover::debtor(&names.of(&it.operator_id).into()),
             sats_max = crate::format::money::sats(it.sats_max)
         )],
         Some(Kind::Release(it)) => {
-            let (who, site, home) = (&it.member_id, &it.site_id, &it.home_site_id);
+            let (who, site, home) = (names.of(&it.member_id), &it.site_id, &it.home_site_id);
             let ends = t!("decisions-is-released-from-their", who = who, site = site);
             let moves =
                 (!home.is_empty()).then(|| t!("decisions-becomes-home-of", home = home, who = who));
@@ -124,7 +143,7 @@ pub fn part_name(part: FederationPart) -> String {
     }
 }
 
-fn member(change: &MemberChange) -> String {
+fn member(change: &MemberChange, known: &Names) -> String {
     let mut parts = Vec::new();
     if !change.name.is_empty() {
         parts.push(t!("decisions-is-called", name = change.name));
@@ -145,7 +164,7 @@ fn member(change: &MemberChange) -> String {
             key = hex::encode(&change.key)
         ));
     }
-    format!("{} {}", change.member_id, parts.join(", "))
+    format!("{} {}", known.of(&change.member_id), parts.join(", "))
 }
 
 /// Each field that differs, as `policy.quote_ms: 900000 → 600000`.
