@@ -133,7 +133,7 @@ impl Gossip {
         wake_end: WakeEnd,
     ) -> Result<Self, NetError> {
         let bounds = Bounds {
-            part_bytes_max: config.frame_bytes_max,
+            message_bytes_max: config.frame_bytes_max,
             send_queue: limits::GOSSIP_SOCKET_QUEUE,
             receive_queue: limits::GOSSIP_SOCKET_QUEUE,
             curve: config.encrypted,

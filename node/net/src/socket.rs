@@ -1,12 +1,8 @@
 //! Sockets with every limit set: libzmq's own defaults are unbounded or silent.
 //!
-//! No socket sends the heartbeats of ZMTP. libzmq up to 4.3.5 ends the process (`!_io_error`, its
-//! issue 4364) if a connection is reset whose receive queue is full, and then a heartbeat falls due
-//! on it, or one of the peer's is found among what it had read: neither side may send any if a
-//! queue can fill. A dead peer is noticed by TCP's own probes, and one behind a middlebox that
-//! answers these by the lack of answers (`gossip::hearing`, and the tip hints of the bus). A peer
-//! that holds an allowed key and sends heartbeats of its own into a full queue can still trigger
-//! the abort.
+//! No socket sends the heartbeats of ZMTP, because they can end a peer whose libzmq lacks our changes
+//! (`tools/zeromq/amend.sh`). A dead peer is noticed by TCP's own probes, and one behind a middlebox
+//! that answers these by the lack of answers (`gossip::hearing`, and the tip hints of the bus).
 
 use x25519_dalek::{X25519_BASEPOINT_BYTES, x25519};
 use zmq::{Context, Socket, SocketType};
@@ -25,8 +21,8 @@ pub fn curve_public(secret: &[u8; 32]) -> [u8; 32] {
 /// How much a socket may take in and hold.
 #[derive(Clone, Copy)]
 pub(crate) struct Bounds {
-    /// Longest message part, bytes.
-    pub(crate) part_bytes_max: usize,
+    /// Longest message with all its parts, bytes.
+    pub(crate) message_bytes_max: usize,
     /// Outgoing messages per connection.
     pub(crate) send_queue: i32,
     /// Incoming messages per connection.
@@ -160,8 +156,8 @@ fn bound(socket: &Socket, bounds: Bounds) -> Result<(), NetError> {
     if zmq::has("curve") != Some(true) {
         return Err(NetError::CurveMissing);
     }
-    let part_bytes = bounds.part_bytes_max + limits::CURVE_OVERHEAD_BYTES;
-    socket.set_maxmsgsize(i64::try_from(part_bytes).unwrap_or(i64::MAX))?;
+    let message_bytes = bounds.message_bytes_max + limits::CURVE_OVERHEAD_BYTES;
+    socket.set_maxmsgsize(i64::try_from(message_bytes).unwrap_or(i64::MAX))?;
     socket.set_sndhwm(bounds.send_queue)?;
     socket.set_rcvhwm(bounds.receive_queue)?;
     socket.set_handshake_ivl(limits::HANDSHAKE_MS)?;

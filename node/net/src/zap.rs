@@ -216,6 +216,7 @@ fn verdict(parts: &[&[u8]], allowed: &AllowList) -> Result<String, Refused> {
         tracing::debug!(domain = domain.name(), key = %hex::encode(key), "unknown key refused");
         return Err(Refused::Unknown);
     }
+    allowed.note_connection(key);
     Ok(hex::encode(key))
 }
 

@@ -3,9 +3,9 @@
 //! `zmq-sys` compiles libzmq with the crate `zeromq-src`, without libsodium and thus without CURVE.
 //! The workspace puts this crate in its place. It compiles a newer libzmq, using a newer
 //! `zeromq-src`, with the libsodium of the system: 4.3.4, which Debian 12 has, has a use-after-free
-//! when a subscriber of an XPUB in manual mode leaves early.
+//! when a subscriber of an XPUB in manual mode leaves early. `amend.sh` mends the faults that are left.
 
-use std::{env, fs, os::unix::fs::PermissionsExt, path::PathBuf};
+use std::{env, error::Error, fs, os::unix::fs::PermissionsExt, path::PathBuf};
 
 /// What libzmq's own configuration finds on a Linux with glibc, and `zeromq-src` does
 /// not look for. Without these there are no keepalives of TCP, and each wake-up of a
@@ -32,29 +32,45 @@ const ON_LINUX: [&str; 19] = [
     "ZMQ_IOTHREAD_POLLER_USE_EPOLL_CLOEXEC",
 ];
 
-/// Most of the time for libzmq's small files goes into the same headers. `zeromq-src` starts the
-/// compiler for each, so this stand-in compiles all of them with one, and leaves the others empty.
-const AS_ONE_UNIT: &str = r#"
-source=${!#}
-case $source in
-*/vendor/src/zmq.cpp)
-    printf '#include "%s"\n' "${source%/*}"/*.cpp >"$OUT_DIR/all.cpp"
-    source=$OUT_DIR/all.cpp ;;
-*/vendor/src/*.cpp) exec "$compiler" "${@:1:$#-1}" -x c++ /dev/null ;;
+/// `zeromq-src` names its source folder only to the compiler. So this script stands in for that, and
+/// compiles an amended copy instead. Several of it may run at once.
+///
+/// Most of the time for libzmq's small files goes into the same headers. A development build
+/// therefore compiles all of them as one unit, and leaves the others empty.
+const COMPILER: &str = r#"#!/usr/bin/env bash
+set -e
+source=${!#} copy=$OUT_DIR/amended
+[[ $source == */vendor/src/*.cpp ]] || exec "$DCTRL_CXX" "$@"
+if [[ ! -d $copy ]]; then
+    rm -rf "$copy.$$"
+    cp -r --no-preserve=mode "${source%/*}" "$copy.$$"
+    bash "$OUT_DIR/amend.sh" "$copy.$$"
+    mv -T "$copy.$$" "$copy" 2>/dev/null || rm -r "$copy.$$"
+fi
+case $PROFILE/${source##*/} in
+debug/zmq.cpp)
+    source=$OUT_DIR/all.cpp
+    printf '#include "%s"\n' "$copy"/*.cpp >"$source" ;;
+debug/*) source=/dev/null ;;
+*) source=$copy/${source##*/} ;;
 esac
-exec "$compiler" "${@:1:$#-1}" "$source"
+exec "$DCTRL_CXX" "${@:1:$#-1}" "-ffile-prefix-map=$copy=libzmq" -x c++ "$source"
 "#;
 
-/// Puts [`AS_ONE_UNIT`] in the compiler's place. Without it the build is only slower.
-fn wrap_compiler() -> Option<()> {
-    let compiler = cc::Build::new().cpp(true).try_get_compiler().ok()?;
-    let compiler = compiler.path().to_str().filter(|it| !it.contains('\''))?;
-    let path = PathBuf::from(env::var_os("OUT_DIR")?).join("as-one-unit");
-    let script = format!("#!/usr/bin/env bash\ncompiler='{compiler}'{AS_ONE_UNIT}");
-    fs::write(&path, script).ok()?;
-    fs::set_permissions(&path, fs::Permissions::from_mode(0o755)).ok()?;
-    env::set_var(format!("CXX_{}", env::var("TARGET").ok()?), path);
-    Some(())
+/// Puts [`COMPILER`] in the compiler's place, and returns the folder that it is going to create.
+fn wrap_compiler() -> Result<PathBuf, Box<dyn Error>> {
+    let out = PathBuf::from(env::var("OUT_DIR")?);
+    let (script, copy) = (out.join("compiler"), out.join("amended"));
+    if copy.exists() {
+        fs::remove_dir_all(&copy)?;
+    }
+    fs::write(out.join("amend.sh"), include_str!("../amend.sh"))?;
+    fs::write(&script, COMPILER)?;
+    fs::set_permissions(&script, fs::Permissions::from_mode(0o755))?;
+    let compiler = cc::Build::new().cpp(true).try_get_compiler()?;
+    env::set_var("DCTRL_CXX", compiler.path());
+    env::set_var(format!("CXX_{}", env::var("TARGET")?), script);
+    Ok(copy)
 }
 
 /// The builder that `zmq-sys` uses.
@@ -76,7 +92,7 @@ impl Build {
     /// Compiles libzmq and tells cargo to link it.
     ///
     /// # Panics
-    /// If there is no libsodium or no C++ compiler, which ends the build.
+    /// If there is no libsodium or no C++ compiler, or one of our changes no longer applies.
     pub fn build(&mut self) {
         let variable = |name| {
             pkg_config::get_variable("libsodium", name).unwrap_or_else(|error| {
@@ -97,9 +113,8 @@ impl Build {
             flags.push_str(&format!(" -ffile-prefix-map={folder}=cargo"));
         }
         env::set_var("CXXFLAGS", &flags);
-        if env::var("PROFILE").is_ok_and(|it| it == "debug") {
-            wrap_compiler();
-        }
+        let copy = wrap_compiler().expect("cannot prepare the C++ compiler for libzmq");
         sources::Build::new().with_libsodium(Some(sodium)).build();
+        assert!(copy.exists(), "libzmq was compiled without our changes");
     }
 }

@@ -134,7 +134,7 @@ impl Queue {
 
 fn open(zap: &Zap, listen: &str, secret: &[u8; 32]) -> Result<Listener, NetError> {
     let bounds = Bounds {
-        part_bytes_max: limits::SUBSCRIPTION_BYTES_MAX,
+        message_bytes_max: limits::SUBSCRIPTION_BYTES_MAX,
         send_queue: limits::SUBSCRIBER_QUEUE,
         receive_queue: limits::SUBSCRIPTION_QUEUE,
         curve: true,
@@ -178,7 +178,6 @@ impl Fan {
 
     /// Sleeps until there is work, and does a bounded amount of it.
     fn turn(&mut self) -> zmq::Result<()> {
-        self.disconnect_revoked();
         let mut items = vec![self.wake_end.as_poll_item()];
         if let Some(listener) = &self.listener {
             items.push(listener.socket.as_poll_item(zmq::POLLIN));
@@ -189,6 +188,7 @@ impl Fan {
             Err(error) => return Err(error),
         }
         self.wake_end.clear();
+        self.disconnect_revoked();
         let Some(listener) = &self.listener else {
             return Ok(());
         };
@@ -223,7 +223,8 @@ impl Fan {
                 (_, key) => {
                     count(&self.shared.counters.malformed);
                     shut_out(allowed, key);
-                    break;
+                    self.disconnect_revoked();
+                    return Ok(());
                 }
             }
         }

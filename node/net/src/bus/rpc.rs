@@ -57,7 +57,7 @@ impl RpcServer {
         answer: Answer,
     ) -> Result<Self, NetError> {
         let bounds = Bounds {
-            part_bytes_max: limits::RPC_REQUEST_BYTES_MAX,
+            message_bytes_max: limits::RPC_REQUEST_BYTES_MAX,
             send_queue: limits::RPC_SOCKET_QUEUE,
             receive_queue: limits::RPC_SOCKET_QUEUE,
             curve: true,

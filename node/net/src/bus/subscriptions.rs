@@ -88,7 +88,7 @@ impl Subscriptions {
 #[must_use]
 pub fn refusal(asked: &str, grants: &[String]) -> Refusal {
     let message = format!(
-        "This key may not follow {asked:?}. It may follow: {}.",
+        "This key may not follow {asked:?}. It may follow: {}. An API key gets its other topics by replay.",
         grants.join(", ")
     );
     Refusal::rule(RefusalCode::Denied, "topic.denied", message)

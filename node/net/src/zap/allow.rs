@@ -1,8 +1,8 @@
 //! The keys that may connect, shared by everyone who asks or changes them.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, PoisonError, RwLock, RwLockReadGuard, RwLockWriteGuard};
+use std::sync::{Arc, Mutex, PoisonError, RwLock, RwLockReadGuard, RwLockWriteGuard};
 
 use dctrl_proto::topic::Grants;
 
@@ -21,6 +21,7 @@ struct Shared {
     keys: RwLock<Keys>,
     revocations: [AtomicU64; Domain::ALL.len()],
     counters: Counters,
+    connected: Mutex<BTreeSet<[u8; 32]>>,
 }
 
 #[derive(Default)]
@@ -108,6 +109,25 @@ impl AllowList {
     #[must_use]
     pub fn grants(&self, domain: Domain, key: &[u8; 32]) -> Option<Grants> {
         self.read().get(&domain)?.get(key).cloned()
+    }
+
+    /// The keys that have connected since the last call.
+    #[must_use]
+    pub fn take_connected(&self) -> BTreeSet<[u8; 32]> {
+        std::mem::take(
+            &mut self
+                .0
+                .connected
+                .lock()
+                .unwrap_or_else(PoisonError::into_inner),
+        )
+    }
+
+    pub(super) fn note_connection(&self, key: [u8; 32]) {
+        let connected = self.0.connected.lock();
+        connected
+            .unwrap_or_else(PoisonError::into_inner)
+            .insert(key);
     }
 
     /// Refused connections so far, of all domains.

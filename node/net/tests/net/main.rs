@@ -5,12 +5,16 @@ mod bus;
 #[cfg(test)]
 mod gossip;
 #[cfg(test)]
+mod libzmq;
+#[cfg(test)]
 mod listener;
 mod lost_peers;
 #[cfg(test)]
 mod peers;
 #[cfg(test)]
 mod relay;
+#[cfg(test)]
+mod rough_links;
 #[cfg(test)]
 mod rpc;
 #[cfg(test)]

@@ -88,3 +88,13 @@ pub(crate) fn throw_garbage(endpoint: &str) {
         let _ = stream.write_all(bytes);
     }
 }
+
+/// Ends a connection with a reset, as a crash of the peer would.
+pub(crate) fn reset(stream: TcpStream) {
+    use nix::sys::socket::{setsockopt, sockopt::Linger};
+    let at_once = nix::libc::linger {
+        l_onoff: 1,
+        l_linger: 0,
+    };
+    setsockopt(&stream, Linger, &at_once).unwrap();
+}

@@ -18,6 +18,8 @@ const NAMES: [&str; 5] = ["licen", "copying", "copyright", "notice", "unlicense"
 const DEPTH: u32 = 3;
 /// Linked from Debian's package, not from a crate.
 const SODIUM: &str = "/usr/share/doc/libsodium-dev/copyright";
+/// Its licence asks us to say where its source is, and to pass on our changes.
+const LIBZMQ: &str = "libzmq (MPL-2.0), whose source is in https://crates.io/crates/zeromq-src/0.3.6, with these changes:";
 
 /// All notices, each once, below the names of those whose it is.
 ///
@@ -48,6 +50,8 @@ pub(super) fn notices(builder: &Builder<'_>, contents: Contents) -> Result<Strin
         .entry(sodium)
         .or_default()
         .insert("libsodium".to_owned());
+    let changes = fs::read_to_string(builder.project.root.join("tools/zeromq/amend.sh"))?;
+    texts.entry(changes).or_default().insert(LIBZMQ.to_owned());
     let mut all = String::new();
     for (text, names) in &texts {
         let names: Vec<&str> = names.iter().map(String::as_str).collect();

@@ -68,7 +68,7 @@ mod tests {
     async fn a_tls_link_needs_the_listeners_key_and_the_ticket_of_a_present_peer() {
         let zap = Zap::start(&zmq::Context::new(), AllowList::new()).unwrap();
         let bounds = Bounds {
-            part_bytes_max: 1024,
+            message_bytes_max: 1024,
             send_queue: 1,
             receive_queue: 1,
             curve: true,
