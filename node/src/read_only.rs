@@ -98,6 +98,7 @@ fn gateway(
     Ok(Gateway {
         store,
         identity: Arc::new(NodeIdentity {
+            url: String::new(),
             name: MARK.to_owned(),
             key: Vec::new(),
             index: u16::MAX,
@@ -181,6 +182,7 @@ impl ReadOnly {
         let (listen, tls) = (self.listen, None);
         let api = dctrl_api::serve_with(
             routes,
+            &["dctrl.v1.History"],
             ApiConfig {
                 listen,
                 tls,

@@ -223,7 +223,7 @@ impl Node {
             self.chains.clone(),
         );
         let bus = Arc::new(self.start_bus(&zap, rpc_handler)?);
-        let bus_workers = on_bus::start(
+        let mut bus_workers = on_bus::start(
             &self.config,
             &self.membership,
             &self.identity,
@@ -250,8 +250,10 @@ impl Node {
         let engine = engine.start(network, ledger, Meters::default(), self.keeping()?)?;
         let mut gateway = self.gateway(&admission, progress, summary, roster, &bus_workers, handle);
         let health = on_blocks::health(&mut gateway);
+        let vault = vault::start(&self.config, &mut gateway, &self.identity, &bus)?;
+        bus_workers.add_mailer(&self.config, &self.identity, &context, vault.as_ref())?;
         Ok(Parts {
-            vault: vault::start(&self.config, &mut gateway, &self.identity, &health)?,
+            vault,
             shelf,
             admission,
             health,
@@ -406,6 +408,7 @@ impl Node {
         Gateway {
             store: self.store.clone(),
             identity: Arc::new(NodeIdentity {
+                url: self.config.rest_url(),
                 name: self.name(),
                 key: self.identity.public_key().to_vec(),
                 index: self.membership.me.map_or(u16::MAX, |me| me.0),

@@ -4,24 +4,58 @@ use std::sync::Arc;
 
 use dctrl_api::{Gateway, TextKeys};
 use dctrl_auth::Identity;
-use dctrl_client::worker::Health;
 use dctrl_host::clock;
 use dctrl_ledger::query;
+use dctrl_net::bus::Bus;
+use dctrl_proto::topic::MAIL_HINT;
 use dctrl_proto::v1::{FederationPart, Refusal, RefusalCode, SignedAction};
 use dctrl_settings::Config;
 use dctrl_vault::{
-    Kept, Secret, Vault, VaultHandle,
+    Kept, Vault, VaultHandle,
+    outbox::PlainEmail,
     sign_in::{AccountEmail, Outside},
 };
-use dctrl_workers::email::{self, AccountMailer, Server};
-use tokio::runtime::Handle;
+use dctrl_workers::email::{self, Dispatch, Server};
+use tokio::{runtime::Handle, sync::watch};
 
 use crate::run::RunError;
 
 /// What workers need of a vault that has started.
 pub(crate) struct StartedVault {
     pub(crate) vault: VaultHandle,
-    pub(crate) mail_server: Option<Server>,
+    pub(crate) mail: Option<Mail>,
+}
+
+impl StartedVault {
+    pub(crate) fn dispatch(&self) -> Option<Dispatch> {
+        Some(self.mail.as_ref()?.dispatch.clone())
+    }
+}
+
+/// What the email workers of a node share.
+#[derive(Clone)]
+pub(crate) struct Mail {
+    pub(crate) server: Server,
+    pub(crate) dispatch: Dispatch,
+    /// Changes when the vault's outbox gets an email.
+    pub(crate) queued: watch::Sender<()>,
+}
+
+impl Mail {
+    fn new(server: Server, bus: &Arc<Bus>) -> Self {
+        // A connection to the control socket may outlive the node, and must not keep its ports.
+        let bus = Arc::downgrade(bus);
+        let hint = move || {
+            if let Some(bus) = bus.upgrade() {
+                bus.publish(MAIL_HINT, Default::default());
+            }
+        };
+        Self {
+            dispatch: Dispatch::new(server.allowance.clone(), hint),
+            server,
+            queued: watch::Sender::default(),
+        }
+    }
 }
 
 fn boot(config: &Config, vault: &mut Vault, key_file: &std::path::Path) -> Result<(), Refusal> {
@@ -38,9 +72,9 @@ pub(crate) fn start(
     config: &Config,
     gateway: &mut Gateway,
     identity: &Arc<Identity>,
-    health: &Health,
+    bus: &Arc<Bus>,
 ) -> Result<Option<StartedVault>, RunError> {
-    let mail_server = config.mail_server()?;
+    let mail = config.mail_server()?.map(|server| Mail::new(server, bus));
     let Some(files) = config.vault.files() else {
         return Ok(None);
     };
@@ -54,11 +88,10 @@ pub(crate) fn start(
     {
         tracing::error!(%refusal, "the vault stays sealed");
     }
-    let name = gateway.identity.genesis.name.clone();
-    let mailer = |server| AccountMailer::start(server, name, config.pages_url(), health.clone());
     let host = VaultHost {
         gateway: gateway.clone(),
-        mailer: mail_server.clone().map(mailer).transpose()?,
+        url: config.pages_url(),
+        queued: mail.as_ref().map(|it| it.queued.clone()),
     };
     let vault_handle = VaultHandle::start(Kept::new(vault, host)).map_err(RunError::VaultThread)?;
     gateway.text_keys = Some(TextKeys {
@@ -79,13 +112,15 @@ pub(crate) fn start(
     });
     Ok(Some(StartedVault {
         vault: vault_handle,
-        mail_server,
+        mail,
     }))
 }
 
 struct VaultHost {
     gateway: Gateway,
-    mailer: Option<AccountMailer>,
+    url: String,
+    /// `None` if this node sends no email.
+    queued: Option<watch::Sender<()>>,
 }
 
 impl Outside for VaultHost {
@@ -120,7 +155,7 @@ impl Outside for VaultHost {
     }
 
     fn check_address(&self, address: &str) -> Result<(), Refusal> {
-        let message = match &self.mailer {
+        let message = match &self.queued {
             Some(_) if email::is_address(address) => return Ok(()),
             Some(_) => "This takes a mail address, such as bob@example.org.",
             None => "This node sends no mail.",
@@ -133,10 +168,13 @@ impl Outside for VaultHost {
         ))
     }
 
-    fn send_email(&self, email: AccountEmail, password: Option<Secret>) {
-        let Some(mailer) = &self.mailer else {
-            return tracing::warn!("a member expects a mail, but the settings have no `mail.host`");
+    fn write_email(&self, email: &AccountEmail) -> Option<PlainEmail> {
+        let Some(queued) = &self.queued else {
+            tracing::warn!("a member expects a mail, but the settings have no `mail.host`");
+            return None;
         };
-        mailer.send(&email, password.as_ref());
+        queued.send_replace(());
+        let federation = &self.gateway.identity.genesis.name;
+        Some(email::account::write(email, federation, &self.url))
     }
 }

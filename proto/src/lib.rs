@@ -12,6 +12,7 @@
 
 pub mod account;
 pub mod action;
+pub mod api_key;
 pub mod bank;
 #[cfg(feature = "rpc")]
 pub mod bearer;

@@ -15,6 +15,9 @@ pub const TOPIC_BYTES_MAX: usize = 64;
 /// Topic of the uncertified hint that names the last final height.
 pub const TIP_HINT: &str = "_tip";
 
+/// Topic of the empty hint that tells a node's mailer that an email is ready.
+pub const MAIL_HINT: &str = "_mail";
+
 /// The prefix of a subscriber's private topic; see [`own`].
 pub const OWN: &str = "@me.";
 

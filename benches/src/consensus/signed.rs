@@ -40,7 +40,9 @@ impl Signed {
     /// Makes a genesis and the machine's key.
     pub(super) fn prepare(arguments: &Arguments, programs: &Programs, dir: &Path) -> Result<Self> {
         let mut command = Command::new(programs.cli());
-        command.args(["testnet", "init", "--dir"]).arg(dir);
+        command
+            .args(["testnet", "init", "--no-site", "--dir"])
+            .arg(dir);
         command.args(["--nodes", &arguments.nodes.to_string()]);
         command.args(["--base-port", &free_ports()?.base().to_string()]);
         let made = command.output().context("cannot start dctrl")?;

@@ -2,6 +2,7 @@
 
 use std::{sync::LazyLock, time::SystemTime};
 
+use dctrl_auth::api_key;
 use dctrl_auth::token::{self, TokenOwner};
 use dctrl_host::clock;
 use dctrl_ledger::{
@@ -14,7 +15,7 @@ use dctrl_proto::{
     bearer,
     node_channel::host_of,
     passkey::is_local,
-    v1::{CallerReply, Refusal, RefusalCode},
+    v1::{ApiKey, CallerReply, Refusal, RefusalCode},
 };
 use ring::hmac;
 use tonic::metadata::{MetadataMap, MetadataValue};
@@ -41,6 +42,8 @@ pub(crate) enum Asker {
     Open(Option<TokenOwner>),
     /// The owner of a key, as their token has proven.
     TokenOwner(TokenOwner),
+    /// A program that has shown the token of this API key.
+    Program(Box<ApiKey>),
     /// Somebody who has shown nothing.
     Stranger,
 }
@@ -62,6 +65,11 @@ impl Asker {
         let Some(token) = bearer::token(metadata) else {
             return Ok(Self::Stranger);
         };
+        if let Some(digest) = api_key::token_digest(token).filter(|_| audience.is_empty()) {
+            let (state, node_key) = (gateway.store.snapshot(), &gateway.identity.key);
+            let key = query::api_key_of_token(&state, &digest, node_key, clock::now_ms())?;
+            return Ok(Self::Program(key.into()));
+        }
         let now = clock::now();
         let token_owner = token::owner_for(audience, token, &gateway.identity.cluster, now)?;
         require_this_node(&token_owner.terms, gateway)?;
@@ -84,7 +92,7 @@ impl Asker {
     pub(crate) fn token_owner(&self) -> Option<&TokenOwner> {
         match self {
             Self::TokenOwner(token_owner) => Some(token_owner),
-            Self::Trusted | Self::Open(_) | Self::Stranger => None,
+            Self::Trusted | Self::Open(_) | Self::Program(_) | Self::Stranger => None,
         }
     }
 
@@ -95,21 +103,29 @@ impl Asker {
 
     /// Whether their token reads all of these topics; the empty pattern is everything.
     pub(crate) fn reads(&self, pattern: &str) -> bool {
+        if let Self::Program(key) = self {
+            // Its reader narrows the answer further, record by record.
+            return !pattern.is_empty() && key.reads_some(pattern);
+        }
         self.token_owner()
             .is_none_or(|token_owner| token_owner.terms.scopes.allow(pattern))
     }
 
     /// Refuses a token that does not read all of these topics.
     pub(crate) fn require(&self, pattern: &str) -> Result<(), Refusal> {
-        if self.reads(pattern) {
-            Ok(())
-        } else {
-            Err(out_of_scope(pattern))
+        match self {
+            _ if self.reads(pattern) => Ok(()),
+            Self::Program(key) => Err(key.lacks(pattern)),
+            _ => Err(out_of_scope(pattern)),
         }
     }
 
     /// Refuses a token that reads nothing of one of these subscriptions.
     pub(crate) fn require_some(&self, topics: &[String]) -> Result<(), Refusal> {
+        if let Self::Program(key) = self {
+            let missing = topics.iter().find(|topic| !key.reads_some(topic));
+            return missing.map_or(Ok(()), |topic| Err(key.lacks(topic)));
+        }
         let lacks = |topic: &&String| {
             self.token_owner()
                 .is_some_and(|it| !it.terms.scopes.allow_some(topic))
@@ -128,6 +144,15 @@ impl Asker {
         let TokenOwner { key, terms, .. } = match self {
             Self::Trusted | Self::Open(_) => return Ok(Reader::Officer),
             Self::Stranger => return Ok(Reader::Anybody),
+            Self::Program(key) => {
+                let now = query::api_key_of_token(
+                    state,
+                    &key.token_digest,
+                    &key.node_key,
+                    clock::now_ms(),
+                );
+                return Ok(Reader::Program(now?.into()));
+            }
             Self::TokenOwner(token_owner) => token_owner,
         };
         let is_revoked = |id: &str| !id.is_empty() && query::is_revoked(state, key, id);
@@ -168,6 +193,9 @@ impl Asker {
 
     /// Such as `member/alice`; empty for whom the federation does not know.
     pub(crate) fn principal(&self, state: &dyn StateRead) -> String {
+        if let Self::Program(key) = self {
+            return format!("api-key/{}/{}", key.site_id, key.id);
+        }
         let caller = self
             .token_owner()
             .and_then(|token_owner| query::caller(state, &token_owner.key).ok());
@@ -178,6 +206,13 @@ impl Asker {
     pub(crate) fn caller(&self, state: &dyn StateRead) -> Result<CallerReply, Refusal> {
         // A key can expire long after the last block.
         audience::require_known(&self.reader(state)?)?;
+        if let Self::Program(_) = self {
+            return Ok(CallerReply {
+                height: query::meta(state).height,
+                principal: self.principal(state),
+                ..CallerReply::default()
+            });
+        }
         let token_owner = self.token_owner();
         let mut caller = query::caller(
             state,

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use dctrl_ledger::{StateRead, query};
-use dctrl_proto::v1::{MemberId, MembershipView, Person, Refusal};
+use dctrl_proto::v1::{MemberId, MembershipView, Person, Refusal, RefusalCode};
 use tonic::metadata::MetadataMap;
 
 use crate::{Details, Gateway, asker::Asker};
@@ -28,7 +28,18 @@ impl Wish {
             Asker::Open(Some(owner)) => Asker::TokenOwner(owner.clone()),
             known => known.clone(),
         };
-        asker.require(SCOPE)?;
+        match &asker {
+            Asker::Program(key) if key.personal_fields.is_empty() => {
+                let message = "This API key names no personal fields. Create one that does.";
+                return Err(Refusal::rule(
+                    RefusalCode::Denied,
+                    "api_key.personal",
+                    message,
+                ));
+            }
+            Asker::Program(_) => {}
+            other => other.require(SCOPE)?,
+        }
         Ok(Self {
             asker,
             open: gateway.details.clone(),
@@ -77,7 +88,13 @@ impl Wish {
                     .as_ref()
                     .map_or(&MemberId::NONE, |one| &one.member_id),
             );
-            if let Err(refusal) = query::require_details(state, &caller, &person.member_id) {
+            let is_within_key = match &self.asker {
+                Asker::Program(key) => query::is_within_api_key(state, key, &person.member_id),
+                _ => false,
+            };
+            if !is_within_key
+                && let Err(refusal) = query::require_details(state, &caller, &person.member_id)
+            {
                 // A released member stays on the club's list, without personal data. That is not
                 // `withheld`, which tells a client to ask another node.
                 if view.membership.as_ref().is_some_and(|one| one.released) {
@@ -111,6 +128,10 @@ impl Wish {
                     .zip(opened)
                     .filter(|(_, one)| one.is_some())
                 {
+                    let details = match &self.asker {
+                        Asker::Program(key) => details.map(|all| key.narrow(all)),
+                        _ => details,
+                    };
                     (view.details, view.withheld) = (details, String::new());
                 }
             }

@@ -113,6 +113,8 @@ pub struct NodeIdentity {
     pub genesis: Genesis,
     /// Version of the program, for people.
     pub version: String,
+    /// Where it serves REST; empty if it has no pages.
+    pub url: String,
 }
 
 /// How far the node has come.

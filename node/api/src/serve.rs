@@ -102,25 +102,27 @@ pub async fn serve(
     gateway: Gateway,
     shutdown: impl Future<Output = ()> + Send + 'static,
 ) -> Result<Api, ServeError> {
-    serve_with(Routes::default(), config, gateway, Box::pin(shutdown)).await
+    serve_with(Routes::default(), &[], config, gateway, Box::pin(shutdown)).await
 }
 
-/// As [`serve`], together with other services.
+/// As [`serve`], together with other services, which reflection lists under `names`.
 ///
 /// # Errors
 /// As [`serve`].
 pub fn serve_with(
     others: Routes,
+    names: &'static [&'static str],
     config: ApiConfig,
     gateway: Gateway,
     shutdown: BoxFuture<'static, ()>,
 ) -> BoxFuture<'static, Result<Api, ServeError>> {
     // Without the box, every crate that awaits this would compile the whole server again.
-    Box::pin(start(others, config, gateway, shutdown))
+    Box::pin(start(others, names, config, gateway, shutdown))
 }
 
 async fn start(
     others: Routes,
+    names: &'static [&'static str],
     config: ApiConfig,
     gateway: Gateway,
     shutdown: BoxFuture<'static, ()>,
@@ -132,7 +134,16 @@ async fn start(
     if let Some(files) = &config.tls {
         server = server.tls_config(tls(files)?).map_err(ServeError::Tls)?;
     }
-    let reflection = tonic_reflection::server::Builder::configure()
+    let own = [
+        "dctrl.v1.Dctrl",
+        "grpc.health.v1.Health",
+        "grpc.reflection.v1.ServerReflection",
+    ];
+    let builder = tonic_reflection::server::Builder::configure();
+    let reflection = own
+        .iter()
+        .chain(names)
+        .fold(builder, |builder, name| builder.with_service_name(*name))
         .register_encoded_file_descriptor_set(DESCRIPTORS)
         .register_encoded_file_descriptor_set(tonic_health::pb::FILE_DESCRIPTOR_SET)
         .build_v1()

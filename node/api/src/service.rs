@@ -20,25 +20,26 @@ use dctrl_host::clock::now_ms;
 use dctrl_http::Capacity;
 use dctrl_ledger::{
     audience::{self, Reader},
-    query, records,
+    query,
 };
 use dctrl_proto::v1::{
-    AccountList, Balances, BankReply, BlockReply, BusFrame, CallerReply, ClubReply, ContractList,
-    ContractReply, DagReply, DecryptTextsReply, DecryptTextsRequest, EncryptTextsReply,
-    EncryptTextsRequest, FactsReply, FobList, FollowRequest, GenesisReply, GetActionRequest,
-    GetBalancesRequest, GetBankRequest, GetBlockRequest, GetCallerRequest, GetClubRequest,
-    GetContractRequest, GetDagRequest, GetFacts, GetGenesisRequest, GetInventoryRequest,
-    GetMembershipRequest, GetPayoutRequest, GetPersonalDataRequest, GetPickListRequest,
-    GetPricesRequest, GetProductRequest, GetPromisesRequest, GetProofRequest, GetReportRequest,
-    GetRosterChain, GetStatusRequest, GetTabRequest, GetVendRequest, InboxItem, InboxRequest,
-    Inventory, JournalList, ListAccountsRequest, ListContractsRequest, ListFobsRequest,
-    ListMembershipsRequest, ListMessagesRequest, ListNodesRequest, ListPassagesRequest,
-    ListPresentRequest, ListPromiseListsRequest, ListRequest, ListWebhooksRequest, MachineList,
-    MemberList, MembershipList, MembershipReply, MessageList, NodeList, PassageList, PaymentList,
-    PayoutInputs, PayoutList, PayoutReply, PersonalData, PickList, PresentList, Prices,
-    ProductList, ProductReply, PromiseChanges, PromiseLists, RefundList, Report, RosterChain,
-    RosterList, RowProof, SearchReply, SearchRequest, Status as NodeStatus, SubmitReply,
-    SubmitRequest, TabList, TabReply, VendList, VendReply, WebhookList, dctrl_server::Dctrl,
+    AccountList, ApiKeyList, Balances, BankReply, BlockReply, BusFrame, CallerReply, ClubReply,
+    ContractList, ContractReply, DagReply, DecryptTextsReply, DecryptTextsRequest,
+    EncryptTextsReply, EncryptTextsRequest, FactsReply, FobList, FollowRequest, GenesisReply,
+    GetActionRequest, GetBalancesRequest, GetBankRequest, GetBlockRequest, GetCallerRequest,
+    GetClubRequest, GetContractRequest, GetDagRequest, GetFacts, GetGenesisRequest,
+    GetInventoryRequest, GetMembershipRequest, GetPayoutRequest, GetPersonalDataRequest,
+    GetPickListRequest, GetPricesRequest, GetProductRequest, GetPromisesRequest, GetProofRequest,
+    GetReportRequest, GetRosterChain, GetStatusRequest, GetTabRequest, GetVendRequest, InboxItem,
+    InboxRequest, Inventory, JournalList, ListAccountsRequest, ListApiKeysRequest,
+    ListContractsRequest, ListFobsRequest, ListMembershipsRequest, ListMessagesRequest,
+    ListNodesRequest, ListPassagesRequest, ListPresentRequest, ListPromiseListsRequest,
+    ListRequest, ListWebhooksRequest, MachineList, MemberList, MembershipList, MembershipReply,
+    MessageList, NodeList, PassageList, PaymentList, PayoutInputs, PayoutList, PayoutReply,
+    PersonalData, PickList, PresentList, Prices, ProductList, ProductReply, PromiseChanges,
+    PromiseLists, RefundList, Report, RosterChain, RosterList, RowProof, SearchReply,
+    SearchRequest, Status as NodeStatus, SubmitReply, SubmitRequest, TabList, TabReply, VendList,
+    VendReply, WebhookList, dctrl_server::Dctrl,
 };
 use tokio::sync::{Mutex, OwnedSemaphorePermit, Semaphore, watch};
 use tokio_stream::Stream;
@@ -406,30 +407,7 @@ impl Dctrl for Service {
     }
 
     async fn get_facts(&self, request: Request<GetFacts>) -> Answer<FactsReply> {
-        let asker = self.asker(&request)?;
-        let wanted = request.into_inner();
-        follow::check_topics(&wanted.topics)?;
-        self.read_texts(asker.clone(), move |snapshot, reader, _| {
-            asker.require_some(&wanted.topics)?;
-            audience::require_some(reader, &wanted.topics)?;
-            let most = wanted.events_max as usize;
-            let allowed = |topic: &str| asker.reads(topic);
-            let page = records::page_within(
-                snapshot,
-                reader,
-                &wanted.topics,
-                &allowed,
-                &wanted.cursor,
-                most,
-            )?;
-            Ok(FactsReply {
-                height: page.height,
-                events: page.events,
-                more: !page.next.is_empty(),
-                cursor: page.next,
-            })
-        })
-        .await
+        self.current_records(request).await
     }
 
     async fn get_dag(&self, request: Request<GetDagRequest>) -> Answer<DagReply> {
@@ -448,6 +426,10 @@ impl Dctrl for Service {
 
     async fn list_webhooks(&self, request: Request<ListWebhooksRequest>) -> Answer<WebhookList> {
         self.query(EVERYTHING, request, query::webhooks).await
+    }
+
+    async fn list_api_keys(&self, request: Request<ListApiKeysRequest>) -> Answer<ApiKeyList> {
+        self.api_keys(request).await
     }
 
     async fn list_present(&self, request: Request<ListPresentRequest>) -> Answer<PresentList> {

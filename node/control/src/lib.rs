@@ -8,6 +8,7 @@
 //! | `backup` | the `folder` with a checkpoint of the store, and its `height` |
 //! | `vault` | the lines that `dctrl-node vault` prints |
 //! | `operate` | the text that `dctrl-node take-over`, `rewind` or `setup --join` prints |
+//! | `mail` | the next email, if any. The mailer answers with one more line, its outcome. |
 
 mod vault_command;
 mod vault_request;
@@ -22,6 +23,7 @@ use std::{
 
 use dctrl_store::Store;
 use dctrl_vault::{Secret, VaultHandle};
+use dctrl_workers::email::{Dispatch, Job, Reply};
 use serde::{Deserialize, Serialize};
 use tokio::{
     io::{AsyncBufReadExt, AsyncReadExt, AsyncWriteExt, BufReader as Buffered},
@@ -43,6 +45,7 @@ const LINE_BYTES_MAX: u64 = 128 << 10;
 #[serde(tag = "ask", rename_all = "snake_case")]
 enum Question {
     Backup,
+    Mail,
     Vault { what: VaultRequest },
     Operate { what: Operation },
 }
@@ -70,6 +73,7 @@ pub enum Operation {
 enum Answer {
     Held { folder: PathBuf, height: u64 },
     Lines(Vec<Secret>),
+    Mail(Option<Job>),
     Refused(String),
 }
 
@@ -79,6 +83,7 @@ pub async fn serve(
     store: Store,
     vault_handle: Option<VaultHandle>,
     handler: Handler,
+    mail: Option<Dispatch>,
 ) {
     let listener = match listen(&data) {
         Ok(listener) => listener,
@@ -92,8 +97,9 @@ pub async fn serve(
             Ok((stream, _)) => {
                 let (store, vault_handle, handler) =
                     (store.clone(), vault_handle.clone(), handler.clone());
+                let mail = mail.clone();
                 tokio::spawn(async move {
-                    if let Err(error) = answer(stream, store, vault_handle, handler).await {
+                    if let Err(error) = answer(stream, store, vault_handle, handler, mail).await {
                         tracing::warn!(%error, "the operator's question was left unanswered");
                     }
                 });
@@ -126,6 +132,7 @@ async fn answer(
     store: Store,
     vault_handle: Option<VaultHandle>,
     handler: Handler,
+    mail: Option<Dispatch>,
 ) -> io::Result<()> {
     let (read, mut write) = stream.into_split();
     let mut lines = Buffered::new(read.take(LINE_BYTES_MAX)).lines();
@@ -134,7 +141,7 @@ async fn answer(
     if question.expose().is_empty() {
         return Ok(());
     }
-    let mut held = None;
+    let (mut held, mut reply) = (None, None);
     let answer = match (serde_json::from_str(question.expose()), vault_handle) {
         (Ok(Question::Backup), _) => match tokio::task::spawn_blocking(move || store.hold()).await?
         {
@@ -165,10 +172,20 @@ async fn answer(
                 Err(error) => Answer::Refused(format!("{error:#}")),
             }
         }
+        (Ok(Question::Mail), _) => {
+            let job;
+            (job, reply) = mail.and_then(|it| it.take()).unzip();
+            Answer::Mail(job)
+        }
         (Err(error), _) => Answer::Refused(error.to_string()),
     };
     let line = Secret::from(serde_json::to_string(&answer)? + "\n");
     write.write_all(line.expose().as_bytes()).await?;
+    if let Some(reply) = reply
+        && let Some(outcome) = lines.next_line().await?
+    {
+        reply(serde_json::from_str(&outcome)?);
+    }
     // Keep the checkpoint until the client disconnects.
     while lines.next_line().await?.is_some() {}
     Ok(())
@@ -199,6 +216,19 @@ pub fn hold(data: &Path) -> io::Result<Option<HeldStore>> {
         Some(_) => Err(io::ErrorKind::InvalidData.into()),
         None => Ok(None),
     }
+}
+
+/// Gets the next email from the node that uses this data folder.
+#[must_use]
+pub fn next_email(data: &Path) -> Option<(Job, Reply)> {
+    let asked = ask(data, &Question::Mail)
+        .inspect_err(|error| tracing::warn!(%error, "cannot ask the node for email"));
+    let (Answer::Mail(job), mut stream) = asked.ok()?? else {
+        return None;
+    };
+    // A node that has gone meanwhile sends the email again.
+    let reply = move |outcome| drop(writeln!(stream, "{}", serde_json::json!(outcome)));
+    Some((job?, Box::new(reply)))
 }
 
 /// Asks the vault of the node that runs with this data folder.

@@ -1,6 +1,8 @@
 //! What the node answers at its RPC socket: replay, current records, submission, how far an
 //! action has come, rosters, and who it is.
 
+mod events;
+
 use std::{
     sync::{Arc, Mutex, TryLockError},
     time::{Duration, Instant},
@@ -8,27 +10,17 @@ use std::{
 
 use dctrl_api::{Progress, Question, ReadError, acknowledge};
 use dctrl_host::clock;
-use dctrl_ledger::{audience::Reader, query, records};
-use dctrl_net::{
-    bus,
-    zap::{AllowList, Domain},
-};
-use dctrl_proto::topic;
+use dctrl_ledger::query;
+use dctrl_net::zap::AllowList;
 use dctrl_proto::v1::{
-    DoorReply, DoorRequest, FactsReply, GetActionRequest, GetFacts, GetPiece, GetReceipt, Hello,
-    HelloReply, MachineHeartbeat, Piece, Refusal, RefusalCode, Replay, ReplayReply, RosterChain,
-    Stage, SubmitReply, Submitted, door_reply::Reply, door_request::Request,
+    DoorReply, DoorRequest, GetActionRequest, GetPiece, GetReceipt, Hello, HelloReply,
+    MachineHeartbeat, Piece, Refusal, RefusalCode, RosterChain, Stage, SubmitReply, Submitted,
+    door_reply::Reply, door_request::Request,
 };
 use dctrl_store::{Store, StoreError};
 use tokio::{runtime::Handle, sync::watch};
 
 use crate::{admission::Admission, side_chains::Chains};
-
-/// Frames in one reply if the caller names no number, and at most.
-const FRAMES_PER_REPLY_MAX: u32 = 256;
-
-/// Topics in one replay request.
-const TOPICS_MAX: usize = 64;
 
 /// How long an answer about an action may wait for it to come further: callers
 /// ask again, and a worker is not kept from the others for long.
@@ -116,52 +108,6 @@ impl RpcHandler {
                 "machine.heartbeat",
                 "This heartbeat has to be submitted.",
             )
-        })
-    }
-
-    fn replay(&self, caller: &[u8; 32], replay: &Replay) -> Result<ReplayReply, Refusal> {
-        let topics = granted(&self.allowed, caller, &replay.topics)?;
-        let most = match replay.frames_max {
-            0 => FRAMES_PER_REPLY_MAX,
-            asked => asked.min(FRAMES_PER_REPLY_MAX),
-        };
-        let snapshot = self.store.snapshot();
-        let read = snapshot.frames(
-            (replay.after_height, replay.after_sub_index),
-            &topics,
-            most as usize,
-        );
-        if let Err(StoreError::Pruned { first }) = read {
-            return Ok(ReplayReply {
-                first_height: first,
-                ..ReplayReply::default()
-            });
-        }
-        let read = read.map_err(|error| unreadable(&error))?;
-        Ok(ReplayReply {
-            frames: read.frames,
-            covered_height: read.covered_height,
-            more: read.more,
-            first_height: read.first_height,
-        })
-    }
-
-    /// The state as this node has it, a page from one snapshot.
-    fn facts(&self, caller: &[u8; 32], wanted: &GetFacts) -> Result<FactsReply, Refusal> {
-        let topics = granted(&self.allowed, caller, &wanted.topics)?;
-        let most = wanted.events_max as usize;
-        let page = records::page(
-            &self.store.snapshot(),
-            &Reader::Officer,
-            &topics,
-            &wanted.cursor,
-            most,
-        )?;
-        Ok(FactsReply {
-            height: page.height,
-            events: page.events,
-            more: !page.next.is_empty(),
-            cursor: page.next,
         })
     }
 
@@ -253,37 +199,6 @@ impl RpcHandler {
     }
 }
 
-/// Of the topics that a caller asks for those that it may see, as on the bus.
-///
-/// # Errors
-/// DENIED if it may see nothing of them.
-fn granted(
-    allowed: &AllowList,
-    caller: &[u8; 32],
-    topics: &[String],
-) -> Result<Vec<String>, Refusal> {
-    check_topics(topics)?;
-    let grants = allowed.grants(Domain::Bus, caller).unwrap_or_default();
-    let granted = topic::within(topics, &grants);
-    // None would mean all.
-    if granted.is_empty() {
-        return Err(bus::refusal(&topics.join(", "), &grants));
-    }
-    Ok(granted)
-}
-
-fn check_topics(topics: &[String]) -> Result<(), Refusal> {
-    if topics.len() <= TOPICS_MAX {
-        return Ok(());
-    }
-    Err(Refusal::field(
-        RefusalCode::Invalid,
-        "door.topics",
-        "topics",
-        format!("at most {TOPICS_MAX} topics in one request"),
-    ))
-}
-
 fn unknown_action() -> Refusal {
     Refusal::field(
         RefusalCode::Notfound,
@@ -304,44 +219,4 @@ fn unreadable_now() -> Refusal {
         "node.store",
         "this node cannot read its store; ask another one",
     )
-}
-
-#[cfg(test)]
-mod tests {
-    use std::collections::BTreeMap;
-
-    use super::*;
-
-    const MACHINE: [u8; 32] = [1; 32];
-    const NODE: [u8; 32] = [2; 32];
-
-    #[test]
-    fn a_caller_is_shown_what_it_may_see_and_told_what_not() {
-        let allowed = AllowList::new();
-        let grants = |topics: &[&str]| topics.iter().map(|one| (*one).to_owned()).collect();
-        let keys = [
-            (MACHINE, grants(&["machine.m1.", "price."])),
-            (NODE, grants(&[""])),
-        ];
-        let keys = BTreeMap::from(keys);
-        allowed.replace(Domain::Bus, keys).unwrap();
-        let ask = |caller: [u8; 32], topic: &str| granted(&allowed, &caller, &[topic.to_owned()]);
-        assert_eq!(
-            ask(MACHINE, "machine.m1.order").unwrap(),
-            ["machine.m1.order"]
-        );
-        assert_eq!(ask(MACHINE, "").unwrap(), ["machine.m1.", "price."]);
-        let refusal = ask(MACHINE, "tab").unwrap_err();
-        assert_eq!(
-            (refusal.code(), &*refusal.rule),
-            (RefusalCode::Denied, "topic.denied")
-        );
-        assert_eq!(ask(NODE, "tab").unwrap(), ["tab"]);
-        let both = ["machine.m1.", "payment"].map(str::to_owned);
-        assert_eq!(granted(&allowed, &MACHINE, &both).unwrap(), ["machine.m1."]);
-        for topics in [&["price.EUR".to_owned()][..], &[]] {
-            let asked = granted(&allowed, &[3; 32], topics);
-            assert!(asked.is_err(), "a key that nobody knows any more");
-        }
-    }
 }

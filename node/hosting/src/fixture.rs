@@ -65,6 +65,7 @@ fn gateway(store: Store) -> Gateway {
     Gateway {
         store,
         identity: Arc::new(NodeIdentity {
+            url: String::new(),
             key: Vec::new(),
             name: NODE.to_owned(),
             index: 0,

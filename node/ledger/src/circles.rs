@@ -76,7 +76,7 @@ pub fn of_record(state: &dyn StateRead, topic: &str, event: &Event) -> Vec<Strin
 pub fn of_reader(state: &dyn StateRead, reader: &Reader) -> Vec<String> {
     let mut all = vec![EVERYBODY.to_owned()];
     match reader {
-        Reader::Anybody => {}
+        Reader::Anybody | Reader::Program(_) => {}
         Reader::Officer => all.push(OFFICERS.to_owned()),
         Reader::Machine(id) => all.extend(named('v', [id.clone()])),
         Reader::Member(id) | Reader::Staff(id) => {

@@ -1,6 +1,7 @@
-//! What nodes store, run and send for a site: files, add-ons and webhooks.
+//! What nodes store, run and send for a site: files, add-ons, webhooks and API keys.
 
 pub(crate) mod addons;
+pub(crate) mod api_keys;
 pub(crate) mod authority;
 pub(crate) mod files;
 pub(crate) mod webhooks;

@@ -36,6 +36,7 @@ pub fn owner(
     require_known(reader)?;
     let reads = |site_id: &SiteId| match reader {
         Reader::Staff(id) => rights::has(state, id, site_id, Permission::Read),
+        Reader::Program(key) => visibility::reaches(state, key, site_id),
         _ => *reader == Reader::Officer,
     };
     let refuse = |message: &'static str| move || denied("reader.role", message);
@@ -43,7 +44,9 @@ pub fn owner(
         ("", "", "") => match principal.split_once('/') {
             Some(("member", id)) => Ok(Owner::Member(id.into())),
             Some(("machine", id)) => Ok(Owner::Machine(id.into())),
-            _ => Err(refuse("A node has no inbox: name a site or a machine.")()),
+            _ => Err(refuse(
+                "A node or API key has no inbox: name a site or a machine.",
+            )()),
         },
         (id, "", "") => {
             ensure(
@@ -132,37 +135,15 @@ impl Owner {
         ) {
             return false;
         }
-        let audience = audience_of(topic);
-        let machine_id = topic.split('.').nth(1).filter(|_| {
-            matches!(
-                audience,
-                Audience::Machine | Audience::Sale(_) | Audience::Visitors(_)
-            )
-        });
-        match (self, audience) {
+        match (self, audience_of(topic)) {
             (Self::Member(id), Audience::Member(whose) | Audience::Sale(whose)) => {
                 !is_written_by(event, id) && visibility::includes(state, &whose(state, event), id)
             }
             (Self::Member(_), _) => false,
-            (Self::Machine(id), _) => machine_id == Some(id),
-            (Self::Site(id), _) => {
-                let locations = match (event, audience, machine_id) {
-                    (Event::Site(it), ..) => it.site.iter().map(|site| site.id.clone()).collect(),
-                    (Event::Club(it), ..) => vec![it.site_id.clone()],
-                    (_, _, Some(id)) => machine_records::find(state, &id.into())
-                        .into_iter()
-                        .map(|one| one.site)
-                        .collect(),
-                    (_, Audience::Member(whose), _) => {
-                        let circle = visibility::circle(state, whose(state, event), true);
-                        [circle.staff_of, circle.people_of].concat()
-                    }
-                    _ => Vec::new(),
-                };
-                locations
-                    .iter()
-                    .any(|location| sites::lineage(state, location).any(|site| site.id == *id))
-            }
+            (Self::Machine(id), _) => visibility::machine_in(topic) == Some(id),
+            (Self::Site(id), _) => visibility::locations(state, topic, event)
+                .iter()
+                .any(|at| sites::is_within(state, at, id)),
         }
     }
 }

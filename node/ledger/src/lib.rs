@@ -135,4 +135,5 @@ static FROM_VERSION_3: &[&Feature] = &[
     &money::provisional::FEATURE,
     &money::payouts::consolidations::FEATURE,
     &club::fridge::offline_spending::FEATURE,
+    &hosting::api_keys::FEATURE,
 ];

@@ -23,6 +23,7 @@ pub use crate::federation::decisions::query::*;
 pub use crate::federation::partners::query::*;
 pub use crate::federation::side_chains::query::*;
 pub use crate::hosting::addons::query::*;
+pub use crate::hosting::api_keys::query::*;
 pub use crate::hosting::files::query::*;
 pub use crate::hosting::webhooks::query::*;
 pub use crate::identity::invitations::issue::open_invitation;

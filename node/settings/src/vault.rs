@@ -81,7 +81,7 @@ impl Config {
 }
 
 /// The keys of `[vault]`, `[mail]` and `[biller]`.
-pub(super) const KEYS: [Key; 13] = [
+pub(super) const KEYS: [Key; 14] = [
     Key::optional(
         "vault.file",
         Kind::Path,
@@ -141,6 +141,12 @@ pub(super) const KEYS: [Key; 13] = [
         },
         "How many emails your provider accepts in 24 hours. Defaults to 500 for smtp.gmail.com, \
          and otherwise to 0 (no limit). Newsletters are held back first.",
+    ),
+    Key::with_default(
+        "mail.separate",
+        Kind::Bool,
+        "false",
+        "Leave the sending of members' email to `dctrl-node effect mail`.",
     ),
     Key::optional(
         "mail.sites",

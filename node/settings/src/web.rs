@@ -72,6 +72,18 @@ impl Config {
         url.trim().trim_end_matches('/').to_owned()
     }
 
+    /// The same, or without one the address that the pages listen at.
+    #[must_use]
+    pub fn rest_url(&self) -> String {
+        match (&self.web.url, self.web.listen) {
+            (None, Some(at)) if at.ip().is_loopback() && self.web.tls_key.is_none() => {
+                format!("http://{at}")
+            }
+            (None, Some(at)) => format!("https://{at}"),
+            _ => self.pages_url(),
+        }
+    }
+
     /// Parses `[web]` and reads the pictures. Returns `None` if the pages are switched off.
     pub fn pages(&self) -> Result<Option<Pages>, InvalidSetting> {
         let Web {
@@ -125,7 +137,8 @@ pub(super) const KEYS: [Key; 13] = [
     Key::optional(
         "web.tls_certificate",
         Kind::Path,
-        "The TLS certificate chain, as a PEM file. Defaults to `api.tls_certificate`.",
+        "The TLS certificate chain, as a PEM file. Defaults to `api.tls_certificate`, but to plain \
+         HTTP for a proxy if `web.listen` is a loopback address.",
     ),
     Key::optional(
         "web.tls_key",

@@ -24,6 +24,7 @@ use crate::{
     hosting,
     listeners::{self, Listener},
     operations::Operations,
+    vault::StartedVault,
     workers::{on_blocks::Starter, on_server::Incidents},
 };
 
@@ -158,6 +159,7 @@ impl Parts {
             stop,
             dctrl_api::serve_with(
                 routes,
+                &["dctrl.v1.History", "dctrl.v1.Local"],
                 self.api.clone(),
                 self.gateway.clone(),
                 Box::pin(stopped),
@@ -210,6 +212,7 @@ impl Parts {
             store.clone(),
             vault_handle,
             operations.clone().handler(),
+            self.vault.as_ref().and_then(StartedVault::dispatch),
         );
         let mut jobs = starter.server_jobs(
             incidents,

@@ -12,6 +12,7 @@ use dctrl_hosting::jobs::{
 };
 use dctrl_settings::Config;
 use dctrl_workers::{
+    api_keys::ApiKeyReporter,
     biller::BillingWorker,
     clear_texts::ClearTextWorker,
     custody::CustodyWorker,
@@ -60,6 +61,7 @@ impl Starter<'_> {
             all.push(self.start("webhooks", WebhookSender::new(self.client(), http()))?);
             all.push(self.start("programs", ProgramWorker::new(self.client(), http()))?);
         }
+        all.push(self.start("api-keys", ApiKeyReporter(self.client()))?);
         all.push(self.start("doubts", DoubtWorker(self.client()))?);
         all.push(self.start("reports", ReportWorker(self.client()))?);
         let files = ReplicationWorker::new(self.client(), hosting.clone());
@@ -70,7 +72,7 @@ impl Starter<'_> {
 
     fn with_vault(&self, started: &StartedVault) -> Result<Vec<Running>, RunError> {
         let (config, vault) = (self.config, || started.vault.clone());
-        let (sends_mail, sites) = (started.mail_server.is_some(), config.mail.sites.clone());
+        let (sends_mail, sites) = (started.mail.is_some(), config.mail.sites.clone());
         let custody = CustodyWorker::new(
             self.client(),
             vault(),
@@ -82,12 +84,13 @@ impl Starter<'_> {
             self.start("custody", custody)?,
             self.start("clear-texts", ClearTextWorker::new(self.client()))?,
         ];
-        if let Some(server) = started.mail_server.clone() {
+        if let Some(mail) = started.mail.clone() {
             let links = Links {
                 url: config.pages_url(),
                 opt_out_path: dctrl_web::opt_out_path,
             };
-            let sender = OutboxSender::new(self.client(), vault(), server, links);
+            let sender =
+                OutboxSender::new(self.client(), vault(), mail.server, mail.dispatch, links);
             all.push(self.start("email", sender)?);
         }
         if !config.biller.url.is_empty() {

@@ -9,18 +9,22 @@ use std::{
 
 use dctrl_auth::Identity;
 use dctrl_bitcoin::{Board, ChainError};
-use dctrl_client::follow::{Federation, FederationError, NodeEndpoint, Rosters, RostersError};
+use dctrl_client::follow::{
+    Federation, FederationError, Hints, NodeEndpoint, Rosters, RostersError,
+};
 use dctrl_client::subscriber::{Common, Seat};
 use dctrl_client::worker::Running;
 use dctrl_engine::{membership::Membership, stopping::Shutdown};
 use dctrl_host::clock;
 use dctrl_ledger::query;
+use dctrl_proto::topic::MAIL_HINT;
 use dctrl_proto::v1::{ActorLag, Policy};
 use dctrl_recovery::log_folder;
 use dctrl_settings::{Config, PriceSourceError};
 use dctrl_store::Store;
 use dctrl_workers::{
     deadlines::{self, DeadlineHandle},
+    email::{Job, Reply, mailer},
     event_logger::{self, EventLoggerConfig},
     exchange_rates::FixedRateError,
     machine::{self, Alerts, MachineNotifierConfig},
@@ -31,6 +35,7 @@ use super::bitcoin::{BitcoinWorkers, start_when_decided};
 use crate::{
     lightning,
     run::{RunError, blocking},
+    vault::StartedVault,
 };
 
 /// The stem of the files in which the workers inside a node remember the rosters.
@@ -44,6 +49,7 @@ pub enum WorkerKind {
     Price,
     Machine,
     Log,
+    Mail,
 }
 
 /// Why the workers did not start.
@@ -88,6 +94,23 @@ pub(crate) struct BusWorkers {
 }
 
 impl BusWorkers {
+    /// Starts the mailer, unless this node sends no email or leaves that to another process.
+    pub(crate) fn add_mailer(
+        &mut self,
+        config: &Config,
+        identity: &Identity,
+        context: &zmq::Context,
+        vault: Option<&StartedVault>,
+    ) -> Result<(), RunError> {
+        if !config.mail.separate
+            && let Some(dispatch) = vault.and_then(StartedVault::dispatch)
+        {
+            let mailer = start_mailer(config, identity, context, move || dispatch.take())?;
+            self.running.push(mailer);
+        }
+        Ok(())
+    }
+
     /// The status of each bitcoin backend, in one sentence each.
     pub(crate) fn chain(&self) -> Arc<dyn Fn() -> Vec<String> + Send + Sync> {
         let board = self.chain.clone();
@@ -236,6 +259,12 @@ fn start_one(kind: WorkerKind, config: &Config) -> Result<Running, RunError> {
         WorkerKind::Price => bitcoin()?.price()?,
         WorkerKind::Machine => settings.machine()?.0,
         WorkerKind::Log => settings.log()?,
+        WorkerKind::Mail => {
+            let data = config.data.clone();
+            start_mailer(config, &identity, &context, move || {
+                dctrl_control::next_email(&data)
+            })?
+        }
     })
 }
 
@@ -248,15 +277,8 @@ impl<'a> Settings<'a> {
         name: &str,
         seat: Seat,
     ) -> Result<Self, WorkersError> {
-        // They follow their own node, at the address where it listens: others may be unable to reach it.
-        let own = NodeEndpoint {
-            name: "this node".to_owned(),
-            bus: local(&config.bus.listen),
-            rpc: local(&config.bus.door),
-            curve_public: identity.curve_public(),
-        };
         let federation = Federation {
-            nodes: vec![own],
+            nodes: vec![own_node(config, identity)],
             ..Federation::from_genesis(&membership.genesis)?
         };
         let folder = &config.log.dir;
@@ -300,6 +322,32 @@ impl<'a> Settings<'a> {
             heartbeat_ms_max: u64::from(self.policy.heartbeat_ms_max),
         };
         Ok(machine::start(self.common.clone(), config)?)
+    }
+}
+
+fn start_mailer(
+    config: &Config,
+    identity: &Identity,
+    context: &zmq::Context,
+    take: impl Fn() -> Option<(Job, Reply)> + Send + 'static,
+) -> Result<Running, RunError> {
+    let unset = || RunError::Unfit("the mailer needs the setting mail.host".to_owned());
+    let (server, node) = (
+        config.mail_server()?.ok_or_else(unset)?,
+        own_node(config, identity),
+    );
+    let hints = Hints::subscribe(context, &node, &identity.curve_secret(), MAIL_HINT)
+        .map_err(|error| RunError::Unfit(format!("the mailer cannot follow the bus: {error}")))?;
+    Ok(mailer::start(hints, server, take)?)
+}
+
+/// Workers follow their own node at the address where it listens, which others may be unable to reach.
+fn own_node(config: &Config, identity: &Identity) -> NodeEndpoint {
+    NodeEndpoint {
+        name: "this node".to_owned(),
+        bus: local(&config.bus.listen),
+        rpc: local(&config.bus.door),
+        curve_public: identity.curve_public(),
     }
 }
 

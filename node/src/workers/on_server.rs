@@ -11,6 +11,7 @@ use dctrl_recovery::backup::Schedule;
 use dctrl_setup::join;
 use dctrl_ui::text::Language;
 use dctrl_workers::{
+    email::VaultSender,
     incidents::{Board, IncidentMailer, IncidentWatch},
     readiness::Readiness,
 };
@@ -80,7 +81,7 @@ impl Starter<'_> {
         }
         if let Some(StartedVault {
             vault,
-            mail_server: Some(server),
+            mail: Some(mail),
         }) = vault
         {
             let sender = config
@@ -93,7 +94,7 @@ impl Starter<'_> {
             let mailer = IncidentMailer {
                 gateway: self.gateway.clone(),
                 vault: vault.clone(),
-                server: server.clone(),
+                server: mail.server.clone(),
                 to: config
                     .operator
                     .email
@@ -106,6 +107,11 @@ impl Starter<'_> {
                 file: config.log.dir.join("incidents-sent"),
             };
             all.push(self.start("incident-email", mailer.worker())?);
+            let sender =
+                VaultSender::new(vault.clone(), mail.server.clone(), mail.dispatch.clone());
+            let mut running = Running::new("account-email", self.health.clone());
+            running.start_on_blocks(mail.queued.subscribe(), sender)?;
+            all.push(running);
         }
         Ok(all)
     }

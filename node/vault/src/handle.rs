@@ -54,7 +54,7 @@ impl Kept {
         Some(self.vault.unsealed().ok()?.keyring())
     }
 
-    /// Why nobody can sign in. What was begun does not outlast a seal.
+    /// Why nobody can sign in. What is only in memory does not outlast a seal.
     fn trouble(&mut self) -> Option<String> {
         let refusal = self.vault.unsealed().err()?;
         self.pending = Pending::default();

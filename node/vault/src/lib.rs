@@ -15,6 +15,7 @@ mod data_keys;
 mod handle;
 mod leases;
 mod lock;
+pub mod outbox;
 mod secret;
 mod secrets;
 pub mod sign_in;

@@ -17,7 +17,7 @@ use dctrl_proto::action::Payload;
 use dctrl_proto::v1::{Refusal, RefusalCode::Unauth, SignedAction};
 use serde::{Deserialize, Serialize};
 
-use crate::{Secret, Unsealed, data_keys::is_address};
+use crate::{Secret, Unsealed, data_keys::is_address, outbox::PlainEmail};
 pub use email::{AccountEmail, EmailReason, MAIL_PASSWORD_PATH};
 pub use enrol::{Application, Step};
 pub use password::Challenge;
@@ -50,8 +50,8 @@ pub trait Outside: Send {
     /// # Errors
     /// The reason why the address cannot be used.
     fn check_address(&self, address: &str) -> Result<(), Refusal>;
-    /// Sends an email without waiting for it, with the mail server's password if there is one.
-    fn send_email(&self, email: AccountEmail, password: Option<Secret>);
+    /// Words an email, and wakes whoever empties the outbox. `None` if this node sends no email.
+    fn write_email(&self, email: &AccountEmail) -> Option<PlainEmail>;
 }
 
 /// Something that happened to an account.
@@ -93,10 +93,15 @@ type Expiring<T> = HashMap<String, (u64, T)>;
 pub(crate) struct Pending {
     /// By ticket.
     enrolments: Expiring<enrol::Enrolment>,
-    /// By ticket: the member who has shown the password.
-    challenges: Expiring<String>,
     /// By member, or by what was typed if that is nobody's; and by network address.
     wrong_passwords: Expiring<u32>,
+}
+
+/// What is begun and survives a restart, so that a code or link still works when its email arrives.
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Begun {
+    /// By ticket: the member who has shown the password.
+    challenges: Expiring<String>,
     /// By account: the code that was mailed.
     codes: Expiring<Secret>,
     /// By member: the secret of the link that was mailed.
@@ -107,6 +112,8 @@ pub(crate) struct Pending {
 pub struct SignIn<'k> {
     vault: &'k mut Unsealed,
     pending: &'k mut Pending,
+    /// A copy, which is saved with each account and at the end of the request.
+    begun: Begun,
     outside: &'k dyn Outside,
     now: u64,
 }
@@ -122,13 +129,15 @@ impl<'k> SignIn<'k> {
             rows.retain(|_, (end, _)| now < *end);
         }
         sweep(&mut pending.enrolments, now);
-        sweep(&mut pending.challenges, now);
         sweep(&mut pending.wrong_passwords, now);
-        sweep(&mut pending.codes, now);
-        sweep(&mut pending.resets, now);
+        let mut begun = vault.contents().begun.clone();
+        sweep(&mut begun.challenges, now);
+        sweep(&mut begun.codes, now);
+        sweep(&mut begun.resets, now);
         Self {
             vault,
             pending,
+            begun,
             outside,
             now,
         }
@@ -168,6 +177,7 @@ impl<'k> SignIn<'k> {
         self.vault
             .change(&format!("member/{id}"), what, self.now, |contents| {
                 contents.accounts.insert(id.clone(), account.clone());
+                contents.begun.clone_from(&self.begun);
             })
     }
 
@@ -206,6 +216,20 @@ impl<'k> SignIn<'k> {
             expires_at_ms,
             payload,
         ));
+    }
+}
+
+impl Drop for SignIn<'_> {
+    fn drop(&mut self) {
+        if self.begun != self.vault.contents().begun {
+            let begun = std::mem::take(&mut self.begun);
+            // A failure is logged, and the member has to begin again.
+            let _ = self
+                .vault
+                .change("node", "open codes and links", self.now, |contents| {
+                    contents.begun = begun
+                });
+        }
     }
 }
 

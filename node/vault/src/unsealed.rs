@@ -18,8 +18,9 @@ use crate::cipher::{self, Key};
 use crate::data_keys::{Contact, DataKeys};
 use crate::leases::Lease;
 use crate::lock::{Lock, Locking};
+use crate::outbox::Outbox;
 use crate::secrets::{OPERATOR, Version};
-use crate::sign_in::Account;
+use crate::sign_in::{Account, Begun};
 
 const KIND: &str = "dctrl-vault/1";
 /// All that a vault holds: some 10,000 accounts. Each change writes it anew.
@@ -66,6 +67,8 @@ pub(crate) struct Contents {
     pub(crate) accounts: BTreeMap<String, Account>,
     #[serde(default)]
     pub(crate) data_keys: DataKeys,
+    #[serde(default)]
+    pub(crate) begun: Begun,
 }
 
 /// Strangers may see this error, so only the node's log says where the file is.
@@ -103,6 +106,8 @@ impl Files {
 
 /// A vault that is open.
 pub struct Unsealed {
+    /// The emails that wait.
+    pub outbox: Outbox,
     files: Files,
     key: Key,
     lock: Lock,
@@ -131,6 +136,7 @@ impl Unsealed {
         let audit = Audit::begin(&files.audit, &key, 0, 0, now)
             .map_err(|error| disk(&files.audit, error))?;
         let mut made = Self {
+            outbox: Outbox::open(&files, key.clone()),
             files,
             key,
             lock,
@@ -164,6 +170,7 @@ impl Unsealed {
             own_log(&files, &key, &contents)?
         };
         let mut open = Self {
+            outbox: Outbox::open(&files, key.clone()),
             files,
             key,
             lock,
@@ -184,6 +191,7 @@ impl Unsealed {
                 now,
                 |contents| {
                     contents.leases.clear();
+                    contents.begun = Begun::default();
                     contents
                         .accounts
                         .values_mut()

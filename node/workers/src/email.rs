@@ -3,26 +3,30 @@
 //! | what is due | who says so | wording | sent by |
 //! | --- | --- | --- | --- |
 //! | dues, alerts, reports, news | the ledger's outbox | `templates/`, `compose` | [`OutboxSender`] |
-//! | codes and warnings about signing in | the vault | `account` | [`AccountMailer`] |
+//! | invitations, codes and warnings | the vault's outbox | `account` | [`VaultSender`] |
 //! | incidents | the node itself | `incidents` | [`IncidentMailer`](crate::incidents::IncidentMailer) |
 //!
-//! Each of them has its own connection to the [`Server`], so no code waits behind a newsletter.
-//! They share the [`Allowance`], so no newsletter uses up the day's last emails.
+//! The first two go through the [`Dispatch`] to the [`mailer`], which follows the bus. Incidents go
+//! straight to the [`Server`], because the bus or the mailer may be what has failed.
+//! All share the [`Allowance`], so no newsletter uses up the day's last emails.
 
-mod account;
-mod account_mailer;
+pub mod account;
 mod allowance;
 mod compose;
 mod delivery;
+mod dispatch;
 mod dues;
 mod failure;
+pub mod mailer;
 mod outbox;
 mod queue;
 mod server;
+mod vault_outbox;
 
-pub use account_mailer::AccountMailer;
 pub use allowance::Allowance;
 pub use compose::Links;
-use failure::Unsent;
+pub use dispatch::{Dispatch, Job, Outcome, Reply};
+pub use failure::Unsent;
 pub use outbox::OutboxSender;
 pub use server::{MailConfig, MailError, Security, SendError, Server, is_address};
+pub use vault_outbox::VaultSender;

@@ -5,6 +5,7 @@
 //! bitcoin. Workers decide nothing about money or machines: they do what the ledger ordered, and
 //! report what they see.
 
+pub mod api_keys;
 pub mod biller;
 pub mod clear_texts;
 pub mod custody;

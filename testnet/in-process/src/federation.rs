@@ -326,7 +326,7 @@ impl Drop for Federation {
 /// Runs `dctrl testnet init`, and returns the federation's id.
 fn create_files(folder: &Path, options: &Options, base_port: u16) -> [u8; 32] {
     let line = format!(
-        "testnet init --dir ./ --nodes {} --base-port {base_port}{}",
+        "testnet init --no-site --dir ./ --nodes {} --base-port {base_port}{}",
         options.nodes,
         if options.has_bitcoin {
             ""

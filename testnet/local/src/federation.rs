@@ -139,6 +139,13 @@ impl Federation {
         }
         let said = Cli::new(programs.cli()).run(&arguments).await?;
         said.ok().context("`dctrl testnet init` refused")?;
+        // Each story sets up its own sites. Older releases do not know `--no-site`.
+        let file = dir.join("genesis.json");
+        let mut genesis: serde_json::Value = serde_json::from_slice(&std::fs::read(&file)?)?;
+        if let Some(serde_json::Value::Array(sites)) = genesis.get_mut("sites") {
+            sites.clear();
+            std::fs::write(file, format!("{genesis:#}\n"))?;
+        }
         Self::of(options, programs, dir, ports)
     }
 

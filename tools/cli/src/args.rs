@@ -11,6 +11,7 @@ use crate::{
         action::ActionArgs,
         actions::ActionsArgs,
         addons::AddonsCommand,
+        api_keys::ApiKeysCommand,
         audit::AuditArgs,
         authproxy::AuthproxyCommand,
         balance::BalanceArgs,
@@ -213,6 +214,9 @@ pub enum Command {
     /// Send a site's events to a URL
     #[command(subcommand)]
     Webhooks(WebhooksCommand),
+    /// Let your own programs read and follow a site
+    #[command(subcommand)]
+    ApiKeys(ApiKeysCommand),
     /// Start a new federation, and check its nodes
     #[command(subcommand)]
     Federation(FederationCommand),

@@ -4,6 +4,7 @@ pub mod accounts;
 pub mod action;
 pub mod actions;
 pub mod addons;
+pub mod api_keys;
 pub mod audit;
 pub mod authproxy;
 pub mod balance;

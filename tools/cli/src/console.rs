@@ -51,6 +51,11 @@ pub(crate) fn is_terminal() -> bool {
     !is_captured() && io::stdout().is_terminal()
 }
 
+/// Whether somebody would see a question and could answer it.
+pub(crate) fn is_interactive() -> bool {
+    is_terminal() && io::stdin().is_terminal() && io::stderr().is_terminal()
+}
+
 pub(crate) fn write_stderr(text: fmt::Arguments<'_>) {
     CAPTURE.with_borrow_mut(|capture| match capture {
         Some(captured) => captured.stderr += &text.to_string(),

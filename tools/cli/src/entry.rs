@@ -52,7 +52,7 @@ pub fn capture(arguments: &[OsString]) -> Captured {
 /// One line on standard error; for programs also an object on standard output.
 fn report(failure: &Failure, json: bool) -> u8 {
     if !matches!(failure, Failure::PipeClosed | Failure::AlreadyPrinted) {
-        eprintln!("error: {failure}");
+        eprintln!("error: {}", failure.for_people());
         if json {
             // A reader that went away must not turn a refusal into a panic.
             let _ = writeln!(Stdout, "{}", failure.to_json());

@@ -117,6 +117,22 @@ impl Failure {
         }
     }
 
+    /// The line for standard error. Copayers work both here and on the pages, and read the same words.
+    #[must_use]
+    pub(crate) fn for_people(&self) -> String {
+        match self {
+            Self::Refused(refusal) if refusal.rule.starts_with("payout.") => {
+                let message = dctrl_ui::terminal::text::plain(&dctrl_ui::text::refusal(refusal));
+                Refusal {
+                    message,
+                    ..refusal.clone()
+                }
+                .to_string()
+            }
+            _ => self.to_string(),
+        }
+    }
+
     /// The object that `--json` prints.
     #[must_use]
     pub fn to_json(&self) -> String {

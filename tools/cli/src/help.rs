@@ -29,7 +29,7 @@ const GROUPS: [(&str, &str); 10] = [
     ),
     (
         "Hosting: files, add-ons and webhooks",
-        "files addons releases programs webhooks",
+        "files addons releases programs webhooks api-keys",
     ),
     (
         "Federation: nodes, decisions and partners",

@@ -104,6 +104,7 @@ async fn ask(context: &mut Context, asked: Command) -> Result<(), Failure> {
         Command::Inbox(args) => inbox::run(context, args).await,
         Command::Present(command) => presence::run(context, command).await,
         Command::Webhooks(command) => webhooks::run(context, command).await,
+        Command::ApiKeys(it) => commands::api_keys::run(context, it).await,
         Command::Addons(it) => commands::addons::run(context, it).await,
         Command::Releases(it) => commands::releases::run(context, it).await,
         Command::Files(it) => commands::files::run(context, it).await,

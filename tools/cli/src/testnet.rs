@@ -41,6 +41,9 @@ pub struct InitArgs {
     /// Create the federation without bitcoin: no wallet, copayers, backend or exchange rate
     #[arg(long)]
     pub no_bitcoin: bool,
+    /// Leave out the site `alpha`, so that the machine belongs to the whole federation
+    #[arg(long)]
+    pub no_site: bool,
     /// Number of nodes
     #[arg(long, default_value = "4", value_parser = clap::value_parser!(u16).range(1..=i64::from(NODES_MAX)))]
     pub nodes: u16,

@@ -9,10 +9,10 @@ use dctrl_proto::v1::{
     GetInventoryRequest, GetMembershipRequest, GetPayoutRequest, GetPersonalDataRequest,
     GetPickListRequest, GetPricesRequest, GetProductRequest, GetPromisesRequest, GetProofRequest,
     GetReportRequest, GetRosterChain, GetStatusRequest, GetTabRequest, GetVendRequest,
-    ListAccountsRequest, ListContractsRequest, ListFobsRequest, ListMembershipsRequest,
-    ListMessagesRequest, ListNodesRequest, ListPassagesRequest, ListPresentRequest,
-    ListPromiseListsRequest, ListRequest, ListWebhooksRequest, Refusal, SearchRequest,
-    dctrl_server::Dctrl,
+    ListAccountsRequest, ListApiKeysRequest, ListContractsRequest, ListFobsRequest,
+    ListMembershipsRequest, ListMessagesRequest, ListNodesRequest, ListPassagesRequest,
+    ListPresentRequest, ListPromiseListsRequest, ListRequest, ListWebhooksRequest, Refusal,
+    SearchRequest, dctrl_server::Dctrl,
 };
 use serde::Serialize;
 use serde_json::Value;
@@ -97,6 +97,7 @@ pub(crate) const READS: &[Read] = reads! {
     "/sites/{site_id}/messages" ListMessages ListMessagesRequest list_messages;
     "/sites/{site_id}/present" ListPresent ListPresentRequest list_present;
     "/sites/{site_id}/webhooks" ListWebhooks ListWebhooksRequest list_webhooks;
+    "/sites/{site_id}/api-keys" ListApiKeys ListApiKeysRequest list_api_keys;
     "/search" Search SearchRequest search;
     "/refunds" ListRefunds ListRequest list_refunds;
     "/payouts" ListPayouts ListRequest list_payouts;

@@ -1,12 +1,12 @@
 //! Memberships and reports.
 
-use dctrl_ledger::query;
+use dctrl_ledger::{audience::Reader, query};
 use std::sync::Arc;
 use tonic::{Request, Status};
 
 use dctrl_proto::v1::{
-    GetMembershipRequest, GetReportRequest, ListMembershipsRequest, MembershipList,
-    MembershipReply, Report,
+    ApiKey, GetMembershipRequest, GetReportRequest, ListMembershipsRequest, MembershipList,
+    MembershipReply, MembershipView, Refusal, RefusalCode, Report,
 };
 
 use super::{Answer, EVERYTHING, Service};
@@ -19,7 +19,11 @@ impl Service {
         request: &Request<R>,
     ) -> Result<(Asker, Option<Wish>), Status> {
         let asker = self.asker_for("membership", request)?;
-        let wish = asker.require("dues").and_then(|()| {
+        let with_dues = match asker {
+            Asker::Program(_) => Ok(()),
+            _ => asker.require("dues"),
+        };
+        let wish = with_dues.and_then(|()| {
             details
                 .then(|| Wish::new(&asker, request.metadata(), &self.gateway))
                 .transpose()
@@ -37,6 +41,11 @@ impl Service {
             wish.map_or(Ok(true), |wish| {
                 wish.grant(snapshot, reply.view.as_mut_slice())
             })?;
+            if let Reader::Program(key) = reader {
+                for_program(key, reply.view.as_mut_slice())?;
+                reply.club = None;
+                reply.upcoming.take_if(|_| !key.reads("dues"));
+            }
             Ok(reply)
         })
         .await
@@ -50,6 +59,9 @@ impl Service {
         self.read_texts(asker, move |snapshot, reader, _| {
             let mut list = query::memberships(snapshot, reader, request.get_ref())?;
             wish.map_or(Ok(true), |wish| wish.grant(snapshot, &mut list.views))?;
+            if let Reader::Program(key) = reader {
+                for_program(key, &mut list.views)?;
+            }
             Ok(list)
         })
         .await
@@ -72,4 +84,24 @@ impl Service {
         })
         .await
     }
+}
+
+/// Takes out the invoices unless the key reads them. Details that this node cannot open are an error,
+/// because a program could mistake them for a member without an address.
+fn for_program(key: &ApiKey, views: &mut [MembershipView]) -> Result<(), Refusal> {
+    for view in views {
+        if let Some(person) = view.person.as_ref().filter(|_| !view.withheld.is_empty()) {
+            let message = format!(
+                "The details of {} are missing. {} An API key reads them only if it was created at a data custodian.",
+                person.member_id, view.withheld
+            );
+            return Err(Refusal::rule(
+                RefusalCode::Precond,
+                "api_key.custodian",
+                message,
+            ));
+        }
+        view.open.retain(|_| key.reads("dues"));
+    }
+    Ok(())
 }

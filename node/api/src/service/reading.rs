@@ -1,8 +1,11 @@
 //! How a method reads: for whom, and which page.
 
+use dctrl_auth::api_key::token_digest;
 use dctrl_ledger::audience::{self, Reader};
+use dctrl_ledger::records;
+use dctrl_proto::bearer;
 use dctrl_proto::text::{ELSEWHERE_HEADER, Texts};
-use dctrl_proto::v1::{ListRequest, Refusal};
+use dctrl_proto::v1::{FactsReply, GetFacts, ListRequest, Refusal};
 use dctrl_store::Snapshot;
 use tonic::metadata::MetadataValue;
 use tonic::{Request, Response, Status};
@@ -11,6 +14,7 @@ use super::{Answer, Service};
 use crate::{
     Access, Decryptor,
     asker::Asker,
+    follow,
     page::Page,
     read::{ReadError, read},
     refusal,
@@ -26,7 +30,16 @@ impl Service {
 
     pub(super) fn asker<R>(&self, request: &Request<R>) -> Result<Asker, Status> {
         let by_token = || Asker::of(request.metadata(), &self.gateway, "");
-        match self.access {
+        // An API key gets the same answers and errors, whatever strangers may read here.
+        let is_program = bearer::token(request.metadata())
+            .and_then(token_digest)
+            .is_some();
+        let access = if is_program {
+            Access::Public
+        } else {
+            self.access
+        };
+        match access {
             Access::Public => by_token().map_err(|refused| refusal::status(&refused)),
             Access::Records => Ok(Asker::Open(
                 by_token().ok().and_then(|it| it.token_owner().cloned()),
@@ -88,6 +101,34 @@ impl Service {
         let asker = self.asker_for(topics, &request)?;
         self.read_texts(asker, move |snapshot, reader, _| {
             Ok(answer(snapshot, reader, request.get_ref())?)
+        })
+        .await
+    }
+
+    /// A page of the current records of some topics.
+    pub(super) async fn current_records(&self, request: Request<GetFacts>) -> Answer<FactsReply> {
+        let asker = self.asker(&request)?;
+        let wanted = request.into_inner();
+        follow::check_topics(&wanted.topics)?;
+        self.read_texts(asker.clone(), move |snapshot, reader, _| {
+            asker.require_some(&wanted.topics)?;
+            audience::require_some(reader, &wanted.topics)?;
+            let most = wanted.events_max as usize;
+            let allowed = |topic: &str| asker.reads(topic);
+            let page = records::page_within(
+                snapshot,
+                reader,
+                &wanted.topics,
+                &allowed,
+                &wanted.cursor,
+                most,
+            )?;
+            Ok(FactsReply {
+                height: page.height,
+                events: page.events,
+                more: !page.next.is_empty(),
+                cursor: page.next,
+            })
         })
         .await
     }

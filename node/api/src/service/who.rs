@@ -7,11 +7,11 @@ use dctrl_ledger::{
 };
 use dctrl_proto::{
     site::{Permission, permits},
-    v1::{CallerReply, GetCallerRequest, Refusal, SiteId},
+    v1::{ApiKeyList, CallerReply, GetCallerRequest, ListApiKeysRequest, Refusal, SiteId},
 };
 use tonic::{Request, metadata::MetadataMap};
 
-use super::{Answer, Service, texts::custodians_elsewhere};
+use super::{Answer, EVERYTHING, Service, texts::custodians_elsewhere};
 use crate::{asker::Asker, read::read, refusal};
 
 /// Somebody, with the rights that they had when they were looked up.
@@ -75,6 +75,22 @@ impl Service {
             let club = query::own_club(snapshot, &caller);
             caller.custodians_elsewhere = custodians_elsewhere(snapshot, &gateway, &club);
             Ok(caller)
+        })
+        .await
+    }
+
+    pub(super) async fn api_keys(
+        &self,
+        request: Request<ListApiKeysRequest>,
+    ) -> Answer<ApiKeyList> {
+        let (asker, gateway) = (self.asker_for(EVERYTHING, &request)?, self.gateway.clone());
+        self.read_for(asker, move |snapshot, reader| {
+            Ok(ApiKeyList {
+                height: snapshot.height()?,
+                keys: query::api_keys(snapshot, reader, &request.get_ref().site_id)?,
+                url: gateway.identity.url.clone(),
+                node: gateway.node_name(),
+            })
         })
         .await
     }

@@ -448,11 +448,11 @@ async fn health_and_reflection_are_served_with_the_service() {
     let MessageResponse::ListServicesResponse(services) = reply else {
         panic!("no list of services: {reply:?}");
     };
+    let names = services.service.iter().map(|one| one.name.as_str());
     assert!(
-        services
-            .service
-            .iter()
-            .any(|one| one.name == "dctrl.v1.Dctrl")
+        names
+            .filter(|it| it.starts_with("dctrl"))
+            .eq(["dctrl.v1.Dctrl"])
     );
 }
 

@@ -11,6 +11,7 @@
 //! Action signatures are verified by the ledger, under ZIP-215 rules so that all nodes agree.
 //! `Debug` output never contains a secret.
 
+pub mod api_key;
 mod identity;
 pub mod invitation;
 pub mod key_code;

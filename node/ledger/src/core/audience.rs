@@ -3,7 +3,7 @@
 
 use dctrl_proto::topic::matches;
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{MachineId, MemberId, Refusal, SiteId};
+use dctrl_proto::v1::{ApiKey, MachineId, MemberId, Refusal, SiteId};
 
 use crate::StateRead;
 use crate::core::caller::Principal;
@@ -21,6 +21,8 @@ pub enum Reader {
     Staff(MemberId),
     /// The member with this id.
     Member(MemberId),
+    /// A program with this API key.
+    Program(Box<ApiKey>),
     /// Somebody whom the federation does not know.
     Anybody,
 }
@@ -157,7 +159,7 @@ pub(crate) fn may(reader: &Reader, audience: Audience) -> bool {
         Reader::Officer => true,
         Reader::Machine(_) => !matches!(audience, Audience::Member(_) | Audience::Officers),
         Reader::Member(_) => !matches!(audience, Audience::Machine | Audience::Officers),
-        Reader::Staff(_) => !matches!(audience, Audience::Officers),
+        Reader::Staff(_) | Reader::Program(_) => !matches!(audience, Audience::Officers),
         Reader::Anybody => matches!(audience, Audience::Everybody | Audience::Visitors(_)),
     }
 }
@@ -178,8 +180,8 @@ pub fn require_some(reader: &Reader, topics: &[String]) -> Result<(), Refusal> {
     }
 }
 
-/// The bus subscriptions that cover what a machine or officer may see. The bus grants access by
-/// whole topics, so it has no other kinds of subscriber.
+/// The bus subscriptions that cover what a machine or officer may see, and otherwise what is public.
+/// The bus grants access by whole topics.
 #[must_use]
 pub fn topics(reader: &Reader) -> Vec<String> {
     let mut granted = Vec::new();
@@ -208,6 +210,13 @@ pub fn require_officer(reader: &Reader) -> Result<(), Refusal> {
     require_known(reader)?;
     if *reader == Reader::Officer {
         return Ok(());
+    }
+    if let Reader::Program(key) = reader {
+        let sites = Vec::from_iter(key.site_ids().map(SiteId::as_str)).join(", ");
+        let topics = key.topics.join(" ");
+        let message =
+            format!("This API key reads only at {sites}, and only these topics: {topics}");
+        return Err(denied("api_key.site", message));
     }
     let message = "This is for operators, copayers, staff and auditors.";
     Err(denied("reader.role", message))

@@ -34,6 +34,8 @@ pub(crate) const ADDRESS: &str = "address";
 pub(crate) const INVITATION: &str = "invitation";
 /// A webhook, by site and id.
 pub(crate) const WEBHOOK: &str = "webhook";
+/// An API key's access to one site, by the key's site and id and then that site.
+pub(crate) const API_KEY: &str = "api-key";
 /// The right to publish an add-on's releases, by site and id.
 pub(crate) const PUBLISHER: &str = "publisher";
 

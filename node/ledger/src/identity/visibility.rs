@@ -4,13 +4,13 @@ pub(crate) mod reader;
 
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{MemberId, SiteId};
+use dctrl_proto::v1::{ApiKey, MemberId, SiteId};
 
 use crate::StateRead;
 use crate::core::audience::{Among, Audience, Circle, Reader, Whose, audience_of};
 use crate::core::records::RecordEvent;
 use crate::identity::machine_records;
-use crate::identity::sites::{groups, people, rights};
+use crate::identity::sites::{self, groups, people, rights};
 
 /// Whether a reader may see an event under a topic.
 #[must_use]
@@ -27,6 +27,12 @@ pub fn sees(state: &dyn StateRead, reader: &Reader, topic: &str, event: &Event) 
             if id == machine_id =>
         {
             true
+        }
+        (Reader::Program(key), _) => {
+            key.reads(topic)
+                && locations(state, topic, event)
+                    .iter()
+                    .any(|at| reaches(state, key, at))
         }
         (_, Audience::Visitors(is_shown)) => is_shown(state, reader.member_id(), event),
         (Reader::Member(id), Audience::Member(whose) | Audience::Sale(whose)) => {
@@ -45,6 +51,35 @@ pub fn sees(state: &dyn StateRead, reader: &Reader, topic: &str, event: &Event) 
                     .any(|site| reads(id, site))
         }
         _ => false,
+    }
+}
+
+/// Whether a site is one of an API key's, or lies below one.
+pub(crate) fn reaches(state: &dyn StateRead, key: &ApiKey, site_id: &SiteId) -> bool {
+    sites::lineage(state, site_id).any(|site| key.site_ids().any(|id| *id == site.id))
+}
+
+/// The id of the machine that a topic is about.
+pub(crate) fn machine_in(topic: &str) -> Option<&str> {
+    match audience_of(topic) {
+        Audience::Machine | Audience::Sale(_) | Audience::Visitors(_) => topic.split('.').nth(1),
+        _ => None,
+    }
+}
+
+/// The sites whose business an event is.
+pub(crate) fn locations(state: &dyn StateRead, topic: &str, event: &Event) -> Vec<SiteId> {
+    match (event, audience_of(topic), machine_in(topic)) {
+        (Event::Site(it), ..) => it.site.iter().map(|site| site.id.clone()).collect(),
+        (Event::Club(it), ..) => vec![it.site_id.clone()],
+        (_, _, Some(id)) => {
+            Vec::from_iter(machine_records::find(state, &id.into()).map(|it| it.site))
+        }
+        (_, Audience::Member(whose), _) => {
+            let circle = circle(state, whose(state, event), true);
+            [circle.staff_of, circle.people_of].concat()
+        }
+        _ => Vec::new(),
     }
 }
 

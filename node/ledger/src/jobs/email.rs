@@ -47,7 +47,7 @@ pub(crate) static FEATURE: Feature = Feature {
     ],
     migrations: &[&OLD_NEWS],
     deadlines: &[&ENDS, &NEWS_ENDS],
-    watched: &[keys::WAITING],
+    watched: &[keys::WAITING, keys::EMAILS],
     ..Feature::NONE
 };
 

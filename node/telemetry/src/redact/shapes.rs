@@ -4,8 +4,14 @@ use std::ops::Range;
 
 use super::{behind, end_of, follows, is_encoded, is_prose, is_word};
 
-/// How secrets begin: of webhooks, and LND's macaroons in hexadecimal and in base 64.
-const BEGINNINGS: [&[u8]; 4] = [b"whsec_", b"0201036c6e64", b"0201036C6E64", b"AgEDbG5k"];
+/// How secrets begin: of webhooks and API keys, and LND's macaroons in hexadecimal and in base 64.
+const BEGINNINGS: [&[u8]; 5] = [
+    b"whsec_",
+    b"dctrlkey_",
+    b"0201036c6e64",
+    b"0201036C6E64",
+    b"AgEDbG5k",
+];
 /// An extended key has 111 letters; a good part of one is taken out, too.
 const EXTENDED_CHARS_MIN: usize = 40;
 /// Between `BEGIN` and the dashes of a PEM block.

@@ -1,7 +1,9 @@
 //! Which emails an account causes. The node words and sends them.
 
+use dctrl_proto::v1::Refusal;
+
 use super::{Account, SignIn};
-use crate::{Asker, Secret};
+use crate::{Secret, outbox::Kind};
 
 /// Where the vault keeps the password of the mail server.
 pub const MAIL_PASSWORD_PATH: &str = "mail/password";
@@ -47,20 +49,31 @@ impl SignIn<'_> {
         if account.address.is_empty() {
             return;
         }
-        // If the server needs a password that is missing, it says so and the operator is alerted.
-        self.send(AccountEmail {
+        let queued = self.send(AccountEmail {
             to: account.address.clone(),
             member_id: account.member_id.clone(),
             reason,
         });
+        // A wrong code has to be counted even if its warning cannot go out.
+        if let Err(refusal) = queued {
+            tracing::warn!(%refusal, "an email about signing in was not queued");
+        }
     }
 
-    /// Queues an email at this node's own mail server, whose password is in the vault.
-    pub fn send(&mut self, email: AccountEmail) {
-        let password = self
-            .vault
-            .get(&Asker::Node, MAIL_PASSWORD_PATH, None, self.now);
-        self.outside
-            .send_email(email, password.ok().map(|kept| kept.value));
+    /// Puts an email into the vault's outbox.
+    ///
+    /// # Errors
+    /// If the outbox is full, or the disk fails.
+    pub fn send(&mut self, email: AccountEmail) -> Result<(), Refusal> {
+        let kind = match email.reason {
+            EmailReason::Written {
+                is_urgent: false, ..
+            } => Kind::Invitation,
+            _ => Kind::SignIn,
+        };
+        let written = self.outside.write_email(&email);
+        written.map_or(Ok(()), |it| {
+            self.vault.outbox.add(email.member_id, kind, &it, self.now)
+        })
     }
 }

@@ -178,9 +178,9 @@ impl SignIn<'_> {
             account.factor.deal_recovery(),
             self.account(&account.member_id),
         );
+        self.forget_begun(&account);
         self.record(&mut account, "password set up")?;
         self.pending.enrolments.remove(&ticket.name());
-        self.forget_begun(&account);
         if let Some(before) = before {
             self.order(
                 &before,

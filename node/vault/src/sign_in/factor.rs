@@ -93,14 +93,14 @@ impl SignIn<'_> {
         if !account.factor.is_mailed() {
             return Ok(());
         }
-        let code = match self.pending.codes.get(&account.seed.name()) {
+        let code = match self.begun.codes.get(&account.seed.name()) {
             Some((end, _)) if self.now + CODE_LIFE < end + EMAIL_AGAIN => return Ok(()),
             Some((_, code)) => code.clone(),
             None => format!("{:08}", u64::from_le_bytes(random()) % 100_000_000).into(),
         };
         self.note(&account.member_id, "code mailed")?;
         self.send_email(account, EmailReason::Code(code.clone()));
-        self.pending
+        self.begun
             .codes
             .insert(account.seed.name(), (self.now + CODE_LIFE, code));
         Ok(())
@@ -120,7 +120,7 @@ impl SignIn<'_> {
             factor.used_step = step.unwrap_or(factor.used_step);
             return step.is_some();
         }
-        let (codes, name) = (&mut self.pending.codes, account.seed.name());
+        let (codes, name) = (&mut self.begun.codes, account.seed.name());
         codes.get(&name).is_some_and(|(_, mailed)| *mailed == code) && codes.remove(&name).is_some()
     }
 

@@ -158,7 +158,7 @@ impl SignIn<'_> {
         self.require_key(account)?;
         self.email_code(account)?;
         let ticket = Secret::fresh();
-        self.pending
+        self.begun
             .challenges
             .insert(ticket.name(), (self.now + CHALLENGE_LIFE, who.to_owned()));
         Ok(Challenge {
@@ -179,7 +179,7 @@ impl SignIn<'_> {
     }
 
     fn send_reset(&mut self, id: String) -> Result<(), Refusal> {
-        let sent = self.pending.resets.get(&id);
+        let sent = self.begun.resets.get(&id);
         let is_due = sent.is_none_or(|(end, _)| end + RESET_AGAIN <= self.now + RESET_LIFE);
         let Some(account) = self
             .account(&id)
@@ -190,7 +190,7 @@ impl SignIn<'_> {
         self.note(&id, "link for a new password mailed")?;
         let ticket = Secret::from(format!("{id}.{}", Secret::fresh().expose()));
         self.send_email(&account, EmailReason::PasswordReset(ticket.clone()));
-        self.pending
+        self.begun
             .resets
             .insert(id, (self.now + RESET_LIFE, ticket));
         Ok(())
@@ -204,24 +204,20 @@ impl SignIn<'_> {
     pub fn reset(&mut self, ticket: &Secret, code: &str, password: &Secret) -> Result<(), Refusal> {
         self.outside.require_running()?;
         let id = ticket.expose().split('.').next().unwrap_or_default();
-        let sent = self
-            .pending
-            .resets
-            .get(id)
-            .filter(|(_, sent)| sent == ticket);
+        let sent = self.begun.resets.get(id).filter(|(_, sent)| sent == ticket);
         let mut account = sent.and_then(|_| self.account(id)).ok_or_else(|| {
             let message = "This link was used, or is older than 30 minutes. Ask for another one.";
             Refusal::rule(Unauth, "password.link", message)
         })?;
         let hashed = Hashed::new(password, id)?;
-        self.pending.codes.remove(&account.seed.name());
+        self.begun.codes.remove(&account.seed.name());
         self.require_code(&mut account, code)?;
         account.password = hashed;
         for session in account.sessions.clone().keys() {
             self.end(&mut account, session);
         }
-        self.record(&mut account, "password changed")?;
         self.forget_begun(&account);
+        self.record(&mut account, "password changed")?;
         self.send_email(&account, EmailReason::PasswordChanged);
         Ok(())
     }
@@ -229,8 +225,8 @@ impl SignIn<'_> {
     /// What was begun with a password that is gone leads nowhere.
     pub(super) fn forget_begun(&mut self, account: &Account) {
         let member_id = account.member_id.as_str();
-        self.pending.resets.remove(member_id);
+        self.begun.resets.remove(member_id);
         self.pending.wrong_passwords.remove(member_id);
-        self.pending.challenges.retain(|_, (_, id)| id != member_id);
+        self.begun.challenges.retain(|_, (_, id)| id != member_id);
     }
 }

@@ -120,7 +120,7 @@ impl SignIn<'_> {
     /// If the ticket has expired, the code is wrong, or sign-ins are paused.
     pub fn open(&mut self, ticket: &Secret, code: &str, device: &str) -> Result<Tokens, Refusal> {
         self.outside.require_running()?;
-        let challenge = self.pending.challenges.get(&ticket.name());
+        let challenge = self.begun.challenges.get(&ticket.name());
         let mut account = challenge
             .and_then(|(_, id)| self.account(id))
             .ok_or_else(too_late)?;
@@ -144,8 +144,8 @@ impl SignIn<'_> {
             refreshed: self.now,
         };
         account.sessions.insert(id.clone(), session);
+        self.begun.challenges.remove(&ticket.name());
         self.record(&mut account, &format!("signed in with {device}"))?;
-        self.pending.challenges.remove(&ticket.name());
         Ok(self.tokens(&account, &id))
     }
 

@@ -38,10 +38,10 @@ fn rule<T>(result: Result<T, Refusal>) -> String {
 /// Both files as text.
 fn on_disk(folder: &TempDir) -> String {
     let Files { vault, audit } = files(folder);
-    String::from_utf8_lossy(
-        &[vault, audit]
-            .map(|file| std::fs::read(file).unwrap())
-            .concat(),
-    )
-    .into_owned()
+    let emails = std::fs::read_dir(vault.with_added_extension("outbox"))
+        .into_iter()
+        .flatten();
+    let all = emails.map(|it| it.unwrap().path()).chain([vault, audit]);
+    let bytes = Vec::from_iter(all.flat_map(|file| std::fs::read(file).unwrap()));
+    String::from_utf8_lossy(&bytes).into_owned()
 }

@@ -4,7 +4,7 @@ use std::sync::{Arc, Mutex, MutexGuard};
 
 use dctrl_proto::v1::{Refusal, SignedAction};
 use dctrl_vault::sign_in::{AccountEmail, Application, EmailReason, Outside, SignIn, Step, Tokens};
-use dctrl_vault::{Kept, Secret};
+use dctrl_vault::{Kept, Secret, outbox::PlainEmail};
 use tempfile::{TempDir, tempdir};
 
 use crate::{NOW, boot};
@@ -48,8 +48,13 @@ impl Outside for World {
     fn check_address(&self, _: &str) -> Result<(), Refusal> {
         Ok(())
     }
-    fn send_email(&self, email: AccountEmail, _: Option<Secret>) {
-        self.get().emails.push(email);
+    fn write_email(&self, email: &AccountEmail) -> Option<PlainEmail> {
+        self.get().emails.push(email.clone());
+        Some(PlainEmail {
+            to: email.to.clone(),
+            is_urgent: true,
+            ..PlainEmail::default()
+        })
     }
 }
 
@@ -58,7 +63,7 @@ pub(crate) struct Bob {
     pub(crate) world: World,
     pub(crate) now: u64,
     pub(crate) recovery: Vec<Secret>,
-    kept: Kept,
+    pub(crate) kept: Kept,
     app: Option<totp_rs::Totp>,
 }
 
@@ -91,12 +96,14 @@ impl Bob {
 
     pub(crate) fn set_up(&mut self, by_mail: bool) {
         let ticket = self.at().enrol(&application(by_mail)).unwrap();
-        if let Step::App { secret, .. } = self.at().step(&ticket).unwrap() {
+        let step = self.at().step(&ticket).unwrap();
+        if let Step::App { secret, .. } = step {
             let secret = totp_rs::Secret::try_from_base32(secret.expose()).unwrap();
             self.app = totp_rs::Builder::new().with_secret(secret).build().ok();
         }
         let code = self.code(0);
-        self.recovery = self.at().confirm(&ticket, &code).unwrap();
+        let recovery = self.at().confirm(&ticket, &code).unwrap();
+        self.recovery = recovery;
         self.now += 300;
     }
 

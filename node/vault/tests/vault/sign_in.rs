@@ -301,3 +301,26 @@ fn wrong_passwords_count_for_the_account_and_nobody_else_clears_them() {
         );
     }
 }
+
+#[test]
+fn a_mailed_code_and_its_email_survive_a_restart_and_the_code_still_works_only_once() {
+    let mut bob = Bob::new(true);
+    let (ticket, code) = (bob.password(), bob.mailed());
+    let queued = bob.kept.vault.unsealed().unwrap().outbox.announce();
+    bob.restart();
+    let outbox = &mut bob.kept.vault.unsealed().unwrap().outbox;
+    assert_eq!((outbox.announce(), queued.len()), (queued.clone(), 2));
+    assert_eq!(
+        outbox.get(&queued[1].0, bob.now).unwrap().unwrap().to,
+        "bob@example.org"
+    );
+    assert!(outbox.get(&queued[1].0, bob.now + DAY).unwrap().is_none());
+    outbox.finish(&queued[1].0, true, bob.now).unwrap();
+    bob.at().open(&ticket, &code, "a test").unwrap();
+    bob.restart();
+    let outbox = &mut bob.kept.vault.unsealed().unwrap().outbox;
+    assert_eq!(outbox.announce(), queued[..1]);
+    assert_eq!(outbox.summaries(bob.now)[1].was_sent, Some(true));
+    assert_eq!(rule(bob.with_code(&code)), "factor.wrong");
+    assert!(!on_disk(&bob.folder).contains("example.org"));
+}

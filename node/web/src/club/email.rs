@@ -169,7 +169,8 @@ async fn send_test(
         .site()
         .send_email(AccountEmail {
             to: address.to_owned(),
-            member_id: admin.member.id.to_string(),
+            // It may go to anybody, so no outbox page lists it.
+            member_id: String::new(),
             reason,
         })
         .await?;

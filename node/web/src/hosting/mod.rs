@@ -1,6 +1,7 @@
-//! Pages for a site's files, add-ons, pricing scripts and webhooks, and for the node's log.
+//! Pages for a site's files, add-ons, pricing scripts, webhooks and API keys, and for the node's log.
 
 mod addons;
+mod api_keys;
 mod content;
 pub(crate) mod files;
 mod log;

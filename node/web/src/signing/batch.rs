@@ -50,6 +50,7 @@ pub(super) struct Progress {
 /// What the user's next page says first.
 pub(crate) struct Notice {
     text: String,
+    result: Markup,
     /// The action has only made an offer or a proposal.
     is_pending: bool,
 }
@@ -62,6 +63,7 @@ pub(crate) fn say(user: &CurrentUser, text: String) {
         0,
         Notice {
             text,
+            result: Markup::default(),
             is_pending: false,
         },
     );
@@ -75,6 +77,7 @@ pub(crate) fn notice(user: &CurrentUser) -> Markup {
                 p class="mark seen" role="status" id="pending" { (notice.text) }
             } @else {
                 p class="mark take" role="status" id="done" { (notice.text) }
+                (notice.result)
             }
         }
     }
@@ -244,9 +247,17 @@ impl Batch {
                 Some(done) => done,
                 None => sentence(&user, step, &subject).await,
             };
-            user.app
-                .notices
-                .put(user.key, "", 0, Notice { text, is_pending });
+            let result = self.plan.result.clone();
+            user.app.notices.put(
+                user.key,
+                "",
+                0,
+                Notice {
+                    text,
+                    result,
+                    is_pending,
+                },
+            );
         }
         self.progress().has_ended = true;
     }

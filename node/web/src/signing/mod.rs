@@ -80,6 +80,8 @@ pub(crate) struct Plan {
     pub(crate) then: Option<String>,
     /// What to say afterwards, if it is not the last action's own sentence.
     pub(crate) done: Option<String>,
+    /// What to show below that, once, such as a new secret.
+    pub(crate) result: maud::Markup,
     /// The title of a progress page. With one, a step that is refused does not stop the others.
     pub(crate) progress: Option<String>,
 }

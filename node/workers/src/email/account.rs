@@ -1,27 +1,20 @@
 //! Writes the emails about signing in, in the language of the page that has caused them.
 
 use dctrl_ui::t;
-use dctrl_vault::Secret;
+use dctrl_vault::outbox::PlainEmail;
 use dctrl_vault::sign_in::{AccountEmail, EmailReason};
 
-/// A plain-text email.
-pub(super) struct Written {
-    /// Contains no secret.
-    pub(super) subject: String,
-    pub(super) text: Secret,
-    /// The member is waiting for it.
-    pub(super) is_urgent: bool,
-}
-
-/// `federation` is the federation's name, and `url` the address of this node's pages.
-pub(super) fn write(email: &AccountEmail, federation: &str, url: &str) -> Written {
+/// Words an email. `federation` is the federation's name, and `url` the address of this node's pages.
+#[must_use]
+pub fn write(email: &AccountEmail, federation: &str, url: &str) -> PlainEmail {
     let (subject, text) = match &email.reason {
         EmailReason::Written {
             subject,
             text,
             is_urgent,
         } => {
-            return Written {
+            return PlainEmail {
+                to: email.to.clone(),
                 subject: subject.clone(),
                 text: text.clone(),
                 is_urgent: *is_urgent,
@@ -51,7 +44,8 @@ pub(super) fn write(email: &AccountEmail, federation: &str, url: &str) -> Writte
             t!("account-email-copied"),
         ),
     };
-    Written {
+    PlainEmail {
+        to: email.to.clone(),
         subject: format!("{federation}: {subject}"),
         text: t!("account-email", id = email.member_id, text = text).into(),
         is_urgent: matches!(

@@ -1,17 +1,16 @@
-//! The headers and parts of an email from the ledger's outbox, and one attempt to send it.
+//! The headers and parts of an email from the ledger's outbox.
 
 use std::time::Duration;
 
-use dctrl_proto::v1::MailCause;
 use lettre::Message;
 use lettre::message::header::{ContentType, HeaderName, HeaderValue};
 use lettre::message::{Attachment, Mailbox, MultiPart};
 
+use super::Server;
 use super::server::address;
-use super::{Server, Unsent};
 
 /// For each step. Who gives up on a server that is still scanning an email sends it twice.
-const TIMEOUT: Duration = Duration::from_secs(120);
+pub(super) const TIMEOUT: Duration = Duration::from_secs(120);
 
 /// An email in text and HTML.
 #[derive(Clone, Debug, Default)]
@@ -35,7 +34,7 @@ pub(super) struct Email {
 }
 
 impl Server {
-    fn message(&self, mail: Email) -> Option<Message> {
+    pub(super) fn message(&self, mail: Email) -> Option<Message> {
         let header = |name, value: &str| {
             HeaderValue::new(HeaderName::new_from_ascii_str(name), value.to_owned())
         };
@@ -72,28 +71,6 @@ impl Server {
             });
         }
         head.multipart(body).ok()
-    }
-
-    /// Waits until the server has taken it.
-    ///
-    /// # Errors
-    /// If it has not.
-    pub(super) fn deliver(&self, mail: Email, password: Option<&str>) -> Result<(), Unsent> {
-        let needs_utf8 = address(&mail.to).is_some_and(|to| !to.user().is_ascii());
-        let message = self
-            .message(mail)
-            .ok_or_else(|| Unsent::new(MailCause::Address, "its address is none"))?;
-        let connection = self.connection(password).timeout(Some(TIMEOUT));
-        self.hand_in(&(connection.build(), message))
-            .map_err(|error| {
-                if needs_utf8 && error.is_client() {
-                    return Unsent::new(
-                        MailCause::Message,
-                        "the server takes only ASCII before the @ of an address",
-                    );
-                }
-                Unsent::from(&error)
-            })
     }
 }
 

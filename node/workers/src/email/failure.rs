@@ -16,9 +16,9 @@ const PAUSE: Duration = Duration::from_secs(10);
 const PAUSE_MAX: Duration = Duration::from_secs(5 * 60);
 
 /// Why an email has not gone out.
-#[derive(Clone, Debug, thiserror::Error)]
+#[derive(Clone, Debug, thiserror::Error, serde::Serialize, serde::Deserialize)]
 #[error("{why}")]
-pub(super) struct Unsent {
+pub struct Unsent {
     /// What the ledger is told.
     pub(super) cause: MailCause,
     /// Of SMTP; 0 for none.

@@ -1,4 +1,4 @@
-//! Sends the emails of the ledger's outbox when it is this node's turn.
+//! Gives the mailer the emails of the ledger's outbox when it is this node's turn.
 //!
 //! Sending an email and reporting it to the ledger cannot be one step. So each is reported before
 //! the next goes out: a node that dies leaves at most one in doubt, which the next node sends again
@@ -6,7 +6,7 @@
 
 use std::time::{Duration, Instant};
 
-use dctrl_api::node_client::{NodeClient, outside};
+use dctrl_api::node_client::NodeClient;
 use dctrl_client::worker::{Context, Error, Next, Worker};
 use dctrl_host::clock::now_ms;
 use dctrl_ledger::query;
@@ -17,7 +17,7 @@ use tokio::time::sleep;
 
 use super::allowance::LIMIT_POLL;
 use super::compose::{self, Links};
-use super::{Server, Unsent, failure};
+use super::{Dispatch, Server, Unsent, delivery, failure};
 use crate::{STOP_GRACE, secrets};
 
 const ALERT: &str = "email delivery";
@@ -35,6 +35,7 @@ pub struct OutboxSender {
     /// Has the server's password, and decrypts addresses.
     vault: VaultHandle,
     server: Server,
+    dispatch: Dispatch,
     links: Links,
     /// How often in a row the server has refused the whole account.
     refusals: u32,
@@ -51,11 +52,18 @@ impl Worker for OutboxSender {
 impl OutboxSender {
     /// A sender that hands emails in at `server`.
     #[must_use]
-    pub fn new(client: NodeClient, vault: VaultHandle, server: Server, links: Links) -> Self {
+    pub fn new(
+        client: NodeClient,
+        vault: VaultHandle,
+        server: Server,
+        dispatch: Dispatch,
+        links: Links,
+    ) -> Self {
         Self {
             client,
             vault,
             server,
+            dispatch,
             links,
             refusals: 0,
         }
@@ -92,6 +100,7 @@ impl OutboxSender {
     }
 
     async fn send_all(&mut self, context: &Context, mail_ids: Vec<u64>) -> Result<Next, Error> {
+        self.dispatch.require_mailer().await?;
         let password = secrets::optional(&self.vault, MAIL_PASSWORD_PATH).await?;
         let (take, asked) = (MailTake { mail_ids }, Instant::now());
         self.client.act(&take).await?;
@@ -176,11 +185,15 @@ impl OutboxSender {
         let Some(draft) = draft.await else {
             return Ok(None);
         };
-        let (email, server) = (
-            draft.addressed(&self.client, &self.links),
-            self.server.clone(),
-        );
-        outside(move || Some(server.deliver(email, password.as_ref().map(Secret::expose)))).await
+        let email = draft.addressed(&self.client, &self.links);
+        Ok(Some(match self.server.message(email) {
+            Some(message) => {
+                self.dispatch
+                    .send(&message, password, delivery::TIMEOUT)
+                    .await
+            }
+            None => Err(Unsent::new(MailCause::Address, "its address is none")),
+        }))
     }
 
     /// Repeats the report until the ledger has accepted or refused it.

@@ -3,8 +3,6 @@
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
-/// Emails that wait in one queue.
-pub(super) const QUEUE_MAX: usize = 10_000;
 /// After so many tries an email is given up: an urgent one in some 17 minutes, because its code has
 /// expired by then, and another in two days, which outlasts a provider's daily quota.
 const TRIES_MAX: [u32; 2] = [10, 340];
@@ -16,6 +14,12 @@ pub(super) struct Waiting<M> {
     priority: usize,
     number: u64,
     tries: u32,
+}
+
+impl<M> Waiting<M> {
+    pub(super) fn is_last_try(&self) -> bool {
+        self.tries + 1 >= TRIES_MAX[self.priority]
+    }
 }
 
 pub(super) struct Queue<M> {
@@ -35,23 +39,17 @@ impl<M> Queue<M> {
         }
     }
 
-    /// False if its queue is full.
-    pub(super) fn add(&mut self, mail: M, is_urgent: bool, now: Instant) -> bool {
+    /// The vault limits how many there are.
+    pub(super) fn add(&mut self, mail: M, is_urgent: bool, now: Instant) {
         let (priority, number) = (usize::from(!is_urgent), self.count);
-        let has_room = self.queues[priority].len() < QUEUE_MAX;
-        if has_room {
-            self.count += 1;
-            self.queues[priority].insert(
-                (now, number),
-                Waiting {
-                    mail,
-                    priority,
-                    number,
-                    tries: 0,
-                },
-            );
-        }
-        has_room
+        self.count += 1;
+        let waiting = Waiting {
+            mail,
+            priority,
+            number,
+            tries: 0,
+        };
+        self.queues[priority].insert((now, number), waiting);
     }
 
     /// Keeps back all but the urgent ones.
@@ -73,11 +71,16 @@ impl<M> Queue<M> {
     }
 
     pub(super) fn again(&mut self, mut waiting: Waiting<M>, now: Instant) {
-        waiting.tries += 1;
-        if waiting.tries < TRIES_MAX[waiting.priority] {
+        if !waiting.is_last_try() {
+            waiting.tries += 1;
             let due = now + Duration::from_secs(1 << waiting.tries.min(DOUBLINGS_MAX));
-            self.queues[waiting.priority].insert((due, waiting.number), waiting);
+            self.put_back(waiting, due);
         }
+    }
+
+    /// Returns an email without counting a try.
+    pub(super) fn put_back(&mut self, waiting: Waiting<M>, due: Instant) {
+        self.queues[waiting.priority].insert((due, waiting.number), waiting);
     }
 
     /// Until the next one is due.
@@ -100,10 +103,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_code_overtakes_a_full_queue_and_does_not_hold_it_up_when_it_fails() {
+    fn a_code_overtakes_a_long_queue_and_does_not_hold_it_up_when_it_fails() {
         let (mut queue, now) = (Queue::new(), Instant::now());
-        assert!((0..QUEUE_MAX).all(|_| queue.add("news", false, now)));
-        assert!(!queue.add("news", false, now) && queue.add("code", true, now));
+        (0..100).for_each(|_| queue.add("news", false, now));
+        queue.add("code", true, now);
         let first = queue.take(now).unwrap();
         assert_eq!(first.mail, "code");
         queue.again(first, now);

@@ -7,19 +7,20 @@ use std::time::Duration;
 
 use dctrl_host::clock::now_s;
 use dctrl_proto::v1::{MailCause, SiteId};
+use dctrl_vault::{Secret, outbox::PlainEmail};
 use lettre::message::{Mailbox, header::ContentType};
 use lettre::transport::smtp::authentication::Credentials;
 use lettre::transport::smtp::client::{Certificate, Tls, TlsParameters};
 use lettre::transport::smtp::extension::ClientId;
 use lettre::transport::smtp::{self, SmtpTransportBuilder};
-use lettre::{Address, Message, SmtpTransport};
+use lettre::{Address, Message, SmtpTransport, Transport, address::Envelope};
 use serde::Deserialize;
 use thiserror::Error;
 
-use super::{Allowance, Unsent};
+use super::{Allowance, Job, Unsent};
 
 /// How long the server may take for each step.
-const TIMEOUT: Duration = Duration::from_secs(15);
+pub(super) const TIMEOUT: Duration = Duration::from_secs(15);
 
 /// How the connection to the server is protected.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
@@ -54,6 +55,8 @@ pub struct MailConfig {
     pub sites: Vec<SiteId>,
     /// How many emails the provider accepts in 24 hours; 0 for any number.
     pub daily_limit: Option<u32>,
+    /// The mailer runs in a process of its own.
+    pub separate: bool,
     /// The host of this node's pages, by which it greets the server.
     #[serde(skip)]
     pub own_host: String,
@@ -94,15 +97,6 @@ pub enum SendError {
     /// Anything else.
     #[error(transparent)]
     Other(smtp::Error),
-}
-
-/// A plain-text email.
-pub(super) struct Mail<'m> {
-    pub(super) to: &'m str,
-    pub(super) subject: &'m str,
-    pub(super) text: &'m str,
-    /// Of the server's user.
-    pub(super) password: Option<&'m str>,
 }
 
 /// Whether the text is a valid email address.
@@ -163,30 +157,44 @@ impl Server {
         text: &str,
         password: Option<&str>,
     ) -> Result<(), SendError> {
-        let ready = self
-            .prepare(&Mail {
-                to,
-                subject,
-                text,
-                password,
-            })
-            .ok_or(SendError::Address)?;
-        self.hand_in(&ready)
-            .map_err(|error| match Unsent::from(&error).cause {
-                MailCause::SignIn => SendError::Login,
-                MailCause::NoPasswords => SendError::NoPasswords,
-                _ => SendError::Other(error),
-            })
-    }
-
-    /// Every email goes out here, so that each is counted.
-    pub(super) fn hand_in(&self, (transport, message): &Ready) -> Result<(), smtp::Error> {
-        lettre::Transport::send(transport, message)?;
+        let email = PlainEmail {
+            to: to.to_owned(),
+            subject: subject.to_owned(),
+            text: text.into(),
+            is_urgent: true,
+        };
+        let id = hex::encode(dctrl_auth::random::<16>());
+        let message = self.plain(&id, &email).ok_or(SendError::Address)?;
+        let sent = self.connection(password).build().send(&message);
+        sent.map_err(|error| match Unsent::from(&error).cause {
+            MailCause::SignIn => SendError::Login,
+            MailCause::NoPasswords => SendError::NoPasswords,
+            _ => SendError::Other(error),
+        })?;
         self.allowance.count(now_s());
         Ok(())
     }
 
-    pub(super) fn connection(&self, password: Option<&str>) -> SmtpTransportBuilder {
+    /// Hands in an email that the node has composed.
+    pub(super) fn deliver(&self, job: &Job) -> Result<(), Unsent> {
+        let envelope = Envelope::new(
+            Some(self.from.email.clone()),
+            Vec::from_iter(address(&job.to)),
+        )
+        .map_err(|_| Unsent::new(MailCause::Address, "its address is none"))?;
+        let connection = self.connection(job.password.as_ref().map(Secret::expose));
+        let transport = connection.timeout(Some(job.timeout)).build();
+        match transport.send_raw(&envelope, job.message.expose().as_bytes()) {
+            Ok(_) => Ok(()),
+            Err(error) if error.is_client() && !job.to.is_ascii() => Err(Unsent::new(
+                MailCause::Message,
+                "the server takes only ASCII before the @ of an address",
+            )),
+            Err(error) => Err(Unsent::from(&error)),
+        }
+    }
+
+    fn connection(&self, password: Option<&str>) -> SmtpTransportBuilder {
         let mut transport = self.transport.clone();
         if let Some((user, password)) = self.user.clone().zip(password) {
             transport = transport.credentials(Credentials::new(user, password.to_owned()));
@@ -194,22 +202,16 @@ impl Server {
         transport
     }
 
-    pub(super) fn prepare(&self, mail: &Mail<'_>) -> Option<Ready> {
-        let unique: [u8; 16] = ring::rand::generate(&ring::rand::SystemRandom::new())
-            .ok()?
-            .expose();
-        let message = Message::builder()
+    /// The same `id` gives the same Message-ID.
+    pub(super) fn plain(&self, id: &str, email: &PlainEmail) -> Option<Message> {
+        Message::builder()
             .from(self.from.clone())
-            .to(Mailbox::new(None, address(mail.to)?))
-            .message_id(Some(format!(
-                "<{}@{}>",
-                hex::encode(unique),
-                self.from.email.domain()
-            )))
-            .subject(mail.subject)
+            .to(Mailbox::new(None, address(&email.to)?))
+            .message_id(Some(format!("<{id}@{}>", self.from.email.domain())))
+            .subject(&email.subject)
             .header(ContentType::TEXT_PLAIN)
-            .body(mail.text.to_owned());
-        Some((self.connection(mail.password).build(), message.ok()?))
+            .body(email.text.expose().to_owned())
+            .ok()
     }
 }
 
@@ -240,15 +242,10 @@ fn sender(text: &str) -> Option<Mailbox> {
     Some(Mailbox::new(name, address(email.as_ref())?))
 }
 
-/// An email, and the connection by which it is sent.
-pub(super) type Ready = (SmtpTransport, Message);
-
 #[cfg(test)]
 mod tests {
     use std::io::{BufRead, BufReader, Write};
     use std::net::TcpListener;
-
-    use lettre::Transport;
 
     use super::*;
 
@@ -274,27 +271,15 @@ mod tests {
                 .inspect(|_| drop(stream.write_all(b"250 ok\r\n")))
                 .collect::<String>()
         });
-        let mail = Mail {
-            to: "bob@example.org",
-            subject: "s",
-            text: "t",
-            password: None,
-        };
-        let (transport, message) = Server::new(&MailConfig {
+        let own_host = "club.example.net".into();
+        let server = Server::new(&MailConfig {
             port,
-            own_host: "club.example.net".into(),
+            own_host,
             ..config()
         })
-        .unwrap()
-        .prepare(&mail)
         .unwrap();
-        assert!(
-            transport
-                .send(&message)
-                .unwrap_err()
-                .to_string()
-                .contains("STARTTLS")
-        );
+        let error = server.send("bob@example.org", "s", "t", None).unwrap_err();
+        assert!(error.to_string().contains("STARTTLS"));
         let heard = heard.join().unwrap();
         assert!(
             heard.starts_with("EHLO club.example.net") && !heard.contains("example.org"),
@@ -304,22 +289,20 @@ mod tests {
 
     #[test]
     fn a_plain_email_has_exactly_these_headers() {
-        let mail = Mail {
-            to: "bob@example.org",
-            subject: "Mate: Your code",
-            text: "Hello\n",
-            password: None,
+        let email = PlainEmail {
+            to: "bob@example.org".into(),
+            subject: "Mate: Your code".into(),
+            text: "Hello\n".into(),
+            is_urgent: true,
         };
-        let (_, message) = Server::new(&config()).unwrap().prepare(&mail).unwrap();
-        let id = message.headers().get_raw("Message-ID").unwrap();
-        assert_eq!(&id[33..], "@example.org>");
+        let message = Server::new(&config()).unwrap().plain("7a", &email).unwrap();
         let date = message.headers().get_raw("Date").unwrap();
         assert_eq!(
             String::from_utf8(message.formatted())
                 .unwrap()
                 .replace("\r\n", "\n"),
             format!(
-                "From: Mate <mate@example.org>\nTo: bob@example.org\nMessage-ID: {id}\n\
+                "From: Mate <mate@example.org>\nTo: bob@example.org\nMessage-ID: <7a@example.org>\n\
                  Subject: Mate: Your code\nContent-Type: text/plain; charset=utf-8\n\
                  Content-Transfer-Encoding: 7bit\nDate: {date}\n\nHello\n"
             )

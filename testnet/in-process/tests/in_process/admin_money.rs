@@ -40,6 +40,28 @@ fn a_statement_is_reviewed_and_booked_once() {
 }
 
 #[test]
+fn each_command_of_a_payout_names_the_next_and_refuses_in_plain_words() {
+    let federation = Federation::start();
+    let operator = federation.operator();
+    deposit(&federation, &operator, 500_000);
+    operator.cli(&format!("tab refund --sats 60000 --address {ADDRESS}"));
+    let proposed = operator.cli("payout propose --refunds").stderr;
+    let (_, id) = proposed.trim().split_once("dctrl payout approve ").unwrap();
+    for (number, command, said) in [
+        (1, "approve", "2 more copayers must sign: dctrl payout sign"),
+        (2, "reject --reason no", "not possible at this stage"),
+        (2, "cancel --reason no", "Only an operator, or whoever"),
+        (1, "export", "dctrl payout import"),
+        (1, "sign --yes --seed ./keys/copayer-1.json", "one more"),
+        (2, "sign --yes --seed ./keys/copayer-2.json", "payout show"),
+    ] {
+        let copayer = federation.user(&format!("copayer-{number}"));
+        let output = copayer.try_cli(&format!("payout {command} {id}"));
+        assert!(output.stderr.contains(said), "{output}");
+    }
+}
+
+#[test]
 fn a_payout_stays_on_the_list_until_it_is_signed_with_uploaded_files() {
     let federation = Federation::start();
     let operator = federation.operator();

@@ -10,6 +10,7 @@ mod admin_access;
 mod admin_members;
 mod admin_money;
 mod admin_shop;
+mod api_keys;
 mod chain;
 mod club;
 mod commands;

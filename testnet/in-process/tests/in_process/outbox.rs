@@ -102,3 +102,25 @@ fn news_stops_before_the_daily_limit_and_an_invoice_still_goes_out() {
         .assert_shows("It waits for its turn");
     assert_eq!(federation.mailbox().count(), 0);
 }
+
+#[test]
+fn an_invitation_survives_a_restart_and_the_outbox_lists_it() {
+    let mut federation = start_club();
+    federation.mailbox().take("carla@example.org", "your dues");
+    federation
+        .mailbox()
+        .refuse_with(Some("451 4.3.0 Try later"));
+    let mut admin = federation.operator().browser();
+    admin
+        .open("/desk/members/carla")
+        .submit("Invite by email", &[]);
+    admin.open(OUTBOX).assert_lacks("Everything has gone out");
+    federation.restart_node(0);
+    federation.mailbox().refuse_with(None);
+    federation.mailbox().take("carla@example.org", "invitation");
+    let mut admin = federation.operator().browser();
+    admin
+        .open(OUTBOX)
+        .wait_for("Everything has gone out")
+        .assert_shows("| Invitation |");
+}

@@ -11,7 +11,7 @@ use super::{
 use crate::{demo::club::Club, story::Story};
 
 /// Each page by its name, the links that lead there from the page before, and some of its words.
-const PAGES: [(&str, &[&str], &str); 32] = [
+const PAGES: [(&str, &[&str], &str); 33] = [
     ("overview", &[], "Income"),
     ("members", &["Members"], "Ben Okafor"),
     ("member", &["Alice Adeyemi"], "Signing in"),
@@ -47,6 +47,7 @@ const PAGES: [(&str, &[&str], &str); 32] = [
     ("server", &["This server"], "Backups"),
     ("settings", &["Settings"], "Paying dues"),
     ("roles", &["People and roles"], "Anna Albers"),
+    ("api-keys", &["Settings", "API keys"], "Create an API key"),
     ("webhooks", &["Settings", "Webhooks"], "A webhook sends"),
     (
         "scripts",

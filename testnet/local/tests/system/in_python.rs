@@ -1,12 +1,7 @@
 //! A gRPC client in another language than ours, as anybody would have it: what
 //! protoc makes of the repository's `.proto` files.
 
-use std::{
-    env, fs,
-    path::{Path, PathBuf},
-    process::Stdio,
-    time::Duration,
-};
+use std::{env, path::PathBuf, process::Stdio, time::Duration};
 
 use anyhow::{Context, Result, ensure};
 use dctrl_testnet::{Programs, Simulated, within};
@@ -21,7 +16,7 @@ const CLIENT: &str = concat!(
     env!("CARGO_MANIFEST_DIR"),
     "/tests/system/in_python/client.py"
 );
-const PROTO: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../proto/proto");
+const PACKAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../proto");
 /// Longest run of protoc or of the client.
 const RUN_LIMIT: Duration = Duration::from_secs(60);
 
@@ -44,19 +39,14 @@ pub(crate) async fn uses_every_call(stage: &Stage) -> Result<()> {
     run(client).await.map(drop).context("the client in Python")
 }
 
-/// Has protoc make modules of the `.proto` files, and says where they are.
+/// Installs our package, with the modules that protoc makes, and says where it is.
 pub(crate) async fn compile(stage: &Stage) -> Result<PathBuf> {
-    let made = stage.dir().join("in-python");
-    fs::create_dir(&made)?;
-    let mut protoc = python()?;
-    protoc.args(["-m", "grpc_tools.protoc", "--proto_path", PROTO]);
-    for kind in ["python", "grpc_python"] {
-        protoc.arg(format!("--{kind}_out={}", made.display()));
-    }
-    for file in fs::read_dir(Path::new(PROTO).join("dctrl/v1"))? {
-        protoc.arg(file?.path());
-    }
-    run(protoc).await.context("protoc refuses")?;
+    let (made, mut pip) = (stage.dir().join("in-python"), python()?);
+    pip.args(["-m", "pip", "install", PACKAGE, "--no-index", "--no-deps"])
+        .args(["--no-build-isolation", "--no-compile", "--target"])
+        .arg(&made)
+        .env("PYTHONDONTWRITEBYTECODE", "1");
+    run(pip).await.context("the package cannot be installed")?;
     Ok(made)
 }
 

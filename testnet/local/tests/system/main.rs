@@ -20,6 +20,7 @@ mod image;
 mod in_python;
 mod insiders;
 mod lightning_start;
+mod mailer;
 mod main_job;
 mod malformed;
 mod manual;

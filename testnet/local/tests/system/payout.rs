@@ -16,8 +16,9 @@ async fn a_payout_signed_by_two_copayers_is_broadcast_once_and_settles() -> Resu
     // Who has proposed it cannot approve it alone, and nobody signs before.
     ensure!(stage.sign_payout(&payout.id, 1).await.is_err());
     stage.approve_payout(&payout.id, 1).await?;
+    approve_at_terminal(&stage, &payout.id, "no").await?;
     ensure!(stage.payout(&payout.id).await?.state() == PayoutState::Proposed);
-    stage.approve_payout(&payout.id, 2).await?;
+    approve_at_terminal(&stage, &payout.id, "yes").await?;
     // The simulated chain has no transactions to show to signers.
     let exported = stage.cli().run(&["payout", "export", &payout.id]).await?;
     ensure!(exported.err.contains("Trezor"), "{}", exported.err);
@@ -122,4 +123,23 @@ async fn lifted() -> Result<Stage> {
     ensure!(accounts.contains(&("expense:network-fees".to_owned(), booked)));
     ensure!(sum == 0, "the books do not balance: {accounts:?}");
     Ok(stage)
+}
+
+/// The second copayer types this answer.
+async fn approve_at_terminal(stage: &Stage, id: &str, answer: &str) -> Result<()> {
+    let approve = format!(r#""$PROGRAM" payout approve {id} --key keys/copayer-2.key"#);
+    let said = tokio::process::Command::new("sh")
+        .args([
+            "-c",
+            &format!("echo {answer} | script -qec '{approve}' /dev/null"),
+        ])
+        .env("PROGRAM", stage.programs().cli())
+        .env("DCTRL_CONFIG", stage.cli_config())
+        .current_dir(stage.dir())
+        .output()
+        .await?;
+    let text = String::from_utf8_lossy(&said.stdout);
+    ensure!(text.contains("Approve this?"), "{text}");
+    ensure!(said.status.success() == (answer == "yes"), "{text}");
+    Ok(())
 }

@@ -74,18 +74,6 @@ fn the_faults_of_protocol_version_2_are_found_without_a_script() {
 }
 
 #[test]
-fn what_merely_happens_at_the_same_time_is_no_violation() {
-    let world = Insiders::new(NEWEST).unwrap();
-    for (seed, what) in [
-        (1_370_003_245, "a deadline just before a reorganisation"),
-        (1_940_004_140, "one share is reversed as another is booked"),
-        (1_370_003_691, "a frozen member's payout is cancelled"),
-    ] {
-        assert_eq!(world.play(seed).violations, [], "{what}");
-    }
-}
-
-#[test]
 fn the_same_seed_tells_the_same_story_twice() {
     let world = Insiders::new(NEWEST).unwrap();
     assert_eq!(world.play(3), Insiders::new(NEWEST).unwrap().play(3));

@@ -7,7 +7,7 @@
 mod dossier;
 mod handed;
 mod hwi;
-
+mod next_step;
 mod psbt;
 mod refunds;
 mod review;
@@ -25,12 +25,8 @@ use dctrl_proto::v1::{
 };
 use dctrl_ui::{features::cover, parse, terminal::text::plain};
 
-use crate::{
-    context::Context,
-    failure::Failure,
-    pages::PageArgs,
-    submit::{SubmitArgs, submit_and_show},
-};
+use crate::{context::Context, failure::Failure, pages::PageArgs, submit::SubmitArgs};
+use next_step::submit_and_advise;
 pub(crate) use psbt::write_new;
 pub(crate) use review::wallet;
 pub(crate) use seed::{SeedArgs, open_master as open_seed};
@@ -89,6 +85,9 @@ pub enum PayoutCommand {
         /// Which.
         #[command(flatten)]
         which: WhichArgs,
+        /// Approve without asking at a terminal; the review is still shown
+        #[arg(long)]
+        yes: bool,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
@@ -163,7 +162,7 @@ pub async fn run(context: &mut Context, command: PayoutCommand) -> Result<(), Fa
                 consolidate,
                 sweep,
             };
-            submit_and_show(context, &submit, &propose).await
+            submit_and_advise(context, &submit, &propose).await
         }
         PayoutCommand::List(page) => {
             let answer = context
@@ -190,7 +189,9 @@ pub async fn run(context: &mut Context, command: PayoutCommand) -> Result<(), Fa
         PayoutCommand::Review(which) => {
             let dossier = dossier::open(context, &which).await?;
             let review = review::review(context.genesis()?, &dossier)?;
-            context.out.show(&review, review::Review::words)
+            context
+                .out
+                .show(&review, |it| it.words() + &next_step::of(&dossier.payout))
         }
         PayoutCommand::Sign(args) => sign::sign(context, args).await,
         PayoutCommand::Export(args) => sign::export(context, args).await,
@@ -215,20 +216,24 @@ fn with_doubts(reply: &dctrl_proto::v1::PayoutReply) -> String {
     doubts(reply)
         .iter()
         .fold(shown, |text, it| format!("{text}  UNUSUAL  {it}\n"))
+        + &reply.payout.as_ref().map(next_step::of).unwrap_or_default()
 }
 
 /// The commands that are one action.
 async fn decide(context: &mut Context, command: PayoutCommand) -> Result<(), Failure> {
     match command {
-        PayoutCommand::Approve { which, submit } => {
+        PayoutCommand::Approve { which, yes, submit } => {
             let dossier = dossier::open(context, &which).await?;
             let review = review::review(context.genesis()?, &dossier)?;
             eprint!("{}", review.words());
+            if !yes && !context.out.is_json() && crate::console::is_interactive() {
+                sign::confirm("payout.approve", "Approve this? You cannot take it back.")?;
+            }
             let approve = PayoutApprove {
                 payout_id: dossier.payout.id.clone(),
                 txid: review::newest(&dossier.payout)?.txid.clone(),
             };
-            submit_and_show(context, &submit, &approve).await
+            submit_and_advise(context, &submit, &approve).await
         }
         PayoutCommand::Bump {
             id,
@@ -242,13 +247,13 @@ async fn decide(context: &mut Context, command: PayoutCommand) -> Result<(), Fai
                     payout_id,
                     fee_rate,
                 };
-                return submit_and_show(context, &submit, &lift).await;
+                return submit_and_advise(context, &submit, &lift).await;
             }
             let bump = PayoutBump {
                 payout_id,
                 fee_rate,
             };
-            submit_and_show(context, &submit, &bump).await
+            submit_and_advise(context, &submit, &bump).await
         }
         _ => Ok(()),
     }

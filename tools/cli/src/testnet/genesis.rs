@@ -20,6 +20,13 @@ pub const MACHINE: &str = "m1";
 #[must_use]
 pub fn genesis(plan: &Plan, keys: &Keys, created_at_ms: u64) -> Genesis {
     let mut genesis = with_bitcoin(plan, keys, created_at_ms);
+    if !plan.args.no_site {
+        genesis.sites.push(dctrl_proto::v1::SiteOwner {
+            site_id: genesis.machines[0].site.clone(),
+            operator_id: "operator".into(),
+            machine_ids: Vec::new(),
+        });
+    }
     if plan.args.no_bitcoin {
         genesis.members.retain(|member| member.roles != ["copayer"]);
         for (product, cents) in genesis.products.iter_mut().zip([150, 80, 1200]) {

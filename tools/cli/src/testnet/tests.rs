@@ -210,3 +210,12 @@ zmq_sequence = \"tcp://127.0.0.1:28334\"
         "0f9188f13cb7b2c71f2a335e3a4fc328bf5beb436012afca590b1a11466e2206"
     );
 }
+
+#[test]
+fn the_machine_stands_at_a_site_that_exists() {
+    let dir = tempfile::tempdir().unwrap();
+    init(&args(dir.path(), &[])).unwrap();
+    let genesis: dctrl_proto::v1::Genesis =
+        serde_json::from_str(&read(&dir.path().join("genesis.json"))).unwrap();
+    assert_eq!(genesis.sites[0].site_id, genesis.machines[0].site);
+}

@@ -132,6 +132,7 @@ impl TestNode {
         let (progress, receiver) = watch::channel(Progress::default());
         let pool = Arc::new(Mutex::new(Vec::new()));
         let identity = NodeIdentity {
+            url: String::new(),
             key: genesis.nodes[0].key.clone(),
             name: "node-1".to_owned(),
             index: 0,

@@ -375,6 +375,9 @@ impl Follower {
             }
             return;
         }
+        if wire.starts_with(b"_") {
+            return;
+        }
         if wire.starts_with(topic::OWN.as_bytes()) {
             self.on_refusal(node, wire, bytes);
             return;

@@ -1,9 +1,7 @@
 //! Client sockets with CURVE and explicit limits.
 //!
-//! Without heartbeats of ZMTP: libzmq up to 4.3.5 ends the process
-//! (`!_io_error`, its issue 4364) if the peer of a full receive queue goes
-//! and a heartbeat is due, and the queue of a subscriber fills whenever it is
-//! slow. TCP's own probes notice a dead node.
+//! They send no heartbeats of ZMTP, which can end a node of an older release. TCP's own probes
+//! notice a dead node.
 
 use std::time::{Duration, Instant};
 
@@ -11,11 +9,15 @@ use dctrl_auth::curve_public_of;
 use dctrl_proto::v1::door_reply::Reply;
 use zmq::{Context, DONTWAIT, Socket, SocketType};
 
-/// Longest message part that is read, bytes; a longer one ends the connection.
+/// Longest message from the bus, bytes; a longer one ends the connection.
 pub(crate) const MESSAGE_BYTES_MAX: i64 = 1024 * 1024;
 
 /// Messages that a socket buffers for each peer.
 const MESSAGES_MAX: i32 = 1000;
+
+/// Longest reply with all its parts, bytes, and how many replies a socket buffers.
+const REPLY_BYTES_MAX: i64 = 64 * MESSAGE_BYTES_MAX;
+const REPLIES_MAX: i32 = 16;
 
 /// Handshakes that take longer are given up.
 const HANDSHAKE_MS: i32 = 5_000;
@@ -65,9 +67,13 @@ pub(crate) fn connect(
     curve_secret: &[u8; 32],
 ) -> zmq::Result<Socket> {
     let socket = context.socket(kind)?;
-    socket.set_maxmsgsize(MESSAGE_BYTES_MAX)?;
+    let (bytes_max, received_max) = match kind {
+        SocketType::DEALER => (REPLY_BYTES_MAX, REPLIES_MAX),
+        _ => (MESSAGE_BYTES_MAX, MESSAGES_MAX),
+    };
+    socket.set_maxmsgsize(bytes_max)?;
     socket.set_sndhwm(MESSAGES_MAX)?;
-    socket.set_rcvhwm(MESSAGES_MAX)?;
+    socket.set_rcvhwm(received_max)?;
     socket.set_handshake_ivl(HANDSHAKE_MS)?;
     socket.set_tcp_keepalive(1)?;
     socket.set_tcp_keepalive_idle(PROBE_IDLE_S)?;

@@ -95,6 +95,14 @@ outbox-why = Grund
 outbox-being-sent = Sie wird gerade gesendet.
 outbox-goes-out-at = Sie geht nach der Ruhezeit hinaus: { $time }.
 outbox-waits-for-turn = Sie wartet, bis sie an der Reihe ist.
+outbox-sent = Gesendet
+outbox-nothing-sent = In den letzten 30 Tagen wurde keine Rechnung, Erinnerung oder Rundmail verschickt.
+outbox-sign-in = Einladungen und Anmelde-E-Mails
+outbox-invitation = Einladung
+outbox-about-signing-in = Anmeldung
+outbox-status = Status
+recorded-mailer-is-not-running = E-Mails warten, aber der Mailer läuft nicht. Starte `dctrl-node effect mail`.
+refusal-mail-outbox = Bei diesem Knoten warten zu viele E-Mails. Versuch es später noch einmal.
 outbox-all-sent = Alles ist verschickt.
 
 ## Actions
@@ -153,7 +161,6 @@ recorded-mail-task-due = „{ $title }“ auf der Liste „{ $list }“ ist am {
 recorded-alert-mail = Eine E-Mail ging nicht hinaus: { $why }
 recorded-alert-member-mail = Eine E-Mail an ein Mitglied ging nicht hinaus: { $why }.
 recorded-alert-mail-no-address = die Adresse ist ungültig
-recorded-alert-mail-too-many = es warten zu viele
 recorded-alert-mail-closed-address = dieser Knoten kann die Adresse nicht entschlüsseln
 recorded-alert-mail-refuses = der Server lehnt sie ab ({ $code })
 recorded-alert-mail-refuses-now = der Server lehnt sie vorerst ab ({ $code })

@@ -95,6 +95,13 @@ outbox-why = Why
 outbox-being-sent = It is being sent.
 outbox-goes-out-at = It goes out after the quiet hours: { $time }.
 outbox-waits-for-turn = It waits for its turn.
+outbox-sent = Sent
+outbox-nothing-sent = No invoice, reminder or news has gone out in the last 30 days.
+outbox-sign-in = Invitations and sign-in emails
+outbox-invitation = Invitation
+outbox-about-signing-in = Signing in
+outbox-status = Status
+recorded-mailer-is-not-running = Emails are waiting, but the mailer is not running. Start `dctrl-node effect mail`.
 outbox-all-sent = Everything has gone out.
 
 ## Actions
@@ -131,7 +138,6 @@ recorded-mail-task-due = “{ $title }” on the list “{ $list }” is due on 
 recorded-alert-mail = A mail did not go out: { $why }
 recorded-alert-member-mail = A mail to a member did not go out: { $why }.
 recorded-alert-mail-no-address = its address is none
-recorded-alert-mail-too-many = too many wait
 recorded-alert-mail-closed-address = this node cannot open the address
 recorded-alert-mail-refuses = the server refuses it ({ $code })
 recorded-alert-mail-refuses-now = the server refuses it for now ({ $code })

@@ -191,3 +191,10 @@ recorded-psbt-other-key = Input { $id } is signed by { $key }, which is no key o
 recorded-psbt-invalid-signature = The signature of { $fingerprint } on input { $id } is not valid.
 recorded-psbt-some-inputs = { $id } has signed some inputs only.
 recorded-psbt-no-signature = There is no signature in it.
+
+## Error messages
+
+refusal-payout-creator = Only an operator, or whoever proposed this payout, can change it. You can reject it, leave it unsigned, or speed it up with a child transaction.
+refusal-payout-fee = The network fee would be higher than the federation allows for this payout. Pay more at once, choose a lower fee rate, or wait for fees to fall.
+refusal-payout-state = That is not possible at this stage of the payout, so check its status. Once a payout is approved, you can no longer approve or reject it, but its proposer or an operator can cancel it.
+refusal-payout-versions = This payout's transaction cannot be replaced again. Speed it up with a child transaction, or cancel it.

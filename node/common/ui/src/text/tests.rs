@@ -5,7 +5,7 @@ use super::*;
 mod complete;
 
 /// Messages whose ids are put together at run time.
-const SETS: [&str; 17] = [
+const SETS: [&str; 18] = [
     "data-section-",
     "search-kind-",
     "email-kind-",
@@ -16,6 +16,7 @@ const SETS: [&str; 17] = [
     "date-month",
     "month-",
     "action-",
+    "api-key-reads-",
     "books-",
     "choice-",
     "column-",

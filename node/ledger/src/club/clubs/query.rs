@@ -2,9 +2,9 @@
 
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
-    CallerReply, Club, ClubReply, DuesInvoice, GetClubRequest, ListMembershipsRequest, MemberId,
-    MembershipList, MembershipReply, MembershipSet, MembershipView, Refusal, SealedDetails, SiteId,
-    SiteMember,
+    ApiKey, CallerReply, Club, ClubReply, DuesInvoice, GetClubRequest, ListMembershipsRequest,
+    MemberId, MembershipList, MembershipReply, MembershipSet, MembershipView, Refusal,
+    SealedDetails, SiteId, SiteMember,
 };
 
 use super::records;
@@ -36,6 +36,24 @@ pub fn require_site_reader(
         Reader::Staff(id) if rights::has(state, id, site_id, Permission::Read) => Ok(()),
         _ => audience::require_officer(reader),
     }
+}
+
+/// Like [`require_site_reader`], but an API key for the site is enough.
+fn require_membership_reader(
+    state: &dyn StateRead,
+    reader: &Reader,
+    site_id: &SiteId,
+) -> Result<(), Refusal> {
+    match reader {
+        Reader::Program(key) if visibility::reaches(state, key, site_id) => Ok(()),
+        _ => require_site_reader(state, reader, site_id),
+    }
+}
+
+/// Whether a member's personal data is in the care of one of an API key's sites.
+#[must_use]
+pub fn is_within_api_key(state: &dyn StateRead, key: &ApiKey, member_id: &MemberId) -> bool {
+    visibility::reaches(state, key, &club_records::site_of(state, member_id))
 }
 
 /// Checks that the caller may read a member's personal data. No federation role allows that.
@@ -103,6 +121,7 @@ pub fn club(
         email::query::fill_in(state, site_id, &mut reply);
         if *with_outbox {
             reply.mails_next = email::query::next_of_club(state, site_id);
+            reply.mails_sent = email::query::sent_by_club(state, site_id);
         }
         reply.needs = super::needs::of(state, site_id);
         reply.recorded_for = transfers
@@ -152,7 +171,7 @@ pub fn membership(
 ) -> Result<MembershipReply, Refusal> {
     let site_id = club_records::site_of(state, member_id);
     if reader.member_id() != Some(member_id) {
-        require_site_reader(state, reader, &site_id)?;
+        require_membership_reader(state, reader, &site_id)?;
     }
     members::require(state, member_id)?;
     let (view, club) = (view(state, member_id), club_records::find(state, &site_id));
@@ -189,7 +208,7 @@ pub fn memberships(
     reader: &Reader,
     request: &ListMembershipsRequest,
 ) -> Result<MembershipList, Refusal> {
-    require_site_reader(state, reader, &request.site_id)?;
+    require_membership_reader(state, reader, &request.site_id)?;
     club_records::require(state, &request.site_id)?;
     let (list, limit) = (
         club_records::listed(&request.site_id, &MemberId::NONE),

@@ -87,7 +87,7 @@ pub fn require_readings(
             reads(id, &chain.site_id)
                 || machine_records::find(state, machine_id).is_ok_and(|it| reads(id, &it.site))
         }
-        Reader::Member(_) | Reader::Anybody => false,
+        Reader::Member(_) | Reader::Program(_) | Reader::Anybody => false,
     };
     ensure(may, || unknown(name))
 }

@@ -1,10 +1,10 @@
 //! What a sender asks, and what a club sees of its email.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use dctrl_proto::email_template::{Lane, TAKEN_MAX};
-use dctrl_proto::v1::{ClubReply, MailKind, MailTemplate, MemberMail, SiteId};
+use dctrl_proto::v1::{ClubReply, MailKind, MailState, MailTemplate, MemberMail, SiteId};
 
 use super::{find, keys, turn};
 use crate::StateRead;
@@ -95,6 +95,44 @@ pub(crate) fn next_of_club(state: &dyn StateRead, site_id: &SiteId) -> Vec<Membe
     let ids = lanes.iter().flat_map(|lane| tables::rows(state, lane));
     let all = ids.map(|id| tables::must(find(state, id)));
     all.filter(|email| email.site_id == *site_id)
+        .take(SHOWN_MAX)
+        .collect()
+}
+
+/// By key: the club of each email that a mail server has accepted.
+#[derive(Clone, Default)]
+struct Sent(BTreeMap<Vec<u8>, SiteId>);
+
+impl Sent {
+    fn note(&mut self, key: Vec<u8>, email: Option<MemberMail>) {
+        match email.filter(|it| it.state() == MailState::Sent) {
+            Some(email) => self.0.insert(key, email.site_id),
+            None => self.0.remove(&key),
+        };
+    }
+}
+
+impl Cached for Sent {
+    const TABLE: &'static [u8] = keys::EMAILS;
+
+    fn build(state: &dyn StateRead) -> Self {
+        let mut sent = Self::default();
+        for email in tables::rows::<MemberMail>(state, Self::TABLE) {
+            sent.note(keys::email(email.id), Some(email));
+        }
+        sent
+    }
+
+    fn update(index: &mut Arc<Self>, state: &dyn StateRead, key: &[u8]) {
+        Arc::make_mut(index).note(key.to_vec(), tables::read(state, key));
+    }
+}
+
+/// A club's emails that have gone out, newest first.
+pub(crate) fn sent_by_club(state: &dyn StateRead, site_id: &SiteId) -> Vec<MemberMail> {
+    let sent = Sent::of(state);
+    let own = sent.0.iter().rev().filter(|(_, club)| *club == site_id);
+    own.filter_map(|(key, _)| tables::read(state, key))
         .take(SHOWN_MAX)
         .collect()
 }

@@ -36,6 +36,9 @@ pub fn site_account(
 fn require_staff(state: &dyn StateRead, reader: &Reader, site_id: &SiteId) -> Result<(), Refusal> {
     match reader {
         Reader::Staff(id) if rights::has(state, id, site_id, Permission::Read) => Ok(()),
+        // The answers include entries.
+        Reader::Program(key) if !key.reads("site-entry") => Err(key.lacks("site-entry")),
+        Reader::Program(key) if crate::identity::visibility::reaches(state, key, site_id) => Ok(()),
         _ => audience::require_officer(reader),
     }
 }

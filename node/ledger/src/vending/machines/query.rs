@@ -103,6 +103,7 @@ fn is_known(state: &dyn StateRead, reader: &Reader, machine: &Machine) -> bool {
     match reader {
         Reader::Officer => true,
         Reader::Machine(own) if *own == machine.id => true,
+        Reader::Program(key) => visibility::reaches(state, key, &machine.site),
         _ => rights::is_shown(state, reader.member_id(), &machine.site),
     }
 }

@@ -2,6 +2,7 @@
 //!
 //! The hall and the south are clubs, whose custodians are the nodes 0 and 3. Pupa is a member of the south.
 
+mod api_keys;
 mod custody;
 mod everyday_keys;
 mod former_keys;

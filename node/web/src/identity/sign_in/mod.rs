@@ -68,11 +68,7 @@ impl Site {
         email: dctrl_vault::sign_in::AccountEmail,
     ) -> Result<(), Refusal> {
         self.require_mail()?;
-        self.sign_in(move |it| {
-            it.send(email);
-            Ok(())
-        })
-        .await
+        self.sign_in(move |it| it.send(email)).await
     }
 
     fn require_unsealed(&self) -> Result<(), Refusal> {

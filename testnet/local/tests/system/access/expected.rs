@@ -59,6 +59,9 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("addon.remove", RUN_A_SITE),
     ("addon.report", &[&[Node]]),
     ("addon.set", RUN_A_SITE),
+    ("api_key.create", RUN_A_SITE),
+    ("api_key.report", &[&[Node]]),
+    ("api_key.revoke", RUN_A_SITE),
     ("asset.lend", FILL),
     ("asset.move", FILL),
     ("asset.reserve", &[MEMBERS]),
@@ -318,6 +321,11 @@ pub(crate) const QUERIES: &[(&str, &str, Option<Those>)] = &[
         "ListAccounts",
         r#"{"member_id": "sitemember"}"#,
         Some(&[OFFICERS[0], OFFICERS[1], &[SiteMember]]),
+    ),
+    (
+        "ListApiKeys",
+        r#"{"site_id": "alpha"}"#,
+        Some(&[OFFICERS[0], OFFICERS[1], &[SiteOperator]]),
     ),
     ("ListContracts", "{}", Some(KNOWN)),
     (

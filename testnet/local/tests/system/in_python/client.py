@@ -22,6 +22,7 @@ import grpc
 from dctrl.v1 import (
     account_pb2,
     addon_pb2,
+    api_key_pb2,
     bank_pb2,
     bus_pb2,
     chain_pb2,
@@ -409,6 +410,7 @@ def look_into_the_inbox(node: Service) -> None:
     assert not present.member_ids and not present.hidden
     hooks = node.ListWebhooks(webhook_pb2.ListWebhooksRequest(site_id="none"))
     assert hooks.height > 0 and not hooks.webhooks
+    assert not node.ListApiKeys(api_key_pb2.ListApiKeysRequest(site_id="none")).keys
 
 
 def use_the_premises(found: dict[str, Service], cluster: bytes, key: Path) -> None:

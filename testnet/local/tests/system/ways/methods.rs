@@ -69,6 +69,7 @@ const METHODS: &[(&str, Method)] = methods! {
     ListUncertain ListRequest VendList;
     ListVends ListRequest VendList;
     ListWebhooks ListWebhooksRequest WebhookList;
+    ListApiKeys ListApiKeysRequest ApiKeyList;
     RosterChain GetRosterChain RosterChain;
     Search SearchRequest SearchReply;
     Submit SubmitRequest SubmitReply;

@@ -20,14 +20,14 @@ const BOOKKEEPING: &str = "meta receipt request forgotten cursor index index-tot
     report-last report-day membership-number fob-count message-count club-count payout-meta \
     mail-number mail-lane mail-waiting mail-end door-pass allowance-changed text-custody-changed text-key-count \
     erasure-round dispatch provisional provisional-by-payment provisional-sum provisional-carried \
-    payout-consolidation partner-visitors mail-news-end fob-site";
+    payout-consolidation partner-visitors mail-news-end fob-site api-keys-changed";
 
 /// How the names of tables end that say when something is looked at next. Their keys often name
 /// nobody, so only a change of a row that names the honest side alone is a fault.
 const QUEUES: [&str; 5] = ["-deadline", "-due", "-expiry", "-review", "-at"];
 
 /// Tables whose keys are a site or machine and then any name, which may happen to be an honest id.
-const FREELY_NAMED: &str = "dues-transfer bank-booking sale";
+const FREELY_NAMED: &str = "dues-transfer bank-booking sale api-key";
 
 /// Tables whose rows say inside whom they concern. The checks of money watch a contract's shares.
 const NAMED_INSIDE: &str = "contract fob mail";
@@ -94,6 +94,8 @@ const MAY_CHANGE: &[(&str, &str)] = &[
     ("node.propose", "node-proposal"),
     ("node.approve", "node-proposal"),
     ("node.leave", "principal node-proposal"),
+    // Any node may have served a program.
+    ("api_key.report", "api-key-used"),
     // The operators have decided that this node serves invoices.
     ("lightning.", "lightning-invoice"),
     // A member has chosen to pay dues through it.

@@ -422,8 +422,8 @@ impl Review {
     /// In words, for whoever is about to sign.
     pub(super) fn words(&self) -> String {
         let mut text = format!(
-            "payout {} version {}: {}, {}\n",
-            self.payout, self.version, self.state, self.signatures
+            "payout {} version {}: {}\n",
+            self.payout, self.version, self.state
         );
         text += &self.as_of.words();
         if !self.purpose.is_empty() {

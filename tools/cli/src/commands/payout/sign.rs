@@ -20,15 +20,11 @@ use dctrl_import::psbt::parts::{self, PartFormat};
 use super::{
     WhichArgs, dossier, handed,
     hwi::{self, SignerArgs},
-    psbt,
-    review::{Review, newest, review, spending},
+    next_step, psbt,
+    review::{newest, review, spending},
     seed::{self, SeedArgs},
 };
-use crate::{
-    context::Context,
-    failure::Failure,
-    submit::{SubmitArgs, submit_and_show},
-};
+use crate::{context::Context, failure::Failure, submit::SubmitArgs};
 
 /// Options of `dctrl payout sign`.
 #[derive(Args, Clone, Debug)]
@@ -122,7 +118,7 @@ pub(super) async fn sign(context: &mut Context, args: SignArgs) -> Result<(), Fa
     require_named(&dossier.payout, args.new_wallet.as_deref())?;
     eprint!("{}", review.words());
     if !args.yes {
-        confirm(&review)?;
+        confirm("payout.sign", "Sign this?")?;
     }
     let wallet = spending(context.genesis()?, &dossier.payout)?;
     let ordered = ordered(&dossier.payout)?;
@@ -137,7 +133,11 @@ pub(super) async fn sign(context: &mut Context, args: SignArgs) -> Result<(), Fa
     // Checked like anybody's.
     let (_, reduced) = psbt::taken(&ordered, &returned)?;
     match &args.out {
-        Some(file) => psbt::write(file, &reduced.serialize()),
+        Some(file) => {
+            psbt::write(file, &reduced.serialize())?;
+            next_step::import(&dossier.payout);
+            Ok(())
+        }
         None => hand_in(context, &dossier.payout.id, &reduced, &args.submit).await,
     }
 }
@@ -165,19 +165,18 @@ fn may_be_signed(payout: &Payout) -> Result<(), Failure> {
     ))
 }
 
-fn confirm(review: &Review) -> Result<(), Failure> {
-    let no = |message: &str| Err(Failure::usage("payout.sign", message));
+pub(super) fn confirm(rule: &'static str, question: &str) -> Result<(), Failure> {
+    let no = |message: &str| Err(Failure::usage(rule, message));
     let mut answer = String::new();
     if !io::stdin().is_terminal() {
         return no("say --yes where nobody can be asked");
     }
-    let _ = review;
-    eprint!("Sign this? Write yes: ");
+    eprint!("{question} Write yes: ");
     io::stdin().lock().read_line(&mut answer)?;
-    if answer.trim() == "yes" {
+    if answer.trim().eq_ignore_ascii_case("yes") {
         Ok(())
     } else {
-        no("not signed")
+        no("you did not write yes, so nothing was done")
     }
 }
 
@@ -206,7 +205,7 @@ async fn hand_in(
         payout_id: id.to_owned(),
         psbt: signed.serialize(),
     };
-    submit_and_show(context, submit, &sign).await
+    next_step::submit_and_advise(context, submit, &sign).await
 }
 
 #[derive(Serialize)]
@@ -240,8 +239,13 @@ pub(super) async fn export(context: &mut Context, args: ExportArgs) -> Result<()
     };
     if let Some(file) = &args.certified {
         let stored = dossier.to_json(handed::inputs(&complete))?;
-        return psbt::write_new(file, stored.as_bytes());
+        psbt::write_new(file, stored.as_bytes())?;
+        eprintln!(
+            "Next, on the offline computer: dctrl payout sign --file FILE --seed SEED --out SIGNED"
+        );
+        return Ok(());
     }
+    next_step::import(&dossier.payout);
     let bytes = if args.version_2 {
         to_version_2(&complete)
     } else {

@@ -216,6 +216,9 @@ impl dctrl_server::Dctrl for Script {
     async fn list_present(&self, _: Request<ListPresentRequest>) -> Answer<PresentList> {
         unscripted()
     }
+    async fn list_api_keys(&self, _: Request<ListApiKeysRequest>) -> Answer<ApiKeyList> {
+        unscripted()
+    }
     async fn list_webhooks(&self, _: Request<ListWebhooksRequest>) -> Answer<WebhookList> {
         unscripted()
     }

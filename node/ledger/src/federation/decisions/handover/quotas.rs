@@ -6,7 +6,7 @@ use crate::club::{doors, fobs};
 use crate::community::storage_boxes;
 use crate::core::scope::Scope;
 use crate::federation::side_chains;
-use crate::hosting::{addons, webhooks};
+use crate::hosting::{addons, api_keys, webhooks};
 use crate::identity::sites::{self, people};
 use crate::identity::{machine_records, members};
 
@@ -34,7 +34,12 @@ fn pass_on_at(scope: &mut Scope<'_>, site_id: &SiteId, to: &MemberId) {
     for fob in fobs::given_by(scope, site_id) {
         fobs::QUOTA.pass_on(scope, &hex::encode(fob.id), to);
     }
-    for quota in [&addons::QUOTA, &storage_boxes::QUOTA, &webhooks::QUOTA] {
+    for quota in [
+        &addons::QUOTA,
+        &api_keys::QUOTA,
+        &storage_boxes::QUOTA,
+        &webhooks::QUOTA,
+    ] {
         for id in quota.ids_at(scope, site_id) {
             quota.pass_on(scope, &id, to);
         }

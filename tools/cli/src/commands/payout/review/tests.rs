@@ -111,7 +111,10 @@ fn an_honest_payout_is_said_in_words_with_its_change_proven() {
         words.contains("derived from the descriptor: change 3"),
         "{words}"
     );
-    assert!(words.contains("final (3 of 4 signatures)"), "{words}");
+    assert!(
+        !words.contains("3 of 4") && words.contains("signed by   0 of"),
+        "{words}"
+    );
     assert!(words.contains("UNUSUAL  it is not approved yet"), "{words}");
 }
 
