@@ -33,14 +33,9 @@ pub(crate) fn check(project: &Project) -> Result<()> {
     }
     run(&["ruff", "check", "--quiet"], &scripts)?;
     run(&["ruff", "format", "--quiet", "--check"], &scripts)?;
-    // One at a time: scripts that are no package may share a name.
-    scripts
-        .iter()
-        .filter(|path| !is_test(path))
-        .try_for_each(|path| {
-            // What a script imports is installed where it runs, not here.
-            run(&["mypy", "--strict", "--ignore-missing-imports"], &[path])
-        })
+    // What a script imports is installed where it runs, not here.
+    let sources = Vec::from_iter(scripts.into_iter().filter(|path| !is_test(path)));
+    run(&["mypy", "--strict", "--ignore-missing-imports"], &sources)
 }
 
 /// Files of these kinds that git knows or would add.

@@ -73,10 +73,11 @@ pub(crate) const GRPC: Fetched = Fetched {
         "pyzmq==27.3.0",
         "cryptography==51.0.1",
         "standardwebhooks==1.4.2",
+        "hatchling==1.33.0",
     ],
-    imports: "grpc, grpc_tools.protoc, zmq, cryptography, standardwebhooks",
+    imports: "grpc, grpc_tools.protoc, zmq, cryptography, standardwebhooks, hatchling",
     program: "bin/python",
-    stamp: 2,
+    stamp: 3,
 };
 
 /// Questions that nobody here has thought of, made from the description of REST.

@@ -1,6 +1,6 @@
 //! The programs of `proto/examples`, as a reader would start them.
 
-use std::{env, ffi::OsStr, path::PathBuf, process::Stdio};
+use std::{env, path::PathBuf, process::Stdio};
 
 use anyhow::{Context, Result, ensure};
 use dctrl_testnet::within;
@@ -13,7 +13,7 @@ use tokio::{
 use super::Testbed;
 use crate::{
     in_python::{compile, python, run},
-    stage::{STEP_LIMIT, Stage},
+    stage::STEP_LIMIT,
 };
 
 const EXAMPLES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../proto/examples");
@@ -41,63 +41,73 @@ impl Examples {
             .arg(format!("{folder}/{name}"))
             .args(arguments.split(' '))
             .current_dir(&self.dir)
-            .env(
-                "PYTHONPATH",
-                env::join_paths([self.made.as_os_str(), OsStr::new(EXAMPLES)])?,
-            )
+            .env("PYTHONPATH", &self.made)
+            .env("no_proxy", "127.0.0.1")
             .env("PYTHONDONTWRITEBYTECODE", "1");
         Ok(command)
     }
 
     pub(super) async fn all(&self, testbed: &mut Testbed) -> Result<()> {
-        let [.., api] = testbed.stage.node_ports(0);
-        let mut quote = self.script(
-            EXAMPLES,
-            &format!("quote.py 127.0.0.1:{api} keys/alice.key alice m1 A1"),
-        )?;
-        quote.env(
-            "DCTRL_TOKEN",
-            testbed.token(&testbed.key("keys/alice.key")?),
-        );
-        let said = run(quote).await?;
+        let (cli, file) = (testbed.stage.cli(), self.dir.join("shop.json"));
+        let rights = "--topic vend.,membership --field mail";
+        cli.line(&format!(
+            "api-keys create alpha shop {rights} --out {}",
+            file.display()
+        ))
+        .await?;
+        let said =
+            run(self.script(EXAMPLES, "quote.py shop.json keys/alice.key alice m1 A1")?).await?;
         ensure!(said.starts_with("pay ") && said.contains("bcrt1"), "{said}");
-        for (key, is_there) in [("product/club-mate", true), ("product/none", false)] {
-            let said = run(self.script(
-                EXAMPLES,
-                &format!("prove_row.py genesis.json 127.0.0.1:{api} {key}"),
-            )?)
-            .await?;
-            ensure!(
-                serde_json::from_str::<Value>(&said)?["value"].is_string() == is_there,
-                "{said}"
-            );
+        for line in [
+            "sites set annex --name Annex --parent alpha",
+            "sites set other --name Other",
+            "club set other --currency EUR --custodians alpha",
+            "club plan other free --price 0",
+            "members enrol other otto --plan free --mail otto@example.org",
+            "club set annex --currency EUR --custodians alpha",
+            "club plan annex free --price 0",
+            "members enrol annex ida --plan free --mail ida@example.org",
+        ] {
+            cli.line(line).await?;
         }
-        self.bus(testbed).await.context("the bus")?;
-        run(self.script(HERE, "forged.py genesis.json machine-m1/agent.key")?).await?;
+        let said = run(self.script(EXAMPLES, "mailing_list.py shop.json annex")?).await?;
+        ensure!(said == "ida@example.org\n", "{said}");
+        run(self.script(HERE, "forged.py shop.json")?).await?;
+        run(self.script(HERE, "package.py shop.json")?).await?;
+        self.sales(testbed).await.context("the bus")?;
         self.socket(testbed).await.context("the WebSocket")
     }
 
-    /// The first event was before the program began, and the second comes while it runs.
-    async fn bus(&self, testbed: &Testbed) -> Result<()> {
-        let mut command = self.script(
-            EXAMPLES,
-            "follow_bus.py genesis.json machine-m1/agent.key --topic vend.m1",
-        )?;
-        let mut child = command.stdout(Stdio::piped()).kill_on_drop(true).spawn()?;
+    /// One sale is from before the program began, and one from after its node was killed.
+    async fn sales(&self, testbed: &mut Testbed) -> Result<()> {
+        let mut sold = testbed.stage.vend("A1").await?;
+        let mut command = self.script(EXAMPLES, "sales.py shop.json")?;
+        command.stdout(Stdio::piped()).stderr(Stdio::piped());
+        let mut child = command.kill_on_drop(true).spawn()?;
         let mut lines = BufReader::new(child.stdout.take().context("no output")?).lines();
-        let mut next = async || {
-            let line = within(STEP_LIMIT, "an event", async {
-                lines.next_line().await?.context("it has ended")
-            })
+        for is_first in [true, false] {
+            let line = within(STEP_LIMIT, "a sale", async { Ok(lines.next_line().await?) }).await?;
+            ensure!(line == Some(format!("m1 {}", sold.id)), "{line:?}");
+            if is_first {
+                testbed.stage.kill_node(0);
+                sold = testbed.stage.vend("A1").await?;
+            }
+        }
+        testbed.stage.start_node(0)?;
+        testbed.stage.nodes_ready().await?;
+        testbed
+            .stage
+            .cli()
+            .line("api-keys revoke alpha shop")
             .await?;
-            serde_json::from_str::<Value>(&line)?["height"]
-                .as_u64()
-                .context(line)
-        };
-        let before = next().await?;
-        let later = Stage::height_of(&testbed.stage.quote("A1").await?);
-        ensure!(before < later);
-        while next().await? < later {}
+        let ended = within(STEP_LIMIT, "its end", async {
+            Ok(child.wait_with_output().await?)
+        });
+        let said = String::from_utf8(ended.await?.stderr)?;
+        ensure!(
+            said.contains("was revoked") && lines.next_line().await?.is_none(),
+            "{said}"
+        );
         Ok(())
     }
 

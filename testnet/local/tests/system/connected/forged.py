@@ -1,17 +1,16 @@
-"""`forged.py GENESIS.json KEY_FILE`: the example believes a real frame, and no forgery.
+"""`forged.py API_KEY_FILE`: the package believes a real frame, and no forgery.
 
 Each forgery must be refused for its own reason, or one check could hide the lack of
-another. proto/examples and the modules that protoc makes are on PYTHONPATH.
+another.
 """
 
 import copy
 import sys
 import time
-from pathlib import Path
 
-from certified import Federation, NotCertified, read_genesis
+from dctrl import ApiKey, NotCertified
+from dctrl.connection import Connection
 from dctrl.v1 import bus_pb2
-from follow_bus import Connection, read_curve_secret
 
 HEADER_BYTES = 258
 ENTRY_BYTES = 2 + 64
@@ -74,18 +73,18 @@ def must_refuse(federation, what, frame, reason):
         sys.exit(f"{what} is believed")
 
 
-def main(genesis_file, key_file):
-    genesis = read_genesis(Path(genesis_file))
-    frame = real_frame(Connection(genesis.nodes[0], read_curve_secret(Path(key_file))))
-    federation = Federation(genesis)
+def main(key_file):
+    key = ApiKey(key_file)
+    frame = real_frame(Connection(key.nodes[0], key.curve_secret))
+    federation = key.federation
     body = federation.verify(frame)
     print(f"believed {body.topic} at {body.height}.{body.sub_index}")
 
-    for forgery in forgeries(frame, quorum=2 * len(genesis.nodes) // 3 + 1):
+    for forgery in forgeries(frame, quorum=2 * len(key.nodes) // 3 + 1):
         must_refuse(federation, *forgery)
     # The same nodes, so that the signatures themselves hold.
-    genesis.name += " elsewhere"
-    must_refuse(Federation(genesis), "another genesis", frame, "another federation")
+    federation.cluster = flipped(federation.cluster)
+    must_refuse(federation, "another genesis", frame, "another federation")
 
 
 if __name__ == "__main__":

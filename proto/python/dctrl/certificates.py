@@ -7,65 +7,25 @@ of the nodes that answered for that block have signed the block's header.
 import hashlib
 import io
 import json
-from dataclasses import dataclass
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
 from pathlib import Path
-from typing import Any
+from typing import Self
 
 from cryptography.exceptions import InvalidSignature
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey
-from dctrl.v1 import bus_pb2, ledger_pb2
-from google.protobuf import message_factory
 from google.protobuf.message import DecodeError
 
+from dctrl.v1 import bus_pb2, ledger_pb2
 
-class NotCertified(Exception):
-    """What a node has sent is not to be believed."""
+from .errors import NotCertified, UnknownRoster
+from .messages import from_json
 
-
-class UnknownRoster(NotCertified):
-    """It may still be true: ask for the changes of the roster, and try again."""
+RECOVERY_ROUND = 2**64 - 1
 
 
 def sha256(data: bytes) -> bytes:
     return hashlib.sha256(data).digest()
-
-
-def read_genesis(path: Path) -> ledger_pb2.Genesis:
-    return from_json(ledger_pb2.Genesis.DESCRIPTOR, json.loads(path.read_text()))
-
-
-def from_json(message: Any, fields: dict[str, Any]) -> Any:
-    """Protobuf's own parser cannot read it: bytes are hexadecimal, a oneof is an
-    object around its field, and an enum's `KEY_KIND_RSA_PSS` is spelt `RsaPss`."""
-    values: dict[str, Any] = {}
-    for name, value in fields.items():
-        if value is None:
-            continue
-        if name in message.oneofs_by_name:
-            [(name, value)] = value.items()
-        field = message.fields_by_name[name]
-        if isinstance(value, list):
-            values[name] = [value_from_json(field, one) for one in value]
-        else:
-            values[name] = value_from_json(field, value)
-    return message_factory.GetMessageClass(message)(**values)
-
-
-def value_from_json(field: Any, value: Any) -> Any:
-    if field.type == field.TYPE_MESSAGE:
-        return from_json(field.message_type, value)
-    if field.type == field.TYPE_BYTES:
-        return bytes.fromhex(value)
-    if field.type == field.TYPE_ENUM:
-        enum = field.enum_type
-        numbers = {plain(one.name): one.number for one in enum.values}
-        name = plain(value)
-        return numbers[name if name in numbers else plain(enum.name) + name]
-    return value
-
-
-def plain(name: str) -> str:
-    return name.replace("_", "").lower()
 
 
 class Reader:
@@ -101,13 +61,20 @@ class Certificate:
         self.cluster = header.take(32)
         header.take(8)  # epoch
         self.height = header.number(8)
-        header.take(8)  # round
+        round_number = header.number(8)
         self.time_ms = header.number(8) // 1_000_000
         header.take(2 * 32)  # digests of the header before, and of the actions
         self.state_digest = header.take(32)
         self.outputs_root = header.take(32)
         self.roster = header.take(32)
         self.next_roster = header.take(32)
+        is_change = self.next_roster not in (bytes(32), self.roster)
+        self.is_recovery = round_number == RECOVERY_ROUND and is_change
+        # A standby that takes over signs in the voter's place.
+        self.standby: tuple[list[bytes], bytes, bytes] | None = None
+        if self.is_recovery and not self.signatures:
+            standbys = [reader.take(32) for _ in range(reader.number(4))]
+            self.standby = (standbys, reader.take(32), reader.take(64))
 
 
 @dataclass(frozen=True)
@@ -116,7 +83,15 @@ class Roster:
 
     digest: bytes
     keys: list[bytes]
+    names: list[bytes]
     after_height: int
+    is_recovery: bool = False
+
+    def has_standbys(self, keys: list[bytes]) -> bool:
+        """A sole voter's name ends in a hash of the keys that may take over."""
+        digest = sha256(b"dctrl/standbys/1\0" + b"".join(keys))
+        end = b"+" + bytes(48 + byte % 64 for byte in digest[:31])
+        return len(self.names) == 1 and self.names[0].endswith(end)
 
 
 def read_roster(encoded: bytes, after_height: int) -> Roster:
@@ -124,17 +99,17 @@ def read_roster(encoded: bytes, after_height: int) -> Roster:
     the name, its key (32) and the number of its disk (8)."""
     reader = Reader(encoded)
     reader.take(8)
-    keys = []
+    keys, names = [], []
     for _ in range(reader.number(4)):
-        reader.take(reader.number(4))
+        names.append(reader.take(reader.number(4)))
         keys.append(reader.take(32))
         reader.take(8)
-    return Roster(sha256(b"dctrl/roster/2\0" + encoded), keys, after_height)
+    return Roster(sha256(b"dctrl/roster/2\0" + encoded), keys, names, after_height)
 
 
-def first_roster(genesis: ledger_pb2.Genesis) -> Roster:
-    encoded = bytes(8) + len(genesis.nodes).to_bytes(4)
-    for node in genesis.nodes:
+def first_roster(founders: Sequence[ledger_pb2.Node]) -> Roster:
+    encoded = bytes(8) + len(founders).to_bytes(4)
+    for node in founders:
         name = node.name.encode()
         encoded += len(name).to_bytes(4) + name + node.key + bytes(8)
     return read_roster(encoded, after_height=0)
@@ -163,9 +138,23 @@ def merkle_root(leaf: bytes, index: int, proof: bus_pb2.MerkleProof) -> bytes:
 class Federation:
     """What is known to be true: the federation's identity, and its rosters so far."""
 
-    def __init__(self, genesis: ledger_pb2.Genesis) -> None:
-        self.cluster = sha256(b"dctrl/genesis/1\0" + genesis.SerializeToString())
-        self.rosters = [first_roster(genesis)]
+    def __init__(
+        self,
+        cluster: bytes,
+        founders: Sequence[ledger_pb2.Node],
+        pinned_headers: Sequence[bytes] = (),
+    ) -> None:
+        self.cluster = cluster
+        self.rosters = [first_roster(founders)]
+        self.pinned_headers = pinned_headers
+
+    @classmethod
+    def load(cls, genesis_file: str | Path) -> Self:
+        fields = json.loads(Path(genesis_file).read_bytes())
+        pinned = [bytes.fromhex(one) for one in fields.pop("pinned_headers", [])]
+        genesis = from_json(ledger_pb2.Genesis.DESCRIPTOR, fields)
+        cluster = sha256(b"dctrl/genesis/1\0" + genesis.SerializeToString())
+        return cls(cluster, genesis.nodes, pinned)
 
     def verify(self, frame: bus_pb2.BusFrame) -> bus_pb2.BusBody:
         reader = Reader(frame.certificate)
@@ -195,7 +184,7 @@ class Federation:
             raise NotCertified("this is not the next change of the roster")
         if certificate.next_roster != roster.digest:
             raise NotCertified("this is not the roster that was signed")
-        self.rosters.append(roster)
+        self.rosters.append(replace(roster, is_recovery=certificate.is_recovery))
 
     def check(self, certificate: Certificate) -> None:
         if certificate.cluster != self.cluster:
@@ -204,18 +193,32 @@ class Federation:
         begun = [one for one in self.rosters if one.after_height < certificate.height]
         if not begun or begun[-1].digest != certificate.roster:
             raise UnknownRoster("the signers are not the roster of this block")
-        keys = begun[-1].keys
-        signers = {signer for signer, _ in certificate.signatures}
-        if len(signers) < len(certificate.signatures):
-            raise NotCertified("a node has signed twice")
-        if len(signers) <= 2 * len(keys) // 3:
-            raise NotCertified(f"only {len(signers)} of {len(keys)} nodes have signed")
-        signed = b"dctrl/block/1\0" + sha256(b"dctrl/header/1\0" + certificate.header)
-        for signer, signature in certificate.signatures:
-            if signer >= len(keys):
-                raise NotCertified(f"signer {signer} is not in the roster")
-            key = Ed25519PublicKey.from_public_bytes(keys[signer])
+        digest = sha256(b"dctrl/header/1\0" + certificate.header)
+        if digest in self.pinned_headers:
+            return
+        for key, signature in required_signatures(certificate, begun[-1]):
             try:
-                key.verify(signature, signed)
+                Ed25519PublicKey.from_public_bytes(key).verify(
+                    signature, b"dctrl/block/1\0" + digest
+                )
             except InvalidSignature:
-                raise NotCertified(f"the signature of node {signer} is false") from None
+                raise NotCertified(f"the signature of {key.hex()} is false") from None
+
+
+def required_signatures(
+    certificate: Certificate, roster: Roster
+) -> list[tuple[bytes, bytes]]:
+    """Each key with its signature, provided that together they are enough."""
+    if certificate.standby:
+        standbys, key, signature = certificate.standby
+        if key not in standbys or not roster.has_standbys(standbys):
+            raise NotCertified("the signer is no standby")
+        return [(key, signature)]
+    keys, signers = roster.keys, {signer for signer, _ in certificate.signatures}
+    if len(signers) < len(certificate.signatures):
+        raise NotCertified("a node has signed twice")
+    if len(signers) <= 2 * len(keys) // 3:
+        raise NotCertified(f"only {len(signers)} of {len(keys)} nodes have signed")
+    if max(signers) >= len(keys):
+        raise NotCertified(f"signer {max(signers)} is not in the roster")
+    return [(keys[signer], signature) for signer, signature in certificate.signatures]
