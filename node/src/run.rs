@@ -206,12 +206,7 @@ impl Node {
         let context = zmq::Context::new();
         let zap = Zap::start(&context, AllowList::new())?;
         // The allow list must be complete before anyone can connect.
-        let machines = Machines::new(
-            zap.allowed().clone(),
-            &self.membership,
-            self.identity.curve_public(),
-            &self.store.snapshot(),
-        )?;
+        let machines = self.machines(&zap)?;
         let number = roster.lock().unwrap_or_else(PoisonError::into_inner).number;
         let network = self.network(&zap, number)?;
         let rpc_handler = RpcHandler::new(
@@ -271,6 +266,16 @@ impl Node {
             damage: self.damage,
             config: self.config,
         })
+    }
+
+    fn machines(&self, zap: &Zap) -> Result<Machines, RunError> {
+        let (allowed, own) = (zap.allowed().clone(), self.identity.curve_public());
+        Ok(Machines::new(
+            allowed,
+            &self.membership,
+            own,
+            &self.store.snapshot(),
+        )?)
     }
 
     fn core_config(&self) -> dctrl_consensus::Config {

@@ -1,10 +1,7 @@
 //! Which keys may subscribe to the bus and call at the RPC socket, and what each may see: nodes see
 //! everything, and registered machines and API keys see the topics that concern them.
 
-use std::{
-    collections::{BTreeMap, BTreeSet},
-    time::{Duration, Instant},
-};
+use std::collections::{BTreeMap, BTreeSet};
 
 use dctrl_ledger::{
     StateRead,
@@ -15,33 +12,10 @@ use dctrl_net::zap::{AllowList, Domain};
 use dctrl_proto::{
     action::{Tag, has_tag},
     topic::{self, Grants},
-    v1::{MachineId, Receipt},
+    v1::Receipt,
 };
 
 use crate::membership::{Membership, MembershipError, curve_key};
-
-/// How long a machine stays on the bus after it was switched off. It learns of that from a frame
-/// that is published only when the block has its certificate.
-const GRACE: Duration = Duration::from_secs(10);
-
-/// The CURVE key of each machine on the bus, with the end of its grace if it was switched off.
-#[derive(Default)]
-struct Listening(BTreeMap<MachineId, (Vec<u8>, Option<Instant>)>);
-
-impl Listening {
-    /// Takes the machines that the ledger lists, and returns when the next grace ends. A key that
-    /// was replaced gets no grace.
-    fn update(
-        &mut self,
-        listed: impl Iterator<Item = (MachineId, Vec<u8>)>,
-        now: Instant,
-    ) -> Option<Instant> {
-        self.0
-            .retain(|_, (_, until)| *until.get_or_insert(now + GRACE) > now);
-        self.0.extend(listed.map(|(id, key)| (id, (key, None))));
-        self.0.values().filter_map(|(_, until)| *until).min()
-    }
-}
 
 /// Keeps the allow-list of the bus equal to the ledger.
 pub struct Machines {
@@ -52,8 +26,6 @@ pub struct Machines {
     own: [u8; 32],
     /// The last change of the API keys that the list reflects.
     api_keys_changed: u64,
-    listening: Listening,
-    grace_ends: Option<Instant>,
 }
 
 impl Machines {
@@ -70,8 +42,6 @@ impl Machines {
             genesis: nodes.collect::<Result<_, _>>()?,
             own,
             api_keys_changed: 0,
-            listening: Listening::default(),
-            grace_ends: None,
         };
         machines.refresh(state);
         Ok(machines)
@@ -87,8 +57,7 @@ impl Machines {
     ) {
         let changed = receipts
             .iter()
-            .any(|it| has_tag(&it.name, Tag::ChangesPeers))
-            || self.grace_ends.is_some_and(|end| end <= Instant::now());
+            .any(|it| has_tag(&it.name, Tag::ChangesPeers));
         // A program may subscribe without ever asking for anything.
         for key in self.allowed.take_connected() {
             query::api_key_on_bus(state, &key, dctrl_host::clock::now_ms());
@@ -110,13 +79,8 @@ impl Machines {
             .all()
             .filter_map(|one| one.node.as_ref()?.curve_key.as_slice().try_into().ok());
         keys.extend(nodes.chain([self.own]).map(|key| (key, of_nodes.clone())));
-        let listed = query::listening_machines(state).map(|it| (it.id, it.curve_key));
-        self.grace_ends = self.listening.update(listed, Instant::now());
-        let machines = self
-            .listening
-            .0
-            .iter()
-            .map(|(id, (key, _))| (key.clone(), grants(&Reader::Machine(id.clone()))));
+        let machines = query::listening_machines(state)
+            .map(|it| (it.curve_key, grants(&Reader::Machine(it.id))));
         let programs = query::api_key_subscriptions(state)
             .into_iter()
             .map(|(key, own)| (key, [&own[..], &of_all].concat().into()));
@@ -138,23 +102,4 @@ impl Machines {
 fn grants(reader: &Reader) -> Grants {
     let topics = audience::topics(reader).into_iter();
     topics.chain([topic::TIP_HINT.to_owned()]).collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_machine_that_is_switched_off_stays_until_it_can_know_and_a_replaced_key_does_not() {
-        let (mut listening, start) = (Listening::default(), Instant::now());
-        let mut keys = |listed: &[(&str, u8)], after| {
-            let listed = listed.iter().map(|(id, key)| ((*id).into(), vec![*key]));
-            listening.update(listed, start + after);
-            Vec::from_iter(listening.0.values().map(|(key, _)| key[0]))
-        };
-        assert_eq!(keys(&[("a", 1), ("b", 2)], Duration::ZERO), [1, 2]);
-        assert_eq!(keys(&[("b", 3)], Duration::ZERO), [1, 3]);
-        assert_eq!(keys(&[("b", 3)], GRACE / 2), [1, 3]);
-        assert_eq!(keys(&[("b", 3)], GRACE), [3]);
-    }
 }

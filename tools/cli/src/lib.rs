@@ -88,6 +88,7 @@ pub async fn run(cli: Cli) -> Result<(), Failure> {
 }
 
 /// Runs a command that needs nodes.
+#[expect(clippy::too_many_lines, reason = "it has one line for each command")]
 async fn ask(context: &mut Context, asked: Command) -> Result<(), Failure> {
     match asked {
         Command::Status => status::run(context).await,

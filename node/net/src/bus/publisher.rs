@@ -178,6 +178,7 @@ impl Fan {
 
     /// Sleeps until there is work, and does a bounded amount of it.
     fn turn(&mut self) -> zmq::Result<()> {
+        self.disconnect_revoked();
         let mut items = vec![self.wake_end.as_poll_item()];
         if let Some(listener) = &self.listener {
             items.push(listener.socket.as_poll_item(zmq::POLLIN));
@@ -188,7 +189,6 @@ impl Fan {
             Err(error) => return Err(error),
         }
         self.wake_end.clear();
-        self.disconnect_revoked();
         let Some(listener) = &self.listener else {
             return Ok(());
         };
@@ -223,8 +223,7 @@ impl Fan {
                 (_, key) => {
                     count(&self.shared.counters.malformed);
                     shut_out(allowed, key);
-                    self.disconnect_revoked();
-                    return Ok(());
+                    break;
                 }
             }
         }
