@@ -125,7 +125,8 @@ impl Roster {
     }
 
     /// Whether exactly these standbys may take over.
-    pub(crate) fn commits_to(&self, standbys: &[PublicKey]) -> bool {
+    #[must_use]
+    pub fn commits_to(&self, standbys: &[PublicKey]) -> bool {
         matches!(self.members.as_slice(), [voter] if voter.name.ends_with(&commitment(standbys)))
     }
 

@@ -75,6 +75,10 @@ pub(crate) enum Event {
     Fob(u128),
     /// Of the driver with this name.
     Driver(String, dctrl_driver::Event),
+    /// The time at a node that has refused an action as expired.
+    NodeClock(u64),
+    /// Every node has refused this machine's key.
+    Refused,
     Tick,
 }
 
@@ -153,9 +157,10 @@ impl Agent {
 
         let (actions, to_rpc) = sync_channel(ACTIONS_MAX);
         let mut others = input_devices::listen(config, &to_events, &stop)?;
-        others.push(link::submit(rpc, to_rpc, Arc::clone(&stop)));
+        others.push(link::submit(rpc, to_rpc, to_events.clone(), stop.clone()));
         let wake_follow = follower.waker();
-        let follow = link::follow(follower, to_events, Arc::clone(&stop));
+        let searcher = link::searcher(&screen_context);
+        let follow = link::follow(follower, searcher, to_events, Arc::clone(&stop));
         Ok(Self {
             machine: Machine::new(settings, identity, durable),
             journal,
@@ -315,6 +320,11 @@ impl Agent {
             Event::Read(reader, read) => self.on_read(reader, read)?,
             Event::Fob(number) => self.on_fob(number)?,
             Event::Driver(name, reported) => self.on_driver(&name, reported)?,
+            Event::NodeClock(time_ms) => self.machine.on_node_clock(clock::now(), time_ms),
+            Event::Refused => self
+                .screen
+                .iter()
+                .for_each(|it| it.screen_state.show_refused()),
             Event::Tick => {}
         }
         Ok(Input::Tick)

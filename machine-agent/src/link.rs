@@ -8,11 +8,13 @@
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::mpsc::{Receiver, SyncSender};
+use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
 use std::thread::{self, JoinHandle};
 use std::time::{Duration, Instant};
 
-use dctrl_client::follow::{FollowError, Follower, FollowerConfig, Position, RpcClient, RpcError};
+use dctrl_client::follow::{
+    FollowError, Follower, FollowerConfig, NodeEndpoint, Position, RpcClient, RpcError, discovery,
+};
 use dctrl_proto::action::{Tag, has_tag};
 
 use crate::agent::Event;
@@ -28,6 +30,9 @@ const FAREWELL: Duration = Duration::from_secs(3);
 const CATCH_UP_POLL: Duration = Duration::from_millis(50);
 /// The same, once it has come: it only serves to record the position.
 const AT_REST: Duration = Duration::from_secs(2);
+
+/// By then, the follower has dialled a node that was found.
+const SEARCH_PAUSE: Duration = Duration::from_secs(10);
 
 /// What is said if nothing can come any more.
 const TOO_FEW: &str = "the nodes that are followed have forgotten what comes next, but are too \
@@ -64,9 +69,34 @@ pub(crate) fn rpc_client(screen_context: &screen::ScreenContext<'_>) -> RpcClien
     .among(screen_context.rosters.clone())
 }
 
+/// Starts the thread that looks for silent nodes. It ends when the sender is dropped.
+pub(crate) fn searcher(
+    screen_context: &screen::ScreenContext<'_>,
+) -> SyncSender<Vec<NodeEndpoint>> {
+    let (context, secret) = (
+        screen_context.context.clone(),
+        screen_context.identity.curve_secret(),
+    );
+    let pair_with = screen_context.config.pair_with.clone().unwrap_or_default();
+    let (sender, silent) = sync_channel::<Vec<NodeEndpoint>>(0);
+    thread::spawn(move || {
+        for nodes in silent {
+            let hints = crate::pairing::addresses(&pair_with);
+            for node in nodes {
+                if let Some(address) = discovery::search(&context, &node, &secret, &hints) {
+                    tracing::warn!(node = node.name, %address, "the server has a new address");
+                }
+            }
+            thread::sleep(SEARCH_PAUSE);
+        }
+    });
+    sender
+}
+
 /// Follows the bus until `stop` is set or nobody listens.
 pub(crate) fn follow(
     mut follower: Follower,
+    searcher: SyncSender<Vec<NodeEndpoint>>,
     events: SyncSender<Event>,
     stop: Arc<AtomicBool>,
 ) -> JoinHandle<Result<(), FollowError>> {
@@ -81,6 +111,11 @@ pub(crate) fn follow(
                     break;
                 }
                 continue;
+            }
+            let silent = follower.silent_nodes();
+            if !silent.is_empty() {
+                // This fails while the last search is still going on.
+                drop(searcher.try_send(silent));
             }
             match follower.forgotten() {
                 Some(forgotten) if forgotten.by_quorum => {
@@ -142,6 +177,7 @@ impl Heartbeats {
 pub(crate) fn submit(
     rpc: RpcClient,
     actions: Receiver<Sending>,
+    events: SyncSender<Event>,
     stop: Arc<AtomicBool>,
 ) -> JoinHandle<()> {
     thread::spawn(move || {
@@ -166,7 +202,7 @@ pub(crate) fn submit(
             if another {
                 rpc.prefer_next();
             }
-            hand_in(&rpc, &sending, timeout);
+            hand_in(&rpc, &sending, &events, timeout);
         }
     })
 }
@@ -174,7 +210,7 @@ pub(crate) fn submit(
 /// A refusal is one node's word, and one that is behind the others does not know
 /// the order yet that is answered: each node is asked then until one takes it. With
 /// anything else the next node is asked the next time.
-fn hand_in(rpc: &RpcClient, sending: &Sending, timeout: Duration) {
+fn hand_in(rpc: &RpcClient, sending: &Sending, events: &SyncSender<Event>, timeout: Duration) {
     let name = sending.name;
     let deadline = Instant::now() + timeout;
     let nodes = if has_tag(name, Tag::AnswersOrder) {
@@ -197,6 +233,14 @@ fn hand_in(rpc: &RpcClient, sending: &Sending, timeout: Duration) {
             }
             Err(RpcError::Refused(refusal)) => {
                 tracing::warn!(name, %refusal, "a node refused an action");
+                if refusal.rule == "door.key" && rpc.is_refused_everywhere() {
+                    drop(events.try_send(Event::Refused));
+                }
+                if refusal.rule == "action.expired"
+                    && let Some(time_ms) = rpc.clock_ms(left)
+                {
+                    drop(events.try_send(Event::NodeClock(time_ms)));
+                }
                 rpc.prefer_next();
             }
             Err(error) => {

@@ -175,6 +175,8 @@ pub struct Machine {
     run_since_ms: Option<u64>,
     /// Highest consensus time of any frame: consensus is not before it.
     floor_ms: u64,
+    /// By how much a node says that its clock is ahead.
+    node_ahead_ms: u64,
     nonces: VecDeque<(Vec<u8>, u64)>,
     nonce_count: u64,
     beat: Beat,
@@ -215,6 +217,7 @@ impl Machine {
             time: None,
             run_since_ms: None,
             floor_ms: 0,
+            node_ahead_ms: 0,
             nonces: VecDeque::new(),
             nonce_count: 0,
             beat: Beat::default(),

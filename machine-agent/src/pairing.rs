@@ -82,6 +82,15 @@ fn split(link: &str) -> (&str, Option<&str>) {
     (url.trim().trim_end_matches('/'), fingerprint)
 }
 
+/// Where the host in `pair_with` is now.
+pub(crate) fn addresses(link: &str) -> Vec<std::net::IpAddr> {
+    let url = split(link).0.parse::<ureq::http::Uri>().unwrap_or_default();
+    let found = url
+        .host()
+        .and_then(|host| std::net::ToSocketAddrs::to_socket_addrs(&(host, 0)).ok());
+    found.into_iter().flatten().map(|it| it.ip()).collect()
+}
+
 fn folder(config: &Config) -> PathBuf {
     config.journal.with_file_name("paired")
 }

@@ -3,7 +3,7 @@
 //! | code | meaning | what helps |
 //! | --- | --- | --- |
 //! | 1 | anything else | the message |
-//! | 65 | the data folder is damaged | `dctrl db check`, `dctrl db repair` |
+//! | 65 | the data folder is damaged | `dctrl db check` says what fits |
 //! | 70 | a block cannot be applied | the message; it may ask for `dctrl-node void` |
 //! | 74 | the disk failed or is full | a sound disk with space; then a new start |
 //!
@@ -61,7 +61,7 @@ fn of_boot(error: &BootError) -> u8 {
     }
 }
 
-fn of_store(error: &StoreError) -> u8 {
+pub(crate) fn of_store(error: &StoreError) -> u8 {
     match error.blame() {
         Blame::Disk => DISK_FAILED,
         Blame::Damage => DAMAGED,

@@ -11,6 +11,7 @@ extern crate dctrl_ui;
 
 mod check;
 pub mod crash;
+pub mod damage;
 pub mod exit;
 mod hosting;
 pub mod lightning;

@@ -37,7 +37,7 @@ pub(crate) async fn pages(
     identity: Arc<Identity>,
     vault_handle: Option<VaultHandle>,
     hosting: Arc<Hosting>,
-    server: Arc<dyn dctrl_web::server::Server>,
+    server: Arc<crate::operations::Operations>,
     certificates: Option<Arc<dctrl_http::Certificates>>,
 ) -> Result<Vec<Listener>, HttpError> {
     let (stop, stopped) = watch::channel(false);
@@ -51,6 +51,7 @@ pub(crate) async fn pages(
         .cloned()
         .collect();
     let socket = sockets::router(Arc::clone(&service), origins);
+    let rescue = server.rescue_pages();
     let site = Site {
         service,
         identity,
@@ -70,7 +71,8 @@ pub(crate) async fn pages(
         // Dropping the sender also stops the listener.
         async move { drop(stopped.wait_for(|stopped| *stopped).await) }
     };
-    let routes = dctrl_web::router(site, dctrl_manual::router()).merge(socket);
+    let routes =
+        rescue.unwrap_or_else(|| dctrl_web::router(site, dctrl_manual::router()).merge(socket));
     let https = pages
         .https
         .zip(certificates)

@@ -11,10 +11,10 @@ use std::{
 
 use anyhow::Context;
 use clap::{CommandFactory, Parser, Subcommand};
-use dctrl_control::{Operation, VaultCommand, operate, read_secret};
+use dctrl_control::{Operation, VaultCommand, operate};
 use dctrl_engine::{crash_report::CrashReport, stopping::UNSTOPPED};
 use dctrl_host::process::{log_through, write_manual};
-use dctrl_node::{RunError, WorkerKind, exit, lightning, run, run_worker, shutdown};
+use dctrl_node::{RunError, WorkerKind, damage, exit, lightning, run, run_worker, shutdown};
 use dctrl_recovery::{backup, db};
 use dctrl_settings::home::SettingsArg;
 use dctrl_telemetry::{Journal, Redacting};
@@ -62,6 +62,14 @@ enum Command {
         #[command(flatten)]
         config: SettingsArg,
     },
+    /// Let billing go on after this running node's clock has leapt ahead, if the time is right.
+    ConfirmTime {
+        /// Go ahead. Without this flag, the command only prints what would happen.
+        #[arg(long)]
+        yes: bool,
+        #[command(flatten)]
+        config: SettingsArg,
+    },
     /// Check the settings, keys, ports and folders for problems that would prevent a start.
     Check {
         #[command(flatten)]
@@ -95,15 +103,8 @@ enum Command {
         #[arg(long, requires = "folder")]
         without_data: bool,
     },
-    /// Restore a backup to the folders in your settings. If you have no settings, the backup's are
-    /// used.
-    Restore {
-        /// The backup file or folder. The recovery key is asked for, or read from standard input.
-        #[arg(value_name = "BACKUP")]
-        folder: PathBuf,
-        #[command(flatten)]
-        config: SettingsArg,
-    },
+    /// Restore a backup on a new server, or in place of damaged data. The old files are kept aside.
+    Restore(dctrl_setup::restore::RestoreCommand),
     /// Unseal the running node's vault and manage its secrets.
     Vault {
         #[command(flatten)]
@@ -333,11 +334,8 @@ fn back_up(config: &SettingsArg, folder: Option<PathBuf>, data: bool) -> anyhow:
     Ok(())
 }
 
-/// Puts a backup in place, and lists what is left to do.
-fn restore(backup: &Path, config: &SettingsArg) -> anyhow::Result<()> {
-    let left = backup::restore(backup, &config.path(), || read_secret("Recovery key: "))?;
-    println!("Restored. What is left to do:");
-    left.iter().for_each(|step| println!("- {step}"));
+fn print_operation(config: &SettingsArg, operation: Operation) -> anyhow::Result<()> {
+    print!("{}", operate(&config.load()?.data, operation)?);
     Ok(())
 }
 
@@ -349,7 +347,12 @@ async fn run_node(config: &SettingsArg, ports: dctrl_setup::Ports) -> anyhow::Re
     }
     let config = config.load()?;
     CrashReport::in_folder(&config.log.dir).watch();
-    Ok(ended(run(config, shutdown()).await)?)
+    if damage::was_found(&config) && !dctrl_setup::rescue(&config, shutdown()).await? {
+        return Ok(());
+    }
+    damage::watch(config.clone());
+    let result = ended(run(config.clone(), shutdown()).await);
+    Ok(result.inspect_err(|error| damage::review(&config, error))?)
 }
 
 #[tokio::main]
@@ -362,20 +365,21 @@ async fn perform(command: Command) -> anyhow::Result<()> {
         }
         Command::Vouch { config } => println!("{}", dctrl_node::vouch(config.load()?)?),
         Command::Setup(command) => print!("{}", command.run()?),
-        Command::TakeOver { yes, config } => print!(
-            "{}",
-            operate(&config.load()?.data, Operation::TakeOver { is_sure: yes })?
-        ),
-        Command::Rewind { yes, config } => print!(
-            "{}",
-            operate(&config.load()?.data, Operation::Rewind { is_sure: yes })?
-        ),
+        Command::TakeOver { yes, config } => {
+            print_operation(&config, Operation::TakeOver { is_sure: yes })?
+        }
+        Command::Rewind { yes, config } => {
+            print_operation(&config, Operation::Rewind { is_sure: yes })?
+        }
+        Command::ConfirmTime { yes, config } => {
+            print_operation(&config, Operation::ConfirmTime { is_sure: yes })?
+        }
         Command::Backup {
             folder,
             config,
             without_data,
         } => back_up(&config, folder, !without_data)?,
-        Command::Restore { folder, config } => restore(&folder, &config)?,
+        Command::Restore(command) => print!("{}", command.run()?),
         Command::SignIn(command) => print!("{}", command.run()?),
         Command::Void(command) => command.run()?,
         Command::ReadOnly(settings) => settings.run(shutdown()).await?,

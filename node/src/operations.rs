@@ -1,8 +1,10 @@
 //! What a running node does for the person who runs it, whether they ask on its pages or on the
 //! command line.
 
+mod address;
+mod backups;
+
 use std::{
-    path::PathBuf,
     sync::Arc,
     time::{Duration, Instant},
 };
@@ -22,12 +24,12 @@ use dctrl_proto::{
     action::Payload,
     genesis::cluster_id,
     v1::{
-        NodeAdd, NodeApprove, NodeChange, NodeOperator, NodePropose, NodeRemove, NodeSoleVoter,
-        NodeUpdate, node_change::Kind,
+        ClockConfirm, NodeAdd, NodeApprove, NodeChange, NodeOperator, NodePropose, NodeRemove,
+        NodeSoleVoter, node_change::Kind,
     },
 };
 use dctrl_recovery::{
-    Step, backup,
+    Step, backup, clock_leap,
     plan::{self, Plan},
 };
 use dctrl_settings::{Config, home, host_and_port};
@@ -35,17 +37,20 @@ use dctrl_setup::{
     edit::{self, Draft},
     forms,
     join::{Invitation, Pending, Requests},
+    owner, sign_in,
 };
 use dctrl_ui::text;
 use dctrl_vault::{Asker, Secret, VaultHandle};
 use dctrl_web::server::{
-    Address, BackupFile, BitcoinSettings, Change, Changed, EmailSettings, EmailUsage, JoinRequest,
+    BackupFile, BitcoinSettings, Change, Changed, EmailSettings, EmailUsage, HandOver, JoinRequest,
     LightningSetup, Server, ServerView,
 };
 use tokio::{runtime::Handle, sync::Notify};
 
 /// For how long the other nodes can approve a change.
 const PROPOSAL_MS: u64 = 7 * 24 * 60 * 60 * 1000;
+
+const NOT_YET: &str = "Nothing has changed yet. To do this, repeat the command with --yes.";
 
 pub(crate) struct Operations {
     config: Config,
@@ -54,6 +59,8 @@ pub(crate) struct Operations {
     vault: Option<VaultHandle>,
     owner: Option<[u8; 32]>,
     requests: Requests,
+    /// Identifies the node's current disk.
+    instance: u64,
     started: Instant,
     runtime: Handle,
     /// Asks the node to start again.
@@ -64,6 +71,7 @@ fn without_restart(text: String) -> Changed {
     Changed {
         text,
         restarts: false,
+        link: None,
     }
 }
 
@@ -73,6 +81,7 @@ impl Operations {
         gateway: Gateway,
         identity: Arc<Identity>,
         vault: Option<VaultHandle>,
+        instance: u64,
     ) -> Self {
         let owner = config.operator.key.as_deref().and_then(|file| {
             Identity::load(file)
@@ -88,6 +97,7 @@ impl Operations {
             identity,
             vault,
             requests: Requests::default(),
+            instance,
             started: Instant::now(),
             runtime: Handle::current(),
             restart: Notify::new(),
@@ -99,7 +109,22 @@ impl Operations {
         Changed {
             text,
             restarts: true,
+            link: None,
         }
+    }
+
+    pub(crate) fn restarter(self: &Arc<Self>) -> dctrl_setup::Restart {
+        let own = Arc::clone(self);
+        Arc::new(move || own.restart.notify_one())
+    }
+
+    fn confirm_time(&self, is_sure: bool) -> anyhow::Result<String> {
+        let lines = clock_leap::plan(&self.gateway).context(t!("clock-nothing-waits"))?;
+        if !is_sure {
+            return Ok(format!("{}\n\n{NOT_YET}", lines.join("\n")));
+        }
+        self.act(&ClockConfirm { time_ms: now_ms() })?;
+        Ok(t!("clock-confirmed"))
     }
 
     fn take_over(&self) -> anyhow::Result<Plan> {
@@ -119,13 +144,23 @@ impl Operations {
     fn operate(&self, operation: Operation) -> anyhow::Result<String> {
         let (plan, is_sure) = match operation {
             Operation::Rejoin(link) => return Ok(self.rejoin(&link)?.text + "\n"),
+            Operation::Restart => return Ok(self.restarting(String::new()).text),
+            Operation::ConfirmTime { is_sure } => return Ok(self.confirm_time(is_sure)? + "\n"),
             Operation::TakeOver { is_sure } => (self.take_over()?, is_sure),
             Operation::Rewind { is_sure } => (plan::rewind(&self.config, &self.gateway)?, is_sure),
         };
         let end = if is_sure {
-            self.carry_out(&plan)?.text
+            let path = sign_in::operators_path(&self.config)
+                .filter(|_| matches!(plan.step, Step::TakeOver { .. }));
+            let link = path.map(|path| {
+                format!(
+                    "\nThis link then signs you in:\n\n{}{path}",
+                    self.config.pages_url()
+                )
+            });
+            self.carry_out(&plan)?.text + &link.unwrap_or_default()
         } else {
-            "Nothing has changed yet. To do this, repeat the command with --yes.".to_owned()
+            NOT_YET.to_owned()
         };
         Ok(format!("{}\n\n{end}\n", plan.lines.join("\n")))
     }
@@ -165,36 +200,43 @@ impl Operations {
         ))
     }
 
+    /// Tries a password, or the stored one if none is typed, and stores it if it works.
+    fn test_password(
+        &self,
+        path: &'static str,
+        typed: Secret,
+        test: impl FnOnce(Option<Secret>) -> anyhow::Result<()>,
+    ) -> anyhow::Result<()> {
+        if typed.expose().is_empty() {
+            let stored = |vault| {
+                self.runtime
+                    .block_on(dctrl_workers::secrets::optional(vault, path))
+                    .ok()?
+            };
+            return test(self.vault.as_ref().and_then(stored));
+        }
+        let vault = self.vault.as_ref().context("a password needs vault.file")?;
+        test(Some(typed.clone()))?;
+        self.runtime.block_on(vault.ask(move |kept, now| {
+            kept.vault
+                .unsealed()?
+                .put(&Asker::Operator, path, typed, now)
+        }))?;
+        Ok(())
+    }
+
     fn set_email(&self, email: EmailSettings) -> anyhow::Result<Changed> {
         const PATH: &str = "mail/password";
         let mut draft = Draft::open(&self.config.file)?;
         draft.set_email(&email)?;
-        let vault = self
-            .vault
-            .as_ref()
-            .context("mail.host needs vault.file, too")?;
-        let typed = Some(email.password).filter(|it| !it.expose().is_empty());
-        let kept = || {
-            self.runtime
-                .block_on(
-                    vault
-                        .ask(|kept, now| kept.vault.unsealed()?.get(&Asker::Node, PATH, None, now)),
-                )
-                .ok()
-        };
-        let password = typed.clone().or_else(|| Some(kept()?.value));
-        edit::test_email(
-            &draft.read(&self.config.file)?,
-            &self.gateway.identity.genesis.name,
-            password.as_ref().map(Secret::expose),
-        )?;
-        if let Some(typed) = typed {
-            self.runtime.block_on(vault.ask(|kept, now| {
-                kept.vault
-                    .unsealed()?
-                    .put(&Asker::Operator, PATH, typed, now)
-            }))?;
-        }
+        ensure!(self.vault.is_some(), "mail.host needs vault.file, too");
+        self.test_password(PATH, email.password.clone(), |password| {
+            edit::test_email(
+                &draft.read(&self.config.file)?,
+                &self.gateway.identity.genesis.name,
+                password.as_ref().map(Secret::expose),
+            )
+        })?;
         draft.save(&self.config.file)?;
         Ok(self.restarting(if email.host.is_empty() {
             t!("operations-this-server-sends-no")
@@ -233,51 +275,6 @@ impl Operations {
         self.lightning_kind(&draft.read(&self.config.file)?)?;
         draft.save(&self.config.file)?;
         Ok(self.restarting(t!("lightning-settings-saved")))
-    }
-
-    fn set_address(&self, address: &Address) -> anyhow::Result<Changed> {
-        let (config, mut draft) = (&self.config, Draft::open(&self.config.file)?);
-        let host = draft.set_address(
-            address,
-            config.web.listen.context("web.listen is not set")?,
-            config.https.listen,
-        )?;
-        draft.save(&config.file)?;
-        let (row, roster) = (
-            dctrl_setup::node_row(config, String::new(), &self.identity, &host),
-            query::roster(&self.gateway.store.snapshot()),
-        );
-        let has_moved = roster
-            .with_key(&row.key)
-            .and_then(|own| own.node.as_ref())
-            .is_some_and(|own| own.gossip_endpoint != row.gossip_endpoint);
-        let update = NodeUpdate {
-            key: row.key,
-            curve_key: row.curve_key,
-            gossip_endpoint: row.gossip_endpoint,
-            bus_endpoint: row.bus_endpoint,
-            door_endpoint: row.door_endpoint,
-        };
-        let told = has_moved
-            .then(|| self.propose(Kind::Update(update)))
-            .transpose();
-        let warning = told
-            .err()
-            .map(|why| t!("operations-other-servers-and-machines", why = why))
-            .unwrap_or_default();
-        Ok(self.restarting(format!("{} {warning}", t!("operations-to-sign-in-at"))))
-    }
-
-    fn back_up(&self, folder: Option<PathBuf>) -> anyhow::Result<Changed> {
-        let Some(folder) = folder.filter(|it| *it != self.config.backup_folder()) else {
-            backup::archive(&self.config, &|| true)?;
-            return Ok(without_restart(t!("operations-backup-is-written-and")));
-        };
-        let mut draft = Draft::open(&self.config.file)?;
-        draft.set("backup.dir", folder.to_string_lossy().as_ref());
-        backup::archive(&draft.read(&self.config.file)?, &|| true)?;
-        draft.save(&self.config.file)?;
-        Ok(self.restarting(t!("operations-backup-is-written-and")))
     }
 
     fn may_rejoin(&self) -> bool {
@@ -341,7 +338,14 @@ impl Operations {
             Change::Email(email) => self.set_email(email),
             Change::Bitcoin(bitcoin) => self.set_bitcoin(&bitcoin),
             Change::Lightning(provider) => self.set_lightning(&provider),
-            Change::Address(address) => self.set_address(&address),
+            Change::Address(address, tells_members) => self.set_address(&address, tells_members),
+            Change::Storage(typed) => self.set_storage(forms::read_storage(typed)),
+            Change::CheckKey(typed) => self.check_key(&typed),
+            Change::NewKey => self.replace_key(),
+            Change::Heartbeat(url) => self.set_heartbeat(&url),
+            Change::ShareSecrets(is_on) => self.share_secrets(is_on),
+            Change::ConfirmTime => self.confirm_time(true).map(without_restart),
+            Change::HandOver(to, steps_down) => self.offer_server(to, steps_down),
             Change::BackUp(folder) => self.back_up(folder),
             Change::TakeOver => self.carry_out(&self.take_over()?),
             Change::Rewind => self.carry_out(&plan::rewind(&self.config, &self.gateway)?),
@@ -392,14 +396,25 @@ impl Server for Operations {
         })
     }
 
+    fn hand_over(&self) -> Option<HandOver> {
+        owner::offered(&self.config)
+    }
+
     fn has_https(&self) -> bool {
         self.config.https.listen.is_some()
     }
 
     fn is_self_signed(&self) -> bool {
-        self.has_https()
-            && self.config.https.domain.is_none()
-            && self.config.pages_url().starts_with("https:")
+        // At another port, a reverse proxy answers with a certificate of its own.
+        let (https, url) = (&self.config.https, self.config.pages_url());
+        let port = url
+            .rsplit(':')
+            .next()
+            .and_then(|it| it.parse().ok())
+            .unwrap_or(443);
+        https.domain.is_none()
+            && url.starts_with("https:")
+            && https.listen.is_some_and(|it| it.port() == port)
     }
 
     fn view(&self) -> ServerView {
@@ -407,17 +422,16 @@ impl Server for Operations {
         ServerView {
             email: forms::email(config),
             bitcoin: forms::bitcoin(config),
-            address: Address {
-                host: config
-                    .pages_url()
-                    .rsplit("://")
-                    .next()
-                    .unwrap_or_default()
-                    .to_owned(),
-                has_certificate: config.https.domain.is_some(),
-            },
+            address: self.address(),
             backup_folder: config.backup_folder(),
-            is_same_disk: backup::is_on_data_disk(config),
+            is_same_disk: backup::offsite::is_missing(config),
+            storage: forms::storage(config),
+            last_copy_ms: backup::offsite::last_ms(config),
+            is_key_on_paper: backup::key::is_on_paper(config),
+            heartbeat_url: config.operator.heartbeat_url.clone().unwrap_or_default(),
+            shares_secrets: config.operator.share_secrets,
+            signed_in: self.signed_in().len(),
+            confirm_time: clock_leap::plan(&self.gateway),
             recovery_key: backup::recovery_key(config)
                 .unwrap_or_else(|error| error.to_string().into()),
             take_over: self.take_over().ok().map(|plan| plan.lines),

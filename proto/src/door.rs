@@ -4,7 +4,7 @@ use jiff::civil::DateTime;
 
 use crate::calendar::Zone;
 use crate::site::{ROLES, is_admin_role};
-use crate::v1::{Door, DoorHours, DoorList, Verdict};
+use crate::v1::{Door, DoorHours, DoorList, Passage, Verdict};
 
 /// How many bytes of a fob's id an access list stores.
 pub const LISTED_BYTES: usize = 8;
@@ -69,7 +69,37 @@ impl DoorHours {
     }
 }
 
+impl Passage {
+    /// Whether this is a report of [`DoorList::missing_from`], and nobody has been at the door.
+    #[must_use]
+    pub fn is_about_lost_list(&self) -> bool {
+        self.number > 0 && self.fob_id.get(LISTED_BYTES..) == Some(&[0; 32 - LISTED_BYTES])
+    }
+}
+
 impl DoorList {
+    fn ids(&self) -> impl Iterator<Item = &[u8]> {
+        let timed = self.timed_fobs.chunks_exact(TIMED_BYTES);
+        self.fobs
+            .chunks_exact(LISTED_BYTES)
+            .chain(timed.map(|entry| &entry[..LISTED_BYTES]))
+    }
+
+    /// Reports on up to 50 of its fobs that a list from lost blocks did not have. Each has the
+    /// listed part of the fob's id, filled up with zeros, and how many there are as its number.
+    #[must_use]
+    pub fn missing_from(&self, lost: &Self) -> Vec<Passage> {
+        let known = std::collections::BTreeSet::from_iter(lost.ids());
+        let missing = Vec::from_iter(self.ids().filter(|id| !known.contains(id)));
+        let report = |id: &&[u8]| Passage {
+            fob_id: [id, &[0; 32 - LISTED_BYTES][..]].concat(),
+            number: missing.len() as u64,
+            verdict: Verdict::Revoked.into(),
+            ..Passage::default()
+        };
+        missing.iter().take(50).map(report).collect()
+    }
+
     /// Whether a fob opens the door at any time.
     #[must_use]
     pub fn has(&self, fob_id: &[u8]) -> bool {

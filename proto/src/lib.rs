@@ -53,6 +53,7 @@ pub mod reference;
 mod restock;
 pub mod roster;
 mod sats;
+pub mod server;
 pub mod side;
 pub mod site;
 #[cfg(feature = "rpc")]

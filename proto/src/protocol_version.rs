@@ -94,6 +94,9 @@ changes! {
     3 PayoutLimits: "Raising a payout's fee checks the cover again, and consolidations are limited."
     3 NoBlocking: "One participant's records cannot make the ledger refuse another's."
     3 BoundedWork: "The work that a participant, partner or side chain causes for others is limited."
+    3 ClockLeaps: "Billing waits after a leap of a sole voter's clock, until that node confirms the time."
+    3 Succession: "A standby's operator can run the club after a takeover, and a server's own key is protected."
+    3 CatchingUp: "After a recovery, partners and doors bring back what they know of the lost blocks."
 }
 
 impl Change {

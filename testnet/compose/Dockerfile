@@ -8,5 +8,5 @@ USER dctrl
 ENV DCTRL_CONFIG=/var/lib/dctrl/dctrl.toml DCTRL_NODE_HTTPS_PORT=8443
 VOLUME /var/lib/dctrl
 # The pages, and the three ports for other nodes and machines.
-EXPOSE 8443 17000-17002
+EXPOSE 8443 17000-17002 17002/udp
 CMD ["dctrl-node", "run"]

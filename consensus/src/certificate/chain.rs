@@ -18,12 +18,14 @@ use bytes::Bytes;
 use super::{Certificate, CertificateError};
 use crate::codec::{DecodeError, Reader, Writer};
 use crate::crypto::{Scheme, sha256};
-use crate::id::{ClusterId, Digest};
+use crate::id::{ClusterId, Digest, PublicKey};
 use crate::roster::Roster;
 
 /// The most rosters that a chain keeps. Blocks of older ones can no longer be verified. A
 /// federation that changes its members every week reaches this in 19 years.
 pub const ROSTERS_KEPT_MAX: usize = 1024;
+/// How many changes of membership a node may have missed, and still take over.
+const MISSED_MAX: u64 = 64;
 /// The format of chains written here.
 const CHAIN_VERSION: u16 = 1;
 const CHECK_DOMAIN: &[u8] = b"dctrl/roster-chain/1\0";
@@ -251,6 +253,83 @@ impl RosterChain {
             after,
         });
         Ok(())
+    }
+
+    /// The roster after which to ask a node for steps. Under a sole voter that is an earlier one,
+    /// because a recovery may have gone on from there.
+    #[must_use]
+    pub fn ask_after(&self) -> u64 {
+        let may_recover = self.newest().len() == 1 || !self.pinned.is_empty();
+        self.newest()
+            .number
+            .saturating_sub(if may_recover { MISSED_MAX } else { 0 })
+    }
+
+    /// Whether this is a recovery by a node that had missed the last steps, and replaces them.
+    ///
+    /// That node must also be entitled under the newest roster, whose `standbys` these are, so a
+    /// removed node cannot come back this way. If two standbys have taken over from one voter, the
+    /// one that had more blocks wins.
+    #[must_use]
+    pub fn gives_way_to(&self, certificate: &Certificate, standbys: &[PublicKey]) -> bool {
+        let header = &certificate.header;
+        let parted = self
+            .position(&header.roster)
+            .and_then(|at| Some((self.links.get(at)?, self.links.get(at + 1)?)));
+        let Some((base, ours)) =
+            parted.filter(|_| header.is_recovery() && !self.knows(&header.next_roster))
+        else {
+            return false;
+        };
+        let is_entitled = match (
+            &self.newest().members[..],
+            &base.roster.members[..],
+            &certificate.standby,
+        ) {
+            _ if self.pinned.contains(&header.hash()) => true,
+            ([voter], [signer], None) => voter.key == signer.key,
+            ([voter], [former], Some(proof)) => {
+                let wins = voter.key == former.key
+                    || (header.index, header.next_roster.0) > (ours.after, ours.hash.0);
+                proof.signer == voter.key
+                    || (wins
+                        && self.newest().commits_to(standbys)
+                        && standbys.contains(&proof.signer))
+            }
+            _ => false,
+        };
+        is_entitled
+            && header.index > base.after
+            && certificate
+                .verify_pinned(Scheme::Ed25519, &base.roster, &self.cluster, &self.pinned)
+                .is_ok()
+    }
+
+    /// Takes a step that a node shows: the next one, or one that the chain [gives way
+    /// to](Self::gives_way_to). Returns false for any other earlier step.
+    ///
+    /// # Errors
+    /// As [`RosterChain::advance`].
+    pub fn follow(
+        &mut self,
+        step: &RosterStep,
+        standbys: &[PublicKey],
+    ) -> Result<bool, RosterChainError> {
+        if step.next.number > self.newest().number {
+            return self
+                .advance(&step.certificate, step.next.clone())
+                .map(|()| true);
+        }
+        if !self.gives_way_to(&step.certificate, standbys) {
+            return Ok(false);
+        }
+        let mut shorter = self.clone();
+        shorter
+            .links
+            .truncate(self.position(&step.certificate.header.roster).unwrap_or(0) + 1);
+        shorter.advance(&step.certificate, step.next.clone())?;
+        *self = shorter;
+        Ok(true)
     }
 
     /// Checks a certificate against the roster that it names, which must have been in force at its

@@ -162,6 +162,9 @@ impl Core {
     }
 
     /// A peer shows a recovery. A standby that is not ahead of it simply fetches its block.
+    ///
+    /// The core knows only the present roster. Its driver judges a recovery from an earlier one, with
+    /// [`RosterChain::gives_way_to`](crate::RosterChain::gives_way_to).
     pub(super) fn recovery_announced(&mut self, certificate: Certificate) {
         let header = &certificate.header;
         // A voter on another disk has no seat either, but only its own recovery keeps it in the roster.

@@ -73,7 +73,25 @@ impl Entrance {
 }
 
 impl Agent {
+    /// After a recovery, reports the fobs that the lost blocks had taken off the list.
+    fn report_missing_fobs(&mut self, frame: &Verified) -> Result<(), AgentError> {
+        let (Some(entrance), Some(Event::DoorList(list))) = (&mut self.entrance, &frame.body.event)
+        else {
+            return Ok(());
+        };
+        let Some(Event::DoorList(lost)) = entrance.memory.take_lost(frame).and_then(|it| it.event)
+        else {
+            return Ok(());
+        };
+        self.report(list.missing_from(&lost).into_iter().map(|passage| Report {
+            sensor: "fob".to_owned(),
+            passage: Some(passage),
+            ..Report::default()
+        }))
+    }
+
     pub(super) fn door_hears(&mut self, frame: &Verified) -> Result<(), AgentError> {
+        self.report_missing_fobs(frame)?;
         let Some(entrance) = &mut self.entrance else {
             return Ok(());
         };

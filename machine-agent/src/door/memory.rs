@@ -2,7 +2,7 @@
 //! have signed it, and the time. A damaged file is treated as missing.
 
 use dctrl_client::follow::Position;
-use dctrl_client::follow::verify::Verifier;
+use dctrl_client::follow::verify::{FrameError, Verifier};
 use dctrl_client::subscriber::sealed;
 use dctrl_host::files::Replacement;
 use prost::Message;
@@ -11,7 +11,7 @@ use std::{fs, io};
 
 use dctrl_client::follow::{Rosters, Verified};
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{BusBody, DoorList, MachineId};
+use dctrl_proto::v1::{BusBody, BusFrame, DoorList, MachineId};
 
 use super::time::{Clocks, Mark};
 use crate::clock;
@@ -57,6 +57,8 @@ pub struct Memory {
     folder: PathBuf,
     battery: PathBuf,
     list_at: Position,
+    /// What the file held at the start, until a newer frame has come.
+    at_start: Option<BusBody>,
     /// What the last mark says of this boot.
     marked: Option<TimeBase>,
     /// A beacon of this run stands behind it.
@@ -94,8 +96,19 @@ impl Memory {
         rosters: Rosters,
     ) -> io::Result<(Self, Option<BusBody>)> {
         let read = |name| fs::read(folder.join(name)).unwrap_or_default();
-        let frame = Verifier::new(rosters).decode(&read(LIST_FILE)).ok();
-        let frame = frame.filter(|frame| frame.body.topic == topic);
+        let stored = BusFrame::decode(&*read(LIST_FILE)).unwrap_or_default();
+        let at_start = BusBody::decode(&*stored.body)
+            .ok()
+            .filter(|body| body.topic == topic);
+        let frame = Verifier::new(rosters).verify(stored);
+        // These errors mean that the frame is intact, but its block was lost.
+        let at_start = at_start.filter(|_| {
+            matches!(
+                frame,
+                Ok(_) | Err(FrameError::Roster(_) | FrameError::UnknownRoster(_))
+            )
+        });
+        let frame = frame.ok().filter(|frame| frame.body.topic == topic);
         let list_at = frame
             .as_ref()
             .map(|frame| frame.position)
@@ -104,6 +117,7 @@ impl Memory {
             folder: folder.to_owned(),
             battery: battery.to_owned(),
             list_at,
+            at_start,
             marked: None,
             is_certified: false,
         };
@@ -116,11 +130,25 @@ impl Memory {
         Ok((memory, frame.map(|frame| frame.body)))
     }
 
+    /// The stored frame, once, if `next` shows that its block was lost in a recovery.
+    pub fn take_lost(&mut self, next: &Verified) -> Option<BusBody> {
+        let stored = self
+            .at_start
+            .take_if(|it| self.list_at == Position::default() || next.body.height >= it.height)?;
+        // A lost block at the height of the recovery block still has a valid certificate.
+        let is_replaced = stored.height == next.body.height && stored.time_ms != next.body.time_ms;
+        if is_replaced {
+            self.list_at = Position::default();
+        }
+        (self.list_at == Position::default()).then_some(stored)
+    }
+
     /// Keeps the frame of a list; false for one that is not newer.
     ///
     /// # Errors
     /// The folder cannot be written.
     pub fn keep(&mut self, list: &Verified) -> io::Result<bool> {
+        self.take_lost(list);
         if list.position <= self.list_at {
             return Ok(false);
         }

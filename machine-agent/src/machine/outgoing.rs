@@ -205,7 +205,8 @@ impl Machine {
                 .filter(|_| self.settings.asks_for_lease)
                 .unwrap_or(0),
         };
-        let (action, _) = self.sign(now, HEARTBEAT_LIFE_MS, &heartbeat);
+        let life_ms = HEARTBEAT_LIFE_MS + std::mem::take(&mut self.node_ahead_ms);
+        let (action, _) = self.sign(now, life_ms, &heartbeat);
         out.push(Effect::Send(Sending {
             name: MachineHeartbeat::NAME,
             action,

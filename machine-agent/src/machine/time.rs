@@ -82,6 +82,18 @@ impl Machine {
         self.on_first_beacon(beacon.time_ms, out);
     }
 
+    /// A node's clock has leapt ahead, or ours is behind. Nothing proves that, so it only dates the
+    /// next heartbeat, whose beacon brings the certified time.
+    pub fn on_node_clock(&mut self, now: Now, time_ms: u64) {
+        self.node_ahead_ms = time_ms
+            .min(u64::MAX / 2)
+            .saturating_sub(self.action_time(now));
+        if self.node_ahead_ms > 0 {
+            self.beat.renew_at_ms = 0;
+            self.beat.now();
+        }
+    }
+
     /// An upper bound on the consensus time, or `None` before the first beacon.
     #[must_use]
     pub fn time_ms(&self, now: Now) -> Option<u64> {

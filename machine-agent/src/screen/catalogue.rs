@@ -19,6 +19,8 @@ pub(super) struct Catalogue {
     rates: BTreeMap<String, Rate>,
     /// Whether something other than bitcoin can pay, so that goods need no exchange rate.
     pub(super) takes_currency: bool,
+    /// Every node refuses the machine's key. It may have been cut off before it heard why.
+    pub(super) is_refused: bool,
 }
 
 impl Catalogue {
@@ -29,7 +31,7 @@ impl Catalogue {
                 let Some(machine) = changed.machine.filter(|one| one.id == machine_id) else {
                     return false;
                 };
-                self.machine = Some(machine);
+                (self.machine, self.is_refused) = (Some(machine), false);
             }
             Event::Slot(changed) => {
                 let Some(slot) = changed.slot.filter(|one| one.machine_id == machine_id) else {
@@ -57,10 +59,10 @@ impl Catalogue {
 
     /// Why nothing at all can be bought, in words for whoever stands there.
     pub(super) fn trouble(&self) -> Option<String> {
-        let machine = self.machine.as_ref()?;
-        if !machine.enabled {
+        if self.is_refused || !self.machine.as_ref()?.enabled {
             return Some(t!("catalogue-machine-is-switched-off"));
         }
+        let machine = self.machine.as_ref()?;
         if machine.quarantined {
             return Some(t!("catalogue-machine-waits-for-its"));
         }
@@ -293,6 +295,8 @@ mod tests {
     fn a_machine_that_cannot_sell_says_why() {
         let mut catalogue = catalogue(1);
         assert_eq!(catalogue.trouble(), None);
+        catalogue.is_refused = true;
+        assert!(catalogue.trouble().unwrap().contains("switched off"));
         let machine = Machine {
             id: "m1".into(),
             enabled: true,

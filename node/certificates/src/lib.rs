@@ -2,6 +2,7 @@
 //! obtained a public one by ACME.
 
 mod acme;
+mod expiry;
 
 use std::{
     fs,
@@ -16,12 +17,12 @@ use dctrl_http::Certificates;
 use dctrl_settings::{Config, Https, home};
 use dctrl_ui::t;
 
-/// Early enough for certificates that last 45 days.
-const RENEW_AFTER: Duration = Duration::from_secs(21 * 24 * 60 * 60);
+pub use expiry::ExpiryWatch;
+use expiry::Validity;
 
-/// The waits after failures. Let's Encrypt allows five an hour.
+/// The waits after failures. Let's Encrypt pauses a domain that fails more than once a day for long.
 const RETRY_MIN: Duration = Duration::from_secs(60);
-const RETRY_MAX: Duration = Duration::from_secs(60 * 60);
+const RETRY_MAX: Duration = Duration::from_secs(24 * 60 * 60);
 
 /// The folder of certificates beside a node's key or settings.
 pub fn folder(sibling: &Path) -> PathBuf {
@@ -90,12 +91,7 @@ impl Renewer {
 
 impl Worker for Renewer {
     fn step(&mut self, context: &Context) -> Result<Next, Error> {
-        let written = fs::metadata(self.file()).and_then(|file| file.modified());
-        let is_fresh = written.is_ok_and(|at| {
-            clock::now()
-                .duration_since(at)
-                .is_ok_and(|age| age < RENEW_AFTER)
-        });
+        let is_fresh = Validity::read(&self.file()).is_some_and(|it| !it.is_due(clock::now_s()));
         if is_fresh || Instant::now() < self.retry.0 {
             return Ok(Next::Idle);
         }
@@ -103,7 +99,9 @@ impl Worker for Renewer {
             Some(Ok(())) => {
                 tracing::info!(domain = self.domain, "the certificate has arrived");
                 self.incidents.clear("certificate");
-                self.retry.1 = RETRY_MIN;
+                // If this server's clock is ahead, even a new certificate looks old.
+                let life = Validity::read(&self.file()).map_or(RETRY_MAX, Validity::life);
+                self.retry = (Instant::now() + (life / 3).min(2 * RETRY_MAX), RETRY_MIN);
             }
             Some(Err(error)) => {
                 self.incidents.raise(

@@ -21,7 +21,7 @@ use std::{
     sync::Arc,
 };
 
-use dctrl_store::Store;
+use dctrl_store::{Held, Scrub, Store};
 use dctrl_vault::{Secret, VaultHandle};
 use dctrl_workers::email::{Dispatch, Job, Reply};
 use serde::{Deserialize, Serialize};
@@ -66,6 +66,13 @@ pub enum Operation {
     },
     /// Join again with this invitation.
     Rejoin(String),
+    /// Let billing go on after a leap of the clock.
+    ConfirmTime {
+        /// Whether the operator has confirmed with `--yes`.
+        is_sure: bool,
+    },
+    /// Start again, to put a backup in place.
+    Restart,
 }
 
 #[derive(Debug, Serialize, Deserialize)]
@@ -143,17 +150,18 @@ async fn answer(
     }
     let (mut held, mut reply) = (None, None);
     let answer = match (serde_json::from_str(question.expose()), vault_handle) {
-        (Ok(Question::Backup), _) => match tokio::task::spawn_blocking(move || store.hold()).await?
-        {
-            Ok(still) => {
-                let still = held.insert(still);
-                Answer::Held {
-                    folder: std::path::absolute(still.folder())?,
-                    height: still.height(),
+        (Ok(Question::Backup), _) => {
+            match tokio::task::spawn_blocking(move || hold_intact(&store)).await? {
+                Ok(still) => {
+                    let still = held.insert(still);
+                    Answer::Held {
+                        folder: std::path::absolute(still.folder())?,
+                        height: still.height(),
+                    }
                 }
+                Err(error) => Answer::Refused(error.to_string()),
             }
-            Err(error) => Answer::Refused(error.to_string()),
-        },
+        }
         (Ok(Question::Vault { what }), Some(vault_handle)) => {
             let said = vault_handle
                 .ask(|kept, now| what.answer(&mut kept.vault, now))
@@ -189,6 +197,20 @@ async fn answer(
     // Keep the checkpoint until the client disconnects.
     while lines.next_line().await?.is_some() {}
     Ok(())
+}
+
+/// How the refusal of a checkpoint begins if the store is damaged.
+pub const DAMAGED: &str = "the data is damaged";
+
+/// Makes a checkpoint, unless the store is damaged: that copy could push out good backups.
+///
+/// # Errors
+/// If it is damaged, or the checkpoint fails.
+pub fn hold_intact(store: &Store) -> io::Result<Held> {
+    match Scrub::first_damage(store) {
+        Some(found) => Err(io::Error::other(format!("{DAMAGED}: {}", found.problem))),
+        None => store.hold().map_err(io::Error::other),
+    }
 }
 
 /// A checkpoint of the store, which the running node keeps until this is dropped.

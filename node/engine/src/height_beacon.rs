@@ -20,7 +20,8 @@ pub async fn repeat(bus: Arc<Bus>, store: Store, mut progress: watch::Receiver<P
     let mut pause = EVERY;
     loop {
         let announced = progress.borrow_and_update().final_height;
-        bus.tip_hint(announced, query::meta(&store.snapshot()).roster_number);
+        let roster = dctrl_pipeline::roster_of(&query::roster(&store.snapshot()));
+        bus.tip_hint(announced, roster.as_ref());
         let moved = async {
             progress
                 .wait_for(|now| now.final_height != announced)

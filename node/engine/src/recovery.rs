@@ -6,7 +6,8 @@
 use bytes::Bytes;
 use dctrl_auth::Identity;
 use dctrl_consensus::{
-    BlockHeader, Digest, Ed25519Signer, Outcome, Roster, RosterStep, Timestamp, merkle, recovery,
+    BlockHeader, Certificate, Digest, Ed25519Signer, Outcome, PublicKey, Roster, RosterChain,
+    RosterStep, Timestamp, merkle, recovery,
 };
 use dctrl_ledger::{OneByOne, query, replay};
 use dctrl_pipeline::{apply, roster_of};
@@ -147,4 +148,37 @@ pub fn recover(
         .roster_step(next.number, &RosterStep { certificate, next }.encode());
     store.commit(batch)?;
     Ok(pinned)
+}
+
+/// Whether the peer `from` has gone on alone from an earlier roster, and this node has to give way.
+/// Only its own word counts, so that nobody can bring back a recovery that was abandoned.
+pub(crate) fn gives_way(
+    snapshot: &Snapshot<'_>,
+    from: PublicKey,
+    certificate: &Certificate,
+) -> bool {
+    let judge = || {
+        let nodes = query::has_genesis(snapshot).then(|| query::roster(snapshot))?;
+        let present = roster_of(&nodes)?;
+        let signer = certificate
+            .standby
+            .as_ref()
+            .map_or(present.members.first()?.key, |it| it.signer);
+        if present.len() > 1 || signer != from || certificate.header.next_roster == present.hash() {
+            return None;
+        }
+        let first = crate::membership::roster_of(&query::genesis(snapshot)).ok()?;
+        let cluster = replay::cluster(&query::meta(snapshot).cluster);
+        let mut chain = RosterChain::new(cluster, first).pinning(snapshot.pinned().ok()?);
+        while chain.newest().number < present.number {
+            let steps = snapshot.roster_steps(chain.newest().number).ok()?.steps;
+            steps.first()?;
+            for step in &steps {
+                let step = RosterStep::decode(step).ok()?;
+                chain.advance(&step.certificate, step.next).ok()?;
+            }
+        }
+        Some(chain.gives_way_to(certificate, &replay::standby_keys(&nodes)))
+    };
+    judge().unwrap_or(false)
 }

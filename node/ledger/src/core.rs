@@ -10,6 +10,7 @@ pub(crate) mod block;
 pub(crate) mod budget;
 pub(crate) mod cache;
 pub(crate) mod caller;
+pub(crate) mod clock;
 pub(crate) mod deadlines;
 pub(crate) mod decided;
 pub(crate) mod digest;

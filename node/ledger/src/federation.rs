@@ -3,4 +3,5 @@
 pub(crate) mod bounds;
 pub(crate) mod decisions;
 pub(crate) mod partners;
+pub(crate) mod servers;
 pub(crate) mod side_chains;

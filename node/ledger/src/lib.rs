@@ -136,4 +136,5 @@ static FROM_VERSION_3: &[&Feature] = &[
     &money::payouts::consolidations::FEATURE,
     &club::fridge::offline_spending::FEATURE,
     &hosting::api_keys::FEATURE,
+    &federation::servers::FEATURE,
 ];

@@ -1,5 +1,6 @@
 //! Typed reads for people and programs. Lists come in pages.
 
+pub use crate::core::clock::{confirmed_time_ms, is_after_leap};
 pub use crate::core::former_keys::is_used as is_used_key;
 pub use crate::core::page::{PAGE_ROWS_DEFAULT, PAGE_ROWS_MAX, Page};
 pub use crate::core::query::*;
@@ -13,6 +14,7 @@ pub use crate::club::contracts::query::*;
 pub use crate::club::directory::{DirectoryEntry, directory, members_changed};
 pub use crate::club::doors::access_log::{access_log, fob_readers_at};
 pub use crate::club::dues::invoices::{invoice_to_bill, invoices_to_bill};
+pub use crate::club::fobs::lost_blocks::fobs_missing_at_doors;
 pub use crate::club::fobs::query::fobs;
 pub use crate::club::reports::{opening::prepare_reports, report};
 pub use crate::community::equipment::query::*;
@@ -20,7 +22,10 @@ pub use crate::community::messages::query::*;
 pub use crate::community::presence::present;
 pub use crate::community::tasks::query::*;
 pub use crate::federation::decisions::query::*;
+pub use crate::federation::partners::catch_up::{can_catch_up, partner_claims};
 pub use crate::federation::partners::query::*;
+pub use crate::federation::servers::secrets::{secret_recipients, shared_secrets};
+pub use crate::federation::servers::succession::{SuccessionGap, succession_gaps};
 pub use crate::federation::side_chains::query::*;
 pub use crate::hosting::addons::query::*;
 pub use crate::hosting::api_keys::query::*;
@@ -30,6 +35,7 @@ pub use crate::identity::invitations::issue::open_invitation;
 pub use crate::identity::members::query::*;
 pub use crate::identity::nodes::former::reused_node_names;
 pub use crate::identity::nodes::query::*;
+pub use crate::identity::nodes::server_keys::{full_key_holder, server_key};
 pub use crate::identity::persons::query::*;
 pub use crate::identity::texts::query::*;
 pub use crate::identity::tokens::is_revoked;

@@ -98,7 +98,7 @@ mod tests {
             ("make someone treasurer", "/help/club/roles"),
             ("restrict door to weekdays", "/help/club/doors"),
             ("upload bank statements", "/help/treasurers/bank-statement"),
-            ("restore a backup", "/help/operators/backups"),
+            ("restore a backup", "/help/operators/restore"),
         ] {
             let found = find(query).unwrap();
             let urls = Vec::from_iter(found.iter().take(3).map(|it| it.article.url.as_str()));

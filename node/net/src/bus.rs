@@ -94,10 +94,11 @@ impl Bus {
     }
 
     /// Sends subscribers the last final height, so that they notice a loss.
-    pub fn tip_hint(&self, final_height: u64, roster_number: u64) {
+    pub fn tip_hint(&self, final_height: u64, roster: Option<&dctrl_consensus::Roster>) {
         let hint = TipHint {
             final_height,
-            roster_number,
+            roster_number: roster.map_or(0, |it| it.number),
+            roster_hash: roster.map(|it| it.hash().0.to_vec()).unwrap_or_default(),
         };
         self.publish(topic::TIP_HINT, hint.encode_to_vec().into());
     }

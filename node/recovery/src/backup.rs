@@ -12,8 +12,14 @@
 
 mod archive;
 mod cipher;
+pub mod find;
+pub(crate) mod in_place;
+pub mod key;
+pub mod offsite;
 mod restore;
+mod rotation;
 mod schedule;
+pub mod storage;
 
 use std::{
     fs::{self, DirBuilder, File, OpenOptions},
@@ -33,8 +39,10 @@ use ring::digest::{Context, SHA256};
 use thiserror::Error;
 
 use crate::log_folder;
-pub use archive::{Archive, archive, archives, is_on_data_disk, recovery_key};
-pub use restore::restore;
+pub(crate) use archive::for_undoing;
+pub use archive::{Archive, archive, archives, is_on_data_disk};
+pub use key::recovery_key;
+pub use restore::{restore, scratch_folder};
 pub use schedule::Schedule;
 
 const SUMS: &str = "SHA256SUMS";
@@ -71,6 +79,9 @@ pub enum BackupError {
     /// These files would be overwritten.
     #[error("already there, and nothing is overwritten: {}", list(.0))]
     AlreadyExists(Vec<PathBuf>),
+    /// It would destroy data, or is of no use. The text says what to do.
+    #[error("{0}")]
+    Refused(String),
     /// The folder has no list of checksums.
     #[error("{} is no backup, or one that was not finished: it has no {SUMS}", .0.display())]
     NoBackup(PathBuf),
@@ -168,7 +179,12 @@ fn locations(config: &Config, extent: Extent) -> Vec<(&'static str, PathBuf)> {
         all.extend([
             ("vault.key", config.vault.key_file.clone()),
             ("operator.key", config.operator.key.clone()),
-            ("backup.key", Some(archive::key_file(config))),
+            ("backup.key", Some(key::file(config))),
+            ("backup.key.paper", Some(key::paper_file(config))),
+            (
+                log_folder::ADDRESS,
+                Some(config.log.dir.join(log_folder::ADDRESS)),
+            ),
             (
                 CLIENT_SETTINGS,
                 Some(config.file.with_file_name(CLIENT_SETTINGS))
@@ -210,7 +226,8 @@ fn contents(config: &Config, extent: Extent) -> Result<Contents, BackupError> {
             match dctrl_control::hold(&config.data).map_err(BackupError::Node)? {
                 Some(held) => (held.folder.clone(), held.height, Box::new(held)),
                 None => {
-                    let held = Store::open(&config.data, &Options::default())?.hold()?;
+                    let store = Store::open(&config.data, &Options::default())?;
+                    let held = dctrl_control::hold_intact(&store).map_err(at(&config.data))?;
                     (held.folder(), held.height(), Box::new(held))
                 }
             };
@@ -358,7 +375,7 @@ mod tests {
         ));
 
         let new = home.path().join("new/node.toml");
-        restore(&folder, &new, || unreachable!()).unwrap();
+        restore(&folder, &new, false, || unreachable!()).unwrap();
         let config = dctrl_settings::load(&new).unwrap();
         assert_eq!(fs::read_to_string(&config.key).unwrap(), "secret");
         assert_ne!(Disk::new(&config.data, &config.key).recognise().unwrap(), 0);
@@ -367,7 +384,7 @@ mod tests {
         drop(store);
         // Existing files are not overwritten.
         fs::write(&config.key, "another").unwrap();
-        let again = restore(&folder, &new, || unreachable!())
+        let again = restore(&folder, &new, false, || unreachable!())
             .unwrap_err()
             .to_string();
         assert!(
@@ -385,17 +402,17 @@ mod tests {
         assert_eq!(made.height, None);
         let new = home.path().join("new/node.toml");
         fs::write(folder.join(GENESIS), "genesiS").unwrap();
-        let error = restore(&folder, &new, || unreachable!())
+        let error = restore(&folder, &new, false, || unreachable!())
             .unwrap_err()
             .to_string();
         assert!(error.contains("genesis.json has changed"), "{error}");
         fs::write(folder.join(SUMS), "00  data/../../elsewhere\n").unwrap();
-        let error = restore(&folder, &new, || unreachable!())
+        let error = restore(&folder, &new, false, || unreachable!())
             .unwrap_err()
             .to_string();
         assert!(error.contains("elsewhere is not in it"), "{error}");
         fs::remove_file(folder.join(SUMS)).unwrap();
-        let error = restore(&folder, &new, || unreachable!())
+        let error = restore(&folder, &new, false, || unreachable!())
             .unwrap_err()
             .to_string();
         assert!(error.contains("not finished"), "{error}");
@@ -424,7 +441,7 @@ mod tests {
         assert_eq!(fs::read_dir(config.backup_folder()).unwrap().count(), 1);
 
         let new = home.path().join("new/node.toml");
-        let error = restore(&file, &new, || Ok("0000".into()))
+        let error = restore(&file, &new, false, || Ok("0000".into()))
             .unwrap_err()
             .to_string();
         assert!(error.contains("recovery key"), "{error}");
@@ -435,9 +452,11 @@ mod tests {
         );
         let whole = fs::read(&file).unwrap();
         fs::write(&cut, &whole[..whole.len() - 100]).unwrap();
-        let error = restore(&cut, &new, || Ok(key)).unwrap_err().to_string();
+        let error = restore(&cut, &new, false, || Ok(key))
+            .unwrap_err()
+            .to_string();
         assert!(error.contains("is damaged"), "{error}");
-        let left = restore(&file, &new, || Ok(recovery_key(&config).unwrap())).unwrap();
+        let left = restore(&file, &new, false, || Ok(recovery_key(&config).unwrap())).unwrap();
         assert_eq!(
             fs::read_to_string(new.with_file_name("vault.key")).unwrap(),
             "opens the vault"
@@ -454,7 +473,7 @@ mod tests {
         );
         backup(&fill(&home.path().join("old")), &folder, true).unwrap();
         home::write(&new.with_file_name("log"), "a file where a folder belongs").unwrap();
-        restore(&folder, &new, || unreachable!()).unwrap_err();
+        restore(&folder, &new, false, || unreachable!()).unwrap_err();
         assert!(!new.exists() && !new.with_file_name("papers").join("alpha.key").exists());
     }
 }

@@ -32,10 +32,39 @@ use crate::log_folder;
 /// The folder of the snapshots for other nodes.
 const EXPORTS: &str = "seals";
 
+/// This file is in the data folder of a sole voter, since a damaged store cannot tell.
+const SOLE_VOTER: &str = "sole-voter";
+
+/// Notes whether other nodes could refill this data folder.
+pub fn note_voters(data: &Path, is_sole_voter: bool) -> std::io::Result<()> {
+    match (is_sole_voter, was_sole_voter(data)) {
+        (true, false) => fs::File::create(data.join(SOLE_VOTER)).map(drop),
+        (false, true) => fs::remove_file(data.join(SOLE_VOTER)),
+        _ => Ok(()),
+    }
+}
+
+/// Whether only a backup can replace this data folder.
+pub fn was_sole_voter(data: &Path) -> bool {
+    data.join(SOLE_VOTER).exists()
+}
+
+/// What to do about damage in this data folder.
+pub fn advice(data: &Path) -> &'static str {
+    if was_sole_voter(data) {
+        "Run `dctrl-node restore`: it puts the newest backup in place, says from when data is missing, \
+         and keeps the damaged files aside. If your club has a standby, nothing is lost."
+    } else {
+        "If other servers are running, `dctrl db repair` sets the data aside, and the node fetches it \
+         from them. Otherwise, run `dctrl-node restore`."
+    }
+}
+
 /// What a command found and did.
 #[derive(Debug)]
 pub struct Outcome {
     report: Report,
+    advice: &'static str,
     /// Where the damaged data was moved, and whether that was the whole folder.
     aside: Option<(PathBuf, bool)>,
     worker_files: Vec<log_folder::Damage>,
@@ -63,6 +92,7 @@ pub fn check(data: &Path, logs: Option<&Path>) -> Result<Outcome, StoreError> {
     Ok(Outcome {
         report,
         aside: None,
+        advice: advice(data),
         worker_files,
         worker_files_aside: None,
     })
@@ -73,7 +103,7 @@ fn at(folder: &Path) -> impl FnOnce(std::io::Error) -> StoreError {
     |source| StoreError::Folder { folder, source }
 }
 
-/// Sets damaged data aside. With `all`, it sets the whole data folder aside.
+/// Sets damaged data aside. A sole voter's stays, unless `all` asks to set everything aside.
 ///
 /// # Errors
 /// If a folder cannot be checked, or files cannot be moved.
@@ -87,6 +117,9 @@ pub fn repair(data: &Path, logs: Option<&Path>, all: bool) -> Result<Outcome, St
         return Ok(outcome);
     }
     let only_exports = !all && findings.iter().all(|finding| finding.location == EXPORTS);
+    if !only_exports && !all && was_sole_voter(data) {
+        return Ok(outcome);
+    }
     let extent = if only_exports {
         Extent::Exports
     } else {
@@ -120,6 +153,10 @@ fn trust(state: &dyn StateRead) -> Option<(ClusterId, Roster)> {
 }
 
 impl Outcome {
+    pub(crate) fn has_good_data(&self) -> bool {
+        self.report.height > 0 && self.report.findings.iter().all(|it| it.location == EXPORTS)
+    }
+
     /// Returns 1 if damage remains, and otherwise 0.
     #[must_use]
     pub fn exit_code(&self) -> u8 {
@@ -168,12 +205,12 @@ impl Outcome {
                 report.height, report.final_height, report.blocks, report.rows
             ),
             (None, false) => format!(
-                "{} damages; `dctrl db repair` sets the data aside\n",
-                report.findings.len()
+                "The data is damaged, and was left as it is. {}\n",
+                self.advice
             ),
             (Some((moved, true)), _) => format!(
-                "the data are in {} now; start the node, and it fetches everything from its \
-                 peers and asks them to let it speak again\n",
+                "The data is in {} now; move it back to undo this. If other servers vote, start the \
+                 node, and it fetches everything from them. Otherwise, run `dctrl-node restore`.\n",
                 moved.display()
             ),
             (Some((moved, false)), _) => format!(

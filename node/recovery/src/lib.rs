@@ -6,6 +6,7 @@
 //! none deletes data. [`plan`] decides whether a step is allowed.
 
 pub mod backup;
+pub mod clock_leap;
 pub mod db;
 pub mod log_folder;
 mod lost;
@@ -24,7 +25,8 @@ use dctrl_engine::{
     membership::Membership,
 };
 use dctrl_host::clock;
-use dctrl_ledger::query;
+use dctrl_ledger::{query, recovery};
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{NodeRoster, Recovery, RecoveryCause};
 use dctrl_settings::{Config, home};
 use dctrl_store::{Extent, Options, Store, aside_folder, set_aside};
@@ -36,6 +38,8 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Step {
+    /// A backup waits in the log folder, and is to replace the data.
+    Staged,
     /// The data was restored. A sole voter continues once no standby has newer blocks.
     Restored,
     /// Go on as the only voter.
@@ -71,6 +75,27 @@ pub enum Step {
 
 fn file(config: &Config) -> PathBuf {
     config.log.dir.join("next-step.json")
+}
+
+/// Has a backup from before each step that has discarded data.
+fn undo_folder(config: &Config) -> PathBuf {
+    config.log.dir.join("undo")
+}
+
+/// Has the number of this server's recoveries, which outlasts a restore in place.
+fn recoveries_file(config: &Config) -> PathBuf {
+    config.log.dir.join("recoveries")
+}
+
+/// How many of them the store does not know of. Older protocol versions cannot be told.
+fn lost_recoveries(config: &Config, store: &Store) -> Option<u32> {
+    let state = store.snapshot();
+    let made: u32 = fs::read_to_string(recoveries_file(config))
+        .ok()?
+        .parse()
+        .ok()?;
+    made.checked_sub(recovery::count(&state))
+        .filter(|_| Change::CatchingUp.is_in(query::meta(&state).rules))
 }
 
 /// The key with which a node joins again.
@@ -190,6 +215,7 @@ pub fn before_opening(config: &Config) -> anyhow::Result<()> {
             Step::Restored | Step::TakeOver { .. } | Step::Rewound | Step::ShutOut { .. } => {
                 return Ok(());
             }
+            Step::Staged => return backup::in_place::finish(config),
             Step::NewDisk => Disk::new(&config.data, &config.key)
                 .become_another()
                 .map(|_| None)?,
@@ -242,9 +268,14 @@ pub fn after_opening(
         instance,
         missing_blocks,
         kept_until_ms: 0,
+        lost_recoveries: lost_recoveries(config, store).unwrap_or(0),
     };
     let pinned = dctrl_engine::recovery::recover(store, identity, &recovery, clock::now_ms());
     home::remove(&file(config))?;
+    home::write(
+        &recoveries_file(config),
+        recovery::count(&store.snapshot()).to_string(),
+    )?;
     if !pinned.context("cannot go on alone")?.is_empty() {
         let genesis = with_pins(Membership::load(&config.genesis, identity, true)?, store)?.genesis;
         let text = serde_json::to_vec_pretty(&genesis)?;

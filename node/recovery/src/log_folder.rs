@@ -22,6 +22,8 @@ pub const EVENTS: &str = "events";
 pub const ALERTS: &str = "alerts.jsonl";
 /// The previous alert file, after rotation.
 const ALERTS_BEFORE: &str = "alerts.old";
+/// The IP address in the roster, once this computer has had it.
+pub const ADDRESS: &str = "own-address";
 /// The chain notifier's cursor.
 pub const CURSOR: &str = "chain.cursor";
 /// The extension of files with verified rosters.

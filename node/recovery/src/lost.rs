@@ -64,3 +64,23 @@ pub(super) fn list(config: &Config, store: &Store, first: u64) -> anyhow::Result
     }
     Ok(out.flush()?)
 }
+
+/// How many of the actions that would be listed are dated after this time.
+pub(super) fn count_after(store: &Store, time_ms: u64) -> anyhow::Result<usize> {
+    let (snapshot, mut count) = (store.snapshot(), 0);
+    for height in (1..=snapshot.height()?).rev() {
+        let (Some(header), Some(payload)) = (snapshot.header(height)?, snapshot.block(height)?)
+        else {
+            break;
+        };
+        if BlockHeader::decode(&header)?.time.as_millis() <= time_ms {
+            break;
+        }
+        count += BlockPayload::decode(payload.as_slice())?
+            .transactions
+            .iter()
+            .filter_map(|it| line(it))
+            .count();
+    }
+    Ok(count)
+}

@@ -5,6 +5,7 @@ use std::{path::PathBuf, time::Duration};
 use anyhow::{Context as _, bail, ensure};
 use dctrl_api::Gateway;
 use dctrl_ledger::query;
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{Incident, RosterNode};
 use dctrl_settings::Config;
 use dctrl_ui::t;
@@ -91,7 +92,8 @@ pub fn take_over(config: &Config, gateway: &Gateway, uptime: Duration) -> anyhow
             .then(|| t!("recorded-incident-missing-blocks", count = missing_blocks)),
         (!replaced.is_empty()).then(|| t!("plan-shut-out-until-invited", replaced = replaced)),
         (!replaced.is_empty()).then(|| t!("plan-personal-data-that-only")),
-        (!replaced.is_empty()).then(|| t!("plan-remove-custodians")),
+        (!replaced.is_empty() && !Change::CustodyEnds.is_in(status.rules))
+            .then(|| t!("plan-remove-custodians")),
         (!unheard.is_empty()).then(|| t!("plan-make-sure-that-none", unheard = unheard)),
         (roster.nodes.len() > 1).then(|| {
             t!(
@@ -128,10 +130,19 @@ pub fn rewind(config: &Config, gateway: &Gateway) -> anyhow::Result<Plan> {
         gateway.store.snapshot().first_block()? <= 1,
         t!("plan-this-server-no-longer")
     );
-    lines.push(t!(
-        "plan-whatever-was-entered-or",
-        file = lost::file(config).display()
-    ));
+    let (now_ms, last_ms) = (dctrl_host::clock::now_ms(), gateway.status()?.time_ms);
+    lines.extend([
+        t!(
+            "plan-whatever-was-entered-or",
+            count = lost::count_after(&gateway.store, now_ms)?,
+            days = last_ms.saturating_sub(now_ms).div_ceil(86_400_000),
+            file = lost::file(config).display()
+        ),
+        t!(
+            "plan-undo",
+            file = super::rewind::undo_file(config).display()
+        ),
+    ]);
     Ok(Plan {
         step: Step::Rewind,
         lines,

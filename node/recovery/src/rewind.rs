@@ -37,11 +37,19 @@ fn block(old: &Snapshot<'_>, height: u64, until_ms: u64) -> anyhow::Result<Optio
     }))
 }
 
+/// A second name of the backup from before the last rewind, which can be told beforehand.
+pub(super) fn undo_file(config: &Config) -> PathBuf {
+    super::undo_folder(config).join("before-rewind.backup")
+}
+
 /// Applies the blocks to keep to a new store, and lists the actions in the remaining blocks.
 pub(super) fn replay(config: &Config) -> anyhow::Result<()> {
     if folder(config).exists() {
         fs::remove_dir_all(folder(config))?;
     }
+    let saved = crate::backup::for_undoing(config)?;
+    dctrl_settings::home::remove(&undo_file(config))?;
+    fs::hard_link(saved, undo_file(config))?;
     let (old, new) = (
         super::open(config)?,
         Store::open(&folder(config), &Options::default())?,

@@ -18,6 +18,12 @@ pub struct Operator {
     pub language: String,
     /// For how long an incident lasts before it is sent.
     pub alert_after_s: u64,
+    /// The address to call while all is well.
+    pub heartbeat_url: Option<String>,
+    /// Whether the club's other data custodians get this server's passwords.
+    pub share_secrets: bool,
+    /// What to do after a leap of the clock: `check`, `ask` or `accept`.
+    pub clock_leaps: String,
 }
 
 /// Scheduled backups.
@@ -27,8 +33,22 @@ pub struct Backup {
     pub dir: Option<PathBuf>,
     /// Hours between backups, or 0 to switch them off.
     pub every_h: u64,
-    /// How many are kept.
+    /// How many of the newest are kept.
     pub keep: usize,
+    /// For how many days the last one of the day is kept.
+    pub keep_daily: usize,
+    /// The same for weeks.
+    pub keep_weekly: usize,
+    /// The same for months.
+    pub keep_monthly: usize,
+    /// The kind of off-site storage.
+    pub storage: String,
+    /// Its address.
+    pub url: Option<String>,
+    /// Its user name or access key.
+    pub user: Option<String>,
+    /// Its S3 region.
+    pub region: Option<String>,
 }
 
 /// The listener whose certificate the node manages.
@@ -44,7 +64,7 @@ pub struct Https {
     pub acme_authority: Option<PathBuf>,
 }
 
-pub(super) const KEYS: [Key; 12] = [
+pub(super) const KEYS: [Key; 22] = [
     Key::optional(
         "operator.key",
         Kind::Path,
@@ -77,6 +97,26 @@ pub(super) const KEYS: [Key; 12] = [
         "How many seconds an incident must last before the node sends an email.",
     ),
     Key::optional(
+        "operator.heartbeat_url",
+        Kind::Text,
+        "An address that the node calls every minute while all is well, so that a service such as \
+         Healthchecks or Uptime Kuma notices its silence.",
+    ),
+    Key::with_default(
+        "operator.share_secrets",
+        Kind::Bool,
+        "false",
+        "Share the mail and backup settings, and the secrets below `mail/`, `backup/`, `biller/` \
+         and `club/`, with the other data custodians of the operator's clubs.",
+    ),
+    Key::with_default(
+        "operator.clock_leaps",
+        Kind::Choice(&["check", "ask", "accept"]),
+        "check",
+        "What a sole voter does when its clock is days ahead of its last block: bill if the clock \
+         has just been synchronised and otherwise ask, always ask, or always bill.",
+    ),
+    Key::optional(
         "backup.dir",
         Kind::Path,
         "The folder for encrypted backups. Defaults to `backups` next to the data folder.",
@@ -91,7 +131,48 @@ pub(super) const KEYS: [Key; 12] = [
         "backup.keep",
         Kind::Integer { min: 1, max: 1000 },
         "3",
-        "How many backups to keep.",
+        "How many of the newest backups to keep.",
+    ),
+    Key::with_default(
+        "backup.keep_daily",
+        Kind::Integer { min: 0, max: 1000 },
+        "7",
+        "Also keep the last backup of each of this many days.",
+    ),
+    Key::with_default(
+        "backup.keep_weekly",
+        Kind::Integer { min: 0, max: 1000 },
+        "4",
+        "Also keep the last backup of each of this many weeks.",
+    ),
+    Key::with_default(
+        "backup.keep_monthly",
+        Kind::Integer { min: 0, max: 1000 },
+        "12",
+        "Also keep the last backup of each of this many months.",
+    ),
+    Key::with_default(
+        "backup.storage",
+        Kind::Choice(&["webdav", "s3", "folder"]),
+        "webdav",
+        "The kind of storage that `backup.url` names.",
+    ),
+    Key::optional(
+        "backup.url",
+        Kind::Text,
+        "Where each backup is copied: a WebDAV folder, an S3 bucket as `https://HOST/BUCKET`, or \
+         the full path of a folder.",
+    ),
+    Key::optional(
+        "backup.user",
+        Kind::Text,
+        "The storage's user name or access key. The password or secret key is `backup/password` in \
+         the vault.",
+    ),
+    Key::optional(
+        "backup.region",
+        Kind::Text,
+        "The S3 region. By default, it is taken from the address, or is `us-east-1`.",
     ),
     Key::optional(
         "https.listen",

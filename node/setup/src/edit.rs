@@ -87,8 +87,22 @@ impl Draft {
     }
 
     /// An empty text removes the key.
-    fn set_or_remove(&mut self, key: &str, text: &str) {
+    pub fn set_or_remove(&mut self, key: &str, text: &str) {
         self.put(key, (!text.is_empty()).then(|| toml_edit::value(text)));
+    }
+
+    /// The value of a key such as `mail.host`, in TOML.
+    pub(crate) fn get(&self, key: &str) -> Option<String> {
+        let (table, name) = key.split_once('.')?;
+        Some(
+            self.0
+                .get(table)?
+                .get(name)?
+                .as_value()?
+                .clone()
+                .decorated("", "")
+                .to_string(),
+        )
     }
 
     /// Loads the draft as if it were saved at `file`.

@@ -1,7 +1,8 @@
 //! The settings as the forms of the server's page show them. Passwords are left out.
 
+use dctrl_recovery::backup::storage::Storage;
 use dctrl_settings::{BackendSetting, Config};
-use dctrl_web::server::{BitcoinSettings, EmailSettings};
+use dctrl_web::server::{BitcoinSettings, EmailSettings, StorageSettings};
 
 /// The values for the email form.
 pub fn email(config: &Config) -> EmailSettings {
@@ -47,5 +48,41 @@ pub fn bitcoin(config: &Config) -> BitcoinSettings {
         currency: currency.to_owned(),
         fixed_rate: fixed_rate.to_owned(),
         ..BitcoinSettings::default()
+    }
+}
+
+/// The values for the form of the off-site storage.
+pub fn storage(config: &Config) -> StorageSettings {
+    let Storage {
+        kind,
+        url,
+        user,
+        password,
+        region,
+    } = Storage::of(config).unwrap_or_default();
+    StorageSettings {
+        kind,
+        url,
+        user,
+        password,
+        region,
+    }
+}
+
+/// The storage that a form describes.
+pub fn read_storage(typed: StorageSettings) -> Storage {
+    let StorageSettings {
+        kind,
+        url,
+        user,
+        password,
+        region,
+    } = typed;
+    Storage {
+        kind,
+        url,
+        user,
+        password,
+        region,
     }
 }

@@ -4,16 +4,20 @@
 //! until all answers are checked, and the settings come last. [`join`] adds the server to an
 //! existing federation, and [`edit`] changes its settings later.
 
+pub mod address;
 mod command;
 pub mod edit;
 pub mod first_club;
 pub mod forms;
 pub mod join;
-mod sign_in;
+pub mod owner;
+pub mod restore;
+pub mod shared_secrets;
+pub mod sign_in;
 mod wizard;
 
 use std::{
-    net::{IpAddr, Ipv4Addr, SocketAddr, TcpListener, UdpSocket},
+    net::{IpAddr, Ipv4Addr, SocketAddr, TcpListener},
     path::Path,
 };
 
@@ -39,12 +43,15 @@ use dctrl_web::{
 
 pub use command::SetupCommand;
 pub use sign_in::SignInCommand;
-pub use wizard::serve;
+pub use wizard::{rescue, rescue_pages, serve};
 
 use crate::{
     edit::Draft,
     join::{Invitation, Pending},
 };
+
+/// Asks the node to start again.
+pub type Restart = std::sync::Arc<dyn Fn() + Send + Sync>;
 
 /// The longest name of a club or person, in characters.
 const NAME_MAX: usize = 60;
@@ -85,20 +92,8 @@ impl Ports {
         (self.bind, self.https_port.unwrap_or_else(usual)).into()
     }
 
-    /// This computer's address in its network. Connecting a UDP socket only looks up the route.
     fn own_address(self) -> IpAddr {
-        let route = || {
-            UdpSocket::bind("0.0.0.0:0").and_then(|socket| {
-                socket
-                    .connect("192.0.2.1:9")
-                    .and_then(|()| socket.local_addr())
-            })
-        };
-        if self.bind.is_unspecified() {
-            route().map_or(Ipv4Addr::LOCALHOST.into(), |own| own.ip())
-        } else {
-            self.bind
-        }
+        address::behind(self.bind)
     }
 
     fn draft(self) -> Draft {
@@ -283,6 +278,7 @@ fn install(file: &Path, ports: Ports, answers: &Answers) -> anyhow::Result<Insta
     club.iter().try_for_each(|club| club.save(&config))?;
     write_files(&config, &genesis, [&node, &operator], answers)?;
     let recovery_key = backup::recovery_key(&config)?;
+    backup::key::confirm(&config, &recovery_key)?;
     draft.set("operator.member", own.operator.member_id.as_str());
     draft.save(file)?;
     let link = sign_in::link(

@@ -6,7 +6,7 @@ use anyhow::Context;
 use dctrl_auth::{Identity, sign_in_link::SignInLink};
 use dctrl_host::{clock::now_ms, settings::read_genesis};
 use dctrl_proto::genesis::cluster_id;
-use dctrl_settings::home::SettingsArg;
+use dctrl_settings::{Config, home::SettingsArg};
 
 const HOUR_MS: u64 = 60 * 60 * 1000;
 
@@ -20,6 +20,21 @@ pub(crate) fn link(
     hours: u64,
 ) -> SignInLink {
     SignInLink::new(key, member_id, cluster, now_ms() + hours * HOUR_MS)
+}
+
+/// The path that signs the server's operator in, once and within an hour.
+pub fn operators_path(config: &Config) -> Option<String> {
+    let key = Identity::load(config.operator.key.as_ref()?).ok()?;
+    let genesis = read_genesis::<dctrl_proto::v1::Genesis>(&config.genesis).ok()?;
+    let founder = genesis
+        .members
+        .iter()
+        .find(|one| one.key == key.public_key());
+    let member_id =
+        founder
+            .map(|one| one.id.clone())
+            .or(config.operator.member.clone().map(Into::into))?;
+    Some(link(&key, member_id, &cluster_id(&genesis), 1).path())
 }
 
 /// The arguments of the command.
@@ -45,7 +60,7 @@ impl SignInCommand {
     /// A file cannot be read, the node has no pages, or the member's id is needed.
     pub fn run(self) -> anyhow::Result<String> {
         let file = self.settings.path();
-        if let Some(links) = crate::wizard::links(&file).filter(|_| !file.exists()) {
+        if let Some(links) = crate::wizard::links(&file) {
             return Ok(links);
         }
         let config = self.settings.load()?;
@@ -64,7 +79,7 @@ impl SignInCommand {
                 file.display()
             )
         })?;
-        let url = match config.pages_url() {
+        let url = match crate::address::pages_url(&config) {
             url if !url.is_empty() => url,
             _ if listen.ip().is_loopback() && config.web.tls_certificate.is_none() => {
                 format!("http://{listen}")
@@ -86,7 +101,8 @@ impl SignInCommand {
             .member
             .or(own_id)
             .map(|id| id.trim().to_lowercase().into());
-        let member_id = member_id.or(founder.map(|one| one.id.clone()));
+        // A restore can bring back the founder's key after a handover.
+        let member_id = founder.map(|one| one.id.clone()).or(member_id);
         let member_id =
             member_id.context("this is not a founder's key: name its member with --member")?;
         let link = link(&key, member_id, &cluster_id(&genesis), self.hours);

@@ -109,6 +109,7 @@ impl Parts {
             self.gateway.clone(),
             self.renewal.identity.clone(),
             vault,
+            self.renewal.instance,
         ))
     }
 
@@ -136,6 +137,16 @@ impl Parts {
             incidents.raised.raise("shut-out", why);
         }
         incidents
+    }
+
+    fn control(&self, operations: &Arc<Operations>) -> JoinHandle<()> {
+        tokio::spawn(dctrl_control::serve(
+            self.config.data.clone(),
+            self.gateway.store.clone(),
+            self.vault.as_ref().map(|started| started.vault.clone()),
+            operations.clone().handler(),
+            self.vault.as_ref().and_then(StartedVault::dispatch),
+        ))
     }
 
     /// Serves gRPC until the sender is used.
@@ -170,8 +181,6 @@ impl Parts {
 
     /// Opens the API and the pages, and starts the remaining workers.
     pub(super) async fn serve(mut self) -> Result<Started, RunError> {
-        let vault_handle = self.vault.as_ref().map(|started| started.vault.clone());
-
         let (incidents, certificates) = (self.incidents(), self.certificates()?);
         let (identity, space) = (self.renewal.identity.clone(), self.disk_space.space());
         let working = hosting::start(
@@ -207,18 +216,13 @@ impl Parts {
             .map(|founder| starter.side_chains(self.chains.clone(), founder));
         let (progress, store) = (self.gateway.progress.clone(), &self.gateway.store);
         let beacon = height_beacon::repeat(self.bus.clone(), store.clone(), progress.clone());
-        let control = dctrl_control::serve(
-            self.config.data.clone(),
-            store.clone(),
-            vault_handle,
-            operations.clone().handler(),
-            self.vault.as_ref().and_then(StartedVault::dispatch),
-        );
+        let control = self.control(&operations);
         let mut jobs = starter.server_jobs(
             incidents,
             self.vault.as_ref(),
             certificates,
             self.renewal.instance,
+            &operations.restarter(),
         )?;
         // A node that is shut out must not send emails or webhooks about blocks that no longer count.
         if dctrl_recovery::shut_out(&self.config).is_none() {
@@ -233,7 +237,7 @@ impl Parts {
             hints: tokio::spawn(beacon),
             renewal: tokio::spawn(self.renewal.clone().run(progress)),
             disk_space: tokio::spawn(self.disk_space.clone().run()),
-            control: tokio::spawn(control),
+            control,
             operations,
             scrub: tokio::spawn(scrub::run(self.gateway.store.clone(), self.damage.clone())),
             parts: self,

@@ -3,16 +3,22 @@
 use std::{sync::Arc, time::Duration};
 
 use dctrl_api::Gateway;
-use dctrl_certificates::Renewer;
+use dctrl_auth::Identity;
+use dctrl_certificates::{ExpiryWatch, Renewer};
+use dctrl_client::follow::discovery::Responder;
 use dctrl_client::worker::{Health, Running};
 use dctrl_engine::admission::Admission;
 use dctrl_http::Certificates;
-use dctrl_recovery::backup::Schedule;
-use dctrl_setup::join;
+use dctrl_recovery::{backup::Schedule, clock_leap::ClockWatch};
+use dctrl_settings::socket_address;
+use dctrl_setup::{
+    Restart, address::AddressWatch, join, owner::OwnerWatch, shared_secrets::SecretSharing,
+};
 use dctrl_ui::text::Language;
+use dctrl_vault::VaultHandle;
 use dctrl_workers::{
     email::VaultSender,
-    incidents::{Board, IncidentMailer, IncidentWatch},
+    incidents::{Board, Heartbeat, IncidentMailer, IncidentWatch},
     readiness::Readiness,
 };
 
@@ -46,6 +52,74 @@ impl Incidents {
 }
 
 impl Starter<'_> {
+    /// The workers that prepare for a bad day, or notice one.
+    fn precautions(
+        &self,
+        vault: Option<&VaultHandle>,
+        raised: &Health,
+        restart: &Restart,
+    ) -> Result<Vec<Running>, RunError> {
+        let (config, gateway, incidents) = (
+            || self.config.clone(),
+            || self.gateway.clone(),
+            || raised.clone(),
+        );
+        let address = AddressWatch {
+            config: config(),
+            gateway: gateway(),
+            incidents: incidents(),
+        };
+        let mut all = vec![
+            self.start(
+                "backups",
+                Schedule::new(config(), gateway(), vault.cloned(), incidents()),
+            )?,
+            self.start(
+                "clock",
+                ClockWatch::new(config(), self.client(), incidents()),
+            )?,
+            self.start("address", address)?,
+        ];
+        let operator = &self.config.operator;
+        if let Some(key) = operator.key.as_ref().and_then(|it| Identity::load(it).ok()) {
+            let owner = OwnerWatch {
+                config: config(),
+                key,
+                client: self.client(),
+                vault: vault.cloned(),
+                incidents: incidents(),
+                restart: restart.clone(),
+            };
+            all.push(self.start("owner", owner)?);
+        }
+        if let Some(vault) = vault.cloned() {
+            let sharing = SecretSharing {
+                config: config(),
+                client: self.client(),
+                vault,
+                incidents: incidents(),
+                restart: restart.clone(),
+            };
+            all.push(self.start("shared-secrets", sharing)?);
+        }
+        if let Some(url) = operator.heartbeat_url.clone() {
+            all.push(self.start("heartbeat", Heartbeat::new(url, gateway(), incidents()))?);
+        }
+        let restart = restart.clone();
+        if let Some(watch) = ExpiryWatch::new(self.config, incidents(), move || restart()) {
+            all.push(self.start("certificate-expiry", watch)?);
+        }
+        if let Some(listen) = socket_address(&self.config.bus.door) {
+            match Responder::open(listen, &self.identity.curve_public()) {
+                Ok(responder) => all.push(self.start("discovery", responder)?),
+                Err(error) => {
+                    tracing::warn!(%error, "machines will not find this node if it moves")
+                }
+            }
+        }
+        Ok(all)
+    }
+
     /// Starts these workers. `instance` identifies the node's current disk.
     pub(crate) fn server_jobs(
         &self,
@@ -53,18 +127,14 @@ impl Starter<'_> {
         vault: Option<&StartedVault>,
         certificates: Option<Arc<Certificates>>,
         instance: u64,
+        restart: &Restart,
     ) -> Result<Vec<Running>, RunError> {
         let (config, Incidents { watch, raised }) = (self.config, incidents);
         let mut all = vec![
             self.start("incidents", watch)?,
             self.start("readiness", Readiness::new(self.client(), instance))?,
         ];
-        if config.backup.every_h > 0 {
-            all.push(self.start(
-                "backups",
-                Schedule::new(config.clone(), self.gateway.store.clone(), raised.clone()),
-            )?);
-        }
+        all.extend(self.precautions(vault.map(|it| &it.vault), &raised, restart)?);
         if let Some(renewer) = certificates.and_then(|it| Renewer::new(config, it, raised.clone()))
         {
             all.push(self.start("certificate", renewer)?);

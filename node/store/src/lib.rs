@@ -68,6 +68,6 @@ pub use install::{CheckedState, InstallError, Seal, StateInstall};
 pub use log::Records;
 pub use options::Options;
 pub use scrub::{Scrub, Scrubbed};
-pub use snapshot::{RosterSteps, Snapshot};
+pub use snapshot::{RosterSteps, Snapshot, when_unreadable};
 
 pub use store::{Retention, Store};

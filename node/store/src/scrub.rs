@@ -50,6 +50,16 @@ impl Default for Cursor {
 }
 
 impl Scrub {
+    /// Makes a whole pass at once, and returns the first damage.
+    #[must_use]
+    pub fn first_damage(store: &Store) -> Option<Finding> {
+        let mut scrub = Self::default();
+        let mut steps = std::iter::repeat_with(|| scrub.step(store, 64 << 20));
+        steps
+            .find(|step| !matches!(step, Ok(Scrubbed::Part)))?
+            .err()
+    }
+
     /// Checks the next `bytes_max` bytes, or one segment, or the rest of a column that is shorter.
     ///
     /// # Errors

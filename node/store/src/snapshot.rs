@@ -294,10 +294,21 @@ fn end_of(prefix: &[u8]) -> Option<Vec<u8>> {
     Some(end)
 }
 
+type Ending = Box<dyn Fn(&StoreError) + Send + Sync>;
+static ENDING: std::sync::OnceLock<Ending> = std::sync::OnceLock::new();
+
+/// Sets how this process ends if a state cannot be read. If `end` returns, the process aborts.
+pub fn when_unreadable(end: impl Fn(&StoreError) + Send + Sync + 'static) {
+    drop(ENDING.set(Box::new(end)));
+}
+
 /// Ends the process at once: no destructor must write what was half read.
 fn end_process(error: &StoreError) -> ! {
     tracing::error!(%error, "the state cannot be read; the process ends");
     eprintln!("The state cannot be read, so this node stops: {error}");
+    if let Some(end) = ENDING.get() {
+        end(error);
+    }
     std::process::abort()
 }
 

@@ -1,5 +1,7 @@
 //! Secrets by path, each with its last versions.
 
+use std::collections::BTreeMap;
+
 use dctrl_auth::scopes::is_segment;
 use dctrl_proto::v1::Refusal;
 use dctrl_proto::v1::RefusalCode::{Invalid, Notfound};
@@ -114,6 +116,16 @@ impl Unsealed {
         self.change(OPERATOR, &format!("destroy {path}"), now, |contents| {
             contents.secrets.remove(path);
         })
+    }
+
+    /// The newest secrets below these paths, for the node to compare with what it has shared. That
+    /// happens all the time, so it is not audited.
+    #[must_use]
+    pub fn below(&self, prefixes: &[&str]) -> BTreeMap<String, Secret> {
+        let all = self.contents().secrets.iter();
+        all.filter(|(path, _)| prefixes.iter().any(|it| path.starts_with(it)))
+            .filter_map(|(path, versions)| Some((path.clone(), versions.last()?.value.clone())))
+            .collect()
     }
 
     /// For the operator: all paths, with the number of the newest version.

@@ -4,7 +4,9 @@
 //! [`Board`] up to date, which the status and the overview show. [`IncidentMailer`] sends one email
 //! for each entry.
 
+mod aftermath;
 mod find;
+mod heartbeat;
 mod mailer;
 
 use std::{
@@ -22,6 +24,7 @@ use dctrl_proto::v1::{Incident, NodeRoster, Refusal, RefusalCode, Status};
 use find::Facts;
 pub(crate) use find::is_about_bitcoin;
 pub use find::utc;
+pub use heartbeat::Heartbeat;
 pub use mailer::IncidentMailer;
 
 const POLL: Duration = Duration::from_secs(1);
@@ -37,6 +40,8 @@ const SAMPLES: usize = 3;
 
 /// For how long a recovery is reported, and among how many of the last rosters it is looked for.
 const RECOVERY_MS: u64 = 3 * 24 * 60 * 60 * 1000;
+/// For how long what it has left to do is listed.
+const AFTERMATH_MS: u64 = 14 * 24 * 60 * 60 * 1000;
 const RECOVERY_ROSTERS: u64 = 16;
 
 /// The present incidents. Clones share them.
@@ -116,7 +121,7 @@ fn recovered_lately(state: &dyn StateRead, present: u64) -> Option<NodeRoster> {
         .rows;
     rosters
         .into_iter()
-        .rfind(|one| one.recovery().is_some() && clock::now_ms() < one.since_ms + RECOVERY_MS)
+        .rfind(|one| one.recovery().is_some() && clock::now_ms() < one.since_ms + AFTERMATH_MS)
 }
 
 impl Worker for IncidentWatch {
@@ -139,12 +144,15 @@ impl Worker for IncidentWatch {
         let state = self.gateway.store.snapshot();
         let roster = query::roster(&state);
         let skew_ms = self.skews.iter().copied().min_by_key(|skew| skew.abs());
+        let recovered = recovered_lately(&state, roster.number);
+        let mut raised = self.raised.causes();
+        raised.extend(aftermath::all(&state, recovered.is_some(), status.clock_ms));
         let found = find::all(&Facts {
             key: &self.gateway.identity.key,
-            recovered: recovered_lately(&state, roster.number),
+            recovered: recovered.filter(|it| clock::now_ms() < it.since_ms + RECOVERY_MS),
             unclaimed: query::unclaimed(&state),
             skew_ms: skew_ms.filter(|_| self.skews.len() == SAMPLES).unwrap_or(0),
-            raised: self.raised.causes(),
+            raised,
             roster,
             status,
             live,

@@ -22,7 +22,7 @@ pub mod reports;
 pub mod webhook;
 
 mod crash;
-mod secrets;
+pub mod secrets;
 mod start;
 
 pub use crash::CRASH_POINTS;

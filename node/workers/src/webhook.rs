@@ -62,9 +62,10 @@ impl Message {
         let time =
             humantime::format_rfc3339_millis(UNIX_EPOCH + Duration::from_millis(bus_body.time_ms));
         Self {
+            // After a restore, a height can come again with other events.
             id: format!(
-                "msg_{cluster:.16}_{}_{}_{}_{}",
-                hook.site_id, hook.id, bus_body.height, bus_body.sub_index
+                "msg_{cluster:.16}_{}_{}_{}_{}_{}",
+                hook.site_id, hook.id, bus_body.height, bus_body.sub_index, bus_body.time_ms
             ),
             body:
                 json!({"type": kind, "timestamp": time.to_string(), "data": data, "frame": frame})

@@ -6,6 +6,7 @@
 
 mod admin;
 mod audit;
+mod bad_day;
 mod browser;
 mod chores;
 mod door;
@@ -62,6 +63,8 @@ pub enum Name {
     Setup,
     /// One server becomes four, and takes up bitcoin. Failure cases: a newcomer never arrives; the founder's server dies
     Grow,
+    /// A club gets its server back from an off-site backup, and hands it over. Failure cases: a flipped byte; a new IP address; a clock a year ahead
+    BadDay,
     /// Volunteers found and run a club in the browser. Failure cases: a banned treasurer; two people edit one record
     Admin,
     /// Strangers apply, pay, buy, lose their phones and leave, in English and German. Failure cases: an expired link; an impostor
@@ -162,7 +165,7 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
         let gone = tutorials::go(&arguments.docs, &arguments.system, studio, &mut story).await;
         return Ok(end(&story, &arguments, name, gone, studio.seen()));
     }
-    if let (Name::Setup | Name::Grow, Some(studio)) = (name, &studio) {
+    if let (Name::Setup | Name::Grow | Name::BadDay, Some(studio)) = (name, &studio) {
         let gone = own_server::go(&programs, studio, &mut story, name).await;
         return Ok(end(&story, &arguments, name, gone, studio.seen()));
     }

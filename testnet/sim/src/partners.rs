@@ -4,13 +4,15 @@
 //! keys; consensus itself is left to the other worlds. Each node knows only the last block that it
 //! has heard of, and carries that. The link between the two loses, delays and duplicates messages,
 //! and gets cut. One node of each lies. In every fourth run all nodes of one federation sign
-//! made-up partner messages instead.
+//! made-up partner messages instead. In another fourth each has a single server, and one of the two
+//! is restored from a backup at random moments.
 
 mod books;
 pub(crate) mod lies;
 pub(crate) mod side;
 
 use anyhow::{Context, Result, ensure};
+use dctrl_ledger::{MemoryState, query};
 use dctrl_proto::v1::PartnerDeliver;
 use serde_json::json;
 
@@ -41,6 +43,9 @@ struct World {
     cut_until_ms: u64,
     /// The second federation as a whole lies.
     is_rogue: bool,
+    /// The side that is restored now and then, and its backup.
+    restored: Option<usize>,
+    backup: Option<MemoryState>,
     counts: Counts,
 }
 
@@ -69,7 +74,9 @@ fn run(seeds: std::ops::Range<u64>) -> Result<Counts> {
 impl World {
     fn new(seed: u64) -> Result<Self> {
         let mut prng = Prng::new(seed);
-        let mut sides = [Side::new(0, seed)?, Side::new(1, seed)?];
+        let restored = (seed % 4 == 1).then_some(usize::from(seed % 8 == 1));
+        let voters = if restored.is_some() { 1 } else { NODES };
+        let mut sides = [Side::new(0, seed, voters)?, Side::new(1, seed, voters)?];
         for own in 0..2 {
             let card = sides[1 - own].card()?;
             sides[own].agree(START_MS, card, &mut prng)?;
@@ -84,6 +91,8 @@ impl World {
             calls: Vec::new(),
             cut_until_ms: 0,
             is_rogue: seed % 4 == 3,
+            restored,
+            backup: None,
             counts: Counts::new(),
         })
     }
@@ -101,6 +110,7 @@ impl World {
             };
             self.now_ms += self.prng.between(1, pause_ms);
             self.weather();
+            self.back_up_or_restore()?;
             for own in 0..2 {
                 self.people(own)?;
             }
@@ -124,7 +134,10 @@ impl World {
             &json!({"partner_id": "other"}),
         )?;
         self.calm()?;
-        books::in_the_end(&self.sides, self.is_rogue)?;
+        match self.restored {
+            Some(_) => books::after_restores(&self.sides)?,
+            None => books::in_the_end(&self.sides, self.is_rogue)?,
+        }
         let first = self.sides[0].partner()?;
         self.count(
             if self.is_rogue {
@@ -150,6 +163,20 @@ impl World {
             self.now_ms += 1_000;
             self.step(true)
         })
+    }
+
+    fn back_up_or_restore(&mut self) -> Result<()> {
+        let Some(own) = self.restored.filter(|_| self.prng.chance(60)) else {
+            return Ok(());
+        };
+        let side = &mut self.sides[own];
+        if let Some(backup) = self.backup.take() {
+            side.restore(backup, self.now_ms)?;
+            self.count("restores", 1);
+        } else if query::can_catch_up(&side.state, &side.partner()?) {
+            self.backup = Some(side.state.clone());
+        }
+        Ok(())
     }
 
     fn weather(&mut self) {
@@ -215,7 +242,9 @@ impl World {
             if !self.sides[own].block(now_ms, &mut self.prng)? {
                 self.count("steps without a quorum", 1);
             }
-            books::always(&self.sides, self.is_rogue)?;
+            if self.restored.is_none() {
+                books::always(&self.sides, self.is_rogue)?;
+            }
         }
         Ok(())
     }
@@ -280,6 +309,7 @@ mod tests {
             "late answers",
             "forgeries",
             "partitions between",
+            "restores",
             "steps without a quorum",
             "letters without sense",
         ] {

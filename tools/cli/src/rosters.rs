@@ -11,10 +11,10 @@ use std::{
 };
 
 use dctrl_consensus::{
-    Certificate, ClusterId, Digest, Roster, RosterChain, RosterChainError, RosterStep,
+    Certificate, ClusterId, Digest, PublicKey, Roster, RosterChain, RosterChainError, RosterStep,
 };
 use dctrl_host::files::Replacement;
-use dctrl_proto::v1::GetRosterChain;
+use dctrl_proto::v1::{GetRosterChain, ListNodesRequest};
 
 use crate::{
     failure::Failure,
@@ -107,39 +107,66 @@ impl Rosters {
     /// Takes all steps that a node shows.
     async fn ask(&self, mut client: Client) -> Result<(), String> {
         loop {
-            let after_number = self.newest();
+            let after_number = self.lock().ask_after();
             let asked = client.roster_chain(GetRosterChain { after_number });
             let answer = tokio::time::timeout(QUERY_TIMEOUT, asked).await;
             let answer = answer.map_err(|_| "no answer in time".to_owned())?;
             let answer = answer.map_err(|status| status.message().to_owned())?;
             let chain = answer.into_inner();
-            self.take(&chain.steps)?;
-            if !chain.more || self.newest() == after_number {
+            if !self.take(&chain.steps)? || !chain.more {
+                self.note_standbys(client).await;
                 return Ok(());
             }
         }
     }
 
-    fn take(&self, steps: &[Vec<u8>]) -> Result<(), String> {
-        let mut chain = self.lock();
-        let before = chain.newest().number;
+    fn standbys_file(&self) -> Option<PathBuf> {
+        Some(self.file.as_ref()?.with_added_extension("standbys"))
+    }
+
+    fn standbys(&self) -> Vec<PublicKey> {
+        let bytes = self
+            .standbys_file()
+            .and_then(|file| fs::read(file).ok())
+            .unwrap_or_default();
+        bytes.as_chunks().0.iter().copied().map(PublicKey).collect()
+    }
+
+    /// A roster has only a digest of its standbys. Their keys show later whether one may take over.
+    async fn note_standbys(&self, mut client: Client) -> Option<()> {
+        let newest = self.lock().newest().clone();
+        let file = self
+            .standbys_file()
+            .filter(|_| newest.has_standbys() && !newest.commits_to(&self.standbys()))?;
+        let asked = tokio::time::timeout(
+            QUERY_TIMEOUT,
+            client.list_nodes(ListNodesRequest::default()),
+        );
+        let keys =
+            dctrl_ledger::replay::standby_keys(&asked.await.ok()?.ok()?.into_inner().roster?);
+        let bytes = Vec::from_iter(keys.iter().flat_map(|key| key.0));
+        newest
+            .commits_to(&keys)
+            .then(|| drop(REPLACEMENT.write(&file, &bytes)))
+    }
+
+    /// Returns whether any step was new.
+    fn take(&self, steps: &[Vec<u8>]) -> Result<bool, String> {
+        let (mut chain, standbys, mut has_changed) = (self.lock(), self.standbys(), false);
         let taken = steps.iter().try_for_each(|step| {
             let step = RosterStep::decode(step).map_err(|error| error.to_string())?;
-            chain
-                .advance(&step.certificate, step.next)
-                .map_err(|error| error.to_string())
+            has_changed |= chain
+                .follow(&step, &standbys)
+                .map_err(|error| error.to_string())?;
+            Ok(())
         });
         if let Some(file) = &self.file
-            && chain.newest().number > before
+            && has_changed
             && let Err(error) = REPLACEMENT.write(file, &chain.encode())
         {
             eprintln!("{}: cannot be kept: {error}", file.display());
         }
-        taken
-    }
-
-    fn newest(&self) -> u64 {
-        self.lock().newest().number
+        taken.map(|()| has_changed)
     }
 
     // Each step is taken whole or not, so a chain is good at any time.

@@ -247,8 +247,11 @@ pub(crate) fn journeying<A: AsRef<OsStr>>(
     command.arg("journey").args(arguments);
     command.arg("--axe").arg(axe);
     let is = |name: &str| arguments.iter().any(|one| one.as_ref() == name);
-    if is("dues") || is("admin") || is("tour") || is("join") {
+    if is("dues") || is("admin") || is("tour") || is("join") || is("bad-day") {
         setup::needed_clock()?;
+    }
+    if is("bad-day") {
+        setup::storage::webdav()?;
     }
     if is("setup") {
         setup::browser::certificate_authority()?;

@@ -17,6 +17,7 @@ pub(crate) mod python;
 pub(crate) mod released;
 pub(crate) mod rocksdb;
 pub(crate) mod sandbox;
+pub(crate) mod storage;
 
 use std::{collections::BTreeSet, path::Path, process::Command};
 

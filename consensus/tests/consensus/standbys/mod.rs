@@ -9,6 +9,7 @@ mod audit;
 mod disk;
 mod encoding;
 mod following;
+mod missed_rosters;
 mod recovering;
 mod steps;
 mod world;

@@ -165,6 +165,11 @@ impl ScreenState {
         self.notify_change();
     }
 
+    pub(crate) fn show_refused(&self) {
+        self.lock().catalogue.is_refused = true;
+        self.notify_change();
+    }
+
     pub(crate) fn show_unlocked(&self, is_unlocked: bool) {
         self.lock().ways.is_unlocked = is_unlocked;
         self.notify_change();

@@ -24,11 +24,10 @@ const EXPIRY_MS: u64 = 60_000;
 
 impl Service {
     /// Signs an action, submits it and waits until it is ordered.
-    pub(crate) async fn act(
-        &self,
-        signer: &Identity,
-        payload: &impl Payload,
-    ) -> Result<(), Refusal> {
+    ///
+    /// # Errors
+    /// If it is refused, or not ordered in time.
+    pub async fn act(&self, signer: &Identity, payload: &impl Payload) -> Result<(), Refusal> {
         let action = signer.sign_action(
             self.cluster(),
             fresh_request_id(),

@@ -52,6 +52,20 @@ impl Service {
             .await
     }
 
+    /// Whether this member is an operator or copayer, whom no link by email signs in.
+    ///
+    /// # Errors
+    /// The store cannot be read.
+    pub async fn needs_own_key(&self, member_id: MemberId) -> Result<bool, Refusal> {
+        self.read_state(move |state| {
+            let roles = query::member(state, &member_id).unwrap_or_default().roles;
+            Ok(roles
+                .iter()
+                .any(|role| role == "operator" || role == "copayer"))
+        })
+        .await
+    }
+
     /// Whether a key is nobody's now, but has signed actions or was somebody else's than this member's.
     ///
     /// # Errors

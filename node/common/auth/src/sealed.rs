@@ -1,7 +1,7 @@
 //! Personal data under a key of its own, and that key wrapped for data custodians: `person.proto`.
 
 use dctrl_proto::v1::{
-    DataKeeper, PersonalDetails, Refusal, RefusalCode, SealedDetails, WrappedKey,
+    DataKeeper, PersonalDetails, Refusal, RefusalCode, SealedDetails, SecretsShare, WrappedKey,
 };
 use dryoc::classic::crypto_box::{crypto_box_seal, crypto_box_seal_open};
 use prost::Message;
@@ -83,6 +83,40 @@ pub fn open(member_id: &str, sealed: &[u8], key: &Key) -> Option<PersonalDetails
     PersonalDetails::decode(&*plain)
         .ok()
         .map(PersonalDetails::tidied)
+}
+
+fn secrets_cipher(key: &Key, node: &str) -> (LessSafeKey, Aad<String>) {
+    (
+        cipher(key, "").0,
+        Aad::from(format!("dctrl/secrets/1\0{node}")),
+    )
+}
+
+/// Encrypts a node's secrets for these data custodians: `server.proto`.
+#[must_use]
+pub fn seal_secrets(node: &str, plain: &[u8], custodians: &[DataKeeper]) -> SecretsShare {
+    let (key, nonce) = (Key::new(random()), random::<NONCE_LEN>());
+    let (mut bytes, (cipher, bound)) = (plain.to_vec(), secrets_cipher(&key, node));
+    cipher
+        .seal_in_place_append_tag(Nonce::assume_unique_for_key(nonce), bound, &mut bytes)
+        .expect("secrets are short");
+    SecretsShare {
+        sealed: [&nonce, &bytes[..]].concat(),
+        wraps: custodians.iter().filter_map(|it| wrap(&key, it)).collect(),
+        digest: Vec::new(),
+    }
+}
+
+/// Decrypts what `node` has shared, for the data custodian with this secret key.
+#[must_use]
+pub fn open_secrets(node: &str, share: &SecretsShare, secret: &Key) -> Option<Zeroizing<Vec<u8>>> {
+    let key = share.wraps.iter().find_map(|it| unwrap(it, secret))?;
+    let (nonce, rest) = share.sealed.split_first_chunk()?;
+    let (mut bytes, (cipher, bound)) = (Zeroizing::new(rest.to_vec()), secrets_cipher(&key, node));
+    let plain = cipher
+        .open_in_place(Nonce::assume_unique_for_key(*nonce), bound, &mut bytes)
+        .ok()?;
+    Some(plain.to_vec().into())
 }
 
 /// Encrypts a data key for a data custodian. Returns `None` if the custodian's key is invalid.

@@ -26,6 +26,7 @@
 mod bell;
 mod counters;
 mod crash;
+pub mod discovery;
 mod federation;
 mod follower;
 mod hints;

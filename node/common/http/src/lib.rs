@@ -234,6 +234,17 @@ async fn accept(
     let _ = timeout(limits::SHUTDOWN_GRACE, closing.closed()).await;
 }
 
+/// Browsers take their time from this header. The one that hyper would add never goes back, so it
+/// stays wrong after a clock that was ahead has been corrected.
+fn dated(mut response: Response) -> Response {
+    if let Ok(date) = httpdate::fmt_http_date(dctrl_host::clock::now()).try_into() {
+        response
+            .headers_mut()
+            .insert(axum::http::header::DATE, date);
+    }
+    response
+}
+
 /// A guard attached to each request. Shutdown waits a limited time for it to be dropped.
 #[derive(Clone)]
 pub struct Awaited {
@@ -263,7 +274,7 @@ impl ServerState {
         let answer = service_fn(move |mut request: hyper::Request<Incoming>| {
             request.extensions_mut().insert(awaited.clone());
             let shared = Arc::clone(&self);
-            async move { Ok::<_, Infallible>(shared.answer(request.map(Body::new), peer).await) }
+            async move { Ok::<_, Infallible>(dated(shared.answer(request.map(Body::new), peer).await)) }
         });
         let served = hyper::server::conn::http1::Builder::new()
             .timer(TokioTimer::new())

@@ -58,23 +58,38 @@ function database(mode, ask) {
   return new Promise((resolve, reject) => {
     const opening = indexedDB.open("dctrl", 1);
     opening.onupgradeneeded = () => opening.result.createObjectStore("keys");
-    opening.onerror = () => reject(opening.error);
+    opening.onerror = opening.onblocked = reject;
     opening.onsuccess = () => {
-      const asked = ask(opening.result.transaction("keys", mode).objectStore("keys"));
-      asked.onsuccess = () => resolve(asked.result);
-      asked.onerror = () => reject(asked.error);
+      try {
+        const transaction = opening.result.transaction("keys", mode);
+        const asked = ask(transaction.objectStore("keys"));
+        transaction.oncomplete = () => resolve(asked.result);
+        transaction.onabort = reject;
+      } catch (error) {
+        reject(error);
+      }
     };
-  });
+  }).catch(() => fail(texts.noStorage));
+}
+
+/**
+ * @param {string} text
+ * @returns {never}
+ */
+function fail(text) {
+  throw new Error(text);
 }
 
 /** This browser's key for this federation. Nothing can read its secret, not even this script. */
 async function own() {
   const found = await database("readonly", (keys) => keys.get(cluster));
   if (found) return found;
-  const made = await crypto.subtle.generateKey({ name: "Ed25519" }, false, ["sign", "verify"]);
+  const made = await crypto.subtle.generateKey({ name: "Ed25519" }, false, ["sign", "verify"])
+    .catch(() => fail(texts.tooOld));
   const pair = /** @type {CryptoKeyPair} */ (made);
   await database("readwrite", (keys) => keys.put(pair, cluster));
-  return pair;
+  // Some private tabs take a key and then have nothing to give back.
+  return await database("readonly", (keys) => keys.get(cluster)) ?? fail(texts.noStorage);
 }
 
 /**
@@ -152,12 +167,18 @@ const clockIsSet = fetch(import.meta.url, { method: "HEAD", cache: "no-store" })
  * Asks the server and shows who we are.
  * @param {string} at
  * @param {RequestInit} [how]
+ * @param {CryptoKeyPair} [other] another key than this browser's
  */
-export async function ask(at, how = {}) {
-  const authorization = `Bearer ${await token(await own())}`;
-  const answer = await fetch(at, { ...how, headers: { ...how.headers, authorization } });
-  setClock(answer);
-  return answer;
+export async function ask(at, how = {}, other) {
+  const once = async () => {
+    const authorization = `Bearer ${await token(other ?? await own())}`;
+    return await fetch(at, { ...how, headers: { ...how.headers, authorization } });
+  };
+  const answer = await once();
+  if (!setClock(answer)) return answer;
+  // The server's clock has been set, so the cookie and that token had the wrong date.
+  await keepPass();
+  return answer.status === 401 ? await once() : answer;
 }
 
 /** What the server has refused, so that it has not happened. */
@@ -228,9 +249,10 @@ export function named(form, name) {
  * Sends a form, and returns the JSON that answers it. An error page becomes an exception.
  * @param {string} at
  * @param {FormData | URLSearchParams} body
+ * @param {CryptoKeyPair} pair
  */
-async function send(at, body) {
-  const answer = await ask(at, { method: "POST", body }).catch(() => {
+async function send(at, body, pair) {
+  const answer = await ask(at, { method: "POST", body }, pair).catch(() => {
     throw new Error(texts.noAnswer);
   });
   if (answer.ok) return await answer.json();
@@ -250,9 +272,11 @@ const unsure = new Map();
  * Has the node turn a form into actions, signs them, and returns the page to show next.
  * @param {HTMLFormElement} form
  * @param {HTMLElement | null} button
+ * @param {CryptoKeyPair} [other] another key than this browser's
  * @returns {Promise<string>}
  */
-async function act(form, button) {
+async function act(form, button, other) {
+  const pair = other ?? await own();
   const fields = new FormData(form, button);
   const pairs = [...fields].map(([name, value]) => [name, String(value)]);
   const said = JSON.stringify(pairs);
@@ -262,11 +286,10 @@ async function act(form, button) {
   body.set("_stamp", stamp);
   try {
     /** @type {{sign: string[], finish: string}} */
-    const draft = await send(form.getAttribute("action") ?? location.href, body);
-    const pair = await own();
+    const draft = await send(form.getAttribute("action") ?? location.href, body, pair);
     const signatures = await Promise.all(draft.sign.map((one) => sign(pair, unhex(one))));
     const signed = new URLSearchParams({ signatures: signatures.map(hex).join("") });
-    const { then } = await send(draft.finish, signed);
+    const { then } = await send(draft.finish, signed, pair);
     unsure.delete(said);
     return then;
   } catch (error) {
@@ -317,6 +340,29 @@ async function signInWithPasskey() {
     client_data: hex(response.clientDataJSON),
     signature: hex(response.signature),
   });
+}
+
+/**
+ * Has the key in a key file admit this browser's key.
+ * @param {HTMLFormElement} form
+ */
+async function signInWithKeyFile(form) {
+  const input = /** @type {HTMLInputElement} */ (form.querySelector("[type=file]"));
+  const text = await input.files?.[0]?.slice(0, 4096).text();
+  const seed = text?.match(/"seed"\s*:\s*"([0-9a-f]{64})"/i)?.[1] ?? fail(texts.noKeyFile);
+  await own();
+  const pkcs8 = unhex(`302e020100300506032b657004220420${seed}`);
+  const privateKey = await crypto.subtle.importKey("pkcs8", pkcs8, "Ed25519", true, ["sign"]);
+  const { kty, crv, x } = await crypto.subtle.exportKey("jwk", privateKey);
+  const publicKey = await crypto.subtle.importKey("jwk", { kty, crv, x }, "Ed25519", true, []);
+  const pair = { privateKey, publicKey };
+  const caller = await (await ask("/api/v1/caller", {}, pair)).json();
+  const member = caller.member?.id ?? fail(texts.noKeyFile);
+  // Ours may have been revoked, or somebody else's.
+  await replaceRevokedKey(new Refused({ detail: "", rule: "key.former" }));
+  const { key, proof } = await agreed("key", "", member);
+  fill(form, { "key.key": key, proof });
+  await act(form, null, pair);
 }
 
 /** Destroys this browser's key, and all that it has kept of the member's pages. */
@@ -414,6 +460,7 @@ async function submit(event) {
     await clockIsSet;
     let then = named(form, "_then");
     if (keyFile) await addKeyFile(form, keyFile);
+    else if ("withKeyFile" in form.dataset) await signInWithKeyFile(form);
     else if (newPasskey) await addPasskey(form, newPasskey);
     else if (withPasskey) await signInWithPasskey();
     else if (isSigned) then = await act(form, event.submitter);
@@ -470,10 +517,13 @@ function giveUp(error) {
   tell(held, error);
 }
 
+document.documentElement.classList.toggle("no-passkeys", !passkey.canWork());
 if (globalThis.crypto?.subtle) {
   document.addEventListener("submit", submit);
   start().catch((error) => {
-    if (held.dispatchEvent(new Event("unreachable", { cancelable: true }))) giveUp(error);
+    const isFinal = [texts.tooOld, texts.noStorage].includes(error.message);
+    const unreachable = new Event("unreachable", { cancelable: true });
+    if (isFinal || held.dispatchEvent(unreachable)) giveUp(error);
   });
 } else {
   giveUp(texts.needsHttps);

@@ -3,6 +3,11 @@
 /** ES256 and RS256. */
 const ALGORITHMS = [-7, -257];
 
+/** Whether this browser has passkeys, and the page has a name for them to belong to. */
+export function canWork() {
+  return "PublicKeyCredential" in globalThis && !/^[\d.]+$|:/.test(location.hostname);
+}
+
 /**
  * Has a passkey made, and returns its id and its public key.
  * @param {{site: string, id: string, name: string, known: Uint8Array<ArrayBuffer>[]}} member

@@ -147,16 +147,13 @@ fn incident(incident: &dctrl_proto::v1::Incident) -> Todo {
         .map_or((incident.text.clone(), ""), |(first, rest)| {
             (format!("{first}."), rest)
         });
-    let is_about_others = incident.id.starts_with("node/") || incident.id == "few-voters";
+    let path = match Vec::from_iter(incident.id.split('/'))[..] {
+        ["node" | "few-voters" | "succession" | "partner", ..] => "/desk/federation".to_owned(),
+        ["fob", member_id, _] => format!("/desk/members/{member_id}"),
+        _ => "/desk/server".to_owned(),
+    };
     Todo::new(recorded(&title), recorded(detail))
-        .at(
-            if is_about_others {
-                "/desk/federation"
-            } else {
-                "/desk/server"
-            },
-            t!("to-do-review"),
-        )
+        .at(&path, t!("to-do-review"))
         .by(&incident.command)
 }
 

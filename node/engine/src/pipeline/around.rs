@@ -34,7 +34,7 @@ pub(crate) struct Views {
 /// All of it.
 pub(crate) struct Around {
     begun: Instant,
-    store: Store,
+    pub(super) store: Store,
     batch_writer: BatchWriter,
     pub(super) states: States,
     pub(super) gossip: Gossip,

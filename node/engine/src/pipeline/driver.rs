@@ -2,15 +2,16 @@
 //! whatever has come.
 
 use std::{
+    collections::BTreeMap,
     sync::mpsc::{Receiver, TryRecvError},
-    time::Duration,
+    time::{Duration, Instant},
 };
 
 use bytes::Bytes;
-use dctrl_consensus::{Input, Output, RefusalReason};
+use dctrl_consensus::{Input, Output, PublicKey, RefusalReason};
 use dctrl_host::process::Watchdog;
 use dctrl_net::gossip::Gossip;
-use dctrl_pipeline::{Pipeline, Restored, Rules};
+use dctrl_pipeline::{Pipeline, Restored, Rules, Superseded};
 
 use super::{Around, Command, Ordered, PipelineError};
 use crate::checker::Checker;
@@ -22,6 +23,9 @@ const COMMANDS_PER_TURN_MAX: usize = 512;
 /// Bytes of commands taken before outputs are performed.
 const BYTES_PER_TURN_MAX: usize = 4 << 20;
 
+/// The core waits for times of the wall clock, which may be set meanwhile.
+const SLEEP_MAX: Duration = Duration::from_secs(2);
+
 /// The pipeline with all that is around it, owned by its thread.
 pub(crate) struct Driver<A: Ordered> {
     pub(super) pipeline: Pipeline<A, Around>,
@@ -31,6 +35,9 @@ pub(crate) struct Driver<A: Ordered> {
     pub(super) more: bool,
     /// When a peer's messages may be taken that its budget keeps back.
     pub(super) peers_wait: Option<Duration>,
+    /// When each peer's announcement of a recovery was last judged.
+    pub(super) judged: BTreeMap<PublicKey, Instant>,
+    pub(super) superseded: Option<Superseded>,
     /// What the service manager hears.
     watchdog: Watchdog,
 }
@@ -49,6 +56,8 @@ impl<A: Ordered> Driver<A> {
             checker,
             more: false,
             peers_wait: None,
+            judged: BTreeMap::new(),
+            superseded: None,
             watchdog: Watchdog::default(),
         }
     }
@@ -73,6 +82,9 @@ impl<A: Ordered> Driver<A> {
                 outputs.extend(self.receive(from, message));
             }
             let stop = self.take_commands(&commands, &mut outputs);
+            if let Some(by) = self.superseded.take() {
+                return Err(by.into());
+            }
             self.pipeline.take_time(&self.around, &mut outputs);
             self.pipeline.settle(&mut self.around, outputs)?;
             if stop {
@@ -90,7 +102,7 @@ impl<A: Ordered> Driver<A> {
             return Duration::ZERO;
         }
         let longest = self.pipeline.timeout(&self.around);
-        let longest = longest.min(self.watchdog.timeout());
+        let longest = longest.min(self.watchdog.timeout()).min(SLEEP_MAX);
         self.peers_wait.map_or(longest, |peers| peers.min(longest))
     }
 

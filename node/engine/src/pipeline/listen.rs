@@ -2,15 +2,20 @@
 //!
 //! What has come since the last turn is checked together and stepped in order.
 
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
-use dctrl_consensus::{Input, Message, Output, PublicKey, Recipient, message::VerifiedMessage};
+use dctrl_consensus::{
+    Certificate, Input, Message, Output, PublicKey, Recipient, message::VerifiedMessage,
+};
+use dctrl_pipeline::Superseded;
 
 use super::{Driver, Ordered, PipelineError};
 use crate::checker::Left;
 
 /// An event that took longer was not sent when it was made.
 const ARRIVAL_MAX: Duration = Duration::from_secs(1);
+/// Judging a recovery checks every change of membership, and peers repeat theirs for ever.
+const JUDGE_EVERY: Duration = Duration::from_secs(20);
 
 impl<A: Ordered> Driver<A> {
     /// Sleeps until there is something to do, and puts what peers sent into
@@ -35,7 +40,28 @@ impl<A: Ordered> Driver<A> {
         checked
     }
 
+    fn judge_recovery(&mut self, from: PublicKey, certificate: &Certificate) {
+        if self
+            .judged
+            .get(&from)
+            .is_some_and(|at| at.elapsed() < JUDGE_EVERY)
+        {
+            return;
+        }
+        self.judged.insert(from, Instant::now());
+        if crate::recovery::gives_way(&self.around.store.snapshot(), from, certificate) {
+            let header = &certificate.header;
+            self.superseded = Some(Superseded {
+                index: header.index,
+                time_ms: header.time.as_millis(),
+            });
+        }
+    }
+
     pub(super) fn receive(&mut self, from: PublicKey, message: VerifiedMessage) -> Vec<Output> {
+        if let Message::Recovery(certificate) = message.message() {
+            self.judge_recovery(from, certificate);
+        }
         if let Message::Events(events) = message.message()
             && let [event] = events.as_slice()
             && self.pipeline.roster().index_of(&from) == Some(event.header().creator)

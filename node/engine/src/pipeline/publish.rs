@@ -47,7 +47,7 @@ impl Publisher {
                 let publish = |topic: &str, frame: Vec<u8>| bus.publish(topic, frame.into());
                 height = round(&store, height, ROUND_BYTES_MAX, publish)?;
                 // The height beacon repeats it with the roster's number.
-                bus.tip_hint(height, 0);
+                bus.tip_hint(height, None);
             }
             Ok(())
         };

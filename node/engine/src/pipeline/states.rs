@@ -340,7 +340,10 @@ impl Worker {
             [oldest, _, ..] => Some(oldest.export.manifest().height),
             _ => None,
         });
-        if let Some(oldest) = oldest {
+        // After a leap of the clock every block seems old, and a rewind would need them.
+        if let Some(oldest) =
+            oldest.filter(|_| !dctrl_ledger::query::is_after_leap(&self.store.snapshot()))
+        {
             // The seal's own certificate is what it is offered with.
             let first = self.store.first_to_keep(self.keep_blocks, final_height)?;
             self.store.prune_blocks(oldest.min(first))?;

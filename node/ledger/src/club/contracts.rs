@@ -59,6 +59,7 @@ pub(crate) static FEATURE: Feature = Feature {
     blocks_member_leaving: require_unbound,
     machine_move_parties: reach::move_parties,
     blocks_site_removal: &[SiteBlocker::any(3, "contracts", exist_at).reserving(exist_at)],
+    waits_after_leap: true,
     ..Feature::NONE
 };
 

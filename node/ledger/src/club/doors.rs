@@ -79,7 +79,7 @@ fn texts(state: &dyn StateRead, key: &[u8], value: &[u8], visit: &mut VisitText<
 /// A door with the machine that it is.
 pub(crate) struct Entrance {
     pub(crate) door: Door,
-    machine: Machine,
+    pub(crate) machine: Machine,
 }
 
 pub(crate) fn entrance(state: &dyn StateRead, machine_id: &MachineId) -> Result<Entrance, Refusal> {
@@ -154,7 +154,7 @@ impl Entrance {
         self.door.times_for(roles, &groups.unwrap_or_default())
     }
 
-    fn for_fob(&self, state: &dyn StateRead, fob_id: &[u8]) -> Access {
+    pub(crate) fn for_fob(&self, state: &dyn StateRead, fob_id: &[u8]) -> Access {
         let fob = fobs::find(state, fob_id).map_err(|_| Verdict::Unknown)?;
         match self.for_member(state, &fob.member_id) {
             _ if fob.revoked => Err(Verdict::Revoked),

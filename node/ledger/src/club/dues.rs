@@ -28,7 +28,7 @@ use crate::club::clubs;
 use crate::core::deadlines::Queue;
 use crate::core::feature::Feature;
 use crate::core::scope::Scope;
-use crate::core::tables;
+use crate::core::{clock, tables};
 use crate::identity::club_records;
 
 pub(crate) use actions::transfer::{
@@ -59,6 +59,7 @@ pub(crate) static FEATURE: Feature = Feature {
     dues_payment_changed: chain::follow,
     dues_received: money::receive,
     recovered: |scope, _| invoices::skip_high_counts(scope),
+    waits_after_leap: true,
     ..Feature::NONE
 };
 
@@ -94,6 +95,8 @@ pub(crate) struct File {
     zone: Zone,
     /// When time alone may change something.
     next_ms: Option<u64>,
+    /// The day is in doubt, so only payments have consequences.
+    has_leapt: bool,
 }
 
 impl File {
@@ -112,6 +115,7 @@ impl File {
             returned_invoice_id: String::new(),
             address: String::new(),
             next_ms: None,
+            has_leapt: clock::has_leapt(scope),
         }
     }
 
@@ -128,7 +132,7 @@ impl File {
         if day > self.today {
             self.wake(self.zone.at_ms(day, 0));
         }
-        day <= self.today
+        day <= self.today && !self.has_leapt
     }
 
     fn wake(&mut self, at_ms: u64) {
@@ -143,14 +147,20 @@ impl File {
     /// Issues, collects, reminds and locks what is due, and keeps it all.
     pub(crate) fn close(mut self, scope: &mut Scope<'_>) {
         money::collect(scope, &mut self);
-        while issue::next(scope, &mut self) || in_currency::collect(scope, &mut self) {
+        while (!self.has_leapt && issue::next(scope, &mut self))
+            || in_currency::collect(scope, &mut self)
+        {
             money::collect(scope, &mut self);
         }
         status::end_in_time(scope, &mut self);
         if self.membership.standing().has_ended() {
             money::waive_fees(scope, &mut self);
         }
-        dunning::advance(scope, &mut self);
+        if self.has_leapt {
+            self.wake(scope.time_ms() + 1);
+        } else {
+            dunning::advance(scope, &mut self);
+        }
         status::conclude(scope, &mut self);
         if self.membership.standing().has_ended() {
             let id = &self.membership.member_id;

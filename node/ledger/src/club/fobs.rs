@@ -11,6 +11,7 @@ mod actions {
 mod account;
 pub(crate) mod authority;
 pub(crate) mod keys;
+pub(crate) mod lost_blocks;
 pub(crate) mod query;
 
 pub(crate) use account::{charged, for_machine, pays_from_account};
@@ -23,7 +24,7 @@ use crate::core::feature::{Feature, Reaches};
 use crate::core::personal::{PersonalTable, TextUse};
 use crate::core::refuse::{ensure, exhausted, not_found, precond};
 use crate::core::scope::{Change, Scope, View};
-use crate::core::tables;
+use crate::core::{recovery, tables};
 use crate::identity::responsibility::quota::Quota;
 use crate::identity::{responsibility, sites};
 
@@ -190,6 +191,7 @@ fn revoke(scope: &mut Scope<'_>, fob: Fob) {
 fn block(scope: &mut Scope<'_>, mut fob: Fob) {
     QUOTA.release(scope, &hex::encode(&fob.id));
     fob.revoked = true;
+    recovery::note_revocation(scope);
     save(scope, &fob);
 }
 

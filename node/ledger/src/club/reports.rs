@@ -43,6 +43,7 @@ pub(crate) static FEATURE: Feature = Feature {
     personal: &[log::PERSONAL],
     conclude: log::conclude,
     condition_changed: log::cash,
+    waits_after_leap: true,
     ..Feature::NONE
 };
 

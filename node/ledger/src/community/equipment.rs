@@ -65,6 +65,7 @@ pub(crate) static FEATURE: Feature = Feature {
         .reserving(|state, id| BY_SITE.has(state, id)),
         SiteBlocker::any(4, "retired assets", retired_at).reserving(|_, _| false),
     ],
+    waits_after_leap: true,
     ..Feature::NONE
 };
 

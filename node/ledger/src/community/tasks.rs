@@ -49,6 +49,7 @@ pub(crate) static FEATURE: Feature = Feature {
     personal: texts::TABLES,
     deadlines: &[&time::DUE],
     blocks_site_removal: &[SiteBlocker::any(6, "lists", lists::exist_at)],
+    waits_after_leap: true,
     ..Feature::NONE
 };
 

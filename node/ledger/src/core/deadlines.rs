@@ -9,7 +9,7 @@
 use crate::StateRead;
 use crate::core::keys::text;
 use crate::core::scope::{Change, Scope};
-use crate::core::{budget, feature, migration, tables, void};
+use crate::core::{budget, clock, feature, migration, tables, void};
 use dctrl_proto::protocol_version::NEWEST;
 
 /// The most deadlines that one queue fires per block. The rest wait for the next block.
@@ -154,21 +154,24 @@ impl Queue {
     }
 }
 
-fn queues(protocol_version: u32) -> impl Iterator<Item = &'static Queue> {
-    let queues = feature::of(protocol_version).flat_map(|feature| feature.deadlines);
-    queues.copied()
+fn queues(protocol_version: u32, has_leapt: bool) -> impl Iterator<Item = &'static Queue> {
+    feature::of(protocol_version)
+        .filter(move |feature| !(has_leapt && feature.waits_after_leap))
+        .flat_map(|feature| feature.deadlines)
+        .copied()
 }
 
 /// The tables whose first row every block reads, and whose rows are deleted from the front.
 pub fn queue_tables() -> impl Iterator<Item = &'static [u8]> {
-    queues(NEWEST)
+    queues(NEWEST, false)
         .map(|queue| queue.table)
         .chain([super::keys::FORGOTTEN])
 }
 
 /// Fires what is due by the block's time, feature by feature.
 pub(crate) fn fire_due(scope: &mut Scope<'_>) {
-    queues(scope.protocol_version()).for_each(|queue| queue.fire_due(scope));
+    queues(scope.protocol_version(), clock::has_leapt(scope))
+        .for_each(|queue| queue.fire_due(scope));
 }
 
 /// The consensus time at which a deadline or migration next needs a block.
@@ -176,7 +179,7 @@ pub(crate) fn next_ms(scope: &Scope<'_>) -> Option<u64> {
     if scope.has(Change::Indexes) && migration::need_a_block(scope) {
         return Some(scope.time_ms());
     }
-    let next_ms = queues(scope.protocol_version())
+    let next_ms = queues(scope.protocol_version(), clock::has_leapt(scope))
         .filter_map(|queue| queue.next_ms(scope))
         .min()?;
     // A backlog asks for another block at once: the nodes tick whenever this time has moved.

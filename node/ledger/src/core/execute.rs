@@ -121,7 +121,7 @@ pub(super) fn apply_steps(
             let kept_until_ms = tables::meta(state).time_ms;
             recovery::carry_out(
                 &mut scope,
-                &Recovery {
+                Recovery {
                     kept_until_ms,
                     ..asked
                 },

@@ -132,6 +132,8 @@ pub(crate) struct Feature {
     pub(crate) sale_reported: fn(&mut Scope<'_>, &Machine, &MachineReport),
     /// Later blocks were lost, and may have used numbers that the state does not know of.
     pub(crate) recovered: fn(&mut Scope<'_>, &Recovery),
+    /// Its deadlines wait after a leap of the clock, because they bill people or send them email.
+    pub(crate) waits_after_leap: bool,
 }
 
 /// Whether an erasure applies to a site.
@@ -261,6 +263,7 @@ impl Feature {
         machine_heard: |_, _, _| {},
         sale_reported: |_, _, _| {},
         recovered: |_, _| {},
+        waits_after_leap: false,
     };
 }
 

@@ -10,12 +10,18 @@
 use dctrl_proto::v1::Recovery;
 use prost::Message;
 
-use super::scope::Scope;
+use super::scope::{Change, Scope};
 use super::tables;
 use crate::StateRead;
 
 /// How many recoveries there have been.
 pub(crate) const COUNT: &[u8] = b"recoveries";
+
+/// The time of the last one, from protocol version 3 on.
+pub(crate) const LAST: &[u8] = b"last-recovery";
+/// When a fob, a device or an API key was last revoked.
+pub(crate) const REVOKED: &[u8] = b"last-revocation";
+const LOST_MAX: u32 = 20;
 
 /// The transactions of a recovery block.
 #[must_use]
@@ -31,13 +37,35 @@ pub(super) fn parse(transactions: &[&[u8]]) -> Option<Recovery> {
     }
 }
 
-pub(crate) fn count(state: &dyn StateRead) -> u32 {
+/// How many recoveries there have been, including those that are known to have been lost.
+#[must_use]
+pub fn count(state: &dyn StateRead) -> u32 {
     tables::read(state, COUNT).unwrap_or(0)
 }
 
-pub(super) fn carry_out(scope: &mut Scope<'_>, recovery: &Recovery) {
-    scope.put(COUNT.to_vec(), &(count(scope) + 1));
-    scope
-        .features()
-        .for_each(|feature| (feature.recovered)(scope, recovery));
+/// When access was last revoked. A backup from before then would grant it again.
+#[must_use]
+pub fn last_revocation_ms(state: &dyn StateRead) -> u64 {
+    tables::read(state, REVOKED).unwrap_or(0)
+}
+
+pub(crate) fn note_revocation(scope: &mut Scope<'_>) {
+    if scope.has(Change::CatchingUp) {
+        scope.put(REVOKED.to_vec(), &scope.time_ms());
+    }
+}
+
+pub(super) fn carry_out(scope: &mut Scope<'_>, mut recovery: Recovery) {
+    if scope.has(Change::CatchingUp) {
+        scope.put(LAST.to_vec(), &scope.time_ms());
+    } else {
+        recovery.lost_recoveries = 0;
+    }
+    // Each lost recovery has skipped numbers, too, and those after them may have been used.
+    for _ in 0..=recovery.lost_recoveries.min(LOST_MAX) {
+        scope.put(COUNT.to_vec(), &(count(scope) + 1));
+        scope
+            .features()
+            .for_each(|feature| (feature.recovered)(scope, &recovery));
+    }
 }

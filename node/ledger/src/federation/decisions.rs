@@ -50,5 +50,6 @@ pub(crate) static FEATURE: Feature = Feature {
         guard: actions::propose::prepare,
         execute: actions::propose::open,
     }),
+    waits_after_leap: true,
     ..Feature::NONE
 };

@@ -13,6 +13,7 @@ mod actions {
 }
 pub(crate) mod agree;
 mod calls;
+pub(crate) mod catch_up;
 pub(crate) mod guests;
 mod keys;
 pub(super) mod limits;

@@ -13,7 +13,7 @@ use crate::core::feature::Feature;
 use crate::core::index::{Derived, Index};
 use crate::core::keys::text;
 use crate::core::scope::Scope;
-use crate::core::tables;
+use crate::core::{recovery, tables};
 use crate::identity::grants::{self, API_KEY};
 use crate::identity::responsibility::quota::Quota;
 
@@ -100,6 +100,7 @@ fn remove(scope: &mut Scope<'_>, key: &ApiKey) {
     scope.delete_if_present(text(USED, &row));
     EXPIRY.set(scope, &row, None);
     QUOTA.release(scope, &row);
+    recovery::note_revocation(scope);
     note_change(scope);
 }
 

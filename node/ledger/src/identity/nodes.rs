@@ -40,6 +40,7 @@ pub(crate) mod keys;
 mod proposals;
 pub(crate) mod query;
 pub(crate) mod records;
+pub(crate) mod server_keys;
 mod settle;
 mod standbys;
 mod upgrade;

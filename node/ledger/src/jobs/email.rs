@@ -48,6 +48,8 @@ pub(crate) static FEATURE: Feature = Feature {
     migrations: &[&OLD_NEWS],
     deadlines: &[&ENDS, &NEWS_ENDS],
     watched: &[keys::WAITING, keys::EMAILS],
+    waits_after_leap: true,
+    recovered: |scope, _| skip_ids(scope),
     ..Feature::NONE
 };
 
@@ -74,6 +76,14 @@ static OLD_NEWS: Migration = Migration {
     table: keys::NEWS,
     visit: |scope, key, _| keep_news(scope, &String::from_utf8_lossy(&key[keys::NEWS.len()..])),
 };
+
+/// An email's id is in its Message-ID, and mail programs hide a second email with the same one.
+fn skip_ids(scope: &mut Scope<'_>) {
+    if scope.has(Change::CatchingUp) {
+        let last: u64 = tables::read(scope, keys::NUMBER).unwrap_or(0);
+        scope.put(keys::NUMBER.to_vec(), &(last + 1_000_000));
+    }
+}
 
 fn keep_news(scope: &mut Scope<'_>, id: &str) {
     if scope.has(Change::Retention) {

@@ -1,6 +1,7 @@
 //! Doors. After each block the audit compares every list with the answer to an access request.
 
 mod hours;
+mod recovery;
 
 pub(crate) use hours::hours_actions;
 

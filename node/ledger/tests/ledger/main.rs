@@ -60,6 +60,7 @@ mod restocking;
 mod risk;
 mod rosters;
 mod served;
+mod servers;
 mod side_chains;
 mod sight;
 mod sign_in;

@@ -37,7 +37,7 @@ pub(crate) fn add(
 
 fn revoke(federation: &mut Federation, signer: u8, key: u8) -> Result<String, Refusal> {
     let key = Key::new(key).public();
-    federation.submit(signer, &KeyRevoke { key })
+    federation.submit(signer, &KeyRevoke { key, force: false })
 }
 
 fn give(federation: &mut Federation, signer: u8, sats: u64) -> Result<String, Refusal> {

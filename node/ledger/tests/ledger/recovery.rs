@@ -176,3 +176,23 @@ fn a_standby_that_takes_over_shuts_out_the_voter_and_keeps_the_other_standbys() 
     pay_alone(&mut all, ECHO, 0);
     assert_eq!(query::unclaimed(&all.state).len(), 1);
 }
+
+#[test]
+fn restoring_the_same_backup_again_skips_what_followed_the_first_restore() {
+    let [first, second] = [0, 1].map(|lost_recoveries| {
+        let mut all = club_with(json!({}), json!({"plan_id": "year"}));
+        let before = given_out(&all);
+        let transactions = recovery::transactions(&Recovery {
+            key: Key::new(ALPHA).public(),
+            lost_recoveries,
+            ..Recovery::default()
+        });
+        all.raw_block(&transactions.each_ref().map(Vec::as_slice));
+        all.enrol("carol", json!({"terms": {"plan_id": "year"}}));
+        &given_out(&all) - &before
+    });
+    assert!(
+        !first.is_empty() && first.is_disjoint(&second),
+        "{first:?}, then {second:?}"
+    );
+}

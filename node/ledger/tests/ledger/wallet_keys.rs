@@ -73,12 +73,15 @@ fn the_key_of_an_address_signs_until_it_is_revoked() {
         assert_eq!(done.map(|one| one.action_id).collect::<Vec<_>>(), ids);
         let first = KeyRevoke {
             key: Key::new(ALICE).public(),
+            force: false,
         };
         assert_eq!(
             federation.submit(ALICE, &first).unwrap_err().rule,
             "key.last"
         );
-        federation.submit(ALICE, &KeyRevoke { key }).unwrap();
+        federation
+            .submit(ALICE, &KeyRevoke { key, force: false })
+            .unwrap();
         assert_eq!(
             admit(&federation.state, federation.now_ms, &late)
                 .unwrap_err()

@@ -105,7 +105,7 @@ fn the_tip_hint_names_the_final_height() {
     let zap = zap(&[ALICE]);
     let bus = start(&zap);
     let alice = subscribe(&bus, ALICE, &[topic::TIP_HINT]);
-    bus.tip_hint(42, 0);
+    bus.tip_hint(42, None);
     let parts = alice.recv_multipart(0).unwrap();
     assert_eq!(parts[0], topic::wire(topic::TIP_HINT));
     assert_eq!(TipHint::decode(&*parts[1]).unwrap().final_height, 42);

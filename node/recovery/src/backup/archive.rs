@@ -5,10 +5,8 @@ use std::{
     io::{self, BufReader, BufWriter},
     os::unix::fs::MetadataExt,
     path::{Path, PathBuf},
-    time::UNIX_EPOCH,
 };
 
-use dctrl_auth::Identity;
 use dctrl_host::clock;
 use dctrl_settings::{Config, home};
 use dctrl_vault::Secret;
@@ -18,9 +16,10 @@ use super::{
     BackupError, Extent, at,
     cipher::{Decryptor, Encryptor},
     contents,
+    key::{fingerprint, recovery_key},
+    rotation,
+    storage::files_in,
 };
-
-const SUFFIX: &str = ".backup";
 
 /// The space that must remain free after a backup to the data disk.
 const SPARE_BYTES: u64 = 512 << 20;
@@ -35,79 +34,36 @@ pub struct Archive {
     pub bytes: u64,
 }
 
-pub(super) fn key_file(config: &Config) -> PathBuf {
-    config.key.with_file_name("backup.key")
-}
-
-/// The key that opens this node's backups. It is made if there is none.
-pub fn recovery_key(config: &Config) -> Result<Secret, BackupError> {
-    let file = key_file(config);
-    if !file.exists() {
-        let groups = dctrl_auth::random::<16>()
-            .chunks(2)
-            .map(hex::encode_upper)
-            .collect::<Vec<_>>();
-        home::write(&file, groups.join("-") + "\n").map_err(at(&file))?;
-    }
-    Ok(fs::read_to_string(&file).map_err(at(&file))?.trim().into())
-}
-
-/// What the names of this node's backups begin with. Several nodes may share a folder.
-fn prefix(config: &Config) -> String {
-    format!(
-        "dctrl-{}-",
-        Identity::load(&config.key)
-            .map(|it| hex::encode(&it.public_key()[..4]))
-            .unwrap_or_default()
-    )
-}
-
 /// This node's backups, the newest last. Those that a wrong clock has dated ahead count as the oldest.
 pub fn archives(config: &Config) -> Vec<Archive> {
-    let (prefix, now_ms) = (prefix(config), clock::now_ms());
-    let describe = |entry: fs::DirEntry| {
-        entry
-            .file_name()
-            .to_str()
-            .filter(|name| name.starts_with(&prefix) && name.ends_with(SUFFIX))?;
-        let file = entry.metadata().ok()?;
-        let time_ms = u64::try_from(
-            file.modified()
-                .ok()?
-                .duration_since(UNIX_EPOCH)
-                .ok()?
-                .as_millis(),
-        )
-        .ok()?;
+    let (folder, now_ms) = (config.backup_folder(), clock::now_ms());
+    let describe = |name: rotation::Name| {
+        let path = folder.join(&name.text);
         Some(Archive {
-            path: entry.path(),
-            time_ms: if time_ms > now_ms + 60_000 {
+            time_ms: if name.is_ahead_of(now_ms) {
                 0
             } else {
-                time_ms
+                name.time_ms
             },
-            bytes: file.len(),
+            bytes: fs::metadata(&path).ok()?.len(),
+            path,
         })
     };
-    let mut all: Vec<Archive> = fs::read_dir(config.backup_folder())
+    rotation::own(config, &files_in(&folder).unwrap_or_default())
         .into_iter()
-        .flatten()
-        .flatten()
         .filter_map(describe)
-        .collect();
-    all.sort_by_key(|one| one.time_ms);
-    all
+        .collect()
 }
 
-/// Whether one failed disk would take both the data and the backups.
-pub fn is_on_data_disk(config: &Config) -> bool {
+/// Whether one failed disk would take both the data and this folder.
+pub fn is_on_data_disk(config: &Config, folder: &Path) -> bool {
     let device = |folder: &Path| {
         folder
             .ancestors()
             .find_map(|it| fs::metadata(it).ok())
             .map(|it| it.dev())
     };
-    device(&config.backup_folder()).is_none_or(|own| device(&config.data) == Some(own))
+    device(folder).is_none_or(|own| device(&config.data) == Some(own))
 }
 
 /// Reads a whole backup, and hands each file in it to `take`.
@@ -124,34 +80,70 @@ pub(super) fn read(
     io::copy(&mut archive.into_inner(), &mut io::sink()).map(drop)
 }
 
-/// Writes a backup, verifies it, and removes the oldest ones. The node may run. It gives up once
+/// Writes a backup, verifies it, and rotates the older ones. The node may run. It gives up once
 /// `keep_going` is false.
 ///
 /// # Errors
 /// If a file cannot be read or written, or there is no room.
 pub fn archive(config: &Config, keep_going: &dyn Fn() -> bool) -> Result<PathBuf, BackupError> {
-    let (folder, key) = (config.backup_folder(), recovery_key(config)?);
+    let folder = config.backup_folder();
+    let path = write(config, folder.clone(), keep_going)?;
+    let name = path.file_name().unwrap_or_default().to_string_lossy();
+    for old in rotation::obsolete(config, &files_in(&folder).map_err(at(&folder))?, &name) {
+        fs::remove_file(folder.join(old.text)).map_err(at(&folder))?;
+    }
+    Ok(path)
+}
+
+/// Saves everything before a step that discards data, where rotation does not reach it.
+pub(crate) fn for_undoing(config: &Config) -> Result<PathBuf, BackupError> {
+    write(config, crate::undo_folder(config), &|| true)
+}
+
+/// Gives up the oldest daily, weekly and monthly backups before it lets the data's disk fill up.
+fn make_room(config: &Config, folder: &Path, bytes: u64) -> io::Result<()> {
+    let mut spare = archives(config);
+    spare.truncate(spare.len().saturating_sub(config.backup.keep));
+    let mut spare = spare.into_iter().filter(|it| {
+        it.time_ms > 0 && it.path.starts_with(folder) && super::key::is_on_paper(config)
+    });
+    let needed = bytes
+        + if is_on_data_disk(config, folder) {
+            SPARE_BYTES
+        } else {
+            0
+        };
+    // Some network folders report no size at all.
+    while statvfs(folder)
+        .is_ok_and(|it| it.blocks() > 0 && it.blocks_available() * it.fragment_size() < needed)
+    {
+        fs::remove_file(spare.next().ok_or(io::ErrorKind::StorageFull)?.path)?;
+    }
+    Ok(())
+}
+
+fn write(
+    config: &Config,
+    folder: PathBuf,
+    keep_going: &dyn Fn() -> bool,
+) -> Result<PathBuf, BackupError> {
+    let (key, node) = (recovery_key(config)?, rotation::node(config));
+    let path = folder.join(rotation::name(&node, clock::now_ms(), &fingerprint(&key)));
     home::make_folder(&folder).map_err(at(&folder))?;
     let contents = contents(config, Extent::Complete)?;
+    if contents.height == Some(0) && !archives(config).is_empty() {
+        return Err(BackupError::Refused(dctrl_ui::t!(
+            "recorded-incident-no-data"
+        )));
+    }
     let bytes: u64 = contents
         .files
         .iter()
         .filter_map(|(_, from)| fs::metadata(from).ok())
         .map(|it| it.len())
         .sum();
-    let free = statvfs(&folder)
-        .map(|it| it.blocks_available() * it.fragment_size())
-        .unwrap_or(u64::MAX);
-    if is_on_data_disk(config) && free < bytes + SPARE_BYTES {
-        return Err(at(&folder)(io::ErrorKind::StorageFull.into()));
-    }
-    let time = humantime::format_rfc3339_seconds(clock::now())
-        .to_string()
-        .replace(':', "");
-    let (path, draft) = (
-        folder.join(format!("{}{time}{SUFFIX}", prefix(config))),
-        folder.join(prefix(config) + "unfinished"),
-    );
+    make_room(config, &folder, bytes).map_err(at(&folder))?;
+    let draft = folder.join(format!("dctrl-{node}-unfinished"));
     let go_on = || {
         keep_going()
             .then_some(())
@@ -180,9 +172,5 @@ pub fn archive(config: &Config, keep_going: &dyn Fn() -> bool) -> Result<PathBuf
     write()
         .inspect_err(|_| drop(fs::remove_file(&draft)))
         .map_err(at(&path))?;
-    let others = archives(config).into_iter().filter(|one| one.path != path);
-    for old in others.rev().skip(config.backup.keep - 1) {
-        fs::remove_file(&old.path).map_err(at(&old.path))?;
-    }
     Ok(path)
 }

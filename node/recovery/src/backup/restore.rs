@@ -3,12 +3,15 @@
 use std::{
     fs::{self, File},
     io::{self, Write},
+    os::unix::fs::{MetadataExt, PermissionsExt},
     path::{Component, Path, PathBuf},
 };
 
 use dctrl_engine::disk::Disk;
 use dctrl_settings::{Config, home};
+use dctrl_ui::t;
 use dctrl_vault::Secret;
+use dctrl_workers::incidents::utc;
 use ring::digest::{Context, SHA256};
 
 use super::{
@@ -17,30 +20,39 @@ use super::{
 use crate::Step;
 
 /// Restores a backup to the paths in the settings, or in the backup's own settings if there are
-/// none yet. Nothing is overwritten, and a failure leaves no new files. `key` supplies the recovery
-/// key of an encrypted backup. Returns the operator's remaining steps.
+/// none yet. Data that is damaged or empty is set aside, and with `replace` any other data too. `key`
+/// supplies the recovery key of an encrypted backup. Returns the operator's remaining steps.
 ///
 /// # Errors
 /// If the backup is damaged, something is in its place, or the disk fails.
 pub fn restore(
     backup: &Path,
     settings: &Path,
+    replace: bool,
     key: impl FnOnce() -> io::Result<Secret>,
 ) -> Result<Vec<String>, BackupError> {
     let settings = std::path::absolute(settings).map_err(at(settings))?;
-    let home = home::folder_of(&settings);
+    let install =
+        |folder: &Path, names: &[PathBuf]| match put_in_place(folder, names, &settings, false) {
+            Err(BackupError::AlreadyExists(found)) if settings.exists() => super::in_place::begin(
+                folder,
+                names,
+                &dctrl_settings::load(&settings)?,
+                replace,
+                found,
+            ),
+            other => other,
+        };
     if !fs::metadata(backup).map_err(at(backup))?.is_file() {
-        return put_in_place(backup, &check(backup)?, &settings);
+        return install(backup, &check(backup)?);
     }
     let key = key().map_err(at(backup))?;
     // The whole file is read first, so that damage is not taken for a fault of this disk.
     archive::read(backup, &key, |_| Ok(())).map_err(at(backup))?;
-    home::make_folder(home).map_err(at(home))?;
-    let unpacked = tempfile::Builder::new()
-        .prefix("restoring-")
-        .tempdir_in(home)
-        .map_err(at(home))?;
-    let mut names = Vec::new();
+    let (unpacked, mut names) = (
+        scratch_folder(&settings).map_err(at(&settings))?,
+        Vec::new(),
+    );
     let unpack = archive::read(backup, &key, |entry| {
         if entry.header().entry_type().is_file() && entry.unpack_in(unpacked.path())? {
             names.push(entry.path()?.into_owned());
@@ -48,13 +60,37 @@ pub fn restore(
         Ok(())
     });
     unpack.map_err(at(backup))?;
-    put_in_place(unpacked.path(), &names, &settings)
+    install(unpacked.path(), &names)
 }
 
-fn put_in_place(
+/// A temporary folder on the disk that the data will be on.
+pub fn scratch_folder(settings: &Path) -> io::Result<tempfile::TempDir> {
+    let log = dctrl_settings::load(settings)
+        .ok()
+        .map(|it| it.log.dir)
+        .filter(|it| it.is_dir());
+    let parent = log.as_deref().unwrap_or(home::folder_of(settings));
+    home::make_folder(parent)?;
+    tempfile::Builder::new()
+        .prefix("restoring-")
+        .permissions(PermissionsExt::from_mode(0o700))
+        .tempdir_in(parent)
+}
+
+/// When a backup was made.
+pub(super) fn time_ms(folder: &Path, names: &[PathBuf]) -> u64 {
+    let times = names
+        .iter()
+        .filter_map(|name| fs::metadata(folder.join(name)).ok());
+    1000 * times.map(|it| it.mtime().unsigned_abs()).max().unwrap_or(0)
+}
+
+/// With `keep_existing`, a file that is there already stays, even if the backup's differs.
+pub(super) fn put_in_place(
     folder: &Path,
     names: &[PathBuf],
     settings: &Path,
+    keep_existing: bool,
 ) -> Result<Vec<String>, BackupError> {
     // A server that waits for its set-up starts as soon as there are settings, so they come last.
     let draft = (!settings.exists()).then(|| settings.with_extension("toml.new"));
@@ -68,7 +104,7 @@ fn put_in_place(
             file: settings.to_owned(),
             ..dctrl_settings::load(draft.as_deref().unwrap_or(settings))?
         };
-        for (from, to) in copies(folder, names, &config)? {
+        for (from, to) in copies(folder, names, &config, keep_existing)? {
             put(&from, &to, &mut written)?;
         }
         let has_data = names.iter().any(|name| name.starts_with(DATA));
@@ -82,7 +118,10 @@ fn put_in_place(
             .iter()
             .try_for_each(|draft| fs::rename(draft, settings))
             .map_err(at(settings))?;
-        Ok(left_to_do(&config, has_data))
+        Ok(left_to_do(
+            &config,
+            has_data.then(|| time_ms(folder, names)),
+        ))
     };
     work().inspect_err(|_| written.iter().for_each(|path| drop(fs::remove_file(path))))
 }
@@ -92,6 +131,7 @@ fn copies(
     folder: &Path,
     names: &[PathBuf],
     config: &Config,
+    keep_existing: bool,
 ) -> Result<Vec<(PathBuf, PathBuf)>, BackupError> {
     let mut locations = locations(config, Extent::Complete);
     locations.push((DATA, config.data.clone()));
@@ -114,7 +154,7 @@ fn copies(
     let (found, mut free): (Vec<(PathBuf, PathBuf)>, Vec<_>) = all.partition(|(_, to)| to.exists());
     let mut there = Vec::new();
     for (from, to) in found {
-        if sum_of(&from).map_err(at(&from))? != sum_of(&to).map_err(at(&to))? {
+        if !keep_existing && sum_of(&from).map_err(at(&from))? != sum_of(&to).map_err(at(&to))? {
             there.push(to);
         }
     }
@@ -133,7 +173,7 @@ fn copies(
     }
 }
 
-fn left_to_do(config: &Config, has_data: bool) -> Vec<String> {
+fn left_to_do(config: &Config, data_ms: Option<u64>) -> Vec<String> {
     let vault_key = match (&config.vault.file, &config.vault.key_file) {
         (Some(_), Some(key)) if !key.exists() => Some(format!(
             "Copy the vault's key to {} before you start the node: this kind of backup leaves it out.",
@@ -147,12 +187,15 @@ fn left_to_do(config: &Config, has_data: bool) -> Vec<String> {
     };
     let url = config.pages_url();
     let all = [
-        Some("Make sure that the old server never runs again.".to_owned()),
+        Some(t!("restore-old-server")),
         vault_key,
-        (!url.is_empty()).then(|| format!("Give this computer the address of {url}, or members and machines will not find it.")),
-        Some("Start the node with `dctrl-node run`, unless its service is running and waits for the set-up. It fetches what other nodes have, and machines resume by themselves.".to_owned()),
-        has_data.then(|| "If it was the only node, enter again what happened since the backup. The overview and `dctrl doctor` say from when.".to_owned()),
-        config.lightning.folder.is_some().then(|| "No backup holds Lightning channels, because an old copy could lose their money: see the Lightning manual.".to_owned()),
+        (!url.is_empty()).then(|| t!("restore-address", url = url)),
+        data_ms.map(|ms| t!("restore-enter-again", time = utc(ms))),
+        config
+            .lightning
+            .folder
+            .is_some()
+            .then(|| t!("restore-lightning")),
     ];
     all.into_iter().flatten().collect()
 }
@@ -190,8 +233,12 @@ fn check(folder: &Path) -> Result<Vec<PathBuf>, BackupError> {
 }
 
 fn sum_of(path: &Path) -> io::Result<String> {
+    digest_of(File::open(path)?)
+}
+
+pub(super) fn digest_of(mut from: impl io::Read) -> io::Result<String> {
     let mut sum = Context::new(&SHA256);
-    read_chunks(&mut File::open(path)?, |piece| {
+    read_chunks(&mut from, |piece| {
         sum.update(piece);
         Ok(())
     })?;
@@ -199,7 +246,7 @@ fn sum_of(path: &Path) -> io::Result<String> {
 }
 
 /// Copies a file, and gives the copy to the owner of its folder.
-fn put(from: &Path, to: &Path, written: &mut Vec<PathBuf>) -> Result<(), BackupError> {
+pub(super) fn put(from: &Path, to: &Path, written: &mut Vec<PathBuf>) -> Result<(), BackupError> {
     home::make_folder(home::folder_of(to)).map_err(at(to))?;
     let mut source = File::open(from).map_err(at(from))?;
     written.push(to.to_owned());

@@ -150,7 +150,13 @@ impl SignIn<'_> {
                 })
             }
             (Some(false), _) => {
-                self.order(&account, &KeyRevoke { key: key.to_vec() });
+                self.order(
+                    &account,
+                    &KeyRevoke {
+                        key: key.to_vec(),
+                        force: false,
+                    },
+                );
                 self.pending.enrolments.remove(&ticket.name());
                 let message = "A node keeps no key without limits, and has revoked this one. Begin \
                                again, and say how much it may spend a day.";
@@ -186,6 +192,7 @@ impl SignIn<'_> {
                 &before,
                 &KeyRevoke {
                     key: before.identity().public_key().to_vec(),
+                    force: false,
                 },
             );
             self.send_email(&before, EmailReason::PasswordChanged);

@@ -78,12 +78,14 @@ async fn page(admin: Admin) -> Result<Response, ErrorPage> {
         }
     };
     let content = html! {
+        (crate::server::hand_over::invitation(&admin))
         (first_steps(&admin, has_members).await?)
         @if let Some(month) = months.last().filter(|_| admin.club().is_some()) { (figures(&admin, &people, month)) }
         div class="columns" {
             (parts::card(&t!("overview-needs-you"), &html! {}, &needs))
             div class="stack" { (chart(&admin, &months)) (services(&admin, &status).await?) }
         }
+        (crate::identity::keys::second_key_advice(&admin, "/desk"))
     };
     let search = html! { @if admin.can(Permission::Read) { div class="bar" { (search) } } };
     Ok(admin.show(&t!("menu-overview"), &search, &content))

@@ -48,8 +48,10 @@ pub(crate) fn devices(user: &CurrentUser, zone: &LocalZone) -> Markup {
         .into_iter()
         .chain(&member.keys)
         .filter(|key| !key.key.is_empty() && !has_ended(key));
+    let is_servers = |key: &MemberKey| user.site().server.owner().is_some_and(|own| key.key == own);
     let can_go = |key: &MemberKey| {
-        key.key != user.key
+        !is_servers(key)
+            && key.key != user.key
             && !is_last(member, &key.key)
             && (key.is_everyday() || !user.is_limited())
     };
@@ -60,7 +62,7 @@ pub(crate) fn devices(user: &CurrentUser, zone: &LocalZone) -> Markup {
                 @for key in all {
                     li {
                         span class="what" {
-                            @if key.key == user.key { (t!("keys-in-use-here", name = name(key))) } @else { (name(key)) }
+                            @if key.key == user.key { (t!("keys-in-use-here", name = name(key))) } @else if is_servers(key) { (t!("keys-server")) } @else { (name(key)) }
                             small { (rights(user, key)) }
                             @if key.since_ms > 0 { small { (t!("keys-added-on", time = zone.time(key.since_ms))) } }
                             @if let Some(end_ms @ 1..) = key.limits.as_ref().map(|it| it.expires_at_ms) { small { (t!("keys-ends-on", time = zone.time(end_ms))) } }
@@ -152,6 +154,9 @@ pub(crate) fn sign_out(user: &CurrentUser) -> Markup {
 
 /// The page's script has the passkey made, and fills in the hidden fields.
 fn add_passkey(user: &CurrentUser, then: &str) -> Markup {
+    if !user.site().can_use_passkeys() {
+        return html! {};
+    }
     let known = user
         .member
         .keys
@@ -168,14 +173,29 @@ fn add_passkey(user: &CurrentUser, then: &str) -> Markup {
     }
 }
 
-/// Suggests a passkey to somebody who would lose their full rights with this device.
-pub(crate) fn passkey_advice(user: &CurrentUser) -> Markup {
+/// Whether no other device or file has full rights. The server's own key signs nobody in from home.
+fn is_only_device(user: &CurrentUser) -> bool {
+    let (member, server) = (&user.member, user.site().server.owner());
+    let more = member
+        .keys
+        .iter()
+        .filter(|it| it.limits.is_none() && it.kind() == KeyKind::Ed25519);
+    let all = more.map(|it| &it.key[..]).chain([&member.key[..]]);
+    all.filter(|key| server.is_none_or(|own| own != **key))
+        .eq([&user.key[..]])
+}
+
+/// Suggests a passkey or a key file to somebody who would lose their full rights with this device.
+pub(crate) fn second_key_advice(user: &CurrentUser, then: &str) -> Markup {
+    let (has_passkeys, has_office) = (user.site().can_use_passkeys(), user.has_admin_access());
     html! {
-        @if user.has_own_key() && is_last(&user.member, &user.key) && !has_passkey(&user.member) {
+        @if user.has_own_key() && is_only_device(user) && !(has_passkeys && has_passkey(&user.member)) {
             section {
                 h2 { (t!("keys-in-case-you-lose")) }
-                p { (t!("keys-passkey-signs-you-in")) }
-                div class="acts" { (add_passkey(user, "/me")) }
+                @if has_office { p { (t!("keys-browsers-forget")) } }
+                @if has_passkeys { p data-about-passkeys { (t!("keys-passkey-signs-you-in")) } }
+                @if has_office || !has_passkeys { p { (t!("keys-key-file-signs-you-in")) } }
+                div class="acts" { (add_passkey(user, then)) @if has_office || !has_passkeys { (key_file(user)) } }
             }
         }
     }

@@ -189,6 +189,7 @@ async fn sign_out(
     if let Some(key) = everyday::key_of(jar, &headers) {
         let revoke = KeyRevoke {
             key: key.public_key().to_vec(),
+            force: false,
         };
         outcome = outcome.and(app.site.submit_as(&key, &revoke).await.map(drop));
     }

@@ -63,7 +63,7 @@ async fn home(user: CurrentUser, params: QueryParams) -> Result<Response, ErrorP
         @if user.site().has_wallet() { (tab::section(&user, guest.is_some(), &params).await?) }
         (purchases::section(&user, &zone).await?)
         (fobs::summary(&user).await?)
-        @if guest.is_none() { (keys::passkey_advice(&user)) }
+        @if guest.is_none() { (keys::second_key_advice(&user, "/me")) }
     };
     Ok(user.page(&t!("menu-my-page"), &main))
 }

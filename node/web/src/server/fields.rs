@@ -3,7 +3,7 @@
 use dctrl_ui::components::form;
 use maud::{Markup, html};
 
-use super::{Address, EmailSettings};
+use super::{Address, EmailSettings, StorageSettings};
 use crate::{common::posted_form::PostedForm, forms};
 
 /// A line of text with a hint below its label.
@@ -58,5 +58,34 @@ pub(super) fn read_email(posted: &PostedForm) -> EmailSettings {
         from: text("from"),
         daily_limit: text("daily_limit"),
         operator: text("operator"),
+    }
+}
+
+pub(super) fn storage(storage: &StorageSettings, password_hint: &str) -> Markup {
+    let kinds = [
+        ("webdav", t!("storage-webdav")),
+        ("s3", t!("storage-s3")),
+        ("folder", t!("storage-folder")),
+    ];
+    html! {
+        label { (t!("storage-kind")) (forms::select("kind", &kinds.map(|(id, words)| (id.to_owned(), words)), if storage.kind.is_empty() { "webdav" } else { &storage.kind }, false, true)) }
+        (line(&t!("storage-address"), &t!("storage-address-hint"), "url", &storage.url))
+        (line(&t!("storage-user"), "", "user", &storage.user))
+        label {
+            (t!("storage-password")) @if !password_hint.is_empty() { small { (password_hint) } }
+            input type="password" name="password" autocomplete="new-password";
+        }
+        (line(&t!("storage-region"), &t!("storage-region-hint"), "region", &storage.region))
+    }
+}
+
+pub(super) fn read_storage<'a>(field: impl Fn(&str) -> &'a str) -> StorageSettings {
+    let text = |name| field(name).trim().to_owned();
+    StorageSettings {
+        kind: text("kind"),
+        url: text("url"),
+        user: text("user"),
+        password: field("password").into(),
+        region: text("region"),
     }
 }

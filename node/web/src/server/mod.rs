@@ -3,9 +3,12 @@
 //! None of that is in the ledger, so these forms are not signed. The node does the work behind the
 //! traits [`Server`] and [`wizard::Installer`].
 
+mod backups;
 mod fields;
+pub(crate) mod hand_over;
 mod lightning;
 mod page;
+pub mod restore;
 pub mod wizard;
 
 use std::{ops::Deref, path::PathBuf, sync::Arc};
@@ -19,7 +22,7 @@ use dctrl_lightning::{
     ldk::Provider,
     manage::{Command, Done},
 };
-use dctrl_proto::v1::{Node, NodeOperator, Refusal, RefusalCode};
+use dctrl_proto::v1::{MemberId, Node, NodeOperator, Refusal, RefusalCode};
 use dctrl_ui::text::Language;
 use dctrl_vault::Secret;
 use serde::{Deserialize, Serialize};
@@ -120,6 +123,34 @@ pub struct BackupFile {
     pub bytes: u64,
 }
 
+/// Where copies of the backups go.
+#[derive(Clone, Debug, Default)]
+pub struct StorageSettings {
+    /// `webdav`, `s3` or `folder`.
+    pub kind: String,
+    /// The address of the folder or bucket. Empty for no copies.
+    pub url: String,
+    /// The user name or access key.
+    pub user: String,
+    /// The new password, or empty to keep the current one.
+    pub password: Secret,
+    /// The S3 region, which may be empty.
+    pub region: String,
+}
+
+/// The offer of the server to somebody else.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct HandOver {
+    /// Who is to run it.
+    pub member_id: MemberId,
+    /// Whether the present owner stops being an operator.
+    pub steps_down: bool,
+    /// The server's next key, in hexadecimal. The successor accepts by adding it to their own.
+    pub key: String,
+    /// That key's consent.
+    pub proof: String,
+}
+
 /// What the server's page shows.
 #[derive(Debug, Default)]
 pub struct ServerView {
@@ -133,6 +164,20 @@ pub struct ServerView {
     pub backup_folder: PathBuf,
     /// Whether the backups would be lost together with the data.
     pub is_same_disk: bool,
+    /// The current settings, without the password.
+    pub storage: StorageSettings,
+    /// The time of the newest backup that has a verified copy there.
+    pub last_copy_ms: Option<u64>,
+    /// Whether the operator has shown that they have the recovery key.
+    pub is_key_on_paper: bool,
+    /// The address that is called while all is well.
+    pub heartbeat_url: String,
+    /// Whether the club's other data custodians get this server's passwords.
+    pub shares_secrets: bool,
+    /// How many people a change of address could sign out.
+    pub signed_in: usize,
+    /// What confirming the time would do, if billing waits for that.
+    pub confirm_time: Option<Vec<String>>,
     /// The key that decrypts the backups.
     pub recovery_key: Secret,
     /// What taking over would do, if it is possible now.
@@ -162,7 +207,7 @@ impl JoinRequest {
 }
 
 /// What a server's operator can ask of it.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub enum Change {
     /// Sends a test message, and keeps the settings if that works.
     Email(EmailSettings),
@@ -170,8 +215,22 @@ pub enum Change {
     Bitcoin(BitcoinSettings),
     /// Switches the built-in Lightning node on. An empty address means no provider.
     Lightning(Provider),
-    /// Changes the server's address, and tells the other nodes.
-    Address(Address),
+    /// Changes the server's address, and tells the other nodes, and the members if it is true.
+    Address(Address, bool),
+    /// Keeps the settings if a file can be stored there.
+    Storage(StorageSettings),
+    /// Compares the recovery key on paper with the server's.
+    CheckKey(Secret),
+    /// Makes a new recovery key.
+    NewKey,
+    /// Keeps this address of a monitoring service if it answers.
+    Heartbeat(String),
+    /// Shares the server's passwords with the club's other data custodians, or stops that.
+    ShareSecrets(bool),
+    /// Lets billing go on after a leap of the clock.
+    ConfirmTime,
+    /// Offers the server to a member, or to nobody. If it is true, the owner then stops being an operator.
+    HandOver(MemberId, bool),
     /// Makes a backup now, and from now on in this folder if one is named.
     BackUp(Option<PathBuf>),
     /// Continues as the only voter.
@@ -197,12 +256,16 @@ pub struct Changed {
     pub text: String,
     /// Whether the server restarts, which takes a few seconds.
     pub restarts: bool,
+    /// The link that signs the operator in, if the server has a new address.
+    pub link: Option<String>,
 }
 
 /// What the pages need of the program that serves them.
 pub trait Server: Send + Sync {
-    /// The first key of the member who runs this server.
+    /// The key that this server keeps of the member who runs it.
     fn owner(&self) -> Option<[u8; 32]>;
+    /// The offer of the server that waits to be accepted.
+    fn hand_over(&self) -> Option<HandOver>;
     /// What the server's owner is waiting for, if they are not a member yet.
     fn waiting(&self) -> Option<String>;
     /// Whether the node serves its pages over TLS by itself, besides their local address.
@@ -242,11 +305,14 @@ impl Admin {
     /// Whether the user runs this server, and has shown that with this node's own cookie. A token is
     /// not enough, since other operators' nodes get those too. Neither is a password.
     pub(crate) fn owns_server(&self) -> bool {
-        let is_owner = self
-            .site()
-            .server
-            .owner()
-            .is_some_and(|key| self.member.key == key);
+        let is_owner = self.site().server.owner().is_some_and(|key| {
+            self.member.key == key
+                || self
+                    .member
+                    .keys
+                    .iter()
+                    .any(|it| it.key == key && it.limits.is_none())
+        });
         is_owner && self.has_pass && !self.is_limited()
     }
 }
@@ -282,11 +348,16 @@ impl FromRequestParts<Arc<AppState>> for Owner {
 impl Owner {
     /// Applies a change to the server, and redirects to the page at `back`.
     pub(crate) async fn change(&self, change: Change, back: &str) -> Result<Response, ErrorPage> {
+        self.try_change(change, back)
+            .await
+            .map_err(|why| ErrorPage::before_payment(invalid(why), back))
+    }
+
+    async fn try_change(&self, change: Change, back: &str) -> Result<Response, String> {
         let server = Arc::clone(&self.site().server);
-        let changed = blocking(move || server.change(change)).await;
-        let changed = changed.map_err(|why| ErrorPage::before_payment(invalid(why), back))?;
+        let changed = blocking(move || server.change(change)).await?;
         if changed.restarts {
-            return Ok(page::restarting(self, &changed.text, back));
+            return Ok(page::restarting(self, &changed, back));
         }
         crate::signing::say(self, changed.text);
         Ok(crate::common::response::redirect(back))

@@ -13,7 +13,9 @@ use dctrl_ui::{components::form, text::recorded};
 use maud::{Markup, html};
 use tokio::io::AsyncReadExt;
 
-use super::{BitcoinSettings, Change, Owner, ServerView, blocking, fields};
+use super::{
+    BitcoinSettings, Change, Changed, Owner, ServerView, backups, blocking, fields, hand_over,
+};
 use crate::{
     admin::{
         Admin,
@@ -50,6 +52,14 @@ pub(crate) fn backup_row(admin: &Admin, status: &Status) -> Markup {
         _ if status.incidents.iter().any(|one| one.id == "backup") => {
             parts::tag(Tone::Bad, &t!("common-overdue"))
         }
+        Some(_)
+            if status
+                .incidents
+                .iter()
+                .any(|one| one.id.starts_with("backup-") || one.id == "recovery-key") =>
+        {
+            parts::tag(Tone::Warning, &t!("backup-at-risk"))
+        }
         Some(_) => parts::tag(Tone::Good, &t!("page-verified")),
         None => parts::tag(Tone::Plain, &t!("page-none-yet")),
     };
@@ -60,11 +70,11 @@ pub(crate) fn backup_row(admin: &Admin, status: &Status) -> Markup {
     )
 }
 
-fn plain_form(what: &str, inside: &Markup, button: &Markup) -> Markup {
+pub(super) fn plain_form(what: &str, inside: &Markup, button: &Markup) -> Markup {
     html! { form method="post" action={(PATH) "/change/" (what)} { (inside) div class="acts" { (button) } } }
 }
 
-fn settings(title: &str, what: &str, inside: &Markup, button: &str) -> Markup {
+pub(super) fn settings(title: &str, what: &str, inside: &Markup, button: &str) -> Markup {
     parts::card(
         title,
         &html! {},
@@ -77,7 +87,7 @@ fn settings(title: &str, what: &str, inside: &Markup, button: &str) -> Markup {
 }
 
 /// A button that names the consequences of a step, and asks first.
-fn grave(title: &str, what: &str, inside: &Markup) -> Markup {
+pub(super) fn grave(title: &str, what: &str, inside: &Markup) -> Markup {
     forms::dialog(title, "danger", title, what, |cancel| {
         plain_form(
             what,
@@ -88,23 +98,42 @@ fn grave(title: &str, what: &str, inside: &Markup) -> Markup {
 }
 
 async fn show(admin: Admin) -> Result<Response, ErrorPage> {
+    page(&admin, "", |_| {}).await
+}
+
+/// After a `fault`, `retype` puts back what the operator had entered.
+async fn page(
+    admin: &Admin,
+    fault: &str,
+    retype: impl FnOnce(&mut ServerView),
+) -> Result<Response, ErrorPage> {
     let (title, status) = (t!("menu-this-server"), admin.own_status().await?);
     if !admin.owns_server() {
-        let content = html! { section { div class="list" { (backup_row(&admin, &status)) } p class="quiet" { (only_owner()) } } };
+        let content = html! { (hand_over::invitation(admin)) section { div class="list" { (backup_row(admin, &status)) } p class="quiet" { (only_owner()) } } };
         return Ok(admin.show(&title, &html! {}, &content));
     }
     let server = Arc::clone(&admin.site().server);
-    let view = blocking(move || server.view()).await;
+    let mut view = blocking(move || server.view()).await;
+    retype(&mut view);
     let content = html! {
+        @if !fault.is_empty() { p class="fault" role="alert" data-still { (fault) } }
         (incidents(&status, &view))
+        (hand_over::invitation(admin))
         div class="columns" {
             div class="stack" {
-                (backups(&admin, &status, &view))
-                (settings(&t!("page-address"), "address", &fields::address(&view.address), &t!("common-save")))
+                (backups::card(admin, &status, &view))
+                (backups::storage(admin, &view))
+                (backups::recovery_key(&view))
+                (backups::heartbeat(&view))
                 // Nothing mentions bitcoin to a club without it, unless its operator looks for it.
-                @if admin.site().has_wallet() || !admin.params.text("bitcoin").is_empty() { (bitcoin(&admin, &view.bitcoin)) }
+                @if admin.site().has_wallet() || !admin.params.text("bitcoin").is_empty() { (bitcoin(admin, &view.bitcoin)) }
             }
-            (settings(&t!("menu-email"), "email", &fields::email(&view.email, &t!("page-leave-it-empty-to")), &t!("page-send-test-message-and")))
+            div class="stack" {
+                (settings(&t!("menu-email"), "email", &fields::email(&view.email, &t!("page-leave-it-empty-to")), &t!("page-send-test-message-and")))
+                (address(&view, &status))
+                @if view.shares_secrets || !(status.standbys.is_empty() && status.peers.is_empty()) { (backups::sharing(&view)) }
+                (hand_over::offer(admin).await?)
+            }
         }
     };
     Ok(admin.show_below(&title, &html! { (status.node) }, &html! {}, &content))
@@ -119,31 +148,20 @@ fn incidents(status: &Status, view: &ServerView) -> Markup {
     let buttons = html! {
         @if let Some(all) = &view.take_over { (grave(&t!("page-take-over"), "take-over", &lines(all))) }
         @if let Some(all) = &view.rewind { (grave(&t!("page-drop-what-is-dated"), "rewind", &lines(all))) }
+        @if let Some(all) = &view.confirm_time { (grave(&t!("clock-confirm"), "confirm-time", &lines(all))) }
         @if view.may_rejoin { (grave(&t!("page-join-again"), "rejoin", &rejoin)) }
     };
     let list = html! { @for one in &status.incidents { p { (recorded(&one.text)) } } };
     html! { @if !status.incidents.is_empty() { (parts::card(&t!("overview-needs-you"), &buttons, &list)) } }
 }
 
-fn backups(admin: &Admin, status: &Status, view: &ServerView) -> Markup {
-    let download = html! { @if admin.site().server.last_backup().is_some() { a class="act second" href="/desk/server/backup" download { (t!("page-download")) } } };
-    let folder = fields::line(
-        &t!("page-folder"),
-        &t!("page-second-disk-or-network"),
-        "folder",
-        &view.backup_folder.display().to_string(),
-    );
-    let content = html! {
-        div class="list" { (backup_row(admin, status)) }
-        @if view.is_same_disk { p class="note" { (t!("page-backups-are-on-same")) } }
-        (plain_form("backup", &folder, &html! { button class="act second" { (t!("page-back-up-now")) } }))
-        details {
-            summary { (t!("page-show-recovery-key")) }
-            p { (t!("page-only-this-key-opens")) }
-            code class="code" id="recovery-key" { (view.recovery_key.expose()) }
-        }
+fn address(view: &ServerView, status: &Status) -> Markup {
+    let inside = html! {
+        (fields::address(&view.address))
+        p class="note" { (t!("address-signs-out", count = view.signed_in)) }
+        @if !view.email.host.is_empty() { (form::switch(&t!("address-tell-members"), "tell", !status.is_standby)) }
     };
-    parts::card(&t!("page-backups"), &download, &content)
+    settings(&t!("page-address"), "address", &inside, &t!("common-save"))
 }
 
 fn bitcoin(admin: &Admin, now: &BitcoinSettings) -> Markup {
@@ -182,7 +200,14 @@ async fn change(
     let text = |name| posted.text(name).trim().to_owned();
     let change = match what.as_str() {
         "email" => Change::Email(fields::read_email(&posted)),
-        "address" => Change::Address(fields::read_address(&posted)),
+        "address" => Change::Address(fields::read_address(&posted), !text("tell").is_empty()),
+        "storage" => Change::Storage(fields::read_storage(|name| posted.text(name))),
+        "check-key" => Change::CheckKey(posted.secret("key")),
+        "new-key" => Change::NewKey,
+        "heartbeat" => Change::Heartbeat(text("url")),
+        "sharing" => Change::ShareSecrets(!text("share").is_empty()),
+        "confirm-time" => Change::ConfirmTime,
+        "hand-over" => Change::HandOver(text("to").into(), !text("step_down").is_empty()),
         "backup" => Change::BackUp(
             Some(text("folder"))
                 .filter(|it| !it.is_empty())
@@ -201,11 +226,32 @@ async fn change(
         }),
         _ => return Err(not_found(t!("src-there-is-no-page", path = what)).into()),
     };
-    owner.change(change, PATH).await
+    let fault = match owner.try_change(change.clone(), PATH).await {
+        Ok(done) => return Ok(done),
+        Err(fault) => fault,
+    };
+    let retype = |view: &mut ServerView| match change {
+        Change::Email(typed) => view.email = typed,
+        Change::Address(typed, _) => view.address = typed,
+        Change::Storage(typed) => view.storage = typed,
+        Change::Heartbeat(typed) => view.heartbeat_url = typed,
+        Change::Bitcoin(typed) => view.bitcoin = typed,
+        _ => {}
+    };
+    Ok((
+        axum::http::StatusCode::BAD_REQUEST,
+        page(&owner, &fault, retype).await?,
+    )
+        .into_response())
 }
 
 /// Bridges the seconds in which the server starts again.
-pub(super) fn restarting(owner: &Owner, text: &str, back: &str) -> Response {
+pub(super) fn restarting(owner: &Owner, changed: &Changed, back: &str) -> Response {
+    let text = &changed.text;
+    if let Some(link) = &changed.link {
+        let content = html! { section data-still { p id="restarting" { (text) } div class="acts" { a class="act" href=(link) { (t!("address-sign-in-there")) } } } };
+        return owner.show(&t!("page-server-is-restarting"), &html! {}, &content);
+    }
     let content = html! { section { p id="restarting" { (text) } p class="quiet" { (t!("link-this-page-goes-on")) } div class="acts" { (parts::link(&t!("common-continue"), back)) } } };
     let page = owner.show(&t!("page-server-is-restarting"), &html! {}, &content);
     (

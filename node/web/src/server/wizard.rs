@@ -18,7 +18,10 @@ use dctrl_ui::{
 use dctrl_vault::Secret;
 use maud::{Markup, html};
 
-use super::{Address, EmailSettings, blocking, fields};
+use super::{
+    Address, EmailSettings, StorageSettings, blocking, fields,
+    restore::{self, BackupSource, Restored, Situation},
+};
 use crate::{
     common::{assets, memory, posted_form::PostedForm, query::QueryParams, response},
     forms,
@@ -65,6 +68,22 @@ pub struct Installed {
 pub trait Installer: Send + Sync {
     /// The secret at the end of the one-time link. `None` once it is used.
     fn code(&self) -> Option<Secret>;
+    /// Why the server shows these pages.
+    fn situation(&self) -> Situation;
+    /// Whether this is the recovery key that the server has.
+    fn is_recovery_key(&self, typed: &Secret) -> bool;
+    /// The time of the server's own newest backup, and its off-site storage.
+    fn own_backups(&self) -> (Option<String>, StorageSettings);
+    /// A folder for an upload.
+    ///
+    /// # Errors
+    /// If the disk fails.
+    fn scratch_folder(&self) -> std::io::Result<tempfile::TempDir>;
+    /// Restores the newest usable backup. An empty key stands for the server's own. It blocks.
+    ///
+    /// # Errors
+    /// What to correct.
+    fn restore(&self, source: BackupSource, key: Secret) -> Result<Restored, String>;
     /// The default answers for a browser that has reached the server at `host`.
     fn suggestions(&self, host: &str) -> Answers;
     /// Checks the answers, and writes all files. It blocks.
@@ -74,7 +93,7 @@ pub trait Installer: Send + Sync {
     fn install(&self, answers: &Answers) -> Result<Installed, String>;
 }
 
-type Shared = State<Arc<dyn Installer>>;
+pub(super) type Shared = State<Arc<dyn Installer>>;
 
 /// Builds the router of the wizard.
 pub fn router(installer: Arc<dyn Installer>, manual: Router) -> Router {
@@ -82,6 +101,13 @@ pub fn router(installer: Arc<dyn Installer>, manual: Router) -> Router {
         .unwrap_or(HeaderValue::from_static("default-src 'self'"));
     Router::new()
         .route(&format!("{PATH}{{code}}"), get(ask).post(install))
+        .route(
+            &format!("{PATH}{{code}}/restore"),
+            get(restore::ask)
+                .post(restore::restore)
+                .layer(axum::extract::DefaultBodyLimit::disable()),
+        )
+        .route(restore::KEY_PATH, axum::routing::post(restore::with_key))
         .route(
             page::STYLE_PATH,
             get(|| assets::file("text/css", page::STYLE)),
@@ -94,7 +120,7 @@ pub fn router(installer: Arc<dyn Installer>, manual: Router) -> Router {
             page::ICON_PATH,
             get(|| assets::file("image/svg+xml", page::ICON)),
         )
-        .fallback(async || for_strangers())
+        .fallback(async |State(it): Shared| restore::without_link(&*it, ""))
         .with_state(installer)
         .layer(from_fn(in_browsers_language))
         .layer(from_fn(crate::common::help::choose))
@@ -110,7 +136,7 @@ async fn in_browsers_language(request: Request, next: Next) -> Response {
     accepted.unwrap_or_default().scope(next.run(request)).await
 }
 
-fn show(title: &str, content: &Markup) -> Response {
+pub(super) fn show(title: &str, content: &Markup) -> Response {
     // A side bar's styles are not wanted, and neither is the link to a member's page.
     let page = Page {
         title,
@@ -121,7 +147,7 @@ fn show(title: &str, content: &Markup) -> Response {
     response::page(&page, &html! { h1 { (title) } (content) })
 }
 
-fn for_strangers() -> Response {
+pub(super) fn for_strangers() -> Response {
     let content = html! {
         p { (t!("wizard-setting-it-up-takes")) }
         code class="code" { "sudo dctrl-node sign-in" }
@@ -134,7 +160,7 @@ fn for_strangers() -> Response {
 }
 
 /// It compares digests, so the time that it takes says nothing about the code.
-fn is_known(installer: &dyn Installer, code: &str) -> bool {
+pub(super) fn is_known(installer: &dyn Installer, code: &str) -> bool {
     installer.code().is_some_and(|own| {
         memory::owner(own.expose()) == memory::owner(code.trim_end_matches(['.', ',']))
     })
@@ -142,7 +168,10 @@ fn is_known(installer: &dyn Installer, code: &str) -> bool {
 
 async fn ask(State(installer): Shared, Path(code): Path<String>, request: Request) -> Response {
     if !is_known(&*installer, &code) {
-        return for_strangers();
+        return restore::without_link(&*installer, "");
+    }
+    if installer.situation() != Situation::New {
+        return response::redirect(&restore::path(&*installer));
     }
     let joins = !QueryParams::parse(request.uri().query().unwrap_or_default())
         .text("join")
@@ -153,6 +182,7 @@ async fn ask(State(installer): Shared, Path(code): Path<String>, request: Reques
             ..installer.suggestions(host(request.headers()))
         },
         "",
+        &restore::path(&*installer),
     )
 }
 
@@ -163,7 +193,7 @@ fn host(headers: &HeaderMap) -> &str {
         .unwrap_or_default()
 }
 
-fn form(answers: &Answers, fault: &str) -> Response {
+fn form(answers: &Answers, fault: &str, restore: &str) -> Response {
     let name = |label: String, name: &str, value: &str| html! { label { (label) input name=(name) value=(value) autocomplete="off" required; } };
     let zones: Vec<_> = parse::zones()
         .map(|zone| (zone.to_owned(), zone.replace('_', " ")))
@@ -174,6 +204,7 @@ fn form(answers: &Answers, fault: &str) -> Response {
         } @else {
             p { (t!("wizard-your-club-starts-alone")) " " a href="?join=1" { (t!("wizard-i-have-invitation-to")) } }
         }
+        p { (t!("wizard-to-bring-back-server")) " " a href=(restore) { (t!("restore-title")) } }
         @if !fault.is_empty() { p class="fault" role="alert" { (fault) } }
         form method="post" {
             @if let Some(link) = &answers.invitation { (name(t!("page-invitation-link"), "invitation", link)) }
@@ -190,7 +221,6 @@ fn form(answers: &Answers, fault: &str) -> Response {
             }
             div class="acts" { button class="act" { (t!("wizard-set-up")) } }
         }
-        p class="quiet" { (t!("wizard-to-bring-back-server")) " " code { "sudo dctrl-node restore FILE" } }
     };
     show(&t!("wizard-set-up-this-server"), &content)
 }
@@ -202,7 +232,7 @@ async fn install(
     posted: PostedForm,
 ) -> Response {
     if !is_known(&*installer, &code) {
-        return for_strangers();
+        return restore::without_link(&*installer, "");
     }
     let text = |name| posted.text(name).trim().to_owned();
     let answers = Answers {
@@ -217,10 +247,10 @@ async fn install(
             .first()
             .map(|link| link.trim().to_owned()),
     };
-    let asked = answers.clone();
+    let (asked, restore) = (answers.clone(), restore::path(&*installer));
     match blocking(move || installer.install(&asked)).await {
         Ok(installed) => done(&answers, &installed, host(&headers)),
-        Err(fault) => (StatusCode::BAD_REQUEST, form(&answers, &fault)).into_response(),
+        Err(fault) => (StatusCode::BAD_REQUEST, form(&answers, &fault, &restore)).into_response(),
     }
 }
 

@@ -223,7 +223,7 @@ impl Facts<'_> {
             0 => halt(
                 "seat",
                 &[t!("recorded-incident-no-data")],
-                "dctrl-node restore BACKUP",
+                "dctrl-node restore",
             ),
             _ => halt("seat", &sentences, TAKE_OVER),
         })
@@ -252,6 +252,14 @@ impl Facts<'_> {
             &sentences,
             "",
         ))
+    }
+}
+
+fn command_for(id: &str) -> &'static str {
+    match id {
+        "clock-leap" => "dctrl-node confirm-time",
+        "address" => "dctrl-node sign-in",
+        _ => "",
     }
 }
 
@@ -287,7 +295,7 @@ pub(super) fn all(facts: &Facts<'_>) -> Vec<Incident> {
         facts
             .raised
             .iter()
-            .map(|(id, text)| incident(id, std::slice::from_ref(text), "")),
+            .map(|(id, text)| incident(id, std::slice::from_ref(text), command_for(id))),
     );
     all.extend(facts.recovery());
     all.extend(facts.unclaimed.iter().map(|(id, sats)| {

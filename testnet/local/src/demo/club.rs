@@ -126,8 +126,11 @@ impl Club {
             &file,
             fs::read_to_string(&file)?.replace("[web]", &settings),
         )?;
-        // This lets the operator open "This server".
-        federation.add_settings(0, "[operator]\nkey = '../keys/operator.key'")?;
+        // The key lets the operator open "This server". The club's past is played with leaps of the clock.
+        federation.add_settings(
+            0,
+            "[operator]\nkey = '../keys/operator.key'\nclock_leaps = 'accept'",
+        )?;
         let mut mail_server = JoinSet::new();
         mail_server.spawn(mail_sink::serve(listener, move |to, raw| {
             append(&emails, to, raw);

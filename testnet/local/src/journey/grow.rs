@@ -6,9 +6,10 @@ use serde_json::{Value, json};
 
 use super::{
     browser::{Browser, LAPTOP},
+    fittings::LIMIT,
     own_server::{Door, Testbed, add_member, add_plan, wait_for_restart},
 };
-use crate::{chain::Simulated, server::Server, story::Story};
+use crate::{chain::Simulated, server::Server, story::Story, wait::until};
 
 pub(super) async fn go(testbed: &Testbed<'_>, story: &mut Story) -> Result<Value> {
     let chain = Simulated::start(testbed.programs, testbed.dir, testbed.ports.base()).await?;
@@ -30,6 +31,8 @@ pub(super) async fn go(testbed: &Testbed<'_>, story: &mut Story) -> Result<Value
 
     story.step("Ben joins by an invitation in the wizard, as a standby, and becomes an operator");
     let ben = join_in_browser(testbed, &mut second, &ada).await?;
+
+    share_secrets(&first, &second, &ada).await?;
 
     story.step("Ada's server dies. Ben's takes over, and the door obeys it");
     take_over(&mut first, &second, &ben).await?;
@@ -164,6 +167,30 @@ async fn join_in_browser<'p>(
     Ok(ben)
 }
 
+async fn share_secrets(first: &Server, second: &Server, ada: &Browser<'_>) -> Result<()> {
+    first
+        .run(&["vault", "put", "mail/password"], "Ada's secret")
+        .await?
+        .ok()?;
+    ada.press("This server").await?;
+    ada.enter(&[("Share them with", "")]).await?;
+    ada.press_near("Share them with", "Save").await?;
+    wait_for_restart(ada).await?;
+    has_secret(second, "shared/").await
+}
+
+async fn has_secret(server: &Server, path: &str) -> Result<()> {
+    until(LIMIT, format!("{path} in the vault"), async || {
+        Ok(server
+            .run(&["vault", "list"], "")
+            .await?
+            .out
+            .contains(path)
+            .then_some(()))
+    })
+    .await
+}
+
 async fn take_over(first: &mut Server, second: &Server, ben: &Browser<'_>) -> Result<()> {
     let refused = second.run(&["take-over", "--yes"], "").await?;
     ensure!(
@@ -180,8 +207,15 @@ async fn take_over(first: &mut Server, second: &Server, ben: &Browser<'_>) -> Re
         .await?;
     ben.check_page("grow-take-over").await?;
     ben.press("Take over").await?;
+    has_secret(second, "mail/password").await?;
     wait_for_restart(ben).await?;
-    ben.shows("bastelbude went on alone").await
+    ben.open_until(&second.url("/desk"), "bastelbude went on alone")
+        .await?;
+    // He has had no role in her club.
+    second
+        .prints("members export werkstatt", "Carla Weiß")
+        .await
+        .map(drop)
 }
 
 /// Ada signs in at Ben's server with her own key, and finds her club whole.

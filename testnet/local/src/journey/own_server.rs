@@ -63,6 +63,7 @@ pub(super) async fn go(
     };
     let gone = match name {
         super::Name::Grow => super::grow::go(&testbed, story).await,
+        super::Name::BadDay => super::bad_day::go(&testbed, story).await,
         _ => super::setup::go(&testbed, story).await,
     };
     if gone.is_err() {

@@ -69,6 +69,8 @@ pub(super) async fn go(testbed: &Testbed<'_>, story: &mut Story) -> Result<Value
     );
     door.reports_to(&board).await?;
 
+    ask_for_a_link(testbed, &server, &mut mailbox).await?;
+
     story.step("The club moves to another federation with everything");
     move_club(testbed, &server, &board).await?;
 
@@ -134,6 +136,20 @@ async fn wizard(
     Ok(recovery_key)
 }
 
+/// The address from the wizard is hers, so she is told how to sign in on another device.
+async fn ask_for_a_link(
+    testbed: &Testbed<'_>,
+    server: &Server,
+    mailbox: &mut Mailbox,
+) -> Result<()> {
+    let other = testbed.studio.browser(LAPTOP).await?;
+    other.open(&server.url("/me")).await?;
+    other.enter(&[("Email address", "ada@example.org")]).await?;
+    other.press("Email me a link").await?;
+    mailbox.find("How to sign in").await?;
+    other.close().await
+}
+
 /// Presses a link, and returns the file that arrives.
 async fn download(
     testbed: &Testbed<'_>,
@@ -161,7 +177,7 @@ async fn back_up(testbed: &Testbed<'_>, board: &Browser<'_>) -> Result<PathBuf> 
     board.check_page("setup-server").await?;
     let file = download(testbed, board, "Download", "backup").await?;
     board.press("Overview").await?;
-    board.shows("Verified").await?;
+    board.shows("only on this server's disk").await?;
     Ok(file)
 }
 

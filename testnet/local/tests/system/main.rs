@@ -27,6 +27,7 @@ mod manual;
 mod membership;
 mod moved;
 mod node_lost;
+mod off_site;
 mod operating;
 mod payments;
 mod payout;

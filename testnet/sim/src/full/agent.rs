@@ -12,7 +12,7 @@ use std::sync::Arc;
 use dctrl_agent::clock::Now;
 use dctrl_agent::journal::image::Image;
 use dctrl_agent::machine::{
-    Durable, Effect, Input, Machine, MachineSettings, PulseEnd, Record, SlotLine,
+    Durable, Effect, Input, LogPosition, Machine, MachineSettings, PulseEnd, Record, SlotLine,
 };
 use dctrl_auth::Identity;
 
@@ -61,6 +61,8 @@ pub(super) struct Agent {
     pub(super) damaged: bool,
     /// The order that was FIRING when the process last died.
     pub(super) died_firing: bool,
+    /// At its next start it reads again whatever follows this height.
+    pub(super) go_back_to: u64,
 }
 
 impl Agent {
@@ -102,6 +104,7 @@ impl Agent {
             latches: number.is_multiple_of(3),
             latched: Some(false),
             died_firing: false,
+            go_back_to: u64::MAX,
             flip: None,
             damaged: false,
         }
@@ -129,7 +132,16 @@ impl Agent {
             self.booted_at = now;
         }
         self.life += 1;
-        let durable = self.open_journal();
+        let mut durable = self.open_journal();
+        let height = std::mem::replace(&mut self.go_back_to, u64::MAX);
+        if height < durable.followed.height {
+            let record = Record::Followed(LogPosition {
+                height,
+                sub_index: u32::MAX,
+            });
+            self.append(&record);
+            durable.apply(&record);
+        }
         let followed = durable.followed;
         self.ears = Ears::new(
             nodes,

@@ -107,8 +107,7 @@ impl World {
             Some(header) => header.clone(),
             None => {
                 let certificate = Certificate::decode(&frame.certificate).ok()?;
-                let setting = &self.founding.setting;
-                if !setting.proves(&certificate, &setting.genesis) {
+                if !self.proves(&certificate) {
                     return None;
                 }
                 self.checks.prove(cache_key, &certificate.header);
@@ -130,12 +129,13 @@ impl World {
                 proof.leaf_count as usize,
                 &path?,
             );
+        let roster = self.roster_at(header.index).number;
         holds.then(|| Verified {
             position: Position::of(&body),
             body,
             frame: frame.clone(),
-            roster: 0,
-            superseded: false,
+            roster,
+            superseded: roster < self.recoveries.len() as u64,
         })
     }
 
@@ -164,12 +164,13 @@ impl World {
         agent.ears.asked_at = Some(self.now);
         let (life, after) = (agent.life, agent.ears.ask_from());
         let after = (after.height, after.sub_index);
-        let first = self.chance.below(self.plan.nodes as u64);
+        let voters = self.voters();
+        let first = self.chance.below(voters.len() as u64);
         let first = usize::try_from(first).unwrap_or(0);
-        let faulty = (self.plan.nodes - 1) / 3;
-        let count = if all { self.plan.nodes } else { faulty + 1 };
+        let faulty = (voters.len() - 1) / 3;
+        let count = if all { voters.len() } else { faulty + 1 };
         for offset in 0..count {
-            let seat = (first + offset) % self.plan.nodes;
+            let seat = voters[(first + offset) % voters.len()];
             if let Some(way) = self.machine_way() {
                 let ask = Happening::Replay {
                     machine,

@@ -231,8 +231,7 @@ impl World {
     fn certified(&mut self, seat: Seat, certificate: &Certificate) {
         let (index, hash) = (certificate.header.index, certificate.header.hash());
         self.trace.note(&[4, self.now, seat as u64], &hash.0);
-        let setting = &self.founding.setting;
-        if !setting.proves(certificate, &setting.genesis) {
+        if !self.proves(certificate) {
             self.violation(format!("the certificate of block {index} proves nothing"));
         }
         match self.checks.agreement.certified(seat, certificate) {
@@ -310,7 +309,7 @@ impl World {
         if let Message::Events(events) = message {
             for event in events {
                 let me = self.founding.setting.people.key(seat);
-                let members = &self.founding.setting.genesis;
+                let members = self.roster_at(u64::MAX);
                 if members.index_of(&me) == Some(event.header().creator) {
                     let sent = self.checks.forks.sent(seat, event);
                     self.check(sent);

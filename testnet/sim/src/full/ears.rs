@@ -49,6 +49,8 @@ impl Ears {
     /// A node has sent everything up to this height; `all` if it has no
     /// more.
     pub(super) fn covers(&mut self, node: usize, height: u64, all: bool) {
+        // A sole voter can have any seat.
+        let node = node % self.covered.len();
         self.covered[node] = self.covered[node].max(Some(height));
         self.answered[node] |= all;
     }

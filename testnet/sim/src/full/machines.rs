@@ -30,7 +30,7 @@ impl World {
         if self.agents[machine].is_up() {
             return;
         }
-        let (now, nodes) = (self.now, self.plan.nodes);
+        let (now, nodes) = (self.now, self.voters().len());
         let again = self.plan.planted == Some(Planted::PulseAgain);
         let fired = self.agents[machine].died_firing;
         self.agents[machine].start(now, nodes, reboot, &mut self.chance);

@@ -14,7 +14,8 @@
 //! publisher, replays and RPC sockets (`bus`, `ears`), the turns of notifiers (`notify`), and the
 //! agent's loop (`machines`).
 //!
-//! Absent: changes of membership, states of seals (nodes keep all blocks), and
+//! Absent: changes of membership other than a takeover (`disaster`),
+//! states of seals (nodes keep all blocks), and
 //! liars within consensus, which the smaller world has. Of payouts the world of
 //! `payouts` has more: mempools of each node, forged PSBTs, refunds, children.
 
@@ -24,6 +25,7 @@ mod bus;
 mod campaign;
 mod checks;
 mod copayers;
+mod disaster;
 mod drive;
 mod ears;
 mod failures;

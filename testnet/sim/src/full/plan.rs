@@ -1,6 +1,7 @@
 //! What one seed stands for in the whole world. All is decided before the run
 //! begins. Times in nanoseconds of the world, unless a name says otherwise.
 
+use super::disaster::OUTAGE_MAX;
 use super::grid::Blow;
 use super::liars::Mouth;
 use super::points::PAYOUT_POINTS;
@@ -13,6 +14,8 @@ const PAYOUTS_CHANCE: u64 = 400;
 /// what has taken their place, and until nodes have looked, the ledger counts the
 /// new blocks above the old ones.
 const DROP_DEPTH_MAX: u32 = 2;
+/// How many of the other runs lose every server twice, in thousandths.
+const DISASTER_CHANCE: u64 = 400;
 
 /// The size of a run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -55,6 +58,8 @@ pub enum Planted {
     PayUnwanted,
     /// No node says what it sees of payouts.
     MutePayouts,
+    /// A recovery does not skip the addresses that the lost blocks gave out.
+    ReuseAddresses,
 }
 
 /// A process is killed at a crash point, once.
@@ -100,6 +105,8 @@ pub(super) struct Plan {
     pub(super) strikes: Vec<Strike>,
     /// Reorganisations of the chain: when, and how deep.
     pub(super) reorgs: Vec<(u64, u32, bool)>,
+    /// When every server is lost.
+    pub(super) disasters: Vec<u64>,
     /// One reorganisation, at one step of the first vend.
     pub(super) blow: Option<Blow>,
     /// Confirmations that a usual payment takes.
@@ -114,7 +121,7 @@ pub(super) struct Plan {
 impl Planted {
     /// Each error, whether it needs a storm to show, and words of the
     /// violation that it must lead to.
-    pub const ALL: [(Self, bool, &'static str); 13] = [
+    pub const ALL: [(Self, bool, &'static str); 14] = [
         (Self::PulseAgain, true, "was pulsed 2 times"),
         (Self::CreditTwice, false, "all accounts come to"),
         (Self::LoseUnit, false, "stock is not conserved"),
@@ -128,6 +135,7 @@ impl Planted {
         (Self::MisbookPayout, false, "bitcoin come to"),
         (Self::PayUnwanted, false, "was never wanted"),
         (Self::MutePayouts, false, "not settled"),
+        (Self::ReuseAddresses, true, "given out before the recovery"),
     ];
 
     /// Payouts that a run must have for it to show.
@@ -211,6 +219,7 @@ impl Plan {
             agent_kills,
             strikes: Vec::new(),
             reorgs,
+            disasters: Vec::new(),
             blow: None,
             confirmations: 1,
             payouts: 0,
@@ -223,6 +232,12 @@ impl Plan {
         };
         if size != Size::One && chance.chance(PAYOUTS_CHANCE) {
             plan.pay_out(between(&mut chance, 1, 6), chance.chance(300));
+        } else if stormy && size == Size::Usual && chance.chance(DISASTER_CHANCE) {
+            let first = chance.below(heal_at - 2 * OUTAGE_MAX);
+            plan.disasters = vec![
+                first,
+                chance.between(first + OUTAGE_MAX, heal_at - OUTAGE_MAX),
+            ];
         }
         plan
     }
@@ -230,6 +245,9 @@ impl Plan {
     /// With an error that must be found.
     pub(super) fn plant(&mut self, planted: Planted) {
         self.planted = Some(planted);
+        if planted != Planted::ReuseAddresses {
+            self.disasters.clear();
+        }
         if planted.payouts() > 0 {
             self.pay_out(planted.payouts(), false);
         }

@@ -2,7 +2,7 @@
 //! check of the books is seen to find one.
 
 use dctrl_ledger::{Applied, ChangeSet};
-use dctrl_proto::v1::{Account, Payout, Sats, Slot};
+use dctrl_proto::v1::{Account, LedgerMeta, Payout, Sats, Slot};
 use prost::Message;
 
 use super::plan::Planted;
@@ -27,6 +27,13 @@ pub(super) fn spoil(planted: Planted, applied: &mut Applied) {
         }
         _ => {}
     }
+}
+
+/// Sets the counter of addresses back by what a recovery after a short outage skips.
+pub(super) fn reuse_addresses(applied: &mut Applied) {
+    change::<LedgerMeta>(&mut applied.changes, b"meta", |meta| {
+        meta.next_address_index -= 1_000
+    });
 }
 
 fn change<M: Message + Default>(changes: &mut ChangeSet, prefix: &[u8], spoil: impl Fn(&mut M)) {

@@ -30,7 +30,9 @@ pub(super) const FAULTS: &[&str] = &[
     "payout_lies",
     "price_lies",
     "replies_lost",
+    "restores",
     "stuck_sensors",
+    "takeovers",
     "writes_misdirected",
     "writes_stalled",
 ];

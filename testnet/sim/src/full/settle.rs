@@ -74,7 +74,9 @@ impl World {
 
     fn sound(&self) -> impl Iterator<Item = &Node> {
         let nodes = self.nodes.iter();
-        nodes.filter(|node| self.plan.cast.sound(node.seat()))
+        nodes.filter(|node| {
+            self.plan.cast.sound(node.seat()) && self.voters().contains(&node.seat())
+        })
     }
 
     /// Whether all that was begun has ended, everywhere.
@@ -86,6 +88,7 @@ impl World {
             && self.copayers_are_done()
             && self.sound().all(|node| self.is_level(node))
             && self.receipts_are_confirmed()
+            && (self.recoveries.is_empty() || self.checks.books.machines_are_ready())
             && self.payments_are_known().is_ok()
     }
 

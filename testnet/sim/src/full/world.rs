@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use dctrl_agent::machine::PulseEnd;
 use dctrl_bitcoin::Hint;
-use dctrl_consensus::Digest;
+use dctrl_consensus::{Digest, RosterStep};
 use dctrl_proto::v1::{BusFrame, SignedAction};
 
 use super::agent::Agent;
@@ -120,6 +120,10 @@ pub(super) enum Happening {
     Rounds,
     /// Copayers look at what is to be paid.
     Copayers,
+    LoseServers,
+    Recover {
+        seat: Seat,
+    },
     Heal,
 }
 
@@ -139,6 +143,8 @@ pub(super) struct World {
     pub(super) market: Market,
     pub(super) copayers: Copayers,
     pub(super) checks: Checks,
+    /// The takeovers and restores so far.
+    pub(super) recoveries: Vec<RosterStep>,
     /// Executed blocks that are not final yet, by the hash of their header.
     pub(super) executed: BTreeMap<(u64, Digest), Rc<Done>>,
     /// Numbers of requests, so that each action is one of its own.
@@ -211,6 +217,7 @@ impl World {
             nodes,
             agents,
             executed: BTreeMap::new(),
+            recoveries: Vec::new(),
             requests: 0,
             crash_points,
             struck: Vec::new(),
@@ -254,6 +261,9 @@ impl World {
         }
         for (at, depth, drop) in self.plan.reorgs.clone() {
             self.agenda.plan(at, Happening::Reorganise { depth, drop });
+        }
+        for at in &self.plan.disasters {
+            self.agenda.plan(*at, Happening::LoseServers);
         }
         self.agenda.plan(self.plan.heal_at, Happening::Heal);
         for seat in 0..self.plan.nodes {
@@ -323,6 +333,8 @@ impl World {
             Happening::Buy { purchase } => self.buy(purchase),
             Happening::Rounds => self.rounds(),
             Happening::Copayers => self.poll_copayers(),
+            Happening::LoseServers => self.lose_servers(),
+            Happening::Recover { seat } => self.recover(seat),
             Happening::Heal => self.heal(),
         }
     }

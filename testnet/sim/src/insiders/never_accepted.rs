@@ -2,10 +2,20 @@
 
 use dctrl_proto::action::Description;
 
-const REASONS: &[(&str, &str)] = &[(
-    "chains.anchor",
-    "It needs a block that a side chain's nodes have certified, and this world runs no consensus.",
-)];
+const REASONS: &[(&str, &str)] = &[
+    (
+        "chains.anchor",
+        "It needs a block that a side chain's nodes have certified, and this world runs no consensus.",
+    ),
+    (
+        "clock.confirm",
+        "Only a sole voter confirms its time, and this world has four.",
+    ),
+    (
+        "server_key.set",
+        "It needs a real signature of a member's key, and this world's signatures are not real.",
+    ),
+];
 
 /// The reason for an action. Without one, too few seeds were played or `business.txt` lacks a line.
 pub(super) fn reason(action: &Description, protocol_version: u32) -> Option<&'static str> {

@@ -19,7 +19,7 @@ pub(super) const PARTNER: &str = "a-far";
 pub(super) const CREDIT_SATS: Sats = Sats(10_000);
 
 static FAR: LazyLock<side::Side> =
-    LazyLock::new(|| side::Side::new(1, 0).expect("a federation can be founded"));
+    LazyLock::new(|| side::Side::new(1, 0, side::NODES).expect("a federation can be founded"));
 
 pub(super) fn card() -> PartnerCard {
     FAR.card().expect("it has nodes")
@@ -100,6 +100,7 @@ pub(super) fn deliver(federation: &Federation, messages: Vec<Kind>) -> Option<Pa
             })
             .collect(),
         read: seen.written,
+        ..Dispatch::default()
     };
     lies::signed(&FAR, &dispatch, &[0, 1, 2]).ok()
 }

@@ -135,3 +135,32 @@ pub(super) fn in_the_end(sides: &[Side; 2], is_rogue: bool) -> Result<()> {
     }
     Ok(())
 }
+
+/// As [`in_the_end`], but sales may have been lost, so members may have more than is theirs.
+pub(super) fn after_restores(sides: &[Side; 2]) -> Result<()> {
+    for (home, host) in [(&sides[0], &sides[1]), (&sides[1], &sides[0])] {
+        audit::full(&home.state)?;
+        let (ours, theirs) = (home.partner()?, host.partner()?);
+        ensure!(
+            ours.written == ours.acknowledged && ours.written == theirs.read,
+            "the counters have not met: {ours:?} and {theirs:?}"
+        );
+        ensure!(
+            ours.sent_sats == theirs.received_sats,
+            "{} sats were sent, and {} received",
+            ours.sent_sats,
+            theirs.received_sats
+        );
+        ensure!(
+            claim(home) == -claim(host) && due(home) == -due(host),
+            "the books differ: {ours:?} and {theirs:?}"
+        );
+        for member in 0..MEMBERS {
+            ensure!(
+                sum(host, &format!("liability:tab:other-m{member}")) == 0,
+                "the money of m{member} has not come home"
+            );
+        }
+    }
+    Ok(())
+}

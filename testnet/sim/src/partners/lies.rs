@@ -169,6 +169,7 @@ pub(super) fn made_up(
         destination: destination.to_vec(),
         letters: letters.collect(),
         read: prng.below(seen.written + 3),
+        ..Dispatch::default()
     };
     signed(side, &dispatch, &[0, 1, 2])
 }

@@ -5,7 +5,8 @@ use std::collections::{BTreeMap, VecDeque};
 use anyhow::{Context, Result, anyhow, ensure};
 use dctrl_consensus::certificate::{HEADER_VERSION, signing_bytes};
 use dctrl_consensus::{
-    BlockHeader, Certificate, Digest, Ed25519Signer, NodeIndex, Roster, Signer, Timestamp,
+    BlockHeader, Certificate, Digest, Ed25519Signer, NodeIndex, Roster, RosterStep, Signer,
+    Timestamp, recovery,
 };
 use dctrl_ledger::audience::Reader;
 use dctrl_ledger::{BlockInput, MemoryState, admit_all, apply_with, query, replay};
@@ -16,7 +17,7 @@ use dctrl_proto::partner::dispatch_key;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
     BusBody, CallState, Machine, MachineReceipt, Outcome, Partner, PartnerCard, PartnerDeliver,
-    PartnerStatement, Refusal, SignedAction, Vend, VendState,
+    PartnerStatement, Recovery, Refusal, SignedAction, Vend, VendState,
 };
 use prost::Message;
 use serde_json::{Value, from_value, json};
@@ -24,7 +25,7 @@ use serde_json::{Value, from_value, json};
 use crate::payouts::founding::{Party, START_MS, Trusted, bare, key, member, node, seed};
 use crate::prng::Prng;
 
-pub(super) const NODES: usize = 4;
+pub(crate) const NODES: usize = 4;
 pub(super) const MEMBERS: usize = 3;
 pub(super) const CASH_SATS: u64 = 20_000;
 const MACHINE: Party = Party::Member(99);
@@ -33,6 +34,10 @@ const HOARD_MAX: usize = 32;
 
 pub(crate) struct Side {
     number: usize,
+    /// Four, or one that stands for all four seats.
+    voters: usize,
+    /// The recoveries so far, encoded.
+    steps: Vec<Vec<u8>>,
     pub(super) state: MemoryState,
     pub(crate) cluster: [u8; 32],
     pub(super) liar: usize,
@@ -52,7 +57,7 @@ pub(crate) struct Side {
 }
 
 impl Side {
-    pub(crate) fn new(number: usize, run: u64) -> Result<Self> {
+    pub(crate) fn new(number: usize, run: u64, voters: usize) -> Result<Self> {
         let members = (0..MEMBERS).map(|one| {
             member(
                 format!("m{one}").into(),
@@ -66,7 +71,9 @@ impl Side {
                 .collect(),
         );
         genesis.name = format!("side {number} of {run}");
-        genesis.nodes = (0..NODES).map(|seat| node(NODES * number + seat)).collect();
+        genesis.nodes = (0..voters)
+            .map(|seat| node(NODES * number + seat))
+            .collect();
         genesis.sites = from_value(json!([{"site_id": "hall", "operator_id": "ann"}]))?;
         genesis.machines = vec![Machine {
             id: "m1".into(),
@@ -89,9 +96,16 @@ impl Side {
         );
         let mut side = Self {
             number,
+            voters,
+            steps: Vec::new(),
             state,
             cluster: cluster_id(&genesis),
-            liar: (run as usize / 4 + number) % NODES,
+            // A sole voter does not lie.
+            liar: if voters == 1 {
+                NODES
+            } else {
+                (run as usize / 4 + number) % NODES
+            },
             away_until_ms: [0; NODES],
             known: Default::default(),
             hoard: VecDeque::new(),
@@ -118,11 +132,11 @@ impl Side {
     }
 
     fn node(&self, seat: usize) -> Party {
-        Party::Node(NODES * self.number + seat)
+        Party::Node(NODES * self.number + seat % self.voters)
     }
 
     fn roster(&self) -> Result<Roster> {
-        replay::roster(0, &query::roster(&self.state).nodes).context("no roster")
+        dctrl_pipeline::roster_of(&query::roster(&self.state)).context("no roster")
     }
 
     pub(crate) fn card(&self) -> Result<PartnerCard> {
@@ -165,10 +179,11 @@ impl Side {
     }
 
     pub(super) fn buy(&mut self, guest: Party, number: usize) -> Result<()> {
+        let incarnation = query::machine(&self.state, &"m1".into())?.incarnation;
         self.sign(
             MACHINE,
             "machine.heartbeat",
-            &json!({"machine_id": "m1", "incarnation": 1, "nonce": "07".repeat(16), "ready": true}),
+            &json!({"machine_id": "m1", "incarnation": incarnation, "nonce": "07".repeat(16), "ready": true}),
         )?;
         self.sign(guest, "vend.quote", &json!({"machine_id": "m1", "slot": "A1", "member_id": format!("other-m{number}"), "from_tab": true}))
     }
@@ -245,6 +260,40 @@ impl Side {
         .encode())
     }
 
+    /// Goes on from a backup of the state.
+    pub(super) fn restore(&mut self, backup: MemoryState, now_ms: u64) -> Result<()> {
+        self.state = backup;
+        let (before, voter) = (self.roster()?, self.node(0));
+        let asked = Recovery {
+            key: key(voter),
+            instance: now_ms,
+            ..Recovery::default()
+        };
+        let transactions = dctrl_ledger::recovery::transactions(&asked);
+        let block = BlockInput {
+            height: query::meta(&self.state).height + 1,
+            time_ms: now_ms,
+            transactions: &transactions.each_ref().map(Vec::as_slice),
+        };
+        let applied = apply_with(&self.state, &block, &Trusted);
+        self.state.apply(&applied.changes);
+        let (next, mut header) = (
+            self.roster()?,
+            Certificate::decode(&self.certify(applied.state_digest, &[0])?)?.header,
+        );
+        (header.roster, header.next_roster) = (before.hash(), next.hash());
+        let certificate = recovery::certify(
+            header,
+            &Ed25519Signer::from_seed(&seed(voter)),
+            &before,
+            &[],
+        );
+        self.steps.push(RosterStep { certificate, next }.encode());
+        self.known = Default::default();
+        self.waiting.clear();
+        Ok(())
+    }
+
     /// The machine answers its order: mostly with a can.
     fn dispense(&mut self, prng: &mut Prng) -> Result<()> {
         let machine = query::machine(&self.state, &"m1".into())?;
@@ -309,10 +358,17 @@ impl Side {
             &dispatch_key(self.partner()?.cluster()),
         )?;
         if proof.present {
-            proof.certificate = self.certify(applied.state_digest, &present[..3])?;
+            proof.certificate = self.certify(
+                applied.state_digest,
+                if self.voters == 1 {
+                    &[0]
+                } else {
+                    &present[..3]
+                },
+            )?;
             let deliver = PartnerDeliver {
                 origin: self.cluster.to_vec(),
-                steps: Vec::new(),
+                steps: self.steps.clone(),
                 proof: Some(proof),
             };
             present
@@ -331,7 +387,8 @@ impl Side {
                     .filter(|vend| vend.state() == VendState::Dispensed)
                     .map(|vend| (vend.id.clone(), vend)),
             ),
-            Some(Event::Call(it)) => {
+            // A restore makes calls end again, and under other numbers.
+            Some(Event::Call(it)) if self.steps.is_empty() => {
                 let ends = it.state() != CallState::Waiting;
                 let before = self.calls.insert(it.number, ends);
                 ensure!(

@@ -5,6 +5,8 @@
 //! The log is the truth: a start reads it from the beginning and comes to the
 //! state. Deliberately absent: the real store's files and columns.
 
+mod rewind;
+
 use std::collections::BTreeMap;
 use std::convert::Infallible;
 use std::rc::Rc;
@@ -164,6 +166,10 @@ impl Store {
         for step in &finish.steps {
             batch.roster_step(step.next.number, &step.encode());
         }
+        self.commit(batch)
+    }
+
+    fn commit(&mut self, batch: Batch) -> Result<(), String> {
         let through = self.write(&batch);
         self.synced(through, batch)
     }

@@ -37,6 +37,9 @@ pub enum KeyCommand {
         /// The public key, or its key file
         #[arg(value_name = "HEX|KEYFILE")]
         own_key: KeyArg,
+        /// Revoke it even if it is a server's own key, which closes the page "This server".
+        #[arg(long)]
+        force: bool,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
@@ -74,10 +77,14 @@ pub async fn run(global: &Global, command: KeyCommand) -> Result<(), Failure> {
     let out = &mut Output::stdout(global.json);
     let identity = match command {
         KeyCommand::Add(args) => return own::add(&mut Context::new(global)?, *args).await,
-        KeyCommand::Revoke { own_key, submit } => {
+        KeyCommand::Revoke {
+            own_key,
+            force,
+            submit,
+        } => {
             let key = own_key.public.to_vec();
             let context = &mut Context::new(global)?;
-            return submit_and_show(context, &submit, &KeyRevoke { key }).await;
+            return submit_and_show(context, &submit, &KeyRevoke { key, force }).await;
         }
         KeyCommand::Token {
             scopes,

@@ -14,7 +14,7 @@ type Install = fn(&Project) -> Result<PathBuf>;
 
 /// For each program: a word in the names of the tests that need it, the environment variable that
 /// tells a test where it is, and how it is fetched.
-const PEERS: [(&str, &str, Install); 13] = [
+const PEERS: [(&str, &str, Install); 14] = [
     ("bitcoind", "DCTRL_BITCOIND", |it| {
         Ok(setup::bitcoind::install(it)?.bin)
     }),
@@ -40,6 +40,7 @@ const PEERS: [(&str, &str, Install); 13] = [
     ("pcscd", "DCTRL_PCSCD", setup::pcscd::install),
     ("qemu", "DCTRL_MICROVM", setup::sandbox::machine),
     ("postgres", "DCTRL_POSTGRES", setup::postgres::install),
+    ("rclone", "DCTRL_RCLONE", setup::storage::s3),
 ];
 
 /// Fetches each program when the first test needs it.

@@ -185,6 +185,7 @@ pub(super) const STAGES: &[Stage] = &[
 pub(crate) const JOURNEYS: &[&str] = &[
     "admin",
     "audit",
+    "bad-day",
     "chores",
     "door",
     "dues",

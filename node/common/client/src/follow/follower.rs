@@ -1,5 +1,6 @@
 //! The subscriber: sockets around the sequencer and the replays.
 
+mod dial;
 mod rpc_clients;
 mod topics;
 
@@ -9,8 +10,9 @@ use std::time::{Duration, Instant};
 use dctrl_proto::topic;
 use dctrl_proto::v1::{Refusal, RosterChanged, TipHint, bus_body::Event};
 use prost::Message;
-use zmq::{Context, DONTWAIT, POLLIN, Socket, SocketType};
+use zmq::{Context, DONTWAIT, POLLIN, Socket};
 
+use self::dial::Dial;
 use crate::follow::bell::{Bell, Waker};
 use crate::follow::counters::Counters;
 use crate::follow::federation::{Federation, NodeEndpoint};
@@ -19,7 +21,7 @@ use crate::follow::position::{Position, Verified};
 use crate::follow::replay::{Forgotten, Replays};
 use crate::follow::rosters::Rosters;
 use crate::follow::sequence::{Placed, Sequencer};
-use crate::follow::socket::{LOST_AFTER, Useless, connect};
+use crate::follow::socket::{LOST_AFTER, Useless};
 use crate::follow::verify::{FrameError, Verifier};
 
 /// Frames asked for in one replay. A node sends fewer if they are long.
@@ -99,8 +101,8 @@ pub struct Follower {
     ready: VecDeque<Verified>,
     counters: Counters,
     settled: Position,
-    /// After which roster each node was last asked for steps.
-    rosters_asked: Vec<u64>,
+    /// The newest roster when each node was last asked for steps.
+    rosters_asked: Vec<Option<dctrl_consensus::Digest>>,
     /// [`LOST_AFTER`], but in tests.
     pub(crate) lost_after: Duration,
 }
@@ -147,7 +149,7 @@ impl Follower {
             chosen,
             moved_to,
             replays: Replays::new(links.len(), members, config.after, Instant::now()),
-            rosters_asked: vec![0; links.len()],
+            rosters_asked: vec![None; links.len()],
             links,
             bell: Bell::new()?,
             topics,
@@ -227,7 +229,7 @@ impl Follower {
     fn move_on(&mut self) -> Result<(), FollowError> {
         let node_endpoints = self.verifier.rosters().node_endpoints();
         let Some(node_endpoints) =
-            node_endpoints.filter(|node_endpoints| node_endpoints.number > self.moved_to)
+            node_endpoints.filter(|node_endpoints| node_endpoints.number != self.moved_to)
         else {
             return Ok(());
         };
@@ -252,7 +254,7 @@ impl Follower {
         // is settled is not.
         let members = node_endpoints.voters;
         self.replays = Replays::new(self.links.len(), members, self.settled, Instant::now());
-        self.rosters_asked = vec![0; self.links.len()];
+        self.rosters_asked = vec![None; self.links.len()];
         Ok(())
     }
 
@@ -367,7 +369,8 @@ impl Follower {
                 Ok(hint) => {
                     self.replays.hint(node, hint.final_height);
                     // After a recovery no new frame may come, because this follower is ahead.
-                    if hint.roster_number > self.verifier.rosters().newest() {
+                    let rosters = self.verifier.rosters();
+                    if hint.roster_number > rosters.newest() || rosters.lacks(&hint.roster_hash) {
                         self.replays.want_rosters(node);
                     }
                 }
@@ -430,55 +433,6 @@ impl Follower {
             Placed::Ready | Placed::Held { first: false } => {}
         }
         Ok(placed)
-    }
-}
-
-/// What sockets are opened with.
-struct Dial {
-    context: Context,
-    curve_secret: [u8; 32],
-}
-
-impl Dial {
-    fn open(&self, endpoint: NodeEndpoint, topics: &[String]) -> Result<Link, FollowError> {
-        let bus = self.connect(SocketType::SUB, &endpoint, &endpoint.bus)?;
-        for topic in topics {
-            bus.set_subscribe(&topic::wire_subscription(topic))?;
-        }
-        if topics.is_empty() {
-            bus.set_subscribe(b"")?;
-        }
-        let own = topic::own(&dctrl_auth::curve_public_of(&self.curve_secret));
-        for topic in [topic::TIP_HINT, &own] {
-            bus.set_subscribe(&topic::wire(topic))?;
-        }
-        let rpc = self.rpc(&endpoint)?;
-        Ok(Link {
-            endpoint,
-            bus,
-            rpc,
-            silent: Useless::default(),
-            shut: Useless::default(),
-        })
-    }
-
-    fn rpc(&self, endpoint: &NodeEndpoint) -> zmq::Result<Socket> {
-        self.connect(SocketType::DEALER, endpoint, &endpoint.rpc)
-    }
-
-    fn connect(
-        &self,
-        kind: SocketType,
-        endpoint: &NodeEndpoint,
-        address: &str,
-    ) -> zmq::Result<Socket> {
-        connect(
-            &self.context,
-            kind,
-            address,
-            &endpoint.curve_public,
-            &self.curve_secret,
-        )
     }
 }
 

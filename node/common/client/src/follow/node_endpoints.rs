@@ -11,7 +11,7 @@
 use std::fs;
 use std::path::Path;
 
-use dctrl_consensus::crypto::sha256;
+use dctrl_consensus::{PublicKey, crypto::sha256};
 use dctrl_proto::v1::NodeRoster;
 use prost::Message;
 
@@ -36,6 +36,8 @@ pub struct NodeEndpoints {
     pub nodes: Vec<NodeEndpoint>,
     /// How many of them vote.
     pub voters: usize,
+    /// The keys of the standbys.
+    pub(crate) standbys: Vec<PublicKey>,
 }
 
 impl NodeEndpoints {
@@ -47,6 +49,12 @@ impl NodeEndpoints {
             number: roster.number,
             nodes,
             voters: roster.nodes.len(),
+            standbys: roster
+                .standbys
+                .iter()
+                .filter_map(|one| one.key().try_into().ok())
+                .map(PublicKey)
+                .collect(),
         })
     }
 
@@ -61,6 +69,14 @@ impl NodeEndpoints {
             tracing::warn!(file = %file.display(), "the present nodes' endpoints are damaged");
         }
         node_endpoints
+    }
+
+    /// The same file under an earlier number, so that the roster of a recovery counts as newer.
+    pub(crate) fn renumbered(file: &Path, number: u64) -> Option<Vec<u8>> {
+        let bytes = fs::read(file).ok()?;
+        let roster =
+            NodeRoster::decode(bytes.get(..bytes.len().checked_sub(CHECK_BYTES)?)?).ok()?;
+        Some(Self::encode(&NodeRoster { number, ..roster }))
     }
 
     /// What the file of a roster holds.

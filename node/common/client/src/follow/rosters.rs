@@ -236,6 +236,18 @@ impl Rosters {
         self.lock().chain.newest().number
     }
 
+    /// The hash of the newest roster, and the number after which to ask for steps.
+    pub(crate) fn frontier(&self) -> (Digest, u64) {
+        let inner = self.lock();
+        (inner.chain.newest().hash(), inner.chain.ask_after())
+    }
+
+    /// Whether this is the hash of a roster that is not in the chain.
+    pub(crate) fn lacks(&self, hash: &[u8]) -> bool {
+        hash.try_into()
+            .is_ok_and(|hash| !self.lock().chain.knows(&Digest(hash)))
+    }
+
     /// The position of a key in the newest roster that is known.
     #[must_use]
     pub fn index_of(&self, key: &PublicKey) -> Option<NodeIndex> {
@@ -271,25 +283,54 @@ impl Rosters {
     /// # Errors
     /// The first step that cannot be taken; those before it are kept.
     pub fn take(&self, steps: &[Vec<u8>]) -> Result<usize, StepError> {
+        self.take_from(None, steps)
+    }
+
+    /// Like [`Self::take`], from the node with this name. Only the node that has made a recovery can
+    /// have it replace later steps, because others may show one that was abandoned.
+    pub(crate) fn take_from(
+        &self,
+        node: Option<&str>,
+        steps: &[Vec<u8>],
+    ) -> Result<usize, StepError> {
         if steps.len() > STEPS_MAX || steps.iter().any(|step| step.len() > STEP_BYTES_MAX) {
             return Err(StepError::TooLarge);
         }
         let mut inner = self.lock();
         let mut chain = inner.chain.clone();
-        let before = chain.newest().number;
-        let mut recovery = inner.recovery;
+        let standbys = inner
+            .node_endpoints
+            .as_ref()
+            .map(|it| it.standbys.clone())
+            .unwrap_or_default();
+        let (mut count, mut recovery, mut parted) = (0, inner.recovery, None);
         let taken = steps.iter().try_for_each(|step| {
             let step = RosterStep::decode(step)?;
-            if step.next.number > chain.newest().number {
-                chain.advance(&step.certificate, step.next)?;
+            let is_earlier = step.next.number <= chain.newest().number;
+            let is_own = step.next.members.first().map(|it| it.label()) == node;
+            if (is_own || !is_earlier) && chain.follow(&step, &standbys)? {
                 let header = &step.certificate.header;
-                recovery = recovery.or(header.is_recovery().then_some(header.index));
+                if is_earlier {
+                    parted = Some(step.next.number - 1);
+                }
+                recovery = recovery
+                    .into_iter()
+                    .chain(header.is_recovery().then_some(header.index))
+                    .min();
+                count += 1;
             }
             Ok::<(), StepError>(())
         });
-        let count = chain.newest().number - before;
+        if let Some((known, number)) = inner.node_endpoints.as_mut().zip(parted) {
+            known.number = number;
+        }
         if count > 0 {
             if let Some(file) = &inner.file {
+                if let Some(bytes) = parted
+                    .and_then(|number| NodeEndpoints::renumbered(&endpoints_file(file), number))
+                {
+                    write(&endpoints_file(file), &bytes)?;
+                }
                 if let Some(height) = recovery.filter(|_| !inner.is_unmoving) {
                     write(&recovery_file(file), height.to_string().as_bytes())?;
                 }
@@ -300,7 +341,7 @@ impl Rosters {
             inner.checked.clear();
         }
         taken?;
-        Ok(usize::try_from(count).unwrap_or(usize::MAX))
+        Ok(count)
     }
 
     // A chain is replaced whole, so one that a panicking thread left is good.

@@ -5,17 +5,20 @@
 //! answered is asked first the next time. Handing in twice is harmless,
 //! because an action's id is its content.
 
+mod wait;
+
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use dctrl_proto::v1::{
-    DoorReply, DoorRequest, FactsReply, GetActionRequest, GetFacts, GetPiece, GetReceipt,
-    MachineHeartbeat, Receipt, Refusal, RefusalCode, Replay, ReplayReply, SignedAction,
-    SubmitReply, Submitted, door_reply, door_request,
+    DoorRequest, FactsReply, GetActionRequest, GetFacts, GetPiece, GetReceipt, MachineHeartbeat,
+    Receipt, Refusal, RefusalCode, Replay, ReplayReply, SignedAction, SubmitReply, Submitted,
+    door_reply, door_request,
 };
 use prost::Message;
-use zmq::{Context, DONTWAIT, POLLIN, POLLOUT, Socket, SocketType};
+use zmq::{Context, POLLOUT, Socket, SocketType};
 
+use self::wait::{poll, receive};
 use crate::follow::federation::{Federation, NodeEndpoint};
 use crate::follow::node_endpoints;
 use crate::follow::position::Position;
@@ -253,6 +256,27 @@ impl RpcClient {
         }
     }
 
+    /// Whether every node says that this client's key is not allowed.
+    #[must_use]
+    pub fn is_refused_everywhere(&self) -> bool {
+        let mut links = self.links.lock().unwrap_or_else(PoisonError::into_inner);
+        let replies = links
+            .ask_all(door_request::Request::Hello(Default::default()))
+            .unwrap_or_default();
+        let is_refusal =
+            |reply: &&_| matches!(reply, door_reply::Reply::Refusal(it) if it.rule == "door.key");
+        replies.iter().filter(is_refusal).count() == links.links.len()
+    }
+
+    /// The time by one node's clock, if one answers.
+    #[must_use]
+    pub fn clock_ms(&self, timeout: Duration) -> Option<u64> {
+        match self.call(door_request::Request::Hello(Default::default()), timeout) {
+            Ok(door_reply::Reply::Hello(hello)) => Some(hello.clock_ms),
+            _ => None,
+        }
+    }
+
     /// How many nodes it asks.
     #[must_use]
     pub fn nodes(&self) -> usize {
@@ -309,7 +333,7 @@ impl Links {
     fn move_on(&mut self) {
         let node_endpoints = self.rosters.as_ref().and_then(Rosters::node_endpoints);
         let Some(node_endpoints) =
-            node_endpoints.filter(|node_endpoints| node_endpoints.number > self.number)
+            node_endpoints.filter(|node_endpoints| node_endpoints.number != self.number)
         else {
             return;
         };
@@ -455,43 +479,5 @@ impl Links {
         }
         link.useless.over();
         receive(socket, id, deadline)
-    }
-}
-
-/// The reply to a request, if it comes in time.
-fn receive(
-    socket: &Socket,
-    id: u64,
-    deadline: Instant,
-) -> Result<Option<door_reply::Reply>, RpcError> {
-    loop {
-        let left = deadline.saturating_duration_since(Instant::now());
-        if !poll(socket, POLLIN, left)? {
-            return Ok(None);
-        }
-        let parts = match socket.recv_multipart(DONTWAIT) {
-            Ok(parts) => parts,
-            Err(zmq::Error::EAGAIN | zmq::Error::EINTR) => continue,
-            Err(error) => return Err(error.into()),
-        };
-        // Late answers to earlier requests are passed over.
-        if let Ok(reply) = DoorReply::decode(parts.concat().as_slice())
-            && reply.id == id
-        {
-            return Ok(reply.reply);
-        }
-    }
-}
-
-fn poll(socket: &Socket, events: zmq::PollEvents, timeout: Duration) -> Result<bool, RpcError> {
-    let deadline = Instant::now() + timeout;
-    loop {
-        let left = deadline.saturating_duration_since(Instant::now());
-        match socket.poll(events, i64::try_from(left.as_millis()).unwrap_or(i64::MAX)) {
-            Ok(count) => return Ok(count > 0),
-            Err(zmq::Error::EINTR) if Instant::now() < deadline => {}
-            Err(zmq::Error::EINTR) => return Ok(false),
-            Err(error) => return Err(error.into()),
-        }
     }
 }

@@ -36,23 +36,41 @@ const RECONNECT_MS_MAX: i32 = 2_000;
 /// report their height every few seconds.
 pub(crate) const LOST_AFTER: Duration = Duration::from_secs(15);
 
-/// Since when a connection is good for nothing; it is lost [`LOST_AFTER`] that.
-#[derive(Debug, Clone, Copy, Default)]
-pub(crate) struct Useless(Option<Instant>);
+/// Since when a connection is good for nothing; it is lost [`LOST_AFTER`] that, or when a node is
+/// found at a new address.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Useless {
+    since: Option<Instant>,
+    moves: usize,
+}
+
+impl Default for Useless {
+    fn default() -> Self {
+        Self {
+            since: None,
+            moves: super::discovery::count(),
+        }
+    }
+}
 
 impl Useless {
     /// Something was heard, or taken.
     pub(crate) fn over(&mut self) {
-        self.0 = None;
+        self.since = None;
+    }
+
+    pub(crate) fn has_lasted(self, time: Duration) -> bool {
+        self.since.is_some_and(|since| since.elapsed() >= time)
     }
 
     /// Still nothing: whether it is lost, in which case it counts from now on as
     /// new.
     pub(crate) fn is_lost(&mut self, now: Instant, after: Duration) -> bool {
-        let since = *self.0.get_or_insert(now);
-        let lost = now.saturating_duration_since(since) >= after;
+        let since = *self.since.get_or_insert(now);
+        let lost = now.saturating_duration_since(since) >= after
+            || self.moves != super::discovery::count();
         if lost {
-            self.0 = None;
+            *self = Self::default();
         }
         lost
     }
@@ -89,7 +107,7 @@ pub(crate) fn connect(
     socket.set_curve_serverkey(server_public)?;
     socket.set_curve_publickey(&curve_public_of(curve_secret))?;
     socket.set_curve_secretkey(curve_secret)?;
-    socket.connect(endpoint)?;
+    socket.connect(&super::discovery::present_address(endpoint, server_public))?;
     Ok(socket)
 }
 

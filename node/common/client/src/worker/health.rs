@@ -42,6 +42,14 @@ impl Health {
         }
     }
 
+    /// Raises the problem under `cause`, or clears it if there is none.
+    pub fn set(&self, cause: &str, sentence: Option<String>) {
+        match sentence {
+            Some(sentence) => self.raise(cause, sentence),
+            None => self.clear(cause),
+        }
+    }
+
     /// The trouble under `cause` is over.
     pub fn clear(&self, cause: &str) {
         if let Some(sentence) = self.lock().remove(cause) {

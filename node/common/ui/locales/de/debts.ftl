@@ -56,7 +56,7 @@ plan-nothing-of-this-server = Auf diesem Server liegt nichts in der Zukunft.
 plan-do-this-only-if = Tu das nur, wenn die Uhrzeit dieses Servers jetzt stimmt: { $time }.
 plan-server-asks-others-to = Der Server bittet die anderen, ihn neu beginnen zu lassen. Dabei geht nichts verloren.
 plan-this-server-no-longer = Dieser Server hat seine ersten Blöcke nicht mehr und kann deshalb nicht auf einen früheren Stand zurückgehen. Stell eine Sicherung aus der Zeit wieder her, als die Uhr noch stimmte.
-plan-whatever-was-entered-or = Was eingegeben oder verkauft wurde, während die Uhr falsch ging, wird verworfen und in { $file } aufgelistet.
+plan-whatever-was-entered-or = Alles mit späterem Datum wird verworfen und in { $file } aufgelistet. Tage: { $days }. Vorgänge: { $count }. Wenn sie echt sind, geht die Uhr nach: Stell sie stattdessen, dann geht nichts verloren.
 
 ## Actions
 

@@ -56,7 +56,7 @@ plan-nothing-of-this-server = Nothing of this server is dated in the future.
 plan-do-this-only-if = Do this only if the present time on this server is right: { $time }.
 plan-server-asks-others-to = The server asks the others to let it start anew. Nothing is lost.
 plan-this-server-no-longer = This server no longer has its first blocks, so it cannot rewind. Restore a backup from before the clock was wrong.
-plan-whatever-was-entered-or = Whatever was entered or sold while the clock was wrong is dropped, and listed in { $file }.
+plan-whatever-was-entered-or = Everything dated later is dropped, and listed in { $file }. Days: { $days }. Actions: { $count }. If these are real, the clock is behind: correct it instead, and nothing is lost.
 
 ## Actions
 

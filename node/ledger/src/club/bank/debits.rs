@@ -13,14 +13,16 @@ use crate::club::dues::{self, invoices};
 use crate::core::caller::Caller;
 use crate::core::refuse::{ensure, invalid, not_found, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Scope, View};
-use crate::core::{ids, tables};
+use crate::core::scope::{Change, Scope, View};
+use crate::core::{ids, recovery, tables};
 use crate::identity::club_records;
 use crate::identity::members::limits::PerDay;
 use crate::jobs::email;
 
 /// For so many days after a direct debit nobody is reminded, so that its statement can come in.
 const SETTLING_DAYS: i64 = 7;
+/// After a recovery the numbers go on at the next thousand, since the bank knows the lost ones.
+const NUMBER_STEP: u32 = 1_000;
 
 /// Direct debits can be started and cancelled without end, so their emails are limited.
 fn notify(scope: &mut Scope<'_>, invoice: &DuesInvoice) {
@@ -97,8 +99,16 @@ impl Action for DebitStart {
 
     fn execute(self, (): (), scope: &mut Scope<'_>, caller: &Caller) -> String {
         let last = newest::<DirectDebit>(scope, DEBITS, &self.site_id, 1).pop();
+        let recoveries = if scope.has(Change::CatchingUp) {
+            recovery::count(scope)
+        } else {
+            0
+        };
         let mut debit = DirectDebit {
-            number: last.map_or(0, |last| last.number) + 1,
+            number: last
+                .map_or(0, |last| last.number)
+                .max(recoveries * NUMBER_STEP)
+                + 1,
             id: ids::fresh('d', caller),
             collect_on: self.collect_on,
             time_ms: scope.time_ms(),

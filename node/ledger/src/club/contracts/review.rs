@@ -5,6 +5,7 @@ use dctrl_proto::v1::{Contract, ContractKind, ContractState, Sats};
 
 use crate::club::contracts::{self, keys, membership, rent, splits};
 use crate::club::dues;
+use crate::core::clock;
 use crate::core::deadlines::Queue;
 use crate::core::money::{DAY_MS, HOUR_MS};
 use crate::core::scope::Scope;
@@ -28,6 +29,10 @@ pub(super) fn review(scope: &mut Scope<'_>, mut contract: Contract) {
         club_records::zone(scope, &contract.site_id),
         scope.time_ms(),
     );
+    if clock::has_leapt(scope) {
+        REVIEWS.set(scope, &contract.id, Some(now_ms + 1));
+        return contracts::save(scope, contract);
+    }
     let today = zone.day(now_ms);
     if contract
         .proposed

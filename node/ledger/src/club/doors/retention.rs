@@ -103,6 +103,9 @@ fn schedule(scope: &mut Scope<'_>, machine_id: &MachineId, at_ms: u64) {
 }
 
 fn expire(scope: &mut Scope<'_>, machine_id: &MachineId) {
+    if crate::core::clock::has_leapt(scope) {
+        return schedule(scope, machine_id, scope.time_ms());
+    }
     let retention_ms = club_records::retention_ms(scope, &site_of(scope, machine_id));
     let entries: Vec<Passage> = LOG.newest(scope, machine_id, usize::MAX);
     let (expired, kept): (Vec<_>, Vec<_>) = entries

@@ -144,6 +144,9 @@ pub(crate) fn from_account(
 /// Takes what is due from the member's site account, if the club does that. The oldest invoice comes
 /// first and fees last, and each is taken whole or not at all. Returns whether anything was taken.
 pub(super) fn collect(scope: &mut Scope<'_>, file: &mut File) -> bool {
+    if file.has_leapt {
+        return false;
+    }
     let due = file.open.iter_mut().filter(|it| {
         it.state() != DuesState::Disputed && it.debit_number == 0 && day(&it.pay_by) <= file.today
     });

@@ -126,15 +126,18 @@ pub(super) fn carry_out(scope: &mut Scope<'_>, decision: &Decision, proposed_by:
             decided::follow(scope, &row);
             if !change.key.is_empty() {
                 freeze::keys_replaced(scope, &row.id);
+                crate::core::recovery::note_revocation(scope);
             }
             match change.status() {
                 MemberStatus::Unspecified => members::save(scope, member),
                 _ => suspension::save(scope, member, Origin::Decision),
             }
+            handover::to_last_operator(scope, &row.id);
         }
         Some(Kind::Recovery(recovery)) => {
             let member = recovered(scope, recovery).expect("it was checked");
             freeze::keys_replaced(scope, &member.id);
+            crate::core::recovery::note_revocation(scope);
             members::save(scope, member);
         }
         Some(Kind::Resume(resume)) => {

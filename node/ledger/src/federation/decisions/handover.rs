@@ -3,7 +3,7 @@
 mod quotas;
 
 use dctrl_proto::site::is_admin_role;
-use dctrl_proto::v1::{Machine, Refusal, Site, SiteId, SiteOwner};
+use dctrl_proto::v1::{Machine, MemberId, Refusal, Site, SiteId, SiteOwner};
 
 use crate::club::contracts::{decided, reach};
 use crate::core::refuse::{ensure, invalid, precond};
@@ -103,5 +103,36 @@ pub(super) fn carry_out(scope: &mut Scope<'_>, owner: &SiteOwner) {
     }
     if scope.has(Change::NoBlocking) {
         quotas::pass_on(scope, owner);
+    }
+}
+
+/// Makes the only remaining operator responsible for those of a former operator's sites that they
+/// run. Everybody there keeps their roles.
+pub(super) fn to_last_operator(scope: &mut Scope<'_>, former_id: &MemberId) {
+    if !scope.has(Change::Succession) {
+        return;
+    }
+    let [last] = &members::operators(scope)[..] else {
+        return;
+    };
+    // Somebody who is only suspended may come back.
+    if members::find(scope, former_id)
+        .is_none_or(|it| it.roles.iter().any(|role| role == "operator"))
+    {
+        return;
+    }
+    for site_id in responsibility::tops_of(scope, former_id) {
+        if people::is_operator(&people::find(scope, &site_id, &last.id)) {
+            responsibility::assign_site(scope, &site_id, &last.id);
+            let operator_id = last.id.clone();
+            quotas::pass_on(
+                scope,
+                &SiteOwner {
+                    site_id,
+                    operator_id,
+                    ..SiteOwner::default()
+                },
+            );
+        }
     }
 }

@@ -118,6 +118,7 @@ pub(super) fn save(scope: &mut Scope<'_>, open: OpenDecision, detail: &str) {
 
 /// An operator approves.
 pub(super) fn approve(scope: &mut Scope<'_>, mut open: OpenDecision, member_id: &MemberId) {
+    crate::federation::servers::succession::note_presence(scope, member_id);
     open.approvals.push(DecisionApproval {
         member_id: member_id.to_owned(),
         height: scope.height(),

@@ -4,7 +4,9 @@ use dctrl_proto::v1::decision::Kind;
 use dctrl_proto::v1::{MemberId, OpenDecision};
 
 use crate::StateRead;
+use crate::core::scope::{Change, Scope};
 use crate::core::votes;
+use crate::federation::servers::succession;
 use crate::identity::members;
 
 /// Operators who must approve that somebody gets their account back.
@@ -18,6 +20,21 @@ impl Operators {
     pub(super) fn of(state: &dyn StateRead) -> Self {
         let all = members::operators(state).into_iter();
         Self(all.map(|member| member.id).collect())
+    }
+
+    /// Those who decide this. Shortly after a takeover, that may leave one of them out.
+    pub(super) fn deciding(&self, scope: &Scope<'_>, open: &OpenDecision) -> Self {
+        let absent = scope
+            .has(Change::Succession)
+            .then(|| succession::absent_for(scope, super::open::of(open), scope.time_ms()))
+            .flatten();
+        Self(
+            self.0
+                .iter()
+                .filter(|id| Some(*id) != absent.as_ref())
+                .cloned()
+                .collect(),
+        )
     }
 
     pub(super) fn include(&self, id: &MemberId) -> bool {

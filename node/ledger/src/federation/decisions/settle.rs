@@ -5,6 +5,7 @@ use dctrl_proto::v1::{MemberId, OpenDecision, ProposalState};
 use super::open::{self, of, recovers};
 use super::operators::Operators;
 use super::{effect, keys};
+use crate::core::clock;
 use crate::core::money::DAY_MS;
 use crate::core::scope::{Change, Scope};
 use crate::identity::members::limits;
@@ -47,10 +48,13 @@ fn has_news(scope: &Scope<'_>) -> bool {
 
 fn review(scope: &mut Scope<'_>, open: OpenDecision, operators: &mut Operators) {
     let now_ms = scope.time_ms();
-    if open.effective_at_ms > now_ms {
+    // A leap of the clock neither ends the time to object nor lets a proposal expire.
+    let has_deadline = open.effective_at_ms > 0 || of(&open).expires_at_ms <= now_ms;
+    if open.effective_at_ms > now_ms || (has_deadline && clock::has_leapt(scope)) {
         return;
     }
-    let is_approved = operators.approving(&open) >= operators.needed(&open);
+    let deciding = operators.deciding(scope, &open);
+    let is_approved = deciding.approving(&open) >= deciding.needed(&open);
     if open.effective_at_ms == 0 {
         if of(&open).expires_at_ms <= now_ms {
             let detail = "Too few approvals came in time.";

@@ -8,7 +8,7 @@ use dctrl_proto::v1::{
 use super::{all, find, money, save};
 use crate::core::money::SATS_MAX;
 use crate::core::refuse::{ensure, exhausted, exists, invalid, precond};
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::core::{ids, tables};
 use crate::identity::{foreign_members, members};
 
@@ -137,9 +137,15 @@ pub(crate) fn carry_out(scope: &mut Scope<'_>, agree: &PartnerAgree) {
         ..Partner::default()
     });
     let number = |card: &PartnerCard| Roster::decode(&card.roster).map_or(0, |it| it.number);
+    // A sole voter's numbers go back when it is restored from before a change of its nodes.
+    let may_go_back = |card: &PartnerCard| {
+        scope.has(Change::CatchingUp) && Roster::decode(&card.roster).is_ok_and(|it| it.len() == 1)
+    };
     match partner.card.take() {
         // An old card brings no nodes back that have gone.
-        Some(known) if number(&known) > number(&card) => card.roster = known.roster,
+        Some(known) if number(&known) > number(&card) && !may_go_back(&known) => {
+            card.roster = known.roster
+        }
         Some(known) if known.roster == card.roster => {}
         Some(_) => partner.roster_after = 0,
         None => {

@@ -11,7 +11,7 @@ use dctrl_proto::v1::{
     Sats,
 };
 
-use super::{calls, change, keys, messages, money, records};
+use super::{calls, catch_up, change, keys, messages, money, records};
 use crate::StateRead;
 use crate::core::caller::{Principal, drop_key};
 use crate::core::deadlines::Queue;
@@ -80,7 +80,7 @@ fn save(scope: &mut Scope<'_>, guest: Guest) {
     }
 }
 
-fn is_fit(reported: &Projection) -> bool {
+pub(super) fn is_fit(reported: &Projection) -> bool {
     let is_key = |key: &Vec<u8>| key.is_empty() || public_key::check("key", key).is_ok();
     ids::id("member_id", &reported.member_id).is_ok()
         && ids::name("name", &reported.name).is_ok()
@@ -237,6 +237,10 @@ pub(super) fn seat(scope: &mut Scope<'_>, partner: &Partner, guest: &Guest) {
 /// Updates a guest's role and prepaid balance to match the latest report, and saves the guest.
 pub(super) fn review(scope: &mut Scope<'_>, partner: &mut Partner, mut guest: Guest) {
     seat(scope, partner, &guest);
+    if catch_up::is_running(scope, partner) {
+        RESTS.set(scope, &guest.member_id, Some(scope.time_ms() + AGAIN_MS));
+        return save(scope, guest);
+    }
     let reported = projection(&guest).clone();
     let own = prepaid_balance::own_sats(scope, &PrepaidBalance::tab(&guest.member_id));
     let lacks = reported

@@ -4,11 +4,12 @@ use dctrl_proto::partner::dispatch_key;
 use dctrl_proto::v1::partner_letter::Kind;
 use dctrl_proto::v1::{Dispatch, Partner, PartnerLetter, Refusal};
 
+use super::catch_up::{self, Direction};
 use super::keys;
 use crate::StateRead;
 
 use crate::core::refuse::{ensure, unavailable};
-use crate::core::scope::Scope;
+use crate::core::scope::{Change, Scope};
 use crate::core::tables;
 
 /// With their proof they fit into one action.
@@ -53,14 +54,33 @@ pub(super) fn acknowledge(scope: &mut Scope<'_>, partner: &mut Partner, through:
     while partner.acknowledged < through {
         partner.acknowledged += 1;
         partner.waiting_since_ms = scope.time_ms();
-        scope.delete(keys::message(&partner.id, partner.acknowledged));
+        let key = keys::message(&partner.id, partner.acknowledged);
+        if scope.has(Change::CatchingUp)
+            && let Some(message) = tables::read(scope, &key)
+        {
+            catch_up::remember(scope, partner, Direction::Written, message);
+        }
+        scope.delete(key);
     }
+}
+
+/// Moves the messages that wait behind so many lost ones. The answer to a question among them then
+/// counts as late, and it is asked again.
+pub(super) fn renumber(scope: &mut Scope<'_>, partner: &mut Partner, lost: u64) {
+    let waiting: Vec<PartnerLetter> = tables::rows(scope, &keys::messages(&partner.id)).collect();
+    for mut message in waiting.into_iter().rev() {
+        scope.delete(keys::message(&partner.id, message.number));
+        message.number += lost;
+        scope.put(keys::message(&partner.id, message.number), &message);
+    }
+    partner.acknowledged += lost;
+    partner.written += lost;
 }
 
 /// Brings the row that the partner is shown up to date.
 pub(super) fn dispatch(scope: &mut Scope<'_>, partner: &Partner) {
     let rows = scope.scan(&keys::messages(&partner.id), None, AT_ONCE_MAX);
-    let dispatch = Dispatch {
+    let mut dispatch = Dispatch {
         origin: scope.cluster().to_vec(),
         destination: partner.cluster().to_vec(),
         letters: rows
@@ -68,6 +88,8 @@ pub(super) fn dispatch(scope: &mut Scope<'_>, partner: &Partner) {
             .map(|(key, value)| tables::decode(key, value))
             .collect(),
         read: partner.read,
+        ..Dispatch::default()
     };
+    catch_up::complete(scope, partner, &mut dispatch);
     scope.put(dispatch_key(partner.cluster()).into_bytes(), &dispatch);
 }

@@ -8,7 +8,7 @@ use dctrl_proto::calendar::Zone;
 use dctrl_proto::v1::partner_letter::Kind;
 use dctrl_proto::v1::{MemberId, Partner, PartnerStatement, PartnerTransfer, Sats, SignedSats};
 
-use super::{all, change, guests, keys, messages, visits};
+use super::{all, catch_up, change, guests, keys, messages, visits};
 use crate::StateRead;
 use crate::core::audit::Findings;
 use crate::core::deadlines::Queue;
@@ -164,11 +164,19 @@ pub(super) fn receive(
     partner: &mut Partner,
     transfer: &PartnerTransfer,
 ) -> bool {
-    let (id, sats) = (&transfer.member_id, transfer.sats);
+    let (id, mut sats) = (&transfer.member_id, transfer.sats);
     if sats > SATS_MAX - partner.received_sats {
         return false;
     }
     let (member_id, has_left) = if transfer.homeward {
+        let claimed = catch_up::set_off(scope, partner, id, sats);
+        if claimed > Sats::ZERO {
+            hold(scope, partner, &partner.member_id(), claimed);
+            sats -= claimed;
+            if sats == Sats::ZERO {
+                return true;
+            }
+        }
         let Some(mut visit) = visits::find(scope, &partner.id, id) else {
             return false;
         };
@@ -181,7 +189,16 @@ pub(super) fn receive(
         };
         (guest.member_id, guest.projection.is_none_or(|it| it.ended))
     };
-    let (from, to) = (account(RECEIVED, partner), held(partner, &member_id));
+    hold(scope, partner, &member_id, sats);
+    if has_left && !catch_up::is_running(scope, partner) {
+        send_back(scope, partner, &member_id, id);
+    }
+    release(scope, partner);
+    true
+}
+
+fn hold(scope: &mut Scope<'_>, partner: &mut Partner, member_id: &MemberId, sats: Sats) {
+    let (from, to) = (account(RECEIVED, partner), held(partner, member_id));
     books::transfer(
         scope,
         &partner.id,
@@ -192,11 +209,53 @@ pub(super) fn receive(
     );
     partner.received_sats += sats;
     partner.held_sats += sats;
-    if has_left {
-        send_back(scope, partner, &member_id, id);
+}
+
+/// Books a transfer that lost blocks had sent. The payer gives what they have, up to their limit,
+/// and the rest becomes the partner's own debt. Returns the payer's part.
+pub(super) fn sent_before(
+    scope: &mut Scope<'_>,
+    partner: &mut Partner,
+    sats: Sats,
+    payer: Option<(&MemberId, Sats)>,
+) -> Sats {
+    let (to, text) = (
+        account(SENT, partner),
+        format!("taken along to {}", partner.id),
+    );
+    let mut paid = Sats::ZERO;
+    if let Some((member_id, limit)) = payer {
+        let from_held = sats.min(limit).min(held_sats(scope, partner, member_id));
+        if from_held > Sats::ZERO {
+            books::transfer(
+                scope,
+                &partner.id,
+                &text,
+                &held(partner, member_id),
+                &to,
+                from_held,
+            );
+            partner.held_sats -= from_held;
+        }
+        let from_tab = (sats.min(limit) - from_held).min(visits::portable_sats(scope, member_id));
+        if from_tab > Sats::ZERO {
+            prepaid_balance::spend(
+                scope,
+                member_id,
+                &text,
+                &PrepaidBalance::tab(member_id),
+                &to,
+                from_tab,
+            );
+        }
+        paid = from_held + from_tab;
     }
-    release(scope, partner);
-    true
+    if paid < sats {
+        let tab = PrepaidBalance::tab(&partner.member_id());
+        prepaid_balance::take_back(scope, &partner.id, &text, &to, &tab, sats - paid);
+    }
+    partner.sent_sats += sats;
+    paid
 }
 
 /// Puts what is held on the tabs, as far as the partner's credit goes.
@@ -275,6 +334,9 @@ pub(super) fn plan_month(scope: &mut Scope<'_>, partner: &Partner) {
 
 /// Makes a statement if anything has moved, or asks the first side for one.
 pub(super) fn settle(scope: &mut Scope<'_>, partner: &mut Partner) {
+    if catch_up::is_running(scope, partner) {
+        return;
+    }
     if !is_first(scope, partner) {
         messages::write(scope, partner, Kind::Settle(true));
         return;
@@ -307,6 +369,25 @@ pub(super) fn stated(
         book(scope, partner, statement);
     }
     is_right
+}
+
+/// Books the last statement of lost blocks, if it covers only money that is known to have moved.
+pub(super) fn stated_before(
+    scope: &mut Scope<'_>,
+    partner: &mut Partner,
+    statement: PartnerStatement,
+) {
+    let last = partner.statement.unwrap_or_default();
+    let (first, second) = match is_first(scope, partner) {
+        true => (partner.sent_sats, partner.received_sats),
+        false => (partner.received_sats, partner.sent_sats),
+    };
+    if (last.number + 1..u32::MAX.into()).contains(&statement.number)
+        && (last.first_sats..=first).contains(&statement.first_sats)
+        && (last.second_sats..=second).contains(&statement.second_sats)
+    {
+        book(scope, partner, statement);
+    }
 }
 
 /// What this side has sent by a statement, and what it has received.

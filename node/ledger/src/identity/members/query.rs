@@ -1,6 +1,6 @@
 //! Reads of members.
 
-use dctrl_proto::v1::{Member, MemberId};
+use dctrl_proto::v1::{Member, MemberId, MemberStatus};
 
 use crate::StateRead;
 use crate::core::audience::Reader;
@@ -26,4 +26,15 @@ pub fn member(state: &dyn StateRead, id: &MemberId) -> Option<Member> {
 #[must_use]
 pub fn sign_in_state(state: &dyn StateRead, id: &MemberId) -> Option<dctrl_proto::v1::SignInState> {
     super::find(state, id).map(|_| super::sign_in_state(state, id))
+}
+
+/// The active members who have signed in on some device.
+#[must_use]
+pub fn members_with_keys(state: &dyn StateRead) -> Vec<MemberId> {
+    crate::core::tables::rows::<Member>(state, keys::MEMBERS)
+        .filter(|it| {
+            it.status() == MemberStatus::Active && !(it.key.is_empty() && it.keys.is_empty())
+        })
+        .map(|it| it.id)
+        .collect()
 }

@@ -165,7 +165,9 @@ pub(super) fn settle(scope: &mut Scope<'_>) {
 /// Makes the node that goes on alone the only voter.
 pub(super) fn recovered(scope: &mut Scope<'_>, recovery: &Recovery) {
     let mut draft = Draft::new(scope);
-    if let Some(nodes) = change::recovered(&draft.nodes, recovery) {
+    if scope.next_roster().is_none()
+        && let Some(nodes) = change::recovered(&draft.nodes, recovery)
+    {
         let recovery = Some(recovery.clone());
         draft.make(
             nodes,

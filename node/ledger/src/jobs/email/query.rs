@@ -10,17 +10,26 @@ use super::{find, keys, turn};
 use crate::StateRead;
 use crate::core::cache::Cached;
 use crate::core::keys::text;
-use crate::core::tables;
+use crate::core::{clock, tables};
 use crate::identity::persons;
 
 /// How many emails of one list a club is shown.
 const SHOWN_MAX: usize = 100;
 
+/// The queues from which emails go out. After a leap of the clock, only alerts do.
+fn open_lanes(state: &dyn StateRead, now_ms: u64) -> Vec<Vec<u8>> {
+    let has_leapt = clock::has_leapt_at(state, now_ms);
+    let all = [Lane::Urgent, Lane::Usual, Lane::Bulk].into_iter();
+    all.filter(|lane| *lane == Lane::Urgent || !has_leapt)
+        .map(keys::lane)
+        .collect()
+}
+
 /// The next emails that a node may take, queue by queue.
 #[must_use]
 pub fn emails_due(state: &dyn StateRead, node: &str, now_ms: u64) -> Vec<MemberMail> {
     let all = persons::custodians::of_club(state, None);
-    let lanes = [Lane::Urgent, Lane::Usual, Lane::Bulk].map(keys::lane);
+    let lanes = open_lanes(state, now_ms);
     let due = lanes.iter().flat_map(|lane| {
         tables::rows(state, lane)
             .map(|id| tables::must(find(state, id)))
@@ -37,7 +46,7 @@ pub fn emails_due(state: &dyn StateRead, node: &str, now_ms: u64) -> Vec<MemberM
 pub fn next_email_ms(state: &dyn StateRead, node: &str, now_ms: u64) -> Option<u64> {
     let all = persons::custodians::of_club(state, None);
     let mut times_ms = Vec::new();
-    for lane in [Lane::Urgent, Lane::Usual, Lane::Bulk].map(keys::lane) {
+    for lane in open_lanes(state, now_ms) {
         for email in tables::rows(state, &lane).map(|id| tables::must(find(state, id))) {
             // A queue is ordered by time, so no later email can come earlier.
             if email.due_ms > now_ms {

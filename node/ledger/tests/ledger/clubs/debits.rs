@@ -389,3 +389,13 @@ fn the_clubs_version_of_the_details_is_kept_until_the_member_goes_elsewhere() {
     );
     assert_eq!(kept(&all), (true, String::new()));
 }
+
+#[test]
+fn a_direct_debit_after_a_recovery_has_a_number_that_the_bank_has_not_seen() {
+    let mut club = treasury();
+    crate::recovery::recover(&mut club, crate::common::NODES[0]);
+    assert_eq!(
+        club.makes(OPERATOR, "debit.start", debit("2027-01-17", &["bob.0001"])),
+        "1001"
+    );
+}

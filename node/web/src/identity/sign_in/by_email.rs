@@ -142,7 +142,14 @@ async fn send(site: &Site, address: String, then: &str) -> Result<(), Refusal> {
             address: address.clone(),
             then: then.to_owned(),
         };
-        let reason = chosen.apply(|| wording(site, &link));
+        let needs_key = site.service.needs_own_key(link.member_id.clone()).await?;
+        let reason = chosen.apply(|| {
+            if needs_key {
+                other_ways(site, &link)
+            } else {
+                wording(site, &link)
+            }
+        });
         site.send_email(AccountEmail {
             to: address,
             member_id: link.member_id.into(),
@@ -166,6 +173,20 @@ fn wording(site: &Site, link: &Link) -> EmailReason {
     ];
     EmailReason::Written {
         subject: t!("by-email-your-link-to-sign", site = site.name()),
+        text: paragraphs.join("\n\n").into(),
+        is_urgent: true,
+    }
+}
+
+fn other_ways(site: &Site, link: &Link) -> EmailReason {
+    let paragraphs = [
+        t!("invite-hello", name = link.name),
+        t!("by-email-no-link"),
+        format!("{}/me", site.url.as_deref().unwrap_or_default()),
+        t!("by-email-on-the-server"),
+    ];
+    EmailReason::Written {
+        subject: t!("by-email-how-to-sign-in", site = site.name()),
         text: paragraphs.join("\n\n").into(),
         is_urgent: true,
     }

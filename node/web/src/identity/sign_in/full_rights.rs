@@ -15,7 +15,7 @@ use dctrl_proto::v1::{OpenDecision, RecoveryRequest};
 use dctrl_ui::components::form;
 use maud::{Markup, html};
 
-use super::options::passkey_button;
+use super::options::{key_file_form, passkey_button};
 use crate::{
     AppState,
     common::{
@@ -59,9 +59,10 @@ async fn page(State(app): State<Arc<AppState>>, mut request: Parts) -> Result<Re
 
 fn ask(user: &CurrentUser, freezes: bool) -> Markup {
     html! {
-        @if super::super::keys::has_passkey(&user.member) {
+        @if user.site().can_use_passkeys() && super::super::keys::has_passkey(&user.member) {
             section { h2 { (t!("full-rights-with-your-passkey-at")) } (passkey_button("/me/account", "act")) }
         }
+        section class="needs-script" { h2 { (t!("keys-use-key-file")) } (key_file_form("/me/account")) }
         section {
             h2 { (t!("full-rights-ask-operators")) }
             p { (t!("full-rights-they-check-that-it")) }

@@ -119,6 +119,7 @@ async fn accept(
         }
         let revoke = KeyRevoke {
             key: own.public_key().to_vec(),
+            force: false,
         };
         for _ in 0..REVOKE_TRIES {
             match app.site.submit_as(&own, &revoke).await {

@@ -38,13 +38,14 @@ pub(crate) fn page(app: &AppState, uri: &Uri, key: Option<&[u8; 32]>) -> Respons
         div class="narrow" data-anonymous[key.is_none()] {
             h1 { (title) }
             @if let Some(code) = key.and_then(|key| pairing::code_section(app, key)) { (code) } @else { span data-still {} }
-            (passkey_button(here, "act"))
+            @if site.can_use_passkeys() { (passkey_button(here, "act")) }
             (by_email::form(site, here))
             div class="acts" {
                 @if site.vault.is_some() { a class="act third" id="password" href="/sign-in" { (t!("options-use-password")) } }
                 a class="act third" href="/sign-in/lost" { (t!("options-i-have-lost-my")) }
             }
             (pairing::ask_for_code())
+            details class="needs-script" { summary { (t!("keys-use-key-file")) } (key_file_form(here)) }
             @if site.vault.is_none() { noscript { p { (t!("pairing-this-node-has-no")) } } }
             p { a href="/" { (t!("options-not-member-yet")) } }
             (language::links(here))
@@ -59,6 +60,38 @@ pub(crate) fn passkey_button(then: &str, class: &str) -> Markup {
         form class="acts needs-script" {
             (form::hidden("_passkey", "")) (form::hidden(form::THEN, super::own_page(then)))
             button class=(class) { (t!("options-use-passkey")) }
+        }
+    }
+}
+
+impl Site {
+    /// Browsers refuse passkeys at an IP address, and with a certificate that they do not trust.
+    /// A loopback address stands for `localhost`, where they work.
+    pub(crate) fn can_use_passkeys(&self) -> bool {
+        let url = self
+            .url
+            .as_ref()
+            .and_then(|it| it.parse::<Uri>().ok())
+            .unwrap_or_default();
+        let address = url
+            .host()
+            .unwrap_or_default()
+            .trim_matches(['[', ']'])
+            .parse::<std::net::IpAddr>();
+        !self.server.is_self_signed() && address.ok().is_none_or(|it| it.is_loopback())
+    }
+}
+
+/// The script reads the file, and has its key add the browser's. The file is not uploaded.
+pub(crate) fn key_file_form(then: &str) -> Markup {
+    html! {
+        form method="post" action=(crate::signing::PATH) data-with-key-file {
+            (form::hidden(form::ACTION, "key.add"))
+            (form::hidden(form::BODY, "{}"))
+            (form::hidden(form::THEN, super::own_page(then)))
+            @for name in [form::STAMP, "key.key", "proof"] { (form::hidden(name, "")) }
+            label { (t!("keys-key-file")) input type="file" required; }
+            div class="acts" { button class="act second" { (t!("keys-open-key-file")) } }
         }
     }
 }
@@ -118,11 +151,14 @@ async fn lost(State(app): State<Arc<AppState>>) -> Response {
     let main = html! {
         div class="narrow" {
             h1 data-still { (title) }
-            section {
-                h2 { (t!("options-if-you-have-passkey")) }
-                p { (t!("options-it-gives-this-device")) }
-                (passkey_button("/me/account", "act second"))
+            @if site.can_use_passkeys() {
+                section {
+                    h2 { (t!("options-if-you-have-passkey")) }
+                    p { (t!("options-it-gives-this-device")) }
+                    (passkey_button("/me/account", "act second"))
+                }
             }
+            section class="needs-script" { h2 { (t!("keys-use-key-file")) } (key_file_form("/me/account")) }
             @if site.has_mail {
                 section {
                     h2 { (t!("options-if-club-has-your")) }

@@ -91,6 +91,12 @@ impl Agreement {
         }
     }
 
+    pub(super) fn recovered(&mut self, header: &BlockHeader) {
+        self.finals.retain(|index, _| *index < header.index);
+        self.finals.insert(header.index, header.hash());
+        self.acknowledged.retain(|_, height| *height < header.index);
+    }
+
     pub(in crate::full) fn down(&mut self, seat: usize) {
         self.chains[seat].clear();
     }

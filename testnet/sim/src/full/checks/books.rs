@@ -4,9 +4,9 @@
 //! It spells the names of the ledger's tables itself, because it must not
 //! trust the code that it checks.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use dctrl_ledger::ChangeSet;
+use dctrl_ledger::{ChangeSet, StateRead};
 use dctrl_proto::v1::{
     Account, Machine, MachineId, Member, MemberStatus, Payment, PaymentState, Payout, PayoutKind,
     PayoutState, Sats, Slot, Vend, VendState,
@@ -42,6 +42,8 @@ pub(in crate::full) struct Books {
     dispensed: Vec<Vend>,
     /// By key, from which height on a member is suspended.
     suspended: BTreeMap<Vec<u8>, u64>,
+    /// The addresses that were given out in blocks that were lost.
+    lost_addresses: BTreeSet<String>,
     height: u64,
 }
 
@@ -63,6 +65,26 @@ impl Books {
         let found = books.take(founded, &mut Seen::default());
         assert!(found.is_empty(), "a founding keeps the books: {found:?}");
         books
+    }
+
+    /// Starts again from the state after a recovery.
+    pub(super) fn go_back_to(&mut self, height: u64, state: &dyn StateRead) {
+        let rows = state
+            .scan(b"", None, usize::MAX)
+            .into_iter()
+            .map(|(key, value)| (key, Some(value)));
+        let before = std::mem::replace(self, Self::new(&rows.collect()));
+        self.height = height;
+        self.lost_addresses = before.lost_addresses;
+        let lost = before
+            .vends
+            .into_values()
+            .filter(|it| !self.vends.contains_key(&it.id));
+        self.lost_addresses.extend(lost.map(|it| it.address));
+    }
+
+    pub(in crate::full) fn machines_are_ready(&self) -> bool {
+        self.machines.values().all(|it| it.ready)
     }
 
     /// A block is final: what it changed is taken in, and all is compared.
@@ -183,7 +205,10 @@ impl Books {
         let before = self.vends.get(&vend.id).map(Vend::state);
         let state = vend.state();
         let id = vend.id.clone();
-        let mut problem = None;
+        let mut problem = self
+            .lost_addresses
+            .contains(&vend.address)
+            .then(|| format!("vend {id} has an address that was given out before the recovery"));
         if before.is_some_and(|before| {
             matches!(before, VendState::Dispensed | VendState::Credited) && before != state
         }) {

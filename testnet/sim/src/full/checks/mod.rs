@@ -25,6 +25,7 @@ use dctrl_ledger::ChangeSet;
 
 use super::seen::Seen;
 use crate::checks::Forks;
+use crate::process::Store;
 use agreement::Agreement;
 use books::Books;
 use bounds::Layers;
@@ -57,6 +58,14 @@ impl Checks {
             proven: BTreeMap::new(),
             order: VecDeque::new(),
         }
+    }
+
+    /// The last block of this store is a recovery block, and those that it replaces no longer count.
+    pub(super) fn recovered(&mut self, store: &Store) {
+        self.agreement
+            .recovered(&store.blocks[&store.height].header);
+        self.books.go_back_to(store.height, &store.state);
+        self.forks = Forks::default();
     }
 
     /// A certificate holds.

@@ -58,8 +58,8 @@ impl Follower {
     fn request(&mut self, ask: &Ask) -> DoorRequest {
         let topics = match &ask.need {
             Need::Rosters => {
-                let after_number = self.verifier.rosters().newest();
-                self.rosters_asked[ask.node] = after_number;
+                let (newest, after_number) = self.verifier.rosters().frontier();
+                self.rosters_asked[ask.node] = Some(newest);
                 let wanted = GetRosterChain { after_number };
                 return DoorRequest {
                     id: ask.id,
@@ -116,11 +116,11 @@ impl Follower {
 
     fn on_rosters(&mut self, node: usize, chain: &RosterChain, now: Instant) {
         let rosters = self.verifier.rosters();
-        if let Err(error) = rosters.take(&chain.steps) {
+        if let Err(error) = rosters.take_from(Some(&self.links[node].endpoint.name), &chain.steps) {
             tracing::warn!(node, %error, "the rosters that a node shows are not believed");
         }
         // By this answer, or by that of another node in the meantime.
-        if rosters.newest() > self.rosters_asked[node] {
+        if Some(rosters.frontier().0) != self.rosters_asked[node] {
             self.replays.learned_rosters(node, now);
             if chain.more {
                 self.replays.want_rosters(node);

@@ -218,6 +218,7 @@ impl Server {
                 hinted = Instant::now();
                 let final_height = self.shared.height();
                 let hint = TipHint {
+                    roster_hash: Vec::new(),
                     final_height,
                     roster_number: 0,
                 }

@@ -10,11 +10,12 @@ use crate::core::ids;
 use crate::core::money::SATS_MAX;
 use crate::core::registry::Action;
 use crate::core::scope::{Change, Scope, View};
+use crate::federation::partners::catch_up::{self, Direction};
 use crate::federation::partners::origin::{self, Proven};
 use crate::federation::partners::{self, calls, guests, messages, money};
 
 /// Whether it made sense.
-fn carry_out(
+pub(in crate::federation::partners) fn carry_out(
     scope: &mut Scope<'_>,
     partner: &mut Partner,
     message: PartnerLetter,
@@ -64,6 +65,8 @@ impl Action for PartnerDeliver {
         scope: &mut Scope<'_>,
         _: &Caller,
     ) -> String {
+        let said =
+            said.filter(|(dispatch, source)| catch_up::take(scope, &mut partner, dispatch, source));
         let read_before = partner.read;
         if let Some((dispatch, source)) = said {
             let through = dispatch.read.min(partner.written);
@@ -73,7 +76,10 @@ impl Action for PartnerDeliver {
                     && messages::waiting(&partner) < messages::UNREAD_FROM
                 {
                     partner.read += 1;
-                    let is_fit = carry_out(scope, &mut partner, message, &source);
+                    let is_fit = carry_out(scope, &mut partner, message.clone(), &source);
+                    if is_fit {
+                        catch_up::remember(scope, &partner, Direction::Read, message);
+                    }
                     partner.unfit_letters += u64::from(!is_fit);
                 }
             }

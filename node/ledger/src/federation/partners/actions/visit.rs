@@ -96,6 +96,10 @@ impl Action for VisitBegin {
     fn execute(self, (visit, reported): Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
         partners::limits::count_visit(scope, &self.partner_id, &visit.member_id);
         partners::change(scope, &self.partner_id, |scope, partner| {
+            // Money from the lost time may still be abroad, or on its way home while messages wait.
+            if messages::waiting(partner) == 0 && visit.told.as_ref().is_none_or(|it| it.ended) {
+                partners::catch_up::forget_claim(scope, partner, &visit.member_id);
+            }
             visits::project(scope, partner, visit, reported)
         });
         self.partner_id

@@ -5,9 +5,10 @@ use dctrl_proto::v1::{KeyKind, KeyRevoke, Member, Refusal};
 use crate::core::caller::{self, Caller};
 use crate::core::refuse::{ensure, not_found, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Scope, View};
-use crate::core::{decided, ids};
+use crate::core::scope::{Change, Scope, View};
+use crate::core::{decided, ids, recovery};
 use crate::identity::members;
+use crate::identity::nodes::server_keys;
 
 impl Action for KeyRevoke {
     /// The member without the key.
@@ -30,6 +31,15 @@ impl Action for KeyRevoke {
         if caller.key[..] != self.key[..] && caller::limits(&member, &self.key).is_none() {
             members::limits::require_unfrozen(view, caller)?;
         }
+        let is_protected = view.has(Change::Succession)
+            && !self.force
+            && members::all_keys(&member).any(|key| *key == self.key)
+            && server_keys::is_on_a_server(view.state, &self.key);
+        ensure(!is_protected, || {
+            let message = "This is the server's own key, without which nobody can manage the server or \
+                its backups. To replace it, open This server and choose Hand over.";
+            precond("key.server", message)
+        })?;
         if member.key == self.key {
             // The next one takes its place.
             let full = member
@@ -51,7 +61,11 @@ impl Action for KeyRevoke {
         Ok(member)
     }
 
-    fn execute(self, member: Member, scope: &mut Scope<'_>, _: &Caller) -> String {
+    fn execute(self, member: Member, scope: &mut Scope<'_>, caller: &Caller) -> String {
+        // A device that signs out destroys its key.
+        if caller.key[..] != self.key[..] {
+            recovery::note_revocation(scope);
+        }
         let id = member.id.clone();
         // The holder of the key that decided has named the one that follows.
         let mut people = scope.view().genesis.members.iter();

@@ -61,11 +61,16 @@ impl Action for MachineReset {
 }
 
 /// Resets each machine to an incarnation beyond the lost blocks' reach, so no order number repeats.
-pub(in crate::vending::machines) fn recovered(scope: &mut Scope<'_>, _: &Recovery) {
-    const SKIPPED: u32 = 100;
+pub(in crate::vending::machines) fn recovered(scope: &mut Scope<'_>, recovery: &Recovery) {
+    let mut skipped: u32 = 100;
+    // The same backup may have been restored before, on a disk that is gone.
+    if scope.has(Change::CatchingUp) {
+        let minutes = (scope.time_ms() - recovery.kept_until_ms) / 60_000;
+        skipped += u32::try_from(minutes.min(1_000_000)).unwrap_or_default();
+    }
     let all: Vec<Machine> = tables::rows(scope, machine_records::MACHINES).collect();
     for machine in all {
-        let incarnation = machine.incarnation.saturating_add(SKIPPED);
+        let incarnation = machine.incarnation.saturating_add(skipped);
         reset(
             scope,
             Machine {
