@@ -357,6 +357,9 @@ mod tests {
         let mut batch = store.begin();
         batch.executed(0).record(1, b"record");
         store.commit(batch).unwrap();
+        let mut batch = store.begin();
+        batch.block(1, b"", b"").outputs(1, &[]).executed(1);
+        store.commit(batch).unwrap();
         settings
     }
 
@@ -366,7 +369,7 @@ mod tests {
         let settings = fill(&home.path().join("old"));
         let folder = home.path().join("backup");
         let made = backup(&settings, &folder, true).unwrap();
-        assert_eq!(made.height, Some(0));
+        assert_eq!(made.height, Some(1));
         let mode = |path: &Path| fs::metadata(path).unwrap().mode() & 0o777;
         assert_eq!((mode(&folder), mode(&folder.join(KEY))), (0o700, 0o600));
         assert!(matches!(
@@ -382,15 +385,12 @@ mod tests {
         let store = Store::open(&config.data, &Options::default()).unwrap();
         assert_eq!(store.records().unwrap().count(), 1);
         drop(store);
-        // Existing files are not overwritten.
-        fs::write(&config.key, "another").unwrap();
+        // Another server's files are not overwritten.
+        home::save_key(&dctrl_auth::Identity::generate().unwrap(), &config.key).unwrap();
         let again = restore(&folder, &new, false, || unreachable!())
             .unwrap_err()
             .to_string();
-        assert!(
-            again.contains("alpha.key") && !again.contains("genesis"),
-            "{again}"
-        );
+        assert!(again.contains("papers holds another server"), "{again}");
     }
 
     #[test]
@@ -423,11 +423,15 @@ mod tests {
     fn an_archive_holds_every_key_and_opens_only_with_the_recovery_key() {
         let home = tempfile::tempdir().unwrap();
         let settings = fill(&home.path().join("old"));
-        let more = "vault.file = 'vault'\nvault.key_file = 'vault.key'\nbackup.keep = 1\n";
+        let more = "vault.file = 'vault'\nvault.key_file = 'vault.key'\n\
+            [backup]\nkeep = 1\nkeep_daily = 0\nkeep_weekly = 0\nkeep_monthly = 0\n";
         fs::write(&settings, fs::read_to_string(&settings).unwrap() + more).unwrap();
         fs::write(settings.with_file_name("vault.key"), "opens the vault").unwrap();
         let config = dctrl_settings::load(&settings).unwrap();
-        let older = config.backup_folder().join("dctrl--2001.backup");
+        key::confirm(&config, &recovery_key(&config).unwrap()).unwrap();
+        let older = config
+            .backup_folder()
+            .join("dctrl--2001-01-01T000000Z.backup");
         home::write(&older, "").unwrap();
         let file = archive(&config, &|| true).unwrap();
         assert!(

@@ -12,6 +12,7 @@ pub mod log_folder;
 mod lost;
 pub mod plan;
 pub mod replay;
+pub mod revocations;
 mod rewind;
 pub mod void;
 
@@ -270,13 +271,16 @@ pub fn after_opening(
         kept_until_ms: 0,
         lost_recoveries: lost_recoveries(config, store).unwrap_or(0),
     };
+    let kept_ms = query::meta(&store.snapshot()).time_ms;
     let pinned = dctrl_engine::recovery::recover(store, identity, &recovery, clock::now_ms());
     home::remove(&file(config))?;
     home::write(
         &recoveries_file(config),
         recovery::count(&store.snapshot()).to_string(),
     )?;
-    if !pinned.context("cannot go on alone")?.is_empty() {
+    let pinned = pinned.context("cannot go on alone")?;
+    revocations::recovered(config, &store.snapshot(), kept_ms)?;
+    if !pinned.is_empty() {
         let genesis = with_pins(Membership::load(&config.genesis, identity, true)?, store)?.genesis;
         let text = serde_json::to_vec_pretty(&genesis)?;
         home::write(&plan::pinned_genesis(config), &text)?;

@@ -9,7 +9,7 @@ use dctrl_client::follow::discovery::Responder;
 use dctrl_client::worker::{Health, Running};
 use dctrl_engine::admission::Admission;
 use dctrl_http::Certificates;
-use dctrl_recovery::{backup::Schedule, clock_leap::ClockWatch};
+use dctrl_recovery::{backup::Schedule, clock_leap::ClockWatch, revocations::RevocationWatch};
 use dctrl_settings::socket_address;
 use dctrl_setup::{
     Restart, address::AddressWatch, join, owner::OwnerWatch, shared_secrets::SecretSharing,
@@ -77,6 +77,10 @@ impl Starter<'_> {
             self.start(
                 "clock",
                 ClockWatch::new(config(), self.client(), incidents()),
+            )?,
+            self.start(
+                "revocations",
+                RevocationWatch::new(config(), gateway(), incidents()),
             )?,
             self.start("address", address)?,
         ];

@@ -40,9 +40,9 @@ const SAMPLES: usize = 3;
 
 /// For how long a recovery is reported, and among how many of the last rosters it is looked for.
 const RECOVERY_MS: u64 = 3 * 24 * 60 * 60 * 1000;
-/// For how long what it has left to do is listed.
-const AFTERMATH_MS: u64 = 14 * 24 * 60 * 60 * 1000;
 const RECOVERY_ROSTERS: u64 = 16;
+/// For how long after a recovery the things that it has left to do are listed.
+pub const AFTERMATH_MS: u64 = 14 * 24 * 60 * 60 * 1000;
 
 /// The present incidents. Clones share them.
 #[derive(Clone, Debug, Default)]

@@ -149,7 +149,9 @@ fn incident(incident: &dctrl_proto::v1::Incident) -> Todo {
         });
     let path = match Vec::from_iter(incident.id.split('/'))[..] {
         ["node" | "few-voters" | "succession" | "partner", ..] => "/desk/federation".to_owned(),
-        ["fob", member_id, _] => format!("/desk/members/{member_id}"),
+        ["fob" | "device", member_id, ..] => format!("/desk/members/{member_id}"),
+        ["machine-key", machine_id] => format!("/desk/machines/{machine_id}"),
+        ["api-key", _] => "/desk/api-keys".to_owned(),
         _ => "/desk/server".to_owned(),
     };
     Todo::new(recorded(&title), recorded(detail))

@@ -19,7 +19,7 @@ pub(crate) const COUNT: &[u8] = b"recoveries";
 
 /// The time of the last one, from protocol version 3 on.
 pub(crate) const LAST: &[u8] = b"last-recovery";
-/// When a fob, a device or an API key was last revoked.
+/// When a fob or a key was last revoked.
 pub(crate) const REVOKED: &[u8] = b"last-revocation";
 const LOST_MAX: u32 = 20;
 

@@ -1,6 +1,7 @@
 //! Lets a club survive a wrong clock, or the loss of its server.
 
 mod confirm_time;
+pub(crate) mod credentials;
 pub(crate) mod secrets;
 pub(crate) mod succession;
 

@@ -18,7 +18,7 @@ use crate::identity::grants::{self, API_KEY};
 use crate::identity::responsibility::quota::Quota;
 
 /// By site and id.
-const KEYS: &[u8] = b"api-key/";
+pub(crate) const KEYS: &[u8] = b"api-key/";
 /// By site and id: when a node last reported a use.
 const USED: &[u8] = b"api-key-used/";
 /// The height at which a key was last created, or ended.

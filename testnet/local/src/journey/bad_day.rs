@@ -38,6 +38,10 @@ pub(super) async fn go(testbed: &Testbed<'_>, story: &mut Story) -> Result<Value
     ada.dialog("Record a payment", &[("Amount", "40")], "Record a payment")
         .await?;
     door.opens().await?;
+    server
+        .cli()
+        .line("api-keys create werkstatt wiki --topic role")
+        .await?;
 
     story.step("The overview warns her, and she sends the backups to WebDAV");
     let paper_key = send_backups_away(&ada, &storage).await?;
@@ -54,7 +58,10 @@ pub(super) async fn go(testbed: &Testbed<'_>, story: &mut Story) -> Result<Value
     .await?;
 
     story.step("A byte flips, and the server offers to restore in place");
+    revoke_api_key(&server).await?;
     flip_a_byte(&mut server, &ada, &paper_key).await?;
+    ada.reload_until("API key wiki was revoked in the lost time")
+        .await?;
     door.reports_to(&ada).await?;
 
     story.step("The clock leaps a year ahead. The door opens, and nobody is billed");
@@ -151,6 +158,17 @@ async fn replace_disk<'p>(
     }
     finish_restore(server, &ada).await?;
     Ok(ada)
+}
+
+/// The last backup is too recent for this to cause another.
+async fn revoke_api_key(server: &Server) -> Result<()> {
+    let list = || fs::read(server.home().join("log/valid-keys.json"));
+    let before = list()?;
+    server.cli().line("api-keys revoke werkstatt wiki").await?;
+    until(LIMIT, "a new list of valid keys", async || {
+        Ok((list()? != before).then_some(()))
+    })
+    .await
 }
 
 async fn flip_a_byte(server: &mut Server, ada: &Browser<'_>, paper_key: &str) -> Result<()> {

@@ -62,7 +62,7 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     phone.press("Revoke").await?;
     phone.shows("Revoked the key.").await?;
     second.open(&me).await?;
-    second.shows("Use a passkey").await?;
+    second.shows("I have lost my phone").await?;
 
     story.step("The operator signs in on that tablet, which replaces its revoked key by itself");
     second

@@ -8,7 +8,7 @@ use crate::core::caller::{Caller, Principal, hold_key};
 use crate::core::refuse::{denied, ensure, exists, invalid};
 use crate::core::registry::Action;
 use crate::core::scope::{Change, Scope, View};
-use crate::core::{former_keys, ids, public_key};
+use crate::core::{former_keys, ids, public_key, recovery};
 use crate::identity::responsibility;
 use crate::identity::sites::{self, rights};
 use crate::identity::{machine_records, offers};
@@ -104,6 +104,9 @@ impl Action for MachineSet {
         });
         let who = Principal::Machine(id.clone());
         hold_key(scope, &who, &machine.key, &wanted.key);
+        if !machine.key.is_empty() && machine.key != wanted.key {
+            recovery::note_revocation(scope);
+        }
         if !wanted.enabled {
             machine_records::ENABLED.release(scope, &id);
         } else if !machine.enabled {
