@@ -51,7 +51,7 @@ impl Mail {
             }
         };
         Self {
-            dispatch: Dispatch::new(server.allowance.clone(), hint),
+            dispatch: Dispatch::new(&server, hint),
             server,
             queued: watch::Sender::default(),
         }

@@ -14,7 +14,7 @@ use serde::{Deserialize, Serialize};
 use tokio::sync::{oneshot, watch};
 use tokio::time::{sleep, timeout};
 
-use super::{Allowance, Unsent};
+use super::{Allowance, Server, Unsent};
 
 /// The bus may lose a hint, so it is repeated until a mailer asks or this long has passed.
 const ASKED_WITHIN: Duration = Duration::from_secs(5);
@@ -28,7 +28,8 @@ pub struct Job {
     pub(super) to: String,
     /// With its headers.
     pub(super) message: Secret,
-    /// The mail server's.
+    /// The account at the mail server that the node's settings name, and its password.
+    pub(super) account: String,
     pub(super) password: Option<Secret>,
     /// For each step of SMTP.
     pub(super) timeout: Duration,
@@ -46,16 +47,18 @@ pub struct Dispatch {
     /// One for each outbox at most. Watchers hear each time that a mailer has asked.
     jobs: watch::Sender<Vec<(Job, oneshot::Sender<oneshot::Receiver<Outcome>>)>>,
     hint: Arc<dyn Fn() + Send + Sync>,
+    account: String,
     allowance: Allowance,
 }
 
 impl Dispatch {
-    /// `hint` publishes on the bus, and `allowance` counts what was sent.
-    pub fn new(allowance: Allowance, hint: impl Fn() + Send + Sync + 'static) -> Self {
+    /// For emails that go out through `server`. `hint` publishes on the bus.
+    pub fn new(server: &Server, hint: impl Fn() + Send + Sync + 'static) -> Self {
         Self {
             jobs: watch::Sender::default(),
             hint: Arc::new(hint),
-            allowance,
+            account: server.account.clone(),
+            allowance: server.allowance.clone(),
         }
     }
 
@@ -107,6 +110,7 @@ impl Dispatch {
                 .map(ToString::to_string)
                 .collect(),
             message: String::from_utf8_lossy(&message.formatted()).into(),
+            account: self.account.clone(),
             password,
             timeout: step,
         };

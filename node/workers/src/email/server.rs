@@ -110,6 +110,8 @@ pub fn is_address(text: &str) -> bool {
 pub struct Server {
     transport: SmtpTransportBuilder,
     user: Option<String>,
+    /// The user, host and port, which a password belongs to.
+    pub(super) account: String,
     pub(super) from: Mailbox,
     /// Its daily limit.
     pub allowance: Allowance,
@@ -138,8 +140,10 @@ impl Server {
             .tls(tls)
             .hello_name(greeting(&config.own_host))
             .timeout(Some(TIMEOUT));
+        let (user, port) = (config.user.as_deref(), config.port.unwrap_or(port));
         Ok(Self {
-            transport: transport.port(config.port.unwrap_or(port)),
+            transport: transport.port(port),
+            account: format!("{}@{host}:{port}", user.unwrap_or_default()),
             user: config.user.clone(),
             allowance: Allowance::new(host, config.daily_limit, config.sent_file.clone()),
             from: sender(&config.from).ok_or_else(|| MailError::From(config.from.clone()))?,
@@ -177,6 +181,11 @@ impl Server {
 
     /// Hands in an email that the node has composed.
     pub(super) fn deliver(&self, job: &Job) -> Result<(), Unsent> {
+        // Otherwise a new provider's password would go to the old one.
+        if job.account != self.account {
+            let why = "the mail settings have changed, so restart `dctrl-node effect mail`";
+            return Err(Unsent::new(MailCause::Unreachable, why));
+        }
         let envelope = Envelope::new(
             Some(self.from.email.clone()),
             Vec::from_iter(address(&job.to)),
@@ -285,6 +294,27 @@ mod tests {
             heard.starts_with("EHLO club.example.net") && !heard.contains("example.org"),
             "{heard}"
         );
+    }
+
+    #[test]
+    fn a_mailer_with_old_settings_does_not_send_the_new_password() {
+        let with_host = |host: &str| {
+            Server::new(&MailConfig {
+                host: host.into(),
+                port: Some(1),
+                ..config()
+            })
+            .unwrap()
+        };
+        let job = Job {
+            to: "bob@example.org".into(),
+            message: "Hello".into(),
+            account: with_host("127.0.0.2").account,
+            password: Some("for the new provider".into()),
+            timeout: TIMEOUT,
+        };
+        let unsent = with_host("127.0.0.1").deliver(&job).unwrap_err();
+        assert!(unsent.why.contains("restart"), "{}", unsent.why);
     }
 
     #[test]

@@ -3,7 +3,10 @@
 use std::{fs, io};
 
 use dctrl_in_process::{Federation, Options, snapshot};
+use dctrl_proto::{bearer::Bearer, v1::ListRequest};
+use dctrl_testnet::Client;
 use serde_json::Value;
+use tokio::runtime::Runtime;
 
 use crate::club::{found_club, start_club};
 
@@ -113,6 +116,44 @@ fn no_path_shows_a_key_another_sites_member_or_a_field_that_it_does_not_name() {
         }
     }
     assert!(seen.contains("carla@example.org"));
+}
+
+#[test]
+fn lists_by_grpc_have_exactly_the_topics_of_the_key() {
+    let (federation, runtime) = (start_club(), Runtime::new().unwrap());
+    let _entered = runtime.enter();
+    let grpc = |id: &str, topics: &str| {
+        let token = create(&federation, 0, id, &format!("--topic {topics}"));
+        let bearer = Bearer::new(move || token.clone());
+        Client::new(&federation.api_url(0), bearer).unwrap().grpc()
+    };
+    for (id, topics, expected) in [
+        ("status", "machine.*.status", Some((false, false))),
+        ("stock", "machine.m1.status,slot.m1", Some((true, false))),
+        (
+            "readings",
+            "machine.*.status,condition.*",
+            Some((false, true)),
+        ),
+        ("other", "machine.m2.status", None),
+    ] {
+        let list = runtime.block_on(grpc(id, topics).list_machines(ListRequest::default()));
+        let view = list.unwrap().into_inner().machines.pop();
+        let parts = view.map(|it| (!it.slots.is_empty(), it.condition.is_some()));
+        assert_eq!(parts, expected, "{topics}");
+    }
+    let list = runtime.block_on(grpc("tabs", "tab").list_tabs(ListRequest::default()));
+    let tabs = list
+        .unwrap()
+        .into_inner()
+        .tabs
+        .into_iter()
+        .filter_map(|it| it.tab);
+    let ids = Vec::from_iter(tabs.map(|it| it.member_id.to_string()));
+    assert!(
+        ids.contains(&"carla".to_owned()) && !ids.contains(&"operator".to_owned()),
+        "{ids:?}"
+    );
 }
 
 #[test]

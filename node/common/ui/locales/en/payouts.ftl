@@ -196,5 +196,5 @@ recorded-psbt-no-signature = There is no signature in it.
 
 refusal-payout-creator = Only an operator, or whoever proposed this payout, can change it. You can reject it, leave it unsigned, or speed it up with a child transaction.
 refusal-payout-fee = The network fee would be higher than the federation allows for this payout. Pay more at once, choose a lower fee rate, or wait for fees to fall.
-refusal-payout-state = That is not possible at this stage of the payout, so check its status. Once a payout is approved, you can no longer approve or reject it, but its proposer or an operator can cancel it.
+refusal-payout-state = That is not possible at this stage of the payout, so check its status. An approved payout can only be signed, sped up or cancelled, and one that has ended cannot be changed.
 refusal-payout-versions = This payout's transaction cannot be replaced again. Speed it up with a child transaction, or cancel it.

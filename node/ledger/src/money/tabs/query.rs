@@ -37,7 +37,15 @@ pub fn require_tab(
 /// The tabs of the members that `reader` may see, by id.
 #[must_use]
 pub fn tabs(state: &dyn StateRead, reader: &Reader, limit: usize, after: &str) -> Page<TabView> {
-    let page = members::query::members(state, reader, limit, after);
+    let page = match reader {
+        // An API key can name tabs, but not the members' records.
+        Reader::Program(_) => {
+            let shown = |row: &Member| require_tab(state, reader, &row.id).is_ok();
+            let id = |row: &Member| row.id.to_string();
+            kept_by_id(state, members::keys::MEMBERS, limit, after, shown, id)
+        }
+        _ => members::query::members(state, reader, limit, after),
+    };
     let view = |member: Member| tabs::view(state, &member.id);
     Page {
         rows: page.rows.into_iter().map(view).collect(),

@@ -103,7 +103,9 @@ fn is_known(state: &dyn StateRead, reader: &Reader, machine: &Machine) -> bool {
     match reader {
         Reader::Officer => true,
         Reader::Machine(own) if *own == machine.id => true,
-        Reader::Program(key) => visibility::reaches(state, key, &machine.site),
+        Reader::Program(_) => {
+            visibility::shows(state, reader, || records::machine(machine.clone()))
+        }
         _ => rights::is_shown(state, reader.member_id(), &machine.site),
     }
 }
@@ -133,10 +135,16 @@ fn views(
             machine.outstanding_vend.clear();
             machine.queue.clear();
         }
+        let reads = |topic: &str| match reader {
+            Reader::Program(key) => key.reads(&format!("{topic}.{}", machine.id)),
+            _ => true,
+        };
         MachineView {
-            slots: all_slots
-                .as_ref()
-                .map_or_else(|| slots(state, &machine.id), |all| all.get(&machine.id)),
+            slots: match &all_slots {
+                _ if !reads("slot") => Vec::new(),
+                Some(all) => all.get(&machine.id),
+                None => slots(state, &machine.id),
+            },
             not_sellable,
             door: door.map(|door| {
                 if follows {
@@ -145,7 +153,7 @@ fn views(
                     machine_records::public_door(door)
                 }
             }),
-            condition: follows.then(|| conditions::of(state, &machine.id)),
+            condition: (follows && reads("condition")).then(|| conditions::of(state, &machine.id)),
             machine: Some(machine),
         }
     };
