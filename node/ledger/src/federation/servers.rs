@@ -22,6 +22,7 @@ pub(crate) static FEATURE: Feature = Feature {
             secrets::SHARED,
             succession::ABSENT,
             fobs::lost_blocks::REPORTED,
+            fobs::lost_blocks::BLOCKED,
         ],
         catch_up::TABLES,
     ],

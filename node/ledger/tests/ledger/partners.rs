@@ -1,6 +1,7 @@
 //! Alice of the north is a guest in the south. The simulation `partners` has chance and liars.
 
 mod bounds;
+mod catching_up;
 mod limits;
 mod paying;
 mod reversals;

@@ -214,6 +214,7 @@ fn the_lost_servers_operator_is_outvoted_only_for_a_month_and_only_while_she_is_
         query::member(&all.state, &"olga".into()).unwrap().roles == ["member"]
     };
     assert!(is_dismissed(|_| {}));
+    assert!(is_dismissed(|all| recover(all, ECHO)), "after a restore");
     assert!(!is_dismissed(|all| {
         all.now_ms += 31 * DAY;
     }));

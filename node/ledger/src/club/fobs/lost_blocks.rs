@@ -9,6 +9,7 @@ use dctrl_proto::v1::{Fob, MachineId, Passage};
 use super::keys;
 use crate::StateRead;
 use crate::club::doors;
+use crate::core::keys::text;
 use crate::core::money::DAY_MS;
 use crate::core::scope::Scope;
 use crate::core::{recovery, tables};
@@ -16,16 +17,12 @@ use crate::identity::sites;
 
 /// By fob: the time of the recovery after which a door has reported it.
 pub(crate) const REPORTED: &[u8] = b"fob-missing/";
+/// By site and the time of a recovery: how many of the site's fobs were blocked again.
+pub(crate) const BLOCKED: &[u8] = b"fob-blocked-again/";
 /// If more are missing, the door or a whole group was probably closed, so they are only named.
-const BLOCKED_MAX: usize = 10;
+const BLOCKED_MAX: u64 = 10;
 /// For how long after a recovery a door is believed.
 const BELIEVED_MS: u64 = 7 * DAY_MS;
-
-fn reported_since(state: &dyn StateRead, recovered_ms: u64) -> impl Iterator<Item = Vec<u8>> {
-    tables::walk(state, REPORTED)
-        .filter(move |(key, value)| tables::decode::<u64>(key, value) == recovered_ms)
-        .map(|(key, _)| key[REPORTED.len()..].to_vec())
-}
 
 pub(crate) fn reported(scope: &mut Scope<'_>, machine_id: &MachineId, said: &Passage) {
     let recovered_ms: u64 = tables::read(scope, recovery::LAST).unwrap_or(0);
@@ -41,12 +38,12 @@ pub(crate) fn reported(scope: &mut Scope<'_>, machine_id: &MachineId, said: &Pas
         return;
     }
     scope.put([REPORTED, &fob.id].concat(), &recovered_ms);
-    let are_few = said.number <= BLOCKED_MAX as u64
-        && reported_since(scope, recovered_ms)
-            .nth(BLOCKED_MAX)
-            .is_none();
+    let counter = text(BLOCKED, &format!("{}/{recovered_ms}", fob.site_id));
+    let blocked: u64 = tables::read(scope, &counter).unwrap_or(0);
+    let are_few = said.number <= BLOCKED_MAX && blocked < BLOCKED_MAX;
     // No door blocks the fobs of another club.
     if are_few && sites::is_within(scope, &at.machine.site, &fob.site_id) {
+        scope.put(counter, &(blocked + 1));
         super::revoke(scope, fob);
     }
 }
@@ -55,8 +52,9 @@ pub(crate) fn reported(scope: &mut Scope<'_>, machine_id: &MachineId, said: &Pas
 #[must_use]
 pub fn fobs_missing_at_doors(state: &dyn StateRead) -> Vec<Fob> {
     let recovered_ms: u64 = tables::read(state, recovery::LAST).unwrap_or(0);
-    reported_since(state, recovered_ms)
-        .filter_map(|id| super::find(state, &id).ok())
+    tables::walk(state, REPORTED)
+        .filter(|(key, value)| tables::decode::<u64>(key, value) == recovered_ms)
+        .filter_map(|(key, _)| super::find(state, &key[REPORTED.len()..]).ok())
         .filter(|fob| fob.added_ms < recovered_ms)
         .collect()
 }

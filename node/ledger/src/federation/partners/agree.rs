@@ -138,13 +138,16 @@ pub(crate) fn carry_out(scope: &mut Scope<'_>, agree: &PartnerAgree) {
     });
     let number = |card: &PartnerCard| Roster::decode(&card.roster).map_or(0, |it| it.number);
     // A sole voter's numbers go back when it is restored from before a change of its nodes.
-    let may_go_back = |card: &PartnerCard| {
-        scope.has(Change::CatchingUp) && Roster::decode(&card.roster).is_ok_and(|it| it.len() == 1)
+    let sole_voter = |card: &PartnerCard| match &Roster::decode(&card.roster).ok()?.members[..] {
+        [only] => Some(only.key),
+        _ => None,
     };
+    let voter = sole_voter(&card).filter(|_| scope.has(Change::CatchingUp));
+    let may_go_back = |known: &PartnerCard| voter.is_some() && sole_voter(known) == voter;
     match partner.card.take() {
         // An old card brings no nodes back that have gone.
         Some(known) if number(&known) > number(&card) && !may_go_back(&known) => {
-            card.roster = known.roster
+            card.roster = known.roster;
         }
         Some(known) if known.roster == card.roster => {}
         Some(_) => partner.roster_after = 0,

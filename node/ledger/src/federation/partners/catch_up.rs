@@ -19,7 +19,7 @@ pub use lost_messages::partner_claims;
 pub(super) use lost_messages::{forget_claim, set_off};
 
 use super::actions::deliver;
-use super::{messages, money};
+use super::{guests, messages, money};
 use crate::StateRead;
 use crate::core::keys::text;
 use crate::core::money::DAY_MS;
@@ -28,7 +28,12 @@ use crate::core::tables;
 
 /// By partner.
 const PROGRESS: &[u8] = b"partner-catch-up/";
-pub(crate) const TABLES: &[&[u8]] = &[PROGRESS, history::TABLE, lost_messages::TABLE];
+pub(crate) const TABLES: &[&[u8]] = &[
+    PROGRESS,
+    history::TABLE,
+    lost_messages::TABLE,
+    lost_messages::STRANGERS,
+];
 /// No honest partner gets near this, and counting on from it cannot overflow.
 const NUMBER_MAX: u64 = 1 << 48;
 /// On the partner's word, a member pays their daily limit for at most so many lost days.
@@ -254,4 +259,5 @@ fn finish(
         messages::renumber(scope, partner, lost);
     }
     progress.ours = None;
+    guests::review_all_soon(scope, partner);
 }

@@ -238,7 +238,8 @@ pub(super) fn seat(scope: &mut Scope<'_>, partner: &Partner, guest: &Guest) {
 pub(super) fn review(scope: &mut Scope<'_>, partner: &mut Partner, mut guest: Guest) {
     seat(scope, partner, &guest);
     if catch_up::is_running(scope, partner) {
-        RESTS.set(scope, &guest.member_id, Some(scope.time_ms() + AGAIN_MS));
+        // The partner may never answer, so nothing is tried again before `review_all_soon`.
+        RESTS.set(scope, &guest.member_id, None);
         return save(scope, guest);
     }
     let reported = projection(&guest).clone();
@@ -283,6 +284,13 @@ pub(super) fn review(scope: &mut Scope<'_>, partner: &mut Partner, mut guest: Gu
     let retry_ms = (leaving < own).then_some(now_ms + HOUR_MS);
     RESTS.set(scope, &guest.member_id, rest_ms.or(retry_ms));
     save(scope, guest);
+}
+
+/// Has the next blocks review every guest of a partner.
+pub(super) fn review_all_soon(scope: &mut Scope<'_>, partner: &Partner) {
+    for guest in all(scope, &partner.id) {
+        RESTS.set(scope, &guest.member_id, Some(scope.time_ms() + 1));
+    }
 }
 
 /// Handles a finished request for money. A shortfall is retried in an hour, or on the next report.

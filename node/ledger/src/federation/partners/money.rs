@@ -13,7 +13,7 @@ use crate::StateRead;
 use crate::core::audit::Findings;
 use crate::core::deadlines::Queue;
 use crate::core::money::SATS_MAX;
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::{Change, Scope, View};
 use crate::core::tables;
 use crate::identity::foreign_members;
 use crate::money::books::{self, balance_sats};
@@ -52,10 +52,16 @@ pub(super) fn held_sats(state: &dyn StateRead, partner: &Partner, member_id: &Me
     balance_sats(state, &held(partner, member_id)).unsigned_abs()
 }
 
-/// The account that a payout pays off, and what is in it.
-pub(super) fn due_to(state: &dyn StateRead, partner: &Partner) -> (String, Sats) {
+/// The account that a payout pays off, and how much of it may be paid.
+///
+/// That is never more than is owed in all. A statement can leave out money that has come back, and
+/// after a restore the partner chooses the statement.
+pub(super) fn payable(view: &View<'_>, partner: &Partner) -> (String, Sats) {
     let name = account(DUE_TO, partner);
-    let sats = balance_sats(state, &name).unsigned_abs();
+    let mut sats = balance_sats(view.state, &name).unsigned_abs();
+    if view.has(Change::CatchingUp) {
+        sats = sats.min((-net_sats(view.state, partner)).positive_part());
+    }
     (name, sats)
 }
 
@@ -299,7 +305,8 @@ pub(super) fn square(scope: &mut Scope<'_>, partner: &mut Partner) {
         account(DUE_FROM, partner),
     );
     if scope.has(Change::Reversals) {
-        let owed = prepaid_balance::debt_sats(scope, &tab).min(due_to(scope, partner).1);
+        let owed =
+            prepaid_balance::debt_sats(scope, &tab).min(balance_sats(scope, &to).unsigned_abs());
         if owed > Sats::ZERO {
             prepaid_balance::give(scope, &partner.id, "set off", &to, &tab, owed);
         }

@@ -7,11 +7,12 @@
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::decision::Kind;
 use dctrl_proto::v1::{Club, Decision, MemberId, NodeRoster, RosterNode};
+use prost::Message;
 
 use crate::StateRead;
 use crate::core::money::DAY_MS;
 use crate::core::scope::{Change, Scope};
-use crate::core::{recovery, tables};
+use crate::core::tables;
 use crate::identity::nodes::{self, server_keys};
 use crate::identity::sites::{people, rights};
 use crate::identity::{club_records, members, responsibility};
@@ -19,6 +20,14 @@ use crate::identity::{club_records, members, responsibility};
 /// The lost server's operator, until they approve a decision or a month has passed.
 pub(super) const ABSENT: &[u8] = b"absent-operator";
 const ABSENT_MS: u64 = 30 * DAY_MS;
+
+#[derive(Clone, PartialEq, Message)]
+struct Absence {
+    #[prost(string, tag = "1")]
+    member_id: String,
+    #[prost(uint64, tag = "2")]
+    until_ms: u64,
+}
 
 /// The clubs for which a node's operator is responsible.
 pub(super) fn clubs_of(state: &dyn StateRead, node: &RosterNode) -> Vec<Club> {
@@ -31,22 +40,30 @@ pub(super) fn clubs_of(state: &dyn StateRead, node: &RosterNode) -> Vec<Club> {
 }
 
 pub(super) fn recovered(scope: &mut Scope<'_>) {
-    scope.delete_if_present(ABSENT.to_vec());
     let (before, now) = (
         nodes::present(scope.overlay().base()),
         scope.next_roster().unwrap_or_default(),
     );
     let ([lost], [heir]) = (&before.nodes[..], &now.nodes[..]) else {
-        return;
+        return scope.delete_if_present(ABSENT.to_vec());
     };
+    // A restore or a rewind of the same server changes nothing.
+    if lost.seat == heir.seat {
+        return;
+    }
+    scope.delete_if_present(ABSENT.to_vec());
     let Some(former) = server_keys::operator(scope, lost) else {
         return;
     };
     let successor = server_keys::operator(scope, heir).filter(members::is_operator);
-    if lost.seat == heir.seat || successor.as_ref() == Some(&former) {
+    if successor.as_ref() == Some(&former) {
         return;
     }
-    scope.put(ABSENT.to_vec(), &former.id.to_string());
+    let absence = Absence {
+        member_id: former.id.to_string(),
+        until_ms: scope.time_ms() + ABSENT_MS,
+    };
+    scope.put(ABSENT.to_vec(), &absence);
     let Some(successor) = successor else {
         return;
     };
@@ -65,7 +82,8 @@ pub(crate) fn absent_for(
     decision: &Decision,
     now_ms: u64,
 ) -> Option<MemberId> {
-    let absent = MemberId::from(tables::read::<String>(state, ABSENT)?);
+    let absence: Absence = tables::read(state, ABSENT)?;
+    let absent = MemberId::from(absence.member_id);
     let is_about_them = match decision.kind.as_ref()? {
         Kind::Member(change) => change.member_id == absent,
         Kind::Site(owner) => {
@@ -74,14 +92,13 @@ pub(crate) fn absent_for(
         }
         _ => false,
     };
-    let since_ms: u64 = tables::read(state, recovery::LAST)?;
-    (is_about_them && now_ms < since_ms + ABSENT_MS).then_some(absent)
+    (is_about_them && now_ms < absence.until_ms).then_some(absent)
 }
 
 /// An operator has shown that they can still sign.
 pub(crate) fn note_presence(scope: &mut Scope<'_>, id: &MemberId) {
     if scope.has(Change::Succession)
-        && tables::read::<String>(scope, ABSENT).as_deref() == Some(id.as_str())
+        && tables::read::<Absence>(scope, ABSENT).is_some_and(|it| it.member_id == id.as_str())
     {
         scope.delete(ABSENT.to_vec());
     }

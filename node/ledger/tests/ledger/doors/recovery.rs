@@ -68,6 +68,11 @@ fn a_door_blocks_at_most_ten_fobs_and_only_in_the_first_week() {
     missing.iter_mut().for_each(|it| it.number = 1);
     assert_eq!(report(&mut all, missing), (20, 10));
 
+    // Those that are only named leave room for another door's report.
+    let (mut all, mut missing) = restored(20);
+    missing[19].number = 1;
+    assert_eq!(report(&mut all, missing), (20, 1));
+
     let (mut all, missing) = restored(1);
     all.wait(8 * 24 * HOUR);
     assert_eq!(report(&mut all, missing), (0, 0));

@@ -44,6 +44,22 @@ fn what_a_statement_says_is_due_is_paid_out_once() {
 }
 
 #[test]
+fn money_that_has_come_back_since_the_statement_is_not_paid_for() {
+    let mut pair = Pair::of(north_with_coins(false), 50_000);
+    pair.begin(json!({"partner_id": "south", "purse_sats": 9_000, "day_sats": 9_000}));
+    let south = json!({"partner_id": "south"});
+    pair.north.makes(OPERATOR, "partner.settle", south.clone());
+    pair.talk();
+    pair.north.makes(GUEST, "visit.end", south.clone());
+    pair.talk();
+    assert_eq!(partner(&pair.north).due_to_them_sats, Sats(9_000));
+    assert_eq!(
+        pair.north.says(CAROL, "partner.pay", &south),
+        "payout.nothing"
+    );
+}
+
+#[test]
 fn an_open_payout_gives_no_new_credit() {
     let mut pair = Pair::of(north_with_coins(false), 4_000);
     pair.begin(json!({"partner_id": "south", "purse_sats": 3_000, "day_sats": 9_000}));

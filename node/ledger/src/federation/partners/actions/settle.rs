@@ -58,7 +58,7 @@ impl Action for PartnerPay {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Proposed, Refusal> {
         decided::require_running(view, FederationPart::Payouts)?;
         let partner = partners::find(view.state, &self.partner_id)?;
-        let (account, due) = money::due_to(view.state, &partner);
+        let (account, due) = money::payable(view, &partner);
         let amount_sats = due.min(payouts::left(view));
         ensure(amount_sats > Sats::ZERO, || {
             precond(

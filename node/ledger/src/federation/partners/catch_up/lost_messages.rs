@@ -16,6 +16,8 @@ use crate::federation::partners::{guests, messages, money, visits};
 
 /// By partner, and the id of one of our members.
 pub(super) const TABLE: &[u8] = b"partner-lost-money/";
+/// By partner: how many of its rows there are about ids that have no visit here.
+pub(super) const STRANGERS: &[u8] = b"partner-lost-strangers/";
 
 #[derive(Clone, PartialEq, Message)]
 struct LostMoney {
@@ -27,23 +29,51 @@ struct LostMoney {
     /// What they are said to have taken along beyond that, less what has come back of it.
     #[prost(sint64, tag = "3")]
     claimed: i64,
+    /// Their daily limit, if they were visiting at the time of the backup.
+    #[prost(uint64, tag = "4")]
+    day_sats: u64,
 }
 
 fn key(partner: &Partner, member_id: &str) -> Vec<u8> {
     text(TABLE, &format!("{}/{member_id}", partner.id))
 }
 
+/// Starts the sums again, and notes the limits before anybody can change them.
 pub(super) fn begin(scope: &mut Scope<'_>, partner: &Partner) {
     for (key, value) in Vec::from_iter(tables::walk(scope, &key(partner, ""))) {
-        let LostMoney { claimed, .. } = tables::decode(&key, &value);
-        scope.put(
-            key,
-            &LostMoney {
-                claimed,
-                ..LostMoney::default()
-            },
-        );
+        let before: LostMoney = tables::decode(&key, &value);
+        let lost = LostMoney {
+            claimed: before.claimed,
+            ..LostMoney::default()
+        };
+        if lost != before {
+            scope.put(key, &lost);
+        }
     }
+    for visit in visits::all(scope, &partner.id) {
+        if visit.told.is_some_and(|it| !it.ended) {
+            let key = key(partner, &visit.member_id);
+            let mut lost: LostMoney = tables::read(scope, &key).unwrap_or_default();
+            lost.day_sats = visit.day_sats.0;
+            scope.put(key, &lost);
+        }
+    }
+}
+
+/// The row of a member whom the partner names, which the caller has to save. A visit may have begun
+/// in the lost time, but the partner cannot name more unknown members than it has room for guests.
+fn row(scope: &mut Scope<'_>, partner: &Partner, member_id: &MemberId) -> Option<LostMoney> {
+    ids::id("member_id", member_id).ok()?;
+    let found = tables::read(scope, &key(partner, member_id));
+    if found.is_none() && visits::find(scope, &partner.id, member_id).is_none() {
+        let counter = text(STRANGERS, &partner.id);
+        let count: u32 = tables::read(scope, &counter).unwrap_or(0);
+        if count >= guests::GUESTS_MAX {
+            return None;
+        }
+        scope.put(counter, &(count + 1));
+    }
+    Some(found.unwrap_or_default())
 }
 
 /// What a partner says that our members have spent there in lost blocks, and nobody has paid.
@@ -87,8 +117,11 @@ pub(crate) fn set_off(
 
 /// From now on, what comes home is the member's own money.
 pub(crate) fn forget_claim(scope: &mut Scope<'_>, partner: &Partner, member_id: &MemberId) {
-    if scope.has(Change::CatchingUp) {
-        scope.delete_if_present(key(partner, member_id));
+    let key = key(partner, member_id);
+    if scope.has(Change::CatchingUp)
+        && let Some(lost) = tables::read::<LostMoney>(scope, &key)
+    {
+        scope.put(key, &LostMoney { claimed: 0, ..lost });
     }
 }
 
@@ -100,10 +133,9 @@ pub(super) fn received(
 ) -> bool {
     let id = &transfer.member_id;
     if transfer.homeward
-        && ids::id("member_id", id).is_ok()
         && transfer.sats <= SATS_MAX - partner.received_sats
+        && let Some(mut lost) = row(scope, partner, id)
     {
-        let mut lost: LostMoney = tables::read(scope, &key(partner, id)).unwrap_or_default();
         if visits::find(scope, &partner.id, id).is_some() {
             lost.credited += transfer
                 .sats
@@ -136,18 +168,14 @@ pub(super) fn sent(
         );
         return true;
     }
-    let mut lost: LostMoney = tables::read(scope, &key(partner, id)).unwrap_or_default();
+    let Some(mut lost) = row(scope, partner, id) else {
+        return false;
+    };
     let visit = visits::find(scope, &partner.id, id);
-    let allowed = visit.as_ref().map(|visit| {
-        let days = if visit.told.as_ref().is_some_and(|it| !it.ended) {
-            lost_days
-        } else {
-            0
-        };
-        let all = visit
+    let allowed = visit.as_ref().map(|_| {
+        let all = lost
             .day_sats
-            .0
-            .saturating_mul(days)
+            .saturating_mul(lost_days)
             .saturating_add(lost.credited);
         (id, Sats(all.saturating_sub(lost.debited)))
     });
