@@ -67,7 +67,6 @@ fn new_key_for(id: &str) -> Kind {
     Kind::Recovery(KeyRecovery {
         member_id: id.into(),
         key: Key::new(99).public(),
-        ..KeyRecovery::default()
     })
 }
 

@@ -1,6 +1,6 @@
 //! What leaves the building: backups in an S3 bucket, and calls to a monitoring service.
 
-use std::{env, fs, process::Command};
+use std::{env, fs, path::Path, process::Command};
 
 use anyhow::{Context, Result, ensure};
 use dctrl_testnet::{Process, Programs, free_ports, server::Server, until};
@@ -9,6 +9,18 @@ use tokio::{io::AsyncReadExt, net::TcpListener, time::timeout};
 use crate::stage::STEP_LIMIT;
 
 const SECRET: &str = "a/secret+key";
+
+/// Serves the folders in `s3` as buckets.
+fn serve_s3(folder: &Path, address: &str) -> Result<Process> {
+    let mut rclone = Command::new(env::var_os("DCTRL_RCLONE").context("DCTRL_RCLONE")?);
+    let key = format!("ada,{SECRET}");
+    rclone.args(["serve", "s3", "--addr", address, "--auth-key", &key]);
+    Process::start(
+        "rclone",
+        rclone.arg(folder.join("s3")),
+        &folder.join("rclone.log"),
+    )
+}
 
 #[tokio::test]
 #[ignore = "needs rclone; run by cargo xtask test"]
@@ -19,18 +31,7 @@ async fn a_club_comes_back_from_the_last_intact_copy_in_a_bucket_of_rclone() -> 
         folder.path().join("s3/bucket"),
     );
     fs::create_dir_all(&bucket)?;
-    let mut rclone = Command::new(env::var_os("DCTRL_RCLONE").context("DCTRL_RCLONE")?);
-    rclone
-        .args([
-            "serve",
-            "s3",
-            "--addr",
-            &address,
-            "--auth-key",
-            &format!("ada,{SECRET}"),
-        ])
-        .arg(folder.path().join("s3"));
-    let _rclone = Process::start("rclone", &rclone, &folder.path().join("rclone.log"))?;
+    let _rclone = serve_s3(folder.path(), &address)?;
 
     let mut server = Server::new(&Programs::find()?, folder.path().join("club"), ports.base());
     let url = format!("http://{address}/bucket/Süd 1");

@@ -163,6 +163,22 @@ impl Size {
     }
 }
 
+/// A row of [`Plan::reorgs`].
+fn reorganisation(chance: &mut Prng, heal_at: u64) -> (u64, u32, bool) {
+    let deep = if chance.chance(100) { 100 } else { 6 };
+    let depth = u32::try_from(chance.between(1, deep)).unwrap_or(1);
+    (chance.below(heal_at), depth, chance.chance(300))
+}
+
+/// Two times, with room for an outage after each.
+fn disasters(chance: &mut Prng, heal_at: u64) -> Vec<u64> {
+    let first = chance.below(heal_at - 2 * OUTAGE_MAX);
+    vec![
+        first,
+        chance.between(first + OUTAGE_MAX, heal_at - OUTAGE_MAX),
+    ]
+}
+
 impl Plan {
     pub(super) fn of(seed: u64, nodes: usize, size: Size) -> Self {
         let mut chance = Prng::new(seed ^ 0xf011 ^ (nodes as u64) << 48);
@@ -189,11 +205,7 @@ impl Plan {
             .map(|_| (chance.below(heal_at), pick(&mut chance, machines)))
             .collect();
         let reorgs = (0..often(&mut chance, 4))
-            .map(|_| {
-                let deep = if chance.chance(100) { 100 } else { 6 };
-                let depth = u32::try_from(chance.between(1, deep)).unwrap_or(1);
-                (chance.below(heal_at), depth, chance.chance(300))
-            })
+            .map(|_| reorganisation(&mut chance, heal_at))
             .collect();
         let mut plan = Self {
             size,
@@ -233,11 +245,7 @@ impl Plan {
         if size != Size::One && chance.chance(PAYOUTS_CHANCE) {
             plan.pay_out(between(&mut chance, 1, 6), chance.chance(300));
         } else if stormy && size == Size::Usual && chance.chance(DISASTER_CHANCE) {
-            let first = chance.below(heal_at - 2 * OUTAGE_MAX);
-            plan.disasters = vec![
-                first,
-                chance.between(first + OUTAGE_MAX, heal_at - OUTAGE_MAX),
-            ];
+            plan.disasters = disasters(&mut chance, heal_at);
         }
         plan
     }

@@ -2,6 +2,7 @@
 
 use dctrl_consensus::Digest;
 use dctrl_ledger::{StateRead, replay};
+use dctrl_proto::proof::{LEAF, commitment, hash};
 use dctrl_proto::v1::{Dispatch, PartnerHistory, PartnerLetter, PartnerTransfer, partner_letter};
 use prost::Message;
 
@@ -87,6 +88,11 @@ fn a_partner_can_invent_no_more_members_than_it_has_room_for_guests() {
         };
         let (proof, mut header) = (forged.proof.as_mut().unwrap(), south.header(&roster));
         proof.value = dispatch.encode_to_vec();
+        let (path, salt) = (
+            hash(&[proof.key.as_bytes()]),
+            proof.salt[..].try_into().unwrap(),
+        );
+        proof.cells = vec![[&[LEAF][..], &path, &commitment(salt, &proof.value)].concat()];
         header.state_digest = Digest(proof.state_digest().unwrap());
         proof.certificate = signed(header, &roster, &NODES[..3]).encode();
         north.submit(NODES[0], &forged).unwrap();
