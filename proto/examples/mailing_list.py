@@ -13,6 +13,8 @@ try:
 except (dctrl.Error, OSError) as error:
     sys.exit(f"Cannot read the members: {error}")
 addresses = {it.details.mail for it in members if it.membership.standing in ACTIVE}
+if not addresses:
+    sys.exit("Nobody is an active member. New members count once they have paid.")
 if not addresses - {""}:
     sys.exit("No active member has an address. Does the key have the field `mail`?")
 print(*sorted(addresses - {""}), sep="\n")

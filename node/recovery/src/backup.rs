@@ -469,6 +469,37 @@ mod tests {
     }
 
     #[test]
+    fn an_older_key_is_noticed_and_the_server_asks_for_its_paper_again() {
+        let home = tempfile::tempdir().unwrap();
+        let settings = fill(home.path());
+        let config = dctrl_settings::load(&settings).unwrap();
+        let old_key = recovery_key(&config).unwrap();
+        let older = format!(
+            "dctrl--2001-01-01T000000Z-{}.backup",
+            key::fingerprint(&old_key)
+        );
+        let older = config.backup_folder().join(older);
+        fs::rename(archive(&config, &|| true).unwrap(), &older).unwrap();
+        key::replace(&config).unwrap();
+        archive(&config, &|| true).unwrap();
+        let new_key = recovery_key(&config).unwrap();
+        key::confirm(&config, &new_key).unwrap();
+
+        let find = |key: &dctrl_vault::Secret| {
+            find::Source::folder(&config.backup_folder()).newest(key, home.path())
+        };
+        assert!(!find(&new_key).unwrap().has_newer_key);
+        let short = find(&new_key.expose()[5..].into()).unwrap_err();
+        assert!(short.to_string().contains("eight groups"), "{short}");
+        let found = find(&old_key).unwrap();
+        assert!(found.has_newer_key && found.file == older);
+
+        let notes = restore(&older, &settings, true, || Ok(old_key)).unwrap();
+        assert!(notes.concat().contains("another recovery key"), "{notes:?}");
+        assert!(!key::is_on_paper(&config));
+    }
+
+    #[test]
     fn a_restore_that_fails_leaves_nothing_that_starts() {
         let home = tempfile::tempdir().unwrap();
         let (folder, new) = (

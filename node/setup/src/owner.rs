@@ -117,6 +117,25 @@ impl OwnerWatch {
         Ok(())
     }
 
+    /// A restore in place can bring another person's key, but leaves the settings alone.
+    fn correct_settings(&self, owner: &Member) -> Result<()> {
+        let (file, id) = (&self.config.file, owner.id.as_str());
+        if self
+            .config
+            .operator
+            .member
+            .as_deref()
+            .is_some_and(|it| it != id)
+        {
+            let mut draft = Draft::open(file)?;
+            if draft.get("operator.member") != Some(format!("{id:?}")) {
+                draft.set("operator.member", id);
+                draft.save(file)?;
+            }
+        }
+        Ok(())
+    }
+
     /// Puts the address from the set-up on the operator's record, if they have never had one.
     async fn record_email(&self, owner: Member) -> Result<()> {
         let (operator, node) = (
@@ -288,6 +307,7 @@ impl OwnerWatch {
         );
         if let Some(owner) = owner {
             self.name(&self.key).await?;
+            self.correct_settings(&owner)?;
             self.record_email(owner).await?;
         }
         Ok(Next::Pause(POLL))

@@ -2,26 +2,33 @@
 
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context as _, Result};
+use anyhow::{Context as _, Result, ensure};
 use dctrl_control::read_secret;
 use dctrl_recovery::backup::{self, find::Source, key, storage::Storage};
 use dctrl_settings::home::SettingsArg;
+use dctrl_ui::t;
 use dctrl_vault::Secret;
 
-/// Restores the newest usable backup, and returns what the operator has to know.
+/// Restores the newest usable backup, and returns what the operator has to know. Without
+/// `may_be_older`, it refuses if newer backups need another recovery key.
 pub(crate) fn newest(
     source: &Source,
     key: &Secret,
     settings: &Path,
     replace: bool,
+    may_be_older: bool,
 ) -> Result<Vec<String>> {
     let scratch = backup::scratch_folder(settings)?;
-    let (file, passed_over) = source.newest(key, scratch.path())?;
-    Ok([
-        passed_over,
-        backup::restore(&file, settings, replace, || Ok(key.clone()))?,
-    ]
-    .concat())
+    let found = source.newest(key, scratch.path())?;
+    ensure!(
+        may_be_older || !found.has_newer_key,
+        t!("restore-newer-key")
+    );
+    let notes = backup::restore(&found.file, settings, replace, || Ok(key.clone()))?;
+    if found.has_newer_key {
+        key::doubt(&dctrl_settings::load(settings)?)?;
+    }
+    Ok([found.notes, notes].concat())
 }
 
 /// The arguments of the command.
@@ -49,6 +56,18 @@ pub struct RestoreCommand {
 }
 
 impl RestoreCommand {
+    /// The recovery key and the storage's password. Standard input is read whole, so `typed` may
+    /// have both, each on its line.
+    fn with_password(&self, typed: Secret) -> Result<(Secret, Secret)> {
+        if self.user.is_none() {
+            return Ok((typed, Secret::default()));
+        }
+        Ok(match typed.expose().split_once('\n') {
+            Some((key, password)) => (key.trim().into(), password.into()),
+            None => (typed, read_secret("Password of the storage: ")?),
+        })
+    }
+
     fn restore(&self) -> Result<Vec<String>> {
         let (settings, ask) = (self.settings.path(), || read_secret("Recovery key: "));
         let (key, source) = match &self.backups[..] {
@@ -59,28 +78,24 @@ impl RestoreCommand {
                     Source::folder(&config.backup_folder()),
                 )
             }
-            [url] if self.user.is_some() || url.to_string_lossy().contains("://") => (
-                ask()?,
-                Source::Storage(Storage {
+            [url] if self.user.is_some() || url.to_string_lossy().contains("://") => {
+                let (key, password) = self.with_password(ask()?)?;
+                let storage = Storage {
                     kind: self.storage.clone(),
                     url: url.to_string_lossy().into_owned(),
-                    password: self
-                        .user
-                        .as_ref()
-                        .map(|_| read_secret("Password of the storage: "))
-                        .transpose()?
-                        .unwrap_or_default(),
+                    password,
                     user: self.user.clone().unwrap_or_default(),
                     region: self.region.clone().unwrap_or_default(),
-                }),
-            ),
+                };
+                (key, Source::Storage(storage))
+            }
             [folder] if folder.is_dir() && !folder.join("node.toml").exists() => {
                 (ask()?, Source::folder(folder))
             }
             [one] => return Ok(backup::restore(one, &settings, self.replace, ask)?),
             files => (ask()?, Source::Files(files.to_vec())),
         };
-        newest(&source, &key, &settings, self.replace)
+        newest(&source, &key, &settings, self.replace, true)
     }
 
     /// Returns the text to print.

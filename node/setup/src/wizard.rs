@@ -101,10 +101,11 @@ impl Installer for Wizard {
     fn restore(&self, source: BackupSource, key: Secret) -> Result<Restored, String> {
         let _turn = self.turn.lock().unwrap_or_else(PoisonError::into_inner);
         let load = || dctrl_settings::load(&self.file).map_err(|error| error.to_string());
+        let may_be_older = matches!(source, BackupSource::Own | BackupSource::Storage(_, true));
         let source = match source {
             BackupSource::Own => Source::folder(&load()?.backup_folder()),
             BackupSource::File(file) => Source::Files(vec![file]),
-            BackupSource::Storage(typed) => Source::Storage(crate::forms::read_storage(typed)),
+            BackupSource::Storage(typed, _) => Source::Storage(crate::forms::read_storage(typed)),
         };
         let stored = load()
             .ok()
@@ -115,9 +116,12 @@ impl Installer for Wizard {
             stored.as_ref().unwrap_or(&key),
             &self.file,
             self.situation == Situation::Damaged,
+            may_be_older,
         );
         let notes = notes.map_err(|error| format!("{error:#}"))?;
-        self.is_recovery_key(&key);
+        if !may_be_older {
+            self.is_recovery_key(&key);
+        }
         Ok(Restored {
             notes,
             sign_in: crate::sign_in::operators_path(&load()?),

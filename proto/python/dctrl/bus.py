@@ -89,6 +89,7 @@ class Follower:
         self.last_of_topic: dict[str, tuple[int, int]] = {}
         self.links: list[Connection] = []
         self.failures: list[Exception] = []
+        self.was_cut_off = False
 
     def events(self) -> Iterator[bus_pb2.BusBody]:
         try:
@@ -121,6 +122,7 @@ class Follower:
                     Connection(link.node, self.key.curve_secret),
                 )
                 self.failures.append(error)
+                self.was_cut_off = True
             if len(self.failures) >= len(self.links):
                 self.raise_if_hopeless()
                 self.failures.clear()
@@ -150,7 +152,10 @@ class Follower:
         known = len(self.federation.rosters)
         if self.learn_addresses(link):
             return
-        log.info("Following %s", link.node.name)
+        # Whoever has seen the warning also sees that it is over.
+        level = logging.WARNING if self.was_cut_off else logging.INFO
+        log.log(level, "Following %s", link.node.name)
+        self.was_cut_off = False
         while True:
             reply = link.replay(topics, after)
             kept = (reply.first_height - 1, END_OF_BLOCK)

@@ -42,11 +42,13 @@ impl Clock {
     }
 }
 
-/// Writes scripts below `parent` that run the `real` programs as if it were `time_ms` now.
+/// Writes scripts below `parent` that run the `real` programs as if it were `time_ms` now. A node
+/// believes that time, unless the environment says otherwise.
 ///
 /// # Errors
 /// If libfaketime is not installed.
 pub fn programs_at(real: &Programs, time_ms: u64, parent: &Path) -> Result<Programs> {
+    const LEAPS: &str = "DCTRL_NODE__OPERATOR__CLOCK_LEAPS";
     let clock = Clock::ahead((time_ms.cast_signed() - now_ms().cast_signed()) / 1000)
         .context("this needs libfaketime")?;
     let folder = parent.join(format!("programs-{time_ms}"));
@@ -60,7 +62,11 @@ pub fn programs_at(real: &Programs, time_ms: u64, parent: &Path) -> Result<Progr
         let words: String = words
             .map(|word| format!("'{}' ", word.to_string_lossy().replace('\'', "'\\''")))
             .collect();
-        fs::write(&file, format!("#!/bin/sh\nexec env {words}\"$@\"\n"))?;
+        let leaps = format!("{LEAPS}=\"${{{LEAPS}:-accept}}\"");
+        fs::write(
+            &file,
+            format!("#!/bin/sh\nexec env {leaps} {words}\"$@\"\n"),
+        )?;
         fs::set_permissions(file, fs::Permissions::from_mode(0o755))?;
     }
     Programs::new(folder)

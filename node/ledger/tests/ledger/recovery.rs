@@ -196,3 +196,20 @@ fn restoring_the_same_backup_again_skips_what_followed_the_first_restore() {
         "{first:?}, then {second:?}"
     );
 }
+
+#[test]
+fn a_machine_follows_the_restore_of_an_old_backup_after_several_others_on_a_lost_disk() {
+    let [mut lost, mut restored] = [(); 2].map(|()| Federation::new());
+    for _ in 0..3 {
+        lost.now_ms += 120_000;
+        recover(&mut lost, ALPHA);
+    }
+    restored.now_ms = lost.now_ms + 120_000;
+    recover(&mut restored, ALPHA);
+    let [lost, restored] = [lost, restored].map(|all| {
+        query::machine(&all.state, &"m1".into())
+            .unwrap()
+            .incarnation
+    });
+    assert!(restored > lost, "{lost}, then {restored}");
+}

@@ -7,6 +7,7 @@ use std::{
 };
 
 use anyhow::{Result, bail, ensure};
+use dctrl_auth::key_code;
 use dctrl_host::clock;
 use dctrl_ui::t;
 use dctrl_vault::Secret;
@@ -22,6 +23,17 @@ pub enum Source {
     Storage(Storage),
 }
 
+/// The backup to restore.
+#[derive(Debug)]
+pub struct Found {
+    /// It is on this computer.
+    pub file: PathBuf,
+    /// A sentence about each backup that is passed over although it is newer.
+    pub notes: Vec<String>,
+    /// Whether one of those needs another recovery key.
+    pub has_newer_key: bool,
+}
+
 impl Source {
     /// A folder of this computer.
     pub fn folder(path: &Path) -> Self {
@@ -32,9 +44,8 @@ impl Source {
         })
     }
 
-    /// Returns the backup, and a sentence about each one that is passed over although it is newer.
-    /// A download goes into the folder `scratch`.
-    pub fn newest(&self, key: &Secret, scratch: &Path) -> Result<(PathBuf, Vec<String>)> {
+    /// Finds the newest backup that can be used. A download goes into the folder `scratch`.
+    pub fn newest(&self, key: &Secret, scratch: &Path) -> Result<Found> {
         let name_of = |file: &PathBuf| Name::parse(file.file_name()?.to_str()?);
         let mut files = match self {
             Self::Files(files) => files.clone(),
@@ -48,13 +59,14 @@ impl Source {
         ensure!(!files.is_empty(), t!("restore-none-there"));
         files.sort_by_key(name_of);
         let (fingerprint, mut notes) = (key::fingerprint(key), Vec::new());
+        let mut has_newer_key = false;
         for file in files.iter().rev() {
             let name = name_of(file);
             if name
                 .as_ref()
                 .is_some_and(|it| !it.key.is_empty() && it.key != fingerprint)
             {
-                if notes.is_empty() {
+                if !std::mem::replace(&mut has_newer_key, true) {
                     notes.push(t!("restore-other-key", file = file.display()));
                 }
                 continue;
@@ -72,8 +84,16 @@ impl Source {
                     time = dctrl_workers::incidents::utc(clock::now_ms())
                 ));
             }
-            return Ok((local, notes));
+            return Ok(Found {
+                file: local,
+                notes,
+                has_newer_key,
+            });
         }
+        ensure!(
+            key_code::typed(key.expose()).len() == 32,
+            t!("restore-key-length")
+        );
         bail!(notes.join(" "))
     }
 

@@ -18,7 +18,7 @@ use dctrl_ui::t;
 use dctrl_workers::incidents::utc;
 
 use super::{
-    BackupError, DATA, Extent, GENESIS, GUARD, KEY, VAULT, at, list_files, locations, restore,
+    BackupError, DATA, Extent, GENESIS, GUARD, KEY, VAULT, at, key, list_files, locations, restore,
 };
 use crate::{Step, db};
 
@@ -86,6 +86,13 @@ pub(super) fn begin(
             time = utc(time_ms),
             hours = hours
         )));
+    }
+    let own_key = key::file(config);
+    if let (Ok(own), Ok(other)) = (fs::read(&own_key), fs::read(folder.join("backup.key")))
+        && own != other
+    {
+        key::doubt(config).map_err(at(&own_key))?;
+        notes.push(t!("restore-keeps-key"));
     }
     let staged = staged(config);
     if staged.exists() {

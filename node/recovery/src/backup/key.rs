@@ -56,6 +56,11 @@ pub fn confirm(config: &Config, typed: &Secret) -> io::Result<bool> {
     home::write(&paper_file(config), fingerprint(typed)).map(|()| true)
 }
 
+/// Has the overview ask for the paper again. Until then, backups under other keys are kept.
+pub fn doubt(config: &Config) -> io::Result<()> {
+    home::remove(&paper_file(config))
+}
+
 /// Whether the operator's key opens new backups.
 pub fn is_on_paper(config: &Config) -> bool {
     stored(config)

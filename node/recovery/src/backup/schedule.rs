@@ -140,7 +140,10 @@ impl Schedule {
         let is_exposed = is_only_server && is_in_use && offsite::is_missing(config);
         self.incidents.set(
             "backup-same-disk",
-            is_exposed.then(|| t!("recorded-incident-backup-same-disk")),
+            is_exposed.then(|| match Storage::of(config) {
+                Some(_) => t!("recorded-incident-backup-copies-same-disk"),
+                None => t!("recorded-incident-backup-same-disk"),
+            }),
         );
         let is_unknown =
             last.is_some() && config.operator.key.is_some() && !key::is_on_paper(config);

@@ -150,6 +150,9 @@ impl Storage {
 
     pub(super) fn list(&self) -> Result<Vec<String>> {
         let paths = match self.folder() {
+            Some(folder) if folder.try_exists().is_ok_and(|it| !it) => {
+                bail!(t!("storage-no-folder", folder = self.url))
+            }
             Some(folder) => files_in(&folder).with_context(|| self.url.clone())?,
             None if self.kind == "s3" => s3::list(self)?,
             None => texts(

@@ -38,7 +38,7 @@ pub(super) fn storage(admin: &Admin, view: &ServerView) -> Markup {
         None => (String::new(), parts::tag(Tone::Plain, &t!("page-none-yet"))),
     };
     let inside = html! {
-        @if view.is_same_disk { p class="note" { (t!("page-backups-are-on-same")) } }
+        @if view.is_same_disk { p class="note" { @if is_set { (t!("recorded-incident-backup-copies-same-disk")) } @else { (t!("page-backups-are-on-same")) } } }
         @if is_set { div class="list" { (parts::row(&t!("storage-last-copy"), &time, &tag)) } }
         (fields::storage(&view.storage, &if is_set { t!("page-leave-it-empty-to") } else { String::new() }))
     };

@@ -8,7 +8,10 @@ use dctrl_ui::components::form;
 use maud::{Markup, html};
 use serde_json::json;
 
-use super::page::{PATH, grave, plain_form};
+use super::{
+    HandOver,
+    page::{PATH, grave, plain_form},
+};
 use crate::{
     admin::{Admin, parts},
     forms::{self, Form},
@@ -43,14 +46,24 @@ pub(super) async fn offer(admin: &Admin) -> Result<Markup, Refusal> {
     Ok(parts::card(&t!("hand-over-title"), &html! {}, &content))
 }
 
-/// The successor's card.
-pub(crate) fn invitation(admin: &Admin) -> Markup {
-    let Some(offer) = admin
+/// The offer of the server to this user, and whether they have accepted it.
+pub(super) fn offered(admin: &Admin) -> Option<(HandOver, bool)> {
+    let offer = admin
         .site()
         .server
         .hand_over()
-        .filter(|it| it.member_id == admin.member.id)
-    else {
+        .filter(|it| it.member_id == admin.member.id)?;
+    let is_accepted = admin
+        .member
+        .keys
+        .iter()
+        .any(|it| hex::encode(&it.key) == offer.key);
+    Some((offer, is_accepted))
+}
+
+/// The successor's card.
+pub(crate) fn invitation(admin: &Admin) -> Markup {
+    let Some((offer, is_accepted)) = offered(admin) else {
         return html! {};
     };
     let accept = Form::new::<KeyAdd>(
@@ -58,7 +71,7 @@ pub(crate) fn invitation(admin: &Admin) -> Markup {
         json!({"key": {"key": offer.key}, "proof": offer.proof}),
     );
     let content = html! {
-        @if admin.member.keys.iter().any(|it| hex::encode(&it.key) == offer.key) {
+        @if is_accepted {
             p class="mark coming" { (t!("hand-over-under-way")) }
         } @else {
             p { (t!("hand-over-offered")) }

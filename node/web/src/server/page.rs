@@ -109,7 +109,16 @@ async fn page(
 ) -> Result<Response, ErrorPage> {
     let (title, status) = (t!("menu-this-server"), admin.own_status().await?);
     if !admin.owns_server() {
-        let content = html! { (hand_over::invitation(admin)) section { div class="list" { (backup_row(admin, &status)) } p class="quiet" { (only_owner()) } } };
+        if let Some((_, is_accepted)) = hand_over::offered(admin) {
+            let refresh =
+                is_accepted.then(|| [(header::REFRESH, format!("{}; url={PATH}", 2 * RESTART_S))]);
+            return Ok((
+                refresh,
+                admin.show(&title, &html! {}, &hand_over::invitation(admin)),
+            )
+                .into_response());
+        }
+        let content = html! { section { div class="list" { (backup_row(admin, &status)) } p class="quiet" { (only_owner()) } } };
         return Ok(admin.show(&title, &html! {}, &content));
     }
     let server = Arc::clone(&admin.site().server);

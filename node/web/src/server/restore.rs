@@ -39,8 +39,8 @@ pub enum BackupSource {
     Own,
     /// In an uploaded file.
     File(PathBuf),
-    /// In the off-site storage.
-    Storage(StorageSettings),
+    /// In the off-site storage. If it is true, newer backups under another key are passed over.
+    Storage(StorageSettings, bool),
 }
 
 /// A restore that has worked.
@@ -117,6 +117,7 @@ fn page(installer: &dyn Installer, typed: &Fields, fault: &str) -> Response {
                     (form::hidden("from", from))
                     (inside)
                     @if from != "own" { (fields::line(&t!("recovery-key-title"), &hint, "key", typed.get("key"))) }
+                    @if from == "storage" && fault == t!("restore-newer-key") { (form::switch(&t!("restore-older"), "older", false)) }
                     div class="acts" { button class="act" { (button) } }
                 }
             }
@@ -189,7 +190,10 @@ pub(super) async fn restore(
         let source = match typed.get("from") {
             "own" => BackupSource::Own,
             "file" => BackupSource::File(file),
-            _ => BackupSource::Storage(fields::read_storage(|name| typed.get(name))),
+            _ => BackupSource::Storage(
+                fields::read_storage(|name| typed.get(name)),
+                !typed.get("older").is_empty(),
+            ),
         };
         let (installer, key) = (installer.clone(), typed.get("key").trim().into());
         // The operator has never seen the path of their upload.

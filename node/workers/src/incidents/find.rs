@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use dctrl_api::LiveStatus;
 use dctrl_proto::{
     roster::VOTERS_MIN,
-    v1::{Incident, MemberId, NodeRoster, RosterNode, Sats, Status},
+    v1::{Incident, MemberId, NodeRoster, RecoveryCause, RosterNode, Sats, Status},
 };
 use dctrl_ui::t;
 
@@ -232,15 +232,22 @@ impl Facts<'_> {
     fn recovery(&self) -> Option<Incident> {
         let roster = self.recovered.as_ref()?;
         let (recovery, node) = (roster.recovery()?, roster.nodes.first()?.name());
-        let mut sentences = vec![
-            t!(
+        let (time, kept) = (utc(roster.since_ms), utc(recovery.kept_until_ms));
+        let what = match recovery.cause() {
+            RecoveryCause::Restore => t!(
+                "recorded-incident-restored",
+                node = node,
+                time = time,
+                kept = kept
+            ),
+            _ => t!(
                 "recorded-incident-recovered",
                 node = node,
-                time = utc(roster.since_ms),
-                kept = utc(recovery.kept_until_ms)
+                time = time,
+                kept = kept
             ),
-            t!("recorded-incident-recovered-advice"),
-        ];
+        };
+        let mut sentences = vec![what, t!("recorded-incident-recovered-advice")];
         sentences.extend((recovery.missing_blocks > 0).then(|| {
             t!(
                 "recorded-incident-missing-blocks",

@@ -79,11 +79,23 @@ impl Club {
             if day >= today.plus(-1) {
                 club.let_people_in(number).await?;
             }
+            if time_ms.is_some() {
+                club.wait_for_emails().await?;
+            }
         }
         members::apply(&club.federation).await?;
         members::storage_boxes(&club.federation).await?;
         shop::today(&club.federation).await?;
         Ok(club)
+    }
+
+    /// An email that is still waiting when the clock leaps by a month has failed.
+    async fn wait_for_emails(&self) -> Result<()> {
+        until(LIMIT, "an empty outbox", async || {
+            let club = self.federation.cli().line("club show fablab").await?;
+            Ok((club["mails_waiting"] == 0).then_some(()))
+        })
+        .await
     }
 
     /// The day in the club's time zone.

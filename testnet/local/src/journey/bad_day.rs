@@ -72,11 +72,13 @@ pub(super) async fn go(testbed: &Testbed<'_>, story: &mut Story) -> Result<Value
     door.reports_to(&ada).await?;
 
     story.step("Ada hands the server over to Carla");
+    let settings = fs::read(server.home().join("node.toml"))?;
     let new_key = hand_over(testbed, &server, &ada).await?;
     ensure!(
         new_key != paper_key,
         "the founder still knows the recovery key"
     );
+    with_old_settings(&mut server, &settings).await?;
     door.opens().await?;
     ada.close().await?;
     Ok(
@@ -305,4 +307,18 @@ async fn hand_over(testbed: &Testbed<'_>, server: &Server, ada: &Browser<'_>) ->
     .await?;
     carla.close().await?;
     Ok(key)
+}
+
+/// A restore in place can leave settings that name somebody else than the server's key belongs to.
+async fn with_old_settings(server: &mut Server, old: &[u8]) -> Result<()> {
+    let file = server.home().join("node.toml");
+    server.kill();
+    fs::write(&file, old)?;
+    server.start().await?;
+    until(LIMIT, "Carla in the settings", async || {
+        Ok(fs::read_to_string(&file)?
+            .contains("member = \"m-")
+            .then_some(()))
+    })
+    .await
 }

@@ -298,12 +298,11 @@ impl World {
         if self.plan.planted == Some(Planted::LoseReceipts) && sending.name == "machine.receipt" {
             return;
         }
-        let nodes = self.plan.nodes;
+        // After a takeover, an agent knows which nodes are left.
+        let voters = self.voters();
         let agent = &mut self.agents[machine];
-        if sending.another {
-            agent.rpc = (agent.rpc + 1) % nodes;
-        }
-        let seat = agent.rpc;
+        agent.rpc = (agent.rpc + usize::from(sending.another)) % voters.len();
+        let seat = voters[agent.rpc];
         if let Some(way) = self.machine_way() {
             let action = Rc::new(sending.action.clone());
             let handed = Happening::Handed {

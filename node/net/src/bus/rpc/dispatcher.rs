@@ -126,7 +126,7 @@ impl Dispatcher {
         let allowed = |key: &[u8; 32]| self.zap.allowed().contains(Domain::Bus, key);
         let Some(key) = key.filter(allowed) else {
             count(&counters.unauthorised);
-            let text = "this key is not allowed at the door";
+            let text = "this key is unknown or was revoked";
             return Err(refused(id, RefusalCode::Unauth, "door.key", text));
         };
         let in_work = self.in_work.entry(key).or_insert(0);

@@ -61,16 +61,20 @@ impl Action for MachineReset {
 }
 
 /// Resets each machine to an incarnation beyond the lost blocks' reach, so no order number repeats.
-pub(in crate::vending::machines) fn recovered(scope: &mut Scope<'_>, recovery: &Recovery) {
-    let mut skipped: u32 = 100;
-    // The same backup may have been restored before, on a disk that is gone.
+pub(in crate::vending::machines) fn recovered(scope: &mut Scope<'_>, _: &Recovery) {
+    const SKIPPED: u32 = 100;
+    // Machines never go back, and may have seen other recoveries on disks that are gone. Only the
+    // time is sure to be beyond those, so the federation's age in seconds is the least.
+    let mut least = 0;
     if scope.has(Change::CatchingUp) {
-        let minutes = (scope.time_ms() - recovery.kept_until_ms) / 60_000;
-        skipped += u32::try_from(minutes.min(1_000_000)).unwrap_or_default();
+        let age_ms = scope
+            .time_ms()
+            .saturating_sub(scope.view().genesis.created_at_ms);
+        least = u32::try_from(age_ms / 1000).unwrap_or(0);
     }
     let all: Vec<Machine> = tables::rows(scope, machine_records::MACHINES).collect();
     for machine in all {
-        let incarnation = machine.incarnation.saturating_add(skipped);
+        let incarnation = machine.incarnation.saturating_add(SKIPPED).max(least);
         reset(
             scope,
             Machine {
