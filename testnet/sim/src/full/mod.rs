@@ -90,7 +90,10 @@ pub fn simulate_planted(seed: u64, stormy: bool, planted: Planted) -> FullReport
 /// triggers the error.
 #[must_use]
 pub fn find_planted(planted: Planted, stormy: bool) -> Option<String> {
-    (0..PLANTED_SEEDS).find_map(|seed| {
+    let can_show = |seed: &u64| {
+        planted != Planted::ReuseAddresses || !Plan::of(*seed, 4, Size::Usual).disasters.is_empty()
+    };
+    (0..PLANTED_SEEDS).filter(can_show).find_map(|seed| {
         let violations = simulate_planted(seed, stormy, planted).violations;
         violations.into_iter().next()
     })

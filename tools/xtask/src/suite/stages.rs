@@ -339,6 +339,10 @@ fn lints<'a>(context: &'a Context<'a>) -> Result<Vec<Check<'a>>> {
     if let Some(long_run) = &context.project.long_run {
         long_run.apply(&mut examples);
     }
+    examples.env(
+        "RUSTDOC",
+        context.project.root.join("tools/xtask/rustdoc-examples.sh"),
+    );
     Ok(vec![
         Check::new("lints", low_priority(&context.xtask("lints"))),
         Check::new("examples", low_priority(&examples)),

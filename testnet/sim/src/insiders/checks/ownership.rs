@@ -20,7 +20,7 @@ const BOOKKEEPING: &str = "meta receipt request forgotten cursor index index-tot
     report-last report-day membership-number fob-count message-count club-count payout-meta \
     mail-number mail-lane mail-waiting mail-end door-pass allowance-changed text-custody-changed text-key-count \
     erasure-round dispatch provisional provisional-by-payment provisional-sum provisional-carried \
-    payout-consolidation partner-visitors mail-news-end fob-site api-keys-changed";
+    payout-consolidation partner-visitors mail-news-end fob-site api-keys-changed last-revocation";
 
 /// How the names of tables end that say when something is looked at next. Their keys often name
 /// nobody, so only a change of a row that names the honest side alone is a fault.
@@ -221,7 +221,13 @@ impl Ownership {
             && block.acts[0].key == cast::key("copayer2");
         // A club gives its own blocked fob to somebody else. The fob's row says whose it is.
         let is_reissued = block.has("fob.") && after.is_none() && table(key) == "fob-member";
-        if is_party || is_veto || is_own_vote || is_reissued || allows(MAY_CHANGE, block, key) {
+        // A proposal to bring a node back keeps its key for nodes, as it was kept before.
+        let is_for_nodes = |row: Option<&[u8]>| row.is_some_and(|it| it.starts_with(b"node/"));
+        let is_kept = allows(&[("node.propose", "former-key")], block, key)
+            && is_for_nodes(before)
+            && is_for_nodes(after);
+        let is_excused = is_party || is_veto || is_own_vote || is_reissued || is_kept;
+        if is_excused || allows(MAY_CHANGE, block, key) {
             return false;
         }
         // The accounts that are nobody's are left to the checks of money.
