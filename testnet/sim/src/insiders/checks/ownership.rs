@@ -85,6 +85,8 @@ const MAY_CHANGE: &[(&str, &str)] = &[
     // A club's members share its lists and its equipment.
     ("promise.", "promise promise-change list-clock"),
     ("asset.reserve", "asset"),
+    // Removing one's list removes the index of its tasks, whoever has changed them last.
+    ("list.leave", "promise-change"),
     // A release goes with the last add-on that it was for.
     ("addon.", "release release-end release-end-at release-log"),
     // A node has one vote on what happens outside and on the roster, and may leave.
