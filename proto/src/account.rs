@@ -19,7 +19,7 @@ pub const UNDO_MS: u64 = 5 * 60 * 1000;
 pub mod books {
     /// The site's cash box.
     pub const CASH: &str = "asset:cash";
-    /// Its bank account.
+    /// Money at its bank that is no line of a statement. Those are in the accounts below this one.
     pub const BANK: &str = "asset:bank";
     /// Bitcoin that members have paid into the site's budget, at the rate of that moment.
     pub const BITCOIN: &str = "asset:bitcoin";
@@ -52,7 +52,20 @@ pub mod books {
     pub const BANK_FEES: &str = "expense:bank-fees";
     /// Bank fees that were passed on to members.
     pub const FEES: &str = "income:fees";
-    /// All accounts that do not belong to a member.
+    /// Lines of the books, as far as nobody has said what they were for.
+    pub const UNASSIGNED: &str = "liability:unassigned";
+    /// Money on its way between two of the club's accounts.
+    pub const TRANSIT: &str = "asset:transit";
+    /// Approved expense claims that are not paid yet.
+    pub const CLAIMS: &str = "liability:claims:";
+    /// Income from donations.
+    pub const DONATIONS: &str = "income:donations";
+    /// Other income. The id of a category follows.
+    pub const INCOME: &str = "income:other:";
+    /// Other expenses. The id of a category follows.
+    pub const EXPENSES: &str = "expense:other:";
+
+    /// The accounts of a site that keeps balances, other than its members'.
     pub const OWN: [&str; 12] = [
         CASH,
         BANK,

@@ -81,18 +81,19 @@ impl Club {
 }
 
 impl Invoicing {
-    /// The tax that a plan's price includes, in hundredths of a percent.
+    /// The tax that a plan's price includes, in thousandths of a percent.
     #[must_use]
     pub fn tax(&self, plan_id: &str) -> u32 {
         let tax = self.taxes.iter().find(|tax| tax.plan_id == plan_id);
-        tax.map_or(0, |tax| tax.basis_points)
+        tax.map_or(0, |tax| tax.basis_points * 10 + tax.tenths)
     }
 }
 
-/// The tax that an amount includes, rounded half away from zero.
+/// The tax that an amount includes, rounded half away from zero. The rate is in thousandths of a
+/// percent.
 #[must_use]
-pub fn included_tax(gross: i64, basis_points: u32) -> i64 {
-    let (rate, whole) = (i128::from(basis_points), 10_000 + i128::from(basis_points));
+pub fn included_tax(gross: i64, rate: u32) -> i64 {
+    let (rate, whole) = (i128::from(rate), 100_000 + i128::from(rate));
     let tax = (i128::from(gross).abs() * rate + whole / 2) / whole;
     i64::try_from(tax).unwrap_or(i64::MAX) * gross.signum()
 }
@@ -234,8 +235,9 @@ mod tests {
     #[test]
     fn tax_is_rounded_once_and_a_credit_mirrors_it() {
         assert_eq!(
-            [2000, -2000, 1].map(|gross| included_tax(gross, 1900)),
+            [2000, -2000, 1].map(|gross| included_tax(gross, 19_000)),
             [319, -319, 0]
         );
+        assert_eq!(included_tax(4000, 14_975), 521);
     }
 }

@@ -48,6 +48,8 @@ impl MailKind {
     pub fn since(self) -> Change {
         if self == Self::Freeze {
             Change::SpendingFreeze
+        } else if self == Self::Donation {
+            Change::WholeBooks
         } else if self >= Self::LowBalance {
             Change::MoreEmails
         } else {

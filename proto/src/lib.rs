@@ -16,6 +16,7 @@ pub mod api_key;
 pub mod bank;
 #[cfg(feature = "rpc")]
 pub mod bearer;
+pub mod books;
 pub mod calendar;
 pub mod claim;
 mod codec;

@@ -2,7 +2,7 @@
 
 use crate::bank::{is_iban, is_mandate_id};
 use crate::calendar::Day;
-use crate::v1::{Club, PersonalDetails, Refusal, RefusalCode};
+use crate::v1::{Club, FormerAddress, PersonalDetails, Refusal, RefusalCode};
 
 /// Of one field but the notes.
 const FIELD_BYTES_MAX: usize = 254;
@@ -71,6 +71,7 @@ impl PersonalDetails {
             before_import: _,
             club_key: _,
             mail_salt: _,
+            former_addresses: _,
         } = &mut self;
         *iban = iban.split_whitespace().collect::<String>().to_uppercase();
         for text in [
@@ -98,8 +99,9 @@ impl PersonalDetails {
     /// These details as somebody has typed them over `before`. A mandate is for one account, so a new
     /// IBAN ends it unless it comes with a new one.
     #[must_use]
-    pub fn replacing(self, before: &Self) -> Self {
+    pub fn replacing(self, before: &Self, now_ms: u64) -> Self {
         let mut now = self.tidied();
+        now.remember_address(before, now_ms);
         if now.iban != before.iban && now.mandate_signed_on == before.mandate_signed_on {
             now.mandate_signed_on.clear();
             if now.mandate_id == before.mandate_id {
@@ -108,6 +110,27 @@ impl PersonalDetails {
         }
         now.before_import.clear();
         now
+    }
+
+    /// Keeps the name and address of `before` for the invoices so far, if these details differ.
+    pub fn remember_address(&mut self, before: &Self, now_ms: u64) {
+        self.former_addresses.clone_from(&before.former_addresses);
+        let has_changed = (&self.name, &self.address) != (&before.name, &before.address);
+        if has_changed && !before.name.is_empty() {
+            self.former_addresses.push(FormerAddress {
+                until_ms: now_ms,
+                name: before.name.clone(),
+                address: before.address.clone(),
+            });
+        }
+    }
+
+    /// The name and the address as they were at this time.
+    #[must_use]
+    pub fn address_at(&self, time_ms: u64) -> (&str, &str) {
+        let mut former = self.former_addresses.iter();
+        let then = former.find(|it| time_ms < it.until_ms);
+        then.map_or((&self.name, &self.address), |it| (&it.name, &it.address))
     }
 
     /// These details of a member's own writing, with what only their club may say taken from `club`.
@@ -177,6 +200,19 @@ impl PersonalDetails {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn an_earlier_address_is_kept_until_the_time_of_its_change() {
+        let at = |address: &str| PersonalDetails {
+            name: "Vera".into(),
+            address: address.into(),
+            ..Default::default()
+        };
+        let moved = at("B").replacing(&at("A").replacing(&Default::default(), 5), 10);
+        let now = at("C").replacing(&at("B").replacing(&moved, 15), 20);
+        assert_eq!([1, 10, 20].map(|ms| now.address_at(ms).1), ["A", "B", "C"]);
+        assert_eq!(now.former_addresses.len(), 2);
+    }
 
     #[test]
     fn one_refusal_names_all_that_is_wrong() {

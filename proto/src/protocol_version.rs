@@ -97,6 +97,8 @@ changes! {
     3 ClockLeaps: "Billing waits after a leap of a sole voter's clock, until that node confirms the time."
     3 Succession: "A standby's operator can run the club after a takeover, and a server's own key is protected."
     3 CatchingUp: "After a recovery, partners and doors bring back what they know of the lost blocks."
+    3 WholeBooks: "A club's books hold every line of its statements, and a year can be closed."
+    3 InvoicesAsIssued: "An invoice keeps its plan's name, and a change of plan bills no month twice."
 }
 
 impl Change {

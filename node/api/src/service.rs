@@ -23,23 +23,23 @@ use dctrl_ledger::{
     query,
 };
 use dctrl_proto::v1::{
-    AccountList, ApiKeyList, Balances, BankReply, BlockReply, BusFrame, CallerReply, ClubReply,
-    ContractList, ContractReply, DagReply, DecryptTextsReply, DecryptTextsRequest,
+    AccountList, ApiKeyList, Balances, BankReply, BlockReply, BooksReply, BusFrame, CallerReply,
+    ClubReply, ContractList, ContractReply, DagReply, DecryptTextsReply, DecryptTextsRequest,
     EncryptTextsReply, EncryptTextsRequest, FactsReply, FobList, FollowRequest, GenesisReply,
-    GetActionRequest, GetBalancesRequest, GetBankRequest, GetBlockRequest, GetCallerRequest,
-    GetClubRequest, GetContractRequest, GetDagRequest, GetFacts, GetGenesisRequest,
-    GetInventoryRequest, GetMembershipRequest, GetPayoutRequest, GetPersonalDataRequest,
-    GetPickListRequest, GetPricesRequest, GetProductRequest, GetPromisesRequest, GetProofRequest,
-    GetReportRequest, GetRosterChain, GetStatusRequest, GetTabRequest, GetVendRequest, InboxItem,
-    InboxRequest, Inventory, JournalList, ListAccountsRequest, ListApiKeysRequest,
-    ListContractsRequest, ListFobsRequest, ListMembershipsRequest, ListMessagesRequest,
-    ListNodesRequest, ListPassagesRequest, ListPresentRequest, ListPromiseListsRequest,
-    ListRequest, ListWebhooksRequest, MachineList, MemberList, MembershipList, MembershipReply,
-    MessageList, NodeList, PassageList, PaymentList, PayoutInputs, PayoutList, PayoutReply,
-    PersonalData, PickList, PresentList, Prices, ProductList, ProductReply, PromiseChanges,
-    PromiseLists, RefundList, Report, RosterChain, RosterList, RowProof, SearchReply,
-    SearchRequest, Status as NodeStatus, SubmitReply, SubmitRequest, TabList, TabReply, VendList,
-    VendReply, WebhookList, dctrl_server::Dctrl,
+    GetActionRequest, GetBalancesRequest, GetBankRequest, GetBlockRequest, GetBooksRequest,
+    GetCallerRequest, GetClubRequest, GetContractRequest, GetDagRequest, GetFacts,
+    GetGenesisRequest, GetInventoryRequest, GetMembershipRequest, GetPayoutRequest,
+    GetPersonalDataRequest, GetPickListRequest, GetPricesRequest, GetProductRequest,
+    GetPromisesRequest, GetProofRequest, GetReportRequest, GetRosterChain, GetStatusRequest,
+    GetTabRequest, GetVendRequest, InboxItem, InboxRequest, Inventory, JournalList,
+    ListAccountsRequest, ListApiKeysRequest, ListContractsRequest, ListFobsRequest,
+    ListMembershipsRequest, ListMessagesRequest, ListNodesRequest, ListPassagesRequest,
+    ListPresentRequest, ListPromiseListsRequest, ListRequest, ListWebhooksRequest, MachineList,
+    MemberList, MembershipList, MembershipReply, MessageList, NodeList, PassageList, PaymentList,
+    PayoutInputs, PayoutList, PayoutReply, PersonalData, PickList, PresentList, Prices,
+    ProductList, ProductReply, PromiseChanges, PromiseLists, RefundList, Report, RosterChain,
+    RosterList, RowProof, SearchReply, SearchRequest, Status as NodeStatus, SubmitReply,
+    SubmitRequest, TabList, TabReply, VendList, VendReply, WebhookList, dctrl_server::Dctrl,
 };
 use tokio::sync::{Mutex, OwnedSemaphorePermit, Semaphore, watch};
 use tokio_stream::Stream;
@@ -275,6 +275,10 @@ impl Dctrl for Service {
 
     async fn get_bank(&self, request: Request<GetBankRequest>) -> Answer<BankReply> {
         self.query("club", request, query::bank).await
+    }
+
+    async fn get_books(&self, request: Request<GetBooksRequest>) -> Answer<BooksReply> {
+        self.query("club", request, query::club_books).await
     }
 
     async fn list_fobs(&self, request: Request<ListFobsRequest>) -> Answer<FobList> {

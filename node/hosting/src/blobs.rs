@@ -18,6 +18,7 @@ mod thumbnail;
 mod unfit;
 
 pub use examine::{Accepted, examine};
+pub(crate) use kind::Kind;
 pub use picture::{JPEG_PIXELS_MAX, PIXELS_MAX};
 pub use serve::{ServeError, respond};
 pub use shelf::{CRASH_POINTS, Kept, Shelf};

@@ -9,7 +9,7 @@ use axum::{
 };
 use dctrl_api::Who;
 use dctrl_host::clock::now_ms;
-use dctrl_ledger::{audience::Reader, query};
+use dctrl_ledger::{StateRead, audience::Reader, query};
 use dctrl_proto::{
     action::Payload,
     status::from_status,
@@ -29,7 +29,7 @@ pub const PIECE_BYTES: usize = 512 << 10;
 /// Of uploads that no record names yet.
 const UNNAMED_BYTES_MAX: u64 = 512 << 20;
 /// For a whole upload, and for a place among those that go on.
-const UPLOAD_TIMEOUT: Duration = Duration::from_secs(15 * 60);
+pub(crate) const UPLOAD_TIMEOUT: Duration = Duration::from_secs(15 * 60);
 /// For each of its pieces.
 const PIECE_TIMEOUT: Duration = Duration::from_secs(60);
 
@@ -67,7 +67,7 @@ fn require_uploader(who: &Who, site_id: &SiteId) -> Result<(), Refusal> {
     ))
 }
 
-fn too_slow() -> Refusal {
+pub(crate) fn too_slow() -> Refusal {
     refused(
         Exhausted,
         "file.time",
@@ -121,7 +121,7 @@ impl Hosting {
 
     /// Waits until the site and the node can take one more upload. The turn lasts until the result
     /// is dropped.
-    async fn upload_turn(&self, site_id: &SiteId) -> impl Send + use<> {
+    pub(crate) async fn upload_turn(&self, site_id: &SiteId) -> impl Send + use<> {
         let site = self
             .uploading
             .lock()
@@ -170,7 +170,7 @@ impl Hosting {
             .service
             .read_state(move |state| {
                 query::file_fits(state, &put.site_id, &put.name, put.bytes)?;
-                require_few_unnamed(&shelf, &query::files(state).map(|one| one.digest).collect())?;
+                require_few_unnamed(&shelf, state)?;
                 shelf.put(&it.digest, &it.bytes).map_err(disk)?;
                 drop(place);
                 Ok(put)
@@ -294,7 +294,8 @@ impl Hosting {
     }
 }
 
-fn require_few_unnamed(shelf: &Shelf, named: &BTreeSet<Vec<u8>>) -> Result<(), Refusal> {
+pub(crate) fn require_few_unnamed(shelf: &Shelf, state: &dyn StateRead) -> Result<(), Refusal> {
+    let named = BTreeSet::from_iter(query::files(state).map(|one| one.digest));
     let kept = shelf.list().map_err(disk)?;
     let unnamed = kept
         .iter()

@@ -15,6 +15,7 @@ mod grpc;
 pub mod jobs;
 mod log;
 pub mod metrics;
+mod receipts;
 pub mod runtimes;
 mod ticket;
 
@@ -28,6 +29,7 @@ use dctrl_proto::v1::{Refusal, RefusalCode, local_server::LocalServer};
 use tokio::sync::{Mutex, Semaphore};
 
 pub use files::{PIECE_BYTES, file_path};
+pub use receipts::small_picture;
 pub use ticket::Shown;
 use ticket::Tickets;
 

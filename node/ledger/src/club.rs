@@ -13,3 +13,4 @@ pub(crate) mod freeze;
 pub(crate) mod fridge;
 pub(crate) mod reports;
 pub(crate) mod sign_in;
+pub(crate) mod treasury;

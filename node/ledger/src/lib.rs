@@ -137,4 +137,5 @@ static FROM_VERSION_3: &[&Feature] = &[
     &club::fridge::offline_spending::FEATURE,
     &hosting::api_keys::FEATURE,
     &federation::servers::FEATURE,
+    &club::treasury::FEATURE,
 ];

@@ -17,6 +17,7 @@ pub use crate::club::dues::invoices::{invoice_to_bill, invoices_to_bill};
 pub use crate::club::fobs::lost_blocks::fobs_missing_at_doors;
 pub use crate::club::fobs::query::fobs;
 pub use crate::club::reports::{opening::prepare_reports, report};
+pub use crate::club::treasury::query::{books as club_books, donations};
 pub use crate::community::equipment::query::*;
 pub use crate::community::messages::query::*;
 pub use crate::community::presence::present;

@@ -4,9 +4,9 @@ use std::path::Path;
 use std::time::{Duration, Instant};
 
 use dctrl_proto::v1::{
-    AccountList, BankReply, Club, ClubReply, GetBankRequest, GetCallerRequest, GetClubRequest,
-    GetMembershipRequest, GetReportRequest, ListAccountsRequest, ListMembershipsRequest, MemberId,
-    MembershipReply, MembershipView, RefusalCode, Report, SiteId,
+    AccountList, BankReply, BooksReply, Club, ClubReply, GetBankRequest, GetBooksRequest,
+    GetCallerRequest, GetClubRequest, GetMembershipRequest, GetReportRequest, ListAccountsRequest,
+    ListMembershipsRequest, MemberId, MembershipReply, MembershipView, RefusalCode, Report, SiteId,
 };
 use dctrl_ui::{club_reader::ClubReader, parse, terminal::safe::printable};
 use serde_json::json;
@@ -166,6 +166,13 @@ impl ClubReader for Context {
         let answer = self
             .nodes
             .query(async |mut client| client.get_bank(request.clone()).await);
+        Ok(answer.await?.reply)
+    }
+
+    async fn read_books(&self, request: GetBooksRequest) -> Result<BooksReply, Failure> {
+        let answer = self
+            .nodes
+            .query(async |mut client| client.get_books(request.clone()).await);
         Ok(answer.await?.reply)
     }
 

@@ -4,15 +4,15 @@ use std::{future::Future, pin::Pin, sync::Arc};
 
 use axum::http::HeaderMap;
 use dctrl_proto::v1::{
-    GetActionRequest, GetBalancesRequest, GetBankRequest, GetBlockRequest, GetCallerRequest,
-    GetClubRequest, GetContractRequest, GetDagRequest, GetFacts, GetGenesisRequest,
-    GetInventoryRequest, GetMembershipRequest, GetPayoutRequest, GetPersonalDataRequest,
-    GetPickListRequest, GetPricesRequest, GetProductRequest, GetPromisesRequest, GetProofRequest,
-    GetReportRequest, GetRosterChain, GetStatusRequest, GetTabRequest, GetVendRequest,
-    ListAccountsRequest, ListApiKeysRequest, ListContractsRequest, ListFobsRequest,
-    ListMembershipsRequest, ListMessagesRequest, ListNodesRequest, ListPassagesRequest,
-    ListPresentRequest, ListPromiseListsRequest, ListRequest, ListWebhooksRequest, Refusal,
-    SearchRequest, dctrl_server::Dctrl,
+    GetActionRequest, GetBalancesRequest, GetBankRequest, GetBlockRequest, GetBooksRequest,
+    GetCallerRequest, GetClubRequest, GetContractRequest, GetDagRequest, GetFacts,
+    GetGenesisRequest, GetInventoryRequest, GetMembershipRequest, GetPayoutRequest,
+    GetPersonalDataRequest, GetPickListRequest, GetPricesRequest, GetProductRequest,
+    GetPromisesRequest, GetProofRequest, GetReportRequest, GetRosterChain, GetStatusRequest,
+    GetTabRequest, GetVendRequest, ListAccountsRequest, ListApiKeysRequest, ListContractsRequest,
+    ListFobsRequest, ListMembershipsRequest, ListMessagesRequest, ListNodesRequest,
+    ListPassagesRequest, ListPresentRequest, ListPromiseListsRequest, ListRequest,
+    ListWebhooksRequest, Refusal, SearchRequest, dctrl_server::Dctrl,
 };
 use serde::Serialize;
 use serde_json::Value;
@@ -84,6 +84,7 @@ pub(crate) const READS: &[Read] = reads! {
     "/tabs/{member_id}" GetTab GetTabRequest get_tab;
     "/clubs/{site_id}" GetClub GetClubRequest get_club;
     "/clubs/{site_id}/bank" GetBank GetBankRequest get_bank;
+    "/clubs/{site_id}/books" GetBooks GetBooksRequest get_books;
     "/clubs/{site_id}/memberships" ListMemberships ListMembershipsRequest list_memberships;
     "/memberships/{member_id}" GetMembership GetMembershipRequest get_membership;
     "/members/{member_id}/data" GetPersonalData GetPersonalDataRequest get_personal_data;

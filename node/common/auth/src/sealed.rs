@@ -15,6 +15,8 @@ use crate::{curve_public_of, random};
 pub type Key = Zeroizing<[u8; 32]>;
 
 const SALT_BYTES: usize = 16;
+/// What the ledger keeps, less the nonce and the tag.
+const DETAILS_BYTES_MAX: usize = 4_096 - 28;
 
 /// What is sealed for one member opens in no other's record.
 fn cipher(key: &Key, member_id: &str) -> (LessSafeKey, Aad<String>) {
@@ -38,6 +40,9 @@ pub fn seal(
     details.check()?;
     if details.mail_salt.len() != SALT_BYTES {
         details.mail_salt = random::<SALT_BYTES>().to_vec();
+    }
+    while details.encoded_len() > DETAILS_BYTES_MAX && !details.former_addresses.is_empty() {
+        details.former_addresses.remove(0);
     }
     let (key, nonce) = (Key::new(random()), random::<NONCE_LEN>());
     let wraps: Vec<_> = keepers

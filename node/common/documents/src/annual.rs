@@ -1,15 +1,17 @@
-//! The annual report for a club's general meeting. It is made of the reports that every node gives.
+//! The annual report for a club's general meeting. It names no member.
+
+mod finances;
 
 use std::collections::BTreeMap;
 
 use dctrl_proto::calendar::Day;
-use dctrl_proto::v1::{GetReportRequest, Report, ReportKind, SiteId};
+use dctrl_proto::v1::{Club, GetReportRequest, Report, ReportKind, SiteId};
 use dctrl_ui::club_reader::ClubReader;
-use dctrl_ui::features::{names::Names, report};
-use dctrl_ui::format::date;
+use dctrl_ui::features::report;
+use dctrl_ui::format::{date, money};
 use dctrl_ui::table::sort_key;
-use dctrl_ui::text::name_of;
 
+use crate::books::Year;
 use crate::pdf::Block;
 use crate::{Error, Issuer};
 
@@ -80,7 +82,7 @@ fn table(
     let (mut rows, mut totals) = (BTreeMap::new(), vec![0_i64; columns.len()]);
     for row in &report.rows {
         let id = &row.labels[label_at];
-        let order = if label == "month" || label == "account" {
+        let order = if label == "month" {
             String::new()
         } else {
             sort_key(&name(id))
@@ -106,7 +108,7 @@ fn table(
             .map(|(sum, (at, _))| report::signed(*sum, report.decimals[at[0]]));
         Vec::from_iter([name].into_iter().chain(numbers))
     };
-    let has_totals = !report.totals.is_empty() && label != "account";
+    let has_totals = !report.totals.is_empty();
     Block::Table {
         headings: [report::heading(label)]
             .into_iter()
@@ -121,14 +123,54 @@ fn table(
     }
 }
 
-/// The figures of one year, all as of one height.
+/// What all members together owe and are owed, by the report of their balances.
+fn members_in_total(balances: &Report, currency: &str) -> Block {
+    let mut rows = Vec::new();
+    for (at, name) in balances.numbers.iter().enumerate() {
+        let own = name
+            .strip_suffix(&format!("_{currency}"))
+            .filter(|_| !currency.is_empty());
+        let sum = |sign: i64| {
+            let parts = balances
+                .rows
+                .iter()
+                .map(|row| row.numbers[at].saturating_mul(sign).max(0));
+            parts.fold(0, i64::saturating_add)
+        };
+        let sums = match own.unwrap_or(name) {
+            "dues_open" if own.is_some() || currency.is_empty() => {
+                vec![(t!("annual-open-dues"), sum(1))]
+            }
+            "dues_in_advance" => vec![(t!("annual-dues-in-advance"), sum(1))],
+            "balance" | "tab" => vec![
+                (t!("annual-negative-balances"), sum(-1)),
+                (t!("annual-balances"), sum(1)),
+            ],
+            _ => continue,
+        };
+        let unit = if own.is_some() { currency } else { "" };
+        let row = |(what, sum)| vec![what, money::local(unit, balances.decimals[at], sum)];
+        rows.extend(sums.into_iter().filter(|(_, sum)| *sum != 0).map(row));
+    }
+    if rows.is_empty() {
+        return Block::Text(t!("annual-nobody-owes"));
+    }
+    Block::Table {
+        headings: vec![t!("documents-description"), t!("common-amount")],
+        labels: 1,
+        rows,
+        totals: Vec::new(),
+    }
+}
+
+/// The figures of one year.
 #[derive(Debug)]
 pub struct AnnualReport {
     year: i16,
     members: Report,
     income: Report,
     balances: Report,
-    books: Report,
+    books: Year,
     stock: Report,
 }
 
@@ -137,9 +179,10 @@ impl AnnualReport {
     /// Any error from `reader`.
     pub async fn read<R: ClubReader>(
         reader: &R,
-        site_id: &SiteId,
+        (club, protocol_version): (&Club, u32),
         year: i16,
     ) -> Result<Self, R::Error> {
+        let site_id = &club.site_id;
         let members = of_year(reader, site_id, year, ReportKind::Members, 0).await?;
         let height = members.request.as_ref().map_or(0, |it| it.height);
         Ok(Self {
@@ -147,7 +190,7 @@ impl AnnualReport {
             members,
             income: of_year(reader, site_id, year, ReportKind::Income, height).await?,
             balances: of_year(reader, site_id, year, ReportKind::Balances, height).await?,
-            books: of_year(reader, site_id, year, ReportKind::Books, height).await?,
+            books: Year::read(reader, (club, protocol_version), year).await?,
             stock: of_year(reader, site_id, year, ReportKind::Stock, height).await?,
         })
     }
@@ -167,99 +210,75 @@ impl AnnualReport {
     pub fn pdf(
         &self,
         issuer: &Issuer,
-        members: &Names,
         products: &BTreeMap<String, String>,
         today: Day,
     ) -> Result<Vec<u8>, Error> {
-        let title = t!("documents-annual-report", year = self.year);
-        let last = today.to_string().min(format!("{}-12-31", self.year));
-        let mut blocks = vec![
-            Block::Title(title.clone()),
-            Block::Text(t!(
-                "documents-as-of",
-                club = issuer.invoicing.name,
-                day = date::day(&last)
-            )),
-        ];
-        let mut accounts = t!("documents-what-club-has-is");
-        if self
-            .income
-            .numbers
-            .iter()
-            .any(|name| name == "dues_in_bitcoin")
-        {
-            accounts = format!("{accounts} {}", t!("documents-billed-in-bitcoin"));
+        let (year, currency) = (self.year, &issuer.club.currency);
+        let title = t!("documents-annual-report", year = year);
+        let last = today.to_string().min(format!("{year}-12-31"));
+        let as_of = t!(
+            "documents-as-of",
+            club = issuer.invoicing.name,
+            day = date::day(&last)
+        );
+        let mut blocks = vec![Block::Title(title.clone()), Block::Text(as_of)];
+        if !currency.is_empty() {
+            blocks.push(Block::Note(match self.books.is_closed {
+                true => t!("annual-closed"),
+                false => t!("annual-not-closed"),
+            }));
+            blocks.extend(self.books.result(year));
+            blocks.extend(self.books.balances(year, &last));
         }
-        let headings = [
-            (t!("menu-members"), Some(t!("documents-at-end-of-each"))),
-            (
-                t!("overview-income"),
-                Some(t!("documents-payment-by-bank-counts")),
-            ),
-            (t!("books-asset-dues"), None),
-            (t!("documents-balances-held-for-members"), None),
-            (t!("documents-accounts"), Some(accounts)),
-            (t!("documents-stock"), None),
-        ];
-        let tables = self.tables(&issuer.club.currency, members, products);
-        for ((heading, note), table) in headings.into_iter().zip(tables) {
-            blocks.extend([Block::Heading(heading), table]);
-            blocks.extend(note.map(Block::Note));
+        blocks.extend([
+            Block::Heading(t!("annual-members-owe-and-are-owed")),
+            members_in_total(&self.balances, currency),
+        ]);
+        if !currency.is_empty() && self.income.numbers.iter().any(|it| it == "dues_in_bitcoin") {
+            blocks.push(Block::Note(t!("documents-billed-in-bitcoin")));
         }
-        issuer.document(title, blocks).render()
-    }
-
-    fn tables(
-        &self,
-        currency: &str,
-        members: &Names,
-        products: &BTreeMap<String, String>,
-    ) -> [Block; 6] {
         let count = |name: &str| Column::of(name, name, false);
-        let sats = |name: &str| Column::of(name, &format!("{name}_sats"), !currency.is_empty());
-        let own = |name: &str, is_optional| {
-            let name = format!("{name}_{currency}");
-            Column::of(&name, &name, is_optional)
-        };
-        let dues = |name: &str| {
-            if currency.is_empty() {
-                sats(name)
-            } else {
-                own(name, false)
-            }
-        };
-        let member = |id: &str| members.of(&id.into()).to_owned();
-        let product = |id: &str| products.get(id).map_or(id, String::as_str).to_owned();
-        let account = |name: &str| name_of("books", &name.replace(':', "-"));
         let all = Column {
             sources: MEMBERS.map(str::to_owned).into(),
             ..count("members")
         };
-        let mut income = vec![
-            dues("dues_billed"),
-            own("dues_paid", false),
-            own("sales", true),
-            own("shares", true),
-            sats("sales"),
-        ];
-        income.extend(currency.is_empty().then(|| sats("dues_in_bitcoin")));
-        let held = vec![
-            own("balance", true),
-            own("dues_in_advance", true),
-            sats("tab"),
-            sats("dues_in_advance"),
-        ];
-        let books = ["opening", "change", "closing"].map(|name| own(name, false));
-        let by_member = |columns| table(&self.balances, "member", member, columns);
-        let stock = ["put_in", "sold", "missing", "left"].map(count).into();
-        let monthly = |report, columns| table(report, "month", date::month, columns);
-        [
-            monthly(&self.members, vec![all, count("came"), count("went")]),
-            monthly(&self.income, income),
-            by_member(vec![dues("dues_open")]),
-            by_member(held),
-            table(&self.books, "account", account, books.into()),
-            table(&self.stock, "product", product, stock),
-        ]
+        blocks.extend([
+            Block::Heading(t!("menu-members")),
+            table(
+                &self.members,
+                "month",
+                date::month,
+                vec![all, count("came"), count("went")],
+            ),
+            Block::Note(t!("documents-at-end-of-each")),
+            Block::Heading(t!("annual-dues-and-sales")),
+            table(&self.income, "month", date::month, income_columns(currency)),
+            Block::Note(t!("documents-payment-by-bank-counts")),
+        ]);
+        if !self.stock.rows.is_empty() {
+            let product = |id: &str| products.get(id).map_or(id, String::as_str).to_owned();
+            let columns = ["put_in", "sold", "missing", "left"].map(count).into();
+            let stock = table(&self.stock, "product", product, columns);
+            blocks.extend([Block::Heading(t!("documents-stock")), stock]);
+        }
+        issuer.document(title, blocks).render()
     }
+}
+
+fn income_columns(currency: &str) -> Vec<Column> {
+    let sats = |name: &str| Column::of(name, &format!("{name}_sats"), !currency.is_empty());
+    if currency.is_empty() {
+        return ["dues_billed", "sales", "dues_in_bitcoin"].map(sats).into();
+    }
+    let own = |name: &str, is_optional| {
+        let name = format!("{name}_{currency}");
+        Column::of(&name, &name, is_optional)
+    };
+    vec![
+        own("dues_billed", false),
+        own("dues_paid", false),
+        own("sales", true),
+        own("shares", true),
+        sats("sales"),
+    ]
 }

@@ -1,44 +1,38 @@
-//! One year of a club's books, as a plain-text journal for hledger or Ledger, and as a CSV file.
+//! One year of a club's books, as it goes into the annual report and to the tax adviser.
 
-use std::collections::BTreeMap;
+mod export;
+
+use std::collections::{BTreeMap, BTreeSet};
 
 use dctrl_proto::account::books;
-use dctrl_proto::bank::included_tax;
 use dctrl_proto::calendar::Day;
-use dctrl_proto::currency::decimals;
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{
-    Club, EntryKind, ListAccountsRequest, Report, ReportKind, SiteEntry, SitePosting,
+    BookDay, BookLine, BookSettings, BooksList, BooksReply, Club, EntryKind, Report, ReportKind,
+    SiteEntry, SitePosting,
 };
 use dctrl_ui::club_reader::ClubReader;
-use dctrl_ui::csv::{Dialect, Field};
-use dctrl_ui::features::names::Names;
-use dctrl_ui::text::name_of;
 
 use crate::annual;
 
 /// Bitcoin goes to the federation's wallet, and so it is not in a club's own books.
 const RECEIVED_IN_BITCOIN: &str = "equity:received-in-bitcoin";
 const SATS: &str = "SAT";
-const HEADINGS: [&str; 12] = [
-    "date",
-    "entry",
-    "invoice",
-    "member",
-    "description",
-    "account",
-    "account_name",
-    "debit",
-    "credit",
-    "currency",
-    "tax_percent",
-    "tax",
-];
 
-/// The entries of one year, by day. The first has the balances that it began with.
+/// The entries of one year.
 #[derive(Debug)]
 pub struct Year {
-    club: Club,
-    entries: Vec<(Day, SiteEntry)>,
+    pub(crate) club: Club,
+    pub(crate) settings: BookSettings,
+    pub(crate) is_closed: bool,
+    /// By day. The first have the balances that it began with.
+    pub(crate) entries: Vec<(Day, SiteEntry)>,
+    /// Those of the year before.
+    pub(crate) before: Vec<SiteEntry>,
+    /// Those of the bank accounts, until the year ends.
+    pub(crate) days: Vec<BookDay>,
+    /// By id: the lines that its entries are about.
+    lines: BTreeMap<String, BookLine>,
 }
 
 fn posting(account: &str, amount: i64) -> SitePosting {
@@ -94,180 +88,120 @@ fn bitcoin(income: &Report, currency: &str) -> Vec<(Day, SiteEntry)> {
     all
 }
 
-fn description(entry: &SiteEntry) -> String {
-    match entry.kind() {
-        EntryKind::Cash => t!("books-asset-cash"),
-        EntryKind::Bank if entry.debit(books::BANK_FEES) != 0 => t!("books-expense-bank-fees"),
-        EntryKind::Bank if entry.debit(books::BANK) < 0 => t!("documents-payment-back"),
-        EntryKind::Bank => t!("documents-payment"),
-        EntryKind::Bitcoin => t!("documents-paid-in-bitcoin"),
-        EntryKind::Opening => t!("books-equity-opening"),
-        EntryKind::Correction | EntryKind::Unspecified => t!("documents-correction"),
-        EntryKind::Purchase | EntryKind::Delivery => t!("documents-sale"),
-        EntryKind::Refund => t!("documents-refund"),
-        EntryKind::Dues if entry.debit(books::FEES) != 0 => t!("books-income-fees"),
-        EntryKind::Dues => t!("books-income-dues"),
-        EntryKind::Share => t!("books-expense-shares"),
+/// One posting for each account that does not come to zero.
+fn summed(postings: impl Iterator<Item = SitePosting>) -> Vec<SitePosting> {
+    let mut sums = BTreeMap::<String, i64>::new();
+    for SitePosting { account, amount } in postings {
+        let sum = sums.entry(account).or_default();
+        *sum = sum.saturating_add(amount);
     }
+    sums.retain(|_, sum| *sum != 0);
+    sums.iter().map(|(name, sum)| posting(name, *sum)).collect()
+}
+
+/// What earlier entries leave, as one entry for each currency.
+fn opening(earlier: &[(Day, SiteEntry)]) -> impl Iterator<Item = SiteEntry> {
+    // What earlier years have earned is the capital that this one begins with.
+    let kept = |it: &SitePosting| match it.account.split(':').next() {
+        Some("asset" | "liability") => it.clone(),
+        _ => posting(books::OPENING, it.amount),
+    };
+    let currencies = BTreeSet::from_iter(earlier.iter().map(|(_, it)| &it.currency));
+    currencies.into_iter().map(move |currency| {
+        let entries = earlier.iter().filter(|(_, it)| it.currency == *currency);
+        SiteEntry {
+            kind: EntryKind::Opening.into(),
+            currency: currency.clone(),
+            postings: summed(entries.flat_map(|(_, it)| &it.postings).map(kept)),
+            ..SiteEntry::default()
+        }
+    })
+}
+
+/// Makes one entry of all that were booked about a line on one day, such as its arrival as an open
+/// question and its assignment. A line that was removed again leaves none.
+fn merged(
+    entries: Vec<(Day, SiteEntry)>,
+    lines: &BTreeMap<String, BookLine>,
+) -> Vec<(Day, SiteEntry)> {
+    let is_of_statement =
+        |it: &SiteEntry| it.is_of_line() || it.debit(&format!("{}:", books::BANK)) != 0;
+    let removed = entries.iter().filter(|(_, it)| is_of_statement(it));
+    let ids = BTreeSet::from_iter(
+        removed
+            .map(|(_, it)| it.reference.clone())
+            .chain(lines.keys().cloned()),
+    );
+    let (mut all, mut places) = (Vec::<(Day, SiteEntry)>::new(), BTreeMap::new());
+    for (day, entry) in entries {
+        if !ids.contains(&entry.reference) {
+            all.push((day, entry));
+            continue;
+        }
+        let at = *places
+            .entry((day, entry.reference.clone()))
+            .or_insert(all.len());
+        match all.get_mut(at) {
+            Some((_, first)) => first.postings.extend(entry.postings),
+            None => all.push((day, entry)),
+        }
+    }
+    for at in places.into_values() {
+        let it = &mut all[at].1;
+        it.postings = summed(std::mem::take(&mut it.postings).into_iter());
+    }
+    all.retain(|(_, it)| !it.postings.is_empty());
+    all
 }
 
 impl Year {
     /// # Errors
     /// Any error from `reader`.
-    pub async fn read<R: ClubReader>(reader: &R, club: &Club, year: i16) -> Result<Self, R::Error> {
-        let (zone, first) = (
-            club.clocks(),
-            Day::parse(&format!("{year}-01-01")).unwrap_or_default(),
-        );
-        let mut request = ListAccountsRequest {
-            site_id: club.site_id.clone(),
-            journal: true,
-            limit: 1_000,
-            ..ListAccountsRequest::default()
-        };
-        let (mut entries, mut opening) =
-            (Vec::new(), BTreeMap::<String, BTreeMap<String, i64>>::new());
-        loop {
-            let page = reader.read_accounts(request.clone()).await?;
-            for entry in page.entries {
-                let booked = zone.day(entry.time_ms);
-                let day = Day::parse(&entry.booked_on).map_or(booked, |day| day.min(booked));
-                if day < first {
-                    for SitePosting { account, amount } in entry.postings {
-                        // What earlier years have earned is the capital that this one begins with.
-                        let is_kept =
-                            account.starts_with("asset:") || account.starts_with("liability:");
-                        let account = if is_kept {
-                            account
-                        } else {
-                            books::OPENING.to_owned()
-                        };
-                        let sum = opening
-                            .entry(entry.currency.clone())
-                            .or_default()
-                            .entry(account)
-                            .or_default();
-                        *sum = sum.saturating_add(amount);
-                    }
-                } else if day < first.first(12) && !entry.postings.is_empty() {
-                    entries.push((day, entry));
-                }
-            }
-            if page.next.is_empty() || page.next == request.after {
-                break;
-            }
-            request.after = page.next;
+    pub async fn read<R: ClubReader>(
+        reader: &R,
+        (club, protocol_version): (&Club, u32),
+        year: i16,
+    ) -> Result<Self, R::Error> {
+        let (site_id, zone) = (&club.site_id, club.clocks());
+        let first = Day::parse(&format!("{year}-01-01")).unwrap_or_default();
+        let last = first.first(12).plus(-1);
+        let (mut overview, mut days, mut lines) =
+            (BooksReply::default(), Vec::new(), BTreeMap::new());
+        if Change::WholeBooks.is_in(protocol_version) {
+            overview = reader.books(site_id, BooksList::Unspecified).await?;
+            days = reader.books(site_id, BooksList::Days).await?.days;
+            days.retain(|it| it.day <= last.to_string());
+            // A closed year's lines are corrected in the next one.
+            let (from, to) = (first.first(-12).to_string(), last.to_string());
+            let all = reader.book_lines(site_id, &from, &to).await?;
+            lines = all.into_iter().map(|it| (it.id.clone(), it)).collect();
         }
-        let opening = opening.into_iter().map(|(currency, balances)| {
-            let postings = balances
-                .iter()
-                .filter(|(_, sum)| **sum != 0)
-                .map(|(name, sum)| posting(name, *sum));
-            (
-                first,
-                SiteEntry {
-                    kind: EntryKind::Opening.into(),
-                    currency,
-                    postings: postings.collect(),
-                    ..SiteEntry::default()
-                },
-            )
-        });
-        let income = annual::of_year(reader, &club.site_id, year, ReportKind::Income, 0).await?;
-        let mut entries = Vec::from_iter(
-            opening
-                .chain(entries)
-                .chain(bitcoin(&income, &club.currency)),
-        );
+        let mut all = Vec::new();
+        if Change::ClubAccounts.is_in(protocol_version) {
+            let journal = reader.journal(site_id).await?.into_iter();
+            all.extend(
+                journal
+                    .map(|it| (it.day(&zone), it))
+                    .filter(|(day, _)| *day <= last),
+            );
+        }
+        let (mut earlier, within): (Vec<_>, _) = all.into_iter().partition(|(day, _)| *day < first);
+        let mut entries = Vec::from_iter(opening(&earlier).map(|it| (first, it)));
+        entries.extend(merged(within, &lines));
+        earlier.retain(|(day, _)| *day >= first.first(-12));
+        for (year, entries) in [(year, &mut entries), (year - 1, &mut earlier)] {
+            let income = annual::of_year(reader, site_id, year, ReportKind::Income, 0).await?;
+            entries.extend(bitcoin(&income, &club.currency));
+        }
         entries.sort_by_key(|(day, _)| *day);
         Ok(Self {
             club: club.clone(),
+            settings: dctrl_ui::features::books::completed(overview.settings.unwrap_or_default()),
+            is_closed: u32::from(year.unsigned_abs()) <= overview.closed_year,
             entries,
+            before: earlier.into_iter().map(|(_, it)| it).collect(),
+            days,
+            lines,
         })
-    }
-
-    fn decimals(&self, currency: &str) -> u32 {
-        match currency {
-            SATS => 0,
-            own if own == self.club.currency => self.club.decimals,
-            other => decimals(other),
-        }
-    }
-
-    /// The journal. Members' accounts are named by id, because names change.
-    #[must_use]
-    pub fn journal(&self, names: &Names) -> String {
-        let mut text = String::from("decimal-mark .\n");
-        for (day, entry) in &self.entries {
-            let parts = [
-                &description(entry),
-                names.of(&entry.member_id),
-                &entry.invoice_number,
-            ];
-            let title =
-                Vec::from_iter(parts.into_iter().filter(|part| !part.is_empty())).join(", ");
-            // A semicolon would begin a comment, in which tags can change an entry's date.
-            let title = title.replace(|sign: char| sign.is_control() || sign == ';', " ");
-            text += &format!("\n{day} ({}) {title}\n", entry.number);
-            let places = self.decimals(&entry.currency) as usize;
-            for SitePosting { account, amount } in &entry.postings {
-                let digits = format!("{:01$}", amount.unsigned_abs(), places + 1);
-                let (whole, part) = digits.split_at(digits.len() - places);
-                let (sign, mark) = (
-                    if *amount < 0 { "-" } else { "" },
-                    if places > 0 { "." } else { "" },
-                );
-                text += &format!(
-                    "    {account:44}  {:>12} {}\n",
-                    format!("{sign}{whole}{mark}{part}"),
-                    entry.currency
-                );
-            }
-        }
-        text
-    }
-
-    /// One row for each posting. Rows of income name the tax that their amount includes.
-    #[must_use]
-    pub fn csv(&self, names: &Names, dialect: Dialect) -> String {
-        let row = |day: Day, entry: &SiteEntry, SitePosting { account, amount }: &SitePosting| {
-            let money = |units: i64| match units {
-                0 => Field::text(""),
-                _ => Field::Decimal(units, self.decimals(&entry.currency)),
-            };
-            let rate = if account.starts_with("income:") {
-                entry.tax_basis_points
-            } else {
-                0
-            };
-            let kind = Vec::from_iter(account.split(':').take(2)).join("-");
-            vec![
-                Field::Day(Some(day)),
-                Field::number(entry.number),
-                // On its own, a spreadsheet would take the number for a date.
-                Field::text(match entry.invoice_number.as_str() {
-                    "" => String::new(),
-                    number => t!("documents-invoice", number = number),
-                }),
-                Field::text(names.of(&entry.member_id)),
-                Field::text(description(entry)),
-                Field::text(account),
-                Field::text(name_of("books", &kind)),
-                money(*amount.max(&0)),
-                money(-amount.min(&0)),
-                Field::text(&entry.currency),
-                if rate > 0 {
-                    Field::Decimal(rate.into(), 2)
-                } else {
-                    Field::text("")
-                },
-                money(included_tax(-amount, rate)),
-            ]
-        };
-        let rows = self
-            .entries
-            .iter()
-            .flat_map(|(day, entry)| entry.postings.iter().map(|it| row(*day, entry, it)));
-        dialect.table(&HEADINGS, rows)
     }
 }

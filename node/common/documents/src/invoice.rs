@@ -7,16 +7,17 @@ use dctrl_proto::v1::{
 };
 use dctrl_ui::club_reader::ClubReader;
 use dctrl_ui::features::dues;
-use dctrl_ui::format::{date, money};
+use dctrl_ui::format::{address, date, money};
 
 use crate::pdf::Block;
 use crate::{Error, Issuer, debit, percent, sepa};
 
-/// The text of a QR code with which a banking app fills in a transfer. Only euros have one.
+/// The text of a QR code with which a banking app fills in a transfer. Only euros have one,
+/// and only if the holder of the account is known.
 #[must_use]
 pub fn bank_code(issuer: &Issuer, membership: &Membership, amount: u64) -> Option<String> {
     sepa::epc_qr_text(
-        &issuer.invoicing.name,
+        Some(&issuer.payee).filter(|name| !name.is_empty())?,
         &issuer.sepa_account()?,
         amount,
         &membership.reference(),
@@ -40,6 +41,7 @@ pub struct Paper<'a> {
 pub(crate) fn letterhead_lines(name: &str, text: &str) -> Vec<String> {
     /// What fits into the window of an envelope.
     const LINES_MAX: usize = 6;
+    let text = address::ordered(text);
     // Members' addresses are kept on one line.
     let separator = if text.contains('\n') { '\n' } else { ',' };
     let lines = text.splitn(LINES_MAX, separator).map(str::trim);
@@ -95,9 +97,13 @@ impl Paper<'_> {
 
     fn letterhead(&self) -> Block {
         let (invoice, own, details) = (self.invoice, &self.issuer.invoicing, self.details());
-        let name = Some(details.name)
-            .filter(|name| !name.is_empty())
-            .unwrap_or_else(|| invoice.member_id.to_string());
+        let issued_ms = invoice.history.first().map_or(u64::MAX, |it| it.time_ms);
+        let (name, address) = details.address_at(issued_ms);
+        let name = if name.is_empty() {
+            &invoice.member_id
+        } else {
+            name
+        };
         let facts = [
             (
                 t!("documents-invoice-number"),
@@ -107,11 +113,11 @@ impl Paper<'_> {
                 t!("documents-invoice-date"),
                 self.day_or(&invoice.issued_on, invoice.history.first()),
             ),
-            (t!("documents-member-number"), details.number),
+            (t!("documents-member-number"), details.number.clone()),
         ];
         Block::Letterhead {
             sender: letterhead_lines(&own.name, &own.address),
-            recipient: letterhead_lines(&name, &details.address),
+            recipient: letterhead_lines(name, address),
             facts: facts
                 .into_iter()
                 .filter(|(_, value)| !value.is_empty())
@@ -121,11 +127,19 @@ impl Paper<'_> {
 
     fn items(&self) -> Block {
         let invoice = self.invoice;
-        let what = match self.issuer.club.plan(&invoice.plan_id) {
+        let plan = self
+            .issuer
+            .club
+            .plan(&invoice.plan_id)
+            .map(|plan| &plan.name);
+        let what = match Some(&invoice.plan_name)
+            .filter(|name| !name.is_empty())
+            .or(plan)
+        {
             _ if invoice.is_fee() => dues::period(invoice),
             Some(plan) => t!(
                 "documents-membership-dues",
-                plan = plan.name,
+                plan = plan,
                 period = dues::period(invoice)
             ),
             None => t!(
@@ -134,11 +148,12 @@ impl Paper<'_> {
             ),
         };
         let gross = invoice.amount.cast_signed();
-        let tax = included_tax(gross, invoice.tax_basis_points);
+        let rate = invoice.tax_basis_points * 10 + invoice.tax_tenths;
+        let tax = included_tax(gross, rate);
         let mut rows = vec![vec![what, self.money(gross - tax)]];
-        if invoice.tax_basis_points > 0 {
+        if rate > 0 {
             rows.push(vec![
-                t!("documents-tax", rate = percent(invoice.tax_basis_points)),
+                t!("documents-tax", rate = percent(rate)),
                 self.money(tax),
             ]);
         }
@@ -229,6 +244,7 @@ pub async fn download<R: ClubReader>(
     let request = GetClubRequest {
         site_id: invoice.site_id.clone(),
         invoicing_version: invoice.invoicing_version,
+        with_logo: true,
         ..GetClubRequest::default()
     };
     let (issuer, view) = (

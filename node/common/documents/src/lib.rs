@@ -1,6 +1,7 @@
 //! Writes a club's paperwork.
 //!
-//! - [`invoice`] makes invoices and receipts as PDF, and [`annual`] the annual report.
+//! - [`invoice`] makes invoices and receipts as PDF, [`donation`] receipts for donations, and
+//!   [`annual`] the annual report.
 //! - [`debit`] prepares SEPA direct debits, with their notices and the file for the bank.
 //! - [`books`] exports a year for an accounting program or a tax adviser.
 //!
@@ -12,6 +13,7 @@ extern crate dctrl_ui;
 pub mod annual;
 pub mod books;
 pub mod debit;
+pub mod donation;
 pub mod invoice;
 mod pdf;
 mod sepa;
@@ -79,10 +81,10 @@ impl From<ClubReply> for Issuer {
     }
 }
 
-/// Formats a tax rate for display, such as `7.7`.
+/// Formats a tax rate in thousandths of a percent for display, such as `7.7`.
 #[must_use]
-pub fn percent(basis_points: u32) -> String {
-    let text = dctrl_ui::format::number::decimal(basis_points.into(), 2);
+pub fn percent(rate: u32) -> String {
+    let text = dctrl_ui::format::number::decimal(rate.into(), 3);
     match text.split_once(['.', ',']) {
         Some(_) => text
             .trim_end_matches('0')
@@ -92,27 +94,36 @@ pub fn percent(basis_points: u32) -> String {
     }
 }
 
-/// Reads a typed tax rate, such as `19`, `7,7` or `5.5 %`, in hundredths of a percent.
+/// Reads a typed tax rate, such as `19`, `7,7` or `14.975 %`, in thousandths of a percent.
 ///
 /// # Errors
 /// If the text is not a valid rate. The message explains the format.
 pub fn parse_percent(typed: &str) -> Result<u32, String> {
     let typed = typed.trim().trim_end_matches('%').trim();
     let (whole, part) = typed.split_once(['.', ',']).unwrap_or((typed, ""));
-    let rate = format!("{whole}{part:0<2}")
+    let rate = format!("{whole}{part:0<3}")
         .parse()
         .ok()
-        .filter(|rate| part.len() <= 2 && *rate <= 10_000);
+        .filter(|rate| part.len() <= 3 && *rate <= 100_000);
     rate.ok_or_else(|| t!("documents-write-tax-rate-in"))
 }
 
-/// Gives a plan a tax rate, or none for 0.
-pub fn set_tax(invoicing: &mut Invoicing, plan_id: &str, basis_points: u32) {
+/// Gives a plan a tax rate in thousandths of a percent, or none for 0.
+pub fn set_tax(invoicing: &mut Invoicing, plan_id: &str, rate: u32) {
     invoicing.taxes.retain(|tax| tax.plan_id != plan_id);
-    invoicing.taxes.extend((basis_points > 0).then(|| PlanTax {
+    invoicing.taxes.extend((rate > 0).then(|| PlanTax {
         plan_id: plan_id.to_owned(),
-        basis_points,
+        basis_points: rate / 10,
+        tenths: rate % 10,
     }));
+}
+
+/// Whether an action has details that protocol version 2 would drop.
+#[must_use]
+pub fn needs_version_3(action: &InvoicingSet) -> bool {
+    let is_new =
+        |it: &Invoicing| !it.account_holder.is_empty() || it.taxes.iter().any(|tax| tax.tenths > 0);
+    action.logo.is_some() || action.invoicing.iter().any(is_new)
 }
 
 /// The action that saves a club's details as somebody has typed them.
@@ -127,6 +138,7 @@ pub fn save_invoicing(club: &Club, mut typed: Invoicing) -> InvoicingSet {
     InvoicingSet {
         site_id: club.site_id.clone(),
         invoicing: Some(typed),
+        logo: None,
     }
 }
 
@@ -146,10 +158,10 @@ mod tests {
     #[test]
     fn a_tax_rate_is_read_as_people_type_it_and_written_back() {
         for (typed, rate, written) in [
-            ("19", 1900, "19"),
-            (" 7,7 %", 770, "7.7"),
-            ("5.55", 555, "5.55"),
-            ("100", 10_000, "100"),
+            ("19", 19_000, "19"),
+            (" 7,7 %", 7_700, "7.7"),
+            ("14.975", 14_975, "14.975"),
+            ("100", 100_000, "100"),
             ("", 0, "0"),
         ] {
             assert_eq!(
@@ -157,7 +169,7 @@ mod tests {
                 (Ok(rate), written)
             );
         }
-        for typed in ["-1", "101", "1.234", "much"] {
+        for typed in ["-1", "101", "1.2345", "much"] {
             assert!(parse_percent(typed).is_err(), "{typed}");
         }
     }

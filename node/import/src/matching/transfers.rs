@@ -7,6 +7,8 @@
 mod assignment;
 mod coverage;
 mod dues;
+mod lines;
+mod mentions;
 mod payers;
 mod recorded;
 mod remembered;
@@ -14,17 +16,19 @@ mod row;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use dctrl_proto::action::{Description, Payload};
 use dctrl_proto::calendar::Day;
 use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{
-    BankBook, BankBooking, BankImport, BankUndo, Club, DirectDebit, DuesTransfer, GetClubRequest,
-    MembershipView, SiteId,
+    BankBook, BankUndo, BookLine, BooksAdd, BooksAssign, BooksBalances, BooksRemove, BooksSet,
+    Club, DirectDebit, DuesTransfer, GetClubRequest, MembershipView,
 };
 use dctrl_ui::club_reader::ClubReader;
 
 use super::{Effect, Outcome};
 use crate::bank::{Statement, Transfer};
-pub use assignment::{Assignment, Share};
+pub use assignment::{Assignment, Other, PURPOSES, Share};
+pub use lines::{Books, Undone, opening_balance, undo};
 use payers::{Candidate, Payers};
 use recorded::Recorded;
 pub use remembered::{remembered_options, to_remember};
@@ -49,13 +53,49 @@ pub struct Matcher<'c> {
     pub now_ms: u64,
 }
 
-/// The action that books one transfer.
+/// An action that a statement leads to.
 #[derive(Clone, Debug, PartialEq)]
+#[expect(missing_docs, reason = "each action describes itself")]
 pub enum Step {
-    /// From protocol version 2 on.
-    Book(BankBook),
-    /// Before that, a transfer is for one member and cannot be undone.
+    /// In protocol version 1, a transfer is for one member and cannot be undone.
     Record(DuesTransfer),
+    /// In version 2, only dues and top-ups are booked.
+    Book(BankBook),
+    Undo(BankUndo),
+    Set(BooksSet),
+    Add(BooksAdd),
+    Assign(BooksAssign),
+    Balances(BooksBalances),
+    Remove(BooksRemove),
+}
+
+impl Step {
+    /// The action and its payload.
+    #[must_use]
+    pub fn encoded(&self) -> (&'static Description, Vec<u8>) {
+        fn of<P: Payload>(payload: &P) -> (&'static Description, Vec<u8>) {
+            (P::ACTION, payload.encode_to_vec())
+        }
+        match self {
+            Self::Record(it) => of(it),
+            Self::Book(it) => of(it),
+            Self::Undo(it) => of(it),
+            Self::Set(it) => of(it),
+            Self::Add(it) => of(it),
+            Self::Assign(it) => of(it),
+            Self::Balances(it) => of(it),
+            Self::Remove(it) => of(it),
+        }
+    }
+}
+
+/// What a transfer is probably for.
+#[derive(Clone, Debug)]
+pub struct Suggestion {
+    /// As [`Assignment::parse`] reads them.
+    pub codes: Vec<String>,
+    /// For people, with members' ids.
+    pub words: String,
 }
 
 /// One transfer, and what becomes of it.
@@ -65,19 +105,35 @@ pub struct Row {
     pub transfer: Transfer,
     /// The result to show to the user.
     pub outcome: Outcome,
-    /// The action to submit. Present exactly if the effect is [`Effect::Pay`].
+    /// The action to submit for it, after those of [`Review::first`].
     pub step: Option<Step>,
-    /// Whether the money went out to a non-member.
-    pub is_expense: bool,
+    /// Its line in the books as it will be, from protocol version 3 on.
+    pub line: Option<BookLine>,
+    /// Whether an earlier statement has brought it.
+    pub is_kept: bool,
+    /// For an open question.
+    pub suggestion: Option<Suggestion>,
+    /// The direct debit whose sum it may be.
+    debit: Option<u32>,
 }
 
 /// What booking a statement does.
 #[derive(Debug)]
 pub struct Review {
+    /// The actions that come before those of the rows. They keep the new lines.
+    pub first: Vec<Step>,
     /// In the order in which to book them.
     pub rows: Vec<Row>,
+    /// The actions that come after them. They note the bank's balances.
+    pub last: Vec<Step>,
+    /// The names of the accounts that it goes to.
+    pub accounts: Vec<String>,
+    /// Where the books will differ from the bank's balances, as sentences.
+    pub differences: Vec<String>,
     /// The last day for which this statement can show all payments, or why it cannot.
     pub covered: Result<Day, String>,
+    /// An open question from an earlier statement may be dues.
+    is_held: bool,
 }
 
 impl Review {
@@ -86,40 +142,66 @@ impl Review {
     /// # Errors
     /// Why there is none, as a sentence.
     pub fn complete_until(&self) -> Result<Day, String> {
-        let is_settled = |row: &Row| matches!(row.outcome.effect, Effect::Pay | Effect::Nothing);
+        let is_open = |row: &Row| matches!(row.outcome.effect, Effect::Unclear | Effect::Cannot);
         let day = self.covered.clone()?;
-        self.rows
-            .iter()
-            .all(is_settled)
-            .then_some(day)
-            .ok_or_else(|| t!("transfers-some-transfers-still-need"))
+        match self.is_held || self.rows.iter().any(is_open) {
+            true => Err(t!("transfers-some-transfers-still-need")),
+            false => Ok(day),
+        }
     }
 }
 
 impl Matcher<'_> {
-    /// Decides about each transfer of a statement. `assigned` has people's decisions, by line.
+    /// Decides about each transfer of a statement, before protocol version 3. `assigned` has
+    /// people's decisions, by line.
     ///
     /// # Errors
-    /// The outer error comes from `reader`. The inner one says what is wrong with an assignment.
+    /// The outer error comes from `reader`. The inner one has the line of an assignment, and what
+    /// is wrong with it.
     pub async fn review<R: ClubReader>(
         &self,
         reader: &R,
         statement: &Statement,
         assigned: &BTreeMap<usize, Assignment>,
-    ) -> Result<Result<Review, String>, R::Error> {
-        let payers = Payers::new(self);
-        if let Err(why) = payers.check(statement, assigned) {
-            return Ok(Err(why));
+    ) -> Result<Result<Review, (usize, String)>, R::Error> {
+        let (payers, today) = (Payers::new(self), self.club.clocks().day(self.now_ms));
+        let assigned = match payers.check(statement, assigned) {
+            Ok(assigned) => assigned,
+            Err(why) => return Ok(Err(why)),
+        };
+        let all = statement.transfers.iter().map(|it| it.line).collect();
+        Ok(Ok(Review {
+            first: Vec::new(),
+            rows: self
+                .match_dues(reader, &payers, (statement, &all), &assigned)
+                .await?,
+            last: Vec::new(),
+            accounts: Vec::new(),
+            differences: Vec::new(),
+            covered: coverage::last_day(self.club, statement, today, false),
+            is_held: false,
+        }))
+    }
+
+    /// Finds the dues and top-ups among the transfers. Those in the lines that are `compared` may
+    /// have been booked before, without a line in the books.
+    async fn match_dues<R: ClubReader>(
+        &self,
+        reader: &R,
+        payers: &Payers<'_>,
+        (statement, compared): (&Statement, &BTreeSet<usize>),
+        assigned: &BTreeMap<usize, Assignment>,
+    ) -> Result<Vec<Row>, R::Error> {
+        let all = (statement.transfers.iter()).map(|it| payers.find(it, assigned.get(&it.line)));
+        let (mut all, others): (Vec<_>, Vec<_>) =
+            all.partition(|it| compared.contains(&it.transfer.line));
+        let mut recorded = Recorded::new(&mut all, payers);
+        if !all.is_empty() {
+            self.look_up(reader, statement, &mut recorded).await?;
         }
-        let mut all = Vec::from_iter(
-            statement
-                .transfers
-                .iter()
-                .map(|it| payers.find(it, assigned.get(&it.line))),
-        );
-        let mut recorded = Recorded::new(&mut all, &payers);
-        self.look_up(reader, statement, &mut recorded).await?;
         recorded.claim(&mut all);
+        all.extend(others);
+
         let mut dues = dues::of_members(&self.members);
         let returning = all
             .iter()
@@ -131,6 +213,7 @@ impl Matcher<'_> {
                 .or_default()
                 .know(&self.club.site_id, invoices);
         }
+
         // A debit comes before its return, even on one day.
         all.sort_by_key(|it| (it.transfer.booked_on, it.transfer.amount < 0));
         let mut booker = row::Booker {
@@ -138,10 +221,7 @@ impl Matcher<'_> {
             dues,
             recorded,
         };
-        Ok(Ok(Review {
-            rows: all.iter().map(|candidate| booker.row(candidate)).collect(),
-            covered: coverage::last_day(self.club, statement, self.club.clocks().day(self.now_ms)),
-        }))
+        Ok(all.iter().map(|candidate| booker.row(candidate)).collect())
     }
 
     /// Asks what earlier imports have booked.
@@ -178,41 +258,12 @@ impl Matcher<'_> {
             .zip(last)
             .filter(|_| Change::BankBookings.is_in(self.protocol_version))
         {
-            let bookings = reader
+            let mut bookings = reader
                 .bookings(site_id(), first.to_string(), last.to_string())
                 .await?;
+            bookings.retain(|it| !it.is_of_line);
             recorded.know_bookings(bookings);
         }
         Ok(())
     }
-}
-
-/// The bookings of an import with the actions that undo them, in the order in which to do that.
-///
-/// # Errors
-/// Any error from `reader`.
-pub async fn undo<R: ClubReader>(
-    reader: &R,
-    site_id: &SiteId,
-    import: &BankImport,
-) -> Result<Vec<(BankBooking, BankUndo)>, R::Error> {
-    let mut all = reader
-        .bookings(
-            site_id.clone(),
-            import.from_on.clone(),
-            import.to_on.clone(),
-        )
-        .await?;
-    all.retain(|it| it.import_ms == import.import_ms);
-    // A payment that has come back can be undone only after its return.
-    all.sort_by_key(|it| !it.returned);
-    let undo = |it: BankBooking| {
-        let undo = BankUndo {
-            site_id: site_id.clone(),
-            booked_on: it.booked_on.clone(),
-            transfer_id: it.id.clone(),
-        };
-        (it, undo)
-    };
-    Ok(all.into_iter().map(undo).collect())
 }

@@ -2,7 +2,7 @@
 //!
 //! The money is at the club's own bank, so the club is believed. Nothing here moves bitcoin.
 
-mod bookings;
+pub(super) mod bookings;
 mod columns;
 mod debits;
 
@@ -42,7 +42,7 @@ pub(crate) static FEATURE: Feature = Feature {
     ..Feature::NONE
 };
 
-fn of_club(table: &[u8], site_id: &SiteId) -> Vec<u8> {
+pub(super) fn of_club(table: &[u8], site_id: &SiteId) -> Vec<u8> {
     text(table, &format!("{site_id}/"))
 }
 
@@ -68,7 +68,7 @@ fn newest<M: prost::Message + Default>(
 }
 
 /// The club, if the signer is its treasurer and it counts in a currency that banks know.
-fn for_treasurer(
+pub(super) fn for_treasurer(
     view: &View<'_>,
     caller: &Caller,
     action: &Description,

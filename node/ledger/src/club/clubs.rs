@@ -65,6 +65,7 @@ pub(crate) static FEATURE: Feature = Feature {
         REQUESTS,
         REFERENCES,
         invoicing::VERSIONS,
+        invoicing::LOGOS,
         invoicing::NUMBERS,
     ]],
     actions: actions![

@@ -21,6 +21,7 @@ pub(crate) mod keys;
 pub(crate) mod money;
 pub(crate) mod status;
 
+use dctrl_proto::account::books;
 use dctrl_proto::calendar::{Day, Zone};
 use dctrl_proto::v1::{Club, DuesInvoice, MemberId, Membership};
 
@@ -33,7 +34,7 @@ use crate::identity::club_records;
 
 pub(crate) use actions::transfer::{
     apply_transfer, forget_transfer, record_transfer, recorded_transfer, require_transfer,
-    require_unrecorded,
+    require_unrecorded, returnable,
 };
 
 /// Of a plan or a transfer, in a currency's smallest unit.
@@ -83,8 +84,8 @@ pub(crate) struct File {
     pub(crate) open: Vec<DuesInvoice>,
     /// The day on which the bank booked the transfer that is being applied, if any is.
     pub(crate) booked_on: String,
-    /// The payment that is being applied was made in cash.
-    in_cash: bool,
+    /// The account of the club's books that the payment comes from.
+    pub(crate) account: &'static str,
     /// That transfer was booked by mistake, and is being undone.
     pub(crate) is_undoing: bool,
     /// The invoice whose payment that transfer takes back, if it names one.
@@ -110,7 +111,7 @@ impl File {
             membership,
             zone,
             booked_on: String::new(),
-            in_cash: false,
+            account: books::BANK,
             is_undoing: false,
             returned_invoice_id: String::new(),
             address: String::new(),

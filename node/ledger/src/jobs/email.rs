@@ -182,6 +182,22 @@ pub(crate) fn withdraw(scope: &mut Scope<'_>, id: u64) {
     }
 }
 
+/// Runs `work`. If `is_quiet`, nobody hears of the invoices that it pays or opens again.
+pub(crate) fn quietly(scope: &mut Scope<'_>, is_quiet: bool, work: impl FnOnce(&mut Scope<'_>)) {
+    if !is_quiet {
+        return work(scope);
+    }
+    let last = |scope: &Scope<'_>| tables::read(scope, keys::NUMBER).unwrap_or(0_u64);
+    let before = last(scope);
+    work(scope);
+    for id in before + 1..=last(scope) {
+        let kind = find(scope, id).map(|email| email.kind());
+        if matches!(kind, Ok(MailKind::Receipt | MailKind::Reopened)) {
+            withdraw(scope, id);
+        }
+    }
+}
+
 fn remove(scope: &mut Scope<'_>, id: u64) {
     if let Ok(before) = find(scope, id) {
         scope.delete(keys::email(id));

@@ -146,6 +146,10 @@ impl<'a> Listing<'a> {
         }
     }
 
+    pub(crate) fn is_empty(&self) -> bool {
+        self.total == 0
+    }
+
     /// All rows as a file, if the query asks for that.
     pub(crate) fn export(&self, name: &str) -> Option<Response> {
         let csv = || {

@@ -2,18 +2,17 @@
 
 mod tables;
 
-use std::collections::BTreeMap;
-
 use axum::{extract::Path, response::Response};
 use dctrl_import::{
     Options,
     bank::{self, Statement},
     matching::{
         Effect,
-        transfers::{self, Assignment, Matcher, Review, Step},
+        transfers::{self, Assignment, Books, Matcher, Review},
     },
 };
 use dctrl_proto::{
+    books::CASH,
     protocol_version::Change,
     site::Permission,
     v1::{
@@ -23,14 +22,20 @@ use dctrl_proto::{
 };
 use dctrl_ui::{
     club_reader::ClubReader,
-    features::dues,
+    features::books,
     format::date,
     table::{Cell, Table},
 };
 use maud::{Markup, html};
 use serde_json::json;
 
-use super::upload;
+use super::{
+    books::{
+        add_step,
+        decision::{self, Fields},
+    },
+    upload,
+};
 use crate::{
     admin::{Admin, parts, people::People},
     common::{
@@ -39,12 +44,14 @@ use crate::{
         posted_form::PostedForm,
         query::QueryParams,
     },
-    forms::Form,
+    forms::{self, Form},
     signing::Plan,
 };
 
 const FORMATS: &str =
     ".csv,.txt,.xml,.zip,.sta,.mt940,.940,.swi,.ofx,.qfx,.xlsx,.xls,.ods,text/csv,text/xml";
+/// The parameter with the account that somebody has chosen for a statement.
+const ACCOUNT: &str = "account";
 
 register! {
     member("/desk/bank", with_file(get(page).post(upload::receive)))
@@ -57,16 +64,23 @@ register! {
     member("/desk/do/undo-statement", composed(undo));
 }
 
-/// A statement, matched to the club's members.
-struct Matched {
+/// A statement, matched to the club's members and to its books.
+struct Matched<'a> {
     people: std::sync::Arc<People>,
-    /// What each open invoice is for, by its id.
-    periods: BTreeMap<String, String>,
+    matcher: Matcher<'a>,
+    books: Books,
     statement: Statement,
     review: Review,
-    debits: Vec<DirectDebit>,
-    has_accounts: bool,
-    protocol_version: u32,
+}
+
+impl Matched<'_> {
+    fn fields(&self) -> Fields<'_> {
+        Fields {
+            matcher: &self.matcher,
+            books: &self.books,
+            people: &self.people,
+        }
+    }
 }
 
 async fn page(admin: Admin) -> Result<Response, ErrorPage> {
@@ -152,19 +166,19 @@ async fn undo(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
     let import = imports
         .into_iter()
         .find(|it| it.import_ms.to_string() == posted.text("import"));
+    let of = (admin.require_club()?, admin.own_status().await?.rules);
+    let (all, last) = transfers::undo(reader, of, &import.ok_or_else(changed_meanwhile)?).await?;
     let mut plan = Plan::default();
-    for (it, action) in transfers::undo(
-        reader,
-        &admin.site_id,
-        &import.ok_or_else(changed_meanwhile)?,
-    )
-    .await?
-    {
+    for it in &all {
         let name = it
-            .parts
+            .member_ids
             .first()
-            .map_or("", |part| people.names.of(&part.member_id));
-        plan.add(&action).label = format!("{name}, {}", admin.money(it.total()));
+            .map(|id| people.names.of(id).to_owned());
+        let name = name.unwrap_or_else(|| date::day(&it.booked_on));
+        add_step(&mut plan, &it.step).label = format!("{name}, {}", admin.money(it.amount));
+    }
+    for step in &last {
+        add_step(&mut plan, step).needs_all = true;
     }
     plan.progress = Some(t!("bank-undoing-bookings"));
     Ok(plan.saying(t!("bank-undid-bookings-of-this")))
@@ -184,69 +198,117 @@ async fn options(
     Ok((remembered.unwrap_or(chosen), known))
 }
 
-async fn matched(
-    admin: &Admin,
-    bytes: &[u8],
-    options: &Options,
-    debits: Vec<DirectDebit>,
-    decisions: &[(String, String)],
-) -> Result<Matched, Refusal> {
-    let (club, people, reader): (_, _, &CurrentUser) =
-        (admin.require_club()?, admin.people().await?, admin);
-    let statement =
-        bank::read(bytes, club.decimals, options).map_err(|error| upload::explain(&error))?;
-    let matcher = Matcher {
-        club,
-        members: people.all().map(|one| one.view.clone()).collect(),
-        has_accounts: admin
-            .terms
-            .iter()
-            .any(|it| it.site_id == club.site_id && it.currency == club.currency),
-        debits,
-        protocol_version: admin.own_status().await?.rules,
-        now_ms: dctrl_host::clock::now_ms(),
+/// Names a transfer for somebody who sees no line numbers.
+fn label(admin: &Admin, it: &bank::Transfer) -> String {
+    let name = if it.name.is_empty() {
+        &it.text
+    } else {
+        &it.name
     };
-    let assigned = Assignment::parse(club, decisions).map_err(invalid)?;
-    let review = matcher
-        .review(reader, &statement, &assigned)
-        .await?
-        .map_err(invalid)?;
-    let Matcher {
-        debits,
-        has_accounts,
-        protocol_version,
-        ..
-    } = matcher;
-    let open = people.all().flat_map(|one| &one.view.open);
+    format!("{name:.60}, {}", admin.money(it.amount))
+        .trim_start_matches([',', ' '])
+        .to_owned()
+}
+
+/// `posted` is the form with people's decisions.
+async fn matched<'a>(
+    admin: &'a Admin,
+    (bytes, options, account): (&[u8], &Options, &str),
+    debits: Vec<DirectDebit>,
+    posted: Option<&PostedForm>,
+) -> Result<Matched<'a>, Refusal> {
+    let (matcher, reader): (_, &CurrentUser) = (admin.matcher(debits).await?, admin);
+    let statement = bank::read(bytes, matcher.club.decimals, options)
+        .map_err(|error| upload::explain(&error))?;
+    let refusal = |(line, why): (usize, String)| match statement
+        .transfers
+        .iter()
+        .find(|it| it.line == line)
+    {
+        Some(it) => invalid(t!(
+            "bank-nothing-was-booked",
+            why = why.trim_end_matches('.'),
+            transfer = label(admin, it)
+        )),
+        None => invalid(why),
+    };
+    let has_lines = Change::WholeBooks.is_in(matcher.protocol_version);
+    let books = match has_lines {
+        true => Books::for_statement(reader, &admin.site_id, &statement).await?,
+        false => Books::usual(),
+    };
+    let codes = posted.map(decision::posted).transpose().map_err(refusal)?;
+    let assigned = Assignment::parse(matcher.club, &books.settings, &codes.unwrap_or_default())
+        .map_err(refusal)?;
+    let review = match has_lines {
+        true => {
+            matcher
+                .import(reader, &books, (&statement, account), &assigned)
+                .await?
+        }
+        false => matcher.review(reader, &statement, &assigned).await?,
+    };
     Ok(Matched {
-        periods: open.map(|it| (it.id.clone(), dues::period(it))).collect(),
-        people,
+        review: review.map_err(refusal)?,
+        people: admin.people().await?,
+        matcher,
+        books,
         statement,
-        review,
-        debits,
-        has_accounts,
-        protocol_version,
     })
+}
+
+/// Says which account the statement goes to, with a form to choose another.
+fn account(admin: &Admin, Matched { books, review, .. }: &Matched<'_>) -> Markup {
+    let banks = books.settings.accounts.iter().filter(|it| it.id != CASH);
+    let mut options = vec![(String::new(), t!("upload-as-file-shows"))];
+    options.extend(banks.map(|it| (it.id.clone(), books::account(&books.settings, &it.id))));
+    html! {
+        @if !review.accounts.is_empty() {
+            details {
+                summary { (t!("bank-goes-to-account", account = review.accounts.join(", "))) }
+                form method="get" action=(admin.path) {
+                    @for (name, value) in admin.params.pairs().filter(|(name, _)| *name != ACCOUNT) { (dctrl_ui::components::form::hidden(name, value)) }
+                    label { (t!("books-account")) (forms::select(ACCOUNT, &options, admin.params.text(ACCOUNT), false, false)) }
+                    div class="acts" {
+                        button class="act second" { (t!("bank-use-this-account")) }
+                        (parts::link(&t!("books-add-account"), &format!("/desk/books/settings?site={}", admin.site_id)))
+                    }
+                }
+            }
+        }
+    }
 }
 
 async fn review(admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorPage> {
     let (file, params) = (upload::find(&admin, &id)?, &admin.params);
     let (options, known) = options(&admin, &file.bytes, params).await?;
-    let read = matched(&admin, &file.bytes, &options, known.debits, &[]).await;
+    let read = matched(
+        &admin,
+        (&file.bytes, &options, params.text(ACCOUNT)),
+        known.debits,
+        None,
+    )
+    .await;
     let content = html! {
         @match &read {
             Err(refusal) => p class="fault" role="alert" { (dctrl_ui::text::refusal(refusal)) },
             Ok(matched) => {
                 @for fault in &matched.statement.faults { p class="fault" { (t!("bank-this-row-cannot-be", fault = upload::for_pages(fault))) } }
+                @for difference in matched.review.differences.iter().take(5) { p class="fault" { (difference) } }
                 @if let (Err(why), true) = (&matched.review.covered, matched.statement.faults.is_empty()) {
                     p class="fault" id="incomplete" { (why) " " (t!("bank-you-can-book-its")) }
                 }
+                @if matched.fields().has_lines() && matched.review.differences.is_empty() && !matched.statement.balances.is_empty() {
+                    p id="agrees" { (parts::tag(parts::Tone::Good, &t!("bank-balances-agree"))) }
+                }
+                (account(&admin, matched))
                 @let form = Form::new::<BankBook>("/desk/bank", json!({})).to(format!("/desk/do/book?site={}", admin.site_id));
                 @let form = form.hidden("upload", &id).hidden("query", params.with(&[])).with(&tables::render(&admin, matched));
                 (form.main().inline(&t!("bank-book-payments")))
             }
         }
-        (upload::columns(&admin, &bank::columns(&file.bytes, &options), read.is_err(), &html! {}))
+        @let chosen = dctrl_ui::components::form::hidden(ACCOUNT, params.text(ACCOUNT));
+        (upload::columns(&admin, &bank::columns(&file.bytes, &options), read.is_err(), &chosen))
     };
     let days = || {
         read.iter()
@@ -267,69 +329,75 @@ async fn review(admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorP
 }
 
 async fn book(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
-    let file = upload::find(&admin, posted.text("upload"))?;
-    let (options, known) = options(
-        &admin,
-        &file.bytes,
-        &QueryParams::parse(posted.text("query")),
-    )
-    .await?;
-    let matched = matched(
-        &admin,
-        &file.bytes,
-        &options,
-        known.debits,
-        &tables::decisions(&posted)?,
-    )
-    .await?;
-    let (mut plan, mut count) = (Plan::default(), 0);
-    for row in &matched.review.rows {
-        let label = format!(
-            "{}, {}",
-            row.transfer.name,
-            admin.money(row.transfer.amount)
-        );
-        match &row.step {
-            Some(Step::Book(action)) => plan.add(action).label = label,
-            Some(Step::Record(action)) => plan.add(action).label = label,
-            None if row.outcome.effect == Effect::Cannot => {
-                let why = tables::reason(&matched, &row.outcome);
-                return Err(invalid(t!(
-                    "bank-nothing-was-booked",
-                    why = why,
-                    transfer = label.trim_start_matches([',', ' '])
-                )));
-            }
-            None => continue,
-        }
-        count += 1;
+    let (file, params) = (
+        upload::find(&admin, posted.text("upload"))?,
+        QueryParams::parse(posted.text("query")),
+    );
+    let (options, known) = options(&admin, &file.bytes, &params).await?;
+    let read = (&file.bytes[..], &options, params.text(ACCOUNT));
+    let matched = matched(&admin, read, known.debits, Some(&posted)).await?;
+    let (mut plan, review) = (Plan::default(), &matched.review);
+    for step in &review.first {
+        add_step(&mut plan, step).label = t!("bank-lines-of-statement");
     }
-    let club = admin.require_club()?;
-    let remember = transfers::to_remember(club, &matched.statement, &options, &known.columns);
-    let can_remember = Change::BankBookings.is_in(matched.protocol_version);
-    if let Some(action) = remember.filter(|_| can_remember) {
+    for row in &review.rows {
+        let label = label(&admin, &row.transfer);
+        if row.outcome.effect == Effect::Cannot {
+            let why = matched.fields().reason(row);
+            return Err(invalid(t!(
+                "bank-nothing-was-booked",
+                why = why.trim_end_matches('.'),
+                transfer = label
+            )));
+        }
+        if let Some(step) = &row.step {
+            add_step(&mut plan, step).label = label;
+        }
+    }
+    for step in &review.last {
+        add_step(&mut plan, step).label = t!("bank-balances-of-statement");
+    }
+    let remember = transfers::to_remember(
+        matched.matcher.club,
+        &matched.statement,
+        &options,
+        &known.columns,
+    );
+    if let Some(action) =
+        remember.filter(|_| Change::BankBookings.is_in(matched.matcher.protocol_version))
+    {
         plan.add(&action);
     }
-    let rest = match matched.review.complete_until() {
-        Ok(day) => {
-            let until = day.to_string();
-            let said = t!("bank-all-payments-up-to", until = date::day(&until));
-            plan.add(&DuesStatement {
-                site_id: admin.site_id.clone(),
-                until,
-            })
-            .needs_all = true;
-            said
-        }
-        Err(_) => matched
-            .review
-            .covered
-            .err()
-            .unwrap_or_else(|| t!("bank-some-rows-are-still")),
+    let count = |effects: &[Effect]| {
+        review
+            .rows
+            .iter()
+            .filter(|row| effects.contains(&row.outcome.effect))
+            .count()
     };
+    let mut said = vec![t!(
+        "bank-booked-payments",
+        count = count(&[Effect::Pay, Effect::Add])
+    )];
+    let open = review
+        .rows
+        .iter()
+        .flat_map(|row| &row.line)
+        .filter(|it| it.is_open())
+        .count();
+    said.extend((open > 0).then(|| t!("bank-open-questions-remain", count = open)));
+    match (review.complete_until(), &review.covered) {
+        (Ok(day), _) => {
+            let (site_id, until) = (admin.site_id.clone(), day.to_string());
+            said.push(t!("bank-all-payments-up-to", until = date::day(&until)));
+            plan.add(&DuesStatement { site_id, until }).needs_all = true;
+        }
+        (_, Err(why)) => said.push(why.clone()),
+        _ => said.extend((open == 0).then(|| t!("bank-some-rows-are-still"))),
+    }
+    if open > 0 {
+        plan.then = Some(format!("/desk/books?site={}", admin.site_id));
+    }
     plan.progress = Some(t!("bank-booking-payments"));
-    Ok(plan.saying(format!(
-        "{} {rest}",
-        t!("bank-booked-payments", count = count)
-    )))
+    Ok(plan.saying(said.join(" ")))
 }

@@ -1,8 +1,9 @@
-//! Pages for members, dues, the bank, email, doors, key fobs, reports and the club's settings.
+//! Pages for members, dues, the bank, the books, email, doors, key fobs, reports and the club's settings.
 
 mod admin_fobs;
 mod application;
 mod bank;
+mod books;
 mod debits;
 mod door_hours;
 mod doors;

@@ -4,12 +4,14 @@
 use axum::{extract::Path, response::Response};
 use dctrl_documents::{Issuer, annual::AnnualReport, books::Year, debit, invoice};
 use dctrl_proto::{
+    books::LOGO_BYTES_MAX,
     protocol_version::Change,
     site::Permission,
     v1::{
-        AccountList, BankReply, ClubReply, DuesInvoice, DuesState, GetBankRequest, GetClubRequest,
-        GetReportRequest, Invoicing, InvoicingSet, ListAccountsRequest, MemberId, MembershipReply,
-        Refusal, Report, SiteId, dctrl_server::Dctrl,
+        AccountList, BankReply, BooksReply, ClubReply, DuesInvoice, DuesState, GetBankRequest,
+        GetBooksRequest, GetClubRequest, GetReportRequest, Invoicing, InvoicingSet,
+        ListAccountsRequest, MemberId, MembershipReply, Refusal, Report, SiteId,
+        dctrl_server::Dctrl,
     },
 };
 use dctrl_ui::{club_reader::ClubReader, components::form, csv::Dialect};
@@ -31,11 +33,14 @@ use crate::{
 const PDF: &str = "application/pdf";
 /// Begins the name of the field with a plan's tax rate.
 const TAX: &str = "tax-";
+const LOGO_KINDS: &str = "image/png,image/jpeg,image/webp";
+/// The switch that removes the logo.
+const NO_LOGO: &str = "no-logo";
 
 register! {
     member("/desk/reports/year", get(of_year));
     member("/me/papers/{kind}/{id}", get(of_member));
-    member("/desk/do/invoicing", composed(save_details));
+    member("/desk/do/invoicing", with_file(composed(save_details)));
 }
 
 impl ClubReader for CurrentUser {
@@ -47,6 +52,10 @@ impl ClubReader for CurrentUser {
 
     async fn read_bank(&self, request: GetBankRequest) -> Result<BankReply, Refusal> {
         self.call(request, |api, it| api.get_bank(it)).await
+    }
+
+    async fn read_books(&self, request: GetBooksRequest) -> Result<BooksReply, Refusal> {
+        self.call(request, |api, it| api.get_books(it)).await
     }
 
     async fn read_membership(&self, id: MemberId) -> Result<MembershipReply, Refusal> {
@@ -66,6 +75,7 @@ impl CurrentUser {
     async fn club_by_id(&self, site_id: &SiteId) -> Result<ClubReply, Refusal> {
         self.read_club(GetClubRequest {
             site_id: site_id.clone(),
+            with_logo: true,
             ..GetClubRequest::default()
         })
         .await
@@ -162,11 +172,12 @@ async fn of_year(admin: Admin) -> Result<Response, ErrorPage> {
         year.unwrap_or(admin.today().0.year()),
         admin.people().await?,
     );
+    let of = (club, admin.own_status().await?.rules);
     let separator = match admin.params.text("format") {
         "csv" => b',',
         "csv-semicolon" => b';',
         "journal" => {
-            let text = Year::read(reader, club, year).await?.journal(&people.names);
+            let text = Year::read(reader, of, year).await?.journal(&people.names);
             return Ok(download(
                 &format!("books-{year}.journal"),
                 "text/plain; charset=utf-8",
@@ -174,12 +185,11 @@ async fn of_year(admin: Admin) -> Result<Response, ErrorPage> {
             ));
         }
         _ => {
-            let report = AnnualReport::read(reader, &club.site_id, year).await?;
+            let report = AnnualReport::read(reader, of, year).await?;
             let products = admin.site().products(report.product_ids()).await?;
             let products = products.into_iter().map(|(id, it)| (id, it.name)).collect();
             let pdf = report.pdf(
                 &admin.issuer(&club.site_id).await?,
-                &people.names,
                 &products,
                 admin.today(),
             );
@@ -190,7 +200,7 @@ async fn of_year(admin: Admin) -> Result<Response, ErrorPage> {
             ));
         }
     };
-    let text = Year::read(reader, club, year).await?.csv(
+    let text = Year::read(reader, of, year).await?.csv(
         &people.names,
         Dialect {
             spreadsheet: true,
@@ -222,13 +232,19 @@ pub(super) async fn details_form(admin: &Admin) -> Result<Markup, Refusal> {
         .composed::<InvoicingSet>("invoicing", json!({"invoicing": details}))
         .hidden("seen", details.version);
     let title = t!("papers-invoice-details");
-    Ok(form
-        .fields(&["invoicing."], &admin.choices())
-        .with(&taxes)
-        .dialog(&title, &title, &t!("common-save")))
+    let mut form = form.fields(&["invoicing."], &admin.choices()).with(&taxes);
+    if details.logo_version > 0 {
+        form = form
+            .file(&t!("papers-another-logo"), LOGO_KINDS)
+            .with(&form::switch(&t!("papers-remove-logo"), NO_LOGO, false));
+    } else {
+        form = form.file(&t!("papers-logo"), LOGO_KINDS);
+    }
+    Ok(form.dialog(&title, &title, &t!("common-save")))
 }
 
-async fn save_details(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
+async fn save_details(admin: Admin, mut posted: PostedForm) -> Result<Plan, Refusal> {
+    admin.require(Permission::Cash)?;
     let (club, before) = (admin.require_club()?, admin.invoicing().await?);
     if before.version.to_string() != posted.text("seen") {
         return Err(changed_meanwhile());
@@ -241,5 +257,14 @@ async fn save_details(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal>
         let rate = dctrl_documents::parse_percent(posted.text(&format!("{TAX}{}", plan.id)));
         dctrl_documents::set_tax(&mut details, &plan.id, rate.map_err(invalid)?);
     }
-    Ok(Plan::of(&dctrl_documents::save_invoicing(club, details)))
+    let mut action = dctrl_documents::save_invoicing(club, details);
+    action.logo = match posted.file.take() {
+        Some(file) => Some(dctrl_hosting::small_picture(file.bytes, LOGO_BYTES_MAX).await?),
+        None => (!posted.text(NO_LOGO).is_empty()).then(Vec::new),
+    };
+    let is_upgraded = Change::InvoicesAsIssued.is_in(admin.own_status().await?.rules);
+    if dctrl_documents::needs_version_3(&action) && !is_upgraded {
+        return Err(invalid(t!("papers-need-upgrade")));
+    }
+    Ok(Plan::of(&action))
 }

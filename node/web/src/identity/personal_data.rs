@@ -140,7 +140,8 @@ async fn save(user: CurrentUser, posted: PostedForm) -> Result<Plan, Refusal> {
         return Err(changed_meanwhile());
     }
     let before = view.details.unwrap_or_default();
-    let details = forms::read("PersonalDetails", &posted, &before)?.replacing(&before);
+    let details = forms::read("PersonalDetails", &posted, &before)?;
+    let details = details.replacing(&before, dctrl_host::clock::now_ms());
     let details = Some(sealed::seal(&member_id, details, &reply.keepers)?);
     Ok(Plan::of(&PersonSet { member_id, details }))
 }
@@ -161,6 +162,7 @@ async fn seal_for_program(user: CurrentUser, body: Bytes) -> Result<Response, Pr
         .membership(&member_id, member_id == user.member.id)
         .await?;
     let before = reply.view.and_then(|it| it.details).unwrap_or_default();
+    plain.remember_address(&before, dctrl_host::clock::now_ms());
     (plain.club_key, plain.mail_salt) = (before.club_key, before.mail_salt);
     let details = sealed::seal(&member_id, plain, &reply.keepers)?;
     json::answer(Ok(json!({"member_id": member_id, "details": details})))

@@ -118,7 +118,11 @@ impl Plan {
         Ok(())
     }
 
-    fn add_encoded(&mut self, action: &'static Description, payload: Vec<u8>) -> &mut Step {
+    pub(crate) fn add_encoded(
+        &mut self,
+        action: &'static Description,
+        payload: Vec<u8>,
+    ) -> &mut Step {
         let at = self.steps.len();
         self.steps.push(Step {
             action,

@@ -25,7 +25,7 @@ use dctrl_ui::{
 };
 
 use super::delivery::Email;
-use super::dues::{debit_notice, invoice_values, paper};
+use super::dues::{debit_notice, donation_receipt, invoice_values, paper};
 
 /// How emails link to this node's pages.
 pub struct Links {
@@ -131,6 +131,10 @@ fn written(
         MailKind::Recovery => ("/me".to_owned(), recovery(state, &mail.about, &matter.club)),
         MailKind::Freeze if mail.about == "freeze" => ("/me".to_owned(), t!("freeze-email-begun")),
         MailKind::Freeze => ("/me".to_owned(), t!("freeze-email-ending")),
+        MailKind::Donation => {
+            attachments.push(donation_receipt(state, &matter)?);
+            ("/me".to_owned(), String::new())
+        }
         MailKind::News | MailKind::Declined => ("/me".to_owned(), String::new()),
         _ => ("/me/dues".to_owned(), String::new()),
     };

@@ -1,17 +1,18 @@
-//! What emails about an invoice say and carry.
+//! What emails about an invoice or a donation say and carry.
 
-use dctrl_documents::{Issuer, debit, invoice::Paper};
+use dctrl_documents::{Issuer, debit, donation::Receipt, invoice::Paper};
 use dctrl_email_templates::{self as templates, Values};
-use dctrl_ledger::query::EmailContext;
+use dctrl_ledger::StateRead;
+use dctrl_ledger::query::{self, EmailContext};
 use dctrl_proto::v1::{DuesState, MailKind};
 use dctrl_ui::{features::dues, t};
 
 /// The club as it is now, and as it was when the invoice was issued.
 fn issuers(matter: &EmailContext) -> [Issuer; 2] {
-    matter
-        .invoicing
-        .clone()
-        .map(|it| Issuer::new(matter.club.clone(), &matter.name, it))
+    matter.invoicing.clone().map(|it| Issuer {
+        logo: matter.logo.clone(),
+        ..Issuer::new(matter.club.clone(), &matter.name, it)
+    })
 }
 
 /// The invoice or its receipt as a PDF file, with its name.
@@ -31,6 +32,29 @@ pub(super) fn paper(matter: &EmailContext) -> Option<(String, Vec<u8>)> {
         .pdf()
         .inspect_err(|error| tracing::warn!(%error, "an email goes without its PDF"));
     Some((paper.file_name(), pdf.ok()?))
+}
+
+/// The receipt for a member's donations, unless the books no longer have them.
+pub(super) fn donation_receipt(
+    state: &dyn StateRead,
+    matter: &EmailContext,
+) -> Option<(String, Vec<u8>)> {
+    let (mail, [issuer, _]) = (&matter.mail, &issuers(matter));
+    let (settings, lines) = &query::donations(state, &mail.site_id, &mail.member_id, &mail.about);
+    let details = matter.view.details.as_ref().filter(|_| !lines.is_empty())?;
+    let receipt = Receipt {
+        issuer,
+        settings,
+        member_id: &mail.member_id,
+        name: &details.name,
+        address: &details.address,
+        lines,
+        today: matter.club.clocks().day(mail.time_ms),
+    };
+    let pdf = receipt
+        .pdf()
+        .inspect_err(|error| tracing::warn!(%error, "a receipt cannot be written"));
+    Some((receipt.file_name(), pdf.ok()?))
 }
 
 /// The values of the placeholders about the invoice, if the email is about one.

@@ -35,6 +35,8 @@ pub enum ClubCommand {
     Report(papers::ReportArgs),
     /// Print a year of the club's books, for hledger or a tax adviser
     Books(papers::BooksArgs),
+    /// Close the books up to the end of a year, for good. Later corrections count in the next year
+    CloseYear(papers::CloseArgs),
 }
 
 /// A club's rules.
@@ -143,6 +145,7 @@ pub(crate) async fn run(context: &mut Context, command: ClubCommand) -> Result<(
         ClubCommand::Plan(args) => plan(context, args).await,
         ClubCommand::Invoicing(args) => papers::invoicing(context, *args).await,
         ClubCommand::Report(args) => papers::report(context, args).await,
+        ClubCommand::CloseYear(args) => papers::close(context, args).await,
         ClubCommand::Books(args) => papers::books(context, args).await,
     }
 }

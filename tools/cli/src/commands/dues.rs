@@ -193,6 +193,10 @@ async fn pdf(
     let member = clubs::membership(context, &DuesInvoice::member_in(id), true).await?;
     let paper = dctrl_documents::invoice::download(context, &member, id, is_receipt).await?;
     let (name, bytes) = paper.map_err(|why| Failure::not_found("dues.invoice", why))?;
+    let details = member.view.and_then(|it| it.details).unwrap_or_default();
+    if let Some(warning) = dctrl_documents::unprintable(&(details.name + &details.address)) {
+        eprintln!("note: {}", printable(&warning));
+    }
     clubs::save(context, to, &name, &bytes)
 }
 

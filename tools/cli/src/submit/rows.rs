@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use dctrl_auth::Identity;
 use dctrl_host::clock::now_ms;
-use dctrl_import::matching::{Effect, Outcome};
+use dctrl_import::matching::{Effect, Outcome, transfers::Step};
 use dctrl_proto::action::{Description, Payload, action_id};
 use dctrl_proto::v1::{GetActionRequest, RefusalCode, SignedAction, Stage};
 
@@ -22,6 +22,15 @@ pub(crate) struct RowAction {
 }
 
 impl RowAction {
+    pub(crate) fn of_step(row: usize, step: &Step) -> Self {
+        let (action, payload) = step.encoded();
+        Self {
+            row,
+            action,
+            payload,
+        }
+    }
+
     pub(crate) fn new<P: Payload>(row: usize, payload: &P) -> Self {
         Self {
             row,

@@ -40,6 +40,8 @@ pub(super) struct Outcome {
     pub(super) stage: &'static str,
     pub(super) start: Instant,
     pub(super) took: Duration,
+    /// Its processor time, which is what a check costs a run whose cores are always busy.
+    pub(super) worked: Duration,
     pub(super) name: String,
     pub(super) verdict: Verdict,
 }

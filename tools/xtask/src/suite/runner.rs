@@ -118,8 +118,9 @@ impl Runner {
         }: Prepared,
     ) -> Outcome {
         let start = Instant::now();
+        let mut worked = Duration::ZERO;
         let verdict = match command {
-            Ok(command) => self.execute(&name, command, pace),
+            Ok(command) => self.execute(&name, command, pace, &mut worked),
             Err(verdict) => verdict,
         };
         let took = start.elapsed();
@@ -128,15 +129,22 @@ impl Runner {
             stage,
             start,
             took,
+            worked,
             name,
             verdict,
         }
     }
 
-    fn execute(&self, name: &str, mut command: Command, pace: Pace) -> Verdict {
+    fn execute(
+        &self,
+        name: &str,
+        mut command: Command,
+        pace: Pace,
+        worked: &mut Duration,
+    ) -> Verdict {
         let file_name = name.replace("::", ".");
         let log = (self.logs).join(format!("{file_name:.LOG_NAME_BYTES_MAX$}.log"));
-        let ended = run_logged(&mut command, &log, pace);
+        let ended = run_logged(&mut command, &log, pace, worked);
         let printed = fs::read(&log).unwrap_or_default();
         let printed = String::from_utf8_lossy(&printed);
         let problem = match ended {
@@ -154,18 +162,23 @@ impl Runner {
     }
 }
 
-fn run_logged(command: &mut Command, log: &Path, pace: Pace) -> Result<ExitStatus> {
+fn run_logged(
+    command: &mut Command,
+    log: &Path,
+    pace: Pace,
+    worked: &mut Duration,
+) -> Result<ExitStatus> {
     let file = File::create(log).with_context(|| format!("cannot write {}", log.display()))?;
     command.stdin(Stdio::null());
     command.stdout(file.try_clone()?).stderr(file);
     let spawned = command.spawn();
     let mut child = spawned.with_context(|| format!("cannot start `{}`", shown(command)))?;
     // The other stages may have to compile first, for as long as the machine needs.
-    if !matches!(pace, Pace::PerCore(_)) {
-        return Ok(child.wait()?);
-    }
+    let may_take_long = !matches!(pace, Pace::PerCore(_));
     let start = Instant::now();
-    while start.elapsed() < TEST_TIMEOUT {
+    while may_take_long || start.elapsed() < TEST_TIMEOUT {
+        // The system keeps this figure until `try_wait` has seen the process end.
+        *worked = processor_time(child.id()).unwrap_or(*worked);
         if let Some(status) = child.try_wait()? {
             return Ok(status);
         }
@@ -176,6 +189,15 @@ fn run_logged(command: &mut Command, log: &Path, pace: Pace) -> Result<ExitStatu
     child.kill()?;
     child.wait()?;
     bail!("stopped after {} seconds", TEST_TIMEOUT.as_secs())
+}
+
+/// The processor time of a process and of the children that it has waited for. Only Linux tells.
+fn processor_time(process: u32) -> Option<Duration> {
+    let status = fs::read_to_string(format!("/proc/{process}/stat")).ok()?;
+    // After the program's name come eleven other fields, then four times in hundredths of a second.
+    let times = status.rsplit_once(") ")?.1.split(' ').skip(11).take(4);
+    let hundredths: Option<u64> = times.map(|it| it.parse::<u64>().ok()).sum();
+    Some(Duration::from_millis(hundredths? * 10))
 }
 
 fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {

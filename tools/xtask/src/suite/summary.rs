@@ -132,6 +132,7 @@ mod tests {
             stage: "unit",
             start: std::time::Instant::now(),
             took: Duration::from_secs(seconds),
+            worked: Duration::from_secs(seconds),
             name: format!("takes-{seconds}"),
             verdict,
         }

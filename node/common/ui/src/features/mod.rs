@@ -2,6 +2,7 @@
 
 pub mod account;
 pub mod actions;
+pub mod books;
 pub mod cash;
 pub mod contract;
 pub mod cover;

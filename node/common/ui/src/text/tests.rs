@@ -5,7 +5,9 @@ use super::*;
 mod complete;
 
 /// Messages whose ids are put together at run time.
-const SETS: [&str; 18] = [
+const SETS: [&str; 20] = [
+    "book-account-",
+    "category-",
     "data-section-",
     "search-kind-",
     "email-kind-",

@@ -3,7 +3,7 @@
 use dctrl_proto::{
     calendar::Day,
     site::Permission,
-    v1::{ClubReply, MemberId},
+    v1::{ClubReply, MemberId, SiteId},
 };
 
 use super::{Person, Source, Todo};
@@ -53,6 +53,7 @@ pub(super) async fn list<S: Source>(
         all.extend(troubles.map(|what| Todo::new(what, "").at(&settings, t!("common-settings"))));
         if person.sites(Permission::Cash).contains(&site_id) {
             all.extend(statement(&reply, person.now_ms));
+            all.extend(books(&site_id, &reply));
         }
     }
     for site_id in person.sites(Permission::Manage) {
@@ -88,6 +89,26 @@ fn need(id: &MemberId, what: &str, names: &Names) -> Todo {
         }
         None => Todo::new(names.in_sentence(&recorded(what)), ""),
     }
+}
+
+fn books(site_id: &SiteId, reply: &ClubReply) -> impl Iterator<Item = Todo> {
+    let (questions, claims) = (reply.open_questions, reply.waiting_claims);
+    let all = [
+        (
+            questions,
+            t!("books-to-do-questions", count = questions),
+            "",
+        ),
+        (claims, t!("books-to-do-claims", count = claims), "/claims"),
+    ];
+    all.into_iter()
+        .filter(|it| it.0 > 0)
+        .map(move |(_, title, page)| {
+            Todo::new(title, "").at(
+                format!("/desk/books{page}?site={site_id}"),
+                t!("to-do-review"),
+            )
+        })
 }
 
 fn statement(reply: &ClubReply, now_ms: u64) -> Option<Todo> {

@@ -9,10 +9,22 @@ use crate::bank::Statement;
 use crate::words::code;
 
 /// Whether the club's bank account is this one, which is an IBAN or the numbers of bank and account.
-fn is_own(club: &Club, account: &str) -> bool {
+pub(super) fn is_own(club: &Club, account: &str) -> bool {
+    is_number_of(&club.bank_account, account)
+}
+
+/// The same for any account, as somebody has typed it.
+pub(super) fn is_number_of(typed: &str, account: &str) -> bool {
+    if typed.is_empty() || account.is_empty() {
+        return false;
+    }
+    let club = Club {
+        bank_account: typed.to_owned(),
+        ..Club::default()
+    };
     let own = club
         .iban()
-        .unwrap_or_else(|| code(&club.bank_account).replace(['-', '.'], ""));
+        .unwrap_or_else(|| code(typed).replace(['-', '.'], ""));
     let (bank, number) = account.rsplit_once('/').unwrap_or(("", account));
     // A French or Belgian IBAN has two check digits behind the number.
     let ends = [
@@ -34,8 +46,14 @@ fn next_weekday(day: Day) -> Day {
     }
 }
 
-/// It is yesterday at the latest, because the bank may still book transfers today.
-pub(super) fn last_day(club: &Club, statement: &Statement, today: Day) -> Result<Day, String> {
+/// It is yesterday at the latest, because the bank may still book transfers today. A statement that
+/// `follows` opens with the balance that the last one closed with, so it leaves no gap.
+pub(super) fn last_day(
+    club: &Club,
+    statement: &Statement,
+    today: Day,
+    follows: bool,
+) -> Result<Day, String> {
     let accounts = &statement.accounts;
     if !club.bank_account.is_empty()
         && !accounts.is_empty()
@@ -55,6 +73,7 @@ pub(super) fn last_day(club: &Club, statement: &Statement, today: Day) -> Result
     }
     if let Some((booked, since)) = Day::parse(&club.statement_until).zip(statement.since)
         && next_weekday(booked) < Day(since)
+        && !follows
     {
         let [from, to] =
             [booked.plus(1), Day(since).plus(-1)].map(|day| date::day(&day.to_string()));

@@ -3,11 +3,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use dctrl_proto::calendar::Day;
-use dctrl_proto::v1::{DebitItem, DirectDebit, MemberId, MembershipView};
+use dctrl_proto::protocol_version::Change;
+use dctrl_proto::v1::{DebitItem, DirectDebit, MemberId, MembershipView, PersonalDetails};
 
+use super::mentions::Mentions;
 use super::{Assignment, Matcher, Share};
 use crate::bank::{Statement, Transfer};
 use crate::matching::name_key;
+use crate::words::shown;
 
 /// The length of a member's payment reference.
 const REFERENCE_LENGTH: usize = 12;
@@ -19,7 +22,10 @@ const CREDITED_DAYS: std::ops::RangeInclusive<i64> = -1..=10;
 pub(super) enum Evidence {
     Decision,
     Reference,
+    /// An account, a name or the number of an invoice. The amount has to fit too.
     Sender,
+    /// It comes from one member, but its text names another.
+    Disputed,
     /// Only its amount and day fit a direct debit.
     Sum,
 }
@@ -43,6 +49,15 @@ pub(super) struct Candidate<'t> {
 }
 
 impl Candidate<'_> {
+    /// Whether it has neither a name nor a reference that its id could be made of.
+    pub(super) fn is_anonymous(&self) -> bool {
+        let it = self.transfer;
+        it.name.is_empty()
+            && it.iban.is_empty()
+            && self.debit.is_none()
+            && references(&it.text).is_empty()
+    }
+
     /// The id of the only invoice of this member whose direct debit the transfer takes back.
     pub(super) fn returned_invoice(&self, share: &Share) -> Option<String> {
         let own = self
@@ -69,6 +84,9 @@ pub(super) struct Payers<'m> {
     matcher: &'m Matcher<'m>,
     pub(super) views: BTreeMap<MemberId, &'m MembershipView>,
     by_key: BTreeMap<String, BTreeSet<MemberId>>,
+    /// The members whose dues an account or name has paid before.
+    remembered: BTreeMap<String, BTreeSet<MemberId>>,
+    mentions: Mentions,
     /// Whose balance each reference tops up. Empty if the club keeps no balances.
     top_ups: BTreeMap<String, MemberId>,
     /// The parts of direct debits, by the ids that the bank has for them.
@@ -77,22 +95,31 @@ pub(super) struct Payers<'m> {
 }
 
 /// A transfer's text without all that banks put in where they break it.
-fn squeezed(transfer: &Transfer) -> String {
-    transfer
-        .text
-        .to_uppercase()
+fn squeezed(text: &str) -> String {
+    text.to_uppercase()
         .replace(|c: char| !c.is_ascii_alphanumeric(), "")
 }
 
 /// Finds everything that looks like a payment reference.
-pub(super) fn references(transfer: &Transfer) -> BTreeSet<String> {
-    let text = squeezed(transfer);
+pub(super) fn references(text: &str) -> BTreeSet<String> {
+    let text = squeezed(text);
     let all = text
         .match_indices("RF")
         .filter_map(|(at, _)| text.get(at..at + REFERENCE_LENGTH));
     all.filter(|one| one[2..].bytes().all(|byte| byte.is_ascii_digit()))
         .map(str::to_owned)
         .collect()
+}
+
+/// The only member under the other party's account, or else under their email address or name.
+fn only_one<'m>(
+    all: &'m BTreeMap<String, BTreeSet<MemberId>>,
+    it: &Transfer,
+) -> Option<&'m MemberId> {
+    let only = |key: &str| all.get(key).filter(|all| all.len() == 1)?.first();
+    only(&it.iban)
+        .or_else(|| only(&it.email))
+        .or_else(|| only(&name_key(&it.name)))
 }
 
 fn share(member_id: &MemberId, to_balance: bool) -> Share {
@@ -122,6 +149,8 @@ impl<'m> Payers<'m> {
             matcher,
             views: BTreeMap::new(),
             by_key: BTreeMap::new(),
+            remembered: BTreeMap::new(),
+            mentions: Mentions::default(),
             top_ups: BTreeMap::new(),
             items: BTreeMap::new(),
             by_total: BTreeMap::new(),
@@ -133,8 +162,13 @@ impl<'m> Payers<'m> {
             let details = view.details.clone().unwrap_or_default();
             payers.views.insert(one.member_id.clone(), view);
             let payer = payers.payer_of(&one.member_id);
+            payers.mentions.add_name(name_key(&details.name), &payer);
+            for invoice in &view.open {
+                payers.mentions.add_invoice(&invoice.number, &one.member_id);
+            }
             let keys = [
                 one.reference(),
+                details.mail.to_lowercase(),
                 details.iban,
                 name_key(&details.name),
                 name_key(&details.account_holder),
@@ -186,54 +220,94 @@ impl<'m> Payers<'m> {
             .filter(|debit| !debit.is_cancelled)
     }
 
-    /// Refuses assignments that name what does not exist.
+    pub(super) fn remembering(self, remembered: BTreeMap<String, BTreeSet<MemberId>>) -> Self {
+        Self { remembered, ..self }
+    }
+
+    /// The member whom somebody means by an id, a name, an email address or `Name (id)`.
+    fn meant(&self, typed: &MemberId) -> Result<MemberId, String> {
+        let inside = typed.strip_suffix(')').and_then(|it| it.rsplit_once('('));
+        let word = inside.map_or(typed.as_str(), |(_, inside)| inside);
+        if let Some((id, _)) = self.views.get_key_value(word) {
+            return Ok(id.clone());
+        }
+        let name = name_key(typed);
+        let is_meant =
+            |it: &PersonalDetails| it.mail.eq_ignore_ascii_case(word) || name_key(&it.name) == name;
+        let mut all = self
+            .views
+            .iter()
+            .filter(|(_, view)| view.details.iter().any(is_meant));
+        match (all.next(), all.next()) {
+            (Some((id, _)), None) if !name.is_empty() => Ok(id.clone()),
+            (Some(_), Some(_)) if !name.is_empty() => {
+                Err(t!("transfers-several-members", name = shown(typed)))
+            }
+            _ => Err(t!("transfers-no-such-member", name = shown(typed))),
+        }
+    }
+
+    fn checked(&self, mut it: Assignment) -> Result<Assignment, String> {
+        if let Some(number) = it
+            .debit
+            .filter(|number| self.debits().all(|one| one.number != *number))
+        {
+            return Err(t!("transfers-no-such-debit", number = number));
+        }
+        if !self.matcher.has_accounts && it.shares.iter().any(|share| share.to_balance) {
+            return Err(t!("transfers-club-keeps-no-balances"));
+        }
+        if !it.others.is_empty() && !Change::WholeBooks.is_in(self.matcher.protocol_version) {
+            return Err(t!("books-need-upgrade"));
+        }
+        let donors = it.others.iter_mut().map(|other| &mut other.part.member_id);
+        let payers = it.shares.iter_mut().map(|share| &mut share.member_id);
+        for id in payers.chain(donors.filter(|id| !id.is_empty())) {
+            *id = self.meant(id)?;
+        }
+        Ok(it)
+    }
+
+    /// The assignments with members' ids in the place of names. Refuses those that name what does
+    /// not exist.
     pub(super) fn check(
         &self,
         statement: &Statement,
         assigned: &BTreeMap<usize, Assignment>,
-    ) -> Result<(), String> {
+    ) -> Result<BTreeMap<usize, Assignment>, (usize, String)> {
         let lines = BTreeSet::from_iter(statement.transfers.iter().map(|it| it.line));
-        for (line, it) in assigned {
-            if !lines.contains(line) {
-                return Err(t!("transfers-line-is-not-transfer", line = line));
-            }
-            if let Some(number) = it
-                .debit
-                .filter(|number| self.debits().all(|one| one.number != *number))
-            {
-                return Err(t!(
-                    "transfers-line-there-is-no",
-                    line = line,
-                    number = number
-                ));
-            }
-            if let Some(share) = it
-                .shares
-                .iter()
-                .find(|share| !self.views.contains_key(&share.member_id))
-            {
-                return Err(t!(
-                    "transfers-line-there-is-no-member",
-                    line = line,
-                    id = share.member_id
-                ));
-            }
-            if !self.matcher.has_accounts && it.shares.iter().any(|share| share.to_balance) {
-                return Err(t!("transfers-line-this-club-keeps", line = line));
-            }
-        }
-        Ok(())
+        let check = |(line, it): (&usize, &Assignment)| match lines.contains(line) {
+            true => Ok((*line, self.checked(it.clone()).map_err(|why| (*line, why))?)),
+            false => Err((*line, t!("transfers-is-no-transfer"))),
+        };
+        assigned.iter().map(check).collect()
     }
 
-    /// The only member who has the other party's account, or else their name.
+    /// The only member who has the other party's account, or else their email address or name.
     pub(super) fn sender(&self, transfer: &Transfer) -> Option<&MemberId> {
-        let only = |key: &str| self.by_key.get(key).filter(|all| all.len() == 1)?.first();
-        only(&transfer.iban).or_else(|| only(&name_key(&transfer.name)))
+        only_one(&self.by_key, transfer)
     }
 
-    fn search(&self, transfer: &Transfer) -> (Vec<Share>, Evidence, Option<&'m DirectDebit>) {
+    /// The same, or else the only one whom the text names.
+    pub(super) fn member_of(&self, transfer: &Transfer) -> Option<MemberId> {
+        let mentioned = || {
+            Some(self.mentioned(transfer))
+                .filter(|all| all.len() == 1)?
+                .pop_first()
+        };
+        self.sender(transfer).cloned().or_else(mentioned)
+    }
+
+    fn mentioned(&self, transfer: &Transfer) -> BTreeSet<MemberId> {
+        let [mut all, more] = [&transfer.text, &transfer.name].map(|it| self.mentions.named_in(it));
+        all.extend(more);
+        all
+    }
+
+    /// The members whose payment references a text has, and whether each is for a top-up.
+    fn referenced(&self, text: &str) -> BTreeSet<(&MemberId, bool)> {
         let mut named = BTreeSet::new();
-        for reference in references(transfer) {
+        for reference in references(text) {
             named.extend(
                 self.by_key
                     .get(&reference)
@@ -243,6 +317,40 @@ impl<'m> Payers<'m> {
             );
             named.extend(self.top_ups.get(&reference).map(|id| (id, true)));
         }
+        named
+    }
+
+    /// The members whose payment references or invoices a transfer names.
+    pub(super) fn named(&self, transfer: &Transfer) -> BTreeSet<MemberId> {
+        let mut all = self.mentions.billed_in(&transfer.text);
+        all.extend(
+            self.referenced(&transfer.text)
+                .into_iter()
+                .map(|(id, _)| id.clone()),
+        );
+        all
+    }
+
+    /// Whose a transfer is by its invoice numbers, its sender and the names in its text.
+    fn by_words(&self, transfer: &Transfer) -> Option<(BTreeSet<MemberId>, Evidence)> {
+        let billed = self.mentions.billed_in(&transfer.text);
+        if !billed.is_empty() {
+            return Some((billed, Evidence::Sender));
+        }
+        let remembered =
+            || only_one(&self.remembered, transfer).filter(|id| self.views.contains_key(*id));
+        let Some(sender) = self.sender(transfer).or_else(remembered) else {
+            return Some((self.mentioned(transfer), Evidence::Sender))
+                .filter(|it| !it.0.is_empty());
+        };
+        let named = self.mentions.named_in(&transfer.text);
+        Some(match named.iter().all(|id| id == sender) {
+            true => ([sender.clone()].into(), Evidence::Sender),
+            false => (named, Evidence::Disputed),
+        })
+    }
+
+    fn search(&self, transfer: &Transfer) -> (Vec<Share>, Evidence, Option<&'m DirectDebit>) {
         let with_sum = || {
             self.by_total
                 .get(&transfer.amount)
@@ -250,18 +358,24 @@ impl<'m> Payers<'m> {
                 .flatten()
                 .copied()
         };
-        let is_named = |debit: &&DirectDebit| squeezed(transfer).contains(&debit.id.to_uppercase());
+        let is_named =
+            |debit: &&DirectDebit| squeezed(&transfer.text).contains(&debit.id.to_uppercase());
         if let Some(debit) = with_sum().find(is_named) {
             return (shares_of(debit), Evidence::Reference, Some(debit));
         }
+        let named = self.referenced(&transfer.text);
         if !named.is_empty() {
             let shares = named
                 .into_iter()
                 .map(|(id, to_balance)| share(id, to_balance));
             return (shares.collect(), Evidence::Reference, None);
         }
-        if let Some(id) = self.sender(transfer) {
-            return (vec![share(id, false)], Evidence::Sender, None);
+        if let Some((ids, evidence)) = self.by_words(transfer) {
+            return (
+                ids.iter().map(|id| share(id, false)).collect(),
+                evidence,
+                None,
+            );
         }
         let is_due = |debit: &&DirectDebit| {
             Day::parse(&debit.collect_on)
@@ -295,11 +409,14 @@ impl<'m> Payers<'m> {
         amounts.into_iter().map(share).collect()
     }
 
-    pub(super) fn find(
+    pub(super) fn find<'t>(
         &self,
-        transfer: &'m Transfer,
+        transfer: &'t Transfer,
         assignment: Option<&Assignment>,
-    ) -> Candidate<'m> {
+    ) -> Candidate<'t>
+    where
+        'm: 't,
+    {
         let (shares, evidence, debit) = match assignment {
             Some(it) => {
                 let debit = self.debits().find(|debit| Some(debit.number) == it.debit);

@@ -54,7 +54,7 @@ fn fingerprints(it: &Candidate<'_>, payers: &Payers<'_>) -> Vec<String> {
     let member = payers.sender(transfer).and_then(|id| payers.views.get(id));
     // Formats differ in how they write a name, and in whether they have the reference.
     let senders = [
-        references(transfer).pop_first(),
+        references(&transfer.text).pop_first(),
         member
             .and_then(|view| view.details.as_ref())
             .map(|it| name(&it.name)),
@@ -194,6 +194,14 @@ impl Recorded {
             {
                 it.id = id(&it.id, own);
             }
+            // So is one that only its text or a decision gives to another member.
+            let whose = self.found.get(&texts[0]).and_then(|ids| ids.get(&it.id));
+            if let Some((whose, share)) = whose.zip(it.shares.first())
+                && it.is_anonymous()
+                && it.shares.iter().all(|share| share.member_id != whose)
+            {
+                it.id = id(&format!("{} {}", it.id, share.member_id), 0);
+            }
             let found = self
                 .found
                 .get_mut(&texts[0])
@@ -290,7 +298,8 @@ impl Recorded {
     pub(super) fn claim_parts(&mut self, it: &Candidate<'_>, parts: &[BankPart]) -> Earlier {
         let (transfer, day, own) = (it.transfer, Day(it.transfer.booked_on), sender(it));
         let mut found = Vec::new();
-        for part in parts {
+        // Only what was compared has an id.
+        for part in parts.iter().filter(|_| !it.id.is_empty()) {
             found.extend(DAYS_APART.into_iter().find_map(|apart| {
                 let booked = self.parts.get_mut(&(
                     part.member_id.clone(),

@@ -6,8 +6,12 @@ use dctrl_proto::account::AMOUNT_MAX;
 use dctrl_proto::bank::{CHARGED_FEE_MAX, PARTS_MAX};
 use dctrl_proto::calendar::Day;
 use dctrl_proto::protocol_version::Change;
-use dctrl_proto::v1::{BankBook, BankBooking, BankPart, DebitItem, DuesTransfer, MemberId};
-use dctrl_ui::{features::dues, format::date, terminal::text::or_dash};
+use dctrl_proto::v1::{BankBook, BankBooking, BankPart, Club, DebitItem, DuesTransfer, MemberId};
+use dctrl_ui::{
+    features::dues,
+    format::{date, money},
+    terminal::text::or_dash,
+};
 
 use super::dues::Dues;
 use super::payers::{Candidate, Evidence};
@@ -20,13 +24,65 @@ use crate::matching::{Effect, Outcome};
 const PARTS_NAMED_MAX: usize = 8;
 
 /// Parts of the words for a donation.
-const GIFTS: [&str; 5] = ["spende", "donat", "donaci", "schenking", "sponsor"];
+pub(super) const GIFTS: [&str; 5] = ["spende", "donat", "donaci", "schenking", "sponsor"];
 
 /// Why a transfer is not booked.
-type Skipped = (Effect, String);
+enum Skipped {
+    /// An earlier import has booked it for this member.
+    Recorded(MemberId),
+    Why(Effect, String),
+}
+
+impl Row {
+    pub(super) fn new(
+        club: &Club,
+        transfer: &Transfer,
+        (effect, reason): (Effect, String),
+        member_id: MemberId,
+    ) -> Self {
+        let quoted = match effect {
+            Effect::Unclear if !transfer.text.is_empty() => format!(" ({:.60})", transfer.text),
+            _ => String::new(),
+        };
+        let currency = [&transfer.currency, &club.currency]
+            .into_iter()
+            .find(|it| !it.is_empty());
+        let amount = money::local(
+            currency.map_or("", String::as_str),
+            club.decimals,
+            transfer.amount.saturating_abs(),
+        );
+        let (name, way) = (
+            or_dash(&transfer.name),
+            if transfer.amount < 0 { "to" } else { "from" },
+        );
+        Self {
+            transfer: transfer.clone(),
+            outcome: Outcome {
+                line: transfer.line,
+                effect,
+                member_id,
+                description: format!(
+                    "{} {amount} {way} {name:.70}: {reason}{quoted}",
+                    transfer.booked_on
+                ),
+                reason,
+            },
+            step: None,
+            line: None,
+            is_kept: false,
+            suggestion: None,
+            debit: None,
+        }
+    }
+}
 
 fn require(holds: bool, effect: Effect, why: impl FnOnce() -> String) -> Result<(), Skipped> {
-    if holds { Ok(()) } else { Err((effect, why())) }
+    if holds {
+        Ok(())
+    } else {
+        Err(Skipped::Why(effect, why()))
+    }
 }
 
 pub(super) struct Booker<'m> {
@@ -44,62 +100,48 @@ impl Booker<'_> {
         let transfer = it.transfer;
         let is_expense = transfer.amount < 0
             && !transfer.is_return
+            && transfer.doubt.is_none()
             && it.shares.is_empty()
             && it.recorded_for.is_empty();
         let decided = if is_expense {
-            Err((Effect::Nothing, t!("transfers-money-that-went-out")))
+            Err(Skipped::Why(
+                Effect::Nothing,
+                t!("transfers-money-that-went-out"),
+            ))
         } else {
             self.booking(it)
         };
-        let (effect, reason, step) = match decided {
+        let is_kept = matches!(decided, Err(Skipped::Recorded(_)));
+        let (result, step) = match decided {
             Ok(booking) => (
-                Effect::Pay,
-                self.apply(transfer, &booking),
+                (Effect::Pay, self.apply(transfer, &booking)),
                 Some(self.step(booking)),
             ),
-            Err((effect, why)) => (effect, why, None),
+            Err(Skipped::Why(effect, why)) => ((effect, why), None),
+            Err(Skipped::Recorded(name)) => (
+                (
+                    Effect::Nothing,
+                    t!("transfers-recorded-before-for", name = name),
+                ),
+                None,
+            ),
         };
-        let quoted = match effect {
-            Effect::Unclear if !transfer.text.is_empty() => format!(" ({:.60})", transfer.text),
-            _ => String::new(),
-        };
-        let (amount, name) = (
-            self.money(transfer.amount.unsigned_abs()),
-            or_dash(&transfer.name),
-        );
-        let way = if transfer.amount < 0 { "to" } else { "from" };
         let member_id = match &it.shares[..] {
             [only] => only.member_id.clone(),
             _ => MemberId::NONE,
         };
-        let description = format!(
-            "{} {amount} {way} {name}: {reason}{quoted}",
-            transfer.booked_on
-        );
         Row {
-            transfer: transfer.clone(),
-            outcome: Outcome {
-                line: transfer.line,
-                effect,
-                member_id,
-                description,
-                reason,
-            },
             step,
-            is_expense,
+            is_kept,
+            debit: it.debit.map(|debit| debit.number),
+            ..Row::new(self.matcher.club, transfer, result, member_id)
         }
     }
 
     fn booking(&mut self, it: &Candidate<'_>) -> Result<BankBooking, Skipped> {
         let (transfer, is_decided) = (it.transfer, it.evidence == Evidence::Decision);
-        let before = |name: &MemberId| {
-            (
-                Effect::Nothing,
-                t!("transfers-recorded-before-for", name = name),
-            )
-        };
         if !it.recorded_for.is_empty() {
-            return Err(before(&it.recorded_for));
+            return Err(Skipped::Recorded(it.recorded_for.clone()));
         }
         require(
             transfer.amount != 0 && !(is_decided && it.shares.is_empty()),
@@ -116,9 +158,9 @@ impl Booker<'_> {
             .recorded
             .claim_parts(it, parts.as_deref().unwrap_or_default())
         {
-            Earlier::Booked(name) => return Err(before(&name)),
+            Earlier::Booked(name) => return Err(Skipped::Recorded(name)),
             Earlier::Similar(day) if !is_decided => {
-                return Err((
+                return Err(Skipped::Why(
                     Effect::Unclear,
                     t!(
                         "transfers-it-may-be-payment",
@@ -130,14 +172,14 @@ impl Booker<'_> {
         }
         if !is_decided {
             self.require_evidence(it)
-                .map_err(|why| (Effect::Unclear, why))?;
+                .map_err(|why| Skipped::Why(Effect::Unclear, why))?;
         }
         let unfit = if is_decided {
             Effect::Cannot
         } else {
             Effect::Unclear
         };
-        let parts = parts.map_err(|why| (unfit, why))?;
+        let parts = parts.map_err(|why| Skipped::Why(unfit, why))?;
         let rest =
             transfer.amount.unsigned_abs() - parts.iter().map(|part| part.amount).sum::<u64>();
         let booking = BankBooking {
@@ -155,10 +197,10 @@ impl Booker<'_> {
                 }),
             charge_fee: it.charges_fee,
             sender: recorded::sender(it),
-            fee_invoice_id: String::new(),
+            ..BankBooking::default()
         };
         self.require_accepted(&booking)
-            .map_err(|why| (unfit, why))?;
+            .map_err(|why| Skipped::Why(unfit, why))?;
         Ok(booking)
     }
 
@@ -198,6 +240,7 @@ impl Booker<'_> {
             _ if transfer.amount < 0 => t!("transfers-money-went-out-to"),
             _ if it.shares.is_empty() => t!("transfers-there-is-no-single"),
             _ if !it.collected.iter().all(is_owed) => t!("transfers-debit-is-paid"),
+            (_, Evidence::Disputed) => t!("transfers-names-another-member"),
             (_, Evidence::Sum) => t!(
                 "transfers-it-has-total-of",
                 number = it.debit.map_or(0, |debit| debit.number)
@@ -375,7 +418,7 @@ impl Booker<'_> {
         }
         let rest = (transfer.amount.unsigned_abs() + transfer.fee)
             .saturating_sub(it.total().unsigned_abs() + it.fee);
-        if rest > 0 {
+        if rest > 0 && !Change::WholeBooks.is_in(self.matcher.protocol_version) {
             said.push(t!(
                 "transfers-other-are-not-booked",
                 amount = self.money(rest)

@@ -6,20 +6,21 @@ use dctrl_proto::account::{books, named};
 use dctrl_proto::action::Payload;
 use dctrl_proto::bank::{CHARGED_FEE_MAX, FEES_IN_A_ROW_MAX, OPEN_MAX, PARTS_MAX};
 use dctrl_proto::v1::{
-    BankBook, BankBooking, BankImport, BankPart, BankUndo, Club, EntryKind, MemberId, Refusal,
-    SiteEntry, SiteId,
+    BankBook, BankBooking, BankImport, BankPart, BankUndo, Club, MemberId, Refusal, SiteEntry,
+    SiteId,
 };
 
 use super::{BOOKINGS, IMPORTS, for_treasurer, numbered};
-use crate::club::clubs;
 use crate::club::dues::{self, File, invoices, money};
+use crate::club::{clubs, treasury};
 use crate::core::caller::Caller;
 use crate::core::keys::text;
 use crate::core::refuse::{ensure, invalid, not_found, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::core::{ids, tables};
 use crate::identity::club_records;
+use crate::jobs::email;
 use crate::money::accounts::{self, check_amount, journal};
 
 /// Of the count in an invoice's id.
@@ -48,7 +49,7 @@ fn check_invoice(part: &BankPart, is_returned: bool) -> Result<(), Refusal> {
 }
 
 /// Refuses a part that cannot be paid in, or taken back if `goes_back`.
-fn require_part(
+pub(in crate::club) fn require_part(
     view: &View<'_>,
     club: &Club,
     part: &BankPart,
@@ -98,11 +99,11 @@ fn require_chargeable(view: &View<'_>, booking: &BankBooking) -> Result<(), Refu
     })
 }
 
-/// Books the parts and the fee, or the opposite if `is_undone`.
-fn post(
+/// Books the parts and the fee against an account, or the opposite if `is_undone`.
+pub(in crate::club) fn post(
     scope: &mut Scope<'_>,
     club: &Club,
-    booking: &BankBooking,
+    (booking, against): (&BankBooking, &'static str),
     by_id: &MemberId,
     is_undone: bool,
 ) {
@@ -111,7 +112,7 @@ fn post(
     let entry = |member_id: &MemberId, postings| SiteEntry {
         site_id: club.site_id.clone(),
         currency: club.currency.clone(),
-        kind: EntryKind::Bank.into(),
+        kind: journal::kind_of(against).into(),
         member_id: member_id.clone(),
         by_id: by_id.clone(),
         reference: booking.id.clone(),
@@ -132,7 +133,7 @@ fn post(
                 scope,
                 entry(
                     member_id,
-                    journal::transfer(books::BANK, &account, signed(*amount, goes_back)),
+                    journal::transfer(against, &account, signed(*amount, goes_back)),
                 ),
             );
             dues::review(scope, member_id);
@@ -140,7 +141,7 @@ fn post(
         }
         let mut file = File::of(scope, member_id);
         file.booked_on.clone_from(&booking.booked_on);
-        file.is_undoing = is_undone;
+        (file.is_undoing, file.account) = (is_undone, against);
         file.returned_invoice_id.clone_from(invoice_id);
         if is_undone && let Ok(fee) = invoices::find(scope, &booking.fee_invoice_id) {
             money::withdraw_fee(scope, &mut file, fee);
@@ -160,12 +161,204 @@ fn post(
         file.close(scope);
     }
     if booking.fee > 0 {
-        let postings = journal::transfer(
-            books::BANK_FEES,
-            books::BANK,
-            signed(booking.fee, is_undone),
-        );
+        let postings = journal::transfer(books::BANK_FEES, against, signed(booking.fee, is_undone));
         journal::post(scope, entry(&MemberId::NONE, postings));
+    }
+}
+
+pub(in crate::club) fn check(it: &BankBooking) -> Result<(), Refusal> {
+    check_amount("booking.fee", it.fee, it.charge_fee.into())?;
+    for part in &it.parts {
+        ids::id("booking.parts", &part.member_id)?;
+        check_amount("booking.parts", part.amount, 1)?;
+        check_invoice(part, it.returned)?;
+    }
+    let purposes = BTreeSet::from_iter(
+        it.parts
+            .iter()
+            .map(|part| (&part.member_id, part.to_balance)),
+    );
+    let is_sound = (1..=PARTS_MAX).contains(&it.parts.len())
+        && purposes.len() == it.parts.len()
+        && it.sender <= u16::MAX.into()
+        && it.fee_invoice_id.is_empty()
+        && !it.is_of_line;
+    ensure(is_sound, || {
+        invalid(
+            "bank.booking",
+            "booking",
+            "A booking has 1 to 1000 parts, and names each member once.",
+        )
+    })?;
+    let is_return = it.returned && matches!(&it.parts[..], [only] if !only.to_balance);
+    ensure(
+        !it.charge_fee || (is_return && it.fee <= CHARGED_FEE_MAX),
+        || {
+            invalid(
+                "bank.fee",
+                "booking.charge_fee",
+                "A member is charged only for a returned debit, and no more than 50.00.",
+            )
+        },
+    )
+}
+
+pub(in crate::club) fn require_past(
+    view: &View<'_>,
+    club: &Club,
+    day: &str,
+) -> Result<(), Refusal> {
+    ensure(
+        dues::day(day) <= club.latest_booking_day(view.time_ms),
+        || precond("dues.until", "That day has not come yet."),
+    )
+}
+
+pub(in crate::club) fn require_bookable(
+    view: &View<'_>,
+    club: &Club,
+    it: &BankBooking,
+) -> Result<(), Refusal> {
+    for part in &it.parts {
+        require_part(view, club, part, it.returned)?;
+    }
+    if it.charge_fee {
+        require_chargeable(view, it)?;
+    }
+    Ok(())
+}
+
+pub(in crate::club) fn require_undoable(
+    view: &View<'_>,
+    club: &Club,
+    it: &BankBooking,
+) -> Result<(), Refusal> {
+    (it.parts.iter()).try_for_each(|part| require_part(view, club, part, !it.returned))
+}
+
+/// Where the money of a booking comes from.
+fn account(it: &BankBooking) -> &'static str {
+    match it.is_of_line {
+        true => books::UNASSIGNED,
+        false => books::BANK,
+    }
+}
+
+/// Books a transfer and charges its fee. The caller stores it.
+pub(in crate::club) fn book(
+    scope: &mut Scope<'_>,
+    club: &Club,
+    it: &mut BankBooking,
+    by_id: &MemberId,
+) {
+    let first = it.parts[0].member_id.clone();
+    dues::record_transfer(scope, &club.site_id, &it.id, &first);
+    post(scope, club, (it, account(it)), by_id, false);
+    if it.charge_fee {
+        let mut file = File::of(scope, &first);
+        it.fee_invoice_id = dues::issue::fee(scope, &mut file, it.fee);
+        file.close(scope);
+    }
+}
+
+pub(in crate::club) fn save(scope: &mut Scope<'_>, site_id: &SiteId, it: &BankBooking) {
+    scope.put(key(site_id, &it.booked_on, &it.id), it);
+}
+
+/// As much of a booking as can still be undone. A member may have got the money back by hand, or
+/// have moved to another club.
+fn undoable(view: &View<'_>, club: &Club, it: &BankBooking) -> BankBooking {
+    let mut rest = it.clone();
+    rest.parts.retain_mut(|part| {
+        let membership = club_records::membership(view.state, &part.member_id);
+        if let (Ok(membership), false) = (membership, it.returned || part.to_balance) {
+            part.amount = part.amount.min(dues::returnable(view.state, &membership));
+        }
+        part.amount > 0 && require_part(view, club, part, !it.returned).is_ok()
+    });
+    rest
+}
+
+/// Undoes a booking, and returns the sum of what could not be undone.
+pub(in crate::club) fn undo(
+    scope: &mut Scope<'_>,
+    club: &Club,
+    it: &BankBooking,
+    by_id: &MemberId,
+) -> i64 {
+    let rest = match scope.has(Change::WholeBooks) {
+        true => undoable(&scope.view(), club, it),
+        false => it.clone(),
+    };
+    post(scope, club, (&rest, account(it)), by_id, true);
+    dues::forget_transfer(scope, &club.site_id, &it.id);
+    scope.delete(key(&club.site_id, &it.booked_on, &it.id));
+    it.total() - rest.total()
+}
+
+/// Gives a member's part of a booking to another member, or to nobody.
+pub(in crate::club) fn move_part(
+    scope: &mut Scope<'_>,
+    club: &Club,
+    entry: &SiteEntry,
+    to_id: &MemberId,
+) {
+    let key = key(&club.site_id, &entry.booked_on, &entry.reference);
+    let Some(mut it) = tables::read::<BankBooking>(scope, &key).filter(|it| !it.is_of_line) else {
+        return;
+    };
+    let is_moved = |part: &&mut BankPart| {
+        part.member_id == entry.member_id && part.to_balance == (entry.change() != 0)
+    };
+    if let Some(part) = it.parts.iter_mut().find(is_moved) {
+        part.member_id.clone_from(to_id);
+    }
+    it.parts.retain(|part| !part.member_id.is_empty());
+    if it.parts.is_empty() {
+        dues::forget_transfer(scope, &club.site_id, &it.id);
+        scope.delete(key);
+        uncount(scope, club.clone(), it.import_ms, entry.paid_in());
+    } else {
+        scope.put(key, &it);
+    }
+}
+
+/// Adds a transfer to the summary of its import.
+pub(in crate::club) fn count(
+    scope: &mut Scope<'_>,
+    club: &Club,
+    (import_ms, booked_on): (u64, &str),
+    total: i64,
+) {
+    let import_key = numbered(IMPORTS, &club.site_id, import_ms);
+    let mut import = tables::read(scope, &import_key).unwrap_or_else(|| BankImport {
+        import_ms,
+        from_on: booked_on.to_owned(),
+        until_before: club.statement_until.clone(),
+        ..BankImport::default()
+    });
+    import.from_on = import.from_on.min(booked_on.to_owned());
+    import.to_on = import.to_on.max(booked_on.to_owned());
+    import.count += 1;
+    import.total = import.total.saturating_add(total);
+    scope.put(import_key, &import);
+}
+
+/// Takes a transfer out of that summary, so that its statement no longer counts as complete.
+pub(in crate::club) fn uncount(scope: &mut Scope<'_>, mut club: Club, import_ms: u64, total: i64) {
+    let import_key = numbered(IMPORTS, &club.site_id, import_ms);
+    let mut import: BankImport =
+        tables::read(scope, &import_key).expect("a transfer has its import");
+    import.count -= 1;
+    import.total = import.total.saturating_sub(total);
+    if import.count == 0 {
+        scope.delete(import_key);
+    } else {
+        scope.put(import_key, &import);
+    }
+    if import.until_before < club.statement_until {
+        club.statement_until = import.until_before;
+        clubs::save(scope, club);
     }
 }
 
@@ -177,81 +370,23 @@ impl Action for BankBook {
         ids::id("site_id", &self.site_id)?;
         ids::id("booking.id", &it.id)?;
         ids::day("booking.booked_on", &it.booked_on)?;
-        check_amount("booking.fee", it.fee, it.charge_fee.into())?;
-        for part in &it.parts {
-            ids::id("booking.parts", &part.member_id)?;
-            check_amount("booking.parts", part.amount, 1)?;
-            check_invoice(part, it.returned)?;
-        }
-        let purposes = BTreeSet::from_iter(
-            it.parts
-                .iter()
-                .map(|part| (&part.member_id, part.to_balance)),
-        );
-        let is_sound = (1..=PARTS_MAX).contains(&it.parts.len())
-            && purposes.len() == it.parts.len()
-            && it.sender <= u16::MAX.into()
-            && it.fee_invoice_id.is_empty();
-        ensure(is_sound, || {
-            invalid(
-                "bank.booking",
-                "booking",
-                "A booking has 1 to 1000 parts, and names each member once.",
-            )
-        })?;
-        let is_return = it.returned && matches!(&it.parts[..], [only] if !only.to_balance);
-        ensure(
-            !it.charge_fee || (is_return && it.fee <= CHARGED_FEE_MAX),
-            || {
-                invalid(
-                    "bank.fee",
-                    "booking.charge_fee",
-                    "A member is charged only for a returned debit, and no more than 50.00.",
-                )
-            },
-        )
+        check(&it)
     }
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Club, Refusal> {
         let it = self.booking.clone().unwrap_or_default();
         let club = for_treasurer(view, caller, Self::ACTION, &self.site_id)?;
-        ensure(
-            dues::day(&it.booked_on) <= club.latest_booking_day(view.time_ms),
-            || precond("dues.until", "That day has not come yet."),
-        )?;
+        require_past(view, &club, &it.booked_on)?;
         dues::require_unrecorded(view.state, &self.site_id, &it.id)?;
-        for part in &it.parts {
-            require_part(view, &club, part, it.returned)?;
-        }
-        if it.charge_fee {
-            require_chargeable(view, &it)?;
-        }
+        require_bookable(view, &club, &it)?;
         Ok(club)
     }
 
     fn execute(self, club: Club, scope: &mut Scope<'_>, caller: &Caller) -> String {
         let mut it = self.booking.unwrap_or_default();
-        let first = it.parts[0].member_id.clone();
-        dues::record_transfer(scope, &club.site_id, &it.id, &first);
-        post(scope, &club, &it, &caller.signing_member().id, false);
-        if it.charge_fee {
-            let mut file = File::of(scope, &first);
-            it.fee_invoice_id = dues::issue::fee(scope, &mut file, it.fee);
-            file.close(scope);
-        }
-        let import_key = numbered(IMPORTS, &club.site_id, it.import_ms);
-        let mut import = tables::read(scope, &import_key).unwrap_or_else(|| BankImport {
-            import_ms: it.import_ms,
-            from_on: it.booked_on.clone(),
-            until_before: club.statement_until.clone(),
-            ..BankImport::default()
-        });
-        import.from_on = import.from_on.min(it.booked_on.clone());
-        import.to_on = import.to_on.max(it.booked_on.clone());
-        import.count += 1;
-        import.total = import.total.saturating_add(it.total());
-        scope.put(import_key, &import);
-        scope.put(key(&club.site_id, &it.booked_on, &it.id), &it);
+        book(scope, &club, &mut it, &caller.signing_member().id);
+        count(scope, &club, (it.import_ms, &it.booked_on), it.total());
+        save(scope, &club.site_id, &it);
         it.id
     }
 }
@@ -272,30 +407,21 @@ impl Action for BankUndo {
             &key(&self.site_id, &self.booked_on, &self.transfer_id),
         )
         .ok_or_else(|| not_found("bank.booking", "No such transfer is booked."))?;
-        for part in &it.parts {
-            require_part(view, &club, part, !it.returned)?;
+        if it.is_of_line || !view.has(Change::WholeBooks) {
+            require_undoable(view, &club, &it)?;
         }
         Ok(Box::new((club, it)))
     }
 
     fn execute(self, plan: Self::Plan, scope: &mut Scope<'_>, caller: &Caller) -> String {
-        let (mut club, it) = *plan;
-        post(scope, &club, &it, &caller.signing_member().id, true);
-        dues::forget_transfer(scope, &club.site_id, &it.id);
-        scope.delete(key(&club.site_id, &it.booked_on, &it.id));
-        let import_key = numbered(IMPORTS, &club.site_id, it.import_ms);
-        let mut import: BankImport =
-            tables::read(scope, &import_key).expect("a booking has its import");
-        import.count -= 1;
-        import.total = import.total.saturating_sub(it.total());
-        if import.count == 0 {
-            scope.delete(import_key);
+        let (club, it) = *plan;
+        email::quietly(scope, self.is_quiet, |scope| {
+            undo(scope, &club, &it, &caller.signing_member().id);
+        });
+        if it.is_of_line {
+            treasury::booking_undone(scope, &club.site_id, &it);
         } else {
-            scope.put(import_key, &import);
-        }
-        if import.until_before < club.statement_until {
-            club.statement_until = import.until_before;
-            clubs::save(scope, club);
+            uncount(scope, club, it.import_ms, it.total());
         }
         it.id
     }

@@ -27,6 +27,8 @@ pub struct EmailContext {
     pub invoice: Option<DuesInvoice>,
     /// The club's details as they are now, and as they were when that invoice was issued.
     pub invoicing: [Invoicing; 2],
+    /// The logo that belongs to the second of these.
+    pub logo: Vec<u8>,
 }
 
 /// Collects the data for composing an email. Returns `None` if the email no longer exists.
@@ -38,9 +40,11 @@ pub fn email_context(state: &dyn StateRead, id: u64) -> Option<EmailContext> {
         .unwrap_or_else(|| club_records::site_of(state, &mail.member_id));
     let invoice = dues::invoices::find(state, &mail.about).ok();
     let issued_with = invoice.as_ref().map_or(0, |it| it.invoicing_version);
+    let invoicing =
+        [0, issued_with].map(|version| clubs::invoicing::find(state, &mail.site_id, version));
     Some(EmailContext {
-        invoicing: [0, issued_with]
-            .map(|version| clubs::invoicing::find(state, &mail.site_id, version)),
+        logo: clubs::invoicing::logo(state, &mail.site_id, &invoicing[1]),
+        invoicing,
         language: clubs::page(state, &site_id).language,
         name: sites::find(state, &mail.site_id)
             .map_or_else(|| tables::genesis(state).name, |site| site.name),

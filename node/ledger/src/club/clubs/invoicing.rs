@@ -2,6 +2,7 @@
 
 use dctrl_proto::action::Payload;
 use dctrl_proto::bank::is_creditor_id;
+use dctrl_proto::books::LOGO_BYTES_MAX;
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::{DuesInvoice, Invoicing, InvoicingSet, Refusal, SiteId};
 
@@ -20,6 +21,9 @@ pub(super) const VERSIONS: &[u8] = b"club-invoicing/";
 /// By club and series: the last number.
 pub(super) const NUMBERS: &[u8] = b"club-invoice-number/";
 
+/// By club and the version that has brought it.
+pub(super) const LOGOS: &[u8] = b"club-logo/";
+
 const PROSE_BYTES_MAX: usize = 600;
 const TAXES_MAX: usize = 64;
 
@@ -30,6 +34,16 @@ fn key(site_id: &SiteId, version: u32) -> Vec<u8> {
 /// One version of a club's details, or the newest for 0.
 pub(crate) fn find(state: &dyn StateRead, site_id: &SiteId, version: u32) -> Invoicing {
     tables::read(state, &key(site_id, version)).unwrap_or_default()
+}
+
+fn logo_key(site_id: &SiteId, version: u32) -> Vec<u8> {
+    text(LOGOS, &format!("{site_id}/{version}"))
+}
+
+/// The logo that belongs to one version of a club's details. Empty if there is none.
+pub(crate) fn logo(state: &dyn StateRead, site_id: &SiteId, details: &Invoicing) -> Vec<u8> {
+    let found = state.get(&logo_key(site_id, details.logo_version));
+    found.unwrap_or_default()
 }
 
 /// Gives a new invoice the club's next number, its tax and its details.
@@ -48,7 +62,8 @@ pub(crate) fn stamp(scope: &mut Scope<'_>, invoice: &mut DuesInvoice, today: Day
     scope.put(counter, &count);
     invoice.number = format!("{series}-{count:04}");
     invoice.issued_on = today.to_string();
-    invoice.tax_basis_points = details.tax(&invoice.plan_id);
+    let rate = details.tax(&invoice.plan_id);
+    (invoice.tax_basis_points, invoice.tax_tenths) = (rate / 10, rate % 10);
     invoice.invoicing_version = details.version;
 }
 
@@ -61,6 +76,12 @@ impl Action for InvoicingSet {
             |holds, field, message| ensure(holds, || invalid("club.invoicing", field, message));
         ids::id("site_id", &self.site_id)?;
         ids::text("invoicing.name", &it.name)?;
+        ids::text("invoicing.account_holder", &it.account_holder)?;
+        require(
+            self.logo().len() <= LOGO_BYTES_MAX,
+            "logo",
+            "A logo has up to 40 KiB.",
+        )?;
         ids::text("invoicing.tax_number", &it.tax_number)?;
         ids::prose("invoicing.address", &it.address, PROSE_BYTES_MAX)?;
         ids::prose("invoicing.footer", &it.footer, PROSE_BYTES_MAX)?;
@@ -81,7 +102,9 @@ impl Action for InvoicingSet {
             "Give 1 to 60 days of notice.",
         )?;
         require(
-            it.taxes.len() <= TAXES_MAX && it.taxes.iter().all(|tax| tax.basis_points <= 10_000),
+            it.taxes.len() <= TAXES_MAX
+                && (it.taxes.iter())
+                    .all(|tax| (tax.basis_points, tax.tenths) <= (10_000, 0) && tax.tenths < 10),
             "invoicing.taxes",
             "A tax rate is between 0 and 100 percent.",
         )?;
@@ -96,9 +119,19 @@ impl Action for InvoicingSet {
     }
 
     fn execute(self, (): (), scope: &mut Scope<'_>, _: &Caller) -> String {
-        let version = find(scope, &self.site_id, 0).version + 1;
+        let before = find(scope, &self.site_id, 0);
+        let version = before.version + 1;
+        let logo_version = match self.logo.as_deref() {
+            None => before.logo_version,
+            Some([]) => 0,
+            Some(logo) => {
+                scope.put_bytes(logo_key(&self.site_id, version), logo);
+                version
+            }
+        };
         let details = Invoicing {
             version,
+            logo_version,
             ..self.invoicing.unwrap_or_default()
         };
         for version in [0, version] {

@@ -9,7 +9,7 @@ use dctrl_proto::v1::{
 
 use super::records;
 use crate::StateRead;
-use crate::club::dues;
+use crate::club::{dues, treasury};
 use crate::core::audience::{self, Reader};
 use crate::core::refuse::{denied, ensure, invalid};
 use crate::core::registry::Action;
@@ -95,6 +95,7 @@ pub fn club(
         transfers,
         invoicing_version,
         with_outbox,
+        with_logo,
     } = request;
     ensure(transfers.len() <= page::PAGE_ROWS_MAX, || {
         invalid("club.transfers", "transfers", "Ask about 1000 at most.")
@@ -117,7 +118,11 @@ pub fn club(
         club: Some(club),
         ..ClubReply::default()
     };
+    if let Some(details) = reply.invoicing.as_ref().filter(|_| *with_logo) {
+        reply.logo = super::invoicing::logo(state, site_id, details);
+    }
     if require_site_reader(state, reader, site_id).is_ok() {
+        [reply.open_questions, reply.waiting_claims] = treasury::query::waiting(state, site_id);
         email::query::fill_in(state, site_id, &mut reply);
         if *with_outbox {
             reply.mails_next = email::query::next_of_club(state, site_id);
@@ -193,7 +198,7 @@ pub fn membership(
         upcoming: club
             .as_ref()
             .zip(view.membership.as_ref())
-            .and_then(|(club, one)| dues::issue::upcoming(state, club, one)),
+            .and_then(|(club, one)| dues::issue::upcoming(state, meta.rules, club, one)),
         view: Some(view),
         club,
     })

@@ -29,6 +29,7 @@ fn about(invoice: &DuesInvoice, kind: EntryKind) -> SiteEntry {
         reference: invoice.id.clone(),
         invoice_number: invoice.number.clone(),
         tax_basis_points: invoice.tax_basis_points,
+        tax_tenths: invoice.tax_tenths,
         kind: kind.into(),
         ..SiteEntry::default()
     }
@@ -63,11 +64,7 @@ pub(super) fn billed(scope: &mut Scope<'_>, invoice: &DuesInvoice, amount: i64) 
 /// Books dues that the club has received, or their return if `amount` is negative.
 pub(super) fn received(scope: &mut Scope<'_>, file: &File, reference: &str, amount: i64) {
     let member_id = &file.membership.member_id;
-    let (kind, account) = if file.in_cash {
-        (EntryKind::Cash, books::CASH)
-    } else {
-        (EntryKind::Bank, books::BANK)
-    };
+    let (kind, account) = (journal::kind_of(file.account), file.account);
     post(
         scope,
         SiteEntry {

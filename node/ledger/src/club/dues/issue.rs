@@ -23,9 +23,16 @@ const SATS_MAX: Sats = Sats(100_000_000);
 /// With this many waived invoices for future periods, a member is no longer billed in advance.
 const WAIVED_AHEAD_MAX: usize = 4;
 
+/// Whether a member has an invoice for this day or a later one, as after a change of plan.
+fn was_billed_since(state: &dyn StateRead, membership: &Membership, first: Day) -> bool {
+    let mut recent = invoices::newest(state, membership).take(OPEN_MAX);
+    recent.any(|one| !one.is_fee() && one.site_id == membership.site_id && day(&one.to_on) >= first)
+}
+
 /// A preview of the next invoice, without the fields that are set when it is issued.
 pub(crate) fn upcoming(
     state: &dyn StateRead,
+    protocol_version: u32,
     club: &Club,
     membership: &Membership,
 ) -> Option<DuesInvoice> {
@@ -50,8 +57,11 @@ pub(crate) fn upcoming(
         .family
         .iter()
         .map(|id| tables::must(club_records::membership(state, id)));
+    let as_issued = Change::InvoicesAsIssued.is_in(protocol_version);
+    let is_whole = plan.whole_periods
+        && !(as_issued && from > begins && was_billed_since(state, membership, begins));
     let days = |from: Day| {
-        if plan.whole_periods { begins } else { from }
+        (if is_whole { begins } else { from })
             .until(ends)
             .unsigned_abs()
     };
@@ -79,6 +89,7 @@ pub(crate) fn upcoming(
         member_id: membership.member_id.clone(),
         site_id: club.site_id.clone(),
         plan_id: plan.id.clone(),
+        plan_name: String::from_iter(as_issued.then_some(&*plan.name)),
         from_on: from.to_string(),
         to_on: ends.plus(-1).to_string(),
         due_on: from.to_string(),
@@ -158,6 +169,7 @@ pub(crate) fn imported(
         was_disputed: from.is_disputed,
         number: from.number.clone(),
         tax_basis_points: from.tax_basis_points,
+        tax_tenths: from.tax_tenths,
         // The member has already received the emails that were due before today.
         mailed_on: club.clocks().day(view.time_ms).to_string(),
         ..DuesInvoice::default()
@@ -236,7 +248,8 @@ fn is_often_waived(scope: &Scope<'_>, file: &File) -> bool {
 pub(super) fn next(scope: &mut Scope<'_>, file: &mut File) -> bool {
     file.membership.paused.clear();
     let notice = i64::from(file.club.notice_days);
-    let Some(mut invoice) = upcoming(scope, &file.club, &file.membership) else {
+    let version = scope.protocol_version();
+    let Some(mut invoice) = upcoming(scope, version, &file.club, &file.membership) else {
         return false;
     };
     if !file.reaches(day(&invoice.from_on).plus(-notice)) {

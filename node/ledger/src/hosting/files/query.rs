@@ -5,6 +5,7 @@ use dctrl_proto::v1::{Refusal, ShownTo, SiteFile, SiteId};
 
 use super::{FILES, check_name, find, require_room, unknown};
 use crate::StateRead;
+use crate::club::treasury::ATTACHMENTS;
 use crate::core::audience::Reader;
 use crate::core::tables;
 use crate::identity::sites::rights;
@@ -43,9 +44,9 @@ pub fn file(
         .ok_or_else(|| unknown(site_id, name))
 }
 
-/// The files of all sites.
+/// The files of all sites, and the receipts in their books.
 pub fn files(state: &dyn StateRead) -> impl Iterator<Item = SiteFile> {
-    tables::rows(state, FILES)
+    tables::rows(state, FILES).chain(tables::rows(state, ATTACHMENTS))
 }
 
 /// Checks that `file.put` would accept a file of this size, ignoring the signer's rights.

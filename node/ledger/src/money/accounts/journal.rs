@@ -10,7 +10,7 @@ use dctrl_proto::v1::{
 use super::{keys, records};
 use crate::StateRead;
 use crate::core::money::DAY_MS;
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::core::tables;
 use crate::jobs::email;
 use crate::money::accounts;
@@ -39,6 +39,16 @@ pub(crate) fn last(state: &dyn StateRead, site_id: &SiteId) -> u64 {
     tables::read(state, &keys::last(site_id)).unwrap_or(0)
 }
 
+/// The last year of a site's books that is closed, or 0.
+pub(crate) fn closed_year(state: &dyn StateRead, site_id: &SiteId) -> u32 {
+    tables::read(state, &keys::closed_year(site_id)).unwrap_or(0)
+}
+
+/// The first day for which a site's books can still change.
+pub(crate) fn first_open_day(state: &dyn StateRead, site_id: &SiteId) -> String {
+    format!("{:04}-01-01", closed_year(state, site_id) + 1)
+}
+
 /// A site's entries after the one with this number.
 pub(crate) fn entries_after<'s>(
     state: &'s dyn StateRead,
@@ -56,6 +66,14 @@ pub(crate) fn draft(terms: &AccountTerms, member_id: &MemberId, kind: EntryKind)
         member_id: member_id.clone(),
         kind: kind.into(),
         ..SiteEntry::default()
+    }
+}
+
+/// The kind of an entry for a payment into this account.
+pub(crate) fn kind_of(account: &str) -> EntryKind {
+    match account {
+        books::CASH => EntryKind::Cash,
+        _ => EntryKind::Bank,
     }
 }
 
@@ -102,6 +120,9 @@ pub(crate) fn post(scope: &mut Scope<'_>, mut entry: SiteEntry) -> SiteEntry {
         entry.site_id
     );
     let (site_id, currency) = (&entry.site_id.clone(), &entry.currency.clone());
+    if scope.has(Change::WholeBooks) && !entry.booked_on.is_empty() {
+        entry.booked_on = first_open_day(scope, site_id).max(entry.booked_on);
+    }
     let mut holders = BTreeSet::new();
     for SitePosting { account, amount } in &entry.postings {
         // Only a site that books nonsense for years can get here, and it must not stop the others.

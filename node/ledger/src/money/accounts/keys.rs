@@ -12,8 +12,9 @@ const OF_MEMBERS: &[u8] = b"site-account-of/";
 const STATEMENTS: &[u8] = b"site-statement/";
 pub(super) const LAST: &[u8] = b"site-entry-last/";
 
+const CLOSED: &[u8] = b"site-closed-year/";
 pub(super) const TABLES: &[&[u8]] = &[
-    TERMS, ACCOUNTS, ENTRIES, BALANCES, OF_MEMBERS, STATEMENTS, LAST,
+    TERMS, ACCOUNTS, ENTRIES, BALANCES, OF_MEMBERS, STATEMENTS, LAST, CLOSED,
 ];
 
 pub(super) fn terms(site_id: &SiteId) -> Vec<u8> {
@@ -38,8 +39,13 @@ pub(super) fn entries(site_id: &SiteId) -> Vec<u8> {
     text(ENTRIES, &format!("{site_id}/"))
 }
 
-pub(super) fn entry(site_id: &SiteId, number: u64) -> Vec<u8> {
+pub(crate) fn entry(site_id: &SiteId, number: u64) -> Vec<u8> {
     [entries(site_id), number.to_be_bytes().into()].concat()
+}
+
+/// The last year of a site's books that is closed.
+pub(crate) fn closed_year(site_id: &SiteId) -> Vec<u8> {
+    text(CLOSED, site_id)
 }
 
 /// The number of a site's last entry.

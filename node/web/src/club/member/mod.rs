@@ -2,7 +2,7 @@
 
 pub(super) mod access;
 pub(super) mod membership;
-mod money;
+pub(super) mod money;
 
 use axum::{extract::Path, response::Response};
 use dctrl_proto::{

@@ -24,7 +24,7 @@ use crate::{
 /// How many rows are shown before the rest is folded away.
 const SHOWN_MAX: usize = 6;
 
-fn folded(table: &Table, shown: usize, otherwise: &str) -> Markup {
+pub(in crate::club) fn folded(table: &Table, shown: usize, otherwise: &str) -> Markup {
     let (mut first, mut rest) = (table.clone(), table.clone());
     first.keep(0, shown);
     rest.keep(shown, usize::MAX);
@@ -104,6 +104,9 @@ pub(super) fn invoices(
     let content = html! {
         @if person.owes() > 0 { p { (t!("money-they-owe", amount = admin.money(person.owes()))) } }
         @if let Some(credit) = credit.filter(|it| *it > 0) { p { (t!("money-they-have-paid-in", amount = admin.money(credit))) } }
+        @if let Some(warning) = person.view.details.as_ref().and_then(|it| dctrl_documents::unprintable(&format!("{}{}", it.name, it.address))) {
+            p class="fault" { (warning) }
+        }
         (folded(&table, open.max(SHOWN_MAX), &t!("money-there-are-no-invoices")))
     };
     parts::card(&t!("money-invoices"), &buttons, &content)

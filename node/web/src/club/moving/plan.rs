@@ -67,6 +67,7 @@ fn invoice(open: &DuesInvoice) -> ImportedInvoice {
         is_disputed: open.state() == DuesState::Disputed,
         number: open.number.clone(),
         tax_basis_points: open.tax_basis_points,
+        tax_tenths: open.tax_tenths,
     }
 }
 

@@ -29,6 +29,7 @@ const METHODS: &[(&str, Method)] = methods! {
     GetCaller GetCallerRequest CallerReply;
     GetClub GetClubRequest ClubReply;
     GetBank GetBankRequest BankReply;
+    GetBooks GetBooksRequest BooksReply;
     GetContract GetContractRequest ContractReply;
     GetDag GetDagRequest DagReply;
     GetFacts GetFacts FactsReply;

@@ -1,15 +1,15 @@
-//! `dctrl club invoicing`, `report` and `books`
+//! `dctrl club invoicing`, `report`, `books` and `close-year`
 
 use std::collections::BTreeMap;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use clap::{Args, ValueEnum};
 use dctrl_documents::{Issuer, annual::AnnualReport, books::Year};
 use dctrl_host::clock::now_ms;
 use dctrl_proto::protocol_version::Change;
-use dctrl_proto::v1::{Club, GetProductRequest, Invoicing, SiteId};
+use dctrl_proto::v1::{BooksClose, Club, GetClubRequest, GetProductRequest, Invoicing, SiteId};
 use dctrl_ui::terminal::{safe::printable, text::or_dash};
-use dctrl_ui::{csv::Dialect, features::names::Names, table::Table};
+use dctrl_ui::{club_reader::ClubReader, csv::Dialect, features::names::Names, table::Table};
 use serde_json::json;
 
 use crate::commands::export::Separator;
@@ -47,6 +47,12 @@ pub struct InvoicingArgs {
     /// Days of advance notice before a direct debit [default: 14]
     #[arg(long, value_name = "DAYS")]
     debit_notice_days: Option<u32>,
+    /// The holder of the bank account, exactly as the bank has it [default: the legal name]
+    #[arg(long, value_name = "NAME")]
+    account_holder: Option<String>,
+    /// A PNG or JPEG of up to 40 KiB for the top of invoices, or `none`
+    #[arg(long, value_name = "FILE")]
+    logo: Option<PathBuf>,
     /// How to submit.
     #[command(flatten)]
     submit: SubmitArgs,
@@ -106,7 +112,7 @@ fn describe(it: &Invoicing) -> String {
         format!(
             "{}={}",
             tax.plan_id,
-            dctrl_documents::percent(tax.basis_points)
+            dctrl_documents::percent(it.tax(&tax.plan_id))
         )
     });
     let mut table = Table::new(&["name", &printable(or_dash(&it.name))]);
@@ -116,6 +122,7 @@ fn describe(it: &Invoicing) -> String {
         ("footer", &it.footer),
         ("number prefix", &it.number_prefix),
         ("tax", &Vec::from_iter(taxes).join(", ")),
+        ("account holder", &it.account_holder),
         ("creditor ID", &it.creditor_id),
         ("debit notice days", &it.debit_notice_days.to_string()),
     ] {
@@ -139,6 +146,7 @@ pub(super) async fn invoicing(context: &mut Context, args: InvoicingArgs) -> Res
         (args.tax_number, &mut now.tax_number),
         (args.footer, &mut now.footer),
         (args.number_prefix, &mut now.number_prefix),
+        (args.account_holder, &mut now.account_holder),
         (args.creditor_id, &mut now.creditor_id),
     ] {
         if let Some(typed) = typed {
@@ -157,23 +165,67 @@ pub(super) async fn invoicing(context: &mut Context, args: InvoicingArgs) -> Res
             dctrl_documents::parse_percent(rate).map_err(wrong)?,
         );
     }
-    if now == before {
+    if now == before && args.logo.is_none() {
         return context.out.show(&now, describe);
     }
-    submit_and_show(
-        context,
-        &args.submit,
-        &dctrl_documents::save_invoicing(&club, now),
-    )
-    .await
+    let mut action = dctrl_documents::save_invoicing(&club, now);
+    action.logo = args.logo.as_deref().map(logo).transpose()?;
+    if dctrl_documents::needs_version_3(&action) {
+        let what = "a logo, an account holder or a tax rate with three decimals";
+        context
+            .require_version(Change::InvoicesAsIssued, what)
+            .await?;
+    }
+    submit_and_show(context, &args.submit, &action).await
+}
+
+fn logo(file: &Path) -> Result<Vec<u8>, Failure> {
+    if file == Path::new("none") {
+        return Ok(Vec::new());
+    }
+    let bytes = sheets::read(file, |bytes| Ok(bytes.to_vec()))?;
+    let advice = "--logo: choose a PNG or JPEG of up to 40 KiB, or upload it on the page Dues, \
+        which scales it down";
+    Some(bytes)
+        .filter(|it| dctrl_documents::is_logo(it))
+        .ok_or_else(|| Failure::usage("club.logo", advice))
+}
+
+/// Which year to close.
+#[derive(Args, Debug)]
+pub struct CloseArgs {
+    /// The club's site
+    site_id: SiteId,
+    /// The year, such as 2026. Earlier ones are closed with it
+    year: u32,
+    /// How to submit.
+    #[command(flatten)]
+    submit: SubmitArgs,
+}
+
+pub(super) async fn close(context: &mut Context, args: CloseArgs) -> Result<(), Failure> {
+    context
+        .require_version(Change::WholeBooks, "closing a year")
+        .await?;
+    let CloseArgs {
+        site_id,
+        year,
+        submit,
+    } = args;
+    submit_and_show(context, &submit, &BooksClose { site_id, year }).await
 }
 
 pub(super) async fn report(context: &mut Context, args: ReportArgs) -> Result<(), Failure> {
     let site_id = &args.of.site_id;
-    let issuer = Issuer::from(clubs::club(context, site_id, &[]).await?.1);
+    let request = GetClubRequest {
+        site_id: site_id.clone(),
+        with_logo: true,
+        ..GetClubRequest::default()
+    };
+    let issuer = Issuer::from(context.read_club(request).await?);
+    let version = context.protocol_version().await?;
     let year = args.of.year(&issuer.club);
-    let report = AnnualReport::read(context, site_id, year).await?;
-    let names = Names::of_members(&clubs::everybody(context, site_id, true).await?);
+    let report = AnnualReport::read(context, (&issuer.club, version), year).await?;
     let mut products = BTreeMap::new();
     for id in report.product_ids() {
         let request = GetProductRequest { id: id.clone() };
@@ -188,12 +240,7 @@ pub(super) async fn report(context: &mut Context, args: ReportArgs) -> Result<()
         );
     }
     let pdf = report
-        .pdf(
-            &issuer,
-            &names,
-            &products,
-            issuer.club.clocks().day(now_ms()),
-        )
+        .pdf(&issuer, &products, issuer.club.clocks().day(now_ms()))
         .map_err(anyhow::Error::from)?;
     clubs::save(
         context,
@@ -208,7 +255,8 @@ pub(super) async fn books(context: &mut Context, args: BooksArgs) -> Result<(), 
         .require_version(Change::ClubAccounts, "a club's own books")
         .await?;
     let (club, _) = clubs::club(context, &args.of.site_id, &[]).await?;
-    let year = Year::read(context, &club, args.of.year(&club)).await?;
+    let version = context.protocol_version().await?;
+    let year = Year::read(context, (&club, version), args.of.year(&club)).await?;
     let names = Names::of_members(&clubs::everybody(context, &club.site_id, true).await?);
     let text = match args.format {
         Format::Journal => year.journal(&names),

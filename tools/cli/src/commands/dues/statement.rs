@@ -3,10 +3,12 @@
 use clap::Args;
 use dctrl_host::clock::now_ms;
 use dctrl_import::bank::{self, Statement};
-use dctrl_import::matching::transfers::{self, Assignment, Matcher, Review, Step};
+use dctrl_import::matching::transfers::{self, Assignment, Books, Matcher, Review, Step};
 use dctrl_import::matching::{Effect, Outcome};
 use dctrl_proto::protocol_version::Change;
-use dctrl_proto::v1::{BankColumnsSet, BankReply, Club, DuesStatement, MemberId, SiteId};
+use dctrl_proto::v1::{
+    BankColumnsSet, BankReply, Club, DuesStatement, MemberId, Refusal, RefusalCode, SiteId,
+};
 use dctrl_ui::club_reader::ClubReader;
 use dctrl_ui::format::{date, money};
 use dctrl_ui::table::Table;
@@ -26,14 +28,19 @@ pub struct ImportArgs {
     site_id: SiteId,
     #[command(flatten)]
     sheet: SheetArgs,
-    /// Assign a transfer to a member. Repeat a line number to split the transfer, or omit the
-    /// member if it is not dues
+    /// Say what a transfer is for: a member's dues, or `@` and a category. Repeat a line number to
+    /// split the transfer, or name nothing to leave it as an open question
     ///
-    /// After MEMBER, you can add `:AMOUNT` for their share, `:balance` to credit their balance, and
-    /// `:fee` to charge them the fee for a returned debit. `LINE=debit:NUMBER` books the total of a
-    /// direct debit.
+    /// MEMBER is an id or a name. After it, you can add `:AMOUNT` for their share, `:balance` to
+    /// credit their balance, and `:fee` to charge them the fee for a returned debit.
+    /// `LINE=debit:NUMBER` books the total of a direct debit. Besides categories such as `@rent`,
+    /// there are `@donation[:AMOUNT][:MEMBER]`, `@transfer` between the club's accounts, `@cash`,
+    /// `@duplicate`, and `@new` for a transfer that only looks like one in the books.
     #[arg(long, value_name = "LINE=MEMBER", value_parser = sheets::pair)]
     assign: Vec<(String, String)>,
+    /// The club's account that the statement is of [default: by the number in the file]
+    #[arg(long, value_name = "NAME")]
+    account: Option<String>,
     /// Confirm that all dues received up to this day are booked, even if some transfers are unclear
     /// [default: the statement's last day, if nothing is unclear]
     #[arg(long, value_name = "DAY", value_parser = sheets::day)]
@@ -122,12 +129,8 @@ pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), F
         protocol_version,
         now_ms: now_ms(),
     };
-    let wrong = |why| Failure::usage("dues.assign", format!("--assign {why}"));
-    let assigned = Assignment::parse(&club, &args.assign).map_err(wrong)?;
-    let mut review = matcher
-        .review(context, &statement, &assigned)
-        .await?
-        .map_err(wrong)?;
+    let mut review = review(context, &args, &matcher, &statement).await?;
+    notes.extend(review.differences.iter().cloned());
     let is_real = !args.sheet.dry_run;
     if is_real {
         book(context, &mut review).await?;
@@ -166,29 +169,69 @@ pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), F
         .print_outcomes(context, outcomes.collect(), &notes)
 }
 
-async fn book(context: &Context, review: &mut Review) -> Result<(), Failure> {
-    let action = |(at, step): (usize, &Option<Step>)| match step.as_ref()? {
-        Step::Book(action) => Some(RowAction::new(at, action)),
-        Step::Record(action) => Some(RowAction::new(at, action)),
+async fn review(
+    context: &Context,
+    args: &ImportArgs,
+    matcher: &Matcher<'_>,
+    statement: &Statement,
+) -> Result<Review, Failure> {
+    let wrong = |(line, why)| match line {
+        0 => Failure::usage("dues.assign", why),
+        line => Failure::usage("dues.assign", format!("--assign, line {line}: {why}")),
     };
+    let has_lines = Change::WholeBooks.is_in(matcher.protocol_version);
+    let books = match has_lines {
+        true => Books::for_statement(context, &args.site_id, statement).await?,
+        false => Books::usual(),
+    };
+    let assigned = Assignment::parse(matcher.club, &books.settings, &args.assign).map_err(wrong)?;
+    let account = args.account.as_deref().unwrap_or_default();
+    let review = match has_lines {
+        true => {
+            matcher
+                .import(context, &books, (statement, account), &assigned)
+                .await?
+        }
+        false => matcher.review(context, statement, &assigned).await?,
+    };
+    review.map_err(wrong)
+}
+
+/// Submits steps that belong to no single row, and stops at the first that is refused.
+async fn submit_steps(context: &Context, steps: &[Step]) -> Result<(), Failure> {
+    let mut all = outcome(0, Effect::Add, MemberId::NONE, String::new());
+    let actions = Vec::from_iter(steps.iter().map(|step| RowAction::of_step(0, step)));
+    submit_rows(context, &mut [&mut all], &actions).await?;
+    match all.effect {
+        Effect::Cannot => Err(Failure::Refused(Refusal::rule(
+            RefusalCode::Aborted,
+            "input.rows",
+            all.description,
+        ))),
+        _ => Ok(()),
+    }
+}
+
+async fn book(context: &Context, review: &mut Review) -> Result<(), Failure> {
+    submit_steps(context, &review.first).await?;
+    let steps = review.rows.iter().enumerate();
     let actions = Vec::from_iter(
-        review
-            .rows
-            .iter()
-            .map(|row| &row.step)
-            .enumerate()
-            .filter_map(action),
+        steps.filter_map(|(at, row)| Some(RowAction::of_step(at, row.step.as_ref()?))),
     );
     let mut outcomes = Vec::from_iter(review.rows.iter_mut().map(|row| &mut row.outcome));
-    submit_rows(context, &mut outcomes, &actions).await
+    submit_rows(context, &mut outcomes, &actions).await?;
+    submit_steps(context, &review.last).await
 }
 
 fn completeness(review: &Review, until: Option<&str>) -> Vec<String> {
+    let unsettled = "locks wait until the rest is settled with --assign, or passed over with \
+        --complete-until";
+    let incomplete = "locks wait for a complete statement, or for --complete-until";
     match (until, &review.covered) {
-(Some(until), _) => vec![format!("all dues up to {until} count as in")],
-(None, Ok(_)) => vec!["locks wait until the rest is settled with --assign, or passed over with --complete-until".to_owned()],
-(None, Err(why)) => vec![why.clone(), "locks wait for a complete statement, or for --complete-until".to_owned()],
-}
+        (Some(until), _) => vec![format!("all dues up to {until} count as in")],
+        (None, Ok(_)) => vec![unsettled.to_owned()],
+        (None, Err(why)) => vec![why.clone(), incomplete.to_owned()],
+    }
 }
 
 fn outcome(line: usize, effect: Effect, member_id: MemberId, description: String) -> Outcome {
@@ -233,27 +276,25 @@ pub(super) async fn undo(context: &mut Context, args: UndoArgs) -> Result<(), Fa
     let import = imports.find(|it| args.import.is_none_or(|id| id == it.import_ms));
     let import = import
         .ok_or_else(|| Failure::not_found("bank.import", "There is no such import to undo."))?;
-    let mut outcomes = Vec::new();
-    for ((it, action), line) in transfers::undo(context, &args.site_id, &import)
-        .await?
-        .into_iter()
-        .zip(1..)
-    {
-        let total = money::local(&club.currency, club.decimals, it.total());
-        let member_id = match &it.parts[..] {
-            [only] => only.member_id.clone(),
+    let version = context.protocol_version().await?;
+    let (all, last) = transfers::undo(context, (&club, version), &import).await?;
+    let mut outcomes = Vec::from_iter(all.iter().zip(1..).map(|(it, line)| {
+        let total = money::local(&club.currency, club.decimals, it.amount);
+        let member_id = match &it.member_ids[..] {
+            [only] => only.clone(),
             _ => MemberId::NONE,
         };
-        let mut row = outcome(
-            line,
-            Effect::Change,
-            member_id,
-            format!("{} {total} is no longer booked", it.booked_on),
-        );
-        if !args.dry_run {
-            sheets::submit_row(context, &mut row, &action).await?;
-        }
-        outcomes.push(row);
+        let description = format!("{} {total} is no longer booked", it.booked_on);
+        outcome(line, Effect::Change, member_id, description)
+    }));
+    if !args.dry_run {
+        let actions = all
+            .iter()
+            .enumerate()
+            .map(|(at, it)| RowAction::of_step(at, &it.step));
+        let mut rows = Vec::from_iter(&mut outcomes);
+        submit_rows(context, &mut rows, &Vec::from_iter(actions)).await?;
+        submit_steps(context, &last).await?;
     }
     sheets::print_outcomes(context, args.dry_run, outcomes, &[])
 }

@@ -183,7 +183,8 @@ impl Fields {
             account_holder: self.account_holder.unwrap_or(before.account_holder),
             ..before
         };
-        sealed::seal(id, details.replacing(&earlier), keepers).map_err(Failure::Refused)
+        let details = details.replacing(&earlier, dctrl_host::clock::now_ms());
+        sealed::seal(id, details, keepers).map_err(Failure::Refused)
     }
 }
 

@@ -161,6 +161,12 @@ impl dctrl_server::Dctrl for Script {
     async fn get_pick_list(&self, _: Request<GetPickListRequest>) -> Answer<PickList> {
         unscripted()
     }
+    async fn get_books(
+        &self,
+        _: Request<dctrl_proto::v1::GetBooksRequest>,
+    ) -> Answer<dctrl_proto::v1::BooksReply> {
+        unscripted()
+    }
     async fn get_bank(
         &self,
         _: Request<dctrl_proto::v1::GetBankRequest>,

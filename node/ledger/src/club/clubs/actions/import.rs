@@ -63,6 +63,7 @@ fn check_invoice(invoice: &ImportedInvoice) -> Result<(), Refusal> {
     let is_sound = (1..=dues::AMOUNT_MAX).contains(&invoice.amount)
         && invoice.from_on <= invoice.to_on
         && invoice.tax_basis_points <= 10_000
+        && invoice.tax_tenths < 10
         && (DuesState::Issued..=DuesState::Locked).contains(&invoice.stage());
     ensure(is_sound, || {
         invalid(

@@ -1,5 +1,6 @@
 //! `dues.transfer`: the club has received money, or had to give it back.
 
+use dctrl_proto::account::books;
 use dctrl_proto::action::Payload;
 use dctrl_proto::v1::{DuesTransfer, MemberId, Membership, Refusal, SiteId};
 
@@ -56,6 +57,12 @@ pub(crate) fn require_unrecorded(
     }
 }
 
+/// The most that can go back of what a member has paid to the club.
+pub(crate) fn returnable(state: &dyn StateRead, membership: &Membership) -> u64 {
+    let recent = money::recent(state, membership);
+    membership.credit_amount + recent.iter().map(|one| Way::Bank.paid(one)).sum::<u64>()
+}
+
 /// Refuses an amount that a member cannot have paid for dues, or cannot get back.
 pub(crate) fn require_transfer(
     state: &dyn StateRead,
@@ -66,11 +73,7 @@ pub(crate) fn require_transfer(
     club_records::require_unreleased(membership)?;
     let credit = membership.credit_amount;
     if goes_back {
-        let paid: u64 = money::recent(state, membership)
-            .iter()
-            .map(|one| Way::Bank.paid(one))
-            .sum();
-        return ensure(amount <= credit + paid, || {
+        return ensure(amount <= returnable(state, membership), || {
             precond("dues.returned", "They have not paid so much to the club.")
         });
     }
@@ -130,7 +133,9 @@ impl Action for DuesTransfer {
     fn execute(self, membership: Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
         record_transfer(scope, &membership.site_id, &self.id, &self.member_id);
         let mut file = dues::File::open(scope, membership);
-        file.in_cash = self.in_cash;
+        if self.in_cash {
+            file.account = books::CASH;
+        }
         apply_transfer(scope, &mut file, &self.id, self.amount, self.returned);
         if self.returned {
             money::mark_returned(scope, &mut file.open, &file.today.to_string());

@@ -1,0 +1,150 @@
+//! Reads of a club's books.
+
+use dctrl_proto::account::books as names;
+use dctrl_proto::books::{CASH, MAIN, asset};
+use dctrl_proto::v1::{
+    BookDay, BookLine, BookSettings, BooksList, BooksReply, Club, ExpenseClaim, GetBooksRequest,
+    MemberId, Refusal, SiteId, SitePosting,
+};
+
+use super::{CLAIMS, DAYS, LINES, claims, key, lines, payments, settings};
+use crate::StateRead;
+use crate::club::clubs;
+use crate::core::audience::Reader;
+use crate::core::page::{self, PAGE_ROWS_MAX, Page};
+use crate::core::{ids, tables};
+use crate::identity::club_records;
+use crate::money::accounts::journal;
+
+/// So many of a member's payments fit into one message beside a page of lines.
+const PAYMENTS_MAX: usize = 500;
+
+/// How many open questions a club's books have, and how many claims wait for a decision.
+pub(crate) fn waiting(state: &dyn StateRead, site_id: &SiteId) -> [u32; 2] {
+    [&lines::GROUPS, &claims::GROUPS].map(|index| {
+        let found = state.scan(&index.prefix(site_id), None, PAGE_ROWS_MAX);
+        found.iter().map(|_| 1).sum()
+    })
+}
+
+/// The club's settings, and the lines with a member's donations that an email is `about`.
+#[must_use]
+pub fn donations(
+    state: &dyn StateRead,
+    site_id: &SiteId,
+    member_id: &MemberId,
+    about: &str,
+) -> (BookSettings, Vec<BookLine>) {
+    let (year, line_id) = about.split_once('/').unwrap_or_default();
+    let mut all: Vec<BookLine> = lines::GROUPS.rows(state, &format!("{site_id}/{member_id}"));
+    all.retain(|it| {
+        it.booked_on.split('-').next() == Some(year)
+            && (line_id.is_empty() || it.id == line_id)
+            && it.donated_by(member_id) != 0
+    });
+    (settings::find(state, site_id), all)
+}
+
+/// A page of the lines in one group of the index, whose entries end like the lines' own keys.
+fn indexed(state: &dyn StateRead, site_id: &SiteId, group: &str, after: &str) -> Page<BookLine> {
+    let prefix = [lines::GROUPS.prefix(group), format!("{site_id}/").into()].concat();
+    let line = |entry: &[u8], _: &[u8]| {
+        let path = String::from_utf8_lossy(&entry[prefix.len()..]);
+        tables::read(state, &key(LINES, site_id, &path)).expect("an indexed line is there")
+    };
+    let after = page::from_id(&prefix, after);
+    page::filtered(
+        state,
+        &prefix,
+        after,
+        PAGE_ROWS_MAX,
+        line,
+        |_| true,
+        BookLine::path,
+    )
+}
+
+fn between(state: &dyn StateRead, request: &GetBooksRequest) -> Result<Page<BookLine>, Refusal> {
+    ids::day("from_on", &request.from_on)?;
+    ids::day("to_on", &request.to_on)?;
+    let (table, after) = (
+        key(LINES, &request.site_id, ""),
+        (&request.after).max(&request.from_on),
+    );
+    let mut page = page::by_id(state, &table, PAGE_ROWS_MAX, after, BookLine::path);
+    if (page.rows.last()).is_some_and(|last| last.booked_on > request.to_on) {
+        page.rows.retain(|it| it.booked_on <= request.to_on);
+        page.next.clear();
+    }
+    Ok(page)
+}
+
+fn overview(state: &dyn StateRead, club: &Club, reply: &mut BooksReply) {
+    let settings = settings::find(state, &club.site_id);
+    let listed = settings.accounts.iter().map(|it| it.id.as_str());
+    let ids = [MAIN, CASH].into_iter();
+    let accounts = ids.chain(listed.filter(|id| ![MAIN, CASH].contains(id)));
+    let others = [names::BANK, names::TRANSIT, names::UNASSIGNED].map(str::to_owned);
+    reply.balances = Vec::from_iter(
+        accounts
+            .map(asset)
+            .chain(others)
+            .map(|account| SitePosting {
+                amount: journal::balance(state, &club.site_id, &club.currency, &account),
+                account,
+            }),
+    );
+    reply.settings = Some(settings);
+    reply.closed_year = journal::closed_year(state, &club.site_id);
+}
+
+/// The settings and balances of a club's books, or a page of one of their lists.
+///
+/// # Errors
+/// If the reader may not read the club's records; NOTFOUND; INVALID for a malformed date.
+pub fn books(
+    state: &dyn StateRead,
+    reader: &Reader,
+    request: &GetBooksRequest,
+) -> Result<BooksReply, Refusal> {
+    let (site_id, member_id, after) = (&request.site_id, &request.member_id, &request.after);
+    let mut reply = BooksReply {
+        height: tables::meta(state).height,
+        ..BooksReply::default()
+    };
+    if request.list() != BooksList::Claims || reader.member_id() != Some(member_id) {
+        clubs::query::require_site_reader(state, reader, site_id)?;
+        club_records::require(state, site_id)?;
+    }
+    ids::id("site_id", site_id)?;
+    let lines = match request.list() {
+        BooksList::Unspecified => {
+            overview(state, &club_records::require(state, site_id)?, &mut reply);
+            return Ok(reply);
+        }
+        BooksList::Days => {
+            let cursor = |it: &BookDay| format!("{}/{}", it.account_id, it.day);
+            let page = page::by_id(state, &key(DAYS, site_id, ""), PAGE_ROWS_MAX, after, cursor);
+            (reply.days, reply.next) = (page.rows, page.next);
+            return Ok(reply);
+        }
+        BooksList::Claims => {
+            let (table, cursor) = (key(CLAIMS, site_id, ""), |it: &ExpenseClaim| it.id.clone());
+            let is_wanted = |it: &ExpenseClaim| member_id.is_empty() || it.member_id == member_id;
+            let page = page::kept_by_id(state, &table, PAGE_ROWS_MAX, after, is_wanted, cursor);
+            let page = page.within_bytes(cursor);
+            (reply.claims, reply.next) = (page.rows, page.next);
+            return Ok(reply);
+        }
+        BooksList::Lines => between(state, request)?,
+        BooksList::Questions => indexed(state, site_id, site_id, after),
+        BooksList::Payments => indexed(state, site_id, &format!("{site_id}/{member_id}"), after),
+    };
+    let lines = lines.within_bytes(BookLine::path);
+    if request.list() == BooksList::Payments && lines.next.is_empty() {
+        let mut all = payments::of(state, site_id, member_id);
+        reply.payments = all.split_off(all.len().saturating_sub(PAYMENTS_MAX));
+    }
+    (reply.lines, reply.next) = (lines.rows, lines.next);
+    Ok(reply)
+}
