@@ -14,6 +14,7 @@ pub mod account;
 pub mod action;
 pub mod api_key;
 pub mod bank;
+pub mod barcode;
 #[cfg(feature = "rpc")]
 pub mod bearer;
 pub mod calendar;

@@ -212,12 +212,15 @@ impl Catalogue {
         self.offered().any(|(_, product)| product.deposit.is_some())
     }
 
+    /// The fullest slot of the product that has this barcode in any spelling. If two products have
+    /// it, the one with the very spelling wins.
     pub(super) fn slot_with(&self, barcode: &String) -> Option<String> {
+        let is_same = |known: &String| dctrl_proto::barcode::same(known, barcode);
         let theirs = self
             .offered()
-            .filter(|(_, product)| product.barcodes.contains(barcode));
+            .filter(|(_, product)| product.barcodes.iter().any(is_same));
         theirs
-            .max_by_key(|(slot, _)| slot.stock)
+            .max_by_key(|(slot, product)| (product.barcodes.contains(barcode), slot.stock))
             .map(|(slot, _)| slot.slot.clone())
     }
 
@@ -289,6 +292,15 @@ mod tests {
         let goods = |stock| catalogue(stock).goods(&|_| false);
         assert_eq!(goods(3)[0].missing, "");
         assert_eq!(goods(0)[0].missing, "Sold out");
+    }
+
+    #[test]
+    fn a_barcode_is_found_in_another_spelling() {
+        let mut catalogue = catalogue(1);
+        catalogue.products.get_mut("mate").unwrap().barcodes = vec!["04252614".to_owned()];
+        let slot = |code: &str| catalogue.slot_with(&code.to_owned());
+        assert_eq!(slot("0042100005264").as_deref(), Some("A1"));
+        assert_eq!(slot("0614141000036"), None);
     }
 
     #[test]

@@ -67,7 +67,8 @@ pub(super) fn read(
     Ok((now != before).then_some(now))
 }
 
-/// Refuses a barcode that another product has. The ledger checks only those in the same machine.
+/// Refuses a barcode that another product has in any spelling. The ledger checks only the very
+/// spelling, and only in the same machine.
 pub(super) fn require_unique(
     packaging: &ProductPackaging,
     products: &[Product],
@@ -78,7 +79,8 @@ pub(super) fn require_unique(
         .iter()
         .filter_map(|it| dctrl_proto::account::barcode(it))
     {
-        if let Some(other) = others().find(|it| it.barcodes.contains(&barcode)) {
+        let is_same = |known: &String| dctrl_proto::barcode::same(known, &barcode);
+        if let Some(other) = others().find(|it| it.barcodes.iter().any(is_same)) {
             return Err(invalid(t!(
                 "barcodes-barcode-barcode-belongs-to",
                 barcode = barcode,
