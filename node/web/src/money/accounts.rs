@@ -274,7 +274,7 @@ async fn card(admin: &Admin, member_id: &MemberId, owes: u64) -> Result<Markup, 
         &t!("common-balance"),
         &parts::link(
             &t!("accounts-statement"),
-            &format!("/desk/balances/{member_id}"),
+            &format!("/desk/balances/{member_id}?site={}", admin.site_id),
         ),
         &content,
     ))

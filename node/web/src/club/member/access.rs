@@ -24,7 +24,7 @@ register! { member("/desk/do/recover", composed(recover)); }
 
 pub(super) fn fobs(admin: &Admin, Profile { person, fobs, .. }: &Profile) -> Markup {
     let give = html! {
-        @if admin.can(Permission::Invite) { (parts::link(&t!("common-give-out-fob"), &format!("/desk/fobs?member={}", person.id))) }
+        @if admin.can(Permission::Invite) { (parts::link(&t!("common-give-out-fob"), &format!("/desk/fobs?site={}&member={}", admin.site_id, person.id))) }
     };
     let content = html! {
         @if fobs.is_empty() { p class="quiet" { (t!("access-they-have-no-fob")) } }

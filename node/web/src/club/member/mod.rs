@@ -148,7 +148,10 @@ async fn page(mut admin: Admin, Path(id): Path<MemberId>) -> Result<Response, Er
     Ok(admin.show_below(
         &person.name,
         &tags,
-        &parts::link(&t!("common-all-members"), "/desk/members"),
+        &parts::link(
+            &t!("common-all-members"),
+            &format!("/desk/members?site={}", admin.site_id),
+        ),
         &content,
     ))
 }
