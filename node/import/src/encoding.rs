@@ -29,7 +29,10 @@ pub fn text(bytes: &[u8]) -> Result<String, SheetError> {
     if decoded.contains('\0') {
         return Err(SheetError::Format(t!("encoding-file-is-not-text")));
     }
-    let lines = decoded.replace("\r\n", "\n").replace('\r', "\n");
+    let lines = match decoded.contains('\r') {
+        true => decoded.replace("\r\n", "\n").replace('\r', "\n"),
+        false => decoded.to_owned(),
+    };
     if is_damaged {
         let before = lines.lines().take_while(|line| !line.contains('\u{fffd}'));
         return Err(SheetError::Encoding {
@@ -40,6 +43,9 @@ pub fn text(bytes: &[u8]) -> Result<String, SheetError> {
 }
 
 fn composed(text: &str) -> String {
+    if text.is_ascii() {
+        return text.to_owned();
+    }
     text.replace(['\u{feff}', '\u{200b}'], "").nfc().collect()
 }
 
@@ -62,8 +68,8 @@ fn utf_16(start: &[u8]) -> Option<&'static Encoding> {
 
 /// One line of real UTF-8 rules out Windows-1252, which would garble it.
 fn narrow(bytes: &[u8]) -> &'static Encoding {
-    let mut lines = bytes.split(|byte| b"\r\n".contains(byte));
-    if lines.any(|line| !line.is_ascii() && str::from_utf8(line).is_ok()) {
+    let mut lines = bytes.split(|byte| matches!(byte, b'\r' | b'\n'));
+    if bytes.is_ascii() || lines.any(|line| !line.is_ascii() && str::from_utf8(line).is_ok()) {
         UTF_8
     } else {
         WINDOWS_1252

@@ -2,8 +2,13 @@
 
 use std::fmt;
 
+use dctrl_ui::terminal::safe::{printable, shortened};
+
 use crate::BYTES_MAX;
 use crate::records::{COLUMNS_MAX, ROWS_MAX};
+
+/// The parser of XML repeats names from the file.
+const XML_CHARS_MAX: usize = 200;
 
 /// Why a whole file, or a typed day, cannot be read. Its `Display` is meant for people.
 #[derive(Debug, thiserror::Error)]
@@ -87,7 +92,10 @@ impl fmt::Display for SheetError {
                 typed = typed,
                 option = "--dates dmy|mdy"
             ),
-            Self::Xml(error) => t!("error-xml-is-damaged-download", error = error),
+            Self::Xml(error) => t!(
+                "error-xml-is-damaged-download",
+                error = printable(&shortened(&error.to_string(), XML_CHARS_MAX))
+            ),
         })
     }
 }

@@ -48,7 +48,7 @@ pub struct Options {
 /// How one column of a file was read.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Reading {
-    /// The header as written in the file.
+    /// The header as written in the file, shortened if it is very long.
     pub header: String,
     /// The field that it holds, as [`Options::columns`] names it. `None` if it was not read.
     pub field: Option<&'static str>,

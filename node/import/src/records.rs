@@ -1,13 +1,19 @@
 //! Split text into rows of clean cells, each row with the line on which it begins.
 
 use csv::{Reader, ReaderBuilder, StringRecord};
+use dctrl_ui::terminal::safe::shortened;
 
-use crate::SheetError;
+use crate::workbook::marks::{Mark, Marks};
+use crate::{SheetError, words::visible};
 
 /// Bounds the memory that a file of very short rows takes.
 pub(crate) const ROWS_MAX: usize = 500_000;
 /// Bounds the work per row. Empty cells at the end do not count.
 pub(crate) const COLUMNS_MAX: usize = 512;
+/// A longer row is refused before any work is spent on it.
+const ROW_BYTES_MAX: usize = 1 << 20;
+/// A longer cell is shortened. That is more than any field takes, so it is still refused there.
+const CELL_CHARS_MAX: usize = 4_096;
 /// Stands for a line break in a cell of CSV that is made here, so that a row takes one line.
 pub(crate) const LINE_BREAK: &str = "\u{2028}";
 
@@ -15,12 +21,36 @@ pub(crate) const LINE_BREAK: &str = "\u{2028}";
 pub(crate) struct Record {
     pub(crate) line: usize,
     pub(crate) cells: StringRecord,
+    pub(crate) marks: Marks,
 }
 
 impl Record {
+    /// The cells that are not empty. One that is merged over several columns counts once.
     pub(crate) fn filled(&self) -> impl Iterator<Item = &str> {
-        self.cells.iter().filter(|cell| !cell.is_empty())
+        let cells = self.cells.iter().enumerate();
+        cells
+            .filter(|(at, cell)| !cell.is_empty() && self.marks.of(*at) != Mark::FromLeft)
+            .map(|(_, cell)| cell)
     }
+
+    /// Empty beyond the end of the row.
+    pub(crate) fn at(&self, column: usize) -> &str {
+        self.cells.get(column).unwrap_or_default()
+    }
+}
+
+/// Refuses a text that has a line which is too long for a row.
+pub(crate) fn require_short_lines(text: &str) -> Result<(), SheetError> {
+    let long = text.split('\n').position(|line| line.len() > ROW_BYTES_MAX);
+    long.map_or(Ok(()), |at| Err(too_long(at + 1)))
+}
+
+fn too_long(line: usize) -> SheetError {
+    SheetError::Format(t!(
+        "error-line-is-too-long",
+        line = line,
+        size = ROW_BYTES_MAX >> 20
+    ))
 }
 
 /// The rows of a text that ends with a line end.
@@ -63,16 +93,26 @@ impl<'a> Records<'a> {
             if !quotes_are_closed(raw, &self.cells) {
                 return Err(SheetError::UnclosedQuote { line });
             }
-            let Some(last) = (0..self.cells.len()).rfind(|&at| !clean(&self.cells[at]).is_empty())
-            else {
+            if self.cells.as_slice().len() > ROW_BYTES_MAX {
+                return Err(too_long(line));
+            }
+            if self.cells.as_slice().is_empty() {
+                continue;
+            }
+            let marks = self.cells.iter().next_back().and_then(Marks::read);
+            let count = self.cells.len() - usize::from(marks.is_some());
+            let is_filled = |cell: &str| !cell.is_empty() && !tidy(cell).is_empty();
+            let Some(last) = (0..count).rfind(|&at| is_filled(&self.cells[at])) else {
                 continue;
             };
             if last >= COLUMNS_MAX {
                 return Err(SheetError::TooManyCells { line });
             }
-            let cells = self.cells.iter().take(last + 1).map(clean);
-            let cells = cells.map(|cell| cell.replace(LINE_BREAK, "\n")).collect();
-            return Ok(Some(Record { line, cells }));
+            return Ok(Some(Record {
+                line,
+                cells: self.cells.iter().take(last + 1).map(tidy).collect(),
+                marks: marks.unwrap_or_default(),
+            }));
         }
         Ok(None)
     }
@@ -90,6 +130,12 @@ fn quotes_are_closed(raw: &str, cells: &StringRecord) -> bool {
                 .strip_prefix('"')
         })
         .is_some()
+}
+
+/// A cell as it is imported.
+fn tidy(cell: &str) -> String {
+    let cell = visible(&cell.replace(LINE_BREAK, "\n"));
+    shortened(clean(&cell), CELL_CHARS_MAX)
 }
 
 /// Takes off padding, and what keeps a spreadsheet from computing: `="007"` and `'+49`.

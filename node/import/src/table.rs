@@ -1,15 +1,21 @@
 //! Find the table in a text: its separator, its header below any title, its rows above any footer.
 
+mod header;
+mod sheet;
+
+use dctrl_ui::terminal::safe::shortened;
+
 use crate::Reading;
 use crate::columns::{Columns, Field, Vocabulary};
-use crate::records::{ROWS_MAX, Record, Records};
+use crate::records::{ROWS_MAX, Record, Records, require_short_lines};
 use crate::words::{folded, has_digit, is_among, shown};
+use crate::workbook::marks::Mark;
 use crate::{Options, SheetError};
 
-/// How many lines that are not empty are tried as the header.
-const TITLE_LINES_MAX: usize = 60;
-/// Bounds the work per try.
-const HEADER_BYTES_MAX: usize = 32 << 10;
+/// How many headers a message lists.
+const LISTED_MAX: usize = 40;
+/// How much of the first value of a column is shown.
+const EXAMPLE_CHARS_MAX: usize = 200;
 
 /// A footer may consist of these words and numbers alone.
 const TOTALS: &str = "total totals totaal subtotal grand sum summe gesamt gesamtsumme insgesamt \
@@ -21,6 +27,7 @@ const REMARKS: &str = "page seite stand exported exportiert generated erstellt c
 pub(crate) struct Table {
     headers: Record,
     columns: Columns,
+    layout: String,
     pub(crate) separator: u8,
     pub(crate) rows: Vec<Record>,
     /// Totals and remarks below the rows, in the order of the file.
@@ -38,14 +45,24 @@ impl Table {
         if text.trim_start().starts_with('<') {
             return Err(SheetError::Format(t!("table-file-is-xml-or")));
         }
+        require_short_lines(&text)?;
         text.push('\n');
-        let vocabulary = Vocabulary::new(fields, &options.columns)?;
+        let choices = options.columns.iter();
+        let choices =
+            Vec::from_iter(choices.map(|(field, it)| (field.clone(), header::short(it.trim()))));
+        let vocabulary = Vocabulary::new(fields, &choices)?;
         let mut records = Vec::new();
-        let (offset, line, separator) = header(&text, &vocabulary, needed);
+        let (offset, line, separator) = header::find(&text, &vocabulary, needed);
         let mut reader = Records::new(&text[offset..], separator, line);
-        let headers = reader.read()?.ok_or(SheetError::Empty)?;
+        let upper = reader.read()?.ok_or(SheetError::Empty)?;
+        let mut rest = std::iter::from_fn(|| reader.read().transpose()).peekable();
+        let below = rest.peek().and_then(|below| below.as_ref().ok());
+        let both = below.and_then(|below| header::of_two_rows(&upper, below, &vocabulary));
+        let lower = rest.next_if(|_| both.is_some()).transpose()?;
+        let whole = both.as_ref().unwrap_or(&upper);
+        let headers = header::brief(whole);
         let columns = vocabulary.columns(&headers);
-        let listed = || headers.filled().map(shown).collect::<Vec<_>>().join(", ");
+        let listed = || listed(&headers);
         if let Some(header) = vocabulary.lacking(&headers) {
             return Err(SheetError::UnknownHeader {
                 header: shown(header),
@@ -60,7 +77,8 @@ impl Table {
                 headers: listed(),
             });
         }
-        while let Some(record) = reader.read()? {
+        for record in rest {
+            let record = record?;
             if records.len() == ROWS_MAX {
                 return Err(SheetError::TooManyCells { line: record.line });
             }
@@ -69,7 +87,11 @@ impl Table {
                 .as_slice()
                 .chars()
                 .all(|c| "-=_:+*` ".contains(c));
-            if !is_rule && record.cells != headers.cells {
+            let is_header = lower
+                .iter()
+                .chain([&upper])
+                .any(|row| row.cells == record.cells);
+            if !is_rule && !is_header {
                 records.push(record);
             }
         }
@@ -78,6 +100,7 @@ impl Table {
         Ok(Self {
             headers,
             columns,
+            layout: layout(whole),
             separator,
             rows: records,
             footers,
@@ -86,9 +109,7 @@ impl Table {
 
     /// The same for all files that have these headers in this order.
     pub(crate) fn layout(&self) -> String {
-        let headers: Vec<String> = self.headers.cells.iter().map(folded).collect();
-        let hash = ring::digest::digest(&ring::digest::SHA256, headers.join("\n").as_bytes());
-        hex::encode(&hash.as_ref()[..16])
+        self.layout.clone()
     }
 
     /// The line of the header.
@@ -104,6 +125,7 @@ impl Table {
     ) -> impl Iterator<Item = &'a str> {
         let columns = self.columns.get(field.name).into_iter().flatten();
         columns
+            .filter(|&&at| row.marks.of(at) != Mark::NoResult)
             .filter_map(|&at| row.cells.get(at))
             .filter(|cell| !is_blank(cell))
     }
@@ -153,10 +175,10 @@ impl Table {
             Reading {
                 header: header.to_owned(),
                 field: field.map(|(name, _)| *name),
-                example: values
-                    .find(|cell| !is_blank(cell))
-                    .unwrap_or_default()
-                    .to_owned(),
+                example: shortened(
+                    values.find(|cell| !is_blank(cell)).unwrap_or_default(),
+                    EXAMPLE_CHARS_MAX,
+                ),
             }
         };
         headers
@@ -192,11 +214,15 @@ impl Table {
         let width = self.headers.cells.len();
         row.cells
             .get(width)
-            .filter(|_| row.cells.len() == width + 1)
+            .filter(|_| row.cells.len() == width + 1 && self.unreadable(row).is_none())
     }
 
-    /// The fault of a row whose cells may have slipped into the wrong columns.
+    /// The fault of a row whose cells may have slipped into the wrong columns, or which a workbook
+    /// hides, has not computed, or merges with another's amount.
     pub(crate) fn overflow(&self, row: &Record) -> Option<String> {
+        if row.marks.is_workbook {
+            return self.unreadable(row).or_else(|| self.stray(row));
+        }
         let (cells, headers) = (row.cells.len(), self.headers.cells.len());
         let separator = char::from(self.separator);
         (cells > headers).then(|| {
@@ -210,46 +236,16 @@ impl Table {
     }
 }
 
-/// The offset, line and separator of the first row in which most is understood.
-fn header(text: &str, vocabulary: &Vocabulary, needed: &[&[Field]]) -> (usize, usize, u8) {
-    let mut separators: &[u8] = b";,\t|";
-    let (mut best, mut best_score) = ((0, 1, b';'), (false, 0, 0));
-    let lines = text.split_inclusive('\n').scan(0, |end, content| {
-        *end += content.len();
-        Some((*end - content.len(), content))
-    });
-    let lines = lines
-        .zip(1..)
-        .filter(|((_, content), _)| content.contains(char::is_alphanumeric));
-    for ((offset, content), line) in lines.take(TITLE_LINES_MAX) {
-        if let [b's', b'e', b'p', b'=', said, ..] = content.trim_start_matches('"').as_bytes()
-            && (said.is_ascii_punctuation() || *said == b'\t')
-        {
-            separators = std::slice::from_ref(said);
-            continue;
-        }
-        let start = &text[offset..text.floor_char_boundary(offset + HEADER_BYTES_MAX)];
-        for &separator in separators {
-            let Ok(Some(row)) = Records::new(start, separator, line).read() else {
-                continue;
-            };
-            let columns = vocabulary.columns(&row);
-            // A header is words; a row that has numbers or addresses is more likely data.
-            let labels = row
-                .filled()
-                .filter(|cell| !has_digit(cell) && !cell.contains('@'));
-            let width = if columns.is_empty() {
-                row.cells.len()
-            } else {
-                labels.count()
-            };
-            let score = (missing(&columns, needed).is_none(), columns.len(), width);
-            if score > best_score {
-                (best, best_score) = ((offset, line, separator), score);
-            }
-        }
-    }
-    best
+fn layout(headers: &Record) -> String {
+    let headers: Vec<String> = headers.cells.iter().map(folded).collect();
+    let hash = ring::digest::digest(&ring::digest::SHA256, headers.join("\n").as_bytes());
+    hex::encode(&hash.as_ref()[..16])
+}
+
+fn listed(headers: &Record) -> String {
+    let mut listed = Vec::from_iter(headers.filled().take(LISTED_MAX).map(shown));
+    listed.extend(headers.filled().nth(LISTED_MAX).map(|_| "…".to_owned()));
+    listed.join(", ")
 }
 
 fn missing(columns: &Columns, needed: &[&[Field]]) -> Option<&'static str> {

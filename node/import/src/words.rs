@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use dctrl_ui::terminal::safe::{is_invisible, shortened};
 use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
 
 /// How much of a cell a message repeats.
@@ -25,7 +26,7 @@ pub fn folded(text: &str) -> String {
             _ => plain.push(' '),
         }
     }
-    one_line(&plain)
+    joined(plain.split_whitespace(), " ")
 }
 
 /// Folded and without spaces, so that `E-Mail` and `email` are alike.
@@ -43,8 +44,19 @@ pub(crate) fn mentions(text: &str, list: &str) -> bool {
     folded(text).split(' ').any(|word| is_among(word, list))
 }
 
+/// Without control codes, marks of direction and the like. Line ends and tabs stay.
+pub(crate) fn visible(text: &str) -> String {
+    let kept = |sign: char| match sign {
+        '\n' | '\t' => Some(sign),
+        _ if is_invisible(sign) => sign.is_whitespace().then_some(' '),
+        _ => Some(sign),
+    };
+    text.chars().filter_map(kept).collect()
+}
+
+/// What is [`visible`], with one space between its words.
 pub(crate) fn one_line(text: &str) -> String {
-    joined(text.split_whitespace(), " ")
+    joined(visible(text).split_whitespace(), " ")
 }
 
 /// Joins the parts that are not empty.
@@ -69,7 +81,7 @@ pub(crate) fn distinct<'a>(parts: impl Iterator<Item = &'a str>) -> impl Iterato
 
 /// An IBAN or a currency code: no spaces, upper case.
 pub(crate) fn code(text: &str) -> String {
-    joined(text.split_whitespace(), "").to_uppercase()
+    joined(visible(text).split_whitespace(), "").to_uppercase()
 }
 
 pub(crate) fn has_digit(text: &str) -> bool {
@@ -78,9 +90,5 @@ pub(crate) fn has_digit(text: &str) -> bool {
 
 /// A cell in a message: quoted, short, and harmless to a terminal.
 pub(crate) fn shown(text: &str) -> String {
-    let mut start: String = text.chars().take(SHOWN_CHARS_MAX).collect();
-    if start.len() < text.len() {
-        start.push('…');
-    }
-    format!("{start:?}")
+    format!("{:?}", shortened(text, SHOWN_CHARS_MAX))
 }

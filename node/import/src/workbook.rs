@@ -1,11 +1,16 @@
 //! Turns the first sheet of a workbook that has any content into CSV, a line for each row.
 
+mod layout;
+pub(crate) mod marks;
+mod sheet;
+
 use std::io::Cursor;
 
-use calamine::{Data, DataRef, Ods, Reader, SheetVisible, Xls, XlsOptions, Xlsx, XlsxError};
+use calamine::{DataRef, Ods, Reader, SheetVisible, Xls, XlsOptions, Xlsx, XlsxError};
 use zip::ZipArchive;
 
-use crate::records::{COLUMNS_MAX, LINE_BREAK, ROWS_MAX};
+use self::{layout::Layout, sheet::Sheet};
+use crate::records::LINE_BREAK;
 use crate::{BYTES_MAX, SheetError, archive, words::shown};
 
 /// `calamine` keeps every cell of an ods or xls sheet in memory, also the empty ones in between.
@@ -42,36 +47,34 @@ pub(crate) fn text(bytes: &[u8], format: &'static str) -> Result<String, SheetEr
     if format == "xls" {
         let mut options = XlsOptions::default();
         options.max_cells = CELLS_MAX;
-        return dense(
-            Xls::new_with_options(file, options).map_err(|_| damaged())?,
+        let book = Xls::new_with_options(file, options).map_err(|_| damaged())?;
+        return first_sheet(
+            book,
+            dense,
+            |book, at| Some(Layout::of_xls(&book.merge_cells_by_sheet_id(at).ok()?)),
             damaged,
         );
     }
     ZipArchive::new(file.clone()).map_err(|_| damaged())?;
-    for (name, content) in archive::unpack(bytes)? {
-        if name == "content.xml" && !is_modest(&String::from_utf8_lossy(&content)) {
+    let files = archive::unpack(bytes)?;
+    if format == "ods" {
+        let contents = files
+            .iter()
+            .filter(|(name, _)| name.eq_ignore_ascii_case("content.xml"));
+        let contents = Vec::from_iter(contents.map(|(_, xml)| String::from_utf8_lossy(xml)));
+        if !contents.iter().all(|xml| is_modest(xml)) {
             return Err(too_large());
         }
+        let book = Ods::new(file).map_err(|_| damaged())?;
+        return first_sheet(
+            book,
+            dense,
+            |_, at| Layout::of_ods(contents.first()?, at),
+            damaged,
+        );
     }
-    if format == "ods" {
-        return dense(Ods::new(file).map_err(|_| damaged())?, damaged);
-    }
-    let mut book = Xlsx::new(file).map_err(|_| damaged())?;
-    first_sheet(names(&book)?, |name, csv| {
-        // Cell by cell, so that the range which a sheet declares costs nothing.
-        let mut cells = match book.worksheet_cells_reader(name) {
-            Err(XlsxError::NotAWorksheet(_)) => return Ok(()),
-            cells => cells.map_err(|_| damaged())?,
-        };
-        while let Some(cell) = cells.next_cell().map_err(|_| damaged())? {
-            let (row, column) = cell.get_position();
-            let value = DataRef::clone(cell.get_value()).into();
-            if !csv.push(row as usize, column as usize, &value)? {
-                break;
-            }
-        }
-        Ok(())
-    })
+    let book = Xlsx::new(file).map_err(|_| damaged())?;
+    first_sheet(book, sparse, |_, at| Layout::of_xlsx(&files, at), damaged)
 }
 
 fn too_large() -> SheetError {
@@ -82,47 +85,62 @@ fn too_large() -> SheetError {
     ))
 }
 
-/// Hidden sheets come last.
-fn names<'a>(book: &impl Reader<Cursor<&'a [u8]>>) -> Result<Vec<String>, SheetError> {
-    let mut sheets = Vec::from_iter(book.sheets_metadata());
+/// Reads an ods or xls sheet. `None` if it is damaged.
+fn dense<'a>(
+    book: &mut impl Reader<Cursor<&'a [u8]>>,
+    name: &str,
+    sheet: &mut Sheet,
+) -> Option<()> {
+    let range = book.worksheet_range(name).ok()?;
+    let (top, left) = range.start().unwrap_or_default();
+    for (row, column, value) in range.used_cells() {
+        if !sheet.push((top as usize + row, left as usize + column), value) {
+            break;
+        }
+    }
+    Some(())
+}
+
+/// Reads an xlsx sheet cell by cell, so that the range which it declares costs nothing.
+fn sparse(book: &mut Xlsx<Cursor<&[u8]>>, name: &str, sheet: &mut Sheet) -> Option<()> {
+    let mut cells = match book.worksheet_cells_reader(name) {
+        Err(XlsxError::NotAWorksheet(_)) => return Some(()),
+        cells => cells.ok()?,
+    };
+    while let Some(cell) = cells.next_cell().ok()? {
+        let (row, column) = cell.get_position();
+        let value = DataRef::clone(cell.get_value()).into();
+        if !sheet.push((row as usize, column as usize), &value) {
+            break;
+        }
+    }
+    Some(())
+}
+
+/// `layout` takes the position of a sheet in the workbook. Hidden sheets are tried last.
+fn first_sheet<'a, Book: Reader<Cursor<&'a [u8]>>>(
+    mut book: Book,
+    read: impl Fn(&mut Book, &str, &mut Sheet) -> Option<()>,
+    layout: impl Fn(&Book, usize) -> Option<Layout>,
+    damaged: impl Fn() -> SheetError,
+) -> Result<String, SheetError> {
+    let mut sheets = Vec::from_iter(book.sheets_metadata().iter().cloned().enumerate());
     if sheets.len() > SHEETS_MAX {
         return Err(too_large());
     }
-    sheets.sort_by_key(|sheet| sheet.visible != SheetVisible::Visible);
-    Ok(sheets.iter().map(|sheet| sheet.name.clone()).collect())
-}
-
-fn dense<'a>(
-    mut book: impl Reader<Cursor<&'a [u8]>>,
-    damaged: impl Fn() -> SheetError,
-) -> Result<String, SheetError> {
-    first_sheet(names(&book)?, |name, csv| {
-        let range = book.worksheet_range(name).map_err(|_| damaged())?;
-        let (top, left) = range.start().unwrap_or_default();
-        for (row, column, value) in range.used_cells() {
-            if !csv.push(top as usize + row, left as usize + column, value)? {
-                break;
-            }
-        }
-        Ok(())
-    })
-}
-
-fn first_sheet(
-    names: Vec<String>,
-    mut read: impl FnMut(&str, &mut Csv) -> Result<(), SheetError>,
-) -> Result<String, SheetError> {
+    sheets.sort_by_key(|(_, about)| about.visible != SheetVisible::Visible);
     let (mut text, mut filled) = (String::new(), Vec::new());
-    for name in names {
-        let mut csv = Csv {
-            is_probe: !filled.is_empty(),
-            ..Csv::default()
-        };
-        read(&name, &mut csv)?;
-        filled.extend((!csv.text.is_empty()).then(|| shown(&name)));
-        if !csv.is_probe {
-            text = csv.text;
+    for (at, about) in sheets {
+        let mut sheet = Sheet::new(!filled.is_empty());
+        read(&mut book, &about.name, &mut sheet).ok_or_else(&damaged)?;
+        if sheet.is_empty() {
+            continue;
         }
+        if filled.is_empty() {
+            sheet.require_room()?;
+            text = sheet.csv(&layout(&book, at).ok_or_else(&damaged)?)?;
+        }
+        filled.push(shown(&about.name));
     }
     if let [first, others @ ..] = &filled[..]
         && !others.is_empty()
@@ -137,67 +155,9 @@ fn first_sheet(
     Ok(text + "\n")
 }
 
-#[derive(Default)]
-struct Csv {
-    text: String,
-    row: usize,
-    column: usize,
-    /// It only matters whether the sheet is empty.
-    is_probe: bool,
-}
-
-impl Csv {
-    /// Returns whether more cells are wanted.
-    fn push(&mut self, row: usize, column: usize, value: &Data) -> Result<bool, SheetError> {
-        let cell = written(value);
-        if cell.trim().is_empty() {
-            return Ok(true);
-        }
-        if self.is_probe {
-            self.text = cell;
-            return Ok(false);
-        }
-        if row >= ROWS_MAX || column >= COLUMNS_MAX {
-            return Err(SheetError::TooManyCells { line: row + 1 });
-        }
-        if !self.text.is_empty() && (row, column) <= (self.row, self.column) {
-            return Err(SheetError::Format(t!(
-                "workbook-is-damaged",
-                format = "xlsx"
-            )));
-        }
-        let left = if row > self.row { 0 } else { self.column };
-        let gap = "\n".repeat(row - self.row) + &";".repeat(column - left);
-        self.text.extend([gap, quoted(&cell)]);
-        (self.row, self.column) = (row, column);
-        (self.text.len() <= BYTES_MAX)
-            .then_some(true)
-            .ok_or_else(too_large)
-    }
-}
-
 pub(crate) fn quoted(cell: &str) -> String {
     let cell = cell.replace("\r\n", "\n").replace(['\r', '\n'], LINE_BREAK);
     format!("\"{}\"", cell.replace('"', "\"\""))
-}
-
-fn written(value: &Data) -> String {
-    match value {
-        // A spreadsheet shows 15 digits. The rest is noise.
-        Data::Float(number) if number.abs() < 1e15 => {
-            let shown: f64 = format!("{number:.14e}").parse().unwrap_or(*number);
-            let shown = format!("{shown:.9}").parse().unwrap_or(shown);
-            (shown + 0.0).to_string()
-        }
-        // It has lost digits, and must not pass for the number of a fob or an account.
-        Data::Float(number) => format!("{number:E}").replace('E', "E+"),
-        Data::DateTime(time) if time.is_datetime() && (1.0..3e6).contains(&time.as_f64()) => {
-            let (year, month, day, ..) = time.to_ymd_hms_milli();
-            format!("{year:04}-{month:02}-{day:02}")
-        }
-        Data::DateTimeIso(time) => time.split('T').next().unwrap_or_default().to_owned(),
-        other => other.to_string(),
-    }
 }
 
 /// Whether the content of an ods file stays within the limits once its repeats are spelt out.

@@ -8,11 +8,15 @@ use maud::{Markup, html};
 use crate::{
     csv::{Dialect, Field},
     format::date,
-    terminal::safe::printable,
+    terminal::safe::{printable, shortened},
 };
 
 /// Spaces between two columns in a terminal.
 const GAP: &str = "  ";
+/// A terminal shows this much of a cell, which leaves room for an invoice or an address to copy.
+const CELL_CHARS_MAX: usize = 2_000;
+/// A longer cell juts out of its column, so that it does not widen all other rows.
+const COLUMN_CHARS_MAX: usize = 200;
 
 /// A value, together with how people see it.
 #[derive(Clone, Debug)]
@@ -227,10 +231,14 @@ impl Table {
 impl fmt::Display for Table {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         // A line break or an escape code in a member's name must not reach the terminal.
-        let texts = |row: &Vec<Cell>| row.iter().map(|cell| printable(&cell.text)).collect();
-        let mut lines: Vec<Vec<String>> = vec![self.headings.clone()];
+        let safe = |text: &String| printable(&shortened(text, CELL_CHARS_MAX));
+        let texts = |row: &Vec<Cell>| row.iter().map(|cell| safe(&cell.text)).collect();
+        let mut lines: Vec<Vec<String>> = vec![self.headings.iter().map(safe).collect()];
         lines.extend(self.rows.iter().map(texts));
-        let width = |at: usize| lines.iter().map(|line| line[at].chars().count()).max();
+        let width = |at: usize| {
+            let widths = lines.iter().map(|line| line[at].chars().count());
+            widths.map(|width| width.min(COLUMN_CHARS_MAX)).max()
+        };
         let widths: Vec<usize> = (0..self.headings.len()).filter_map(width).collect();
         for cells in &lines {
             let mut line = String::new();
@@ -272,6 +280,15 @@ späti-2     20  -
         let mut table = Table::new(&["NAME"]);
         table.row(["a\u{1b}[2J\nb"]);
         assert_eq!(table.to_string(), "NAME\na\u{fffd}[2J\u{fffd}b\n");
+    }
+
+    #[test]
+    fn a_huge_cell_is_shortened_and_cannot_turn_its_line_around() {
+        let mut table = Table::new(&["NAME", "OWES"]);
+        table.row(["a".repeat(66_000), "1".into()]);
+        table.row(["Eve \u{202e}abc", "2"]);
+        let text = table.to_string();
+        assert!(text.len() < 3_000 && text.contains("a…  1\nEve \u{fffd}abc"));
     }
 
     #[test]

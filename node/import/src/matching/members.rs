@@ -13,7 +13,7 @@ use dctrl_proto::v1::{
     AccountOpen, Club, FobAdd, MemberId, Membership, MembershipSet, MembershipTerms,
     MembershipView, PersonalDetails, Refusal,
 };
-use dctrl_ui::{features::dues, format::date, text};
+use dctrl_ui::{features::dues, format::date, terminal::safe::shortened, text};
 
 use super::directory::{Directory, Entry};
 use super::{Effect, Outcome, balances::Balances, details, fobs::Fobs, name_key, undo::Before};
@@ -22,6 +22,8 @@ use crate::{folded, members::Row};
 
 /// How far from today the ledger lets billing begin.
 const BILLED_DAYS_MAX: i64 = 366;
+/// How much of a name an outcome repeats.
+const NAME_CHARS_MAX: usize = 100;
 
 /// The settings that apply to all rows of a list.
 #[derive(Debug)]
@@ -194,10 +196,8 @@ impl Importer<'_> {
                     .unwrap_or_default();
                 (effect, joined([&*why, &balance], "; "), Actions::default())
             });
-            (
-                Outcome::new(row.line, effect, id, &row.name, reason),
-                actions,
-            )
+            let name = shortened(&row.name, NAME_CHARS_MAX);
+            (Outcome::new(row.line, effect, id, &name, reason), actions)
         };
         rows.into_iter().map(plan_row).collect()
     }
@@ -452,12 +452,8 @@ impl Importer<'_> {
                 .named(&row.payer)
                 .map(|member| &member.membership)
                 .filter(|member| member.standing().runs() && member.payer_id().is_empty());
-            let payer = payer.ok_or_else(|| {
-                t!(
-                    "members-is-not-one-member",
-                    payer = format!("{:?}", row.payer)
-                )
-            })?;
+            let payer =
+                payer.ok_or_else(|| t!("members-is-not-one-member", payer = shown(&row.payer)))?;
             (terms.plan_id, terms.payer_id) = (String::new(), payer.member_id.clone());
         } else if !row.plan.is_empty() || before.terms.is_none() {
             let only = plans
@@ -474,8 +470,7 @@ impl Importer<'_> {
                     .iter()
                     .find(|plan| [folded(&plan.id), folded(&plan.name)].contains(&folded(named)))
             });
-            let plan =
-                plan.ok_or_else(|| t!("members-club-has-no-plan", name = format!("{named:?}")))?;
+            let plan = plan.ok_or_else(|| t!("members-club-has-no-plan", name = shown(named)))?;
             (terms.plan_id, terms.payer_id) = (plan.id.clone(), MemberId::NONE);
         }
         Ok(terms)

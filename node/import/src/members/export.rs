@@ -1,15 +1,18 @@
 //! Writes a member list that can be imported again without changing anything.
 
+use std::collections::BTreeMap;
+
 use dctrl_proto::{
     calendar::Day,
     v1::{DuesInvoice, MembershipView, Sats},
 };
 use dctrl_ui::csv::{Dialect, Field};
+use dctrl_ui::format::money;
 
 const HEADINGS: &str = "member_id number name mail phone address born_on iban notes plan \
     reduction_percent payer groups joined_on left_on standing reference open_sats mandate_id \
-    mandate_signed_on account_holder";
-/// These details came later, and stand last so that the other columns keep their places.
+    mandate_signed_on account_holder open_amount";
+/// These details came later, and follow the others so that those keep their places.
 const MANDATE_FIELDS: usize = 3;
 
 /// Writes the members as CSV for a spreadsheet.
@@ -57,5 +60,27 @@ fn row(view: &MembershipView) -> Vec<Field> {
         Field::number(view.open.iter().map(DuesInvoice::open_sats).sum::<Sats>().0),
     ]);
     cells.extend(mandate);
+    cells.push(owed(&view.open));
     cells
+}
+
+/// What is open in the club's currency. Debts in several currencies are listed, not added up.
+fn owed(invoices: &[DuesInvoice]) -> Field {
+    let mut sums = BTreeMap::<_, i64>::new();
+    for invoice in invoices {
+        let sum = sums
+            .entry((&invoice.currency, invoice.decimals))
+            .or_default();
+        *sum = sum.saturating_add_unsigned(invoice.open_amount());
+    }
+    match Vec::from_iter(sums)[..] {
+        [] => Field::number(0),
+        [((_, decimals), sum)] => Field::Decimal(sum, decimals),
+        ref several => {
+            let sums = several
+                .iter()
+                .map(|&((currency, decimals), sum)| money::local(currency, decimals, sum));
+            Field::text(Vec::from_iter(sums).join(" + "))
+        }
+    }
 }

@@ -8,12 +8,16 @@ mod status;
 mod vcard;
 
 use dctrl_proto::calendar::Day;
+use dctrl_ui::terminal::safe::shortened;
 use jiff::civil::Date;
 
 use crate::table::{Table, is_footer};
 use crate::words::joined;
 use crate::{Options, SheetError, columns::Field, dates::Calendar, records::Record};
 pub use export::export;
+
+/// How much of a row that is skipped a note repeats.
+const NOTE_CHARS_MAX: usize = 400;
 
 /// The members in a file.
 #[derive(Clone, Default, Debug, PartialEq)]
@@ -22,7 +26,7 @@ pub struct List {
     pub rows: Vec<Row>,
     /// The headers of the columns that were not read.
     pub ignored: Vec<String>,
-    /// What else was not read: titles, footers, other sheets, columns without a header.
+    /// What else was not read: titles, footers, hidden rows, other sheets, columns without a header.
     pub notes: Vec<String>,
 }
 
@@ -98,24 +102,26 @@ pub fn read(bytes: &[u8], options: &Options) -> Result<List, SheetError> {
     use fields::*;
 
     let mut table = table(bytes, &[WHO], options)?;
-    let mut skipped = Vec::from_iter(table.rows.extract_if(.., |record| is_footer(record)));
+    let (mut skipped, rows): (Vec<_>, _) = std::mem::take(&mut table.rows)
+        .into_iter()
+        .partition(|row| row.marks.is_hidden || is_footer(row) || table.is_heading(row));
+    table.rows = rows;
     skipped.append(&mut table.footers);
+    table.spread();
     let days = table.every(&[BORN_ON, JOINED_ON, LEFT_ON, MANDATE_SIGNED_ON]);
     let calendar = Calendar::of(days, options);
-    let is_workbook = crate::workbook::format(bytes).is_some();
-    let row = |record| row::read(&table, record, &calendar, options.today, is_workbook);
+    let row = |record| row::read(&table, record, &calendar, options.today);
     let title = Some(table.first_line()).filter(|line| *line > 1);
     let title = title.map(|line| t!("members-lines-above-are-not", line = line));
     let unheaded = table
         .unheaded()
         .map(|at| t!("members-column-has-no-header", column = at));
     let footer = |record: &Record| {
-        let text = joined(record.filled(), " ");
-        t!(
-            "members-line-is-no-member",
-            line = record.line,
-            text = format!("{text:.400}")
-        )
+        let text = shortened(&joined(record.filled(), " "), NOTE_CHARS_MAX);
+        match record.marks.is_hidden {
+            true => t!("members-line-is-hidden", line = record.line, text = text),
+            false => t!("members-line-is-no-member", line = record.line, text = text),
+        }
     };
     Ok(List {
         rows: table.rows.iter().map(row).collect(),

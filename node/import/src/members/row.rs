@@ -7,6 +7,17 @@ use super::{Row, fields::*};
 use crate::words::{code, distinct, folded, has_digit, is_among, joined, key, one_line, shown};
 use crate::{SheetError, columns::Field, dates::Calendar, numbers, records::Record, table::Table};
 
+const NAMES: &[Field] = &[NAME, FIRST_NAME, MIDDLE_NAME, LAST_NAME];
+const PLACES: &[Field] = &[
+    ADDRESS,
+    STREET,
+    HOUSE_NUMBER,
+    POSTCODE,
+    TOWN,
+    REGION,
+    COUNTRY,
+];
+
 const YES: &str = "yes true ja wahr oui si x";
 /// What people write where there is nothing to write.
 const NO: &str = "no false none unknown nomail noemail na nein falsch kein keine keiner ohne \
@@ -23,13 +34,7 @@ fn meant(cell: &str) -> &str {
     }
 }
 
-pub(super) fn read(
-    table: &Table,
-    record: &Record,
-    calendar: &Calendar,
-    today: Date,
-    is_workbook: bool,
-) -> Row {
+pub(super) fn read(table: &Table, record: &Record, calendar: &Calendar, today: Date) -> Row {
     let cell = |field| table.cell(record, field);
     let said = |field| table.cells(record, field).map(meant);
     let groups = table
@@ -47,16 +52,16 @@ pub(super) fn read(
         iban: code(meant(cell(IBAN))),
         fob: joined(said(FOB), "; "),
         balance: cell(BALANCE).into(),
-        notes: joined(table.cells(record, NOTES), "; "),
+        notes: joined(table.parts(record, NOTES, &[NOTES]), "; "),
         plan: one_line(cell(PLAN)),
         payer: one_line(meant(cell(PAYER))),
         groups: distinct(groups).map(one_line).collect(),
-        reduction_percent: percent(cell(REDUCTION_PERCENT), is_workbook),
+        reduction_percent: percent(cell(REDUCTION_PERCENT), record.marks.is_workbook),
         has_left: status == Status::Gone,
         mandate_id: meant(cell(MANDATE_ID)).into(),
         account_holder: one_line(cell(ACCOUNT_HOLDER)),
         remarks: Vec::from_iter(further),
-        faults: Vec::from_iter(table.overflow(record)),
+        faults: Vec::from_iter(table.overflow(record).or_else(|| merged(table, record))),
         ..Row::default()
     };
     if status == Status::Unclear {
@@ -98,6 +103,15 @@ pub(super) fn read(
         row.faults.push(t!("row-row-has-no-name"));
     }
     row
+}
+
+/// A family may share a plan or a last name, but not the whole name or an opening balance.
+fn merged(table: &Table, record: &Record) -> Option<String> {
+    if table.inherited(record, NAMES).is_some() {
+        return Some(t!("workbook-name-is-merged"));
+    }
+    let cell = table.inherited(record, &[BALANCE])?;
+    Some(t!("workbook-amount-is-merged", cell = cell))
 }
 
 /// Fills in the days, and returns what is wrong with them.
@@ -202,7 +216,7 @@ fn mail(cell: &str) -> (&str, Option<String>) {
 /// also "Apellidos".
 fn name(table: &Table, record: &Record) -> String {
     let [whole, first, middle, last] =
-        [NAME, FIRST_NAME, MIDDLE_NAME, LAST_NAME].map(|field| table.cell(record, field));
+        [NAME, FIRST_NAME, MIDDLE_NAME, LAST_NAME].map(|field| part(table, record, field, NAMES));
     let adds = |part| {
         let [whole, part] = [whole, part].map(|name| format!(" {} ", folded(name)));
         whole == part || !whole.contains(&part)
@@ -219,15 +233,23 @@ fn name(table: &Table, record: &Record) -> String {
 }
 
 fn address(table: &Table, record: &Record) -> String {
-    let cell = |field| table.cell(record, field);
-    let lines = table
-        .cells(record, ADDRESS)
-        .chain(table.cells(record, STREET))
+    let cell = |field| part(table, record, field, PLACES);
+    let lines = [ADDRESS, STREET]
+        .into_iter()
+        .flat_map(|field| table.parts(record, field, PLACES))
         .flat_map(str::lines);
     let street = joined(lines.map(|line| line.trim().trim_end_matches(',')), ", ");
     let street = joined([&street, cell(HOUSE_NUMBER)], " ");
     let town = joined([cell(POSTCODE), cell(TOWN)], " ");
     one_line(&joined([&street, &town, cell(REGION), cell(COUNTRY)], ", "))
+}
+
+fn part<'a>(table: &Table, record: &'a Record, field: Field, whole: &[Field]) -> &'a str {
+    table
+        .parts(record, field, whole)
+        .first()
+        .copied()
+        .unwrap_or_default()
 }
 
 /// Some exports write the number 12 as `12.0`.

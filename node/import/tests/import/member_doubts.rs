@@ -2,6 +2,7 @@
 
 use dctrl_import::matching::Effect::*;
 use dctrl_import::members::export;
+use dctrl_proto::v1::DuesInvoice;
 
 use crate::club::{Lab, effects};
 
@@ -144,14 +145,14 @@ fn a_family_that_the_ledger_would_refuse_is_refused_before() {
 }
 
 #[test]
-fn a_mandate_is_exported_last_and_does_not_pass_to_another_account() {
+fn a_mandate_is_exported_and_does_not_pass_to_another_account() {
     let head = "Name;Mail;IBAN;Mandatsreferenz;Mandatsdatum;Kontoinhaber";
     let mut lab = Lab::with(&format!(
         "{head}\nEva;e@example.org;{IBAN};M-1;3.4.2020;Tom"
     ));
     let file = export(&lab.present, b',');
     assert!(file.contains("open_sats,mandate_id,mandate_signed_on,account_holder"));
-    assert!(file.trim_end().ends_with("M-1,2020-04-03,Tom"), "{file}");
+    assert!(file.trim_end().ends_with("M-1,2020-04-03,Tom,0"), "{file}");
     let kept = lab.plan(&file.replace(IBAN, OTHER_IBAN)).remove(0).0;
     assert!(kept.reason.contains("keeps the old mandate"), "{kept:?}");
     let moved = format!("Name;Mail;IBAN\nEva;e@example.org;{OTHER_IBAN}");
@@ -166,5 +167,38 @@ fn a_year_of_joining_agrees_with_any_day_in_it() {
     assert_eq!(
         effects(&lab.import("Name;Eintritt\nEva;2019\nTom;2019")),
         [Nothing, Add]
+    );
+}
+
+#[test]
+fn the_export_says_what_is_owed_and_an_import_does_not_read_it() {
+    let mut lab = Lab::with("Name\nEva");
+    let invoice = |amount, transferred_amount| DuesInvoice {
+        amount,
+        transferred_amount,
+        currency: "EUR".into(),
+        decimals: 2,
+        ..DuesInvoice::default()
+    };
+    lab.present[0].open = vec![invoice(2_000, 0), invoice(2_000, 1_950)];
+    let file = export(&lab.present, b',');
+    assert!(
+        file.contains(",open_amount\r\n") && file.ends_with(",20.50\r\n"),
+        "{file}"
+    );
+    let list = dctrl_import::members::read(file.as_bytes(), &crate::options()).unwrap();
+    assert_eq!(list.rows[0].balance, "");
+    assert_eq!(effects(&lab.import(&file)), [Nothing]);
+}
+
+#[test]
+fn an_outcome_repeats_only_the_start_of_a_huge_cell() {
+    let huge = "a".repeat(66_000);
+    let all =
+        Lab::with("Name\nEva").import(&format!("Name,Plan,Payer\n{huge}\nTom,{huge}\nIda,,{huge}"));
+    assert_eq!(effects(&all), [Cannot; 3]);
+    assert!(
+        all.iter()
+            .all(|it| it.description.len() < 300 && it.description.contains('…'))
     );
 }

@@ -1,5 +1,8 @@
 //! Workbooks, archives, vCards and the exports of other programs.
 
+mod oversized;
+mod workbooks;
+
 use std::io::{Cursor, Write};
 
 use dctrl_import::members::{List, read};
@@ -21,9 +24,14 @@ fn zip(files: &[(&str, &str)]) -> Vec<u8> {
 }
 
 fn xlsx(rows: &str) -> Vec<u8> {
+    xlsx_with(rows, "")
+}
+
+/// `after` follows the rows of each sheet.
+fn xlsx_with(rows: &str, after: &str) -> Vec<u8> {
     let sheet = |rows| {
         format!(
-            "<worksheet><dimension ref='A1:XFD1048576'/><sheetData>{rows}</sheetData></worksheet>"
+            "<worksheet><dimension ref='A1:XFD1048576'/><sheetData>{rows}</sheetData>{after}</worksheet>"
         )
     };
     let link = |id, kind, target| {
@@ -34,7 +42,7 @@ fn xlsx(rows: &str) -> Vec<u8> {
     let sheets =
         link("a", "worksheet", "worksheets/a.xml") + &link("b", "worksheet", "worksheets/b.xml");
     let book = "<workbook><sheets><sheet name='Now' r:id='a'/><sheet name='Old' r:id='b'/>\
-        </sheets></workbook>";
+        </sheets><calcPr fullCalcOnLoad='1'/></workbook>";
     let styles =
         "<styleSheet><cellXfs><xf numFmtId='0'/><xf numFmtId='14'/></cellXfs></styleSheet>";
     zip(&[
@@ -94,7 +102,11 @@ fn an_ods_may_repeat_empty_cells_without_end_but_not_filled_ones() {
     };
     let day = "office:value-type='date' office:date-value='2020-03-03T10:00:00'";
     let file = ods(&(row(2, 1_024, "") + &row(1, 2, day) + &row(1_000_000, 1_024, "")));
-    assert_eq!(text(&file).unwrap(), "\n\n\"2020-03-03\";\"2020-03-03\"\n");
+    assert!(
+        text(&file)
+            .unwrap()
+            .starts_with("\n\n\"2020-03-03\";\"2020-03-03\";")
+    );
     let error = text(&ods(&row(90_000, 1_000, day))).unwrap_err();
     assert!(error.to_string().contains("cells"), "{error}");
 }

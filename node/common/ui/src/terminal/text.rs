@@ -5,6 +5,7 @@ use dctrl_proto::{
     v1::{FiatPrice, PaymentState, Rate, Sats, SignedSats, VendState, product},
 };
 
+use super::safe::shortened;
 use crate::format::{date, number};
 
 /// Hexadecimal digits of an id that are shown.
@@ -44,11 +45,7 @@ pub fn short(bytes: &[u8]) -> String {
 /// The start of a long id; `-` for an empty one.
 #[must_use]
 pub fn short_text(id: &str) -> String {
-    match id.char_indices().nth(SHORT_DIGITS) {
-        None if id.is_empty() => "-".to_owned(),
-        None => id.to_owned(),
-        Some((end, _)) => format!("{}…", &id[..end]),
-    }
+    shortened(or_dash(id), SHORT_DIGITS)
 }
 
 /// A text, or `-` for an empty one, so that a table keeps its columns.
