@@ -1,30 +1,22 @@
 //! SEPA direct debits: what can be collected, the advance notice, and the file for the bank.
 
-use std::collections::BTreeMap;
+mod days;
+mod mandates;
+#[cfg(test)]
+mod tests;
 
 use dctrl_proto::bank::PARTS_MAX;
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::{
-    DebitItem, DebitStart, DirectDebit, DuesInvoice, Membership, MembershipView, PersonalDetails,
+    DebitItem, DebitStart, DirectDebit, DuesInvoice, MemberId, MembershipView, PersonalDetails,
 };
 use dctrl_ui::features::dues;
 use dctrl_ui::format::date;
 
 use crate::pdf::Block;
 use crate::{Error, Issuer, invoice, sepa};
-
-/// The reference of a member's mandate. Banks expect a new one for each mandate, so the usual one
-/// has the day of signing in it.
-fn mandate_id(membership: &Membership, details: &PersonalDetails) -> String {
-    match (
-        details.mandate_id.as_str(),
-        details.mandate_signed_on.as_str(),
-    ) {
-        ("", "") => t!("documents-follows-by-email"),
-        ("", day) => format!("{}-{}", membership.reference(), day.replace('-', "")),
-        (given, _) => given.to_owned(),
-    }
-}
+pub use days::{check_day, earliest_day, upload_by};
+use mandates::Mandates;
 
 /// Whether an invoice's debit has come back, or it is the fee for that. The member was asked to
 /// transfer the money, so it is collected only if the treasurer says so.
@@ -63,7 +55,7 @@ pub fn notice(issuer: &Issuer, view: &MembershipView, invoice: &DuesInvoice) -> 
     };
     let mandate = t!(
         "documents-mandate-reference",
-        id = mandate_id(&membership, &details)
+        id = mandates::reference(&membership, &details)
     );
     let creditor = t!("documents-creditor-id", id = issuer.invoicing.creditor_id);
     format!("{first}\n\n{mandate}\n{creditor}")
@@ -76,19 +68,41 @@ pub struct Collectable<'v> {
     pub invoice: &'v DuesInvoice,
     /// The member gets no email, so the treasurer has to give the notice herself.
     pub lacks_email: bool,
+    /// Why the bank would reject it. It has to be left out then.
+    pub obstacle: Option<String>,
+    /// No known debit has used the mandate for 36 months. One from an earlier program may have.
+    pub may_have_lapsed: bool,
 }
 
-/// The invoices that can be collected today.
+impl Collectable<'_> {
+    /// What the treasurer has to know about the mandate.
+    #[must_use]
+    pub fn warning(&self) -> Option<String> {
+        match &self.obstacle {
+            Some(reason) => Some(t!("papers-debit-left-out", reason = reason)),
+            None => self
+                .may_have_lapsed
+                .then(|| t!("papers-debit-may-have-lapsed")),
+        }
+    }
+}
+
+/// The open invoices of all members who have signed a mandate by today, for a debit on
+/// `collect_on`. `debits` are the club's earlier ones.
 #[must_use]
-pub fn collectable(members: &[MembershipView], today: Day) -> Vec<Collectable<'_>> {
-    let today = today.to_string();
-    let has_signed = |view: &&MembershipView| {
-        view.details
-            .iter()
-            .any(|it| it.has_mandate() && it.mandate_signed_on <= today)
-    };
+pub fn collectable<'v>(
+    issuer: &Issuer,
+    members: &'v [MembershipView],
+    debits: &[DirectDebit],
+    today: Day,
+    collect_on: Day,
+) -> Vec<Collectable<'v>> {
+    let mandates = Mandates::new(issuer, members, &today.to_string());
+    let unused = mandates.unused(debits, collect_on);
+    let memberships = members.iter().flat_map(|view| &view.membership);
     let mut all = Vec::new();
-    for view in members.iter().filter(has_signed) {
+    for mandate in memberships.filter_map(|it| mandates.of(&it.member_id)) {
+        let view = mandate.view;
         let lacks_email = !view
             .person
             .iter()
@@ -97,24 +111,51 @@ pub fn collectable(members: &[MembershipView], today: Day) -> Vec<Collectable<'_
         all.extend(open.map(|invoice| Collectable {
             invoice,
             lacks_email,
+            obstacle: mandates.check(mandate).err(),
+            may_have_lapsed: unused.contains(&mandate.membership.member_id),
         }));
     }
     all
 }
 
-/// The first weekday that leaves members their days of notice.
-#[must_use]
-pub fn earliest_day(issuer: &Issuer, today: Day) -> Day {
-    let day = today.plus(issuer.invoicing.debit_notice_days.max(1));
-    match day.0.weekday().to_monday_zero_offset() {
-        weekend @ 5.. => day.plus(7 - weekend),
-        _ => day,
-    }
+/// A member's name, or else the id.
+fn name<'a>(members: &'a [MembershipView], id: &'a MemberId) -> &'a str {
+    let is_it = |view: &&MembershipView| view.membership.iter().any(|it| it.member_id == *id);
+    let details = members
+        .iter()
+        .find(is_it)
+        .and_then(|it| it.details.as_ref());
+    details.map_or(id.as_str(), |it| &it.name)
 }
 
 /// The actions that start collecting these invoices: one for each thousand.
-#[must_use]
-pub fn start(issuer: &Issuer, collect_on: &str, mut invoice_ids: Vec<String>) -> Vec<DebitStart> {
+///
+/// # Errors
+/// Says why the bank would reject the day or one of the debits.
+pub fn start(
+    issuer: &Issuer,
+    members: &[MembershipView],
+    today: Day,
+    collect_on: &str,
+    mut invoice_ids: Vec<String>,
+) -> Result<Vec<DebitStart>, String> {
+    mandates::club_iban(issuer)?;
+    check_day(issuer, collect_on, today)?;
+    let mandates = Mandates::new(issuer, members, &today.to_string());
+    for id in invoice_ids.iter().map(|id| DuesInvoice::member_in(id)) {
+        let mandate = mandates
+            .of(&id)
+            .ok_or_else(|| t!("papers-debit-no-mandate"));
+        mandate
+            .and_then(|it| mandates.check(it))
+            .map_err(|reason| {
+                t!(
+                    "papers-debit-member-refused",
+                    name = name(members, &id),
+                    reason = reason
+                )
+            })?;
+    }
     invoice_ids.sort();
     invoice_ids.dedup();
     let start = |ids: &[String]| DebitStart {
@@ -122,7 +163,7 @@ pub fn start(issuer: &Issuer, collect_on: &str, mut invoice_ids: Vec<String>) ->
         collect_on: collect_on.to_owned(),
         invoice_ids: ids.to_vec(),
     };
-    invoice_ids.chunks(PARTS_MAX).map(start).collect()
+    Ok(invoice_ids.chunks(PARTS_MAX).map(start).collect())
 }
 
 /// Such as `direct-debit-3-2027-02-01.xml`.
@@ -140,29 +181,25 @@ pub fn file(
     debit: &DirectDebit,
     members: &[MembershipView],
 ) -> Result<String, String> {
-    let iban = issuer
-        .sepa_account()
-        .filter(|_| issuer.club.can_debit(&issuer.invoicing));
-    let iban = iban.ok_or_else(|| t!("documents-direct-debits-need-dues"))?;
+    let iban = mandates::club_iban(issuer)?;
     if debit.is_cancelled {
         return Err(t!("documents-this-direct-debit-was"));
     }
-    let members = BTreeMap::from_iter(members.iter().filter_map(|view| {
-        let membership = view.membership.as_ref()?;
-        Some((
-            &membership.member_id,
-            (view, membership, view.details.as_ref()?),
-        ))
-    }));
+    if let Some(Err(why)) = Day::parse(&debit.collect_on).map(days::require_banking_day) {
+        return Err(format!("{why} {}", t!("papers-debit-announce-again")));
+    }
+    let mandates = Mandates::new(issuer, members, &debit.collect_on);
     let one = |item: &DebitItem| {
         let id = item.member_id();
-        let found = members
-            .get(&id)
-            .filter(|(.., details)| details.has_mandate());
-        let (view, membership, details) = found.ok_or_else(|| {
+        let mandate = mandates
+            .of(&id)
+            .ok_or_else(|| t!("documents-has-no-mandate-any", name = name(members, &id)))?;
+        let (view, membership, details) = (mandate.view, mandate.membership, mandate.details);
+        let address = mandates.check(mandate).map_err(|reason| {
             t!(
-                "documents-has-no-mandate-any",
-                name = members.get(&id).map_or(id.as_str(), |(.., it)| &it.name)
+                "papers-debit-member-refused",
+                name = details.name,
+                reason = reason
             )
         })?;
         let invoice = view.open.iter().find(|it| {
@@ -181,8 +218,9 @@ pub fn file(
                 .find(|it| !it.is_empty())
                 .cloned()
                 .unwrap_or_default(),
+            address,
             iban: details.iban.clone(),
-            mandate_id: mandate_id(membership, details),
+            mandate_id: mandate.reference.clone(),
             mandate_signed_on: details.mandate_signed_on.clone(),
             text: format!(
                 "{reference} {} {}",
@@ -234,7 +272,7 @@ pub fn mandate_form(issuer: &Issuer, view: &MembershipView) -> Result<Vec<u8>, E
                 (t!("documents-creditor-id-2"), own.creditor_id.clone()),
                 (
                     t!("documents-mandate-reference-2"),
-                    mandate_id(&membership, &details),
+                    mandates::reference(&membership, &details),
                 ),
             ],
         },

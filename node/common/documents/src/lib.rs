@@ -4,7 +4,7 @@
 //! - [`debit`] prepares SEPA direct debits, with their notices and the file for the bank.
 //! - [`books`] exports a year for an accounting program or a tax adviser.
 //!
-//! Nothing here opens a file, reads a clock or uses the network.
+//! Nothing here reads a clock or uses the network, and the only files it opens are installed fonts.
 
 #[macro_use]
 extern crate dctrl_ui;
@@ -16,7 +16,7 @@ pub mod invoice;
 mod pdf;
 mod sepa;
 
-pub use pdf::Error;
+pub use pdf::{Error, is_logo, unprintable};
 
 use dctrl_proto::v1::{Club, ClubReply, Invoicing, InvoicingSet, PlanTax};
 use dctrl_ui::text::Language;
@@ -28,6 +28,8 @@ pub struct Issuer {
     pub club: Club,
     /// Its details. The name is never empty.
     pub invoicing: Invoicing,
+    /// Its logo, or empty for none. Documents leave it out unless [`is_logo`] holds.
+    pub logo: Vec<u8>,
 }
 
 impl Issuer {
@@ -37,7 +39,11 @@ impl Issuer {
         if invoicing.name.is_empty() {
             site_name.clone_into(&mut invoicing.name);
         }
-        Self { club, invoicing }
+        Self {
+            club,
+            invoicing,
+            logo: Vec::new(),
+        }
     }
 
     /// The club's IBAN, if it can be paid in euros.
@@ -64,6 +70,7 @@ impl Issuer {
             title,
             language: Language::current().code().to_owned(),
             footer: format!("{first}\n{footer}").trim().replace('\r', ""),
+            logo: self.logo.clone(),
             blocks,
         }
     }

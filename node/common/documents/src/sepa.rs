@@ -1,10 +1,13 @@
 //! What banks read: files of SEPA direct debits, and the text of a QR code for a transfer.
 
+use dctrl_ui::format::address::Fields;
 use unicode_normalization::UnicodeNormalization;
 
 const NOT_PROVIDED: &str = "NOTPROVIDED";
 const LONGEST_ID: usize = 35;
 const LONGEST_NAME: usize = 70;
+const LONGEST_POSTCODE: usize = 16;
+const LONGEST_TOWN: usize = 35;
 const LONGEST_TEXT: usize = 140;
 const MOST_CENTS: u64 = 99_999_999_999;
 
@@ -28,6 +31,8 @@ pub(crate) struct Debit {
     pub(crate) cents: u64,
     /// The holder of the account.
     pub(crate) name: String,
+    /// Banks need it if either account is outside the EEA.
+    pub(crate) address: Option<Fields>,
     /// The account that the money comes from.
     pub(crate) iban: String,
     /// The reference of the mandate. At most 35 characters of the SEPA set.
@@ -118,6 +123,7 @@ impl Debit {
         let mandate = field(&self.mandate_id, LONGEST_ID);
         let signed_on = field(&self.mandate_signed_on, LONGEST_ID);
         let name = field(&self.name, LONGEST_NAME);
+        let address = self.address.as_ref().map(address_xml).unwrap_or_default();
         let iban = compact(&self.iban);
         let text = field(&self.text, LONGEST_TEXT);
         format!(
@@ -129,13 +135,24 @@ impl Debit {
           <DtOfSgntr>{signed_on}</DtOfSgntr>
         </MndtRltdInf></DrctDbtTx>
         <DbtrAgt><FinInstnId><Othr><Id>{NOT_PROVIDED}</Id></Othr></FinInstnId></DbtrAgt>
-        <Dbtr><Nm>{name}</Nm></Dbtr>
+        <Dbtr><Nm>{name}</Nm>{address}</Dbtr>
         <DbtrAcct><Id><IBAN>{iban}</IBAN></Id></DbtrAcct>
         <RmtInf><Ustrd>{text}</Ustrd></RmtInf>
       </DrctDbtTxInf>
 "#
         )
     }
+}
+
+fn address_xml(address: &Fields) -> String {
+    let optional = |tag: &str, text: &str, longest| match reduce(text, longest).as_str() {
+        "" => String::new(),
+        text => format!("<{tag}>{text}</{tag}>"),
+    };
+    let street = optional("StrtNm", &address.street, LONGEST_NAME);
+    let postcode = optional("PstCd", &address.postcode, LONGEST_POSTCODE);
+    let (town, country) = (field(&address.town, LONGEST_TOWN), address.country);
+    format!("<PstlAdr>{street}{postcode}<TwnNm>{town}</TwnNm><Ctry>{country}</Ctry></PstlAdr>")
 }
 
 /// The text of a QR code that fills in a transfer in a banking app (EPC069-12, version 002).
@@ -233,6 +250,7 @@ mod tests {
             end_to_end_id: format!("debit-{cents}"),
             cents,
             name: "</Nm>Ann".into(),
+            address: None,
             iban: "de89 3704 0044 0532 0130 00".into(),
             mandate_id: "M-1".into(),
             mandate_signed_on: "2026-01-31".into(),

@@ -3,6 +3,7 @@
 use axum::response::Response;
 use dctrl_documents::{Issuer, debit};
 use dctrl_proto::{
+    calendar::Day,
     site::Permission,
     v1::{DebitCancel, DebitStart, DirectDebit, MembershipView, Refusal},
 };
@@ -58,7 +59,7 @@ async fn page(admin: Admin) -> Result<Response, ErrorPage> {
         div class="stack" {
             @if !debits.is_empty() { (started(&admin, &debits, &members)) }
             @if issuer.club.can_debit(&issuer.invoicing) {
-                (new_debit(&admin, &issuer, &members))
+                (new_debit(&admin, &issuer, &members, &debits))
             } @else {
                 section {
                     p { (t!("debits-to-collect-dues-by")) }
@@ -78,11 +79,15 @@ async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     ))
 }
 
-fn new_debit(admin: &Admin, issuer: &Issuer, members: &[MembershipView]) -> Markup {
-    let (names, all) = (
-        Names::of_members(members),
-        debit::collectable(members, admin.today()),
-    );
+fn new_debit(
+    admin: &Admin,
+    issuer: &Issuer,
+    members: &[MembershipView],
+    debits: &[DirectDebit],
+) -> Markup {
+    let (names, today) = (Names::of_members(members), admin.today());
+    let earliest = debit::earliest_day(issuer, today);
+    let all = debit::collectable(issuer, members, debits, today, earliest);
     let mut table = Table::new(&[
         t!("common-member"),
         t!("common-period"),
@@ -91,13 +96,15 @@ fn new_debit(admin: &Admin, issuer: &Issuer, members: &[MembershipView]) -> Mark
     ]);
     for it in &all {
         let (invoice, name) = (it.invoice, names.of(&it.invoice.member_id));
+        let is_possible = it.obstacle.is_none();
         let notes = [
+            it.warning(),
             debit::follows_return(invoice).then(|| t!("debits-last-debit-came-back")),
-            it.lacks_email.then(|| t!("debits-they-get-no-email")),
+            (is_possible && it.lacks_email).then(|| t!("debits-they-get-no-email")),
         ];
         table.row([
             Cell::from(name).with_html(html! {
-                label class="tick" { input type="checkbox" name="invoice" value=(invoice.id) checked[!debit::follows_return(invoice)]; (name) }
+                label class="tick" { input type="checkbox" name="invoice" value=(invoice.id) checked[is_possible && !debit::follows_return(invoice)] disabled[!is_possible]; (name) }
             }),
             dues::period(invoice).into(),
             admin.money_cell(invoice.open_amount()),
@@ -107,7 +114,8 @@ fn new_debit(admin: &Admin, issuer: &Issuer, members: &[MembershipView]) -> Mark
     table.sort(0, false);
     let inputs = html! {
         div class="table" { (table.html()) }
-        (form::day(&t!("debits-collect-on"), "collect_on", &debit::earliest_day(issuer, admin.today()).to_string()))
+        (form::day(&t!("debits-collect-on"), "collect_on", &earliest.to_string()))
+        p class="quiet" { (t!("papers-debit-file-is-due")) }
     };
     let form = admin
         .composed::<DebitStart>("debit", json!({}))
@@ -125,6 +133,7 @@ fn new_debit(admin: &Admin, issuer: &Issuer, members: &[MembershipView]) -> Mark
 fn started(admin: &Admin, debits: &[DirectDebit], members: &[MembershipView]) -> Markup {
     let mut table = Table::new(&[
         t!("debits-collect-on"),
+        t!("papers-debit-upload-by"),
         parts::right(&t!("money-invoices")),
         parts::right(&t!("report-total")),
         t!("common-status"),
@@ -151,12 +160,16 @@ fn started(admin: &Admin, debits: &[DirectDebit], members: &[MembershipView]) ->
             @if open == it.items.len() { a class="act" href=(admin.link(&[("file", &it.number.to_string())])) download { (t!("debits-download-file")) } }
             @if open > 0 { (cancel.dialog(&t!("debits-call-off"), &t!("debits-call-off-this-direct"), &t!("debits-call-off"))) }
         };
+        let upload_by = Day::parse(&it.collect_on)
+            .filter(|_| open == it.items.len())
+            .map(|day| date::day(&debit::upload_by(day).to_string()));
         table.row([
             Cell::from(t!(
                 "debits-no",
                 day = date::day(&it.collect_on),
                 number = it.number
             )),
+            upload_by.unwrap_or_default().into(),
             it.items.len().to_string().into(),
             admin.money_cell(it.total()),
             parts::tag_cell(status),
@@ -168,17 +181,17 @@ fn started(admin: &Admin, debits: &[DirectDebit], members: &[MembershipView]) ->
 }
 
 async fn start(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
+    admin.require(Permission::Cash)?;
     let ids = posted
         .all("invoice")
         .into_iter()
         .map(str::to_owned)
         .collect();
+    let issuer = admin.issuer(&admin.site_id).await?;
+    let members = admin.people().await?.copy_views();
+    let day = posted.text("collect_on");
     let mut plan = Plan::default();
-    for action in debit::start(
-        &admin.issuer(&admin.site_id).await?,
-        posted.text("collect_on"),
-        ids,
-    ) {
+    for action in debit::start(&issuer, &members, admin.today(), day, ids).map_err(invalid)? {
         plan.add(&action);
     }
     Ok(plan)

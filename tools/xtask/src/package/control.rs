@@ -86,6 +86,11 @@ pub(super) fn write(
         Contents::Everything => (Contents::Agent.name(), EVERYTHING),
         Contents::Agent => (Contents::Everything.name(), AGENT),
     };
+    // Invoices need these for names in scripts that the built-in font lacks.
+    let (fonts, more_fonts) = match contents {
+        Contents::Everything => (", fonts-noto-core", ", fonts-noto-cjk"),
+        Contents::Agent => ("", ""),
+    };
     let control = format!(
         "Package: {name}
 Version: {version}
@@ -93,8 +98,8 @@ Architecture: {architecture}
 Maintainer: The DCTRL maintainers <dctrl@localhost>
 Installed-Size: {kib}
 Depends: {depends}, adduser
-Recommends: chrony | time-daemon
-Suggests: pcscd
+Recommends: chrony | time-daemon{fonts}
+Suggests: pcscd{more_fonts}
 Conflicts: {other}
 Replaces: {other}
 Section: net

@@ -3,8 +3,9 @@
 use qrcode::bits::Bits;
 use qrcode::{Color, EcLevel, QrCode, Version};
 
+use super::fonts::Fonts;
 use super::pages::{Mark, Shape, Strip};
-use super::text::{Fonts, Style};
+use super::text::Style;
 use super::{Block, Error, LEFT, MM, RIGHT, TOP, WIDTH, table};
 
 // The address and the start of the text according to DIN 5008, form B.
@@ -17,7 +18,8 @@ const QR_SIDE: f32 = 32.0 * MM;
 /// Scanners need an empty margin four squares wide.
 const QR_MARGIN: f32 = 6.0 * MM;
 
-pub(super) fn strips(fonts: &Fonts, block: &Block) -> Result<Vec<Strip>, Error> {
+/// A letterhead leaves `corner` free at its top right.
+pub(super) fn strips(fonts: &Fonts, block: &Block, corner: f32) -> Result<Vec<Strip>, Error> {
     let paragraph = |text: &str, style| lines(fonts, text, style, LEFT, WIDTH);
     let heading = |text: &str, size| {
         let mut strips = paragraph(text, Style::BODY.sized(size).bold());
@@ -31,7 +33,10 @@ pub(super) fn strips(fonts: &Fonts, block: &Block) -> Result<Vec<Strip>, Error> 
             sender,
             recipient,
             facts,
-        } => (0.0, vec![letterhead(fonts, sender, recipient, facts)]),
+        } => (
+            0.0,
+            vec![letterhead(fonts, sender, recipient, facts, corner)],
+        ),
         Block::Title(text) => (18.0, heading(text, 16.0)),
         Block::Heading(text) => (18.0, heading(text, 11.0)),
         Block::Text(text) => (11.0, paragraph(text, Style::BODY)),
@@ -78,10 +83,11 @@ fn letterhead(
     sender: &[String],
     recipient: &[String],
     facts: &[(String, String)],
+    corner: f32,
 ) -> Strip {
     let mut head = shrunk(ADDRESS_TOP - 5.0 * MM, 8.5, |style| {
         let name = style.sized(style.size * 1.5).bold();
-        card(fonts, sender, name, style.grey(), LEFT, WIDTH)
+        card(fonts, sender, name, style.grey(), LEFT, WIDTH - corner)
     });
     let address = shrunk(ADDRESS_HEIGHT, 10.0, |style| {
         card(fonts, recipient, style, style, LEFT, ADDRESS_WIDTH)

@@ -2,7 +2,9 @@
 
 use std::rc::Rc;
 
-use super::text::{Fonts, Style};
+use super::fonts::Fonts;
+use super::logo::Logo;
+use super::text::Style;
 use super::{Block, Document, Error, LEFT, MM, PAGE_HEIGHT, RIGHT, TOP, WIDTH, blocks};
 
 pub(super) const LIGHT: u8 = 210;
@@ -10,6 +12,8 @@ pub(super) const LIGHT: u8 = 210;
 const MOST_KEPT_TOGETHER: f32 = 80.0 * MM;
 /// A footer has to leave room for the content.
 const MOST_FOOTER_LINES: usize = 30;
+/// Between the logo and the text beside or below it.
+const LOGO_MARGIN: f32 = 5.0 * MM;
 
 #[derive(Clone, Debug)]
 pub(super) enum Shape {
@@ -17,6 +21,8 @@ pub(super) enum Shape {
     Text(String, Style),
     /// Rectangles (left, top, width, height) and their grey.
     Boxes(Vec<[f32; 4]>, u8),
+    /// A picture, which hangs from the mark's position.
+    Logo(Logo),
 }
 
 #[derive(Clone, Debug)]
@@ -61,6 +67,18 @@ impl Strip {
         }
     }
 
+    fn logo(logo: Logo) -> Self {
+        Self {
+            height: logo.size.height() + LOGO_MARGIN,
+            marks: vec![Mark {
+                x: RIGHT - logo.size.width(),
+                y: 0.0,
+                shape: Shape::Logo(logo),
+            }],
+            ..Self::default()
+        }
+    }
+
     pub(super) fn stack(strips: impl IntoIterator<Item = Self>) -> Self {
         let mut all = Self::default();
         for strip in strips {
@@ -86,12 +104,20 @@ pub(super) fn lay_out(fonts: &Fonts, document: &Document) -> Result<Vec<Vec<Mark
     let footer = Strip::stack(lines.into_iter().take(MOST_FOOTER_LINES));
     let footer_top = PAGE_HEIGHT - 14.0 * MM - footer.height;
 
-    let mut pages = Vec::new();
+    let (mut pages, mut logo) = (Vec::new(), Logo::read(&document.logo));
     let starts_page = |block: &Block| matches!(block, Block::Letterhead { .. });
     for letter in document.blocks.chunk_by(|_, next| !starts_page(next)) {
+        let corner = logo
+            .as_ref()
+            .map_or(0.0, |it| it.size.width() + LOGO_MARGIN);
         let mut strips = Vec::new();
         for block in letter {
-            strips.extend(blocks::strips(fonts, block)?);
+            strips.extend(blocks::strips(fonts, block, corner)?);
+        }
+        match logo.take().map(Strip::logo) {
+            Some(logo) if starts_page(&letter[0]) => strips[0].put(0.0, logo),
+            Some(logo) => strips.insert(0, logo),
+            None => {}
         }
         pages.extend(deal(strips, footer_top - 8.0 * MM - TOP));
     }

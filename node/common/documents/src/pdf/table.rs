@@ -2,8 +2,9 @@
 
 use std::rc::Rc;
 
+use super::fonts::Fonts;
 use super::pages::{LIGHT, Strip};
-use super::text::{Fonts, Style};
+use super::text::Style;
 use super::{LEFT, MM, WIDTH};
 
 const SIZE: f32 = 9.0;

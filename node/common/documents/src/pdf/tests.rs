@@ -1,3 +1,6 @@
+mod logos;
+mod scripts;
+
 use super::text::Style;
 use super::*;
 
@@ -23,7 +26,7 @@ fn table(rows: Vec<Vec<String>>) -> Block {
 
 /// The lines on each page, having checked that they are within the margins.
 fn printed(blocks: Vec<Block>) -> Vec<Vec<String>> {
-    let fonts = Fonts::load().unwrap();
+    let fonts = Fonts::load(vec![]).unwrap();
     let line = |mark: Mark| {
         let Shape::Text(text, style) = mark.shape else {
             return None;
@@ -68,19 +71,21 @@ fn odd_input_renders_and_always_the_same() {
     let odd = Document {
         title: odd.clone(),
         language: odd.clone(),
+        logo: odd.clone().into(),
         footer: odd,
         blocks,
     };
-    assert_eq!(odd.render().unwrap(), odd.render().unwrap());
+    let render = || odd.render_with(&Fonts::load(vec![]).unwrap()).unwrap();
+    assert_eq!(render(), render());
     assert!(Document::default().render().unwrap().starts_with(b"%PDF-"));
 }
 
 #[test]
 fn both_fonts_have_the_letters_of_names_however_they_are_typed() {
-    let fonts = Fonts::load().unwrap();
+    let fonts = Fonts::load(vec![]).unwrap();
     for style in [Style::BODY, Style::BODY.bold()] {
         let ids = |text| -> Vec<_> {
-            let glyphs = fonts.face(style).glyphs(text);
+            let glyphs = fonts.glyphs(text, style);
             glyphs.iter().map(|glyph| glyph.glyph_id).collect()
         };
         let letters = ids("ŁżřůİığșțễặƯþðŋŧǥǯΩάЖї\u{a0}\u{202f}€");
@@ -91,7 +96,7 @@ fn both_fonts_have_the_letters_of_names_however_they_are_typed() {
 
 #[test]
 fn lines_break_at_ordinary_spaces_and_inside_long_words() {
-    let fonts = Fonts::load().unwrap();
+    let fonts = Fonts::load(vec![]).unwrap();
     let wrap = |text| fonts.wrap(text, Style::BODY, fonts.width("00000", Style::BODY));
     assert_eq!(wrap("11 22 33\r\n\n4"), ["11 22", "33", "", "4"]);
     assert_eq!(wrap("11 22\u{a0}33"), ["11", "22\u{a0}33"]);

@@ -1,18 +1,8 @@
-//! Turns text into glyphs and lines.
+//! Measures text and breaks it into lines.
 
-use std::ops::Range;
+use krilla::text::KrillaGlyph;
 
-use krilla::text::{Font, GlyphId, KrillaGlyph};
-use skrifa::charmap::Charmap;
-use skrifa::instance::{LocationRef, Size};
-use skrifa::metrics::GlyphMetrics;
-use skrifa::{FontRef, MetadataProvider};
-use unicode_normalization::UnicodeNormalization;
-use unicode_normalization::char::{canonical_combining_class, is_combining_mark};
-
-/// Unicode's combining classes of marks that are centred on their letter.
-const ABOVE: u8 = 230;
-const BELOW: u8 = 220;
+use super::fonts::Fonts;
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Style {
@@ -46,29 +36,21 @@ impl Style {
     }
 }
 
-pub(super) struct Fonts {
-    regular: Face,
-    bold: Face,
-}
-
 impl Fonts {
-    pub(super) fn load() -> Option<Self> {
-        Some(Self {
-            regular: Face::load(dejavu::sans::regular())?,
-            bold: Face::load(dejavu::sans::bold())?,
-        })
-    }
-
-    pub(super) fn face(&self, style: Style) -> &Face {
-        if style.bold {
-            &self.bold
-        } else {
-            &self.regular
+    /// The glyphs of a line in reading order.
+    pub(super) fn glyphs(&self, text: &str, style: Style) -> Vec<KrillaGlyph> {
+        let mut glyphs = Vec::new();
+        for mut run in self.runs(text, style.bold) {
+            glyphs.append(&mut run.glyphs);
         }
+        if !text.is_ascii() {
+            glyphs.sort_by_key(|glyph| glyph.text_range.start);
+        }
+        glyphs
     }
 
     pub(super) fn width(&self, text: &str, style: Style) -> f32 {
-        let glyphs = self.face(style).glyphs(&printable(text));
+        let glyphs = self.glyphs(&printable(text), style);
         glyphs.iter().map(|glyph| glyph.x_advance).sum::<f32>() * style.size
     }
 
@@ -80,11 +62,11 @@ impl Fonts {
         for text in text.split('\n').map(printable) {
             let (mut start, mut used) = (0, 0.0);
             let (mut word_start, mut word_width) = (0, 0.0);
-            for glyph in self.face(style).glyphs(&text) {
+            for glyph in self.glyphs(&text, style) {
                 let at = glyph.text_range.start;
                 used += glyph.x_advance;
                 word_width += glyph.x_advance;
-                if text[at..].starts_with(' ') {
+                if &text[glyph.text_range] == " " {
                     (word_start, word_width) = (at + 1, 0.0);
                 }
                 while used > room && word_width > 0.0 && start < at {
@@ -101,87 +83,9 @@ impl Fonts {
     }
 }
 
-pub(super) struct Face {
-    pub(super) font: Font,
-    characters: Charmap<'static>,
-    metrics: GlyphMetrics<'static>,
-}
-
-impl Face {
-    fn load(data: &'static [u8]) -> Option<Self> {
-        let tables = FontRef::new(data).ok()?;
-        Some(Self {
-            font: Font::new(data.into(), 0)?,
-            characters: tables.charmap(),
-            metrics: tables.glyph_metrics(Size::unscaled(), LocationRef::default()),
-        })
-    }
-
-    /// Glyphs point into `text` as it was typed, so that is what a reader copies, even where
-    /// they are a composed letter or stand for a character that the font lacks.
-    pub(super) fn glyphs(&self, text: &str) -> Vec<KrillaGlyph> {
-        let mut glyphs = Vec::with_capacity(text.len());
-        let letters = text.char_indices().skip(1);
-        let ends = letters.filter(|&(_, c)| !is_combining_mark(c));
-        let mut start = 0;
-        for end in ends.map(|(at, _)| at).chain([text.len()]) {
-            let letter = &text[start..end];
-            if letter.is_ascii() {
-                self.push_letter(letter.chars(), start..end, &mut glyphs);
-            } else if letter.nfc().all(|c| self.characters.map(c).is_some()) {
-                self.push_letter(letter.nfc(), start..end, &mut glyphs);
-            } else {
-                self.push_letter(letter.nfd(), start..end, &mut glyphs);
-            }
-            start = end;
-        }
-        glyphs
-    }
-
-    /// Adds a letter and those of its marks for which Unicode has no composed form.
-    fn push_letter(
-        &self,
-        mut characters: impl Iterator<Item = char>,
-        range: Range<usize>,
-        glyphs: &mut Vec<KrillaGlyph>,
-    ) {
-        let Some(first) = characters.next() else {
-            return;
-        };
-        let em = self.font.units_per_em();
-        let glyph = |id: skrifa::GlyphId, advance: f32, x: f32, y: f32| {
-            let id = GlyphId::new(id.to_u32());
-            KrillaGlyph::new(id, advance / em, x / em, y / em, 0.0, range.clone(), None)
-        };
-        let find = |c| self.characters.map(c);
-        let bounds = |id| self.metrics.bounds(id).unwrap_or_default();
-        let letter = find(first).or_else(|| find('\u{fffd}')).unwrap_or_default();
-        let advance = self.metrics.advance_width(letter).unwrap_or_default();
-        glyphs.push(glyph(letter, advance, 0.0, 0.0));
-        let mut top = None;
-        for (mark, id) in characters.filter_map(|c| Some((c, find(c)?))) {
-            let (outline, class) = (bounds(id), canonical_combining_class(mark));
-            let (mut x, mut y) = (0.0, 0.0);
-            if class == ABOVE || class == BELOW {
-                x = -(advance + outline.x_min + outline.x_max) / 2.0;
-            }
-            if class == ABOVE {
-                let top = top.get_or_insert_with(|| bounds(letter).y_max);
-                y = (*top + em / 20.0 - outline.y_min).max(0.0);
-                *top = outline.y_max + y;
-            }
-            glyphs.push(glyph(id, 0.0, x, y));
-        }
-        // Readers take a letter to end where its last glyph does, and would see a space after a
-        // mark that was moved.
-        if glyphs.last().is_some_and(|last| last.x_offset != 0.0) {
-            glyphs.extend(find('\u{200b}').map(|nothing| glyph(nothing, 0.0, 0.0, 0.0)));
-        }
-    }
-}
-
 /// Turns control characters into spaces and drops soft hyphens, which the font would show.
 pub(super) fn printable(text: &str) -> String {
     let kept = text.chars().filter(|&c| c != '\u{ad}');
-    kept.map(|c| if c.is_control() { ' ' } else { c }).collect()
+    let is_control = |c: char| c.is_control() || matches!(c, '\u{2028}' | '\u{2029}');
+    kept.map(|c| if is_control(c) { ' ' } else { c }).collect()
 }

@@ -1,5 +1,6 @@
-//! Formats amounts, numbers and dates for pages and emails.
+//! Formats amounts, numbers, dates and addresses for pages and emails.
 
+pub mod address;
 pub mod date;
 pub mod money;
 pub mod number;

@@ -5,9 +5,8 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 use dctrl_documents::{Issuer, debit};
 use dctrl_host::clock::now_ms;
-use dctrl_proto::calendar::Day;
 use dctrl_proto::protocol_version::Change;
-use dctrl_proto::v1::{MemberId, MembershipView, SiteId};
+use dctrl_proto::v1::{MemberId, MembershipView, Refusal, RefusalCode, SiteId};
 use dctrl_ui::club_reader::ClubReader;
 use dctrl_ui::features::{dues, names::Names};
 use dctrl_ui::table::Table;
@@ -24,7 +23,7 @@ use crate::{clubs, sheets};
 pub struct CollectArgs {
     /// The club's site
     site_id: SiteId,
-    /// The collection date [default: the first weekday after the notice period]
+    /// The collection date [default: the first banking day after the notice period]
     #[arg(long, value_name = "DAY", value_parser = sheets::day)]
     on: Option<String>,
     /// Leave these members out
@@ -59,14 +58,15 @@ fn choose(
     args: &CollectArgs,
     issuer: &Issuer,
     members: &[MembershipView],
-    today: Day,
+    all: &[debit::Collectable<'_>],
 ) -> (Table, Vec<String>) {
     let (names, mut ids) = (Names::of_members(members), Vec::new());
     let mut table = Table::new(&["INVOICE", "MEMBER", "FOR", ">AMOUNT", "NOTE"]);
-    for it in debit::collectable(members, today) {
+    for it in all {
         let invoice = it.invoice;
         let (is_taken, note) = match debit::follows_return(invoice) && !args.again {
             _ if args.except.contains(&invoice.member_id) => (false, "left out"),
+            _ if it.obstacle.is_some() => (false, ""),
             true => (
                 false,
                 "left out: a debit has come back; --again collects it",
@@ -74,6 +74,7 @@ fn choose(
             false if it.lacks_email => (true, "gets no email: give the notice yourself"),
             false => (true, ""),
         };
+        let note = format!("{} {note}", it.warning().unwrap_or_default());
         ids.extend(is_taken.then(|| invoice.id.clone()));
         let amount = dues::amount(&issuer.club, invoice.open_amount());
         table.row([
@@ -81,10 +82,24 @@ fn choose(
             &printable(names.of(&invoice.member_id)),
             &dues::period(invoice),
             &amount,
-            note,
+            &printable(note.trim()),
         ]);
     }
     (table, ids)
+}
+
+fn check_exceptions(except: &[MemberId], members: &[MembershipView]) -> Result<(), Failure> {
+    let memberships = || members.iter().flat_map(|it| &it.membership);
+    match except
+        .iter()
+        .find(|id| !memberships().any(|it| it.member_id == **id))
+    {
+        Some(id) => Err(Failure::usage(
+            "debit.except",
+            format!("--except: there is no member {id} in this club"),
+        )),
+        None => Ok(()),
+    }
 }
 
 pub(super) async fn collect(context: &mut Context, args: CollectArgs) -> Result<(), Failure> {
@@ -99,32 +114,30 @@ pub(super) async fn collect(context: &mut Context, args: CollectArgs) -> Result<
         issuer.club.clocks().day(now_ms()),
         clubs::everybody(context, &args.site_id, true).await?,
     );
-    if let Some(id) = args.except.iter().find(|id| {
-        !members
-            .iter()
-            .flat_map(|it| &it.membership)
-            .any(|it| it.member_id == **id)
-    }) {
-        return Err(Failure::usage(
-            "debit.except",
-            format!("--except: there is no member {id} in this club"),
-        ));
-    }
+    check_exceptions(&args.except, &members)?;
     let day = args
         .on
         .clone()
         .unwrap_or_else(|| debit::earliest_day(&issuer, today).to_string());
-    let (table, ids) = choose(&args, &issuer, &members, today);
+    let collect_on = debit::check_day(&issuer, &day, today)
+        .map_err(|why| Failure::Refused(Refusal::rule(RefusalCode::Precond, "debit.day", why)))?;
+    let upload_by = debit::upload_by(collect_on).to_string();
+    let debits = context.bank_overview(args.site_id.clone()).await?.debits;
+    let all = debit::collectable(&issuer, &members, &debits, today, collect_on);
+    let (table, ids) = choose(&args, &issuer, &members, &all);
+    let actions = debit::start(&issuer, &members, today, &day, ids.clone())
+        .map_err(|why| Failure::usage("debit.club", why))?;
     if args.dry_run {
         let summary = format!(
-            "{} invoices would be collected on {day}; nothing was changed",
+            "{} invoices would be collected on {day}, with the file due at your bank by {upload_by}; nothing was changed",
             ids.len()
         );
-        return context
-            .out
-            .show(&json!({"collect_on": day, "invoice_ids": ids}), |_| {
-                format!("{table}{summary}\n")
-            });
+        let warnings = all
+            .iter()
+            .filter_map(|it| Some(json!({"invoice_id": it.invoice.id, "message": it.warning()?})));
+        let warnings = Vec::from_iter(warnings);
+        let result = json!({"collect_on": day, "upload_by": upload_by, "invoice_ids": ids, "warnings": warnings});
+        return context.out.show(&result, |_| format!("{table}{summary}\n"));
     }
     eprint!("{table}");
     if ids.is_empty() {
@@ -133,7 +146,7 @@ pub(super) async fn collect(context: &mut Context, args: CollectArgs) -> Result<
             "No member with a mandate has an invoice to collect.",
         ));
     }
-    for action in debit::start(&issuer, &day, ids) {
+    for action in actions {
         let receipt = submit(context, &SubmitArgs::usual(), &action)
             .await?
             .reply
@@ -143,7 +156,7 @@ pub(super) async fn collect(context: &mut Context, args: CollectArgs) -> Result<
             .and_then(|it| it.subject.parse().ok())
             .unwrap_or_default();
         eprintln!(
-            "Direct debit {number} is announced for {day}. Upload its file to your bank before that day."
+            "Direct debit {number} is announced for {day}. Upload its file to your bank by {upload_by}."
         );
         file(context, &args.site_id, number, args.out.as_deref()).await?;
     }
