@@ -7,7 +7,8 @@ use crate::records::Record;
 use crate::words::{is_among, joined, key, shown};
 
 /// The currencies that are known at the end of a header, as in `Betrag in EUR`.
-pub(crate) const CURRENCIES: &str = "eur usd gbp chf cad aud nzd czk pln sek nok dkk huf jpy";
+pub(crate) const CURRENCIES: &str = "eur usd gbp chf cad aud nzd czk pln sek nok dkk huf jpy \
+    sgd hkd inr zar mxn brl isk";
 
 /// Something that a column can hold.
 #[derive(Clone, Copy)]

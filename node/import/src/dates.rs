@@ -18,18 +18,18 @@ const SERIAL_ZERO: Date = date(1899, 12, 30);
 const SERIALS: std::ops::RangeInclusive<i32> = 10_000..=73_050;
 
 const MONTHS: [&str; 12] = [
-    "january jaenner janvier januari enero",
-    "february fevrier februari febrero",
+    "january jaenner janvier januari enero gennaio",
+    "february fevrier februari febrero febbraio",
     "march maerz mrz mars maart mrt marzo",
-    "april avril abril",
-    "mai mei mayo",
-    "june juni juin junio",
-    "july juli juillet julio",
-    "augustus aout agosto",
-    "september septembre septiembre",
-    "october oktober octobre octubre",
+    "april avril abril aprile",
+    "mai mei mayo maggio maj",
+    "june juni juin junio giugno",
+    "july juli juillet julio luglio",
+    "augustus aout agosto augusti",
+    "september septembre septiembre settembre",
+    "october oktober octobre octubre ottobre",
     "november novembre noviembre",
-    "december dezember decembre diciembre",
+    "december dezember decembre diciembre dicembre",
 ];
 const FILLERS: &str = "st nd rd th er of de del den t z at um mon tue wed thu fri sat sun \
     monday tuesday wednesday thursday friday saturday sunday mo di mi do fr sa so \
@@ -147,7 +147,9 @@ fn readings(typed: &str, latest: Date) -> Option<[Option<Date>; 2]> {
     let named = |year, month, day| build(year, month, day, latest);
     let counted = |year, month: &str, day| named(year, month.parse().ok()?, day);
     Some(match (&numbers[..], &months[..]) {
-        (&[all], []) if all.len() == 8 => [counted(&all[..4], &all[4..6], &all[6..]); 2],
+        (&[all], []) if matches!(all.len(), 8 | 14) => {
+            [counted(&all[..4], &all[4..6], &all[6..8]); 2]
+        }
         (&[year, month, day], []) if year.len() == 4 => [counted(year, month, day); 2],
         (&[one, two, year], []) => [counted(year, two, one), counted(year, one, two)],
         (&[year, day], &[month]) if year.len() == 4 => [named(year, month, day); 2],

@@ -1,6 +1,6 @@
 //! The fields of a bank's CSV, and the headers that banks give them.
 
-use crate::columns::Field;
+use crate::columns::{Columns, Field};
 
 pub(super) const BOOKED_ON: Field = Field::best(
     "booked_on",
@@ -9,13 +9,15 @@ pub(super) const BOOKED_ON: Field = Field::best(
      boekdatum date datum fecha transactiondate transactiedatum dateoperation datedoperation \
      fechaoperacion valuedate wertstellung valutadatum datedevaleur fechavalor created \
      createddate createdutc createddateutc datecompletedutc datedefin abschlussdatum \
-     datecomptable datedetransaction",
+     datecomptable datedetransaction dateposted datacontabile dataksiegowania bokfoeringsdag \
+     bokfoeringsdatum bokfoertdato fechacontable datedeloperation",
 );
 pub(super) const AMOUNT: Field = Field::best(
     "amount",
     "amount betrag betragin amountin umsatz umsatzin transactionamount montant bedrag \
      transactiebedrag importe sourceamountafterfees buchungsbetrag gross brutto value \
-     brut bruto lordo avantcommission grossamount montanteuros montanten importo",
+     brut bruto lordo avantcommission grossamount montanteuros montanten importo kwota \
+     kwotaoperacji kwotatransakcji belopp beloep beloeb castka montantdeloperation",
 );
 /// Wise says apart what arrived, which may be in another currency.
 pub(super) const RECEIVED: Field = Field::best("received", "targetamountafterfees");
@@ -57,6 +59,17 @@ pub(super) const PAYEE: Field = Field::best(
     "payee payeename targetname beneficiary recipient zahlungsempfaengerin zahlungsempfaenger \
      empfaenger beguenstigter beneficiaire beneficiario",
 );
+/// The other party's, or the payer's if the payee's has a column too.
+pub(super) const EMAIL: Field = Field::best(
+    "email",
+    "customeremail payeremail fromemailaddress fromemail senderemail absenderemailadresse \
+     delemail adresseemaildelexpediteur vanemailadres email emailaddress emailadresse",
+);
+pub(super) const PAYEE_EMAIL: Field = Field::best(
+    "payee_email",
+    "payeeemail toemailaddress toemail recipientemail empfaengeremailadresse alemail \
+     adresseemaildudestinataire naaremailadres",
+);
 /// A bare account number is the other party's only if it follows that party's name.
 pub(super) const IBAN: Field = Field::best(
     "iban",
@@ -76,7 +89,7 @@ pub(super) const TEXT: Field = Field::all(
      note objet remarque onderwerp opmerking itemtitle artikelbezeichnung titredelobjet \
      objecttitel invoicenumber rechnungsnummer numerodefacture factuurnummer customnumber \
      zollnummer notificationtext textedenotification notifications \
-     batchid>transactiereferentie",
+     batchid>transactiereferentie transactiondetails",
 );
 pub(super) const KIND: Field = Field::all(
     "kind",
@@ -131,7 +144,7 @@ pub(super) const ORIGINAL: Field = Field::best(
 pub(super) const OWN_ACCOUNT: Field = Field::best(
     "own_account",
     "ownaccount ibanauftragskonto auftragskonto ibanauftraggeberkonto auftraggeberkonto ibanbban \
-     rekening rekeningnummer sortcode>accountnumber account",
+     rekening rekeningnummer sortcode>accountnumber accounttype>accountnumber account",
 );
 
 pub(super) const ALL: &[Field] = &[
@@ -146,6 +159,8 @@ pub(super) const ALL: &[Field] = &[
     NAME,
     PAYER,
     PAYEE,
+    EMAIL,
+    PAYEE_EMAIL,
     IBAN,
     TEXT,
     KIND,
@@ -166,3 +181,7 @@ pub(super) const ALL: &[Field] = &[
 
 /// A statement needs at least one field of each group.
 pub(super) const NEEDED: &[&[Field]] = &[&[BOOKED_ON], &[AMOUNT, CREDIT, DEBIT]];
+
+pub(super) fn has_any(columns: &Columns, fields: &[Field]) -> bool {
+    fields.iter().any(|field| columns.contains_key(field.name))
+}

@@ -3,8 +3,12 @@
 //! Every row ends as a transfer, as a fault, or among those that are passed over.
 
 mod account;
+mod amounts;
+mod balances;
 mod camt;
 mod fields;
+mod grid;
+mod guesses;
 mod headers;
 pub(crate) mod money;
 mod mt940;
@@ -45,6 +49,25 @@ pub struct Statement {
     pub since: Option<Date>,
     /// Hex digits that are the same for all tables with these columns; empty for other formats.
     pub layout: String,
+    /// What the bank says was in each account, sorted by account and day. There is one for each
+    /// day with transfers and for the closing day, as far as the file gives balances.
+    pub balances: Vec<DayBalance>,
+}
+
+/// The balance of one account around the file's transfers of one day, in smallest units.
+///
+/// A transfer moves the balance by its amount less its fee. If the day's transfers do not lead from
+/// `opening` to `closing`, or a day does not open as the one before closed, the file lacks some.
+#[derive(Clone, Debug, PartialEq)]
+pub struct DayBalance {
+    /// As in [`Transfer::account`].
+    pub account: String,
+    /// The day of booking.
+    pub day: Date,
+    /// Before the first transfer of that day.
+    pub opening: i64,
+    /// After the last one.
+    pub closing: i64,
 }
 
 /// Money that came in or went out.
@@ -74,6 +97,12 @@ pub struct Transfer {
     pub original: Option<u64>,
     /// It went through a payment service such as PayPal, and not through the bank account.
     pub is_by_provider: bool,
+    /// The bank's own id of the booking, with `/2` for the second part of a batch; or empty.
+    pub id: String,
+    /// The other party's email address in lower case, if a column has it.
+    pub email: String,
+    /// The club's own account, as in [`Statement::accounts`]; empty if the file does not say.
+    pub account: String,
 }
 
 /// Reads a statement; `decimals` are those of the club's currency.
@@ -98,8 +127,13 @@ pub fn fields() -> Vec<&'static str> {
 pub fn columns(bytes: &[u8], options: &Options) -> crate::Columns {
     let text = crate::text(bytes).ok();
     let text = text.filter(|text| !mt940::is_it(text) && !ofx::is_it(text));
-    let (text, options, _) = headers::completed(text.unwrap_or_default(), options);
-    crate::readings(text.as_bytes(), fields::ALL, fields::NEEDED, &options)
+    let table = headers::completed(text.unwrap_or_default(), options);
+    crate::readings(
+        table.text.as_bytes(),
+        fields::ALL,
+        fields::NEEDED,
+        &table.options,
+    )
 }
 
 fn sections(text: String, decimals: u32, options: &Options) -> Result<Vec<Section>, SheetError> {

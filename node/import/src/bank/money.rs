@@ -64,6 +64,25 @@ pub(super) fn direction(word: &str) -> Option<i64> {
     }
 }
 
+/// The same for a cell of its own, which may have words that never stand beside a number.
+pub(super) fn said_direction(cell: &str) -> Option<i64> {
+    let key = key(cell);
+    if is_among(
+        &key,
+        "k kredit inflow deposit credito accredito entrata abono",
+    ) {
+        Some(1)
+    } else if is_among(&key, "outflow withdrawal debito addebito uscita cargo") {
+        Some(-1)
+    } else {
+        direction(cell)
+    }
+}
+
+pub(super) fn is_negative(cell: &str) -> bool {
+    read(cell, super::grid::DECIMALS, None).is_ok_and(|(units, _)| units < 0)
+}
+
 /// The currency that a text names, or nothing. `$` is the sign of too many.
 pub(super) fn currency(text: &str) -> String {
     let plain = folded(&text.replace('€', " eur ").replace('£', " gbp "));

@@ -2,7 +2,7 @@
 
 use jiff::civil::Date;
 
-use super::section::{Row, Section, within_limits};
+use super::section::{self, Row, Section, within_limits};
 use super::{Transfer, account, remittance, returns, status};
 use crate::words::{code, is_among, one_line, shown};
 use crate::{SheetError, numbers};
@@ -167,6 +167,7 @@ fn row(line: usize, content: &str, details: &str, of: &Section, decimals: u32) -
     if transfer.iban.is_empty() {
         transfer.iban = account::iban(extra).unwrap_or_default();
     }
+    transfer.id = section::id(reference.split_once("//").map_or("", |it| it.1.trim()));
     // Swiss and British banks put the payer's reference here.
     let reference = reference.get(4..).and_then(|rest| rest.split("//").next());
     let reference = reference.filter(|it| it.starts_with("RF") && !transfer.text.contains(it));

@@ -15,6 +15,36 @@ const OUTGOING: &str = "DEBIT FEE SRVCHG CHECK";
 
 type Entry = BTreeMap<String, String>;
 
+/// The booked balance, which is often that of the download and not that at the end of the list.
+#[derive(Default)]
+struct Ledger {
+    is_open: bool,
+    amount: Option<i64>,
+    day: Option<Date>,
+    list_end: Option<Date>,
+}
+
+impl Ledger {
+    fn note(&mut self, tag: &str, value: &str, decimals: u32) {
+        match tag {
+            "DTEND" => self.list_end = day(value),
+            "LEDGERBAL" | "/LEDGERBAL" | "AVAILBAL" => self.is_open = tag == "LEDGERBAL",
+            "BALAMT" if self.is_open => self.amount = amount(value, decimals).ok(),
+            "DTASOF" if self.is_open => self.day = day(value),
+            _ => {}
+        }
+    }
+
+    fn close(self, section: &mut Section) {
+        let last = section.booked().map(|row| row.transfer.booked_on).max();
+        if self.day.is_some() && last <= self.day && self.day <= self.list_end.max(last) {
+            // The format demands a balance, so a bank that has none to give writes zero.
+            section.closing = self.amount.filter(|&amount| amount != 0);
+            section.closed_on = self.day.min(section.until).max(last);
+        }
+    }
+}
+
 pub(super) fn is_it(text: &str) -> bool {
     let start = text[..text.floor_char_boundary(1024)].trim_start();
     start.starts_with("OFXHEADER")
@@ -26,6 +56,7 @@ pub(super) fn read(text: &str, decimals: u32) -> Result<Vec<Section>, SheetError
     let text = text.replace("<![CDATA[", "").replace("]]>", "");
     let mut sections: Vec<Section> = Vec::new();
     let (mut open, mut count): (Option<(Entry, bool)>, _) = (None, 0);
+    let mut ledger = Ledger::default();
     for (tag, value) in text.split('<').filter_map(|piece| piece.split_once('>')) {
         let (tag, value) = (tag.trim().to_ascii_uppercase(), value.trim());
         let is_entry = is_among(&tag, "STMTTRN STMTTRNP");
@@ -47,6 +78,7 @@ pub(super) fn read(text: &str, decimals: u32) -> Result<Vec<Section>, SheetError
         let Some(section) = sections.last_mut() else {
             continue;
         };
+        ledger.note(&tag, value, decimals);
         match (&*tag, &mut open) {
             _ if is_entry => (open, count) = (Some((Entry::new(), tag == "STMTTRNP")), count + 1),
             (_, Some((entry, _))) if is_among(&tag, VALUES) => {
@@ -58,7 +90,10 @@ pub(super) fn read(text: &str, decimals: u32) -> Result<Vec<Section>, SheetError
             // The list ends before this moment, so its day counts only if that is nearly over.
             ("DTEND", _) if value.get(8..10) == Some("23") => section.until = day(value),
             ("DTEND", _) => section.until = day(value).and_then(|day| day.yesterday().ok()),
-            ("/STMTRS" | "/CCSTMTRS", _) => section.incomplete = None,
+            ("/STMTRS" | "/CCSTMTRS", _) => {
+                section.incomplete = None;
+                std::mem::take(&mut ledger).close(section);
+            }
             _ => {}
         }
     }
@@ -93,9 +128,7 @@ fn row(
     if is_pending || kind == "HOLD" {
         return Ok(Row::passed_over(line, status::unbooked("pending")));
     }
-    let written = said("TRNAMT");
-    let mark = written.contains('.').then_some('.');
-    let (amount, _) = money::read(written, decimals, mark).map_err(|it| it.explain(written))?;
+    let amount = amount(said("TRNAMT"), decimals)?;
     let name = said("NAME");
     // Many banks have no other place than the name for what the payer wrote.
     let texts = [
@@ -123,11 +156,16 @@ fn row(
         text,
         is_return,
         doubt,
-        fee: 0,
-        is_by_provider: false,
         original: named.and_then(|named| returns::original(named, amount)),
+        ..Transfer::default()
     };
     Ok(Row::new(transfer, said("FITID"), 0))
+}
+
+fn amount(written: &str, decimals: u32) -> Result<i64, String> {
+    let mark = written.contains('.').then_some('.');
+    let read = money::read(written, decimals, mark);
+    Ok(read.map_err(|error| error.explain(written))?.0)
 }
 
 fn day(value: &str) -> Option<Date> {

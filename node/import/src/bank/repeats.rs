@@ -36,7 +36,6 @@ impl<K: Ord> Tally<K> {
 
 /// The sections are in the order of time, with notices after statements.
 pub(super) fn mark(sections: &mut [Section]) {
-    sections.iter_mut().for_each(within);
     if sections.len() < 2 {
         return;
     }
@@ -87,7 +86,7 @@ fn outline(row: &Row) -> (Date, i64, String, String) {
 }
 
 /// The same id twice in one statement, unless its balances show that both were booked.
-fn within(section: &mut Section) {
+pub(super) fn within(section: &mut Section) {
     if section.adds_up() == Some(true) {
         return;
     }
@@ -95,7 +94,7 @@ fn within(section: &mut Section) {
     let mut seen = BTreeMap::new();
     for row in section.booked().filter(|row| !row.id.is_empty()) {
         let it = &row.transfer;
-        let rest = (!has_unique_ids).then(|| (outline(row), it.text.clone()));
+        let rest = (!has_unique_ids).then(|| (outline(row), it.text.clone(), row.balance));
         let what = (row.id.clone(), row.part, it.amount, rest);
         let line = *seen.entry(what).or_insert(it.line);
         if line != it.line {
@@ -107,7 +106,7 @@ fn within(section: &mut Section) {
 /// Numbers the sections so that one that continues another has its number. They cannot overlap.
 fn runs(sections: &[Section]) -> Vec<usize> {
     let (mut balances, mut pages) = (BTreeMap::new(), BTreeMap::new());
-    let mut runs = Vec::new();
+    let (mut runs, mut openings) = (Vec::new(), BTreeMap::new());
     for (section, own) in sections.iter().zip(0..) {
         let account = &section.account;
         // One that ends as it began would seem to continue a copy of itself.
@@ -118,7 +117,11 @@ fn runs(sections: &[Section]) -> Vec<usize> {
             .follows
             .and_then(|page| pages.remove(&(account, page)));
         let by_balance = opening.and_then(|opening| balances.remove(&(account, opening)));
-        let run = by_page.or(by_balance).unwrap_or(own);
+        // Statements of one day come in any order.
+        let closing = section.closing.filter(|_| opening.is_some());
+        let by_next = closing.and_then(|it| openings.remove(&(account, section.until, it)));
+        let run = by_page.or(by_balance).or(by_next).unwrap_or(own);
+        openings.extend(opening.map(|it| ((account, section.until, it), run)));
         balances.extend(section.closing.map(|closing| ((account, closing), run)));
         pages.extend(section.awaits.map(|page| ((account, page), run)));
         runs.push(run);

@@ -8,6 +8,20 @@ pub(super) const GERMAN_CODES: &str = "009 059 108 109 159 181 184";
 const RETURNS: &str = "ruecklastschrift rueckbelastung rueckbuchung lastschriftrueckgabe retoure \
     retouren storno stornierung stornering returned reversal chargeback unpaid rejet impaye \
     rueckgabe ruecklastschriften ruecklastschr rueckueberweisung terugboeking";
+/// A cheque or debit that was not honoured. These count in a type and in a text alike.
+const BOUNCES: &str = "nsf bounced dishonour dishonoured dishonor dishonored rueckscheck \
+    scheckrueckgabe retourne devuelto impagado insoluto";
+const BOUNCE_PHRASES: [&str; 9] = [
+    "sans provision",
+    "provision insuffisante",
+    "fonds insuffisants",
+    "sufficient funds",
+    "refer to drawer",
+    "return item",
+    "item return",
+    "charge back",
+    "sin fondos",
+];
 /// People write the text too, so past its first word only these count, for money going out.
 const RETURNS_IN_TEXT: &str = "ruecklastschrift rueckbelastung lastschriftrueckgabe ruecklastschr \
     ruecklastschriften rueckbuchung impaye impayee impayes rejet rejete stornering gestorneerd \
@@ -24,7 +38,13 @@ const ORIGINAL_LABELS: [&str; 6] = [
 
 /// Whether the type that the bank gave a booking says so.
 pub(super) fn in_kind(kind: &str) -> bool {
-    mentions(kind, RETURNS)
+    mentions(kind, RETURNS) || has_bounced(kind)
+}
+
+fn has_bounced(text: &str) -> bool {
+    let plain = folded(text);
+    plain.split(' ').any(|word| is_among(word, BOUNCES))
+        || BOUNCE_PHRASES.iter().any(|phrase| plain.contains(phrase))
 }
 
 pub(super) fn is_refund(kind: &str) -> bool {
@@ -39,7 +59,7 @@ pub(super) fn in_text(text: &str, amount: i64) -> bool {
             .next()
             .is_some_and(|word| is_among(word, RETURNS))
     };
-    amount < 0 && (mentions(text, RETURNS_IN_TEXT) || opens())
+    amount < 0 && (mentions(text, RETURNS_IN_TEXT) || opens() || has_bounced(text))
 }
 
 /// The original amount in a text, or else nothing.

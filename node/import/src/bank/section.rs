@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::civil::Date;
 
-use super::{Statement, Transfer, repeats};
+use super::{DayBalance, Statement, Transfer, balances, repeats};
 use crate::SheetError;
 use crate::records::ROWS_MAX;
 use crate::words::{distinct, is_among, key};
@@ -39,6 +39,8 @@ pub(super) struct Section {
     pub(super) until: Option<Date>,
     pub(super) opening: Option<i64>,
     pub(super) closing: Option<i64>,
+    /// The day of the closing balance, where that may differ from `until`.
+    pub(super) closed_on: Option<Date>,
     /// The number of the page before this one; 0 in a format that does not count them.
     pub(super) follows: Option<u32>,
     /// Likewise its own number, if it is not the last page.
@@ -63,16 +65,31 @@ pub(super) struct Row {
     pub(super) entry: usize,
     /// Whether it is the sum of transfers that are not listed.
     pub(super) is_collective: bool,
+    /// What a table gives as the balance after it, or after its day.
+    pub(super) balance: Option<i64>,
+}
+
+/// The bank's id of a booking, or nothing for a placeholder.
+pub(super) fn id(written: &str) -> String {
+    let is_id = written.len() <= ID_BYTES_MAX
+        && !is_among(&key(written), "nonref notprovided")
+        && written.contains(|c: char| c.is_alphanumeric() && c != '0');
+    if is_id { written.into() } else { String::new() }
 }
 
 impl Row {
-    pub(super) fn new(transfer: Transfer, id: &str, part: usize) -> Self {
-        let is_id = id.len() <= ID_BYTES_MAX
-            && !is_among(&key(id), "nonref notprovided")
-            && id.contains(|c: char| c.is_alphanumeric() && c != '0');
+    pub(super) fn new(mut transfer: Transfer, written_id: &str, part: usize) -> Self {
+        let id = id(written_id);
+        if !id.is_empty() {
+            transfer.id = if part == 0 {
+                id.clone()
+            } else {
+                format!("{id}/{part}")
+            };
+        }
         Self {
             transfer,
-            id: if is_id { id.into() } else { String::new() },
+            id,
             part,
             ..Self::default()
         }
@@ -100,10 +117,34 @@ impl Section {
         self.rows.iter_mut().filter(|row| row.reason.is_none())
     }
 
+    /// Settles what follows from its own rows, and returns its balances.
+    fn finish(&mut self) -> Vec<DayBalance> {
+        let days: BTreeSet<_> = self.booked().map(|row| row.transfer.booked_on).collect();
+        self.until = self.until.max(days.last().copied());
+        let earlier = days.first().copied().into_iter().chain(self.until);
+        self.since = self.since.map(|since| earlier.fold(since, Date::min));
+        if self.more_accounts.is_empty() {
+            for row in &mut self.rows {
+                row.transfer.account.clone_from(&self.account);
+            }
+        }
+        let differs = self.adds_up() == Some(false);
+        repeats::within(self);
+        let (balances, skips) = balances::of(self);
+        if self.faults.is_empty() && differs {
+            self.incomplete = Some(t!("bank-balances-differ"));
+        } else if self.faults.is_empty() && skips {
+            self.incomplete = Some(t!("sheet-balances-skip"));
+        }
+        balances
+    }
+
     /// Whether the transfers lead from the opening balance to the closing one, if it has both.
     pub(super) fn adds_up(&self) -> Option<bool> {
         let rows = self.rows.iter().filter(|row| row.reason.is_none());
-        let sum: i128 = rows.map(|row| i128::from(row.transfer.amount)).sum();
+        let sum: i128 = rows
+            .map(|row| i128::from(balances::moved(&row.transfer)))
+            .sum();
         Some(i128::from(self.opening?) + sum == i128::from(self.closing?))
     }
 }
@@ -118,14 +159,11 @@ pub(super) fn within_limits(sections: usize, rows: usize) -> Result<(), SheetErr
 
 pub(super) fn merged(mut sections: Vec<Section>) -> Statement {
     let mut statement = Statement::default();
+    let mut days = Vec::new();
+    let best = sections.iter().map(|section| section.source).min();
     for section in &mut sections {
-        let days: BTreeSet<_> = section.booked().map(|row| row.transfer.booked_on).collect();
-        section.until = section.until.max(days.last().copied());
-        let earlier = days.first().copied().into_iter().chain(section.until);
-        section.since = section.since.map(|since| earlier.fold(since, Date::min));
-        if section.faults.is_empty() && section.adds_up() == Some(false) {
-            section.incomplete = Some(t!("bank-balances-differ"));
-        }
+        let own = section.finish();
+        days.extend(own.into_iter().filter(|_| Some(section.source) == best));
         statement.faults.append(&mut section.faults);
     }
     let each = |of: fn(&Section) -> Vec<&String>| -> Vec<String> {
@@ -144,7 +182,6 @@ pub(super) fn merged(mut sections: Vec<Section>) -> Statement {
     }
     sections.sort_by_key(|section| (section.source, section.until, section.follows));
     // A notice that is newer than the statements does not make them cover more.
-    let best = sections.first().map(|section| section.source);
     let leading = sections.partition_point(|section| Some(section.source) == best);
     let leading = &sections[..leading];
     statement.until = leading.iter().filter_map(|section| section.until).max();
@@ -157,6 +194,7 @@ pub(super) fn merged(mut sections: Vec<Section>) -> Statement {
             .or_else(|| gap(leading)),
     };
     repeats::mark(&mut sections);
+    statement.balances = balances::merged(days, &sections);
     let mut rows: Vec<_> = sections.into_iter().flat_map(|one| one.rows).collect();
     rows.sort_by_key(|row| row.transfer.line);
     for row in rows {

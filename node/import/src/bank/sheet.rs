@@ -2,16 +2,15 @@
 
 use std::collections::BTreeSet;
 
+use jiff::civil::Date;
+
+use super::balances::{self, Label};
 use super::section::{Row, Section, Source};
 use super::status::{self, Provider};
-use super::{Transfer, account, fields::*, headers, money, remittance, returns};
+use super::{Transfer, account, fields::*, grid, guesses, headers, money, remittance, returns};
 use crate::numbers;
-use crate::words::{code, has_digit, is_among, joined, key, mentions, one_line, shown};
+use crate::words::{code, has_digit, joined, mentions, one_line, shown};
 use crate::{Options, SheetError, columns::Field, dates::Calendar, records::Record, table::Table};
-
-const BALANCES: &str = "anfangssaldo endsaldo kontostand alterkontostand neuerkontostand saldo \
-    openingbalance closingbalance beginningbalance endingbalance balancebroughtforward total summe \
-    balancecarriedforward schlusssaldo";
 
 /// A table, and what all its rows together say about how to read each.
 struct Sheet<'a> {
@@ -25,11 +24,18 @@ struct Sheet<'a> {
     /// If debits are mostly written without a minus, one with it is money coming back.
     debit_sign: i64,
     provider: Option<Provider>,
+    /// Why every row needs a decision.
+    doubt: Option<String>,
 }
 
 pub(super) fn read(text: String, decimals: u32, options: &Options) -> Result<Section, SheetError> {
-    let (text, options, added_lines) = headers::completed(text, options);
-    let (start, options) = (headers::start(&text).to_owned(), &options);
+    let headers::Completed {
+        text,
+        options,
+        added_lines,
+        doubt,
+    } = headers::completed(text, options);
+    let (start, options) = (grid::start(&text).to_owned(), &options);
     let mut table = Table::read(text, ALL, NEEDED, options)?;
     for row in table.rows.iter_mut().chain(&mut table.footers) {
         row.line = row.line.saturating_sub(added_lines);
@@ -43,8 +49,13 @@ pub(super) fn read(text: String, decimals: u32, options: &Options) -> Result<Sec
         calendar: Calendar::of(table.every(&[BOOKED_ON]), options),
         decimals,
         mark,
+        doubt,
         provider: status::provider(table),
-        currency: money::currency(&[AMOUNT, CREDIT].map(|field| table.header(field)).join(" ")),
+        currency: money::currency(
+            &[AMOUNT, CREDIT, DEBIT]
+                .map(|field| table.header(field))
+                .join(" "),
+        ),
         has_signs: table.every(&[AMOUNT]).any(|cell| sign(cell) < 0),
         debit_sign: if table.every(&[DEBIT]).map(sign).sum::<i64>() < 0 {
             1
@@ -54,6 +65,9 @@ pub(super) fn read(text: String, decimals: u32, options: &Options) -> Result<Sec
     };
     let title: Vec<_> = start.lines().take(table.first_line() - 1).collect();
     let mut accounts: BTreeSet<_> = table.every(&[OWN_ACCOUNT]).map(account::named).collect();
+    // The balances of accounts that have only names cannot be told apart.
+    let names: BTreeSet<_> = table.every(&[OWN_ACCOUNT]).collect();
+    let is_mixed = names.len() > 1 && accounts.contains("");
     accounts.extend(account::in_title(&title));
     accounts.remove("");
     let mut section = Section {
@@ -66,8 +80,13 @@ pub(super) fn read(text: String, decimals: u32, options: &Options) -> Result<Sec
         ..Section::default()
     };
     sheet.fill(&mut section);
-    if section.faults.is_empty() && section.more_accounts.is_empty() && sheet.skips_rows() {
-        section.incomplete = Some(t!("sheet-balances-skip"));
+    if is_mixed {
+        section.rows.iter_mut().for_each(|row| row.balance = None);
+    } else if names.len() <= 1 {
+        section.opening = sheet.stated(Label::Opening).map(|it| it.0);
+        let closing = sheet.stated(Label::Closing);
+        (section.closing, section.closed_on) =
+            (closing.map(|it| it.0), closing.and_then(|it| it.1));
     }
     Ok(section)
 }
@@ -80,7 +99,8 @@ fn quoted(row: &Record) -> String {
 impl Sheet<'_> {
     fn fill(&self, section: &mut Section) {
         let mut heading = None;
-        for group in self.table.rows.chunk_by(|_, next| self.is_part(next)) {
+        let belongs = |one: &Record, next: &Record| self.is_part(next) || self.continues(one, next);
+        for group in self.table.rows.chunk_by(belongs) {
             let Some((row, parts)) = group.split_first() else {
                 continue;
             };
@@ -114,18 +134,29 @@ impl Sheet<'_> {
             && !self.table.cell(row, PART).is_empty()
     }
 
+    /// Whether a row has nothing but more text for the one right above it.
+    fn continues(&self, above: &Record, row: &Record) -> bool {
+        let is_text = |row: &Record| {
+            self.table.cells(row, TEXT).count() == row.filled().count()
+                && !row
+                    .filled()
+                    .any(|cell| mentions(cell, status::PENDING_HEADINGS))
+        };
+        row.line == above.line + 1
+            && is_text(row)
+            && (is_text(above) || (self.amount(above).is_ok() && self.no_booking(above).is_none()))
+    }
+
     /// The reason to pass over what is pending, a balance, or a remark.
     fn no_booking(&self, row: &Record) -> Option<String> {
         let first = |fields: &[Field]| self.table.first(row, fields);
         let has_day = has_digit(first(&[BOOKED_ON]));
-        let is_balance = (!has_day || first(&[NAME, PAYER, PAYEE, IBAN]).is_empty())
-            && row.filled().any(|cell| is_among(&key(cell), BALANCES));
         let has_amount = has_digit(first(&[AMOUNT, DEBIT, CREDIT, PART]));
         let is_label =
             row.cells.len() <= 2 && row.filled().next().is_some_and(|cell| cell.ends_with(':'));
         if !row.filled().any(has_digit) || (is_label && !has_day && !has_amount) {
             Some(t!("sheet-remark", row = quoted(row)))
-        } else if is_balance {
+        } else if self.label(row).is_some() {
             Some(t!("sheet-balance", row = quoted(row)))
         } else {
             status::moves_nothing(self.table, row)
@@ -133,15 +164,22 @@ impl Sheet<'_> {
     }
 
     /// The transfer of a row, or those of the rows that list its parts.
-    fn booking(&self, row: &Record, parts: &[Record]) -> Result<Vec<Row>, String> {
+    fn booking(&self, row: &Record, below: &[Record]) -> Result<Vec<Row>, String> {
+        let (parts, more): (Vec<_>, Vec<_>) = below.iter().partition(|row| self.is_part(row));
         let id = self.table.cell(row, TRANSACTION);
         let mut whole = self.transfer(row, self.table.cell(row, BOOKED_ON), self.amount(row))?;
+        if !more.is_empty() {
+            let texts = more.iter().flat_map(|row| row.filled());
+            whole.text = remittance([&*whole.text].into_iter().chain(texts));
+            whole.is_return |= returns::in_text(&whole.text, whole.amount);
+        }
         let mut rows = Vec::new();
         for (part, count) in parts.iter().zip(1..) {
             let (units, _) = self.money(part, PART)?.unwrap_or_default();
             let amount = Ok((units.abs() * whole.amount.signum(), whole.currency.clone()));
             let mut transfer = self.transfer(part, self.table.cell(row, BOOKED_ON), amount)?;
             transfer.doubt.clone_from(&whole.doubt);
+            transfer.account.clone_from(&whole.account);
             transfer.is_return |= whole.is_return;
             rows.push(Row::new(transfer, id, count));
         }
@@ -158,33 +196,53 @@ impl Sheet<'_> {
             whole.doubt = Some(reason);
             rows.push(Row::new(whole, id, 0));
         }
+        let mut balance = self.units(row, BALANCE);
+        for row in rows.iter_mut().rev().filter(|row| row.reason.is_none()) {
+            row.balance = balance;
+            balance = balance.and_then(|it| it.checked_sub(balances::moved(&row.transfer)));
+        }
+        let reason = || t!("sheet-continues-line", line = row.line);
+        rows.extend(more.iter().map(|row| Row::passed_over(row.line, reason())));
         Ok(rows)
     }
 
-    /// Whether the running balance breaks off somewhere, as in an export with a filter.
-    fn skips_rows(&self) -> bool {
-        let table = self.table;
-        let step = |row| {
-            let (after, _) = self.money(row, BALANCE).ok()??;
-            let (amount, _) = self.amount(row).ok()?;
-            let fee = self.fee(row, amount).ok()?;
-            Some((after.checked_sub(amount)?.checked_add_unsigned(fee)?, after))
+    /// The amount and the day of the only row that has this label.
+    fn stated(&self, label: Label) -> Option<(i64, Option<Date>)> {
+        let rows = self.table.rows.iter();
+        let mut rows = rows.filter(|row| self.label(row) == Some(label));
+        let row = rows.next().filter(|_| rows.next().is_none())?;
+        let amount = self
+            .units(row, BALANCE)
+            .or_else(|| Some(self.amount(row).ok()?.0))?;
+        Some((
+            amount,
+            self.calendar.day(self.table.cell(row, BOOKED_ON)).ok(),
+        ))
+    }
+
+    /// A row that has a day and another party is a booking, whatever its text.
+    fn label(&self, row: &Record) -> Option<Label> {
+        let has_party = !self
+            .table
+            .first(row, &[NAME, PAYER, PAYEE, IBAN])
+            .is_empty();
+        let is_booking = has_party && has_digit(self.table.cell(row, BOOKED_ON));
+        if is_booking {
+            None
+        } else {
+            balances::label(row)
+        }
+    }
+
+    /// The other party's cell. With only one of the two columns, that is it in both directions.
+    fn party<'a>(&'a self, row: &'a Record, amount: i64, [payer, payee]: [Field; 2]) -> &'a str {
+        let (other, own) = if amount < 0 {
+            (payee, payer)
+        } else {
+            (payer, payee)
         };
-        let rows = table.rows.iter();
-        let rows = rows.filter(|row| !self.is_part(row) && self.no_booking(row).is_none());
-        let steps = rows
-            .map(step)
-            .collect::<Option<Vec<_>>>()
-            .unwrap_or_default();
-        let afters: BTreeSet<_> = steps.iter().map(|step| step.1).collect();
-        let starts = steps
-            .iter()
-            .filter(|step| !afters.contains(&step.0))
-            .count();
-        // Some banks repeat the balance of the day in each of its rows.
-        let is_running = starts < steps.len() && steps.windows(2).all(|two| two[0].1 != two[1].1);
-        let currencies: BTreeSet<_> = table.every(&[CURRENCY]).collect();
-        starts > 1 && is_running && currencies.len() <= 1
+        let has_other = !self.table.header(other).is_empty();
+        self.table.cell(row, if has_other { other } else { own })
     }
 
     fn transfer(
@@ -209,22 +267,17 @@ impl Sheet<'_> {
             money::currency(currency),
             code(currency),
             amount_currency,
+            money::currency(table.headed(row, AMOUNT).next().unwrap_or_default().0),
             self.currency.clone(),
         ];
-        // With only one of the two columns, it names the other party in both directions.
-        let (other, own) = if amount < 0 {
-            (PAYEE, PAYER)
-        } else {
-            (PAYER, PAYEE)
+        let name = match table.cell(row, NAME) {
+            "" => one_line(self.party(row, amount, [PAYER, PAYEE])),
+            name => one_line(name),
         };
-        let party = if table.header(other).is_empty() {
-            own
-        } else {
-            other
-        };
+        let email = Some(self.party(row, amount, [EMAIL, PAYEE_EMAIL]));
         let has_text = !table.header(TEXT).is_empty();
         let text = remittance(table.cells(row, if has_text { TEXT } else { KIND }));
-        let (is_return, original) = self.returned(row, amount, &text);
+        let (is_return, original) = self.returned(row, amount, &name, &text);
         Ok(Transfer {
             line: row.line,
             booked_on,
@@ -233,7 +286,7 @@ impl Sheet<'_> {
                 .into_iter()
                 .find(|code| code.contains(char::is_alphabetic))
                 .unwrap_or_default(),
-            name: one_line(table.first(row, &[NAME, party])),
+            name,
             iban: if table.header(IBAN).is_empty() {
                 account::in_text(&text)
             } else {
@@ -241,23 +294,30 @@ impl Sheet<'_> {
             },
             text,
             is_return,
-            doubt: status::doubt(table, row, amount, self.provider),
+            doubt: status::doubt(table, row, amount, self.provider).or_else(|| self.doubt.clone()),
             fee: self.fee(row, amount)?,
             original,
             is_by_provider: self.provider.is_some(),
+            id: String::new(),
+            email: email
+                .filter(|it| guesses::is_email(it))
+                .unwrap_or_default()
+                .to_lowercase(),
+            account: account::named(table.cell(row, OWN_ACCOUNT)),
         })
     }
 
     /// Whether the row is a return, and the amount of the debit that it undoes.
-    fn returned(&self, row: &Record, amount: i64, text: &str) -> (bool, Option<u64>) {
+    fn returned(&self, row: &Record, amount: i64, name: &str, text: &str) -> (bool, Option<u64>) {
         let table = self.table;
-        let units = |field| Some(self.money(row, field).ok()??.0.abs()).filter(|&units| units > 0);
+        let units = |field| Some(self.units(row, field)?.abs()).filter(|&units| units > 0);
         // Without a column for the text, the type holds what people wrote.
         let is_typed = !table.header(TEXT).is_empty() || self.provider.is_some();
         let is_refund = |kind| amount < 0 && self.provider.is_some() && returns::is_refund(kind);
         let mut kinds = table.cells(row, KIND).filter(|_| is_typed);
         let is_return = kinds.any(|kind| returns::in_kind(kind) || is_refund(kind))
             || returns::in_text(text, amount)
+            || returns::in_text(name, amount)
             || !table.cell(row, RETURN_REASON).is_empty()
             || units(RETURN_FEE).is_some();
         let original = || {
@@ -307,9 +367,9 @@ impl Sheet<'_> {
         } else if self.table.header(DIRECTION).is_empty() {
             Ok(self
                 .unheaded_direction(row)
-                .or_else(|| self.table.cells(row, KIND).find_map(money::direction)))
+                .or_else(|| self.table.cells(row, KIND).find_map(money::said_direction)))
         } else {
-            money::direction(said)
+            money::said_direction(said)
                 .map(Some)
                 .ok_or_else(|| t!("sheet-says-neither-debit-nor", cell = shown(said)))
         }
@@ -318,6 +378,10 @@ impl Sheet<'_> {
     /// Older files of the Volksbanken end each row with an S or H that has no header.
     fn unheaded_direction(&self, row: &Record) -> Option<i64> {
         self.table.one_beyond(row).and_then(money::direction)
+    }
+
+    fn units(&self, row: &Record, field: Field) -> Option<i64> {
+        Some(self.money(row, field).ok()??.0)
     }
 
     fn money(&self, row: &Record, field: Field) -> Result<Option<(i64, String)>, String> {

@@ -42,12 +42,7 @@ pub(super) fn provider(table: &Table) -> Option<Provider> {
             .iter()
             .any(|it| id.starts_with(it))
     };
-    let has_zone = || {
-        table
-            .ignored()
-            .iter()
-            .any(|header| is_among(&key(header), ZONES))
-    };
+    let has_zone = || table.ignored().iter().any(|header| is_zone(header));
     if has(CAPTURED) || has(REFUNDED) || table.every(&[TRANSACTION]).any(is_stripes) {
         Some(Provider::Stripe)
     } else if has(IMPACT) || is_among(&key(table.header(AMOUNT)), GROSS) || has_zone() {
@@ -55,6 +50,11 @@ pub(super) fn provider(table: &Table) -> Option<Provider> {
     } else {
         (has(FEE) && has(NET)).then_some(Provider::Stripe)
     }
+}
+
+/// A column of time zones is not read, but gives PayPal away.
+pub(super) fn is_zone(header: &str) -> bool {
+    is_among(&key(header), ZONES)
 }
 
 pub(super) fn is_status(cell: &str) -> bool {

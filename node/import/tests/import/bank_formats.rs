@@ -7,24 +7,26 @@ use dctrl_import::bank;
 use crate::bank_rows::{HEADLESS, PAYPAL, fates, read};
 use crate::{options, statement};
 
-const MT940: &str = ":20:STARTUMS\n:25:37040044/0532013000\n:28C:1/1\n:60F:C261230EUR10,00\n\
+pub(crate) const MT940: &str = ":20:STARTUMS\n:25:37040044/0532013000\n\
+    :28C:1/1\n:60F:C261230EUR10,00\n\
     :61:2612310102CR9,NTRFNONREF\n:86:166?00GUTSCHRIFT?20EREF+NOTPROVIDED?21SVWZ+Dues RF74\n\
     0000?220001?31DE02120300000000202051?32Ann Mül?33ler\n\
     :61:2701030103DR11,50NRTINONREF\n:86:109?00RETOURE?20COAM+2,50?21OAMT+9,00?22SVWZ+R1\n\
     :62F:C270104EUR7,50\n-\n";
-const OFX: &str = "OFXHEADER:100\n\n<OFX><STMTRS><CURDEF>EUR<BANKACCTFROM><ACCTID>0532013000\n\
+pub(crate) const OFX: &str = "OFXHEADER:100\n\n<OFX><STMTRS><CURDEF>EUR\
+    <BANKACCTFROM><ACCTID>0532013000\n\
     </BANKACCTFROM><BANKTRANLIST><DTSTART>20270101<DTEND>20270105\n\
     <STMTTRN><TRNTYPE>CREDIT<DTPOSTED>20270102120000[-5:EST]<TRNAMT>9.00<FITID>a\n\
     <NAME>Ann &amp; Bo<MEMO>R1</STMTTRN></BANKTRANLIST></STMTRS></OFX>";
 
-fn camt(kind: &str, head: &str, content: &str) -> String {
+pub(crate) fn camt(kind: &str, head: &str, content: &str) -> String {
     format!(
         "<?xml version='1.0'?>\n<Document><BkToCstmrX><GrpHdr>{head}</GrpHdr><{kind}><Acct><Id>\
          <IBAN>DE89370400440532013000</IBAN></Id></Acct>{content}</{kind}></BkToCstmrX></Document>"
     )
 }
 
-fn balances(day: u8, opening: u8, closing: u8) -> String {
+pub(crate) fn balances(day: u8, opening: u8, closing: u8) -> String {
     let one = |(code, amount)| {
         format!(
             "<Bal><Tp><CdOrPrtry><Cd>{code}</Cd></CdOrPrtry></Tp><Amt>{amount}</Amt>\
@@ -34,14 +36,14 @@ fn balances(day: u8, opening: u8, closing: u8) -> String {
     [("OPBD", opening), ("CLBD", closing)].map(one).concat()
 }
 
-fn entry(amount: u8, rest: &str) -> String {
+pub(crate) fn entry(amount: u8, rest: &str) -> String {
     format!(
         "<Ntry><Amt Ccy='EUR'>{amount}</Amt><CdtDbtInd>CRDT</CdtDbtInd>\
          <BookgDt><Dt>2027-02-01</Dt></BookgDt>{rest}</Ntry>"
     )
 }
 
-fn part(amount: u8, name: &str) -> String {
+pub(crate) fn part(amount: u8, name: &str) -> String {
     format!(
         "<NtryDtls><TxDtls><Amt>{amount}</Amt><RltdPties><Dbtr><Nm>{name}</Nm></Dbtr></RltdPties>\
          </TxDtls></NtryDtls>"

@@ -88,7 +88,7 @@ fn a_status_must_be_known_whatever_its_column_is_called() {
 #[test]
 fn no_row_and_no_column_goes_unmentioned() {
     let file = "Konto;DE89 3704 0044 0532 0130 00\nZeitraum;01.02.2027 - 05.02.2027\n\
-        Buchungstag;Betrag;IBAN / Kontonummer;Farbe\n2.2.27;5,00;DE2;rot\nKontostand;5,00\n\
+        Buchungstag;Betrag;IBAN / Kontonummer;Farbe;Text\n2.2.27;5,00;DE2;rot\nKontostand;5,00\n\
         Vorgemerkte Umsätze\n3.2.27;6,00;DE2;rot\nSumme;11,00";
     let read = read(file);
     assert_eq!(fates(&read), "500 - - 600? -");
@@ -158,4 +158,11 @@ fn two_columns_that_could_be_the_amount_need_a_choice() {
         bank::read(file, 2, &options).unwrap().transfers[0].amount,
         900
     );
+}
+
+#[test]
+fn a_text_may_go_on_in_the_rows_below() {
+    let read = read("Date,Text,Amount\n2027-02-01,TRANSFER,5\n,Ann\n,R1\n,Pending\n2027-02-02,x,6");
+    assert_eq!(fates(&read), "500 - - - 600?");
+    assert_eq!(read.transfers[0].text, "TRANSFER Ann R1");
 }

@@ -1,9 +1,12 @@
 //! Made-up files in the shapes of real ones, read and matched through the public functions.
 #![cfg(test)]
 
+mod bank_balances;
+mod bank_columns;
 mod bank_csv;
 mod bank_formats;
 mod bank_rows;
+mod bank_spellings;
 mod camt;
 mod club;
 mod match_fobs;
