@@ -71,6 +71,8 @@ pub enum Name {
     Join,
     /// A member list, invoices, a direct debit, the annual report and the books. Failure cases: a debit comes back; one statement in two formats
     Treasurer,
+    /// A club keeps its whole books. Failure cases: two equal payments on one day; a bounced cheque
+    SecondYear,
     /// Every admin page of the demo's club, which has a year of history
     Tour,
     /// Somebody buys at the machine's screen. Failure cases: the motor jams; a node lies
@@ -232,14 +234,14 @@ fn list() -> Result<ExitCode> {
 }
 
 fn options(name: Name) -> Options {
-    use Name::{Chores, Door, Fridge, Join, Mdb, Restock, SignIn, Treasurer};
+    use Name::{Chores, Door, Fridge, Join, Mdb, Restock, SecondYear, SignIn, Treasurer};
     Options {
         nodes: match name {
             // They never involve a second node, and most clubs have none.
-            Chores | Door | Fridge | Join | Mdb | Restock | SignIn | Treasurer => 1,
+            Chores | Door | Fridge | Join | Mdb | Restock | SecondYear | SignIn | Treasurer => 1,
             _ => 4,
         },
-        has_bitcoin: name != Name::Fridge,
+        has_bitcoin: !matches!(name, Fridge | SecondYear),
         chain: if name == Name::Lightning {
             ChainKind::Bitcoind
         } else {
@@ -285,7 +287,7 @@ async fn with_pages(name: Name, stage: Stage<'_>) -> Result<Value> {
         return program::go(stage).await;
     }
     let mailbox = match name {
-        Name::SignIn | Name::Admin | Name::Treasurer => {
+        Name::SignIn | Name::Admin | Name::Treasurer | Name::SecondYear => {
             Some(sign_in::prepare(stage.federation, "127.0.0.1").await?)
         }
         Name::Join => Some(sign_in::prepare(stage.federation, join::HOST).await?),
@@ -295,6 +297,7 @@ async fn with_pages(name: Name, stage: Stage<'_>) -> Result<Value> {
     match (name, mailbox) {
         (Name::Admin, Some(mailbox)) => admin::go(stage, mailbox).await,
         (Name::Treasurer, Some(mailbox)) => treasurer::go(stage, mailbox).await,
+        (Name::SecondYear, Some(mailbox)) => treasurer::second_year::go(stage, mailbox).await,
         (Name::Join, Some(mailbox)) => join::go(stage, mailbox).await,
         (_, Some(mailbox)) => sign_in::go(stage, mailbox).await,
         (Name::Kiosk, _) => kiosk::go(stage).await,

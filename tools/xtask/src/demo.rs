@@ -256,7 +256,7 @@ pub(crate) fn journeying<A: AsRef<OsStr>>(
     if is("setup") {
         setup::browser::certificate_authority()?;
     }
-    if is("treasurer") {
+    if is("treasurer") || is("second-year") {
         command.env("DCTRL_SEPA_SCHEMA", setup::papers::install(project)?);
     }
     if is("lightning") {
@@ -276,9 +276,17 @@ pub(crate) fn journeying<A: AsRef<OsStr>>(
     if is("split") {
         command.env("DCTRL_ELECTRUM", setup::electrum::install(project)?);
     }
-    if ["admin", "dues", "join", "setup", "sign-in", "treasurer"]
-        .into_iter()
-        .any(is)
+    if [
+        "admin",
+        "dues",
+        "join",
+        "second-year",
+        "setup",
+        "sign-in",
+        "treasurer",
+    ]
+    .into_iter()
+    .any(is)
     {
         command.env("DCTRL_SMTP", setup::mail::install(project)?);
     }

@@ -236,7 +236,10 @@ pub fn file(
         created: created.to_string(),
         collect_on: debit.collect_on.clone(),
         creditor: sepa::Creditor {
-            name: issuer.invoicing.name.clone(),
+            name: match issuer.payee.as_str() {
+                "" => issuer.invoicing.name.clone(),
+                holder => holder.to_owned(),
+            },
             iban,
             id: issuer.invoicing.creditor_id.clone(),
         },

@@ -32,12 +32,20 @@ pub struct Issuer {
     pub invoicing: Invoicing,
     /// Its logo, or empty for none. Documents leave it out unless [`is_logo`] holds.
     pub logo: Vec<u8>,
+    /// The holder of its bank account, whom banks compare with the IBAN. Empty if nobody has said.
+    pub payee: String,
 }
 
 impl Issuer {
     /// The site's name stands in for a legal name that was not given.
     #[must_use]
     pub fn new(club: Club, site_name: &str, mut invoicing: Invoicing) -> Self {
+        let names = [
+            &invoicing.account_holder,
+            &invoicing.name,
+            &holder_in(&club.bank_account),
+        ];
+        let payee = names.into_iter().find(|name| !name.is_empty()).cloned();
         if invoicing.name.is_empty() {
             site_name.clone_into(&mut invoicing.name);
         }
@@ -45,6 +53,7 @@ impl Issuer {
             club,
             invoicing,
             logo: Vec::new(),
+            payee: payee.unwrap_or_default(),
         }
     }
 
@@ -78,13 +87,28 @@ impl Issuer {
     }
 }
 
+/// The name that stands before the IBAN in the free text of a bank account.
+fn holder_in(bank_account: &str) -> String {
+    let first = bank_account
+        .split([',', ';', '\n'])
+        .next()
+        .unwrap_or_default();
+    let words = first.split_whitespace().take_while(|word| {
+        let is_iban = word
+            .get(2..4)
+            .is_some_and(|it| it.bytes().all(|byte| byte.is_ascii_digit()));
+        !is_iban && !word.to_uppercase().starts_with("IBAN")
+    });
+    Vec::from_iter(words).join(" ")
+}
+
 impl From<ClubReply> for Issuer {
     fn from(reply: ClubReply) -> Self {
-        Self::new(
-            reply.club.unwrap_or_default(),
-            &reply.name,
-            reply.invoicing.unwrap_or_else(usual_invoicing),
-        )
+        let invoicing = reply.invoicing.unwrap_or_else(usual_invoicing);
+        Self {
+            logo: reply.logo,
+            ..Self::new(reply.club.unwrap_or_default(), &reply.name, invoicing)
+        }
     }
 }
 
@@ -161,6 +185,27 @@ pub fn usual_invoicing() -> Invoicing {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_payment_code_names_the_holder_of_the_account_and_never_the_site() {
+        let payee = |bank_account: &str, name: &str, account_holder: &str| {
+            let club = Club {
+                bank_account: bank_account.into(),
+                ..Club::default()
+            };
+            let details = Invoicing {
+                name: name.into(),
+                account_holder: account_holder.into(),
+                ..Invoicing::default()
+            };
+            Issuer::new(club, "The Lab", details).payee
+        };
+        let iban = "DE89 3704 0044 0532 0130 00";
+        assert_eq!(payee(iban, "Lab e.V.", "Vera Lind"), "Vera Lind");
+        assert_eq!(payee(iban, "Lab e.V.", ""), "Lab e.V.");
+        assert_eq!(payee(&format!("Lab e.V. IBAN: {iban}"), "", ""), "Lab e.V.");
+        assert_eq!(payee(iban, "", ""), "");
+    }
 
     #[test]
     fn a_tax_rate_is_read_as_people_type_it_and_written_back() {

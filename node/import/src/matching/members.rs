@@ -214,6 +214,7 @@ impl Importer<'_> {
         self.require_member(row, &before)?;
         let mut remarks = row.remarks.clone();
         let mut now = details::merged(&said, &before.details, &mut remarks);
+        now.remember_address(&before.details, self.import_ms);
         let set = self.wanted(row, &named, directory, (&before, &now), &mut remarks)?;
         let changed: Vec<String> = details::replaced(&now, &before.details)
             .map(|(name, _)| text::name_of("column", name))

@@ -241,7 +241,8 @@ fn address(table: &Table, record: &Record) -> String {
     let street = joined(lines.map(|line| line.trim().trim_end_matches(',')), ", ");
     let street = joined([&street, cell(HOUSE_NUMBER)], " ");
     let town = joined([cell(POSTCODE), cell(TOWN)], " ");
-    one_line(&joined([&street, &town, cell(REGION), cell(COUNTRY)], ", "))
+    let whole = joined([&street, &town, cell(REGION), cell(COUNTRY)], ", ");
+    dctrl_ui::format::address::ordered(&one_line(&whole))
 }
 
 fn part<'a>(table: &Table, record: &'a Record, field: Field, whole: &[Field]) -> &'a str {

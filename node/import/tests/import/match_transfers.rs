@@ -59,6 +59,10 @@ impl ClubReader for Lab {
         })
     }
 
+    async fn read_books(&self, _: GetBooksRequest) -> Result<BooksReply, ()> {
+        Err(())
+    }
+
     async fn read_membership(&self, id: MemberId) -> Result<MembershipReply, ()> {
         let invoices = self
             .members
@@ -159,7 +163,8 @@ impl Lab {
             .split_whitespace()
             .map(|it| it.split_once('=').unwrap());
         let pairs = Vec::from_iter(pairs.map(|(line, whose)| (line.to_owned(), whose.to_owned())));
-        let assigned: BTreeMap<_, _> = Assignment::parse(&self.club, &pairs)?;
+        let assigned: BTreeMap<_, _> =
+            Assignment::parse(&self.club, &BookSettings::default(), &pairs).map_err(|it| it.1)?;
         let matcher = Matcher {
             club: &self.club,
             members: self.members.clone(),
@@ -173,7 +178,7 @@ impl Lab {
         };
         let review = std::pin::pin!(matcher.review(self, statement, &assigned));
         match review.poll(&mut Context::from_waker(Waker::noop())) {
-            Poll::Ready(review) => review.unwrap(),
+            Poll::Ready(review) => review.unwrap().map_err(|it| it.1),
             Poll::Pending => unreachable!(),
         }
     }
@@ -196,6 +201,7 @@ impl Lab {
                     }],
                     ..Default::default()
                 },
+                other => panic!("protocol version 2 has no {other:?}"),
             };
             assert!(
                 self.booked.iter().all(|it| it.id != booking.id),

@@ -154,7 +154,18 @@ fn a_price_in_sats_takes_no_coins() {
 #[test]
 #[ignore = "simulation"]
 fn coins_a_fob_and_bitcoin_in_any_order_lose_no_cent() {
-    for (round, order) in crate::common::merges(&[2, 2, 1, 1]).into_iter().enumerate() {
+    pay_in_each_order(1);
+}
+
+#[test]
+#[ignore = "simulation"]
+fn coins_a_fob_and_bitcoin_in_every_seventh_order_lose_no_cent() {
+    pay_in_each_order(7);
+}
+
+fn pay_in_each_order(step: usize) {
+    let orders = crate::common::merges(&[2, 2, 1, 1]).into_iter();
+    for (round, order) in orders.enumerate().step_by(step) {
         let mut all = two_sites();
         all.fill_tab(9_000);
         give(&mut all, OPERATOR, "hall", "bob", 1);

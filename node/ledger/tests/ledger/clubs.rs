@@ -3,6 +3,7 @@
 mod any_order;
 mod assisting;
 pub(crate) mod bank;
+mod books;
 mod debits;
 mod directory;
 mod dunning;

@@ -303,7 +303,7 @@ async fn review(admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorP
                 }
                 (account(&admin, matched))
                 @let form = Form::new::<BankBook>("/desk/bank", json!({})).to(format!("/desk/do/book?site={}", admin.site_id));
-                @let form = form.hidden("upload", &id).hidden("query", params.with(&[])).with(&tables::render(&admin, matched));
+                @let form = form.hidden("upload", &id).hidden("query", params.with(&[])).with(&tables::render(matched));
                 (form.main().inline(&t!("bank-book-payments")))
             }
         }
@@ -368,6 +368,11 @@ async fn book(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
     {
         plan.add(&action);
     }
+    Ok(finished(&admin, review, plan))
+}
+
+/// Marks the payments as complete if they are, and says what the booking has done.
+fn finished(admin: &Admin, review: &Review, mut plan: Plan) -> Plan {
     let count = |effects: &[Effect]| {
         review
             .rows
@@ -399,5 +404,5 @@ async fn book(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
         plan.then = Some(format!("/desk/books?site={}", admin.site_id));
     }
     plan.progress = Some(t!("bank-booking-payments"));
-    Ok(plan.saying(said.join(" ")))
+    plan.saying(said.join(" "))
 }

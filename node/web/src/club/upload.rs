@@ -104,7 +104,8 @@ pub(super) fn explain(error: &SheetError) -> Refusal {
 
 /// The same for the fault of one row.
 pub(super) fn for_pages(fault: &str) -> String {
-    fault
+    let advice = fault.rfind(" (--column ").filter(|_| fault.ends_with(')'));
+    fault[..advice.unwrap_or(fault.len())]
         .replace("--dates dmy|mdy", &t!("upload-under-how-columns-were"))
         .replace(" (--plan)", "")
 }

@@ -25,7 +25,7 @@ use dctrl_ui::{
 };
 
 use super::delivery::Email;
-use super::dues::{debit_notice, donation_receipt, invoice_values, paper};
+use super::dues::{debit_notice, invoice_values, papers, thanks};
 
 /// How emails link to this node's pages.
 pub struct Links {
@@ -82,7 +82,7 @@ fn written(
     details: PersonalDetails,
 ) -> Option<Draft> {
     matter.view.details = Some(details.clone());
-    let (mut mail, mut attachments) = (matter.mail.clone(), Vec::from_iter(paper(&matter)));
+    let (mut mail, mut attachments) = (matter.mail.clone(), papers(state, &matter));
     let texts = Decryptor::new(
         state,
         gateway.keyring(),
@@ -131,10 +131,7 @@ fn written(
         MailKind::Recovery => ("/me".to_owned(), recovery(state, &mail.about, &matter.club)),
         MailKind::Freeze if mail.about == "freeze" => ("/me".to_owned(), t!("freeze-email-begun")),
         MailKind::Freeze => ("/me".to_owned(), t!("freeze-email-ending")),
-        MailKind::Donation => {
-            attachments.push(donation_receipt(state, &matter)?);
-            ("/me".to_owned(), String::new())
-        }
+        MailKind::Donation => ("/me".to_owned(), thanks(!attachments.is_empty())),
         MailKind::News | MailKind::Declined => ("/me".to_owned(), String::new()),
         _ => ("/me/dues".to_owned(), String::new()),
     };

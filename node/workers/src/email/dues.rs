@@ -15,8 +15,24 @@ fn issuers(matter: &EmailContext) -> [Issuer; 2] {
     })
 }
 
-/// The invoice or its receipt as a PDF file, with its name.
-pub(super) fn paper(matter: &EmailContext) -> Option<(String, Vec<u8>)> {
+/// The PDF files of an email, with their names.
+pub(super) fn papers(state: &dyn StateRead, matter: &EmailContext) -> Vec<(String, Vec<u8>)> {
+    Vec::from_iter(match matter.mail.kind() {
+        MailKind::Donation => donation_receipt(state, matter),
+        _ => paper(matter),
+    })
+}
+
+/// The text of the email about a donation.
+pub(super) fn thanks(has_receipt: bool) -> String {
+    match has_receipt {
+        true => t!("donations-email"),
+        false => t!("donations-email-without-receipt"),
+    }
+}
+
+/// The invoice or its receipt.
+fn paper(matter: &EmailContext) -> Option<(String, Vec<u8>)> {
     let invoice = matter
         .invoice
         .as_ref()
@@ -35,10 +51,7 @@ pub(super) fn paper(matter: &EmailContext) -> Option<(String, Vec<u8>)> {
 }
 
 /// The receipt for a member's donations, unless the books no longer have them.
-pub(super) fn donation_receipt(
-    state: &dyn StateRead,
-    matter: &EmailContext,
-) -> Option<(String, Vec<u8>)> {
+fn donation_receipt(state: &dyn StateRead, matter: &EmailContext) -> Option<(String, Vec<u8>)> {
     let (mail, [issuer, _]) = (&matter.mail, &issuers(matter));
     let (settings, lines) = &query::donations(state, &mail.site_id, &mail.member_id, &mail.about);
     let details = matter.view.details.as_ref().filter(|_| !lines.is_empty())?;

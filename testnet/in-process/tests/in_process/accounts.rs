@@ -85,7 +85,7 @@ fn opening_balances_are_imported_once_and_a_transfer_tops_up() {
     admin
         .open("/desk/bank")
         .upload("Upload and check", &[], "bank.csv", &*statement)
-        .submit("Book the payments", &[]);
+        .submit("Book the statement", &[]);
     admin
         .upload("Upload and check", &[], "bank.csv", &*statement)
         .assert_shows("Booked before: 1");

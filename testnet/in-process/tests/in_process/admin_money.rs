@@ -26,15 +26,16 @@ fn a_statement_is_reviewed_and_booked_once() {
         admin.upload("Upload and check", &[], "bank.csv", &*statement)
     );
     let choices = [
-        ("Book the transfer from Oma", "Emil Roth"),
-        ("Book the transfer from Stadt", "Not dues"),
+        ("assign-3", "Emil Roth"),
+        ("take-4", "yes"),
+        ("purpose-5", "Rent"),
     ];
     admin
-        .submit("Book the payments", &choices)
-        .assert_shows("Booked 2 payments. All payments up to");
+        .submit("Book the statement", &choices)
+        .assert_shows("Booked 4 transfers. All payments up to");
     admin
         .upload("Upload and check", &[], "bank.csv", &*statement)
-        .assert_shows("Booked before: 2")
+        .assert_shows("Booked before: 4")
         .assert_shows("Matched: 0");
     admin.follow("Dues").assert_shows("No invoice is open.");
 }

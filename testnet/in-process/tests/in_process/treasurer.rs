@@ -92,18 +92,18 @@ fn a_split_transfer_is_booked_once_and_can_be_undone() {
     let review = admin.path().to_owned();
     let split = |part| {
         [
-            ("Book the transfer from", "Carla Weiß"),
-            ("Their part", part),
-            ("Further member", "emil"),
+            ("assign-2", "Carla Weiß"),
+            ("Amount of the first part", part),
+            ("assign-2.1", "emil"),
         ]
     };
     admin
-        .submit("Book the payments", &split("50"))
+        .submit("Book the statement", &split("50"))
         .assert_shows("Nothing was booked.");
     admin
         .open(&review)
-        .submit("Book the payments", &split("30"))
-        .assert_shows("Booked 1 payment.");
+        .submit("Book the statement", &split("30"))
+        .assert_shows("Booked 1 transfer.");
     assert_eq!(
         [owes(&federation, "carla"), owes(&federation, "emil")],
         [0, 650]

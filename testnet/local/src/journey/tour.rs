@@ -11,7 +11,7 @@ use super::{
 use crate::{demo::club::Club, story::Story};
 
 /// Each page by its name, the links that lead there from the page before, and some of its words.
-const PAGES: [(&str, &[&str], &str); 33] = [
+const PAGES: [(&str, &[&str], &str); 34] = [
     ("overview", &[], "Income"),
     ("members", &["Members"], "Ben Okafor"),
     ("member", &["Alice Adeyemi"], "Signing in"),
@@ -21,6 +21,7 @@ const PAGES: [(&str, &[&str], &str); 33] = [
     ("storage-boxes", &["Storage boxes"], "In use"),
     ("dues", &["Dues"], "Student"),
     ("bank", &["Bank"], "are booked"),
+    ("books", &["Books"], "Agrees with the bank"),
     ("bitcoin", &["Bitcoin"], "In the wallet"),
     ("reports", &["Reports"], "Total"),
     ("products", &["Products"], "Rhubarb soda"),

@@ -5,6 +5,7 @@
 //! Programs that share no code with ours read what comes out: pdftotext, xmllint and hledger.
 
 mod files;
+pub(super) mod second_year;
 
 use std::{
     collections::BTreeMap,
@@ -20,7 +21,7 @@ use serde_json::{Value, json};
 use super::{
     Stage,
     admin::{self, people, save},
-    browser::{Browser, LAPTOP},
+    browser::{Browser, LAPTOP, Studio},
     fittings::LIMIT,
     mailbox::{self, Mailbox},
 };
@@ -41,22 +42,10 @@ struct Treasurer<'a> {
 }
 
 pub(super) async fn go(stage: Stage<'_>, mut mailbox: Mailbox) -> Result<Value> {
-    let Stage {
-        federation,
-        studio,
-        story,
-    } = stage;
-    federation
-        .vault("put mail/password", mailbox::PASSWORD)
-        .await?;
-    let berlin = Zone::parse("CET-1CEST,M3.5.0,M10.5.0/3").context("no zone")?;
-    let treasurer = Treasurer {
-        browser: admin::sign_in(federation, studio, LAPTOP, "operator").await?,
-        downloads: std::path::absolute(federation.dir().join("downloads"))?,
-        today: berlin.day(now_ms()),
-        federation,
-    };
-    treasurer.browser.download_to(&treasurer.downloads).await?;
+    let (treasurer, story) = (
+        Treasurer::sign_in(stage.federation, stage.studio).await?,
+        stage.story,
+    );
 
     story.step("The treasurer enters the club's details, and imports its members from a workbook");
     people::create_club(&treasurer.browser).await?;
@@ -134,11 +123,32 @@ async fn read_with(program: &str, before: &[&str], file: &Path, after: &[&str]) 
         .with_context(|| format!("{program} refuses {file}"))
 }
 
+/// The balances that hledger works out from a journal, in cents.
+async fn hledger(journal: &Path) -> Result<BTreeMap<String, i64>> {
+    let line = "LC_ALL=C.UTF-8 hledger balance --depth=2 --no-total --output-format=csv --file";
+    files::balances(&read_with("env", &Vec::from_iter(line.split(' ')), journal, &[]).await?)
+}
+
 async fn pdf_text(file: &Path) -> Result<String> {
     read_with("pdftotext", &["-layout", "-enc", "UTF-8"], file, &["-"]).await
 }
 
-impl Treasurer<'_> {
+impl<'a> Treasurer<'a> {
+    async fn sign_in(federation: &'a Federation, studio: &'a Studio) -> Result<Self> {
+        federation
+            .vault("put mail/password", mailbox::PASSWORD)
+            .await?;
+        let berlin = Zone::parse("CET-1CEST,M3.5.0,M10.5.0/3").context("no zone")?;
+        let treasurer = Self {
+            browser: admin::sign_in(federation, studio, LAPTOP, "operator").await?,
+            downloads: std::path::absolute(federation.dir().join("downloads"))?,
+            today: berlin.day(now_ms()),
+            federation,
+        };
+        treasurer.browser.download_to(&treasurer.downloads).await?;
+        Ok(treasurer)
+    }
+
     async fn downloaded(&self, start: &str) -> Result<PathBuf> {
         until(LIMIT, format!("the download of {start}"), async || {
             let mut files = fs::read_dir(&self.downloads)?
@@ -286,7 +296,7 @@ impl Treasurer<'_> {
             &notice,
             &[DEBITED[0], "23.50", CREDITOR_ID, "Mandate reference: RF"],
         )?;
-        Collection::read(&fs::read_to_string(file)?)
+        Collection::read(&fs::read_to_string(file)?, self.today)
     }
 
     async fn upload(&self, name: &str, statement: String) -> Result<()> {
@@ -302,21 +312,17 @@ impl Treasurer<'_> {
         self.upload("statement.xml", collection.camt()).await?;
         browser.shows("Need a decision: 1").await?;
         browser
-            .enter(&[
-                ("Book the transfer from", DEBITED[1]),
-                ("Charge them the fee", "yes"),
-            ])
+            .enter(&[("Taken back", "yes"), ("Charge them the fee", "yes")])
             .await?;
         browser.check_page("treasurer-statement").await?;
-        browser.press("Book the payments").await?;
-        browser.shows("Booked 2 payments.").await?;
+        browser.press("Book the statement").await?;
+        browser.shows("Booked 2 transfers.").await?;
         browser.check_page("treasurer-bank").await
     }
 
-    async fn download_year(&self, document: &str, start: &str) -> Result<PathBuf> {
-        let year = self.today.0.year().to_string();
+    async fn download_year(&self, year: i16, document: &str, start: &str) -> Result<PathBuf> {
         self.browser
-            .enter(&[("Year", &year), ("Document", document)])
+            .enter(&[("Year", &year.to_string()), ("Document", document)])
             .await?;
         self.browser.press("Download").await?;
         self.downloaded(start).await
@@ -328,19 +334,13 @@ impl Treasurer<'_> {
         self.browser.check_page("treasurer-reports").await?;
         let report = pdf_text(
             &self
-                .download_year("Annual report (PDF)", "annual-report-")
+                .download_year(year, "Annual report (PDF)", "annual-report-")
                 .await?,
         )
         .await?;
         require_all(
             &report,
-            &[
-                &format!("Annual report {year}"),
-                "Open dues",
-                TRANSFERS,
-                DEBITED[1],
-                "Bank fees",
-            ],
+            &[&format!("Annual report {year}"), "Open dues", "Bank fees"],
         )?;
         let january = report
             .lines()
@@ -358,6 +358,7 @@ impl Treasurer<'_> {
         let year = self.today.0.year();
         let table = self
             .download_year(
+                year,
                 "Books for a tax adviser (CSV)",
                 &format!("books-{year}.csv"),
             )
@@ -369,20 +370,12 @@ impl Treasurer<'_> {
 
         let journal = self
             .download_year(
+                year,
                 "Books for hledger (plain text)",
                 &format!("books-{year}.journal"),
             )
             .await?;
-        let hledger = [
-            "LC_ALL=C.UTF-8",
-            "hledger",
-            "balance",
-            "--depth=2",
-            "--no-total",
-            "--output-format=csv",
-            "--file",
-        ];
-        let theirs = files::balances(&read_with("env", &hledger, &journal, &[]).await?)?;
+        let theirs = hledger(&journal).await?;
         let ours = self
             .federation
             .cli()

@@ -15,6 +15,7 @@ use dctrl_testnet::Options;
 
 use crate::stage::Stage;
 use cast::Cast;
+use matrix::Cells;
 
 async fn start(nodes: u16) -> Result<(Stage, Cast)> {
     let mut stage = Stage::init(Options {
@@ -33,7 +34,7 @@ async fn start(nodes: u16) -> Result<(Stage, Cast)> {
 #[ignore = "starts processes; run by cargo xtask test"]
 async fn everybody_can_sign_what_they_may_and_nothing_else() -> Result<()> {
     let (stage, cast) = start(1).await?;
-    matrix::actions(&cast).await?;
+    matrix::actions(&cast, Cells::InTurns).await?;
     stage.end().await
 }
 
@@ -41,7 +42,16 @@ async fn everybody_can_sign_what_they_may_and_nothing_else() -> Result<()> {
 #[ignore = "starts processes; run by cargo xtask test"]
 async fn everybody_can_see_what_they_may_and_nothing_else() -> Result<()> {
     let (stage, cast) = start(1).await?;
-    matrix::queries(&cast).await?;
+    matrix::queries(&cast, Cells::InTurns).await?;
+    stage.end().await
+}
+
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "starts processes; run by cargo xtask test"]
+async fn each_proof_of_everybody_gets_its_answer_to_every_action_and_query() -> Result<()> {
+    let (stage, cast) = start(1).await?;
+    matrix::actions(&cast, Cells::All).await?;
+    matrix::queries(&cast, Cells::All).await?;
     stage.end().await
 }
 

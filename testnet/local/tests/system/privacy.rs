@@ -242,6 +242,33 @@ async fn live_in_the_club(club: &mut Club, contract: &str) -> Result<String> {
     Ok(list)
 }
 
+/// The books have to keep their texts when a member is erased.
+async fn keep_the_books(club: &mut Club) -> Result<()> {
+    let file = json!({"digest": "07".repeat(32), "bytes": 1, "node": "bravo"});
+    let (site, day) = ("alpha", "2026-01-04");
+    let line = json!({"id": "l1", "account_id": "main", "booked_on": day, "amount": 5});
+    for (signer, name, json) in [
+        (
+            "operator",
+            "books.add",
+            json!({"site_id": site, "lines": [line]}),
+        ),
+        (
+            "operator",
+            "books.attach",
+            json!({"site_id": site, "booked_on": day, "line_id": "l1", "attachment": file}),
+        ),
+        (
+            "dora",
+            "expense.submit",
+            json!({"site_id": site, "amount": 5, "spent_on": day, "attachment": file}),
+        ),
+    ] {
+        club.act(&club.key(signer)?, name, json).await?;
+    }
+    Ok(())
+}
+
 /// The data custodian records a stranger's application.
 async fn apply_as_a_stranger(club: &mut Club) -> Result<()> {
     let custodian = Identity::load(&club.stage.dir().join("node-2/node.key"))?;
@@ -329,7 +356,7 @@ async fn found_club() -> Result<(Club, [dctrl_testnet::socket::Listeners; 2])> {
     };
     for line in [
         "decisions propose-site alpha --operator operator",
-        "club set alpha --custodians bravo",
+        "club set alpha --custodians bravo --currency EUR",
         "club plan alpha free --price 0",
         // The examples are about these two.
         "members enrol alpha operator --plan free",
@@ -353,6 +380,7 @@ async fn another_operator_finds_only_public_texts_and_nobody_finds_erased_ones()
     let contract = take_dora_in(&mut club).await?;
     let list = live_in_the_club(&mut club, &contract).await?;
     let of_the_club = club.markers.len();
+    keep_the_books(&mut club).await?;
     apply_as_a_stranger(&mut club).await?;
     write_to_the_group(&mut club).await?;
     try_all_examples(&mut club).await?;

@@ -6,7 +6,7 @@ use bitcoin::hashes::{Hash, sha256};
 use bitcoin::hex::DisplayHex;
 use dctrl_ledger::{StateRead, query};
 use dctrl_proto::action::{Role, find};
-use dctrl_proto::v1::{MemberMail, Program, Webhook};
+use dctrl_proto::v1::{MemberMail, Program, SiteEntry, Webhook};
 use prost::Message;
 use serde_json::json;
 
@@ -104,6 +104,10 @@ impl World {
                     .unwrap_or_default()
                     .id
             ),
+            "top-up" => {
+                let mut all = self.rows::<SiteEntry>("site-entry/a-euro/");
+                json!(all.find(|it| it.change() > 0).unwrap_or_default().number)
+            }
             "other-invoice" => json!(bolt11(&Hrp::parse("lnbcrt10u")?, &[8; 32])),
             "digest" => json!(self.proposed_digest()),
             "sale-invoice" => json!(bolt11(&Hrp::parse("lnbcrt15u")?, &cast::key("a-link"))),

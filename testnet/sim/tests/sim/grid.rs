@@ -4,12 +4,14 @@ use dctrl_sim::full::{self, Planted as Vends};
 use dctrl_sim::grid::{Form, Grid, GridTotal, GridWorld};
 use dctrl_sim::payouts::{self, Planted as Payouts};
 
-fn short(world: GridWorld) -> GridTotal {
+/// A depth that undoes every step, including what is settled.
+const DEEP: u32 = 7;
+
+fn play(world: GridWorld, depths: &[u32]) -> GridTotal {
     let grid = Grid {
         worlds: vec![world],
         steps: Vec::new(),
-        // One block, and the first two that undo what is settled. The campaign has all.
-        depths: vec![1, 6, 7],
+        depths: depths.to_vec(),
         forms: Vec::new(),
         first: 0,
         threads: 2,
@@ -29,7 +31,7 @@ fn short(world: GridWorld) -> GridTotal {
 
 #[test]
 fn at_each_step_of_a_payout_a_reorganisation_leaves_the_books_balanced_and_pays_nothing_twice() {
-    let total = short(GridWorld::Payouts);
+    let total = play(GridWorld::Payouts, &[DEEP]);
     for step in [
         "confirmed_1",
         "settled",
@@ -43,10 +45,17 @@ fn at_each_step_of_a_payout_a_reorganisation_leaves_the_books_balanced_and_pays_
 
 #[test]
 fn at_each_step_of_a_vend_a_reorganisation_leaves_the_books_balanced_and_sells_nothing_twice() {
-    let total = short(GridWorld::Full);
+    let total = play(GridWorld::Full, &[DEEP]);
     for step in ["counting_1", "firing", "dispensed", "final", "can_final"] {
         let undone = total.undone_at(step);
         assert!(undone > 0, "nothing was undone at {step}");
+    }
+}
+
+#[test]
+fn at_each_depth_the_books_stay_balanced() {
+    for world in [GridWorld::Payouts, GridWorld::Full] {
+        assert!(play(world, &[1, DEEP - 1]).is_clean());
     }
 }
 

@@ -74,6 +74,13 @@ fn the_faults_of_protocol_version_2_are_found_without_a_script() {
 }
 
 #[test]
+fn a_hostile_operator_harms_nobody() {
+    Insiders::new(NEWEST).unwrap().run(0..8, 2, |seed, report| {
+        assert_eq!(report.violations, [], "seed {seed}");
+    });
+}
+
+#[test]
 fn the_same_seed_tells_the_same_story_twice() {
     let world = Insiders::new(NEWEST).unwrap();
     assert_eq!(world.play(3), Insiders::new(NEWEST).unwrap().play(3));

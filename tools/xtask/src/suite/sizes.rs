@@ -23,11 +23,27 @@ pub(super) const STANDARD: &[&str] = &[
     "system::node_lost::",
 ];
 
+/// The checks of extended stages that only the release check has. CI has a quicker check of the
+/// same, or else they test a simulation's own checks and not the product.
+pub(super) const RELEASE: &[&str] = &[
+    "ledger::cash::coins_a_fob_and_bitcoin_in_any_order",
+    "ledger::released::growth::the_comparison_notices",
+    "sim::grid::at_each_depth",
+    "sim::insiders::the_faults_of_protocol_version_2",
+    "sim::payouts::every_check_of_payouts_finds",
+    "sim::whole::every_check_finds",
+    "system::access::each_proof_of_everybody",
+    "system::chaos::a_minute_of_every_fault",
+    "system::chaos::blocks_undone",
+    "system::rest::schemathesis_finds_no_fault_and_no_undocumented_answer_by_chance",
+];
+
 impl Size {
     /// The size of a check in a stage of this size.
     pub(super) fn of_check(self, name: &str) -> Self {
         match self {
             Self::Extended if STANDARD.iter().any(|it| name.starts_with(it)) => Self::Standard,
+            Self::Extended if RELEASE.iter().any(|it| name.starts_with(it)) => Self::Release,
             size => size,
         }
     }
@@ -55,7 +71,7 @@ impl Size {
         match self {
             Self::Quick | Self::Standard => 12,
             // What is left of CI's 45 minutes after the build and the standard run.
-            Self::Extended => 22,
+            Self::Extended => 19,
             Self::Release => 240,
         }
     }
@@ -74,5 +90,6 @@ mod tests {
         assert!(!Standard.includes(Release) && !Extended.includes(Release));
         assert_eq!(Extended.of_check("journey::kiosk"), Standard);
         assert_eq!(Extended.of_check("journey::admin"), Extended);
+        assert_eq!(Extended.of_check("sim::grid::at_each_depth"), Release);
     }
 }

@@ -200,6 +200,7 @@ pub(crate) const JOURNEYS: &[&str] = &[
     "phone",
     "program",
     "restock",
+    "second-year",
     "setup",
     "sign-in",
     "split",

@@ -68,11 +68,13 @@ fn timing(outcomes: &[Outcome], times: &Times, in_ci: bool) -> Vec<String> {
             ));
         }
     }
-    lines.push("The slowest checks:".to_owned());
+    lines.push("The slowest checks, by the clock and in processor time:".to_owned());
     let mut slowest = Vec::from_iter(outcomes);
-    slowest.sort_by_key(|it| Reverse(it.took));
+    slowest.sort_by_key(|it| Reverse((it.worked, it.took)));
     let slowest = slowest.iter().take(SLOWEST);
-    lines.extend(slowest.map(|it| format!("{:>6} {}", clock(it.took), it.name)));
+    lines.extend(
+        slowest.map(|it| format!("{:>6} {:>6} {}", clock(it.took), clock(it.worked), it.name)),
+    );
     lines.extend(times.budget_minutes.map(|minutes| {
         let is_over = times.checks > Duration::from_mins(minutes);
         format!(
@@ -153,7 +155,7 @@ mod tests {
         assert!(lines[1].contains("16 of   16 passed"), "{lines:?}");
         assert_eq!(
             [&lines[3], &lines[12]],
-            ["  1:05 takes-65", "  0:56 takes-56"]
+            ["  1:05   1:05 takes-65", "  0:56   0:56 takes-56"]
         );
         assert!(lines[13].contains("12:01, which is OVER their budget of 12"));
         assert!(print(&outcomes, &SLOW, true).is_ok());

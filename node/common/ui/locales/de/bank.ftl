@@ -4,17 +4,14 @@ menu-direct-debit = Lastschrift
 menu-bank = Bank
 bank-forget = Vergessen
 bank-remembered-columns = Gemerkte Spalten
-bank-choose-member-for-amount = Wähle das Mitglied für den Betrag { $amount }.
 bank-amount-without-fee-if = Betrag ohne eine etwaige Gebühr
 bank-charge-them-fee = Gebühr dem Mitglied berechnen
 bank-split-it = Aufteilen
-bank-their-part = Anteil
-bank-further-member = Weiteres Mitglied
 bank-direct-debit-of = Lastschrift vom { $day }, { $total }
 bank-rows-that-move-no = Zeilen ohne Geldbewegung: { $count }
 bank-booked-at = Gebucht am
 bank-transfers = Überweisungen
-bank-invoices-that-it-has = Die damit bezahlten Rechnungen sind wieder offen, und die Mitglieder bekommen eine E-Mail. Danach kannst du den Kontoauszug erneut buchen.
+bank-invoices-that-it-has = Seine Zeilen verschwinden aus den Büchern, und die damit bezahlten Rechnungen sind wieder offen. Niemand bekommt eine E-Mail. Danach kannst du den Kontoauszug erneut buchen.
 bank-undo-these-bookings = Diese Buchungen rückgängig machen?
 bank-last-statements = Letzte Kontoauszüge
 bank-undoing-bookings = Die Buchungen werden rückgängig gemacht
@@ -40,45 +37,53 @@ bank-status-unknown = sie ist mit { $status } gekennzeichnet, das Geld ist also 
 bank-entry-unread = die Buchung { $entry } hat keinen gültigen Tag oder Betrag
 bank-interim-report = sie stammt aus einem Bericht ohne Anfangssaldo und ist vielleicht noch nicht gebucht
 bank-corrects-another = sie berichtigt oder löscht eine frühere Buchung
-bank-for-their-balance-not = Fürs Guthaben, nicht für Beiträge
 bank-what-you-skip-is = Was du überspringst, wird nicht gespeichert. Es erscheint wieder, wenn du diesen Kontoauszug erneut hochlädst.
 bank-use-this-if-you = Nutze das, wenn du die Zahlungen von Hand erfasst hast oder der Rest eines Kontoauszugs keine Beiträge enthält.
 bank-no-statement-has-been = Bisher ist kein Kontoauszug vollständig gebucht.
 bank-all-payments-up-to = Alle Zahlungen bis { $until } sind gebucht.
 bank-invoices-do-not-name = Auf den Rechnungen steht noch kein Bankkonto. Der Betreiber des Vereins kann unter „Einstellungen“ eines eintragen.
-bank-nobody-is-locked-out = Mitglieder werden nur dann wegen offener Beiträge gesperrt, wenn die Kontoauszüge aktuell sind. Hast du Überweisungen ungeklärt gelassen, lade den Kontoauszug erneut hoch und schließe ihn ab.
+bank-nobody-is-locked-out = Mitglieder werden nur dann wegen offener Beiträge gesperrt, wenn die Kontoauszüge aktuell sind und keine offene Frage ihre Zahlung sein kann.
 bank-download-statement-from-your = Lade den Kontoauszug im Online-Banking als CAMT, MT940, OFX, CSV oder Tabelle herunter, oder exportiere ihn aus PayPal oder Stripe. Bevor etwas gebucht wird, siehst du, wie jede Überweisung zugeordnet wird. Keine Überweisung wird doppelt gebucht, die Auszüge dürfen sich also überschneiden.
 bank-bank-statement = Kontoauszug
 bank-upload-statement = Kontoauszug hochladen
 bank-booked-so-far = Bisher gebucht
 bank-this-row-cannot-be = Diese Zeile ist nicht lesbar: { $fault }
-bank-book-payments = Zahlungen buchen
+bank-book-payments = Kontoauszug buchen
 bank-nothing-is-booked-yet = { $file } · noch ist nichts gebucht
 bank-check-this-statement = Kontoauszug prüfen
-bank-decide-later = Vorerst überspringen
 bank-not-dues = Kein Beitrag
-bank-from-and-reference = Absender und Verwendungszweck
 bank-date = Datum
-bank-book-transfer-from-for = Überweisung von { $name } buchen für
 bank-why-it-is-unclear = Was unklar ist
-bank-book-for = Buchen für
-bank-what-it-pays = Was damit bezahlt wird
 bank-need-decision = Zu klären: { $count }
 bank-matched = Zugeordnet: { $count }
-bank-no-new-transfer-matches = Keine neue Überweisung passt zu einem Mitglied.
+bank-no-new-transfer-matches = Kein neuer Umsatz wurde erkannt.
 bank-booked-before = Schon gebucht: { $count }
-bank-outgoing-transfers-are-left =
-    { $count ->
-        [one] 1 ausgehende Überweisung wird ausgelassen.
-       *[other] { $count } ausgehende Überweisungen werden ausgelassen.
-    }
 bank-it-may-be-from = { $why }. Die Überweisung könnte von { $name } sein.
 bank-some-rows-are-still = Einige Zeilen sind noch ungeklärt oder nicht lesbar, der Kontoauszug ist also nicht vollständig gebucht. Lade ihn erneut hoch, um ihn abzuschließen.
-bank-booking-payments = Zahlungen werden gebucht
+bank-balances-agree = Die Bücher werden mit den Salden dieses Auszugs übereinstimmen
+bank-balances-of-statement = Die Salden des Auszugs
+bank-lines-of-statement = Die Zeilen des Auszugs
+bank-first-rows = Das sind die ersten { $count }. Die übrigen werden ebenfalls gebucht, und du kannst sie unter „Bücher“ ändern.
+bank-goes-to-account = Konto: { $account }
+bank-use-this-account = Dieses Konto verwenden
+bank-left-out = Nicht gebucht: { $count }
+bank-open-questions-remain =
+    { $count ->
+        [one] 1 Zeile ist eine offene Frage.
+       *[other] { $count } Zeilen sind offene Fragen.
+    }
+bank-what-you-leave-stays = Hake einen Vorschlag an, um ihn zu übernehmen. Was du offen lässt, bleibt unter „Bücher“ auf deiner Liste.
+transfers-club-keeps-no-balances = Dieser Verein führt keine Guthaben.
+transfers-is-no-transfer = Diese Zeile ist keine Überweisung.
+transfers-names-another-member = Sie kommt von einem Mitglied, aber ihr Text nennt ein anderes
+transfers-no-such-debit = Es gibt keinen Lastschrifteinzug mit der Nummer { $number }.
+transfers-no-such-member = In diesem Verein gibt es kein Mitglied { $name }.
+transfers-several-members = Mehrere Mitglieder heißen { $name }. Wähle eines aus der Liste oder gib die E-Mail-Adresse an.
+bank-booking-payments = Der Kontoauszug wird gebucht
 bank-booked-payments =
     { $count ->
-        [one] 1 Zahlung wurde gebucht.
-       *[other] { $count } Zahlungen wurden gebucht.
+        [one] 1 Umsatz ist gebucht.
+       *[other] { $count } Umsätze sind gebucht.
     }
 camt-line = Zeile { $line }: { $fault }
 camt-batch-without-details = sie ist die Summe von { $transfers } Überweisungen, die die Datei nicht aufführt; deine Bank liefert sie als camt.054-Datei
@@ -123,10 +128,6 @@ transfers-for = { $amount } für { $name }: { $what }
 transfers-other-are-not-booked = die übrigen { $amount } werden nicht gebucht
 transfers-member-gets-invoice-for = das Mitglied bekommt eine Rechnung über die Gebühr von { $fee }
 transfers-club-bears-fee-of = der Verein trägt die Gebühr von { $fee }
-transfers-line-is-not-transfer = Zeile { $line } ist keine Überweisung.
-transfers-line-there-is-no = Zeile { $line }: Eine Lastschrift Nr. { $number } gibt es nicht.
-transfers-line-there-is-no-member = Zeile { $line }: In diesem Verein gibt es kein Mitglied „{ $id }“.
-transfers-line-this-club-keeps = Zeile { $line }: Dieser Verein führt keine Guthaben.
 transfers-this-statement-is-of = Dieser Auszug gehört zum Konto { $other }, aber die Mitglieder zahlen auf { $own }.
 transfers-some-rows-cannot-be = Einige Zeilen sind nicht lesbar.
 transfers-no-statement-has-covered = Für die Tage vom { $from } bis zum { $to } fehlt ein Kontoauszug.

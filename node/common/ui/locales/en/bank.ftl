@@ -4,17 +4,14 @@ menu-direct-debit = Direct debit
 menu-bank = Bank
 bank-forget = Forget
 bank-remembered-columns = Remembered columns
-bank-choose-member-for-amount = Choose the member for the amount { $amount }.
 bank-amount-without-fee-if = Amount without the fee, if there is one
 bank-charge-them-fee = Charge them the fee
 bank-split-it = Split it
-bank-their-part = Their part
-bank-further-member = Further member
 bank-direct-debit-of = Direct debit of { $day }, { $total }
 bank-rows-that-move-no = Rows that move no money: { $count }
 bank-booked-at = Booked at
 bank-transfers = Transfers
-bank-invoices-that-it-has = The invoices that it has paid are open again, and their members get an email. You can then book the statement again.
+bank-invoices-that-it-has = Its lines leave the books, and the invoices that it has paid are open again. Nobody gets an email. You can then book the statement again.
 bank-undo-these-bookings = Undo these bookings?
 bank-last-statements = Last statements
 bank-undoing-bookings = Undoing the bookings
@@ -40,45 +37,53 @@ bank-status-unknown = it is marked { $status }, which may not mean that the mone
 bank-entry-unread = the entry { $entry } has no valid day or amount
 bank-interim-report = it is from a report without an opening balance, and may not be booked yet
 bank-corrects-another = it corrects or deletes an earlier entry
-bank-for-their-balance-not = For their balance, not for dues
 bank-what-you-skip-is = What you skip is not kept. It comes up again when you upload this statement again.
 bank-use-this-if-you = Use this if you have recorded the payments by hand, or if the rest of a statement is not dues.
 bank-no-statement-has-been = No statement has been booked completely yet.
 bank-all-payments-up-to = All payments up to { $until } are booked.
 bank-invoices-do-not-name = Invoices do not name a bank account yet. The club's operator can add one under Settings.
-bank-nobody-is-locked-out = Members are locked out for unpaid dues only when the statements are up to date. If you have left transfers undecided, upload that statement again to finish it.
+bank-nobody-is-locked-out = Members are locked out for unpaid dues only when the statements are up to date, and no open question may be their payment.
 bank-download-statement-from-your = Download the statement from your online banking as CAMT, MT940, OFX, CSV or a spreadsheet, or export it from PayPal or Stripe. You will see how each transfer is matched before anything is booked. No transfer is booked twice, so statements may overlap.
 bank-bank-statement = Bank statement
 bank-upload-statement = Upload a statement
 bank-booked-so-far = Booked so far
 bank-this-row-cannot-be = This row cannot be read: { $fault }
-bank-book-payments = Book the payments
+bank-book-payments = Book the statement
 bank-nothing-is-booked-yet = { $file } · nothing is booked yet
 bank-check-this-statement = Check this statement
-bank-decide-later = Skip for now
 bank-not-dues = Not dues
-bank-from-and-reference = From, and reference
 bank-date = Date
-bank-book-transfer-from-for = Book the transfer from { $name } for
 bank-why-it-is-unclear = Why it is unclear
-bank-book-for = Book for
-bank-what-it-pays = What it pays
 bank-need-decision = Need a decision: { $count }
 bank-matched = Matched: { $count }
-bank-no-new-transfer-matches = No new transfer matches a member.
+bank-no-new-transfer-matches = No new transfer was recognised.
 bank-booked-before = Booked before: { $count }
-bank-outgoing-transfers-are-left =
-    { $count ->
-        [one] 1 outgoing transfer is left out.
-       *[other] { $count } outgoing transfers are left out.
-    }
 bank-it-may-be-from = { $why }. It may be from { $name }.
 bank-some-rows-are-still = Some rows are still undecided or unreadable, so the statement is not complete. Upload it again to finish.
-bank-booking-payments = Booking payments
+bank-balances-agree = The books will agree with the balances of this statement
+bank-balances-of-statement = The statement's balances
+bank-lines-of-statement = The statement's lines
+bank-first-rows = These are the first { $count }. The others are booked too, and you can change them under Books.
+bank-goes-to-account = Account: { $account }
+bank-use-this-account = Use this account
+bank-left-out = Not booked: { $count }
+bank-open-questions-remain =
+    { $count ->
+        [one] 1 line is an open question.
+       *[other] { $count } lines are open questions.
+    }
+bank-what-you-leave-stays = Tick a suggestion to accept it. What you leave undecided stays on your list under Books.
+transfers-club-keeps-no-balances = This club keeps no balances.
+transfers-is-no-transfer = This line is not a transfer.
+transfers-names-another-member = It comes from one member, but its text names another
+transfers-no-such-debit = There is no direct debit number { $number }.
+transfers-no-such-member = There is no member { $name } in this club.
+transfers-several-members = Several members are called { $name }. Pick one from the list, or give the email address.
+bank-booking-payments = Booking the statement
 bank-booked-payments =
     { $count ->
-        [one] Booked 1 payment.
-       *[other] Booked { $count } payments.
+        [one] Booked 1 transfer.
+       *[other] Booked { $count } transfers.
     }
 camt-line = line { $line }: { $fault }
 camt-batch-without-details = it is the sum of { $transfers } transfers that the file does not list; your bank has them in a camt.054 file
@@ -123,10 +128,6 @@ transfers-for = { $amount } for { $name }: { $what }
 transfers-other-are-not-booked = the other { $amount } are not booked
 transfers-member-gets-invoice-for = the member gets an invoice for the fee of { $fee }
 transfers-club-bears-fee-of = the club bears the fee of { $fee }
-transfers-line-is-not-transfer = Line { $line } is not a transfer.
-transfers-line-there-is-no = Line { $line }: there is no direct debit number { $number }.
-transfers-line-there-is-no-member = Line { $line }: there is no member "{ $id }" in this club.
-transfers-line-this-club-keeps = Line { $line }: this club keeps no balances.
 transfers-this-statement-is-of = This statement is of the account { $other }, but members pay into { $own }.
 transfers-some-rows-cannot-be = Some rows cannot be read.
 transfers-no-statement-has-covered = No statement has covered the days from { $from } to { $to }.

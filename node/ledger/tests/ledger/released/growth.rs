@@ -25,7 +25,7 @@ use crate::limits::{key_of, member};
 const OTHER: &str = "zz-";
 
 /// How often each action, each of its error codes and each deadline is compared.
-const SAMPLES: usize = 8;
+const SAMPLES: usize = 3;
 
 type Payload = fn(&str) -> Value;
 

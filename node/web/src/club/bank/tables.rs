@@ -10,10 +10,7 @@ use dctrl_ui::{
 use maud::{Markup, html};
 
 use super::Matched;
-use crate::{
-    admin::{Admin, parts},
-    club::books::decision::Fields,
-};
+use crate::{admin::parts, club::books::decision::Fields};
 
 /// How many rows of each table are shown, so that the form stays within what a node reads.
 const UNCLEAR_MAX: usize = 200;
@@ -54,57 +51,62 @@ fn overruling(fields: &Fields<'_>, row: &Row) -> Markup {
     }
 }
 
-pub(super) fn render(admin: &Admin, matched: &Matched<'_>) -> Markup {
-    let fields = &matched.fields();
-    let table = |(wanted, most): (&dyn Fn(&Row) -> bool, usize),
-                 [why, what]: [String; 2],
-                 control: &dyn Fn(&Row) -> Markup| {
-        let mut table = Table::new(&[
-            t!("books-party-and-text"),
-            t!("bank-date"),
-            parts::right(&t!("common-amount")),
-            why,
-            what,
+/// How many rows are `wanted`, and a table of the first ones. Its last column has the `control`.
+fn table(
+    matched: &Matched<'_>,
+    (wanted, most): (impl Fn(&Row) -> bool, usize),
+    [why, what]: [String; 2],
+    control: impl Fn(&Row) -> Markup,
+) -> (usize, Markup) {
+    let mut table = Table::new(&[
+        t!("books-party-and-text"),
+        t!("bank-date"),
+        parts::right(&t!("common-amount")),
+        why,
+        what,
+    ]);
+    let rows = Vec::from_iter(matched.review.rows.iter().filter(|row| wanted(row)));
+    for row in rows.iter().take(most) {
+        let it = &row.transfer;
+        table.row([
+            Cell::from("").with_html(
+                html! { (shortened(&it.name, 80)) small { (shortened(&it.text, 200)) } },
+            ),
+            Cell::day(&it.booked_on.to_string()),
+            books::amount(matched.matcher.club, &line(row)).into(),
+            matched.fields().reason(row).into(),
+            Cell::from("").with_html(control(row)),
         ]);
-        let rows = Vec::from_iter(matched.review.rows.iter().filter(|row| wanted(row)));
-        for row in rows.iter().take(most) {
-            let it = &row.transfer;
-            table.row([
-                Cell::from("").with_html(
-                    html! { (shortened(&it.name, 80)) small { (shortened(&it.text, 200)) } },
-                ),
-                Cell::day(&it.booked_on.to_string()),
-                books::amount(matched.matcher.club, &line(row)).into(),
-                fields.reason(row).into(),
-                Cell::from("").with_html(control(row)),
-            ]);
-        }
-        let html = html! {
-            div class="table" { (table.html()) }
-            @if rows.len() > most { small { (t!("bank-first-rows", count = most)) } }
-        };
-        (rows.len(), html)
+    }
+    let html = html! {
+        div class="table" { (table.html()) }
+        @if rows.len() > most { small { (t!("bank-first-rows", count = most)) } }
     };
-    let has = |effect: Effect| move |row: &Row| row.outcome.effect == effect;
-    let is_known = |row: &Row| row.is_kept || row.line.is_some();
-    let unclear = table(
-        (&has(Effect::Unclear), UNCLEAR_MAX),
-        [t!("bank-why-it-is-unclear"), t!("books-book-as")],
-        &|row| decision(fields, row),
-    );
+    (rows.len(), html)
+}
+
+pub(super) fn render(matched: &Matched<'_>) -> Markup {
+    let fields = &matched.fields();
+    let is_unclear = |row: &Row| row.outcome.effect == Effect::Unclear;
+    let headings = [t!("bank-why-it-is-unclear"), t!("books-book-as")];
+    let unclear = table(matched, (is_unclear, UNCLEAR_MAX), headings, |row| {
+        decision(fields, row)
+    });
     let is_matched = |row: &Row| matches!(row.outcome.effect, Effect::Pay | Effect::Add);
-    let paying = table(
-        (&is_matched, OTHERS_MAX),
-        [t!("books-booked-as-heading"), t!("common-member")],
-        &|row| overruling(fields, row),
-    );
-    let [before, others] = [true, false].map(|known| {
-        let wanted = |row: &Row| has(Effect::Nothing)(row) && is_known(row) == known;
+    let headings = [t!("books-booked-as-heading"), t!("common-member")];
+    let paying = table(matched, (is_matched, OTHERS_MAX), headings, |row| {
+        overruling(fields, row)
+    });
+    let [before, others] = [true, false].map(|is_known| {
+        let wanted = |row: &Row| {
+            row.outcome.effect == Effect::Nothing && (row.is_kept || row.line.is_some()) == is_known
+        };
         let control = |row: &Row| html! { @if row.line.is_some() { (Fields::another(row)) } };
         table(
-            (&wanted, OTHERS_MAX),
+            matched,
+            (wanted, OTHERS_MAX),
             [t!("common-details"), String::new()],
-            &control,
+            control,
         )
     });
     let mut passed_over = Table::new(&[t!("import-line"), t!("common-details")]);

@@ -14,7 +14,7 @@ use dctrl_proto::{
 use dctrl_ui::{components::form, features::books, features::dues, format::date};
 use maud::{Markup, html};
 
-use crate::{admin::people::People, common::posted_form::PostedForm};
+use crate::{admin::people::People, club::upload, common::posted_form::PostedForm};
 
 /// These begin the names of a transfer's fields. Its number follows, and for further parts a dot
 /// and a count.
@@ -39,7 +39,7 @@ type Options = Vec<(String, String)>;
 
 /// The code for one part of a transfer.
 fn code(purpose: &str, member: &str, amount: &str, charges_fee: bool) -> Result<String, String> {
-    let member = &member.replace(':', " ");
+    let member = &*member.replace(':', " ");
     let words = match purpose {
         _ if [purpose, member].contains(&OPEN) => vec![],
         "" if member.is_empty() => return Err(t!("books-say-what-amount-is-for", amount = amount)),
@@ -307,7 +307,9 @@ impl Fields<'_> {
                 let word = piece.trim_end_matches([' ', ',', ';']);
                 period(word).unwrap_or_else(|| word.to_owned()) + &piece[word.len()..]
             });
-        let reason = people.names.in_sentence(&words.collect::<String>());
+        let reason = people
+            .names
+            .in_sentence(&upload::for_pages(&words.collect::<String>()));
         let is_unsaid = outcome.effect == Effect::Unclear && row.suggestion.is_none();
         match people.names.0.get(&outcome.member_id).filter(|_| is_unsaid) {
             Some(name) => t!(

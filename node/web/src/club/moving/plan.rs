@@ -405,6 +405,7 @@ pub(super) async fn of(
                 plan.add(&InvoicingSet {
                     site_id: admin.site_id.clone(),
                     invoicing: Some(details),
+                    logo: None,
                 });
             }
             if let Some(terms) = file.account_terms.clone() {

@@ -127,7 +127,10 @@ pub(super) async fn month(federation: &Federation, day: Day, today: Day) -> Resu
     if let Some(name) = NAMES.get(at) {
         enrol(federation, &[], name, plan(at)).await?;
     }
-    let mut statement = String::from("Date,Name,Reference,Amount\n");
+    let mut rows = vec![
+        ("Hofgarten Property,Rent".to_owned(), -18_000),
+        ("Corner Bakery,Donation".to_owned(), 2_500),
+    ];
     for view in views().await? {
         let due = view.open.iter().filter(|it| it.from_on <= day.to_string());
         let (cents, membership) = (
@@ -140,18 +143,24 @@ pub(super) async fn month(federation: &Federation, day: Day, today: Day) -> Resu
             _ => today.first(2),
         };
         if cents > 0 && day < stops_on {
-            statement += &format!(
-                "{},Member {},{},{}.{:02}\n",
-                day,
-                membership.number,
-                membership.reference(),
-                cents / 100,
-                cents % 100
-            );
+            let words = format!("Member {},{}", membership.number, membership.reference());
+            rows.push((words, cents.cast_signed()));
         }
     }
-    fs::write(federation.dir().join("statement.csv"), statement)?;
-    run(federation, &["dues import fablab statement.csv"]).await
+    // Each statement goes on from the balance with which the last one ended.
+    let file = federation.dir().join("statement.csv");
+    let last = fs::read_to_string(&file).unwrap_or_default();
+    let last = last.trim_end().rsplit(',').next().unwrap_or_default();
+    let mut balance: i64 = last.replace('.', "").parse().unwrap_or(250_000);
+    let euros = |cents: i64| format!("{}.{:02}", cents / 100, cents.abs() % 100);
+    let mut statement = String::from("Date,Name,Reference,Amount,Balance\n");
+    for (words, cents) in rows {
+        balance += cents;
+        statement += &format!("{day},{words},{},{}\n", euros(cents), euros(balance));
+    }
+    fs::write(file, statement)?;
+    let import = "dues import fablab statement.csv --assign 2=@rent --assign 3=@donation";
+    run(federation, &[import]).await
 }
 
 /// Somebody applies, which gives the board something to decide.

@@ -174,11 +174,11 @@ pub(super) async fn bank(federation: &Federation, treasurer: &Browser<'_>) -> Re
         .await?;
     treasurer.press("Upload and check").await?;
     treasurer
-        .enter(&[("Book the transfer from Gerda Sommer", "Carla Weiß")])
+        .enter(&[("Member, for dues", "Carla Weiß"), ("Rent", "yes")])
         .await?;
     treasurer.check_page("admin-statement").await?;
-    treasurer.press("Book the payments").await?;
-    treasurer.shows("Booked 2 payments.").await
+    treasurer.press("Book the statement").await?;
+    treasurer.shows("Booked 3 transfers.").await
 }
 
 /// She has joined by browser, and gets a key file that works on the command line.

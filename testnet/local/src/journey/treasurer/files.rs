@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::io::{Cursor, Write};
 
 use anyhow::{Context, Result};
+use dctrl_proto::calendar::Day;
 use zip::{ZipWriter, write::SimpleFileOptions};
 
 const ACCOUNT: &str = "DE89370400440532013000";
@@ -92,7 +93,7 @@ pub(super) struct Collection {
 }
 
 impl Collection {
-    pub(super) fn read(xml: &str) -> Result<Self> {
+    pub(super) fn read(xml: &str, today: Day) -> Result<Self> {
         let debit = |xml: &str| {
             Ok(Debit {
                 cents: cents(&element(xml, "InstdAmt")?)?,
@@ -109,7 +110,8 @@ impl Collection {
         anyhow::ensure!(!debits.is_empty(), "the file has no debit");
         Ok(Self {
             id: element(xml, "PmtInfId")?,
-            day: element(xml, "ReqdColltnDt")?,
+            // Holidays can put it further ahead than a statement may be.
+            day: element(xml, "ReqdColltnDt")?.min(today.plus(5).to_string()),
             debits,
         })
     }

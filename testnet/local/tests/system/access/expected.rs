@@ -70,6 +70,15 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("bank.columns", AT_A_SITE),
     ("bank.undo", AT_A_SITE),
     ("barcode.dismiss", FILL),
+    ("books.add", AT_A_SITE),
+    ("books.assign", AT_A_SITE),
+    ("books.attach", AT_A_SITE),
+    ("books.balances", AT_A_SITE),
+    ("books.close", RESOLVE),
+    ("books.move_payment", AT_A_SITE),
+    ("books.remove", AT_A_SITE),
+    ("books.send_receipt", AT_A_SITE),
+    ("books.set", AT_A_SITE),
     ("budget.move", &[MEMBERS]),
     ("cash.count", CASH),
     ("chain.observe", &[&[Node]]),
@@ -104,6 +113,9 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("dues.statement", AT_A_SITE),
     ("dues.transfer", AT_A_SITE),
     ("everyday.set", &[MEMBERS, &[Suspended]]),
+    ("expense.decide", RESOLVE),
+    ("expense.submit", &[MEMBERS]),
+    ("expense.withdraw", &[MEMBERS]),
     ("federation.pause", &[OPERATORS]),
     ("fee.observe", &[&[Node]]),
     ("file.put", INVITE),
@@ -247,7 +259,8 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
 
 /// All that somebody may sign whom an email link or the staff have let in.
 pub(super) const EVERYDAY: &str = "account.convert account.deposit account.pay_dues asset.reserve \
-    decision.withdraw door.open dues.dispute dues.pay fob.revoke key.revoke \
+    decision.withdraw door.open dues.dispute dues.pay expense.submit expense.withdraw \
+    fob.revoke key.revoke \
     lightning.top_up list.set mail.choose member.freeze member.unfreeze \
     membership.end message.edit message.post person.set \
     presence.set promise.edit promise.make promise.step recovery.request sale.take sale.undo \
@@ -271,6 +284,7 @@ pub(crate) const QUERIES: &[(&str, &str, Option<Those>)] = &[
     ("GetBalances", "{}", Some(OFFICERS)),
     ("GetBank", r#"{"site_id": "alpha"}"#, Some(READ_A_SITE)),
     ("GetBlock", r#"{"height": 1}"#, Some(ALL)),
+    ("GetBooks", r#"{"site_id": "alpha"}"#, Some(READ_A_SITE)),
     ("GetCaller", "{}", Some(KNOWN)),
     ("GetClub", r#"{"site_id": "alpha"}"#, Some(KNOWN)),
     ("GetContract", r#"{"id": "none"}"#, Some(KNOWN)),

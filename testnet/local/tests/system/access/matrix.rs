@@ -1,8 +1,7 @@
 //! Actions and queries × roles × transports × what is wrong with the proof that is shown.
 //!
 //! A query's proof is a token, and an action's is its envelope. Each action carries a payload that
-//! cannot be read: who gets through is told that, and nothing changes. A valid proof goes over every
-//! transport; the wrong ones take turns.
+//! cannot be read: who gets through is told that, and nothing changes.
 
 use std::time::Duration;
 
@@ -37,7 +36,16 @@ enum Proof {
     Missing,
 }
 
-fn cells() -> impl Iterator<Item = (Who, Proof)> {
+/// How much of the matrix is tried. Everybody tries every row with a valid proof in any case.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Cells {
+    /// A valid proof goes over every transport, and everybody tries each wrong one.
+    All,
+    /// Transports and wrong proofs take turns, so that each meets every row and everybody.
+    InTurns,
+}
+
+fn cells(which: Cells, row: usize) -> impl Iterator<Item = (Who, Proof)> {
     let proofs = [
         Valid,
         Expired,
@@ -52,12 +60,16 @@ fn cells() -> impl Iterator<Item = (Who, Proof)> {
     Who::ALL
         .iter()
         .flat_map(move |who| proofs.map(|proof| (*who, proof)))
+        .filter(move |(who, proof)| {
+            let turn = 1 + (row + *who as usize) % (proofs.len() - 1);
+            which == Cells::All || [Valid, proofs[turn]].contains(proof)
+        })
 }
 
 /// The transports of one cell. Rows and proofs shift the turn, so that each meets each.
-fn ways(all: &'static [Way], row: usize, who: Who, proof: Proof) -> &'static [Way] {
+fn ways(which: Cells, all: &'static [Way], row: usize, who: Who, proof: Proof) -> &'static [Way] {
     let turn = (row + who as usize + proof as usize) % all.len();
-    if proof == Valid {
+    if proof == Valid && which == Cells::All {
         all
     } else {
         &all[turn..=turn]
@@ -122,10 +134,10 @@ fn of_action(name: &str, those: Those, who: Who, proof: Proof) -> &'static str {
     }
 }
 
-pub(super) async fn actions(cast: &Cast) -> Result<()> {
+pub(super) async fn actions(cast: &Cast, which: Cells) -> Result<()> {
     for (row, (name, those)) in ACTIONS.into_iter().enumerate() {
-        for (who, proof) in cells() {
-            for &way in ways(&WAYS, row, who, proof) {
+        for (who, proof) in cells(which, row) {
+            for &way in ways(which, &WAYS, row, who, proof) {
                 let signed = envelope(cast, name, who, proof)?;
                 if proof == Replayed {
                     cast.ways.submit(way, &signed).await?;
@@ -184,16 +196,16 @@ fn of_query(those: Those, who: Who, proof: Proof) -> &'static str {
     }
 }
 
-pub(super) async fn queries(cast: &Cast) -> Result<()> {
+pub(super) async fn queries(cast: &Cast, which: Cells) -> Result<()> {
     for (row, (method, text, those)) in QUERIES.iter().enumerate() {
         let request = serde_json::from_str(text)?;
-        for (who, proof) in cells() {
-            for &way in ways(ASKING, row, who, proof) {
+        for (who, proof) in cells(which, row) {
+            for &way in ways(which, ASKING, row, who, proof) {
                 let token = shown(cast, who, proof);
                 let question = Question::new(method, &request, token.as_deref()).first(0);
                 let mut asked = vec![(way, proof)];
                 if proof == Replayed {
-                    asked.insert(0, (ways(ASKING, row + 1, who, proof)[0], Valid));
+                    asked.insert(0, (ways(which, ASKING, row + 1, who, proof)[0], Valid));
                 }
                 for (way, proof) in asked {
                     let said = cast
@@ -214,7 +226,11 @@ pub(super) async fn queries(cast: &Cast) -> Result<()> {
                         && (text.contains("none")
                             || matches!(
                                 *method,
-                                "GetAction" | "GetBank" | "GetClub" | "ListMemberships"
+                                "GetAction"
+                                    | "GetBank"
+                                    | "GetBooks"
+                                    | "GetClub"
+                                    | "ListMemberships"
                             ));
                     let holds = if is_none {
                         said.starts_with("NOTFOUND")

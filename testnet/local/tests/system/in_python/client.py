@@ -24,6 +24,7 @@ from dctrl.v1 import (
     addon_pb2,
     api_key_pb2,
     bank_pb2,
+    books_pb2,
     bus_pb2,
     chain_pb2,
     club_pb2,
@@ -272,6 +273,7 @@ def found_a_club(node: Service, cluster: bytes, key: Path) -> None:
 
     assert node.GetClub(club_pb2.GetClubRequest(site_id="lab")).club == club
     assert not node.GetBank(bank_pb2.GetBankRequest(site_id="lab")).imports
+    assert node.GetBooks(books_pb2.GetBooksRequest(site_id="lab")).closed_year == 0
     eva = node.GetMembership(club_pb2.GetMembershipRequest(member_id="eva"))
     listed = node.ListMemberships(club_pb2.ListMembershipsRequest(site_id="lab"))
     assert list(listed.views) == [eva.view]

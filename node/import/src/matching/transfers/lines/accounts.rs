@@ -20,6 +20,8 @@ pub(super) struct Chosen {
     has_changed: bool,
     /// By the number that the statement gives, and whether it is a payment service's.
     ids: BTreeMap<(String, bool), String>,
+    /// Those of them with transfers in another currency than the club's.
+    foreign: BTreeSet<String>,
 }
 
 fn source(it: &Transfer) -> (String, bool) {
@@ -108,7 +110,10 @@ pub(super) fn choose(
         }
         ids.insert((number, is_provider), id);
     }
+    let is_foreign = |it: &&Transfer| !it.currency.is_empty() && it.currency != club.currency;
+    let foreign = statement.transfers.iter().filter(is_foreign);
     Ok(Chosen {
+        foreign: foreign.map(|it| ids[&source(it)].clone()).collect(),
         has_changed: settings != *before,
         settings,
         ids,
@@ -130,7 +135,7 @@ impl Chosen {
     }
 
     /// The statement's balances, with the ids of the accounts. Several accounts that go into one
-    /// prove nothing about it.
+    /// prove nothing about it, and neither does another currency.
     pub(super) fn balances(&self, statement: &Statement) -> Vec<DayBalance> {
         let own = |it: &DayBalance| {
             let by_provider = || self.ids.get(&(String::new(), true));
@@ -140,7 +145,7 @@ impl Chosen {
                 .or_else(by_provider)?;
             let is_alone = self.ids.values().filter(|other| *other == id).count() == 1;
             let account = id.clone();
-            is_alone.then_some(DayBalance {
+            (is_alone && !self.foreign.contains(id)).then_some(DayBalance {
                 account,
                 ..it.clone()
             })

@@ -31,6 +31,8 @@ pub(super) enum Pairing<'b> {
     Maybe(&'b BookLine),
 }
 
+type Pair<'b> = fn(&'b BookLine) -> Pairing<'b>;
+
 /// What the bank's balances say about one day of the statement.
 #[derive(Clone, Copy, PartialEq)]
 enum Proof {
@@ -94,6 +96,10 @@ impl<'l> Form<'l> {
     }
 }
 
+fn some(text: &str) -> Option<String> {
+    (!text.is_empty()).then(|| text.to_owned())
+}
+
 fn differ(one: &str, other: &str) -> bool {
     !one.is_empty() && !other.is_empty() && one != other
 }
@@ -139,7 +145,7 @@ impl<'b> Pairs<'b, '_> {
     /// Pairs lines with the same account, amount and key, so many days apart, that `fit`.
     fn by(
         &mut self,
-        (days_apart, pairing): (i64, fn(&'b BookLine) -> Pairing<'b>),
+        (days_apart, pairing): (i64, Pair<'b>),
         key: impl Fn(&Form<'_>) -> Option<String>,
         fit: impl Fn(&Form<'_>, &Form<'_>, Proof) -> bool,
     ) {
@@ -174,6 +180,53 @@ impl<'b> Pairs<'b, '_> {
             let kept = at.and_then(|at| self.kept[group.remove(at)?].take());
             *found = kept.map(|kept| pairing(kept.line));
         }
+    }
+
+    /// Pairs lines of one day, first by the strongest evidence.
+    fn on_same_day(&mut self) {
+        let same: (i64, Pair<'b>) = (0, Pairing::Kept);
+        let exact = |it: &Form<'_>| {
+            Some(format!(
+                "{} {} {}",
+                it.words, it.line.bank_reference, it.line.party_account
+            ))
+        };
+        self.by(same, exact, |_, _, _| true);
+        // A line that is known to repeat another stands only for itself.
+        for it in &mut self.kept {
+            it.take_if(|it| it.line.is_repeat());
+        }
+        let alike =
+            |one: &Form<'_>, other: &Form<'_>, _| !one.contradicts(other) && one.has_text_of(other);
+        self.by(
+            same,
+            |it| Some(it.words.clone()),
+            |one, other, _| !one.contradicts(other),
+        );
+        self.by(same, |it| some(&it.line.bank_reference), alike);
+        self.by(same, |it| some(&it.line.party_account), alike);
+        self.by(
+            same,
+            |it| some(&it.text),
+            |one, other, proof| {
+                alike(one, other, proof)
+                    && (one.line.party.is_empty() || other.line.party.is_empty())
+            },
+        );
+        let is_proven = |_: &Form<'_>, _: &Form<'_>, proof| proof != Proof::Nothing;
+        self.by(same, |it| Some(it.words.clone()), is_proven);
+        self.by(same, |it| some(&it.line.party_account), is_proven);
+        self.by(
+            same,
+            |_| Some(String::new()),
+            |one, other, proof| proof == Proof::Whole && !one.has_other_party(other),
+        );
+        self.by(
+            (0, Pairing::Maybe),
+            |_| Some(String::new()),
+            |one, other, _| !one.has_other_party(other),
+        );
+        self.by_sum();
     }
 
     /// Pairs what is left of a day's credits, or of its debits, if both sides have the same sum.
@@ -245,49 +298,7 @@ pub(super) fn pair<'b>(
             )
         })),
     };
-    let (same, maybe): ((_, fn(_) -> _), fn(_) -> _) = ((0, Pairing::Kept), Pairing::Maybe);
-    let some = |text: &str| (!text.is_empty()).then(|| text.to_owned());
-    let exact = |it: &Form<'_>| {
-        Some(format!(
-            "{} {} {}",
-            it.words, it.line.bank_reference, it.line.party_account
-        ))
-    };
-    pairs.by(same, exact, |_, _, _| true);
-    // A line that is known to repeat another stands only for itself.
-    for it in &mut pairs.kept {
-        it.take_if(|it| it.line.is_repeat());
-    }
-    let alike =
-        |one: &Form<'_>, other: &Form<'_>, _| !one.contradicts(other) && one.has_text_of(other);
-    pairs.by(
-        same,
-        |it| Some(it.words.clone()),
-        |one, other, _| !one.contradicts(other),
-    );
-    pairs.by(same, |it| some(&it.line.bank_reference), alike);
-    pairs.by(same, |it| some(&it.line.party_account), alike);
-    pairs.by(
-        same,
-        |it| some(&it.text),
-        |one, other, proof| {
-            alike(one, other, proof) && (one.line.party.is_empty() || other.line.party.is_empty())
-        },
-    );
-    let is_proven = |_: &Form<'_>, _: &Form<'_>, proof| proof != Proof::Nothing;
-    pairs.by(same, |it| Some(it.words.clone()), is_proven);
-    pairs.by(same, |it| some(&it.line.party_account), is_proven);
-    pairs.by(
-        same,
-        |_| Some(String::new()),
-        |one, other, proof| proof == Proof::Whole && !one.has_other_party(other),
-    );
-    pairs.by(
-        (0, maybe),
-        |_| Some(String::new()),
-        |one, other, _| !one.has_other_party(other),
-    );
-    pairs.by_sum();
+    pairs.on_same_day();
     // If the books lead up to the statement's opening balance, their earlier lines are not in it.
     let is_open = |one: &Form<'_>, other: &Form<'_>, _| {
         let first = stated.iter().find(|it| it.account == other.place().0);
@@ -298,8 +309,12 @@ pub(super) fn pair<'b>(
         !one.has_other_party(other) && !is_before
     };
     for apart in DAYS_APART {
-        pairs.by((apart, maybe), |it| some(&it.words), is_open);
-        pairs.by((apart, maybe), |it| some(&it.line.party_account), is_open);
+        pairs.by((apart, Pairing::Maybe), |it| some(&it.words), is_open);
+        pairs.by(
+            (apart, Pairing::Maybe),
+            |it| some(&it.line.party_account),
+            is_open,
+        );
     }
     Vec::from_iter(pairs.new.into_iter().map(|it| it.2.unwrap_or(Pairing::New)))
 }
