@@ -142,7 +142,10 @@ impl Review {
     /// # Errors
     /// Why there is none, as a sentence.
     pub fn complete_until(&self) -> Result<Day, String> {
-        let is_open = |row: &Row| matches!(row.outcome.effect, Effect::Unclear | Effect::Cannot);
+        let is_open = |row: &Row| {
+            let may_be_dues = row.line.as_ref().is_none_or(lines::may_be_dues);
+            may_be_dues && matches!(row.outcome.effect, Effect::Unclear | Effect::Cannot)
+        };
         let day = self.covered.clone()?;
         match self.is_held || self.rows.iter().any(is_open) {
             true => Err(t!("transfers-some-transfers-still-need")),

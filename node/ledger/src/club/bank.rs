@@ -4,6 +4,7 @@
 
 pub(super) mod bookings;
 mod columns;
+pub(super) mod corrections;
 mod debits;
 
 use dctrl_proto::action::Description;

@@ -15,6 +15,7 @@ mod settings;
 use dctrl_proto::v1::{BookLine, ExpenseClaim, MemberId, SiteId, TextReaders};
 use prost::Message;
 
+use crate::StateRead;
 use crate::core::feature::Feature;
 use crate::core::index::Derived;
 use crate::core::keys::text;
@@ -22,6 +23,7 @@ use crate::core::personal::{PersonalTable, TextUse, VisitText};
 use crate::core::tables;
 
 pub(super) use assignment::booking_undone;
+pub(super) use payments::has_return;
 
 /// By club, day and id.
 const LINES: &[u8] = b"book-line/";
@@ -31,7 +33,7 @@ const DAYS: &[u8] = b"book-day/";
 const SETTINGS: &[u8] = b"book-settings/";
 /// By club and id.
 const CLAIMS: &[u8] = b"expense-claim/";
-/// By club and entry: a payment that was moved or undone, or its reversal.
+/// By club and entry: a payment that was moved or undone, or its reversal. See also [`booking_day`].
 const MOVED: &[u8] = b"book-moved/";
 /// By club and by line or claim: the file that nodes have to keep.
 pub(crate) const ATTACHMENTS: &[u8] = b"book-attachment/";
@@ -80,6 +82,17 @@ pub(crate) static FEATURE: Feature = Feature {
 
 fn key(table: &[u8], site_id: &SiteId, rest: &str) -> Vec<u8> {
     text(table, &format!("{site_id}/{rest}"))
+}
+
+/// The key of the day of a booking in a closed year.
+pub(super) fn booking_day(site_id: &SiteId, transfer_id: &str) -> Vec<u8> {
+    key(MOVED, site_id, &format!("day/{transfer_id}"))
+}
+
+/// Whether a club has amounts in its books that would be wrong in another currency.
+pub(super) fn is_in_use(state: &dyn StateRead, site_id: &SiteId) -> bool {
+    let has_rows = |table| !state.scan(&key(table, site_id, ""), None, 1).is_empty();
+    [LINES, DAYS, CLAIMS].into_iter().any(has_rows)
 }
 
 /// The club that a row belongs to.

@@ -18,7 +18,9 @@ fn open<'b>(admin: &'b mut Browser, page: &str, days: i64) -> &'b mut Browser {
 fn without_years(page: &Browser) -> String {
     let years = (-4..=1).map(|ago| (days_ago(0).0.year() + ago).to_string());
     let page = dctrl_in_process::redact(&page.to_string());
-    let is_kept = |line: &&str| !line.contains("?year=") && !line.contains("Year {");
+    let is_kept = |line: &&str| {
+        (line.starts_with("200 ") || !line.contains("year=")) && !line.contains("Year {")
+    };
     let lines = Vec::from_iter(page.lines().filter(is_kept)).join("\n");
     years.fold(lines, |page, year| page.replace(&year, "<year>"))
 }
@@ -44,7 +46,10 @@ fn open_questions_take_one_click_and_a_donor_gets_a_receipt() {
     admin
         .open("/desk")
         .assert_shows("2 lines of the books are open questions");
-    snapshot!("admin_books", without_years(open(&mut admin, "", 2)));
+    snapshot!(
+        "admin_books",
+        without_years(open(&mut admin, "", 2).submit("Search", &[("Search the books", "Oma")]))
+    );
     admin
         .submit("Rent", &[])
         .assert_shows("It is booked as: Rent.");
@@ -80,7 +85,7 @@ fn open_questions_take_one_click_and_a_donor_gets_a_receipt() {
 fn a_payment_is_split_moved_and_undone_without_an_email() {
     let federation = with_statement();
     let mut admin = federation.operator().browser();
-    federation.mailbox().take("carla@example.org", "paid");
+    federation.mailbox().take("carla@example.org", "thank you");
     admin
         .open("/desk/members/carla")
         .assert_shows("85.00")
@@ -96,18 +101,18 @@ fn a_payment_is_split_moved_and_undone_without_an_email() {
         .open("/desk/members/carla")
         .submit("Move", &[("Whose payment it is", "Emil Roth")])
         .assert_shows("Moved the payment to Emil Roth.")
-        .assert_shows("They owe 23.50");
+        .assert_shows("They owe €23.50");
     admin
         .open("/desk/members/emil")
         .assert_lacks("They owe")
         .submit("Undo", &[])
-        .assert_shows("They owe 23.50");
+        .assert_shows("They owe €23.50");
     assert_eq!(balance(&federation, "asset:bank:main"), 13_500);
 
     admin
         .submit("Record a payment", &[])
         .submit("Undo", &[])
-        .assert_shows("They owe 23.50");
+        .assert_shows("They owe €23.50");
     assert_eq!(balance(&federation, "asset:cash"), 0);
     admin.open("/desk/email/outbox").assert_lacks("open again");
     federation.assert_consistent();
@@ -196,4 +201,27 @@ fn a_member_claims_an_expense_and_the_statement_shows_that_it_is_paid() {
         "books.year"
     );
     federation.assert_consistent();
+}
+
+#[test]
+fn a_line_in_another_currency_counts_once_somebody_says_what_it_is_worth() {
+    let federation = start_club();
+    let file = format!(
+        "Date,Description,Amount,Currency\n{},Hosting,-30.00,USD\n",
+        days_ago(1)
+    );
+    federation.write("bank.csv", file);
+    let import = || federation.operator().cli("dues import alpha ./bank.csv");
+    import().assert_prints("30.00 USD");
+    let mut admin = federation.operator().browser();
+    let fields = [
+        ("What it is worth", "27,10"),
+        ("purpose-1", "Internet and hosting"),
+    ];
+    admin
+        .open("/desk/books")
+        .follow("Hosting")
+        .submit("Save", &fields);
+    import().assert_prints("In the books already");
+    assert_eq!(balance(&federation, "asset:bank:main"), -2_710);
 }

@@ -11,15 +11,17 @@ use dctrl_proto::action::{ACTIONS, Description};
 use regex_lite::Regex;
 
 /// GET routes that need no snapshot with the status 200.
-const EXCEPTIONS: [&str; 15] = [
+const EXCEPTIONS: [&str; 17] = [
     // Not pages of their own.
     "/.well-known/lnurlp/{member}",
     "/m/{machine}/{slot}/lnurl",
     "/chain/find",
     "/desk/bitcoin/{payout}/psbt",
+    "/desk/books/receipt/{day}/{id}",
     "/desk/export",
     "/desk/reports/year",
     "/desk/server/backup",
+    "/me/expenses/{site}/{id}",
     "/me/papers/{kind}/{id}",
     "/start",
     "/files/{site}/{name}",

@@ -5,10 +5,14 @@ use dctrl_in_process::Federation;
 use dctrl_proto::calendar::{Day, Zone};
 use serde_json::Value;
 
-use crate::club::start_club;
+use crate::club::{start_club, time_zone};
 
+/// On the club's calendar.
 pub(crate) fn days_ago(days: i64) -> Day {
-    Zone::default().day(now_ms()).plus(-days)
+    let hours = if time_zone().contains('+') { -12 } else { 14 };
+    Zone::default()
+        .day(now_ms().saturating_add_signed(hours * 3_600_000))
+        .plus(-days)
 }
 
 /// Imports rows of a name, a text, an amount and perhaps a balance, each after its age in days.
@@ -184,6 +188,23 @@ fn in_the_second_month_nine_lines_in_ten_need_no_decision() {
         does(&import(&federation, &second, "")),
         "pay pay pay pay add add add add add unclear"
     );
+}
+
+#[test]
+fn a_part_of_a_day_that_comes_to_zero_is_not_booked_twice() {
+    let federation = start_club();
+    import(
+        &federation,
+        &[(4, "Ida;Course;5.00;95.00"), (3, "Ida;Course;5.00;100.00")],
+        "",
+    );
+    let afternoon = [
+        (3, "Carla;RF7400000001;23.50;123.50"),
+        (3, "Shop;Tape;-23.50;100.00"),
+        (2, "Shop;Glue;-1.00;99.00"),
+    ];
+    assert!(does(&import(&federation, &afternoon, "")).starts_with("pay"));
+    assert!(does(&import(&federation, &afternoon, "")).starts_with("nothing"));
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use dctrl_proto::account::books;
-use dctrl_proto::books::CASH;
+use dctrl_proto::books::{CASH, asset};
 use dctrl_proto::v1::{BookDay, SiteEntry, SitePosting};
 use dctrl_ui::features::books::{account, differences, journal_account};
 use dctrl_ui::features::report::signed;
@@ -180,7 +180,15 @@ impl Year {
             let days = Vec::from_iter(self.days.iter().filter(|it| it.account_id == *id));
             let stated = days.iter().rfind(|it| it.balance.is_some());
             let account = account(&self.settings, id);
+            let closing = sums.get(&asset(id)).map_or(0, |both| both[1]);
+            let late = days
+                .iter()
+                .fold(-closing, |sum, it| sum.saturating_add(it.change));
             all.extend(match stated {
+                _ if late != 0 && self.is_closed => {
+                    let amount = money::local(&self.club.currency, self.club.decimals, late);
+                    Some(t!("annual-booked-late", account = account, amount = amount))
+                }
                 _ if days.is_empty() || found.iter().any(|it| it.account_id == *id) => None,
                 Some(it @ BookDay { day, .. }) => {
                     let amount =

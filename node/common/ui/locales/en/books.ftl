@@ -232,6 +232,7 @@ annual-result = Income less expenses
 annual-dues-count-when-billed = Dues count when they are billed. What members have not paid yet is listed below.
 annual-bank-and-cash = Bank accounts and cash
 annual-agrees = { $account } agrees with the bank's balance of { $amount } on { $day }.
+annual-booked-late = { $account }: lines of { $amount } were booked after this year was closed. They count in the next one.
 annual-not-compared = { $account } was not compared with the bank, whose statements gave no balance.
 annual-without-statement = Some payments were recorded without a bank statement.
 annual-open-questions = Some lines are open questions. They are in the balances, but not yet among income and expenses.

@@ -94,7 +94,9 @@ impl Dues {
     /// Whether an amount is that of an invoice which was out on that day, or of the oldest ones.
     pub(super) fn fits(&self, club: &Club, day: Day, amount: u64) -> bool {
         let was_out = |it: &&Invoice| {
-            let due = Day::parse(&it.as_stored.due_on).unwrap_or_default();
+            // An invoice that was issued late is for a time in which the member may have paid.
+            let days = [&it.as_stored.due_on, &it.as_stored.from_on].map(|day| Day::parse(day));
+            let due = days.into_iter().flatten().min().unwrap_or_default();
             it.is_payable() && day.until(due) <= club.notice_days.into()
         };
         let mut sum = 0;

@@ -18,7 +18,7 @@ use dctrl_proto::v1::{
 };
 use dctrl_ui::club_reader::ClubReader;
 use dctrl_ui::features::{books, names::Names};
-use dctrl_ui::format::{date, money};
+use dctrl_ui::format::date;
 use prost::Message;
 use ring::digest::{SHA256, digest};
 
@@ -32,6 +32,9 @@ pub use undo::{Undone, undo};
 
 /// How far back earlier decisions are remembered: a yearly payment, and some weeks.
 const REMEMBERED_DAYS: i64 = 400;
+/// The days that the ledger knows.
+const FIRST_DAY: &str = "1900-01-01";
+const LAST_DAY: &str = "3999-12-31";
 /// What the ledger takes as a name or a reference.
 const NAME_BYTES_MAX: usize = 200;
 /// The lines of one action, and their size before they are encrypted.
@@ -89,14 +92,17 @@ impl Books {
         let overview = reader.books(site_id, BooksList::Unspecified).await?;
         let mut balances = overview.balances.iter();
         let unconfirmed = balances.find(|it| it.account == dctrl_proto::account::books::BANK);
-        let from = from.plus(-REMEMBERED_DAYS).to_string();
+        let from = from
+            .plus(-REMEMBERED_DAYS)
+            .to_string()
+            .max(FIRST_DAY.into());
         Ok(Self {
             closed_year: overview.closed_year,
             unconfirmed: unconfirmed.map_or(0, |it| it.amount),
             settings: books::completed(overview.settings.unwrap_or_default()),
             days: reader.books(site_id, BooksList::Days).await?.days,
             claims: reader.books(site_id, BooksList::Claims).await?.claims,
-            lines: reader.book_lines(site_id, &from, "9999-12-31").await?,
+            lines: reader.book_lines(site_id, &from, LAST_DAY).await?,
         })
     }
 
@@ -118,10 +124,14 @@ impl Books {
     }
 }
 
+pub(super) fn may_be_dues(it: &BookLine) -> bool {
+    it.amount >= 0 || it.is_return
+}
+
 /// Whether locks have to wait for the answer to an open question.
 fn holds(club: &Club, it: &BookLine) -> bool {
     let is_undecided = it.parts.is_empty() && it.booking.is_none();
-    is_undecided && (it.amount >= 0 || it.is_return) && it.booked_on > club.statement_until
+    is_undecided && may_be_dues(it) && it.booked_on > club.statement_until
 }
 
 fn shortened(text: &str, bytes_max: usize) -> String {
@@ -137,16 +147,8 @@ fn shortened(text: &str, bytes_max: usize) -> String {
 
 /// A transfer as a line of the books, still without an id.
 fn draft(matcher: &Matcher<'_>, account_id: String, it: &Transfer) -> BookLine {
-    let club = matcher.club;
-    let is_foreign = !it.currency.is_empty() && it.currency != club.currency;
-    let foreign = is_foreign.then(|| {
-        // It was read with the club's decimals, and must be the same text in every language.
-        let written = || money::local(&it.currency, club.decimals, it.amount);
-        shortened(
-            &dctrl_ui::text::Language::ENGLISH.apply(written),
-            NAME_BYTES_MAX,
-        )
-    });
+    let foreign = super::row::foreign_amount(matcher.club, it, it.amount);
+    let is_foreign = foreign.is_some();
     BookLine {
         account_id,
         booked_on: it.booked_on.to_string(),

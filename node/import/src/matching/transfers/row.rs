@@ -8,9 +8,10 @@ use dctrl_proto::calendar::Day;
 use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{BankBook, BankBooking, BankPart, Club, DebitItem, DuesTransfer, MemberId};
 use dctrl_ui::{
-    features::dues,
+    features::{dues, report},
     format::{date, money},
     terminal::text::or_dash,
+    text::Language,
 };
 
 use super::dues::Dues;
@@ -33,6 +34,15 @@ enum Skipped {
     Why(Effect, String),
 }
 
+/// Such as `30.00 USD`, if a transfer is in another currency than the club's. A sign such as `$`
+/// could be either. The text is stored, so it is the same in every language.
+pub(super) fn foreign_amount(club: &Club, it: &Transfer, units: i64) -> Option<String> {
+    (!it.currency.is_empty() && it.currency != club.currency).then(|| {
+        let amount = Language::ENGLISH.apply(|| report::signed(units, club.decimals));
+        format!("{amount} {:.20}", it.currency)
+    })
+}
+
 impl Row {
     pub(super) fn new(
         club: &Club,
@@ -44,14 +54,9 @@ impl Row {
             Effect::Unclear if !transfer.text.is_empty() => format!(" ({:.60})", transfer.text),
             _ => String::new(),
         };
-        let currency = [&transfer.currency, &club.currency]
-            .into_iter()
-            .find(|it| !it.is_empty());
-        let amount = money::local(
-            currency.map_or("", String::as_str),
-            club.decimals,
-            transfer.amount.saturating_abs(),
-        );
+        let size = transfer.amount.saturating_abs();
+        let own = || money::local(&club.currency, club.decimals, size);
+        let amount = foreign_amount(club, transfer, size).unwrap_or_else(own);
         let (name, way) = (
             or_dash(&transfer.name),
             if transfer.amount < 0 { "to" } else { "from" },

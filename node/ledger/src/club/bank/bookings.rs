@@ -10,7 +10,7 @@ use dctrl_proto::v1::{
     SiteId,
 };
 
-use super::{BOOKINGS, IMPORTS, for_treasurer, numbered};
+use super::{BOOKINGS, IMPORTS, corrections, for_treasurer, numbered};
 use crate::club::dues::{self, File, invoices, money};
 use crate::club::{clubs, treasury};
 use crate::core::caller::Caller;
@@ -26,7 +26,7 @@ use crate::money::accounts::{self, check_amount, journal};
 /// Of the count in an invoice's id.
 const INVOICE_DIGITS_MAX: usize = 10;
 
-fn key(site_id: &SiteId, booked_on: &str, id: &str) -> Vec<u8> {
+pub(super) fn key(site_id: &SiteId, booked_on: &str, id: &str) -> Vec<u8> {
     text(BOOKINGS, &format!("{site_id}/{booked_on}/{id}"))
 }
 
@@ -237,7 +237,7 @@ pub(in crate::club) fn require_undoable(
 }
 
 /// Where the money of a booking comes from.
-fn account(it: &BankBooking) -> &'static str {
+pub(super) fn account(it: &BankBooking) -> &'static str {
     match it.is_of_line {
         true => books::UNASSIGNED,
         false => books::BANK,
@@ -263,64 +263,7 @@ pub(in crate::club) fn book(
 
 pub(in crate::club) fn save(scope: &mut Scope<'_>, site_id: &SiteId, it: &BankBooking) {
     scope.put(key(site_id, &it.booked_on, &it.id), it);
-}
-
-/// As much of a booking as can still be undone. A member may have got the money back by hand, or
-/// have moved to another club.
-fn undoable(view: &View<'_>, club: &Club, it: &BankBooking) -> BankBooking {
-    let mut rest = it.clone();
-    rest.parts.retain_mut(|part| {
-        let membership = club_records::membership(view.state, &part.member_id);
-        if let (Ok(membership), false) = (membership, it.returned || part.to_balance) {
-            part.amount = part.amount.min(dues::returnable(view.state, &membership));
-        }
-        part.amount > 0 && require_part(view, club, part, !it.returned).is_ok()
-    });
-    rest
-}
-
-/// Undoes a booking, and returns the sum of what could not be undone.
-pub(in crate::club) fn undo(
-    scope: &mut Scope<'_>,
-    club: &Club,
-    it: &BankBooking,
-    by_id: &MemberId,
-) -> i64 {
-    let rest = match scope.has(Change::WholeBooks) {
-        true => undoable(&scope.view(), club, it),
-        false => it.clone(),
-    };
-    post(scope, club, (&rest, account(it)), by_id, true);
-    dues::forget_transfer(scope, &club.site_id, &it.id);
-    scope.delete(key(&club.site_id, &it.booked_on, &it.id));
-    it.total() - rest.total()
-}
-
-/// Gives a member's part of a booking to another member, or to nobody.
-pub(in crate::club) fn move_part(
-    scope: &mut Scope<'_>,
-    club: &Club,
-    entry: &SiteEntry,
-    to_id: &MemberId,
-) {
-    let key = key(&club.site_id, &entry.booked_on, &entry.reference);
-    let Some(mut it) = tables::read::<BankBooking>(scope, &key).filter(|it| !it.is_of_line) else {
-        return;
-    };
-    let is_moved = |part: &&mut BankPart| {
-        part.member_id == entry.member_id && part.to_balance == (entry.change() != 0)
-    };
-    if let Some(part) = it.parts.iter_mut().find(is_moved) {
-        part.member_id.clone_from(to_id);
-    }
-    it.parts.retain(|part| !part.member_id.is_empty());
-    if it.parts.is_empty() {
-        dues::forget_transfer(scope, &club.site_id, &it.id);
-        scope.delete(key);
-        uncount(scope, club.clone(), it.import_ms, entry.paid_in());
-    } else {
-        scope.put(key, &it);
-    }
+    corrections::note_day(scope, site_id, it);
 }
 
 /// Adds a transfer to the summary of its import.
@@ -409,6 +352,8 @@ impl Action for BankUndo {
         .ok_or_else(|| not_found("bank.booking", "No such transfer is booked."))?;
         if it.is_of_line || !view.has(Change::WholeBooks) {
             require_undoable(view, &club, &it)?;
+        } else {
+            corrections::require_unreturned(view, &club, &it)?;
         }
         Ok(Box::new((club, it)))
     }
@@ -416,7 +361,7 @@ impl Action for BankUndo {
     fn execute(self, plan: Self::Plan, scope: &mut Scope<'_>, caller: &Caller) -> String {
         let (club, it) = *plan;
         email::quietly(scope, self.is_quiet, |scope| {
-            undo(scope, &club, &it, &caller.signing_member().id);
+            corrections::undo(scope, &club, &it, &caller.signing_member().id);
         });
         if it.is_of_line {
             treasury::booking_undone(scope, &club.site_id, &it);

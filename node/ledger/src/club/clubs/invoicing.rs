@@ -9,7 +9,7 @@ use dctrl_proto::v1::{DuesInvoice, Invoicing, InvoicingSet, Refusal, SiteId};
 use crate::StateRead;
 use crate::core::caller::Caller;
 use crate::core::keys::text;
-use crate::core::refuse::{ensure, invalid};
+use crate::core::refuse::{ensure, exhausted, invalid};
 use crate::core::registry::Action;
 use crate::core::scope::{Change, Scope, View};
 use crate::core::{ids, recovery, tables};
@@ -25,6 +25,8 @@ pub(super) const NUMBERS: &[u8] = b"club-invoice-number/";
 pub(super) const LOGOS: &[u8] = b"club-logo/";
 
 const PROSE_BYTES_MAX: usize = 600;
+/// Earlier logos are kept for the invoices that have them.
+const LOGOS_MAX: usize = 50;
 const TAXES_MAX: usize = 64;
 
 fn key(site_id: &SiteId, version: u32) -> Vec<u8> {
@@ -115,7 +117,14 @@ impl Action for InvoicingSet {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<(), Refusal> {
         rights::site(view.state, caller, Self::ACTION, &self.site_id)?;
-        club_records::require(view.state, &self.site_id).map(drop)
+        club_records::require(view.state, &self.site_id)?;
+        let kept = || {
+            view.state
+                .scan(&text(LOGOS, &format!("{}/", self.site_id)), None, LOGOS_MAX)
+        };
+        ensure(self.logo().is_empty() || kept().len() < LOGOS_MAX, || {
+            exhausted("club.logos", "A club can change its logo 50 times.")
+        })
     }
 
     fn execute(self, (): (), scope: &mut Scope<'_>, _: &Caller) -> String {

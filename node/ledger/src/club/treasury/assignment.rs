@@ -11,7 +11,7 @@ use dctrl_proto::v1::{
 
 use super::{claims, lines};
 use crate::StateRead;
-use crate::club::bank::{bookings, for_treasurer};
+use crate::club::bank::{bookings, corrections, for_treasurer};
 use crate::club::dues;
 use crate::core::caller::Caller;
 use crate::core::refuse::{aborted, ensure, invalid, not_found, precond};
@@ -186,7 +186,7 @@ impl Action for BooksAssign {
         if now.booking != before.booking {
             email::quietly(scope, self.is_quiet, |scope| {
                 if let Some(it) = &before.booking {
-                    bookings::undo(scope, &club, it, by_id);
+                    corrections::undo(scope, &club, it, by_id);
                 }
                 if let Some(it) = &mut now.booking {
                     bookings::book(scope, &club, it, by_id);

@@ -16,8 +16,8 @@ use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
 use crate::identity::{nodes, responsibility};
 
-/// For all sites of one operator: decades of a busy club's receipts.
-const OPERATOR_BYTES_MAX: u64 = 4 << 30;
+/// For all sites of one operator: some thousand photos.
+const OPERATOR_BYTES_MAX: u64 = 2 << 30;
 /// A file counts as at least this large, which also limits how many there are.
 const COUNTED_BYTES_MIN: u64 = 64 << 10;
 
@@ -49,7 +49,7 @@ pub(super) fn require_room<'a>(
     }
     let used = || used(view.state, &responsibility::for_site(view.state, site_id));
     ensure(more == 0 || used() + more <= OPERATOR_BYTES_MAX, || {
-        let message = "One operator's clubs have room for 4 GiB of receipts.";
+        let message = "One operator's clubs have room for 2 GiB of receipts.";
         exhausted("books.room", message)
     })
 }

@@ -21,10 +21,10 @@ use crate::identity::club_records;
 use crate::identity::sites::rights;
 use crate::money::accounts::{check_amount, journal};
 
-/// How many claims of one member can wait for a decision.
+/// How many claims of one member can wait for a decision, or be declined and not withdrawn.
 const WAITING_MAX: usize = 20;
 
-/// The claims that wait for a decision: a club's under its id, a member's under `SITE/MEMBER`.
+/// A club's waiting claims under its id, and those that count against a member under `SITE/MEMBER`.
 pub(super) static GROUPS: Index = Index {
     name: "expense-claims-waiting",
     table: CLAIMS,
@@ -32,6 +32,9 @@ pub(super) static GROUPS: Index = Index {
         let (site_id, it) = (site_in(key), tables::decode::<ExpenseClaim>(key, value));
         match it.state() {
             ExpenseState::Submitted => vec![format!("{site_id}/{}", it.member_id), site_id.into()],
+            ExpenseState::Declined if it.category_id.is_empty() => {
+                vec![format!("{site_id}/{}", it.member_id)]
+            }
             _ => Vec::new(),
         }
     },
@@ -98,7 +101,7 @@ impl Action for ExpenseSubmit {
         bookings::require_past(view, &club, &self.spent_on)?;
         let waiting: Vec<()> = GROUPS.first(state, &format!("{site_id}/{member_id}"), WAITING_MAX);
         ensure(waiting.len() < WAITING_MAX, || {
-            let message = "You have 20 claims waiting. Ask the treasurer to decide those first.";
+            let message = "You have 20 claims that are waiting or declined. Withdraw some first.";
             exhausted("expense.count", message)
         })?;
         attachments::require_room(view, site_id, self.attachment.iter())?;

@@ -12,7 +12,7 @@ use dctrl_proto::v1::{
 
 use super::{DAYS, LINES, assignment, attachments, key, site_in, text_use};
 use crate::StateRead;
-use crate::club::bank::{bookings, for_treasurer};
+use crate::club::bank::{bookings, corrections, for_treasurer};
 use crate::core::audit::Findings;
 use crate::core::caller::{Caller, Principal};
 use crate::core::index::Index;
@@ -262,6 +262,7 @@ impl Action for BooksRemove {
         let club = for_treasurer(view, caller, Self::ACTION, &self.site_id)?;
         let it = find(view.state, &self.site_id, &self.booked_on, &self.line_id)?;
         require_open_year(view.state, &self.site_id, &it)?;
+        (it.booking.iter()).try_for_each(|it| corrections::require_unreturned(view, &club, it))?;
         Ok(Box::new((club, it)))
     }
 
@@ -270,7 +271,7 @@ impl Action for BooksRemove {
         if let Some(booking) = &it.booking {
             email::quietly(scope, true, |scope| {
                 // What cannot be undone stays in the books like a payment that was recorded by hand.
-                let rest = bookings::undo(scope, &club, booking, by_id);
+                let rest = corrections::undo(scope, &club, booking, by_id);
                 let postings = journal::transfer(books::BANK, books::UNASSIGNED, rest);
                 post(scope, &club, &it, postings, by_id);
             });

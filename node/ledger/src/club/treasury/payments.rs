@@ -1,14 +1,17 @@
 //! `books.move_payment`: corrects a member's payment that is no line of the books.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use dctrl_proto::account::books;
 use dctrl_proto::action::Payload;
 use dctrl_proto::v1::{
-    BankBooking, BankPart, BooksMovePayment, Club, EntryKind, MemberId, Refusal, SiteEntry, SiteId,
+    BankBooking, BankPart, BookLine, BooksMovePayment, Club, EntryKind, MemberId, Refusal,
+    SiteEntry, SiteId,
 };
 
-use super::{MOVED, key};
+use super::{MOVED, key, lines};
 use crate::StateRead;
-use crate::club::bank::{bookings, for_treasurer};
+use crate::club::bank::{bookings, corrections, for_treasurer};
 use crate::club::dues;
 use crate::core::caller::Caller;
 use crate::core::index::Index;
@@ -41,7 +44,33 @@ fn moved(site_id: &SiteId, number: u64) -> Vec<u8> {
 pub(super) fn of(state: &dyn StateRead, site_id: &SiteId, member_id: &MemberId) -> Vec<SiteEntry> {
     let mut all: Vec<SiteEntry> = BY_MEMBER.rows(state, &format!("{site_id}/{member_id}"));
     all.retain(|it| state.get(&moved(site_id, it.number)).is_none());
+    // `bank.undo` books the opposite under the same id.
+    let (mut last, mut undone) = (BTreeMap::new(), BTreeSet::new());
+    for it in all.iter().filter(|it| !it.reference.is_empty()) {
+        let purpose = (&it.reference, it.change() != 0);
+        match last.remove(&purpose) {
+            Some((number, sign)) if sign != it.paid_in().signum() => {
+                undone.extend([number, it.number])
+            }
+            _ => drop(last.insert(purpose, (it.number, it.paid_in().signum()))),
+        }
+    }
+    all.retain(|it| !undone.contains(&it.number));
     all
+}
+
+/// Whether a statement has taken a payment of this member back, on this day or later.
+pub(in crate::club) fn has_return(
+    state: &dyn StateRead,
+    site_id: &SiteId,
+    member_id: &MemberId,
+    day: &str,
+) -> bool {
+    let lines: Vec<BookLine> = lines::GROUPS.rows(state, &format!("{site_id}/{member_id}"));
+    let mut bookings = lines.iter().flat_map(|it| &it.booking);
+    bookings.any(|it| it.returned && *it.booked_on >= *day)
+        || (of(state, site_id, member_id).iter())
+            .any(|it| it.paid_in() < 0 && *it.booked_on >= *day)
 }
 
 fn part(entry: &SiteEntry, member_id: &MemberId) -> BankPart {
@@ -69,7 +98,7 @@ impl Action for BooksMovePayment {
         let stands = is_payment(&entry)
             && entry.paid_in() > 0
             && entry.currency == club.currency
-            && state.get(&moved(site_id, self.entry)).is_none()
+            && of(state, site_id, &entry.member_id).contains(&entry)
             && (entry.reference.is_empty()
                 || dues::recorded_transfer(state, site_id, &entry.reference).is_some());
         ensure(stands, || {
@@ -117,7 +146,7 @@ impl Action for BooksMovePayment {
                 bookings::post(scope, &club, (&booking, account), by_id, false);
             }
         });
-        bookings::move_part(scope, &club, &entry, &self.to_member_id);
+        corrections::move_part(scope, &club, &entry, &self.to_member_id);
         entry.member_id.into()
     }
 }

@@ -4,8 +4,8 @@ use dctrl_ledger::{audience::Reader, query};
 use dctrl_proto::v1::{BookLine, BooksReply, ExpenseState, MailKind};
 use serde_json::{Value, json};
 
-use super::bank::{monthly, part, to_balance, treasury};
-use super::{merged, sealed};
+use super::bank::{in_euros, monthly, part, to_balance, treasury, undoing};
+use super::{merged, rules, sealed};
 use crate::common::{ALICE, Federation, OPERATOR};
 use crate::sites::{BOB, OTTO, grant, reader_of};
 
@@ -50,6 +50,10 @@ impl Federation {
         let days = json!({"list": list, "member_id": member_id, "from_on": "2020-01-01", "to_on": "2030-01-01"});
         let request = serde_json::from_value(hall(days)).unwrap();
         query::club_books(&self.state, &Reader::Officer, &request).unwrap()
+    }
+
+    fn sum(&self, account: &str) -> i64 {
+        self.site_books().get(account).copied().unwrap_or(0)
     }
 
     fn line(&self, id: &str) -> BookLine {
@@ -175,7 +179,7 @@ fn the_bank_account_has_each_line_once_whatever_it_is_assigned_to() {
         club.assign("a", assignment);
         assert_eq!(["bob", "carl"].map(|id| club.unpaid(id)[0]), unpaid);
         assert_eq!(
-            ["asset:bank:main", "liability:unassigned"].map(|it| club.booked(it)),
+            ["asset:bank:main", "liability:unassigned"].map(|it| club.sum(it)),
             [3_065, -open]
         );
         assert_eq!(
@@ -259,6 +263,82 @@ fn a_payment_that_was_recorded_by_hand_is_moved_or_undone_once() {
 }
 
 #[test]
+fn a_payment_that_a_later_statement_took_back_is_undone_only_after_that() {
+    let mut club = treasury();
+    for (id, amount) in [("a", 3_100), ("back", -3_100)] {
+        club.does(OPERATOR, "books.add", line(id, amount, json!({})));
+        club.assign(
+            id,
+            json!({"booking": {"parts": [part("bob", 3_100)], "returned": amount < 0}}),
+        );
+    }
+    assert_eq!(
+        club.says(OPERATOR, "books.remove", &about("a", json!({}))),
+        "dues.returned"
+    );
+    for id in ["back", "a"] {
+        club.does(OPERATOR, "books.remove", about(id, json!({})));
+    }
+}
+
+#[test]
+fn a_booking_follows_its_payment_even_across_a_closed_year_and_an_undone_one_is_no_payment() {
+    let mut club = treasury();
+    for id in ["carl", "dora"] {
+        club.enrol(id, monthly());
+    }
+    let (before, day) = (club.site_books(), "2026-12-30");
+    club.book("t1", day, json!({"parts": [part("dora", 3_100)]}));
+    let undone = club.list("Payments", "dora").payments[0].number;
+    club.unbook("t1", day);
+    club.book("t1", day, json!({}));
+    assert_eq!(
+        club.says(
+            OPERATOR,
+            "books.move_payment",
+            &hall(json!({"entry": undone}))
+        ),
+        "books.payment"
+    );
+    club.does(OPERATOR, "books.close", hall(json!({"year": 2026})));
+    for (from, to) in [("bob", "carl"), ("carl", "dora")] {
+        let entry = club.list("Payments", from).payments[0].number;
+        club.does(
+            OPERATOR,
+            "books.move_payment",
+            hall(json!({"entry": entry, "to_member_id": to})),
+        );
+    }
+    club.does(OPERATOR, "bank.undo", undoing("t1", day));
+    assert_eq!(
+        (club.site_books(), club.list("Payments", "dora").payments),
+        (before, vec![])
+    );
+}
+
+#[test]
+fn declined_claims_count_against_their_member_and_lines_fix_the_currency() {
+    let mut club = treasury();
+    for _ in 0..20 {
+        let claim = club.claim(BOB);
+        club.does(OPERATOR, "expense.decide", claim);
+    }
+    assert_eq!(club.says(BOB, "expense.submit", &solder()), "expense.count");
+
+    let yard = |more| json!({"club": merged(merged(rules(), in_euros()), merged(json!({"site_id": "yard"}), more))});
+    club.does(OTTO, "club.set", yard(json!({})));
+    club.does(
+        OTTO,
+        "books.add",
+        merged(line("a", 5, json!({})), json!({"site_id": "yard"})),
+    );
+    assert_ne!(
+        club.says(OTTO, "club.set", &yard(json!({"currency": "CHF"}))),
+        ""
+    );
+}
+
+#[test]
 fn a_closed_year_stays_as_it_is_and_its_corrections_count_in_the_next() {
     let mut club = treasury();
     let old = json!({"booked_on": "2026-12-30"});
@@ -278,7 +358,7 @@ fn a_closed_year_stays_as_it_is_and_its_corrections_count_in_the_next() {
     club.assign("late", dues("bob"));
     club.book("t1", "2026-11-02", json!({}));
     let mut later = club.site_entries().into_iter().skip(closed);
-    assert!(later.all(|it| it.booked_on.is_empty() || it.booked_on == "2027-01-01"));
+    assert!(later.all(|it| it.booked_on.is_empty() || *it.booked_on >= *"2027-01-01"));
     assert_eq!(
         club.says(OPERATOR, "books.remove", &about("a", old)),
         "books.closed"
@@ -305,7 +385,7 @@ fn a_claim_is_approved_by_somebody_else_and_paid_once() {
     assert_eq!(club.says(BOB, "expense.decide", &approval), "expense.own");
     assert_eq!(club.says(BOB, "books.add", &paying("a")), "expense.due");
     club.does(OPERATOR, "expense.decide", approval);
-    assert_eq!(club.booked("liability:claims:bob"), -900);
+    assert_eq!(club.sum("liability:claims:bob"), -900);
     club.does(BOB, "books.add", paying("a"));
     for (seed, name, json, rule) in [
         (BOB, "books.add", paying("b"), "expense.due"),
@@ -315,13 +395,13 @@ fn a_claim_is_approved_by_somebody_else_and_paid_once() {
         assert_eq!(club.says(seed, name, &json), rule);
     }
     assert_eq!(
-        ["liability:claims:bob", "expense:other:supplies"].map(|it| club.booked(it)),
+        ["liability:claims:bob", "expense:other:supplies"].map(|it| club.sum(it)),
         [0, 900]
     );
     club.does(OPERATOR, "books.remove", about("a", json!({})));
     club.does(OPERATOR, "expense.decide", claim);
     assert_eq!(
-        ["liability:claims:bob", "expense:other:supplies"].map(|it| club.booked(it)),
+        ["liability:claims:bob", "expense:other:supplies"].map(|it| club.sum(it)),
         [0, 0]
     );
 }

@@ -39,7 +39,7 @@ const PATH: &str = "/me/expenses";
 register! {
     member(PATH, get(own_page)).help("members/expenses").under("/me/club");
     member("/me/expenses/{site}/{id}", get(receipt));
-    member("/me/do/claim", with_file(composed(claim)));
+    member("/me/do/expense", with_file(composed(claim)));
     member("/desk/books/claims", get(page));
     section(MyPage::Club, 15, |user| Box::pin(summary(user)));
 }
@@ -113,7 +113,7 @@ async fn own_page(user: CurrentUser) -> Result<Response, ErrorPage> {
     };
     let today = club.clocks().day(dctrl_host::clock::now_ms()).to_string();
     let form = Form::new::<ExpenseSubmit>(PATH, json!({"spent_on": today}))
-        .to("/me/do/claim".to_owned())
+        .to("/me/do/expense".to_owned())
         .note(t!("claims-note"))
         .fields(&[""], &choices)
         .file(&t!("books-receipt-optional"), RECEIPT_KINDS);

@@ -127,12 +127,8 @@ impl<'a> Decider<'a> {
 impl Books<'_> {
     /// The line at a path such as `2027-01-31/ID`.
     pub(super) async fn find(&self, path: &str) -> Result<BookLine, Refusal> {
-        let day = path
-            .split('/')
-            .next()
-            .and_then(Day::parse)
-            .unwrap_or_default()
-            .to_string();
+        let day = path.split('/').next().and_then(Day::parse);
+        let day = day.unwrap_or(self.admin.today()).to_string();
         let lines = self
             .admin
             .book_lines(&self.club.site_id, &day, &day)

@@ -177,10 +177,10 @@ impl Treasurer<'_> {
         let figures = [
             "Donations 62.50 0.00",
             "Rent 400.00 400.00",
-            "Bank account 1096.00 782.00",
+            "Bank account 1 096.00 782.00",
             "agrees with the bank's balance of",
         ];
-        require_all(&report.replace(',', ""), &figures)?;
+        require_all(&report, &figures)?;
         ensure!(
             !MEMBERS.iter().any(|name| report.contains(name)),
             "it names a member:\n{report}"

@@ -28,7 +28,7 @@ const QUEUES: [&str; 5] = ["-deadline", "-due", "-expiry", "-review", "-at"];
 
 /// Tables whose keys are a site or machine and then any name, which may happen to be an honest id.
 const FREELY_NAMED: &str =
-    "dues-transfer bank-booking book-line book-day book-attachment sale api-key";
+    "dues-transfer bank-booking book-line book-day book-attachment book-moved sale api-key";
 
 /// Tables whose rows say inside whom they concern. The checks of money watch a contract's shares.
 const NAMED_INSIDE: &str = "contract fob mail";

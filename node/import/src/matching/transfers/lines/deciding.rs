@@ -312,6 +312,8 @@ impl Decider<'_> {
             (effect, reason) = (Effect::Unclear, t!("books-in-other-currency"));
         } else if effect == Effect::Pay && (line.is_open() || !line.parts.is_empty()) {
             reason = self.words(&line);
+        } else if effect == Effect::Nothing && line.parts.is_empty() && said.is_none() {
+            (effect, reason) = (Effect::Unclear, t!("transfers-money-that-went-out"));
         } else if effect == Effect::Nothing && line.parts.is_empty() {
             reason = t!("books-stays-open");
         } else if effect == Effect::Nothing && !dues.is_kept {
@@ -377,7 +379,7 @@ impl Matcher<'_> {
             };
             if !by_member.contains_key(&id) {
                 let mut all = reader.payments(&self.club.site_id, &id).await?.payments;
-                all.retain(|it| it.kind() == EntryKind::Bank && it.booked_on.is_empty());
+                all.retain(|it| it.kind() == EntryKind::Bank);
                 by_member.insert(id.clone(), all);
             }
             let (all, day) = (
@@ -405,7 +407,7 @@ impl Matcher<'_> {
     ) -> Result<Vec<Row>, R::Error> {
         let memory = Memory::of(&books.lines);
         let payers = Payers::new(self).remembering(memory.payers());
-        if books.unconfirmed > 0 {
+        if books.unconfirmed != 0 {
             self.compare_with_hand(reader, &payers, &mut cases).await?;
         }
         cases.sort_by_key(|it| it.kind != Kind::Claimed);

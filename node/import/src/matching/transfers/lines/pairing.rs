@@ -96,6 +96,16 @@ impl<'l> Form<'l> {
     }
 }
 
+/// All that can be compared of a line, besides its day and amount.
+fn exact(it: &Form<'_>) -> Option<String> {
+    let BookLine {
+        bank_reference,
+        party_account,
+        ..
+    } = it.line;
+    Some(format!("{} {bank_reference} {party_account}", it.words))
+}
+
 fn some(text: &str) -> Option<String> {
     (!text.is_empty()).then(|| text.to_owned())
 }
@@ -182,15 +192,35 @@ impl<'b> Pairs<'b, '_> {
         }
     }
 
+    /// Takes lines for new if the statement goes on where the books end. The balances cannot tell
+    /// that if the lines which look like kept ones come to zero.
+    fn after_the_books(&mut self) {
+        let likeness = |it: &Form<'_>| {
+            (
+                it.place().0.to_owned(),
+                it.place().1.to_owned(),
+                it.line.amount,
+                exact(it),
+            )
+        };
+        let kept = BTreeSet::from_iter(self.kept.iter().flatten().map(likeness));
+        let mut alike = BTreeMap::<_, i64>::new();
+        for (it, ..) in self.new.iter().filter(|it| it.1 == Proof::Continues) {
+            if kept.contains(&likeness(it)) {
+                *alike.entry(it.place()).or_default() += it.line.change();
+            }
+        }
+        for (it, proof, found) in self.new.iter_mut().filter(|it| it.1 == Proof::Continues) {
+            match alike.get(&it.place()) {
+                Some(0) => *proof = Proof::Complete,
+                _ => *found = Some(Pairing::New),
+            }
+        }
+    }
+
     /// Pairs lines of one day, first by the strongest evidence.
     fn on_same_day(&mut self) {
         let same: (i64, Pair<'b>) = (0, Pairing::Kept);
-        let exact = |it: &Form<'_>| {
-            Some(format!(
-                "{} {} {}",
-                it.words, it.line.bank_reference, it.line.party_account
-            ))
-        };
         self.by(same, exact, |_, _, _| true);
         // A line that is known to repeat another stands only for itself.
         for it in &mut self.kept {
@@ -291,13 +321,10 @@ pub(super) fn pair<'b>(
         new: Vec::from_iter(lines.iter().map(|it| {
             let proof = proofs.get(&(&*it.account_id, it.booked_on.clone()));
             let proof = proof.copied().unwrap_or(Proof::Nothing);
-            (
-                Form::of(it),
-                proof,
-                (proof == Proof::Continues).then_some(Pairing::New),
-            )
+            (Form::of(it), proof, None)
         })),
     };
+    pairs.after_the_books();
     pairs.on_same_day();
     // If the books lead up to the statement's opening balance, their earlier lines are not in it.
     let is_open = |one: &Form<'_>, other: &Form<'_>, _| {

@@ -7,12 +7,13 @@ use dctrl_proto::calendar::Zone;
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{Club, ClubSet, DuesPlan, Refusal};
 
+use crate::club::treasury;
 use crate::club::{clubs, contracts, dues, reports};
 use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{ensure, invalid, not_found, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::identity::sites::rights;
 use crate::identity::{club_records, nodes, persons};
 use crate::money::{exchange_rates::rates, wallet};
@@ -189,7 +190,9 @@ impl Action for ClubSet {
         )?;
         let all = club_records::memberships(state, &club.site_id);
         if (&before.currency, before.decimals) != (&club.currency, club.decimals) {
-            require_currency(view, &club, !all.is_empty())?;
+            let has_books =
+                view.has(Change::WholeBooks) && treasury::is_in_use(state, &club.site_id);
+            require_currency(view, &club, !all.is_empty() || has_books)?;
         }
         for one in all.iter().filter(|one| one.standing().runs()) {
             clubs::terms::require(state, &club, one).map_err(|refusal| {
