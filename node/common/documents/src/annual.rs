@@ -234,9 +234,6 @@ impl AnnualReport {
             Block::Heading(t!("annual-members-owe-and-are-owed")),
             members_in_total(&self.balances, currency),
         ]);
-        if !currency.is_empty() && self.income.numbers.iter().any(|it| it == "dues_in_bitcoin") {
-            blocks.push(Block::Note(t!("documents-billed-in-bitcoin")));
-        }
         let count = |name: &str| Column::of(name, name, false);
         let all = Column {
             sources: MEMBERS.map(str::to_owned).into(),
@@ -253,7 +250,6 @@ impl AnnualReport {
             Block::Note(t!("documents-at-end-of-each")),
             Block::Heading(t!("annual-dues-and-sales")),
             table(&self.income, "month", date::month, income_columns(currency)),
-            Block::Note(t!("documents-payment-by-bank-counts")),
         ]);
         if !self.stock.rows.is_empty() {
             let product = |id: &str| products.get(id).map_or(id, String::as_str).to_owned();
@@ -276,7 +272,6 @@ fn income_columns(currency: &str) -> Vec<Column> {
     };
     vec![
         own("dues_billed", false),
-        own("dues_paid", false),
         own("sales", true),
         own("shares", true),
         sats("sales"),

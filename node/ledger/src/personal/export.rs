@@ -6,7 +6,7 @@ use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{BusBody, JournalEntry, MemberId, Passage, PersonalData, Receipt, Refusal};
 
 use crate::StateRead;
-use crate::club::{clubs, contracts, doors, fobs, reports};
+use crate::club::{clubs, contracts, doors, fobs, reports, treasury};
 use crate::core::audience::{Audience, Reader, Whose};
 use crate::core::records::{DataCopy, RecordEvent, Source, sources};
 use crate::core::refuse::invalid;
@@ -58,7 +58,10 @@ pub fn personal_data(
     let history = reports::log::mentioning(state, member_id).filter(|row| {
         matches!(&row.event, Some(Event::Membership(one)) if one.member_id == member_id && may_read(one.site_id.clone()))
     });
+    let (book_lines, expense_claims) = treasury::query::of_member(state, member_id, may_read);
     Ok(PersonalData {
+        book_lines,
+        expense_claims,
         height: meta.height,
         time_ms: meta.time_ms,
         member_id: member_id.clone(),

@@ -8,7 +8,7 @@ use dctrl_import::{
     bank::{self, Statement},
     matching::{
         Effect,
-        transfers::{self, Assignment, Books, Matcher, Review},
+        transfers::{self, Assignment, Books, Matcher, Review, Step, Undone},
     },
 };
 use dctrl_proto::{
@@ -16,7 +16,7 @@ use dctrl_proto::{
     protocol_version::Change,
     site::Permission,
     v1::{
-        BankBook, BankColumns, BankColumnsSet, BankImport, BankReply, BankUndo, DirectDebit,
+        BankBook, BankColumns, BankColumnsSet, BankImport, BankReply, BankUndo, BooksList, DirectDebit,
         DuesStatement, Refusal,
     },
 };
@@ -168,6 +168,13 @@ async fn undo(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
         .find(|it| it.import_ms.to_string() == posted.text("import"));
     let of = (admin.require_club()?, admin.own_status().await?.rules);
     let (all, last) = transfers::undo(reader, of, &import.ok_or_else(changed_meanwhile)?).await?;
+    if admin.keeps_books().await? {
+        let closed = admin.books(&admin.site_id, BooksList::Unspecified).await?.closed_year;
+        let is_closed = |it: &Undone| matches!(it.step, Step::Remove(_)) && it.booked_on < format!("{:04}", closed + 1);
+        if all.iter().any(is_closed) {
+            return Err(invalid(t!("bank-statement-is-closed")));
+        }
+    }
     let mut plan = Plan::default();
     for it in &all {
         let name = it
@@ -264,8 +271,9 @@ fn account(admin: &Admin, Matched { books, review, .. }: &Matched<'_>) -> Markup
     options.extend(banks.map(|it| (it.id.clone(), books::account(&books.settings, &it.id))));
     html! {
         @if !review.accounts.is_empty() {
-            details {
+            details open[!review.differences.is_empty()] {
                 summary { (t!("bank-goes-to-account", account = review.accounts.join(", "))) }
+                p { (t!("bank-may-be-other-account")) }
                 form method="get" action=(admin.path) {
                     @for (name, value) in admin.params.pairs().filter(|(name, _)| *name != ACCOUNT) { (dctrl_ui::components::form::hidden(name, value)) }
                     label { (t!("books-account")) (forms::select(ACCOUNT, &options, admin.params.text(ACCOUNT), false, false)) }

@@ -76,7 +76,7 @@ fn open_questions_take_one_click_and_a_donor_gets_a_receipt() {
     open(&mut admin, "", 2).submit("Enter a balance", &[("Balance in", "-5")]);
     admin
         .assert_shows("less than the books")
-        .submit("Forget this balance", &[])
+        .submit("Discard this balance", &[])
         .assert_shows("Agrees with the bank");
     federation.assert_consistent();
 }
@@ -96,7 +96,7 @@ fn a_payment_is_split_moved_and_undone_without_an_email() {
         ("amount-1", "23,50"),
         ("purpose-1.1", "Donation"),
     ];
-    admin.submit("Save", &split).assert_shows("Donation (61.50");
+    admin.submit("Save", &split).assert_shows("Donation from Carla Weiß (61.50");
     admin
         .open("/desk/members/carla")
         .submit("Move", &[("Whose payment it is", "Emil Roth")])
@@ -190,6 +190,7 @@ fn a_member_claims_an_expense_and_the_statement_shows_that_it_is_paid() {
     admin.submit("Approve", &[("Category", "Materials and supplies")]);
     import(&federation, &[(1, "Alice Adeyemi;Auslage;-9.00")], "");
     alice.open("/me/expenses").assert_shows("Paid");
+    assert_eq!(operator.json("members data alice")["expense_claims"][0]["text"], "Solder");
 
     let year = days_ago(0).0.year() - 1;
     admin

@@ -54,6 +54,7 @@ fn an_applicant_is_taken_in_gets_an_invoice_and_pays_in_cash() {
     details[2].1 = "de89 3704 0044 0532 0130 00";
     snapshot!("me_details", phone.submit("Save", &details));
 
+    operator.cli("club invoicing alpha --account-holder 'Alpha e.V.'");
     alice.cli("members apply alpha full");
     let mut admin = operator.browser();
     admin.open("/desk/members/alice").submit("Accept", &[]);

@@ -193,6 +193,7 @@ impl Club {
             // Nobody is locked out. The simulated chain has no regular blocks, so the node would
             // warn before each lockout that it may have missed a payment.
             "club set fablab --lock-days 0 --zone Europe/Berlin --currency EUR --custodians alpha --quiet 0-0 --bank-account DE89370400440532013000",
+            "club invoicing fablab --name Fablab",
             "club plan fablab full --name Full --price 23.50 --pro-rata false",
             "club plan fablab student --name Student --price 12 --pro-rata false",
             "key new fob.key",

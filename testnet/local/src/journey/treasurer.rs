@@ -340,7 +340,7 @@ impl<'a> Treasurer<'a> {
         .await?;
         require_all(
             &report,
-            &[&format!("Annual report {year}"), "Open dues", "Bank fees"],
+            &[&format!("Annual report {year}"), "They owe for dues", "Bank fees"],
         )?;
         let january = report
             .lines()

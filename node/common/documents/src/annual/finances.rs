@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use dctrl_proto::account::books;
 use dctrl_proto::books::{CASH, asset};
-use dctrl_proto::v1::{BookDay, SiteEntry, SitePosting};
+use dctrl_proto::v1::{BookDay, EntryKind, SiteEntry, SitePosting};
 use dctrl_ui::features::books::{account, differences, journal_account};
 use dctrl_ui::features::report::signed;
 use dctrl_ui::format::{date, money};
@@ -30,6 +30,16 @@ fn total<'s>(all: impl Iterator<Item = &'s [i64; 2]>) -> [i64; 2] {
 /// Whether an account holds the club's money itself.
 fn is_money(account: &str) -> bool {
     account.starts_with(books::BANK) || [books::CASH, books::TRANSIT].contains(&account)
+}
+
+/// Whether an account is about dues. The report counts them when they are paid, because invoices are
+/// issued before their period begins: a year's dues would be the income of the year before.
+fn is_of_dues(account: &str) -> bool {
+    [books::DUES_OWED, books::DUES_CREDIT, books::FEES].iter().any(|it| account.starts_with(it))
+}
+
+fn is_opening(entry: &SiteEntry) -> bool {
+    entry.debit(books::OPENING) != 0 || entry.kind() == EntryKind::Opening
 }
 
 /// The balances that an entry carries over from before the books began, or from the year before.
@@ -104,8 +114,9 @@ impl Year {
             self.own(self.before.iter()),
         ];
         for (column, entries) in entries.iter().enumerate() {
-            for it in entries.iter().flat_map(|it| &it.postings) {
-                add(&mut sums, column, &it.account, it.amount);
+            for it in entries.iter().filter(|it| !is_opening(it)).flat_map(|it| &it.postings) {
+                let account = if is_of_dues(&it.account) { books::DUES } else { &it.account };
+                add(&mut sums, column, account, it.amount);
             }
         }
         let years = [year, year - 1].map(|year| year.to_string());
@@ -124,7 +135,7 @@ impl Year {
                     (t!("annual-result"), left),
                 ],
             ),
-            Block::Note(t!("annual-dues-count-when-billed")),
+            Block::Note(t!("annual-dues-count-when-paid")),
         ]
     }
 
@@ -132,9 +143,7 @@ impl Year {
     pub(super) fn balances(&self, year: i16, last: &str) -> Vec<Block> {
         let mut sums = Sums::new();
         for entry in self.own(self.entries.iter().map(|it| &it.1)) {
-            let is_carried = entry.debit(books::OPENING) != 0
-                || entry.kind() == dctrl_proto::v1::EntryKind::Opening;
-            for it in carried_over(entry).iter().filter(|_| is_carried) {
+            for it in carried_over(entry).iter().filter(|_| is_opening(entry)) {
                 add(&mut sums, 0, &it.account, it.amount);
             }
             for it in &entry.postings {
@@ -143,13 +152,13 @@ impl Year {
         }
         let days = [date::day(&format!("{year}-01-01")), date::day(last)];
         let is_other =
-            |it: &str| !is_money(it) && (it.starts_with("asset:") || it.starts_with("liability:"));
+            |it: &str| !is_money(it) && !is_of_dues(it) && (it.starts_with("asset:") || it.starts_with("liability:"));
         let (accounts, held) = self.rows(&sums, is_money, 1);
         let (others, owed) = self.rows(&sums, is_other, 1);
         let mut blocks = vec![
             Block::Heading(t!("annual-bank-and-cash")),
             self.table(&days, accounts, vec![(t!("report-total"), held)]),
-            Block::Note(self.proof(&sums).join("\n")),
+            Block::Note(self.proof(year, &sums).join("\n")),
         ];
         if !others.is_empty() {
             let totals = vec![(t!("annual-net-assets"), total([held, owed].iter()))];
@@ -163,7 +172,7 @@ impl Year {
     }
 
     /// Says how far the books agree with the bank.
-    fn proof(&self, sums: &Sums) -> Vec<String> {
+    fn proof(&self, year: i16, sums: &Sums) -> Vec<String> {
         let found = differences(&self.days);
         let mut all = Vec::from_iter(
             found
@@ -180,6 +189,8 @@ impl Year {
             let days = Vec::from_iter(self.days.iter().filter(|it| it.account_id == *id));
             let stated = days.iter().rfind(|it| it.balance.is_some());
             let account = account(&self.settings, id);
+            let first = days.first().filter(|it| it.day > format!("{year}-01-01"));
+            all.extend(first.map(|it| t!("annual-books-begin", account = account, day = date::day(&it.day))));
             let closing = sums.get(&asset(id)).map_or(0, |both| both[1]);
             let late = days
                 .iter()

@@ -104,7 +104,10 @@ pub fn purposes(club: &Club, settings: &BookSettings, names: &Names, it: &BookLi
                 true => t!("books-top-up-of", name = name),
                 false => t!("books-dues-of", name = name),
             };
-            (words, one.amount)
+            match booking.returned {
+                true => (t!("books-taken-back", what = words), one.amount),
+                false => (words, one.amount),
+            }
         }));
         if all.len() > NAMED_MAX {
             let words = t!("books-dues-of-several", count = all.len());

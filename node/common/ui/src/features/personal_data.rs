@@ -151,6 +151,8 @@ pub fn sections(data: &PersonalData) -> Vec<Section> {
     for (kind, records) in [
         ("membership_history", history.collect()),
         ("journal", json!(data.journal)),
+        ("book_lines", json!(data.book_lines)),
+        ("expense_claims", json!(data.expense_claims)),
         ("fobs", json!(data.fobs)),
         ("door_entries", json!(data.access_log)),
         ("email_settings", json!([data.person])),

@@ -260,10 +260,12 @@ impl<'m> Payers<'m> {
         if !it.others.is_empty() && !Change::WholeBooks.is_in(self.matcher.protocol_version) {
             return Err(t!("books-need-upgrade"));
         }
+        for share in &mut it.shares {
+            share.member_id = self.meant(&share.member_id)?;
+        }
         let donors = it.others.iter_mut().map(|other| &mut other.part.member_id);
-        let payers = it.shares.iter_mut().map(|share| &mut share.member_id);
-        for id in payers.chain(donors.filter(|id| !id.is_empty())) {
-            *id = self.meant(id)?;
+        for id in donors.filter(|id| !id.is_empty()) {
+            *id = self.meant(id).map_err(|why| t!("books-no-such-donor", why = why))?;
         }
         Ok(it)
     }

@@ -353,7 +353,7 @@ impl Action for BankUndo {
         if it.is_of_line || !view.has(Change::WholeBooks) {
             require_undoable(view, &club, &it)?;
         } else {
-            corrections::require_unreturned(view, &club, &it)?;
+            corrections::require_correctable(view, &club, &it)?;
         }
         Ok(Box::new((club, it)))
     }

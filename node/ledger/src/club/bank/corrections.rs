@@ -9,34 +9,27 @@ use crate::core::tables;
 use crate::identity::club_records;
 use crate::money::accounts::journal;
 
-/// Refuses to undo a payment that a later statement has taken back. Otherwise it would be credited
-/// again with its own statement, and its return would not.
-pub(in crate::club) fn require_unreturned(
-    view: &View<'_>,
-    club: &Club,
-    it: &BankBooking,
-) -> Result<(), Refusal> {
-    let has_return = |part: &&BankPart| {
-        treasury::has_return(view.state, &club.site_id, &part.member_id, &it.booked_on)
-    };
-    let returned = it.parts.iter().filter(|_| !it.returned);
-    let refusals =
-        returned.filter_map(|part| Some((part, require_part(view, club, part, true).err()?)));
-    let mut refusals =
-        refusals.filter(|(part, refusal)| refusal.rule == "dues.returned" && has_return(part));
-    refusals.next().map_or(Ok(()), |(_, refusal)| Err(refusal))
+/// Refuses what cannot be undone, except for dues that the member has got back by hand. If a later
+/// statement has taken them back, they would be credited again with their own, and the return not.
+pub(in crate::club) fn require_correctable(view: &View<'_>, club: &Club, it: &BankBooking) -> Result<(), Refusal> {
+    it.parts.iter().try_for_each(|part| {
+        let has_return = || treasury::has_return(view.state, &club.site_id, &part.member_id, &it.booked_on);
+        match require_part(view, club, part, !it.returned) {
+            Err(refusal) if refusal.rule == "dues.returned" && !has_return() => Ok(()),
+            result => result,
+        }
+    })
 }
 
-/// As much of a booking as can still be undone. A member may have got the money back by hand, or
-/// have moved to another club.
-fn undoable(view: &View<'_>, club: &Club, it: &BankBooking) -> BankBooking {
+/// A booking without the dues that its members have got back already.
+fn undoable(view: &View<'_>, it: &BankBooking) -> BankBooking {
     let mut rest = it.clone();
     rest.parts.retain_mut(|part| {
         let membership = club_records::membership(view.state, &part.member_id);
         if let (Ok(membership), false) = (membership, it.returned || part.to_balance) {
             part.amount = part.amount.min(dues::returnable(view.state, &membership));
         }
-        part.amount > 0 && require_part(view, club, part, !it.returned).is_ok()
+        part.amount > 0
     });
     rest
 }
@@ -49,7 +42,7 @@ pub(in crate::club) fn undo(
     by_id: &MemberId,
 ) -> i64 {
     let rest = match scope.has(Change::WholeBooks) {
-        true => undoable(&scope.view(), club, it),
+        true => undoable(&scope.view(), it),
         false => it.clone(),
     };
     post(scope, club, (&rest, account(it)), by_id, true);

@@ -262,7 +262,7 @@ impl Action for BooksRemove {
         let club = for_treasurer(view, caller, Self::ACTION, &self.site_id)?;
         let it = find(view.state, &self.site_id, &self.booked_on, &self.line_id)?;
         require_open_year(view.state, &self.site_id, &it)?;
-        (it.booking.iter()).try_for_each(|it| corrections::require_unreturned(view, &club, it))?;
+        (it.booking.iter()).try_for_each(|it| corrections::require_correctable(view, &club, it))?;
         Ok(Box::new((club, it)))
     }
 

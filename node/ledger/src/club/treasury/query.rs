@@ -7,7 +7,7 @@ use dctrl_proto::v1::{
     MemberId, Refusal, SiteId, SitePosting,
 };
 
-use super::{CLAIMS, DAYS, LINES, claims, key, lines, payments, settings};
+use super::{CLAIMS, DAYS, LINES, claims, key, lines, payments, settings, site_in};
 use crate::StateRead;
 use crate::club::clubs;
 use crate::core::audience::Reader;
@@ -43,6 +43,24 @@ pub fn donations(
             && it.donated_by(member_id) != 0
     });
     (settings::find(state, site_id), all)
+}
+
+/// A member's lines and claims at the clubs that one `may_read`. It reads whole tables.
+pub(crate) fn of_member(state: &dyn StateRead, id: &MemberId, may_read: impl Fn(SiteId) -> bool) -> (Vec<BookLine>, Vec<ExpenseClaim>) {
+    let lines = tables::walk(state, LINES).filter_map(|(key, value)| {
+        let mut it: BookLine = tables::decode(&key, &value);
+        it.parts.retain(|part| part.member_id == id);
+        it.booking.iter_mut().for_each(|it| it.parts.retain(|part| part.member_id == id));
+        it.attachment = None;
+        let is_theirs = it.member_ids().next().is_some();
+        (is_theirs && may_read(site_in(&key))).then_some(it)
+    });
+    let claims = tables::walk(state, CLAIMS).filter_map(|(key, value)| {
+        let mut it: ExpenseClaim = tables::decode(&key, &value);
+        it.attachment = None;
+        (it.member_id == id && may_read(site_in(&key))).then_some(it)
+    });
+    (lines.collect(), claims.collect())
 }
 
 /// A page of the lines in one group of the index, whose entries end like the lines' own keys.

@@ -292,6 +292,7 @@ fn a_former_club_cannot_reach_a_member_who_has_moved() {
     club.does(OTTO, "membership.set", taken);
     let back = booking("t2", "2027-02-01", json!({"returned": true}));
     for (name, json, rule) in [
+        ("bank.undo", undoing("t1", "2027-01-14"), "bank.member"),
         ("bank.book", back, "bank.member"),
         (
             "debit.start",
@@ -301,7 +302,6 @@ fn a_former_club_cannot_reach_a_member_who_has_moved() {
     ] {
         assert_eq!(club.says(OPERATOR, name, &json), rule);
     }
-    club.unbook("t1", "2027-01-14");
     assert_eq!(club.unpaid("bob"), [0, 12_000]);
     assert_eq!(club.file("bob").invoices[0].number, "2027-0001");
 }

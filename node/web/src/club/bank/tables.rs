@@ -88,7 +88,7 @@ fn table(
 pub(super) fn render(matched: &Matched<'_>) -> Markup {
     let fields = &matched.fields();
     let is_unclear = |row: &Row| row.outcome.effect == Effect::Unclear;
-    let headings = [t!("bank-why-it-is-unclear"), t!("books-book-as")];
+    let headings = [t!("bank-why-it-is-unclear"), t!("books-decision")];
     let unclear = table(matched, (is_unclear, UNCLEAR_MAX), headings, |row| {
         decision(fields, row)
     });

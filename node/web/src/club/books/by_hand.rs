@@ -126,6 +126,7 @@ async fn add_line(admin: Admin, mut posted: PostedForm) -> Result<Plan, Refusal>
         site_id: admin.site_id.clone(),
         lines: vec![line.clone()],
     });
+    let plan = plan.then(format!("{}&year={:.4}", books.path(""), line.booked_on));
     if codes.is_empty() {
         return Ok(plan);
     }

@@ -193,7 +193,8 @@ impl Fields<'_> {
     }
 
     /// What a line can be for, in groups. The likely ones come first.
-    fn groups(&self, is_incoming: bool, is_cash: bool) -> Vec<(String, Options)> {
+    fn groups(&self, line: &BookLine) -> Vec<(String, Options)> {
+        let (is_incoming, is_cash) = (line.amount >= 0, line.account_id == CASH);
         let mut all = vec![(t!("menu-members"), self.of_members(is_incoming, is_cash))];
         let others = if !self.has_lines() {
             vec![(OPEN, t!("bank-not-dues"))]
@@ -208,7 +209,7 @@ impl Fields<'_> {
             if is_cash {
                 others = vec![("@opening", t!("account-opening-balance"))];
             }
-            others.push((OPEN, t!("books-open-question")));
+            others.extend((!line.is_open()).then(|| (OPEN, t!("books-open-question"))));
             others
         };
         let others = others
@@ -225,7 +226,7 @@ impl Fields<'_> {
                 (t!("books-book-as"))
                 select name={(PURPOSE) (key)} {
                     option value="" { (first) }
-                    @for (title, options) in self.groups(line.amount >= 0, line.account_id == CASH) {
+                    @for (title, options) in self.groups(line) {
                         optgroup label=(title) { @for (code, words) in options { option value=(code) { (words) } } }
                     }
                 }

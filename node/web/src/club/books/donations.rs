@@ -8,6 +8,7 @@ use dctrl_proto::v1::{BookLine, BookPurpose, BooksSendReceipt, MailKind, MemberI
 use dctrl_ui::{
     components::form,
     table::{Cell, Table, plain},
+    terminal::safe::shortened,
     text::personal,
 };
 use maud::{Markup, html};
@@ -33,12 +34,17 @@ struct Donor {
     key: String,
 }
 
+/// Many banks give the sender's name only inside the text.
+fn sender(it: &BookLine) -> &str {
+    if it.party.is_empty() { &it.text } else { &it.party }
+}
+
 fn donors(it: &BookLine) -> Vec<Donor> {
     let gifts = it
         .parts
         .iter()
         .filter(|part| part.purpose() == BookPurpose::Donation);
-    let key = match it.party.as_str() {
+    let key = match sender(it) {
         "" => it.id.clone(),
         name => plain(name),
     };
@@ -57,7 +63,7 @@ fn donors(it: &BookLine) -> Vec<Donor> {
 
 fn name(books: &Books<'_>, donor: &Donor, it: &BookLine) -> String {
     match donor.member_id.is_empty() {
-        true => personal(&it.party),
+        true => shortened(&personal(sender(it)), 80),
         false => books.people.names.of(&donor.member_id).to_owned(),
     }
 }

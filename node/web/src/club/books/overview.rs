@@ -54,7 +54,7 @@ async fn page(admin: Admin) -> Result<Response, ErrorPage> {
         (accounts(books, &days, &differences))
         @for it in differences.iter().take(DIFFERENCES_MAX) { (difference(books, it)) }
         (questions(books).await?)
-        div {
+        div class="stack" {
             (listing.bar(&books.years(), &t!("books-search")))
             @if listing.is_empty() && admin.params.text("find").is_empty() {
                 (parts::empty(&t!("books-no-lines", year = books.year()), &html! {

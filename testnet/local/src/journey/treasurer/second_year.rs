@@ -130,7 +130,7 @@ impl Treasurer<'_> {
         browser.check_page("second-year-line").await?;
         browser.press("Donations").await?;
         browser.press("Email the receipt").await?;
-        browser.shows("The receipt is on its way").await?;
+        browser.shows("is in the outbox").await?;
         browser.check_page("second-year-donations").await?;
         let receipt = self
             .read_attachment(mailbox, MEMBERS[0], "Thank you for your donation")
@@ -176,6 +176,7 @@ impl Treasurer<'_> {
         let report = Vec::from_iter(pdf_text(&report).await?.split_whitespace()).join(" ");
         let figures = [
             "Donations 62.50 0.00",
+            "Dues 23.50 0.00",
             "Rent 400.00 400.00",
             "Bank account 1 096.00 782.00",
             "agrees with the bank's balance of",

@@ -279,9 +279,6 @@ impl Decider<'_> {
         fill(&mut line, said).ok()?;
         let words = match said.debit {
             Some(number) => t!("books-direct-debit", number = number),
-            None if line.booking.is_some() && line.amount < 0 => {
-                t!("books-taken-back", what = self.words(&line))
-            }
             None => self.words(&line),
         };
         Some(Suggestion {
