@@ -248,8 +248,8 @@ fn is_often_waived(scope: &Scope<'_>, file: &File) -> bool {
 pub(super) fn next(scope: &mut Scope<'_>, file: &mut File) -> bool {
     file.membership.paused.clear();
     let notice = i64::from(file.club.notice_days);
-    let version = scope.protocol_version();
-    let Some(mut invoice) = upcoming(scope, version, &file.club, &file.membership) else {
+    let protocol_version = scope.protocol_version();
+    let Some(mut invoice) = upcoming(scope, protocol_version, &file.club, &file.membership) else {
         return false;
     };
     if !file.reaches(day(&invoice.from_on).plus(-notice)) {
