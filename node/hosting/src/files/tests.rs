@@ -3,8 +3,8 @@
 use std::{convert::Infallible, fs::File, sync::mpsc};
 
 use axum::body::Body;
-use dctrl_ledger::audience::Reader;
-use dctrl_proto::v1::SiteMember;
+use dctrl_ledger::{MemoryState, audience::Reader};
+use dctrl_proto::v1::{SiteFile, SiteMember};
 use futures_util::{FutureExt, StreamExt, stream};
 use prost::Message;
 use tokio::sync::oneshot;
@@ -111,9 +111,15 @@ fn a_tiny_unsigned_upload_counts_as_much_as_it_costs_the_disk() {
         file.set_len(bytes).unwrap();
     };
     add([1; 32], UNNAMED_BYTES_MAX - 1_000);
-    require_few_unnamed(&shelf, &BTreeSet::new()).unwrap();
+    let mut state = MemoryState::default();
+    require_few_unnamed(&shelf, &state).unwrap();
     add([2; 32], 1);
-    let refusal = require_few_unnamed(&shelf, &BTreeSet::new()).unwrap_err();
+    let refusal = require_few_unnamed(&shelf, &state).unwrap_err();
     assert_eq!(refusal.rule, "file.unnamed");
-    require_few_unnamed(&shelf, &BTreeSet::from([vec![2; 32]])).unwrap();
+    let file = SiteFile {
+        digest: vec![2; 32],
+        ..SiteFile::default()
+    };
+    state.apply(&[(b"file/hall/a".to_vec(), Some(file.encode_to_vec()))].into());
+    require_few_unnamed(&shelf, &state).unwrap();
 }

@@ -133,3 +133,17 @@ fn a_member_pays_at_the_fridge_by_phone_and_is_told_of_a_low_balance() {
     );
     phone.submit("Undo", &[]).assert_shows("€7.00");
 }
+
+#[test]
+fn the_link_to_a_statement_works_while_another_site_is_chosen() {
+    let federation = start_club();
+    let operator = federation.operator();
+    operator.cli("sites set south --name South");
+    operator.cli("accounts set alpha --currency EUR");
+    operator
+        .browser()
+        .open("/desk?site=south")
+        .open("/desk/members/carla")
+        .follow("Statement")
+        .assert_shows("Carla Weiß");
+}

@@ -219,3 +219,16 @@ fn a_payment_that_was_recorded_by_hand_is_not_counted_again() {
         [0, 2_350]
     );
 }
+
+#[test]
+fn a_page_shortens_a_header_of_any_length() {
+    let federation = start_club();
+    let mut admin = federation.operator().browser();
+    for length in [1_000_000, 3_000_000] {
+        let file = "a".repeat(length);
+        admin
+            .open("/desk/bank")
+            .upload("Upload and check", &[], "bank.csv", &*file)
+            .assert_lacks(&"a".repeat(300));
+    }
+}
