@@ -16,8 +16,8 @@ use dctrl_proto::{
     protocol_version::Change,
     site::Permission,
     v1::{
-        BankBook, BankColumns, BankColumnsSet, BankImport, BankReply, BankUndo, BooksList, DirectDebit,
-        DuesStatement, Refusal,
+        BankBook, BankColumns, BankColumnsSet, BankImport, BankReply, BankUndo, BooksList,
+        DirectDebit, DuesStatement, Refusal,
     },
 };
 use dctrl_ui::{
@@ -169,8 +169,13 @@ async fn undo(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
     let of = (admin.require_club()?, admin.own_status().await?.rules);
     let (all, last) = transfers::undo(reader, of, &import.ok_or_else(changed_meanwhile)?).await?;
     if admin.keeps_books().await? {
-        let closed = admin.books(&admin.site_id, BooksList::Unspecified).await?.closed_year;
-        let is_closed = |it: &Undone| matches!(it.step, Step::Remove(_)) && it.booked_on < format!("{:04}", closed + 1);
+        let closed = admin
+            .books(&admin.site_id, BooksList::Unspecified)
+            .await?
+            .closed_year;
+        let is_closed = |it: &Undone| {
+            matches!(it.step, Step::Remove(_)) && it.booked_on < format!("{:04}", closed + 1)
+        };
         if all.iter().any(is_closed) {
             return Err(invalid(t!("bank-statement-is-closed")));
         }

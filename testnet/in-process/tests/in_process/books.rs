@@ -96,7 +96,9 @@ fn a_payment_is_split_moved_and_undone_without_an_email() {
         ("amount-1", "23,50"),
         ("purpose-1.1", "Donation"),
     ];
-    admin.submit("Save", &split).assert_shows("Donation from Carla Weiß (61.50");
+    admin
+        .submit("Save", &split)
+        .assert_shows("Donation from Carla Weiß (61.50");
     admin
         .open("/desk/members/carla")
         .submit("Move", &[("Whose payment it is", "Emil Roth")])
@@ -190,7 +192,10 @@ fn a_member_claims_an_expense_and_the_statement_shows_that_it_is_paid() {
     admin.submit("Approve", &[("Category", "Materials and supplies")]);
     import(&federation, &[(1, "Alice Adeyemi;Auslage;-9.00")], "");
     alice.open("/me/expenses").assert_shows("Paid");
-    assert_eq!(operator.json("members data alice")["expense_claims"][0]["text"], "Solder");
+    assert_eq!(
+        operator.json("members data alice")["expense_claims"][0]["text"],
+        "Solder"
+    );
 
     let year = days_ago(0).0.year() - 1;
     admin

@@ -340,7 +340,11 @@ impl<'a> Treasurer<'a> {
         .await?;
         require_all(
             &report,
-            &[&format!("Annual report {year}"), "They owe for dues", "Bank fees"],
+            &[
+                &format!("Annual report {year}"),
+                "They owe for dues",
+                "Bank fees",
+            ],
         )?;
         let january = report
             .lines()

@@ -35,7 +35,9 @@ fn is_money(account: &str) -> bool {
 /// Whether an account is about dues. The report counts them when they are paid, because invoices are
 /// issued before their period begins: a year's dues would be the income of the year before.
 fn is_of_dues(account: &str) -> bool {
-    [books::DUES_OWED, books::DUES_CREDIT, books::FEES].iter().any(|it| account.starts_with(it))
+    [books::DUES_OWED, books::DUES_CREDIT, books::FEES]
+        .iter()
+        .any(|it| account.starts_with(it))
 }
 
 fn is_opening(entry: &SiteEntry) -> bool {
@@ -114,8 +116,16 @@ impl Year {
             self.own(self.before.iter()),
         ];
         for (column, entries) in entries.iter().enumerate() {
-            for it in entries.iter().filter(|it| !is_opening(it)).flat_map(|it| &it.postings) {
-                let account = if is_of_dues(&it.account) { books::DUES } else { &it.account };
+            for it in entries
+                .iter()
+                .filter(|it| !is_opening(it))
+                .flat_map(|it| &it.postings)
+            {
+                let account = if is_of_dues(&it.account) {
+                    books::DUES
+                } else {
+                    &it.account
+                };
                 add(&mut sums, column, account, it.amount);
             }
         }
@@ -151,8 +161,11 @@ impl Year {
             }
         }
         let days = [date::day(&format!("{year}-01-01")), date::day(last)];
-        let is_other =
-            |it: &str| !is_money(it) && !is_of_dues(it) && (it.starts_with("asset:") || it.starts_with("liability:"));
+        let is_other = |it: &str| {
+            !is_money(it)
+                && !is_of_dues(it)
+                && (it.starts_with("asset:") || it.starts_with("liability:"))
+        };
         let (accounts, held) = self.rows(&sums, is_money, 1);
         let (others, owed) = self.rows(&sums, is_other, 1);
         let mut blocks = vec![
@@ -190,7 +203,13 @@ impl Year {
             let stated = days.iter().rfind(|it| it.balance.is_some());
             let account = account(&self.settings, id);
             let first = days.first().filter(|it| it.day > format!("{year}-01-01"));
-            all.extend(first.map(|it| t!("annual-books-begin", account = account, day = date::day(&it.day))));
+            all.extend(first.map(|it| {
+                t!(
+                    "annual-books-begin",
+                    account = account,
+                    day = date::day(&it.day)
+                )
+            }));
             let closing = sums.get(&asset(id)).map_or(0, |both| both[1]);
             let late = days
                 .iter()

@@ -136,7 +136,9 @@ impl Assignment {
 
     /// What a member gives on top of their dues is their donation.
     fn name_donor(&mut self) {
-        let is_nameless = |it: &&mut Other| it.part.purpose() == BookPurpose::Donation && it.part.member_id.is_empty();
+        let is_nameless = |it: &&mut Other| {
+            it.part.purpose() == BookPurpose::Donation && it.part.member_id.is_empty()
+        };
         if let [only] = &self.shares[..] {
             for it in self.others.iter_mut().filter(is_nameless) {
                 it.part.member_id.clone_from(&only.member_id);

@@ -265,7 +265,9 @@ impl<'m> Payers<'m> {
         }
         let donors = it.others.iter_mut().map(|other| &mut other.part.member_id);
         for id in donors.filter(|id| !id.is_empty()) {
-            *id = self.meant(id).map_err(|why| t!("books-no-such-donor", why = why))?;
+            *id = self
+                .meant(id)
+                .map_err(|why| t!("books-no-such-donor", why = why))?;
         }
         Ok(it)
     }

@@ -11,9 +11,14 @@ use crate::money::accounts::journal;
 
 /// Refuses what cannot be undone, except for dues that the member has got back by hand. If a later
 /// statement has taken them back, they would be credited again with their own, and the return not.
-pub(in crate::club) fn require_correctable(view: &View<'_>, club: &Club, it: &BankBooking) -> Result<(), Refusal> {
+pub(in crate::club) fn require_correctable(
+    view: &View<'_>,
+    club: &Club,
+    it: &BankBooking,
+) -> Result<(), Refusal> {
     it.parts.iter().try_for_each(|part| {
-        let has_return = || treasury::has_return(view.state, &club.site_id, &part.member_id, &it.booked_on);
+        let has_return =
+            || treasury::has_return(view.state, &club.site_id, &part.member_id, &it.booked_on);
         match require_part(view, club, part, !it.returned) {
             Err(refusal) if refusal.rule == "dues.returned" && !has_return() => Ok(()),
             result => result,

@@ -46,11 +46,17 @@ pub fn donations(
 }
 
 /// A member's lines and claims at the clubs that one `may_read`. It reads whole tables.
-pub(crate) fn of_member(state: &dyn StateRead, id: &MemberId, may_read: impl Fn(SiteId) -> bool) -> (Vec<BookLine>, Vec<ExpenseClaim>) {
+pub(crate) fn of_member(
+    state: &dyn StateRead,
+    id: &MemberId,
+    may_read: impl Fn(SiteId) -> bool,
+) -> (Vec<BookLine>, Vec<ExpenseClaim>) {
     let lines = tables::walk(state, LINES).filter_map(|(key, value)| {
         let mut it: BookLine = tables::decode(&key, &value);
         it.parts.retain(|part| part.member_id == id);
-        it.booking.iter_mut().for_each(|it| it.parts.retain(|part| part.member_id == id));
+        it.booking
+            .iter_mut()
+            .for_each(|it| it.parts.retain(|part| part.member_id == id));
         it.attachment = None;
         let is_theirs = it.member_ids().next().is_some();
         (is_theirs && may_read(site_in(&key))).then_some(it)

@@ -36,7 +36,11 @@ struct Donor {
 
 /// Many banks give the sender's name only inside the text.
 fn sender(it: &BookLine) -> &str {
-    if it.party.is_empty() { &it.text } else { &it.party }
+    if it.party.is_empty() {
+        &it.text
+    } else {
+        &it.party
+    }
 }
 
 fn donors(it: &BookLine) -> Vec<Donor> {
