@@ -225,10 +225,10 @@ fn a_page_shortens_a_header_of_any_length() {
     let federation = start_club();
     let mut admin = federation.operator().browser();
     for length in [1_000_000, 3_000_000] {
-        let file = "a".repeat(length);
+        let file = "ä".repeat(length / 2);
         admin
             .open("/desk/bank")
             .upload("Upload and check", &[], "bank.csv", &*file)
-            .assert_lacks(&"a".repeat(300));
+            .assert_lacks(&"ä".repeat(300));
     }
 }
