@@ -11,7 +11,8 @@ use crate::stage::Stage;
 
 /// A Python with schemathesis; `cargo xtask setup schemathesis` fetches it.
 const PROGRAM: &str = "DCTRL_SCHEMATHESIS";
-const RUN_LIMIT: Duration = Duration::from_secs(480);
+/// Only for a run that hangs. Beside the other checks it gets a small share of one core.
+const RUN_LIMIT: Duration = Duration::from_mins(18);
 
 /// By default, Python would spend much of its time looking for garbage among the schemas.
 const START: &str = "import gc; gc.set_threshold(500_000, 50, 50); \

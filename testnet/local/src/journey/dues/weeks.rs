@@ -172,7 +172,7 @@ pub(super) async fn stale(testbed: &mut Testbed<'_>) -> Result<String> {
     Ok(cause)
 }
 
-/// The same transfer as CAMT.053 and as CSV counts once.
+/// The same transfer in other words, and without balances, is a question and counts once.
 async fn statement(testbed: &Testbed<'_>) -> Result<()> {
     let day = testbed.today.plus(-3);
     testbed.write("bank.xml", format!(
@@ -184,11 +184,17 @@ async fn statement(testbed: &Testbed<'_>) -> Result<()> {
     testbed.write("bank.csv", format!("Buchungstag;Name;Verwendungszweck;Betrag\n{day};C. Weiss;rf4700000002;47,00\n{day};Stadt;Spende;99,00\n"))?;
     for (file, counts) in [
         ("bank.xml", json!({"pay": 1})),
-        ("bank.csv", json!({"nothing": 1, "unclear": 1})),
+        ("bank.csv --dry-run", json!({"unclear": 2})),
     ] {
         let said = testbed.run(&format!("dues import lab {file}")).await?;
         ensure!(said["counts"] == counts, "{said}");
     }
+    let answer = "dues import lab bank.csv --assign 2=@duplicate";
+    let said = testbed.run(answer).await?;
+    ensure!(
+        said["counts"]["unclear"] == 1 && said["counts"]["pay"].is_null(),
+        "{said}"
+    );
     testbed.invoice(CARLA, Paid).await?;
     testbed.email("carla", "Danke, Carla").await.map(drop)
 }
