@@ -34,19 +34,6 @@ pub(crate) fn key(text: &str) -> String {
     folded(text).replace(' ', "")
 }
 
-/// Each text once, with a full stop between two of them.
-pub(crate) fn sentences(texts: &[String]) -> String {
-    let mut seen = BTreeSet::new();
-    let mut all = String::new();
-    for text in texts.iter().filter(|text| seen.insert(*text)) {
-        if !all.is_empty() {
-            all.push_str(if all.ends_with('.') { " " } else { ". " });
-        }
-        all.push_str(text);
-    }
-    all
-}
-
 /// Whether `word` is in a list that is separated by spaces.
 pub(crate) fn is_among(word: &str, list: &str) -> bool {
     !word.is_empty() && list.split(' ').any(|known| known == word)

@@ -17,7 +17,7 @@ use dctrl_ui::{features::dues, format::date, terminal::safe::shortened, text};
 
 use super::directory::{Directory, Entry};
 use super::{Effect, Outcome, balances::Balances, details, fobs::Fobs, name_key, undo::Before};
-use crate::words::{joined, key, sentences, shown};
+use crate::words::{joined, key, shown};
 use crate::{folded, members::Row};
 
 /// How far from today the ledger lets billing begin.
@@ -391,7 +391,7 @@ impl Importer<'_> {
         if faults.is_empty() {
             Ok(set)
         } else {
-            Err((Effect::Cannot, sentences(&faults)))
+            Err((Effect::Cannot, faults.join(" ")))
         }
     }
 

@@ -100,7 +100,7 @@ pub(super) fn read(table: &Table, record: &Record, calendar: &Calendar, today: D
         .iter()
         .all(|said| said.is_empty())
     {
-        row.faults.push(t!("members-there-is-no-name"));
+        row.faults.push(t!("row-row-has-no-name"));
     }
     row
 }

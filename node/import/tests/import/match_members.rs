@@ -167,11 +167,3 @@ fn an_old_list_brings_nobody_back_who_was_erased() {
             .contains("was erased")
     );
 }
-
-#[test]
-fn the_faults_of_a_row_are_said_once_and_do_not_run_together() {
-    let planned = plan_import("name,plan,joined\nAnn,full,\n,full,soon", &[]);
-    let said = &planned[1].0.description;
-    assert_eq!(said.matches("no name").count(), 1, "{said}");
-    assert!(said.ends_with(". There is no name."), "{said}");
-}

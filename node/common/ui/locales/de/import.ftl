@@ -135,6 +135,7 @@ row-column = Spalte { $header }: { $cause }
 row-lies-in-future = { $day } liegt in der Zukunft
 row-is-not-whole-percentage = { $cell } ist keine ganze Prozentzahl von 0 bis 100
 row-cell-runs-into-next = die Zelle reicht in die nächste Zeile: Such nach einem überzähligen Anführungszeichen (")
+row-row-has-no-name = die Zeile enthält keinen Namen
 row-percentage-may-be-all = das kann 1 % oder 100 % sein: Formatiere die Zelle als Text und schreib das Prozentzeichen dazu
 row-birthday-is-partial = der Geburtstag { $cell } ist kein vollständiges Datum und wird weggelassen
 row-further-mail = nur die erste E-Mail-Adresse wird übernommen, nicht { $others }

@@ -135,6 +135,7 @@ row-column = column { $header }: { $cause }
 row-lies-in-future = { $day } lies in the future
 row-is-not-whole-percentage = { $cell } is not a whole percentage from 0 to 100
 row-cell-runs-into-next = the cell runs into the next row: look for a stray quote (")
+row-row-has-no-name = the row has no name
 row-percentage-may-be-all = this may be 1 % or 100 %: format the cell as text, and write it with the percent sign
 row-birthday-is-partial = the birthday { $cell } is not a whole date and is left out
 row-further-mail = only the first email address is kept, not { $others }
