@@ -135,6 +135,12 @@ impl<'a> Club<'a> {
         link.map(str::to_owned).context("an email without a link")
     }
 
+    /// The same after a form was sent. Its answer would replace a page that is opened too early.
+    async fn requested_link(&mut self, device: &Device<'_>, words: &str) -> Result<String> {
+        device.shows("Check your email").await?;
+        self.link(device.owner, words).await
+    }
+
     /// Job 8, up to the welcome.
     async fn apply(&mut self, person: Person) -> Result<Device<'a>> {
         let phone = person.device(self.studio, PHONE, &[]).await?;
@@ -151,7 +157,11 @@ impl<'a> Club<'a> {
         phone.press("Apply").await?;
         phone
             .browser
-            .open(&self.link(person, "confirm your application").await?)
+            .open(
+                &self
+                    .requested_link(&phone, "confirm your application")
+                    .await?,
+            )
             .await?;
         phone.press("Send my application").await?;
         phone.shows("The club has not answered yet.").await?;
@@ -210,7 +220,7 @@ impl<'a> Club<'a> {
             )
             .await?;
         browser
-            .open(&self.link(person, "your link to sign in").await?)
+            .open(&self.requested_link(&laptop, "your link to sign in").await?)
             .await?;
         browser.tab_to(person.word("Sign in"), enter).await?;
         laptop.shows("My tab").await?;

@@ -7,6 +7,7 @@ mod queue;
 
 use std::{
     cell::RefCell,
+    collections::BTreeSet,
     env, fs,
     net::Ipv4Addr,
     os::unix::fs::{MetadataExt, PermissionsExt, chown},
@@ -35,7 +36,7 @@ const NOBODY: u32 = 65_534;
 const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// One mail to one recipient, decoded. Lines end with `\n`, and what the mail lacks is empty.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Email {
     /// As the envelope says.
     pub(super) to: String,
@@ -116,7 +117,7 @@ impl Mailbox {
     pub(super) async fn next(&mut self, words: &str) -> Result<String> {
         until(TIMEOUT, format!("the mail {words:?}"), async || {
             self.server.must_live()?;
-            for email in self.all()?.into_iter().skip(self.seen) {
+            for email in without_repeats(self.all()?).skip(self.seen) {
                 self.seen += 1;
                 if email.subject.contains(words) || email.text.contains(words) {
                     return Ok(Some(email.text));
@@ -146,6 +147,13 @@ impl Drop for Mailbox {
         // Each connection has a process of its own.
         self.server.kill_all();
     }
+}
+
+/// A node that is killed just after sending an email sends it again. Mail programs show it once.
+fn without_repeats(all: Vec<Email>) -> impl Iterator<Item = Email> {
+    let mut seen = BTreeSet::new();
+    all.into_iter()
+        .filter(move |it| seen.insert((it.to.clone(), it.message_id.clone())))
 }
 
 /// rcgen's certificates are valid from 1975 on, so also for a node whose clock is set back.
@@ -203,4 +211,20 @@ fn command(home: &Path) -> Result<Command> {
         .env("NSS_WRAPPER_PASSWD", home.join("passwd"))
         .env("NSS_WRAPPER_GROUP", home.join("group"));
     Ok(command)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_email_that_was_sent_again_is_not_taken_for_the_next_one() {
+        let all = [("ann", "1"), ("bob", "1"), ("ann", "1"), ("ann", "2")].map(|(to, id)| Email {
+            to: to.into(),
+            message_id: id.into(),
+            ..Email::default()
+        });
+        let shown = without_repeats(all.into()).map(|it| it.to + &it.message_id);
+        assert_eq!(Vec::from_iter(shown), ["ann1", "bob1", "ann2"]);
+    }
 }

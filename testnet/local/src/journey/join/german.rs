@@ -15,6 +15,7 @@ pub(super) const GERMAN: &[(&str, &str)] = &[
     ("Become a member", "Mitglied werden"),
     ("Bitcoin address", "Bitcoin-Adresse"),
     ("Buy on the tab", "Mit Bitcoin-Guthaben kaufen"),
+    ("Check your email", "Schau in dein Postfach"),
     ("Done", "Fertig"),
     ("Doors", "Türen"),
     ("Download as JSON", "Als JSON herunterladen"),

@@ -137,6 +137,6 @@ impl<'a> Club<'a> {
     async fn ask_for_link(&mut self, phone: &Device<'_>) -> Result<String> {
         phone.enter("Email address", phone.owner.address).await?;
         phone.press("Email me a link").await?;
-        self.link(phone.owner, "your link to sign in").await
+        self.requested_link(phone, "your link to sign in").await
     }
 }
