@@ -155,8 +155,12 @@ pub(crate) fn build(
     command.args(arguments).arg("--workspace");
     if profile == Profile::Release {
         for_release(project, command.arg("--release"))?;
-    } else if let Some(long_run) = &project.long_run {
-        long_run.apply(&mut command);
+    } else {
+        // With huge pages the compiler is quicker, but needs more memory.
+        command.env("MALLOC_CONF", "thp:always,metadata_thp:always");
+        if let Some(long_run) = &project.long_run {
+            long_run.apply(&mut command);
+        }
     }
     say(match profile {
         _ if has_rocksdb(&programs(project, profile)) => "Building",

@@ -5,6 +5,7 @@
 //! running, and checks that mostly wait can run at the same time.
 
 mod check;
+mod idle;
 mod peers;
 mod programs;
 mod runner;

@@ -196,6 +196,13 @@ fn capabilities() -> Result<fantoccini::wd::Capabilities> {
         "--disable-background-networking".to_owned(),
         "--disable-component-update".to_owned(),
         "--disable-sync".to_owned(),
+        // Fewer processes and fewer new frames save a tenth of a journey's processor time.
+        "--in-process-gpu".to_owned(),
+        "--disable-site-isolation-trials".to_owned(),
+        "--enable-features=NetworkServiceInProcess2".to_owned(),
+        "--disable-features=BackForwardCache,RenderDocument,PaintHolding,\
+         ProactivelySwapBrowsingInstance,SpareRendererForSitePerProcess"
+            .to_owned(),
         // No script runs long enough on one page to repay optimising it.
         "--js-flags=--no-opt --no-maglev --single-threaded-gc".to_owned(),
     ];

@@ -20,14 +20,19 @@ pub(crate) const VARIABLE: &str = "DCTRL_LONG_RUN";
 const CONFIG: &str = ".cargo/long-run.toml";
 
 /// Count up the number when you change the script.
-const NAME: &str = "long-run-3";
+const NAME: &str = "long-run-5";
 
-/// At level 1, `dctrl_proto` still shares its generic code with the crates that use it. An
-/// incremental build would inline less, and could reuse little of a single unit.
+/// LLVM only inlines small functions and tidies up, which takes half the time of its usual passes
+/// and gives nearly their speed. Below level 2, a crate would call its dependencies' unoptimised
+/// copies of generic code. `dctrl_proto` has level 1 all the same, so that others call its copies.
+/// An incremental build would inline less, and could reuse little of a single unit.
+///
+/// A run starts thousands of programs, which is quicker if they need no relocation.
 /// Debian's `sh` would drop cargo's environment variables that have a hyphen in their name.
 const SCRIPT: &str = r#"#!/usr/bin/env bash
 case " $* " in
-*" --test "* | *" --cfg test "* | *" --crate-type bin "*) exec clippy-driver "$@" --cap-lints warn ;;
+*" --test "* | *" --cfg test "* | *" --crate-type bin "*)
+    exec clippy-driver "$@" --cap-lints warn -Crelocation-model=static ;;
 *" opt-level="*) exec "$@" ;;
 esac
 case $CARGO_CRATE_NAME in
@@ -35,7 +40,9 @@ dctrl_consensus | dctrl_ledger | dctrl_sim | dctrl_wallet) level=2 ;;
 dctrl_proto) level=1 ;;
 *) exec "$@" ;;
 esac
-exec "${@/#incremental=*/codegen-units=1}" -Ccodegen-units=1 -Copt-level=$level
+exec "${@/#incremental=*/codegen-units=1}" -Ccodegen-units=1 -Copt-level=$level -Cno-prepopulate-passes \
+    -Cpasses='function(sroa,simplifycfg),cgscc(inline,function(sroa,early-cse,simplifycfg,memcpyopt)),globaldce' \
+    -Cllvm-args='--inline-threshold=50 --inlinehint-threshold=100 --fast-isel'
 "#;
 
 /// What cargo needs for this build.
@@ -85,10 +92,9 @@ mod tests {
 
     #[test]
     fn the_ledger_is_optimised_at_once_but_not_another_crate_or_one_that_has_its_level() {
-        assert_eq!(
-            wrapped("dctrl_ledger", &["-C", "incremental=/a b"]),
-            "rustc -C codegen-units=1 -Ccodegen-units=1 -Copt-level=2"
-        );
+        let ledger = wrapped("dctrl_ledger", &["-C", "incremental=/a b"]);
+        let start = "rustc -C codegen-units=1 -Ccodegen-units=1 -Copt-level=2 ";
+        assert!(ledger.starts_with(start), "{ledger}");
         let own_level = wrapped("dctrl_ledger", &["-C", "opt-level=3"]);
         assert_eq!(own_level, "rustc -C opt-level=3");
         assert_eq!(wrapped("dctrl_web", &["lib.rs"]), "rustc lib.rs");
@@ -105,7 +111,7 @@ mod tests {
             let command = wrapped("dctrl_sim", &Vec::from_iter(flags.split(' ')));
             assert_eq!(
                 command,
-                format!("clippy-driver rustc {flags} --cap-lints warn")
+                format!("clippy-driver rustc {flags} --cap-lints warn -Crelocation-model=static")
             );
         }
     }

@@ -18,6 +18,7 @@ use anyhow::{Context, Result, bail};
 
 use super::{
     check::{Outcome, Prepared, Verdict},
+    idle::{self, IdleWatch},
     stages::Pace,
 };
 use crate::{
@@ -87,16 +88,20 @@ impl Runner {
         for stage in checks.chunk_by_mut(|one, other| one.stage == other.stage) {
             stage.sort_by_key(|it| Reverse(lock(&self.durations_ms).get(&it.name).copied()));
         }
+        let mut watch = IdleWatch::new();
         thread::scope(|scope| {
             for (started, check) in checks.into_iter().enumerate() {
-                let at_once = match check.pace {
-                    Pace::PerCore(checks) => checks * cores,
+                let (at_once, when_idle) = match check.pace {
+                    Pace::PerCore(checks) => (checks * cores, (checks + 1) * cores),
                     // One of them may be waiting for cargo's lock.
-                    Pace::Background => cores + 1,
-                    Pace::Alone => 1,
+                    Pace::Background => (cores + 1, 0),
+                    Pace::Alone => (1, 0),
                 };
                 while started - outcomes.len() >= at_once {
-                    outcomes.extend(ended.recv());
+                    if watch.has_room() && started - outcomes.len() < when_idle {
+                        break;
+                    }
+                    outcomes.extend(ended.recv_timeout(idle::WINDOW));
                 }
                 if mem::replace(&mut stage, check.stage) != stage {
                     say(&format!("Checking {stage}"));

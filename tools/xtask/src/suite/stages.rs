@@ -20,7 +20,8 @@ use crate::{
 /// How the checks of a stage share the machine.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Pace {
-    /// So many at a time for each core, because they spend much of their time waiting.
+    /// So many at a time for each core, because they spend much of their time waiting. While the
+    /// processor is idle nonetheless, one more for each core may start.
     PerCore(usize),
     /// One more than there are cores, while the other stages run. For checks that only compute and
     /// cannot time out; their commands go through [`low_priority`].
@@ -40,8 +41,25 @@ pub(super) struct Stage {
     pub(super) checks: for<'a> fn(&'a Context<'a>) -> Result<Vec<Check<'a>>>,
 }
 
-/// In the order in which they run.
+/// In the order in which they start. Long checks that mostly wait come first, so that short ones
+/// fill the time beside them and the end of the run.
 pub(super) const STAGES: &[Stage] = &[
+    Stage {
+        name: "journeys",
+        about: "what people do, in a real browser",
+        size: Size::Extended,
+        pace: Pace::PerCore(1),
+        is_searched: true,
+        checks: journeys,
+    },
+    Stage {
+        name: "system",
+        about: "tests with real processes and other people's programs",
+        size: Size::Extended,
+        pace: Pace::PerCore(2),
+        is_searched: true,
+        checks: system_tests,
+    },
     Stage {
         name: "format",
         about: "rustfmt",
@@ -65,22 +83,6 @@ pub(super) const STAGES: &[Stage] = &[
         pace: Pace::PerCore(3),
         is_searched: true,
         checks: unit_tests,
-    },
-    Stage {
-        name: "system",
-        about: "tests with real processes and other people's programs",
-        size: Size::Extended,
-        pace: Pace::PerCore(2),
-        is_searched: true,
-        checks: system_tests,
-    },
-    Stage {
-        name: "journeys",
-        about: "what people do, in a real browser",
-        size: Size::Extended,
-        pace: Pace::PerCore(1),
-        is_searched: true,
-        checks: journeys,
     },
     Stage {
         name: "scripts",
