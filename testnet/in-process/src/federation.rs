@@ -139,7 +139,13 @@ impl Federation {
 
     /// Stops a node in an orderly way, and starts it again with the same files.
     pub fn restart_node(&mut self, node: u16) {
+        self.while_stopped(node, || ());
+    }
+
+    /// The same, with something to do in between.
+    pub fn while_stopped(&mut self, node: u16, work: impl FnOnce()) {
         drop(self.nodes.remove(node.into()));
+        work();
         let restarted = Node::start(&self.settings_file(node));
         self.nodes.insert(node.into(), restarted);
         self.wait_until_ready(node);

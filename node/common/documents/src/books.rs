@@ -8,8 +8,8 @@ use dctrl_proto::account::books;
 use dctrl_proto::calendar::Day;
 use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{
-    BookDay, BookLine, BookSettings, BooksList, BooksReply, Club, EntryKind, Report, ReportKind,
-    SiteEntry, SitePosting,
+    Attachment, BookDay, BookLine, BookSettings, BooksList, BooksReply, Club, EntryKind,
+    ExpenseClaim, Report, ReportKind, SiteEntry, SitePosting,
 };
 use dctrl_ui::club_reader::ClubReader;
 
@@ -155,6 +155,20 @@ fn merged(
 }
 
 impl Year {
+    /// The receipts of its lines and of those `claims` that it has booked. Each is named after the
+    /// day and the number of its first entry.
+    #[must_use]
+    pub fn receipts(&self, claims: &[ExpenseClaim]) -> Vec<(String, Attachment)> {
+        let of_lines = self.lines.values().map(|it| (&it.id, &it.attachment));
+        let of_claims = claims.iter().map(|it| (&it.id, &it.attachment));
+        let mut attached = BTreeMap::from_iter(of_lines.chain(of_claims));
+        let receipt = |(day, entry): &(Day, SiteEntry)| {
+            let file = attached.remove(&entry.reference)?.clone()?;
+            Some((format!("{day}-entry-{}", entry.number), file))
+        };
+        self.entries.iter().filter_map(receipt).collect()
+    }
+
     /// # Errors
     /// Any error from `reader`.
     pub async fn read<R: ClubReader>(

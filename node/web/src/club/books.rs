@@ -1,5 +1,6 @@
 //! What the pages of a club's books share.
 
+pub(super) mod archive;
 mod by_hand;
 mod claims;
 pub(super) mod decision;
@@ -228,12 +229,16 @@ async fn download_receipt(
 ) -> Result<Response, Refusal> {
     let it = it.ok_or_else(|| not_found(t!("books-no-receipt")))?;
     let (bytes, media_type) = user.site().hosting.receipt(it).await?;
-    let ending = media_type.rsplit('/').next().unwrap_or_default();
     Ok(download(
-        &format!("receipt-{day}.{ending}"),
+        &format!("receipt-{day}.{}", ending(media_type)),
         media_type,
         bytes,
     ))
+}
+
+/// The ending of a receipt's file name.
+fn ending(media_type: &str) -> &str {
+    media_type.rsplit('/').next().unwrap_or_default()
 }
 
 /// A switch for corrections, which are silent unless somebody asks.

@@ -8,8 +8,8 @@ use dctrl_proto::{
     protocol_version::Change,
     site::Permission,
     v1::{
-        AccountList, BankReply, BooksReply, ClubReply, DuesInvoice, DuesState, GetBankRequest,
-        GetBooksRequest, GetClubRequest, GetReportRequest, Invoicing, InvoicingSet,
+        AccountList, BankReply, BooksList, BooksReply, ClubReply, DuesInvoice, DuesState,
+        GetBankRequest, GetBooksRequest, GetClubRequest, GetReportRequest, Invoicing, InvoicingSet,
         ListAccountsRequest, MemberId, MembershipReply, Refusal, Report, SiteId,
         dctrl_server::Dctrl,
     },
@@ -18,6 +18,7 @@ use dctrl_ui::{club_reader::ClubReader, components::form, csv::Dialect};
 use maud::{Markup, html};
 use serde_json::json;
 
+use super::books::archive;
 use crate::{
     admin::{Admin, parts},
     common::{
@@ -31,6 +32,7 @@ use crate::{
 };
 
 const PDF: &str = "application/pdf";
+const CSV: &str = "text/csv; charset=utf-8";
 /// Begins the name of the field with a plan's tax rate.
 const TAX: &str = "tax-";
 const LOGO_KINDS: &str = "image/png,image/jpeg,image/webp";
@@ -147,6 +149,7 @@ pub(super) fn year_card(admin: &Admin) -> Markup {
         ("csv", t!("papers-books-for-tax-adviser")),
         ("csv-semicolon", t!("papers-books-for-tax-adviser-csv")),
         ("journal", t!("papers-books-for-hledger-plain")),
+        ("zip", t!("papers-everything")),
     ];
     let formats = formats.map(|(value, words)| (value.to_owned(), words));
     let content = html! {
@@ -168,50 +171,64 @@ async fn of_year(admin: Admin) -> Result<Response, ErrorPage> {
         .parse()
         .ok()
         .filter(|year| (2000..3000).contains(year));
-    let (year, people) = (
-        year.unwrap_or(admin.today().0.year()),
-        admin.people().await?,
+    let year = year.unwrap_or(admin.today().0.year());
+    let (format, report_name) = (
+        admin.params.text("format"),
+        format!("annual-report-{year}.pdf"),
     );
-    let of = (club, admin.own_status().await?.rules);
-    let separator = match admin.params.text("format") {
-        "csv" => b',',
-        "csv-semicolon" => b';',
-        "journal" => {
-            let text = Year::read(reader, of, year).await?.journal(&people.names);
-            return Ok(download(
-                &format!("books-{year}.journal"),
-                "text/plain; charset=utf-8",
-                text,
-            ));
-        }
-        _ => {
-            let report = AnnualReport::read(reader, of, year).await?;
-            let products = admin.site().products(report.product_ids()).await?;
-            let products = products.into_iter().map(|(id, it)| (id, it.name)).collect();
-            let pdf = report.pdf(
-                &admin.issuer(&club.site_id).await?,
-                &products,
-                admin.today(),
-            );
-            return Ok(download(
-                &format!("annual-report-{year}.pdf"),
-                PDF,
-                pdf.map_err(|error| invalid(error.to_string()))?,
-            ));
-        }
+    if !["csv", "csv-semicolon", "journal", "zip"].contains(&format) {
+        return Ok(download(
+            &report_name,
+            PDF,
+            annual_report(&admin, year).await?,
+        ));
+    }
+    let books = Year::read(reader, (club, admin.own_status().await?.rules), year).await?;
+    let names = &admin.people().await?.names;
+    let name = |ending: &str| format!("books-{year}{ending}");
+    let csv = |separator| {
+        books.csv(
+            names,
+            Dialect {
+                spreadsheet: true,
+                separator,
+            },
+        )
     };
-    let text = Year::read(reader, of, year).await?.csv(
-        &people.names,
-        Dialect {
-            spreadsheet: true,
-            separator,
-        },
+    Ok(match format {
+        "csv" => download(&name(".csv"), CSV, csv(b',')),
+        "csv-semicolon" => download(&name(".csv"), CSV, csv(b';')),
+        "journal" => download(
+            &name(".journal"),
+            "text/plain; charset=utf-8",
+            books.journal(names),
+        ),
+        _ => {
+            let papers = vec![
+                (report_name, annual_report(&admin, year).await?),
+                (name(".csv"), csv(b',').into()),
+                (name("-semicolons.csv"), csv(b';').into()),
+                (name(".journal"), books.journal(names).into()),
+            ];
+            let claims = reader.books(&club.site_id, BooksList::Claims).await?.claims;
+            let hosting = admin.site().hosting.clone();
+            let body = archive::stream(hosting, papers, books.receipts(&claims));
+            download(&name(".zip"), "application/zip", body)
+        }
+    })
+}
+
+async fn annual_report(admin: &Admin, year: i16) -> Result<Vec<u8>, Refusal> {
+    let (club, reader): (_, &CurrentUser) = (admin.require_club()?, admin);
+    let report = AnnualReport::read(reader, (club, admin.own_status().await?.rules), year).await?;
+    let products = admin.site().products(report.product_ids()).await?;
+    let products = products.into_iter().map(|(id, it)| (id, it.name)).collect();
+    let pdf = report.pdf(
+        &admin.issuer(&club.site_id).await?,
+        &products,
+        admin.today(),
     );
-    Ok(download(
-        &format!("books-{year}.csv"),
-        "text/csv; charset=utf-8",
-        text,
-    ))
+    pdf.map_err(|error| invalid(error.to_string()))
 }
 
 /// The button that opens the club's details, for those who may change them.

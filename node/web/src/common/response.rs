@@ -69,7 +69,7 @@ pub(crate) fn redirect(location: &str) -> Response {
 pub(crate) fn download(
     name: &str,
     media_type: &'static str,
-    bytes: impl Into<Vec<u8>>,
+    bytes: impl Into<axum::body::Body>,
 ) -> Response {
     let disposition = [(
         header::CONTENT_DISPOSITION,

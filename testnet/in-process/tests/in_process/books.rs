@@ -1,6 +1,10 @@
 //! The pages of a club's books.
 
+use std::fs;
+use std::io::{Cursor, Read};
+
 use dctrl_in_process::{Browser, Federation, snapshot};
+use dctrl_recovery::backup;
 
 use crate::club::start_club;
 use crate::statements::{balance, days_ago, import};
@@ -23,6 +27,26 @@ fn without_years(page: &Browser) -> String {
     };
     let lines = Vec::from_iter(page.lines().filter(is_kept)).join("\n");
     years.fold(lines, |page, year| page.replace(&year, "<year>"))
+}
+
+/// The receipts in this year's archive, each after the table's rows that its name leads to.
+fn exported_receipts(federation: &Federation) -> String {
+    let (year, mut bytes) = (days_ago(0).0.year(), Vec::new());
+    let path = format!("/desk/reports/year?format=zip&year={year}");
+    let mut download = federation.operator().rest().stream(&path);
+    download.read_to_end(&mut bytes).unwrap();
+    let mut zip = zip::ZipArchive::new(Cursor::new(bytes)).unwrap();
+    let folder = federation.path("archive");
+    zip.extract(&folder).unwrap();
+    let table = fs::read_to_string(folder.join(format!("books-{year}.csv"))).unwrap();
+    let mut found = String::new();
+    for file in fs::read_dir(folder.join("receipts")).unwrap().flatten() {
+        let name = file.file_name().into_string().unwrap();
+        let start = name.replace("-entry-", ",").replace(".pdf", ",");
+        found.extend(table.lines().filter(|row| row.starts_with(&start)));
+        found += &fs::read_to_string(file.path()).unwrap();
+    }
+    found
 }
 
 fn with_statement() -> Federation {
@@ -163,6 +187,8 @@ fn an_expense_has_its_own_category_and_a_receipt_that_only_staff_can_open() {
         .operator()
         .cli("club books alpha --format csv")
         .assert_prints("Laser gas,12.50,,EUR,,,,Argon");
+    let exported = exported_receipts(&federation);
+    assert!(exported.ends_with(&format!("Argon{PDF}")), "{exported}");
     admin
         .open("/desk/books")
         .follow("Argon")
@@ -195,6 +221,11 @@ fn a_member_claims_an_expense_and_the_statement_shows_that_it_is_paid() {
     assert_eq!(
         operator.json("members data alice")["expense_claims"][0]["text"],
         "Solder"
+    );
+    let exported = exported_receipts(&federation);
+    assert!(
+        exported.contains("Alice Adeyemi") && exported.ends_with(PDF),
+        "{exported}"
     );
 
     let year = days_ago(0).0.year() - 1;
@@ -230,4 +261,33 @@ fn a_line_in_another_currency_counts_once_somebody_says_what_it_is_worth() {
         .submit("Save", &fields);
     import().assert_prints("In the books already");
     assert_eq!(balance(&federation, "asset:bank:main"), -2_710);
+}
+
+#[test]
+fn the_books_keep_their_lines_through_a_restore_and_an_erasure() {
+    let mut federation = with_statement();
+    let [settings, copy] = ["node-1/node.toml", "copy"].map(|name| federation.path(name));
+    backup::backup(&settings, &copy, true).unwrap();
+    let overlapping = [
+        (2, "Carla Weiß;Spende;50.00;135.00"),
+        (2, "Emil Roth;RF4700000002;23.50;158.50"),
+    ];
+    import(&federation, &overlapping, "");
+    federation.while_stopped(0, || {
+        backup::restore(&copy, &settings, true, || unreachable!("it has no key")).unwrap();
+    });
+    assert_eq!(balance(&federation, "asset:bank:main"), 13_500);
+    import(&federation, &overlapping, "");
+    assert_eq!(balance(&federation, "asset:bank:main"), 15_850);
+
+    let operator = federation.operator();
+    operator.cli("members end emil --ban");
+    operator.cli("members erase emil");
+    import(&federation, &overlapping, "");
+    assert_eq!(balance(&federation, "asset:bank:main"), 15_850);
+    open(&mut operator.browser(), "", 2)
+        .assert_shows("Agrees with the bank")
+        .assert_shows("RF4700000002")
+        .assert_lacks("Dues of Emil Roth");
+    federation.assert_consistent();
 }

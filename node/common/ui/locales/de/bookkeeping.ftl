@@ -60,6 +60,7 @@ papers-annual-report-pdf = Jahresbericht (PDF)
 papers-books-for-tax-adviser = Buchungen für die Steuerberatung (CSV)
 papers-books-for-tax-adviser-csv = Buchungen für die Steuerberatung (CSV mit Semikolon)
 papers-books-for-hledger-plain = Buchungen für hledger (Text)
+papers-everything = Alles zusammen, mit den Belegen (ZIP)
 papers-logo = Logo (PNG oder JPEG)
 papers-another-logo = Anderes Logo (PNG oder JPEG)
 papers-remove-logo = Logo entfernen

@@ -60,6 +60,7 @@ papers-annual-report-pdf = Annual report (PDF)
 papers-books-for-tax-adviser = Books for a tax adviser (CSV)
 papers-books-for-tax-adviser-csv = Books for a tax adviser (CSV with semicolons)
 papers-books-for-hledger-plain = Books for hledger (plain text)
+papers-everything = All of these, with the receipts (ZIP)
 papers-logo = Logo (PNG or JPEG)
 papers-another-logo = Another logo (PNG or JPEG)
 papers-remove-logo = Remove the logo
