@@ -12,6 +12,10 @@ use crate::{Options, SheetError};
 const TYPED_BYTES_MAX: usize = 80;
 /// A year of two digits that would lie further ahead belongs to the century before.
 const AHEAD_YEARS_MAX: i16 = 20;
+/// Two days that are further apart than this have been read with different years.
+const NEARLY_A_YEAR_DAYS: i32 = 300;
+/// How far back most statements reach, and how far ahead they list standing orders.
+const RECENT_DAYS: std::ops::RangeInclusive<i32> = -730..=31;
 /// Spreadsheets count days from here.
 const SERIAL_ZERO: Date = date(1899, 12, 30);
 /// 1927 to 2099. A shorter number is more likely a year.
@@ -35,13 +39,23 @@ const FILLERS: &str = "st nd rd th er of de del den t z at um mon tue wed thu fr
     monday tuesday wednesday thursday friday saturday sunday mo di mi do fr sa so \
     montag dienstag mittwoch donnerstag freitag samstag sonntag";
 
-/// How to read 01/02/2027.
+/// How to read 01/02/2027 or 01/02/27.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DateOrder {
     /// The first of February.
     DayFirst,
     /// The second of January.
     MonthFirst,
+    /// The 27th of February 2001. It says nothing about days whose year has four digits.
+    YearFirst,
+}
+
+/// Where a year of two digits stands.
+#[derive(Clone, Copy)]
+enum ShortYear {
+    First,
+    Last,
+    Unclear,
 }
 
 /// Reads one typed day, which may lie in the future.
@@ -62,13 +76,58 @@ pub(crate) struct Calendar {
     today: Date,
     with_dots: Option<DateOrder>,
     without_dots: Option<DateOrder>,
+    short_year: ShortYear,
 }
 
 impl Calendar {
-    /// Learns the order from the cells that can be read in one way only.
+    /// For days that may lie decades apart, such as birthdays. Those who put a short year first
+    /// write it with hyphens.
     pub(crate) fn of<'a>(cells: impl IntoIterator<Item = &'a str>, options: &Options) -> Self {
+        Self::learn(cells, options, |calendar, short| {
+            let has_hyphens = short.iter().all(|it| without_time(it).contains('-'));
+            match calendar.period(short, DateOrder::YearFirst) {
+                Some(_) if has_hyphens => ShortYear::Unclear,
+                _ => ShortYear::Last,
+            }
+        })
+    }
+
+    /// For the days of a statement, which are mostly recent and close together.
+    pub(crate) fn of_bookings<'a>(
+        cells: impl IntoIterator<Item = &'a str>,
+        options: &Options,
+    ) -> Self {
+        Self::learn(cells, options, |calendar, short| {
+            let Some((from, to)) = calendar.period(short, DateOrder::YearFirst) else {
+                return ShortYear::Last;
+            };
+            let others = [DateOrder::DayFirst, DateOrder::MonthFirst];
+            let others = others.map(|order| calendar.period(short, order));
+            let others = || others.into_iter().flatten();
+            let is_closest = others().all(|it| it.1 - it.0 > to - from + NEARLY_A_YEAR_DAYS);
+            let is_recent = RECENT_DAYS.contains(&from);
+            let has_rival = others().any(|it| RECENT_DAYS.contains(&it.0));
+            if is_closest && is_recent && !has_rival {
+                ShortYear::First
+            } else if is_closest || (is_recent && !(has_rival && has_dots(short[0]))) {
+                ShortYear::Unclear
+            } else {
+                ShortYear::Last
+            }
+        })
+    }
+
+    /// Learns the order from the cells that can be read in one way only. `place_year` gets the
+    /// cells that consist of three pairs of digits.
+    fn learn<'a>(
+        cells: impl IntoIterator<Item = &'a str>,
+        options: &Options,
+        place_year: impl FnOnce(&Self, &[&str]) -> ShortYear,
+    ) -> Self {
         let (mut with_dots, mut without_dots) = ((false, false), (false, false));
+        let mut short = Vec::new();
         for cell in cells {
+            short.extend(pairs(cell).map(|_| cell));
             let seen = if has_dots(cell) {
                 &mut with_dots
             } else {
@@ -80,27 +139,47 @@ impl Calendar {
                 _ => {}
             }
         }
+        let chosen = options.dates.filter(|it| *it != DateOrder::YearFirst);
         let order = |seen, usual| {
-            options.dates.or(match seen {
+            chosen.or(match seen {
                 (true, false) => Some(DateOrder::DayFirst),
                 (false, true) => Some(DateOrder::MonthFirst),
                 (false, false) => usual,
                 (true, true) => None,
             })
         };
-        Self {
+        let mut calendar = Self {
             today: options.today,
             with_dots: order(with_dots, Some(DateOrder::DayFirst)),
             without_dots: order(without_dots, None),
-        }
+            short_year: ShortYear::Last,
+        };
+        calendar.short_year = match options.dates {
+            Some(DateOrder::YearFirst) => ShortYear::First,
+            Some(_) => ShortYear::Last,
+            None => place_year(&calendar, &short),
+        };
+        calendar
+    }
+
+    /// The first and the last of these days in one order, counted from today. There is no period if
+    /// that order makes one of them impossible, or puts it far ahead.
+    fn period(&self, cells: &[&str], order: DateOrder) -> Option<(i32, i32)> {
+        let offset = |cell: &&str| {
+            let day = in_order(pairs(cell)?, order, self.latest())?;
+            Some((day - self.today).get_days()).filter(|days| days <= RECENT_DAYS.end())
+        };
+        let offsets: Vec<_> = cells.iter().map(offset).collect::<Option<_>>()?;
+        Some((*offsets.iter().min()?, *offsets.iter().max()?))
+    }
+
+    fn latest(&self) -> Date {
+        self.today
+            .saturating_add(Span::new().years(AHEAD_YEARS_MAX))
     }
 
     pub(crate) fn day(&self, typed: &str) -> Result<Date, SheetError> {
-        self.read(
-            typed,
-            self.today
-                .saturating_add(Span::new().years(AHEAD_YEARS_MAX)),
-        )
+        self.read(typed, self.latest())
     }
 
     /// For a birthday: a year of two digits never lies ahead.
@@ -114,7 +193,16 @@ impl Calendar {
         } else {
             self.without_dots
         };
-        match (readings(typed, latest).unwrap_or_default(), order) {
+        let readings = match (self.short_year, pairs(typed)) {
+            (ShortYear::First, Some(pairs)) => [in_order(pairs, DateOrder::YearFirst, latest); 2],
+            (ShortYear::Unclear, Some(_)) => {
+                return Err(SheetError::AmbiguousYear {
+                    typed: shown(typed),
+                });
+            }
+            _ => readings(typed, latest).unwrap_or_default(),
+        };
+        match (readings, order) {
             ([None, None], _) => Err(SheetError::NoDay {
                 typed: shown(typed),
             }),
@@ -156,6 +244,25 @@ fn readings(typed: &str, latest: Date) -> Option<[Option<Date>; 2]> {
         (&[day, year], &[month]) => [named(year, month, day); 2],
         _ => return None,
     })
+}
+
+/// The numbers of a day such as `27-01-03`.
+fn pairs(typed: &str) -> Option<[&str; 3]> {
+    let mut parts = without_time(typed)
+        .trim_end_matches([' ', 'T', ',', '.'])
+        .split(['-', '/', '.']);
+    let pairs = [parts.next()?, parts.next()?, parts.next()?];
+    let is_pair = |it: &&str| it.len() == 2 && it.bytes().all(|byte| byte.is_ascii_digit());
+    (parts.next().is_none() && pairs.iter().all(is_pair)).then_some(pairs)
+}
+
+fn in_order([one, two, three]: [&str; 3], order: DateOrder, latest: Date) -> Option<Date> {
+    let (year, month, day) = match order {
+        DateOrder::DayFirst => (three, two, one),
+        DateOrder::MonthFirst => (three, one, two),
+        DateOrder::YearFirst => (one, two, three),
+    };
+    build(year, month.parse().ok()?, day, latest)
 }
 
 fn build(year: &str, month: i8, day: &str, latest: Date) -> Option<Date> {

@@ -43,7 +43,8 @@ pub fn text(bytes: &[u8]) -> Result<String, SheetError> {
 }
 
 fn composed(text: &str) -> String {
-    if text.is_ascii() {
+    // Below U+0300, whose first byte is 0xCC, nothing combines. That covers most Latin letters.
+    if text.is_ascii() || text.bytes().all(|byte| byte < 0xcc) {
         return text.to_owned();
     }
     text.replace(['\u{feff}', '\u{200b}'], "").nfc().collect()

@@ -47,6 +47,11 @@ pub enum SheetError {
     AmbiguousDay {
         typed: String,
     },
+    /// A day such as `26-12-25`, which may begin or end with its year.
+    AmbiguousYear {
+        /// As it was written.
+        typed: String,
+    },
     Xml(#[from] roxmltree::Error),
 }
 
@@ -91,6 +96,11 @@ impl fmt::Display for SheetError {
                 "error-may-begin-with-day",
                 typed = typed,
                 option = "--dates dmy|mdy"
+            ),
+            Self::AmbiguousYear { typed } => t!(
+                "error-may-begin-with-year",
+                typed = typed,
+                option = "--dates dmy|mdy|ymd"
             ),
             Self::Xml(error) => t!(
                 "error-xml-is-damaged-download",

@@ -29,7 +29,7 @@ pub(crate) struct SheetArgs {
     /// Only show what each row would do
     #[arg(long)]
     pub(crate) dry_run: bool,
-    /// Whether dates like 03/04/2027 start with the day or the month, if the file leaves it unclear
+    /// Whether dates like 03/04/27 start with the day, the month or the year, if the file leaves it unclear
     #[arg(long, value_enum, ignore_case = true)]
     dates: Option<Dates>,
     /// Assign a field to a column whose header is not recognised
@@ -41,6 +41,7 @@ pub(crate) struct SheetArgs {
 enum Dates {
     Dmy,
     Mdy,
+    Ymd,
 }
 
 pub(crate) fn pair(text: &str) -> Result<(String, String), String> {
@@ -99,6 +100,7 @@ impl SheetArgs {
         let dates = self.dates.map(|dates| match dates {
             Dates::Dmy => DateOrder::DayFirst,
             Dates::Mdy => DateOrder::MonthFirst,
+            Dates::Ymd => DateOrder::YearFirst,
         });
         read(&self.file, |bytes| {
             with(

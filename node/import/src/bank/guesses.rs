@@ -21,6 +21,13 @@ const IN: &str = "in credit credits credited deposit deposits received income ei
     zugang kredit depot depots recettes entree abonos credito ingresos entrate accrediti avere inn \
     insaettning innskudd indsat uznania wplywy";
 const BALANCES: &str = "balance bal saldo solde kontostand";
+/// Headers of a credit card's statement.
+const CARD_HEADERS: &str = "merchant merchantname merchantcategory haendler commercant card cardno \
+    cardnumber cardmember cardholder cardholdername creditcard karte kartennummer karteninhaber \
+    kreditkarte kreditkartennummer numerodecarte kaartnummer";
+/// A card's issuer thanks its customer for paying the bill.
+const PAYMENTS: &str = "payment autopay paiement prelevement zahlung betaling pago pagamento";
+const THANKS: &str = "thank thankyou merci dank bedankt gracias grazie";
 
 /// What the values of a table add to its headers.
 #[derive(Default)]
@@ -272,20 +279,25 @@ impl<'a> Guesser<'a> {
         self.find(BALANCE, |at| proven.is_some_and(|it| it.1 == at));
         if let Some(amount) = self.column(AMOUNT).filter(|_| !self.is_chosen(AMOUNT.name)) {
             is_certain &= !balances.iter().any(|&at| figures.lacks_signs(amount, at));
-            is_certain &= figures.is_directed(amount) || !self.is_of_card(rows, amount);
+            let has_direction = figures.signs.iter().all(Option::is_some);
+            is_certain &= has_direction || !self.is_of_card(rows, amount);
         }
         (!is_certain).then_some(layout)
     }
 
-    /// A credit card's statement has no minus on purchases. It names merchants, or marks credits.
+    /// Whether it looks like a credit card's statement, which has no minus on purchases. That marks
+    /// credits, has a minus where the bill was paid, or names cards or merchants.
     fn is_of_card(&self, rows: &[&Record], amount: usize) -> bool {
         let is_marked =
             |row: &&Record| row.at(amount).contains('+') || row.at(amount).ends_with("CR");
-        self.grid
-            .headers
-            .filled()
-            .any(|header| key(header) == "merchantname")
-            || (rows.iter().any(is_marked) && !rows.iter().all(is_marked))
+        let has_minus = |row: &&&Record| money::is_negative(row.at(amount));
+        let negative: Vec<_> = rows.iter().filter(has_minus).collect();
+        let pays_bill = |cell: &str| mentions(cell, PAYMENTS) && mentions(cell, THANKS);
+        let mut headers = self.grid.headers.filled();
+        let has_hint = headers.any(|header| is_among(&key(header), CARD_HEADERS))
+            || negative.iter().any(|row| row.filled().any(pays_bill))
+            || (negative.is_empty() && rows.iter().any(is_marked) && !rows.iter().all(is_marked));
+        has_hint && 2 * negative.len() <= rows.len()
     }
 
     /// Two columns whose headers say out and in, or columns that are named after their currency.
@@ -322,7 +334,7 @@ impl<'a> Guesser<'a> {
         let said = self.column(DIRECTION).or(self.column(KIND));
         let sign = |row: &&Record| money::said_direction(row.at(said?));
         let ends = [rows.first(), rows.last()].map(|row| row.map_or("", |row| row.at(day)));
-        let calendar = Calendar::of(cells(day), self.options);
+        let calendar = Calendar::of_bookings(cells(day), self.options);
         Figures {
             columns: columns()
                 .map(|at| (at, cells(at).map(value).collect()))

@@ -46,7 +46,7 @@ pub(super) fn read(text: String, decimals: u32, options: &Options) -> Result<Sec
     let sign = |cell| money::read(cell, decimals, mark).map_or(0, |(units, _)| units.signum());
     let sheet = Sheet {
         table,
-        calendar: Calendar::of(table.every(&[BOOKED_ON]), options),
+        calendar: Calendar::of_bookings(table.every(&[BOOKED_ON]), options),
         decimals,
         mark,
         doubt,

@@ -208,3 +208,24 @@ fn a_cheque_that_bounced_is_a_return() {
     }
     assert!(!is_return("Description", "TRANSFER", -40));
 }
+
+#[test]
+fn purchases_by_credit_card_are_not_taken_for_income() {
+    for (header, second, expected) in [
+        ("Card Member", "REFUND,-5,A FINCH", 500),
+        ("Kartennummer", "GLUE,5,XXXX 1234", -500),
+        ("Note", "PAYMENT RECEIVED - THANK YOU,-5,", 500),
+    ] {
+        let file =
+            format!("Date,Description,Amount,{header}\n2027-01-14,SOLDER,40,\n2027-01-15,{second}");
+        assert!(read(&file).transfers[0].doubt.is_some(), "{file}");
+        let corrected = bank::read(file.as_bytes(), 2, &choosing(&[("debit", "Amount")])).unwrap();
+        let found = corrected
+            .transfers
+            .into_iter()
+            .map(|it| (it.amount, it.doubt));
+        assert_eq!(Vec::from_iter(found), [(-4_000, None), (expected, None)]);
+    }
+    let signed = read("Date,Description,Amount,Card No.\n2027-01-14,SOLDER,-40,1234");
+    assert_eq!(signed.transfers[0].doubt, None);
+}

@@ -1,6 +1,6 @@
 //! However a table is saved, it gives the same transfers or says that something is wrong.
 
-use dctrl_import::bank;
+use dctrl_import::{DateOrder, Options, bank};
 use jiff::civil::{Date, date};
 
 use crate::options;
@@ -11,7 +11,10 @@ const HEADERS: [&str; 4] = [
     "Päivä|Viesti|Määrä|Jää",
     "Päivä|Viesti|Otto|Pano|Jää",
 ];
-const DAYS: [&str; 6] = [
+const DAYS: [&str; 9] = [
+    "%y-%m-%d",
+    "%y/%m/%d",
+    "%d.%m.%y",
     "%F",
     "%d.%m.%Y",
     "%m/%d/%Y",
@@ -53,7 +56,7 @@ fn spelled(cents: i64, style: usize) -> String {
 
 /// A file, and the day and amount of each of its rows.
 fn made_up(dice: &mut Dice) -> (String, Vec<(Date, i64)>) {
-    let (header, days) = (HEADERS[dice.below(4)], DAYS[dice.below(6)]);
+    let (header, days) = (HEADERS[dice.below(4)], DAYS[dice.below(DAYS.len())]);
     let (separator, style) = ([";", ",", "\t", "|"][dice.below(4)], dice.below(5));
     let is_split = header.contains("Otto") || (header.is_empty() && dice.below(2) == 0);
     let (is_out_first, has_balance) = (dice.below(2) == 0, dice.below(4) > 0);
@@ -112,4 +115,28 @@ fn no_spelling_is_misread_silently() {
         }
     }
     assert!(certain > 50, "{certain}");
+}
+
+#[test]
+fn a_short_year_is_found_at_either_end_or_asked_for() {
+    for (days, dates, expected) in [
+        ("27-01-03 27-01-15", None, "2027-01-03 2027-01-15"),
+        ("26.12.30 27.01.02", None, "2026-12-30 2027-01-02"),
+        ("03-01-27 15-01-27", None, "2027-01-03 2027-01-15"),
+        ("15/12/26 15/01/27", None, "2026-12-15 2027-01-15"),
+        ("26.01.27", None, "2027-01-26"),
+        ("26-01-27", None, "?"),
+        ("27-01-03", None, "?"),
+        ("19-03-14 19-03-20", None, "? ?"),
+        ("26-01-27", Some(DateOrder::DayFirst), "2027-01-26"),
+        ("26-01-27", Some(DateOrder::YearFirst), "2026-01-27"),
+    ] {
+        let rows = String::from_iter(days.split(' ').map(|day| format!("{day};Rent;-5\n")));
+        let file = format!("Date;Text;Amount\n{rows}");
+        let read = bank::read(file.as_bytes(), 2, &Options { dates, ..options() }).unwrap();
+        let asked = read.faults.iter().filter(|it| it.contains("dmy|mdy|ymd"));
+        let found = read.transfers.iter().map(|it| it.booked_on.to_string());
+        let found = Vec::from_iter(found.chain(asked.map(|_| "?".into())));
+        assert_eq!(found.join(" "), expected, "{days}");
+    }
 }

@@ -202,3 +202,11 @@ fn an_outcome_repeats_only_the_start_of_a_huge_cell() {
             .all(|it| it.description.len() < 300 && it.description.contains('…'))
     );
 }
+
+#[test]
+fn a_list_whose_days_may_begin_with_a_short_year_is_not_guessed_at() {
+    let list = |day| format!("Name;Joined\nEva Holt;20-03-15\nTom Lind;{day}");
+    let mut lab = Lab::with("Name\nAda Berg");
+    assert_eq!(effects(&lab.import(&list("19-11-02"))), [Cannot, Cannot]);
+    assert_eq!(effects(&lab.import(&list("30-11-19"))), [Add, Add]);
+}

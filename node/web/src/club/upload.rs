@@ -83,6 +83,7 @@ pub(super) fn options(admin: &Admin, params: &QueryParams, fields: &[&str]) -> O
         dates: match params.text("dates") {
             "dmy" => Some(DateOrder::DayFirst),
             "mdy" => Some(DateOrder::MonthFirst),
+            "ymd" => Some(DateOrder::YearFirst),
             _ => None,
         },
         columns: columns
@@ -106,6 +107,7 @@ pub(super) fn explain(error: &SheetError) -> Refusal {
 pub(super) fn for_pages(fault: &str) -> String {
     let advice = fault.rfind(" (--column ").filter(|_| fault.ends_with(')'));
     fault[..advice.unwrap_or(fault.len())]
+        .replace("|ymd", "")
         .replace("--dates dmy|mdy", &t!("upload-under-how-columns-were"))
         .replace(" (--plan)", "")
 }
@@ -144,6 +146,7 @@ pub(super) fn columns(admin: &Admin, columns: &Columns, is_open: bool, more: &Ma
         ("", t!("upload-as-file-shows")),
         ("dmy", t!("upload-day-first-31-01")),
         ("mdy", t!("upload-month-first-01-31")),
+        ("ymd", t!("upload-year-first")),
     ];
     let orders = orders.map(|(value, words)| (value.to_owned(), words));
     let unread: Vec<&str> = columns

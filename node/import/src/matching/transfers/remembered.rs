@@ -7,8 +7,11 @@ use crate::{DateOrder, Options};
 
 /// What the ledger takes as a header.
 const HEADER_BYTES_MAX: usize = 200;
-const ORDERS: [(&str, DateOrder); 2] =
-    [("dmy", DateOrder::DayFirst), ("mdy", DateOrder::MonthFirst)];
+const ORDERS: [(&str, DateOrder); 3] = [
+    ("dmy", DateOrder::DayFirst),
+    ("mdy", DateOrder::MonthFirst),
+    ("ymd", DateOrder::YearFirst),
+];
 
 /// How a file with these columns was read before, unless somebody has chosen columns now.
 #[must_use]
