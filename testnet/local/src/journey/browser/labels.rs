@@ -1,6 +1,6 @@
 //! Finds controls by the words that a person sees on or next to them.
 
-use anyhow::{Result, bail};
+use anyhow::{Result, bail, ensure};
 use fantoccini::{Locator, elements::Element};
 
 use super::{Browser, SHOWN_LIMIT};
@@ -22,6 +22,22 @@ const FIND: &str = "
         }
     }
     return scope.innerText";
+
+/// Notes whether the next click reaches an element, and keeps it from pressing anything else.
+const AIM: &str = "
+    window.aim?.abort();
+    const [element, aim] = [arguments[0], (window.aim = new AbortController())];
+    addEventListener('click', (event) => {
+        if (element.contains(event.target)) return aim.abort();
+        event.preventDefault();
+        event.stopImmediatePropagation();
+    }, {capture: true, signal: aim.signal})";
+
+/// Ends [`AIM`]. A click that has led to another page has not missed.
+const HAS_MISSED: &str = "
+    const hasMissed = window.aim?.signal.aborted === false;
+    window.aim?.abort();
+    return hasMissed";
 
 /// Under this key, WebDriver returns the id of an element.
 const ELEMENT_KEY: &str = "element-6066-11e4-a52e-4f735466cecf";
@@ -91,16 +107,26 @@ impl Browser<'_> {
         self.press(button).await
     }
 
-    /// The driver does not scroll to what is in the window, even if the bar of tabs covers it.
+    /// Fails if the click has missed. The driver clicks where the element was a moment ago, and
+    /// does not notice when a live page has moved or replaced it since.
     pub(super) async fn click(&self, element: &Element) -> Result<()> {
-        let clicked = element.click().await;
-        if clicked.is_err() {
-            let script = "arguments[0].scrollIntoView({block: 'center'})";
-            self.client
-                .execute(script, vec![serde_json::to_value(element)?])
-                .await?;
+        let target = vec![serde_json::to_value(element)?];
+        if self.kind.scripts {
+            self.client.execute(AIM, target.clone()).await?;
         }
-        Ok(clicked?)
+        let clicked = element.click().await;
+        let has_missed = self.client.execute(HAS_MISSED, Vec::new()).await;
+        if clicked.is_err() {
+            // The driver does not scroll to what is in the window, even if the bar of tabs covers it.
+            let script = "arguments[0].scrollIntoView({block: 'center'})";
+            self.client.execute(script, target).await?;
+        }
+        clicked?;
+        ensure!(
+            !has_missed.is_ok_and(|it| it == true),
+            "the click has missed"
+        );
+        Ok(())
     }
 
     /// The first visible match, within the open dialog if there is one.

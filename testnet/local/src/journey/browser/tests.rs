@@ -107,3 +107,28 @@ async fn chromium_finds_the_faults_of_a_page_without_screenshots() -> Result<()>
     }
     browser.close().await
 }
+
+#[tokio::test]
+#[ignore = "starts processes"]
+async fn chromium_presses_a_button_once_though_it_moves_or_is_replaced_during_the_click()
+-> Result<()> {
+    let folder = tempfile::tempdir()?;
+    let studio = studio()?;
+    let browser = studio.browser(KIOSK).await?;
+    let buttons = ["Sending", "Claim", "Drop"]
+        .map(|name| format!("<p><button onclick='pressed.append(innerText)'>{name}</button>"));
+    for (event, change) in [
+        ("mousemove", "document.querySelector('p').remove()"),
+        ("mousedown", "document.body.innerHTML += ''"),
+    ] {
+        let script = format!("addEventListener('{event}', () => {change}, {{once: true}})");
+        let html = format!(
+            "{}<p id=pressed><script>{script}</script>",
+            buttons.concat()
+        );
+        show(&browser, &folder, &html).await?;
+        browser.press("Claim").await?;
+        assert_eq!(browser.read("#pressed").await?, "Claim", "{event}");
+    }
+    browser.close().await
+}
