@@ -36,6 +36,8 @@ pub(super) struct Guesses {
     pub(super) columns: Vec<(String, String)>,
     /// Why every row needs a decision, if the file does not prove how its amounts are read.
     pub(super) doubt: Option<String>,
+    /// Whether it is a credit card's statement that has no minus on purchases.
+    pub(super) is_of_card: bool,
 }
 
 struct Guesser<'a> {
@@ -44,6 +46,7 @@ struct Guesser<'a> {
     /// By their headers or by choice.
     known: &'a Columns,
     found: Layout,
+    is_of_card: bool,
 }
 
 /// Adds to the `known` columns, and leaves alone the fields that `options` name.
@@ -53,6 +56,7 @@ pub(super) fn of(grid: &Grid, known: &Columns, options: &Options) -> Guesses {
         options,
         known,
         found: Vec::new(),
+        is_of_card: false,
     };
     guesser.find_status();
     let unproven = guesser.find_all();
@@ -64,10 +68,11 @@ pub(super) fn of(grid: &Grid, known: &Columns, options: &Options) -> Guesses {
             }
             header => format!("--column {field}={header:?}"),
         });
-        t!(
-            "sheet-columns-unproven",
-            options = each.collect::<Vec<_>>().join(" ")
-        )
+        let options = each.collect::<Vec<_>>().join(" ");
+        match guesser.is_of_card {
+            true => t!("sheet-looks-like-card", options = options),
+            false => t!("sheet-columns-unproven", options = options),
+        }
     });
     let columns = guesser
         .found
@@ -76,6 +81,7 @@ pub(super) fn of(grid: &Grid, known: &Columns, options: &Options) -> Guesses {
     Guesses {
         columns: columns.collect(),
         doubt,
+        is_of_card: guesser.is_of_card,
     }
 }
 
@@ -280,24 +286,33 @@ impl<'a> Guesser<'a> {
         if let Some(amount) = self.column(AMOUNT).filter(|_| !self.is_chosen(AMOUNT.name)) {
             is_certain &= !balances.iter().any(|&at| figures.lacks_signs(amount, at));
             let has_direction = figures.signs.iter().all(Option::is_some);
-            is_certain &= has_direction || !self.is_of_card(rows, amount);
+            self.is_of_card = !has_direction && self.looks_like_card(rows, amount);
+            if self.is_of_card {
+                return Some(vec![(DEBIT.name, amount)]);
+            }
+        } else if let [(field, at)] = layout[..] {
+            self.is_of_card = field == DEBIT.name && self.looks_like_card(rows, at);
         }
         (!is_certain).then_some(layout)
     }
 
     /// Whether it looks like a credit card's statement, which has no minus on purchases. That marks
-    /// credits, has a minus where the bill was paid, or names cards or merchants.
-    fn is_of_card(&self, rows: &[&Record], amount: usize) -> bool {
+    /// credits, has a minus where the bill was paid, or names a card or merchant beside most
+    /// amounts without a minus.
+    fn looks_like_card(&self, rows: &[&Record], amount: usize) -> bool {
         let is_marked =
             |row: &&Record| row.at(amount).contains('+') || row.at(amount).ends_with("CR");
-        let has_minus = |row: &&&Record| money::is_negative(row.at(amount));
-        let negative: Vec<_> = rows.iter().filter(has_minus).collect();
+        let has_minus = |row: &&Record| money::is_negative(row.at(amount));
+        let (negative, positive): (Vec<_>, Vec<_>) = rows.iter().copied().partition(has_minus);
         let pays_bill = |cell: &str| mentions(cell, PAYMENTS) && mentions(cell, THANKS);
-        let mut headers = self.grid.headers.filled();
-        let has_hint = headers.any(|header| is_among(&key(header), CARD_HEADERS))
+        let names_card = |at: usize| {
+            let cells = || Vec::from_iter(positive.iter().map(|row| row.at(at)));
+            is_among(&key(self.header(at)), CARD_HEADERS) && most(&cells(), |it| !it.is_empty())
+        };
+        let has_hint = (0..self.grid.headers.cells.len()).any(names_card)
             || negative.iter().any(|row| row.filled().any(pays_bill))
             || (negative.is_empty() && rows.iter().any(is_marked) && !rows.iter().all(is_marked));
-        has_hint && 2 * negative.len() <= rows.len()
+        has_hint && negative.len() <= positive.len()
     }
 
     /// Two columns whose headers say out and in, or columns that are named after their currency.

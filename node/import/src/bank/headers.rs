@@ -19,6 +19,7 @@ pub(super) struct Completed {
     pub(super) added_lines: usize,
     /// Why every row needs a decision.
     pub(super) doubt: Option<String>,
+    pub(super) is_of_card: bool,
 }
 
 pub(super) fn completed(mut text: String, options: &Options) -> Completed {
@@ -41,6 +42,7 @@ pub(super) fn completed(mut text: String, options: &Options) -> Completed {
         options,
         added_lines: added.iter().count(),
         doubt: guesses.doubt,
+        is_of_card: guesses.is_of_card,
     }
 }
 

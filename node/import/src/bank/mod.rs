@@ -43,6 +43,8 @@ pub struct Statement {
     pub ignored: Vec<String>,
     /// Its own accounts, if it names them: an IBAN, `37040044/532013000` or `532013000`.
     pub accounts: Vec<String>,
+    /// Whether it was recognised as a credit card's.
+    pub is_of_card: bool,
     /// Why it cannot show that all transfers up to `until` are in.
     pub incomplete: Option<String>,
     /// The first day that it covers, if it says so.

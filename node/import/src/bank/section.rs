@@ -22,6 +22,8 @@ pub(super) enum Source {
     Notice,
     /// PayPal or Stripe.
     Provider,
+    /// A credit card.
+    Card,
     /// A file of an archive that is no statement.
     Unread,
 }
@@ -186,7 +188,9 @@ pub(super) fn merged(mut sections: Vec<Section>) -> Statement {
     let leading = &sections[..leading];
     statement.until = leading.iter().filter_map(|section| section.until).max();
     statement.since = leading.iter().filter_map(|section| section.since).min();
+    statement.is_of_card = best == Some(Source::Card);
     statement.incomplete = match best {
+        Some(Source::Card) => Some(t!("bank-card-alone")),
         Some(Source::Notice) => Some(t!("bank-notice-alone")),
         Some(Source::Provider) => Some(t!("bank-provider-alone")),
         _ => missing_pages(&sections)

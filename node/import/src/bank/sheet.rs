@@ -34,6 +34,7 @@ pub(super) fn read(text: String, decimals: u32, options: &Options) -> Result<Sec
         options,
         added_lines,
         doubt,
+        is_of_card,
     } = headers::completed(text, options);
     let (start, options) = (grid::start(&text).to_owned(), &options);
     let mut table = Table::read(text, ALL, NEEDED, options)?;
@@ -71,7 +72,16 @@ pub(super) fn read(text: String, decimals: u32, options: &Options) -> Result<Sec
     accounts.extend(account::in_title(&title));
     accounts.remove("");
     let mut section = Section {
-        source: sheet.provider.map_or(Source::Bank, |_| Source::Provider),
+        source: match sheet.provider {
+            Some(_) => Source::Provider,
+            None if is_of_card => Source::Card,
+            None => Source::Bank,
+        },
+        // What seems to have gone out may be somebody's dues.
+        incomplete: sheet
+            .doubt
+            .as_ref()
+            .map(|_| t!("sheet-columns-unconfirmed")),
         account: accounts.pop_first().unwrap_or_default(),
         more_accounts: accounts,
         since: headers::since(&title, &sheet.calendar),

@@ -216,8 +216,9 @@ fn purchases_by_credit_card_are_not_taken_for_income() {
         ("Kartennummer", "GLUE,5,XXXX 1234", -500),
         ("Note", "PAYMENT RECEIVED - THANK YOU,-5,", 500),
     ] {
-        let file =
-            format!("Date,Description,Amount,{header}\n2027-01-14,SOLDER,40,\n2027-01-15,{second}");
+        let file = format!(
+            "Date,Description,Amount,{header}\n2027-01-14,SOLDER,40,ANN\n2027-01-15,{second}"
+        );
         assert!(read(&file).transfers[0].doubt.is_some(), "{file}");
         let corrected = bank::read(file.as_bytes(), 2, &choosing(&[("debit", "Amount")])).unwrap();
         let found = corrected
@@ -228,4 +229,19 @@ fn purchases_by_credit_card_are_not_taken_for_income() {
     }
     let signed = read("Date,Description,Amount,Card No.\n2027-01-14,SOLDER,-40,1234");
     assert_eq!(signed.transfers[0].doubt, None);
+    let of_bank = read("Date,Text,Amount,Merchant\n2027-01-14,Dues,40,\n2027-01-15,Glue,-5,Shop");
+    assert_eq!(of_bank.transfers[0].doubt, None);
+}
+
+#[test]
+fn a_file_whose_columns_are_a_guess_does_not_show_that_all_dues_are_in() {
+    let file = "2027-01-14,Ann,40,\n2027-01-15,Bob,6,";
+    assert!(read(file).incomplete.is_some());
+    let confirmed = choosing(&[("debit", "3"), ("credit", "4")]);
+    assert_eq!(
+        bank::read(file.as_bytes(), 2, &confirmed)
+            .unwrap()
+            .incomplete,
+        None
+    );
 }

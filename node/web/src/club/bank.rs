@@ -302,6 +302,24 @@ async fn review(admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorP
         None,
     )
     .await;
+    // If no row can be taken as it was read, the columns are the first thing to settle.
+    let (has_rows, is_sure) = read.as_ref().map_or((false, false), |it| {
+        let Statement {
+            transfers, faults, ..
+        } = &it.statement;
+        let is_quiet = transfers.is_empty() && faults.is_empty();
+        (
+            is_quiet || !transfers.is_empty(),
+            is_quiet || transfers.iter().any(|it| it.doubt.is_none()),
+        )
+    });
+    let chosen = dctrl_ui::components::form::hidden(ACCOUNT, params.text(ACCOUNT));
+    let columns = upload::columns(
+        &admin,
+        &bank::columns(&file.bytes, &options),
+        !is_sure,
+        &chosen,
+    );
     let content = html! {
         @match &read {
             Err(refusal) => p class="fault" role="alert" { (dctrl_ui::text::refusal(refusal)) },
@@ -314,14 +332,16 @@ async fn review(admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorP
                 @if matched.fields().has_lines() && matched.review.differences.is_empty() && !matched.statement.balances.is_empty() {
                     p id="agrees" { (parts::tag(parts::Tone::Good, &t!("bank-balances-agree"))) }
                 }
-                (account(&admin, matched))
-                @let form = Form::new::<BankBook>("/desk/bank", json!({})).to(format!("/desk/do/book?site={}", admin.site_id));
-                @let form = form.hidden("upload", &id).hidden("query", params.with(&[])).with(&tables::render(matched));
-                (form.main().inline(&t!("bank-book-payments")))
             }
         }
-        @let chosen = dctrl_ui::components::form::hidden(ACCOUNT, params.text(ACCOUNT));
-        (upload::columns(&admin, &bank::columns(&file.bytes, &options), read.is_err(), &chosen))
+        @if !is_sure { (columns) }
+        @if let (Ok(matched), true) = (&read, has_rows) {
+            (account(&admin, matched))
+            @let form = Form::new::<BankBook>("/desk/bank", json!({})).to(format!("/desk/do/book?site={}", admin.site_id));
+            @let form = form.hidden("upload", &id).hidden("query", params.with(&[])).with(&tables::render(matched));
+            (form.main().inline(&t!("bank-book-payments")))
+        }
+        @if is_sure { (columns) }
     };
     let days = || {
         read.iter()

@@ -232,3 +232,35 @@ fn a_page_shortens_a_header_of_any_length() {
             .assert_lacks(&"ä".repeat(300));
     }
 }
+
+#[test]
+fn a_credit_card_gets_its_own_account_and_says_nothing_about_dues() {
+    let federation = start_club();
+    let mut admin = federation.operator().browser();
+    let day = days_ago(2);
+    let file = format!("Date,Text,Card Member,Amount\n{day},Solder,Ada,45.90\n{day},Glue,Ben,4.10");
+    admin
+        .open("/desk/bank")
+        .upload("Upload and check", &[], "card.csv", &*file)
+        .assert_shows("looks like a purchase by credit card")
+        .submit("Read the file again", &[("column:Amount", "Amount paid")])
+        .assert_shows("Account: Credit card");
+    federation.write("card.csv", file);
+    federation
+        .operator()
+        .cli("dues import alpha ./card.csv --column debit=Amount");
+    assert_eq!(balance(&federation, "asset:bank:card"), -5_000);
+    admin
+        .open("/desk/bank")
+        .assert_lacks("All payments up to")
+        .upload(
+            "Upload and check",
+            &[],
+            "bank.csv",
+            "Date,Text,Amount\n19-03-14,Rent,-5\n19-03-20,Gas,-5",
+        )
+        .assert_shows("may begin or end with the year")
+        .assert_lacks("Book the statement")
+        .submit("Read the file again", &[("Dates", "Year first: 27-01-31")])
+        .assert_shows("14 Mar 2019");
+}

@@ -21,6 +21,7 @@ books-to-do-claims =
 book-account-main = Bankkonto
 book-account-cash = Kasse
 book-account-provider = Zahlungsdienst
+book-account-card = Kreditkarte
 books-account = Konto
 books-account-number = IBAN oder Kontonummer, an der seine Auszüge erkannt werden
 books-add-account = Konto hinzufügen

@@ -61,7 +61,7 @@ hand-over-waiting = Das Angebot wartet in der Übersicht von: { $name }
 hand-over-withdraw = Angebot zurückziehen
 hand-over-offered = Du sollst diesen Server betreiben. Er bewahrt dann einen Schlüssel auf, der alles kann, was du kannst. Schreib danach seinen neuen Wiederherstellungsschlüssel auf und ändere die Passwörter von Rechner, E-Mail-Konto und Speicher.
 hand-over-accept = Server annehmen
-hand-over-under-way = Der Server wechselt seine Schlüssel. Das dauert ein paar Sekunden.
+hand-over-under-way = Du betreibst jetzt diesen Server. Er wechselt seine Schlüssel, und diese Seite geht gleich von selbst weiter.
 address-signs-out = { $count ->
         [one] Eine neue Adresse meldet dich ab. Du bekommst einen Link, um dich dort anzumelden.
        *[other] Eine neue Adresse meldet bis zu { $count } Personen ab, und ihre Passkeys funktionieren nicht mehr. Du bekommst einen Link, und Mitglieder können sich per E-Mail anmelden. Bitte alle mit einer Rolle, vorher eine Schlüsseldatei hinzuzufügen.

@@ -21,6 +21,7 @@ books-to-do-claims =
 book-account-main = Bank account
 book-account-cash = Cash box
 book-account-provider = Payment service
+book-account-card = Credit card
 books-account = Account
 books-account-number = IBAN or account number, by which its statements are recognised
 books-add-account = Add an account

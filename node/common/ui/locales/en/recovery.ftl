@@ -61,7 +61,7 @@ hand-over-waiting = The offer waits on the overview of: { $name }
 hand-over-withdraw = Withdraw the offer
 hand-over-offered = You are asked to run this server. It will keep a key that can do all that you can. Afterwards, write down its new recovery key, and change the passwords of the computer, the mail account and the storage.
 hand-over-accept = Accept the server
-hand-over-under-way = The server is changing its keys, which takes a few seconds.
+hand-over-under-way = You now run this server. It is changing its keys, and this page will go on by itself in a moment.
 address-signs-out = { $count ->
         [one] A new address signs you out. You get a link to sign in there.
        *[other] A new address signs out up to { $count } people, and their passkeys stop working. You get a link, and members can sign in by email. Ask everybody with a role to add a key file first.

@@ -12,6 +12,8 @@ use crate::words::{key, shown};
 
 /// The id of the account for what comes through PayPal or Stripe, unless somebody chooses another.
 const PROVIDER: &str = "provider";
+/// The same for credit cards. One bill may list several.
+const CARD: &str = "card";
 
 /// The accounts that a statement goes to.
 pub(super) struct Chosen {
@@ -96,6 +98,7 @@ pub(super) fn choose(
         let id = match chosen {
             Some(it) => it.id.clone(),
             None if is_provider => PROVIDER.to_owned(),
+            None if statement.is_of_card => CARD.to_owned(),
             None => find(club, &mut settings, &number),
         };
         if settings.accounts.iter().all(|it| it.id != id) {
@@ -131,7 +134,18 @@ impl Chosen {
 
     pub(super) fn names(&self) -> Vec<String> {
         let ids = BTreeSet::from_iter(self.ids.values());
-        Vec::from_iter(ids.into_iter().map(|id| books::account(&self.settings, id)))
+        let accounts = self
+            .settings
+            .accounts
+            .iter()
+            .filter(|it| ids.contains(&it.id));
+        // An account without a number takes that of the statement, which people should notice.
+        Vec::from_iter(
+            accounts.map(|it| match books::account(&self.settings, &it.id) {
+                name if name.contains(&it.number) => name,
+                name => format!("{name} ({})", it.number),
+            }),
+        )
     }
 
     /// The statement's balances, with the ids of the accounts. Several accounts that go into one
