@@ -309,8 +309,10 @@ impl<'a> Guesser<'a> {
             let cells = || Vec::from_iter(positive.iter().map(|row| row.at(at)));
             is_among(&key(self.header(at)), CARD_HEADERS) && most(&cells(), |it| !it.is_empty())
         };
+        // A club may thank somebody for a payment too, but it has other expenses.
+        let bills = negative.iter().filter(|row| row.filled().any(pays_bill));
         let has_hint = (0..self.grid.headers.cells.len()).any(names_card)
-            || negative.iter().any(|row| row.filled().any(pays_bill))
+            || 2 * bills.count() > negative.len()
             || (negative.is_empty() && rows.iter().any(is_marked) && !rows.iter().all(is_marked));
         has_hint && negative.len() <= positive.len()
     }

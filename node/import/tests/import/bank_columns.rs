@@ -231,6 +231,14 @@ fn purchases_by_credit_card_are_not_taken_for_income() {
     assert_eq!(signed.transfers[0].doubt, None);
     let of_bank = read("Date,Text,Amount,Merchant\n2027-01-14,Dues,40,\n2027-01-15,Glue,-5,Shop");
     assert_eq!(of_bank.transfers[0].doubt, None);
+    let rows = [
+        "Dues,40",
+        "Dues,40",
+        "Rent,-50",
+        "Payment with a thank you,-5",
+    ];
+    let rows = rows.map(|row| format!("\n2027-01-14,{row}")).concat();
+    assert!(!read(format!("Date,Text,Amount{rows}")).is_of_card);
 }
 
 #[test]
