@@ -89,6 +89,7 @@ fn main() -> anyhow::Result<()> {
     }
     let (stop, phase) = (Arc::new(AtomicBool::new(false)), Arc::new(Phase::default()));
     stop_on_signal(Arc::clone(&stop), Arc::clone(&phase))?;
+    dctrl_agent::pairing::fetch_fob_key(&config);
     let agent = Agent::start(&config, stop);
     let ended = agent.and_then(|agent| {
         tracing::info!(machine = config.machine.as_str(), "the agent runs");

@@ -168,30 +168,49 @@ pub fn pair(config: &mut Config, show: &mut dyn FnMut(&str)) -> anyhow::Result<(
     show(&t!("pairing-pairing-code", code = code));
     show(&t!("pairing-open-desk-machines-choose", url = url));
     let serve = || show_on_screen(config, &genesis.name, &code);
-    let screen = (config.screen == ScreenKind::Page).then(|| config.language().apply(serve));
+    let is_new = config.machine.is_empty();
+    let screen =
+        (is_new && config.screen == ScreenKind::Page).then(|| config.language().apply(serve));
     let screen = screen.transpose()?;
     let reply = until_some(url, show, || {
         let mut response = client
             .post(format!("{url}{}", machine_pairing::PATH))
             .send_json(&request)?;
-        Ok(Some(response.body_mut().read_json::<Reply>()?).filter(|it| !it.machine_id.is_empty()))
+        Ok(Some(response.body_mut().read_json::<Reply>()?)
+            .filter(|it| !it.machine_id.is_empty() && (is_new || it.fob_key.is_some())))
     });
     drop(screen);
-    write(&config.genesis, &serde_json::to_vec_pretty(&genesis)?)?;
-    if let Err(error) = note_nodes(&client, url, config, &genesis) {
-        tracing::warn!(%error, "only the nodes of the genesis are known");
-    }
     let seed = reply
         .fob_key
         .and_then(|it| sealed::unwrap(&it, &identity.curve_secret().into()));
     if let Some(seed) = seed.filter(|_| !folder.join("fob.key").exists()) {
         Identity::from_seed(&seed).save(&folder.join("fob.key"))?;
     }
+    if !is_new {
+        show(&t!("pairing-restart-for-reader"));
+        return Ok(());
+    }
+    write(&config.genesis, &serde_json::to_vec_pretty(&genesis)?)?;
+    if let Err(error) = note_nodes(&client, url, config, &genesis) {
+        tracing::warn!(%error, "only the nodes of the genesis are known");
+    }
     // This file says that pairing is complete, so it comes last.
     write(&folder.join("machine"), reply.machine_id.as_bytes())?;
     complete(config);
     show(&t!("pairing-paired-as", id = config.machine));
     Ok(())
+}
+
+/// Asks for the fob key if a paired machine has got its first reader. The machine works meanwhile.
+pub fn fetch_fob_key(config: &Config) {
+    if config.pair_with.is_some() && !config.reader.is_empty() && config.fob_key.is_none() {
+        let mut config = config.clone();
+        std::thread::spawn(move || {
+            if let Err(error) = pair(&mut config, &mut |line| tracing::warn!("{line}")) {
+                tracing::warn!(%error, "the reader has no fob key");
+            }
+        });
+    }
 }
 
 fn write(file: &Path, bytes: &[u8]) -> anyhow::Result<()> {

@@ -114,7 +114,7 @@ impl Membership {
 }
 
 impl MembershipView {
-    /// Whether nothing is left of somebody who never was a member, as after an import that was undone.
+    /// Whether lists leave this entry out: a merged duplicate, or what an undone import has left.
     #[must_use]
     pub fn is_blank(&self) -> bool {
         self.membership
@@ -122,6 +122,7 @@ impl MembershipView {
             .any(|it| it.standing() == Standing::Left && it.joined_on.is_empty())
             && self.person.iter().any(|it| it.details.is_none())
             && !self.has_key
+            || self.membership.iter().any(Membership::is_merged)
     }
 
     /// The open invoices that a payment would go to, in that order.

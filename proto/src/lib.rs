@@ -36,7 +36,9 @@ pub mod genesis;
 mod id;
 mod json;
 pub mod lightning;
+pub mod member_fields;
 pub mod member_key;
+pub mod membership;
 #[cfg(feature = "rpc")]
 pub mod node_channel;
 pub mod order;

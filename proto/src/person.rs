@@ -36,7 +36,7 @@ impl Club {
 impl PersonalDetails {
     /// Each field by its name.
     #[must_use]
-    pub fn fields(&self) -> [(&'static str, &str); 11] {
+    pub fn fields(&self) -> [(&'static str, &str); 14] {
         [
             ("number", &self.number),
             ("name", &self.name),
@@ -49,50 +49,73 @@ impl PersonalDetails {
             ("mandate_id", &self.mandate_id),
             ("mandate_signed_on", &self.mandate_signed_on),
             ("account_holder", &self.account_holder),
+            ("guardian_name", &self.guardian_name),
+            ("guardian_mail", &self.guardian_mail),
+            ("guardian_phone", &self.guardian_phone),
         ]
+    }
+
+    /// The same, to be changed.
+    pub fn fields_mut(&mut self) -> [(&'static str, &mut String); 14] {
+        [
+            ("number", &mut self.number),
+            ("name", &mut self.name),
+            ("mail", &mut self.mail),
+            ("phone", &mut self.phone),
+            ("address", &mut self.address),
+            ("born_on", &mut self.born_on),
+            ("iban", &mut self.iban),
+            ("notes", &mut self.notes),
+            ("mandate_id", &mut self.mandate_id),
+            ("mandate_signed_on", &mut self.mandate_signed_on),
+            ("account_holder", &mut self.account_holder),
+            ("guardian_name", &mut self.guardian_name),
+            ("guardian_mail", &mut self.guardian_mail),
+            ("guardian_phone", &mut self.guardian_phone),
+        ]
+    }
+
+    /// The names of the fields, and the ids of the club's own, in which these differ from `before`.
+    #[must_use]
+    pub fn changed_from(&self, before: &Self) -> Vec<String> {
+        let both = self.fields().into_iter().zip(before.fields());
+        let usual = both
+            .filter(|(now, before)| now != before)
+            .map(|((name, _), _)| name.to_owned());
+        let own = self
+            .values
+            .iter()
+            .filter(|it| it.value != before.value(&it.field_id));
+        usual.chain(own.map(|it| it.field_id.clone())).collect()
+    }
+
+    /// Whether they have reached an age on a day. `None` without a date of birth.
+    #[must_use]
+    pub fn has_age(&self, years: u8, day: Day) -> Option<bool> {
+        Some(Day::parse(&self.born_on)?.plus_months(i64::from(years) * 12) <= day)
+    }
+
+    /// Whether they are known to be under 18, or have a guardian and no date of birth.
+    #[must_use]
+    pub fn is_minor(&self, day: Day) -> bool {
+        let has_guardian = !self.guardian_name.is_empty() || !self.guardian_mail.is_empty();
+        self.has_age(18, day)
+            .map_or(has_guardian, |is_adult| !is_adult)
     }
 
     /// These details with each field on one line, and the IBAN without spaces.
     #[must_use]
     pub fn tidied(mut self) -> Self {
-        let Self {
-            name,
-            mail,
-            phone,
-            address,
-            born_on,
-            iban,
-            number,
-            notes,
-            language,
-            mandate_id,
-            mandate_signed_on,
-            account_holder,
-            before_import: _,
-            club_key: _,
-            mail_salt: _,
-            former_addresses: _,
-        } = &mut self;
-        *iban = iban.split_whitespace().collect::<String>().to_uppercase();
-        for text in [
-            name,
-            mail,
-            phone,
-            address,
-            born_on,
-            number,
-            notes,
-            language,
-            mandate_id,
-            mandate_signed_on,
-            account_holder,
-        ] {
+        fn tidy(text: &mut String) {
             let words = text.split(|sign: char| sign.is_whitespace() || sign.is_control());
-            *text = words
-                .filter(|word| !word.is_empty())
-                .collect::<Vec<_>>()
-                .join(" ");
+            *text = Vec::from_iter(words.filter(|word| !word.is_empty())).join(" ");
         }
+        self.fields_mut()
+            .into_iter()
+            .for_each(|(_, text)| tidy(text));
+        self.values.iter_mut().for_each(|it| tidy(&mut it.value));
+        tidy(&mut self.language);
+        self.iban = self.iban.replace(' ', "").to_uppercase();
         self
     }
 
@@ -154,6 +177,7 @@ impl PersonalDetails {
             self.before_import.clear();
         }
         self.number.clone_from(&club.number);
+        self.club_values.clone_from(&club.values);
         self
     }
 
@@ -169,7 +193,7 @@ impl PersonalDetails {
             let words = match field {
                 _ if text.is_empty() => return None,
                 _ if text.len() > most => format!("The {field} can have {most} bytes at most."),
-                "mail" if !is_email(text) => {
+                "mail" | "guardian_mail" if !is_email(text) => {
                     format!("{text:?} is no mail address, such as bob@example.org.")
                 }
                 "born_on" | "mandate_signed_on" if Day::parse(text).is_none() => {
@@ -184,7 +208,13 @@ impl PersonalDetails {
             };
             Some((field, words))
         };
-        let (fields, words): (Vec<_>, Vec<_>) = self.fields().into_iter().filter_map(fault).unzip();
+        let own = self.values.iter().map(|it| ("value", it.value.as_str()));
+        let (fields, words): (Vec<_>, Vec<_>) = self
+            .fields()
+            .into_iter()
+            .chain(own)
+            .filter_map(fault)
+            .unzip();
         if fields.is_empty() {
             return Ok(());
         }

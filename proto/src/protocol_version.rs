@@ -99,6 +99,8 @@ changes! {
     3 CatchingUp: "After a recovery, partners and doors bring back what they know of the lost blocks."
     3 WholeBooks: "A club's books hold every line of its statements, and a year can be closed."
     3 InvoicesAsIssued: "An invoice keeps its plan's name, and a change of plan bills no month twice."
+    3 DatedChanges: "Prices, plans, pauses and notices take effect on a chosen day, and members are told."
+    3 MemberRecords: "A club keeps each member's history, has a waiting list, and can merge duplicates."
 }
 
 impl Change {

@@ -3,7 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use dctrl_ledger::{StateRead, query};
-use dctrl_proto::v1::{MemberId, MembershipView, Person, Refusal, RefusalCode};
+use dctrl_proto::v1::{
+    CallerReply, MemberEvent, MemberId, MembershipView, Person, PersonalDetails, Refusal,
+    RefusalCode,
+};
 use tonic::metadata::MetadataMap;
 
 use crate::{Details, Gateway, asker::Asker};
@@ -71,6 +74,39 @@ impl Wish {
         Ok(named.filter(|(_, name)| !name.is_empty()).collect())
     }
 
+    /// A member's history and the board's notes, as far as the asker may read them.
+    pub(crate) fn history(
+        &self,
+        state: &dyn StateRead,
+        id: &MemberId,
+    ) -> Result<[Vec<MemberEvent>; 2], Refusal> {
+        let caller = self.asker.caller(state)?;
+        let may_read = query::require_details(state, &caller, id).is_ok();
+        Ok(if may_read {
+            query::member_history(state, &caller, id)
+        } else {
+            Default::default()
+        })
+    }
+
+    /// What the asker may see of the details that the vault has opened.
+    fn narrow(
+        &self,
+        state: &dyn StateRead,
+        caller: &CallerReply,
+        id: &MemberId,
+        mut all: PersonalDetails,
+    ) -> PersonalDetails {
+        if let Asker::Program(key) = &self.asker {
+            return key.narrow(all);
+        }
+        if all.values.len() + all.club_values.len() > 0 {
+            let (fields, is_for_staff) = query::member_fields(state, caller, id);
+            all.settle_values(&fields, is_for_staff);
+        }
+        all
+    }
+
     /// Puts it into each view, or why this node cannot. Returns false if the vault has refused.
     pub(crate) fn grant<'v>(
         &self,
@@ -120,7 +156,7 @@ impl Wish {
             .open
             .as_ref()
             .filter(|_| !persons.is_empty())
-            .map(|open| open(caller.principal, persons))
+            .map(|open| open(caller.principal.clone(), persons))
         {
             Some(Ok(opened)) => {
                 for (view, details) in wanted
@@ -128,10 +164,11 @@ impl Wish {
                     .zip(opened)
                     .filter(|(_, one)| one.is_some())
                 {
-                    let details = match &self.asker {
-                        Asker::Program(key) => details.map(|all| key.narrow(all)),
-                        _ => details,
-                    };
+                    let id = view
+                        .person
+                        .as_ref()
+                        .map_or(const { &MemberId::NONE }, |it| &it.member_id);
+                    let details = details.map(|all| self.narrow(state, &caller, id, all));
                     (view.details, view.withheld) = (details, String::new());
                 }
             }

@@ -20,6 +20,8 @@ mod error;
 pub mod matching;
 pub mod members;
 mod numbers;
+pub mod products;
+mod programs;
 pub mod psbt;
 mod records;
 mod table;

@@ -112,6 +112,10 @@ impl Table {
         self.layout.clone()
     }
 
+    pub(crate) fn headers(&self) -> impl Iterator<Item = &str> {
+        self.headers.cells.iter()
+    }
+
     /// The line of the header.
     pub(crate) fn first_line(&self) -> usize {
         self.headers.line
@@ -255,7 +259,7 @@ fn missing(columns: &Columns, needed: &[&[Field]]) -> Option<&'static str> {
     Some(group.first()?.name)
 }
 
-fn is_blank(cell: &str) -> bool {
+pub(crate) fn is_blank(cell: &str) -> bool {
     matches!(
         cell,
         "" | "-"

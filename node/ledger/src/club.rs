@@ -3,6 +3,7 @@
 pub(crate) mod authority;
 pub(crate) mod bank;
 pub(crate) mod bookkeeping;
+pub(crate) mod changes;
 pub(crate) mod clubs;
 pub(crate) mod contracts;
 pub(crate) mod directory;
@@ -11,6 +12,7 @@ pub(crate) mod dues;
 pub(crate) mod fobs;
 pub(crate) mod freeze;
 pub(crate) mod fridge;
+pub(crate) mod member_records;
 pub(crate) mod reports;
 pub(crate) mod sign_in;
 pub(crate) mod treasury;

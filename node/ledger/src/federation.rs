@@ -5,3 +5,4 @@ pub(crate) mod decisions;
 pub(crate) mod partners;
 pub(crate) mod servers;
 pub(crate) mod side_chains;
+pub(crate) mod surroundings;

@@ -138,4 +138,6 @@ static FROM_VERSION_3: &[&Feature] = &[
     &hosting::api_keys::FEATURE,
     &federation::servers::FEATURE,
     &club::treasury::FEATURE,
+    &club::changes::FEATURE,
+    &club::member_records::FEATURE,
 ];

@@ -165,6 +165,7 @@ impl OwnerWatch {
                     &PersonSet {
                         member_id: owner.id,
                         details,
+                        changed: Vec::new(),
                     },
                 )
                 .await?;

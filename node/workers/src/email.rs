@@ -18,6 +18,7 @@ mod dispatch;
 mod dues;
 mod failure;
 pub mod mailer;
+mod membership;
 mod outbox;
 mod queue;
 mod server;

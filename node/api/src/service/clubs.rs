@@ -38,9 +38,11 @@ impl Service {
         let (asker, wish) = self.asker_with(request.get_ref().details, &request)?;
         self.read_texts(asker, move |snapshot, reader, _| {
             let mut reply = query::membership(snapshot, reader, &request.get_ref().member_id)?;
-            wish.map_or(Ok(true), |wish| {
-                wish.grant(snapshot, reply.view.as_mut_slice())
-            })?;
+            if let Some(wish) = wish {
+                wish.grant(snapshot, reply.view.as_mut_slice())?;
+                [reply.history, reply.notes] =
+                    wish.history(snapshot, &request.get_ref().member_id)?;
+            }
             if let Reader::Program(key) = reader {
                 for_program(key, reply.view.as_mut_slice())?;
                 reply.club = None;

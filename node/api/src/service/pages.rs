@@ -8,8 +8,8 @@ use dctrl_ledger::{
     query, records,
 };
 use dctrl_proto::v1::{
-    BusBody, ClubReply, Guest, Invitation, LightningInvoice, MachineId, MachineView, MemberId,
-    Refusal, Sats, SignInState, SiteId, Vend, VendChanged, bus_body::Event,
+    BusBody, ClubDocument, ClubReply, Guest, Invitation, LightningInvoice, MachineId, MachineView,
+    MemberId, Refusal, Sats, SignInState, SiteId, Vend, VendChanged, bus_body::Event,
 };
 use tonic::Request;
 
@@ -32,6 +32,93 @@ impl Service {
     pub async fn public_clubs(&self, site_id: Option<SiteId>) -> Result<Vec<ClubReply>, Refusal> {
         self.read_state(move |state| Ok(query::public_clubs(state, site_id.as_ref())))
             .await
+    }
+
+    /// A club's document, for a stranger or a member whom the page knows: [`query::club_document`].
+    ///
+    /// # Errors
+    /// The store cannot be read.
+    pub async fn club_document(
+        &self,
+        reader_id: Option<MemberId>,
+        site_id: SiteId,
+        id: String,
+        version: u32,
+    ) -> Result<Option<ClubDocument>, Refusal> {
+        self.read_state(move |state| {
+            Ok(query::club_document(
+                state,
+                reader_id.as_ref(),
+                &site_id,
+                &id,
+                version,
+            ))
+        })
+        .await
+    }
+
+    /// What an action would do to a member's invoices. The page has checked that the key is its user's.
+    ///
+    /// # Errors
+    /// The action's refusal.
+    pub async fn preview_billing(
+        &self,
+        key: [u8; 32],
+        body: Vec<u8>,
+        id: MemberId,
+    ) -> Result<query::BillingEffect, Refusal> {
+        self.read_state(move |state| {
+            Ok(query::preview_billing(state, now_ms(), (&key, &body), &id))
+        })
+        .await?
+    }
+
+    /// Whether a member is a duplicate that was merged into another entry.
+    ///
+    /// # Errors
+    /// The store cannot be read.
+    pub async fn is_merged(&self, id: MemberId) -> Result<bool, Refusal> {
+        self.read_state(move |state| Ok(query::is_merged(state, &id)))
+            .await
+    }
+
+    /// [`query::has_one_server`] and [`query::common_zone`].
+    ///
+    /// # Errors
+    /// The store cannot be read.
+    pub async fn surroundings(
+        &self,
+    ) -> Result<(bool, Option<dctrl_proto::calendar::Zone>), Refusal> {
+        let node = self.gateway.node_name();
+        self.read_state(move |state| {
+            Ok((
+                query::has_one_server(state),
+                query::common_zone(state, &node),
+            ))
+        })
+        .await
+    }
+
+    /// For a page that has checked a personal invitation from this club: the name in the details of its
+    /// member, unless they have a key and so have chosen a name already.
+    ///
+    /// # Errors
+    /// The store cannot be read.
+    pub async fn invited_name(
+        &self,
+        site_id: SiteId,
+        id: MemberId,
+    ) -> Result<Option<String>, Refusal> {
+        let open = self.gateway.details.clone();
+        let name = move |state: &dyn dctrl_ledger::StateRead| {
+            let reply = query::membership(state, &Reader::Officer, &id).ok()?;
+            (reply.club?.site_id == site_id && !reply.view?.has_key).then_some(())?;
+            let details = open?("invitation".to_owned(), vec![query::person(state, &id)])
+                .ok()?
+                .pop()??;
+            Some(details.name).filter(|it| !it.is_empty())
+        };
+        self.read_state(move |state| Ok(name(state))).await
     }
 
     /// The height of the last block that has changed anybody's personal data.

@@ -38,6 +38,11 @@ pub fn seal(
 ) -> Result<SealedDetails, Refusal> {
     let mut details = details.tidied();
     details.check()?;
+    details.club_values.clear();
+    if details.mail.is_empty() {
+        // A child without an address is reached, and signed in, through the guardian's.
+        details.mail.clone_from(&details.guardian_mail);
+    }
     if details.mail_salt.len() != SALT_BYTES {
         details.mail_salt = random::<SALT_BYTES>().to_vec();
     }

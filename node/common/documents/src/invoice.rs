@@ -150,7 +150,10 @@ impl Paper<'_> {
         let gross = invoice.amount.cast_signed();
         let rate = invoice.tax_basis_points * 10 + invoice.tax_tenths;
         let tax = included_tax(gross, rate);
-        let mut rows = vec![vec![what, self.money(gross - tax)]];
+        let rebate = invoice.rebate_amount.cast_signed();
+        let rebate = rebate - included_tax(rebate, rate);
+        let mut rows = vec![vec![what, self.money(gross - tax + rebate)]];
+        rows.extend((rebate > 0).then(|| vec![t!("change-paid-before"), self.money(-rebate)]));
         if rate > 0 {
             rows.push(vec![
                 t!("documents-tax", rate = percent(rate)),

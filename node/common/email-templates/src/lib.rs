@@ -9,13 +9,14 @@ use dctrl_proto::email_template::{fill, single_braces};
 use dctrl_proto::v1::{
     Billing, Club, ClubReply, DuesInvoice, MailKind, MailTemplate, MembershipView, Sats,
 };
+use dctrl_ui::components::prose::linked;
 use dctrl_ui::features::dues;
 use dctrl_ui::format::{date, money};
 use dctrl_ui::{
     t,
     text::{self, Language},
 };
-use maud::{DOCTYPE, Markup, html};
+use maud::{DOCTYPE, html};
 
 /// What a template's placeholders stand for.
 pub type Values = BTreeMap<&'static str, String>;
@@ -152,7 +153,11 @@ pub fn example(reply: &ClubReply, template: &MailTemplate, now_ms: u64) -> Rende
         address: "ADDRESS".to_owned(),
         ..DuesInvoice::default()
     };
-    let mut values = invoice_values(&club, &MembershipView::default(), &invoice);
+    let mut values = BTreeMap::from_iter(
+        club.shown_fields()
+            .map(|it| (&*it.label, format!("[{}]", it.label))),
+    );
+    values.extend(invoice_values(&club, &MembershipView::default(), &invoice));
     values.extend([
         ("name", "Alex Example".to_owned()),
         ("club", reply.name.clone()),
@@ -164,7 +169,11 @@ pub fn example(reply: &ClubReply, template: &MailTemplate, now_ms: u64) -> Rende
 
 /// Fills in a template that was checked. An opt-out link goes at the end.
 #[must_use]
-pub fn render(template: &MailTemplate, values: &Values, opt_out: Option<&str>) -> Rendered {
+pub fn render(
+    template: &MailTemplate,
+    values: &BTreeMap<&str, String>,
+    opt_out: Option<&str>,
+) -> Rendered {
     let filled = |text| {
         fill(&single_braces(text), |name| {
             Some(values.get(name).map_or("", String::as_str))
@@ -191,17 +200,6 @@ pub fn render(template: &MailTemplate, values: &Values, opt_out: Option<&str>) -
         subject,
         text: text + "\n",
         html: html.into_string(),
-    }
-}
-
-fn linked(line: &str) -> Markup {
-    html! {
-        @for word in line.split_inclusive(' ') {
-            @let link = word.trim_end_matches([' ', '.', ',', '!', '?', ':']);
-            @if ["https://", "http://", "bitcoin:"].iter().any(|scheme| link.starts_with(scheme)) {
-                a href=(link) { (link) } (word[link.len()..])
-            } @else { (word) }
-        }
     }
 }
 

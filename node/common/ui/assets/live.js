@@ -192,6 +192,9 @@ async function fillSuggestions({ target }) {
 document.addEventListener("focusin", fillSuggestions);
 document.addEventListener("toggle", fillPickers, true);
 document.addEventListener("focusin", fillPickers);
+document.addEventListener("click", ({ target }) => {
+  if (target instanceof Element && target.matches("[data-print]")) print();
+});
 
 /** A page that waits for something says after how many milliseconds it wants to be fetched anew. */
 async function keepWaiting() {

@@ -219,7 +219,7 @@ impl Table {
                     @if text.is_empty() { td {} } @else { th scope="col" class=[class(at)] { (heading(at, text)) } }
                 } } }
                 tbody { @for row in &self.rows { tr { @for (at, cell) in row.iter().enumerate() {
-                    td class=[class(at)] data-label=[Some(&self.headings[at]).filter(|it| !it.is_empty())] {
+                    td class=[class(at).or(matches!(cell.value, Field::Day(_) | Field::Time(_)).then_some("day"))] data-label=[Some(&self.headings[at]).filter(|it| !it.is_empty())] {
                         @if let Some(html) = &cell.html { (html) } @else { (cell.text) }
                     }
                 } } } }

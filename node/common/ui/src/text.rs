@@ -16,9 +16,11 @@ macro_rules! t {
 
 mod language;
 mod recorded;
+mod surroundings;
 
 pub use language::Language;
 pub use recorded::{personal, recorded, refusal};
+pub use surroundings::Surroundings;
 
 /// Use [`t!`] instead. A message that is missing shows as its id.
 #[must_use]
@@ -30,7 +32,10 @@ pub fn message(id: &str, variables: &[(&str, String)]) -> String {
 /// there is no such message, or if it needs a variable that is not given.
 #[must_use]
 pub fn find(id: &str, variables: &[(&str, String)]) -> Option<String> {
-    find_in(Language::current(), id, variables)
+    let plainer = Surroundings::is_one_server().then(|| format!("one-server-{id}"));
+    plainer
+        .and_then(|id| find_in(Language::current(), &id, variables))
+        .or_else(|| find_in(Language::current(), id, variables))
         .or_else(|| find_in(Language::ENGLISH, id, variables))
 }
 
@@ -48,7 +53,15 @@ fn find_in(language: Language, id: &str, variables: &[(&str, String)]) -> Option
         }
     }
     let text = bundle.format_pattern(pattern, Some(&arguments), &mut errors);
-    errors.is_empty().then(|| text.into_owned())
+    let mut text = errors.is_empty().then(|| text.into_owned())?;
+    // A name such as "Werkraum e.V." ends its sentence itself.
+    for (_, value) in variables
+        .iter()
+        .filter(|(_, it)| it.len() > 1 && it.ends_with('.'))
+    {
+        text = text.replace(&format!("{value}."), value);
+    }
+    Some(text)
 }
 
 /// The name of one value of a set, such as `("status", "pending_payment")`. Without a message for
@@ -64,7 +77,7 @@ pub fn name_of(set: &str, value: &str) -> String {
 pub fn translated(id: &str, english: &str) -> String {
     find(id, &[]).unwrap_or_else(|| match Language::current() {
         Language::PSEUDO => language::accented(english).into_owned(),
-        _ => english.to_owned(),
+        _ => surroundings::reworded(english).into_owned(),
     })
 }
 

@@ -7,23 +7,6 @@ use crate::members::Row;
 /// The ledger keeps 4096 bytes, of which the encryption and the encoding take some.
 const TEXT_BYTES_MAX: usize = 4_096 - 28 - 13 * 3;
 
-/// As [`PersonalDetails::fields`].
-pub(super) fn fields_mut(it: &mut PersonalDetails) -> [(&'static str, &mut String); 11] {
-    [
-        ("number", &mut it.number),
-        ("name", &mut it.name),
-        ("mail", &mut it.mail),
-        ("phone", &mut it.phone),
-        ("address", &mut it.address),
-        ("born_on", &mut it.born_on),
-        ("iban", &mut it.iban),
-        ("notes", &mut it.notes),
-        ("mandate_id", &mut it.mandate_id),
-        ("mandate_signed_on", &mut it.mandate_signed_on),
-        ("account_holder", &mut it.account_holder),
-    ]
-}
-
 /// What the row alone says.
 pub(super) fn of(row: &Row) -> PersonalDetails {
     let day = |day: Option<jiff::civil::Date>| day.map(|day| day.to_string()).unwrap_or_default();
@@ -39,6 +22,10 @@ pub(super) fn of(row: &Row) -> PersonalDetails {
         mandate_id: row.mandate_id.clone(),
         mandate_signed_on: day(row.mandate_signed_on),
         account_holder: row.account_holder.clone(),
+        guardian_name: row.guardian[0].clone(),
+        guardian_mail: row.guardian[1].clone(),
+        guardian_phone: row.guardian[2].clone(),
+        values: row.values.clone(),
         ..PersonalDetails::default()
     };
     details.tidied()
@@ -63,10 +50,13 @@ pub(super) fn merged(
             _ => {}
         }
     }
-    for ((_, value), (_, cell)) in fields_mut(&mut now).into_iter().zip(said.fields()) {
+    for ((_, value), (_, cell)) in now.fields_mut().into_iter().zip(said.fields()) {
         if !cell.is_empty() {
             cell.clone_into(value);
         }
+    }
+    for it in &said.values {
+        now.set_value(&it.field_id, it.value.clone());
     }
     if now.iban.is_empty() && !std::mem::take(&mut now.mandate_signed_on).is_empty() {
         remarks.push(t!("members-mandate-lacks-iban"));
@@ -86,5 +76,10 @@ pub(super) fn replaced<'a>(
 
 pub(super) fn fit(it: &PersonalDetails) -> bool {
     let fields: usize = it.fields().iter().map(|(_, value)| value.len()).sum();
-    fields + it.language.len() + it.before_import.len() <= TEXT_BYTES_MAX
+    let values: usize = it
+        .values
+        .iter()
+        .map(|it| it.field_id.len() + it.value.len() + 9)
+        .sum();
+    values + fields + it.language.len() + it.before_import.len() <= TEXT_BYTES_MAX
 }

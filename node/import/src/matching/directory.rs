@@ -39,9 +39,10 @@ impl Entry {
     /// Whether the import that added them was undone. An applicant who was turned down never joined
     /// either, but has details that no import wrote.
     pub(super) fn is_struck(&self) -> bool {
-        self.membership.standing() == Standing::Left
-            && self.membership.joined_on.is_empty()
-            && (self.details.name.is_empty() || !self.details.before_import.is_empty())
+        self.membership.is_merged()
+            || self.membership.standing() == Standing::Left
+                && self.membership.joined_on.is_empty()
+                && (self.details.name.is_empty() || !self.details.before_import.is_empty())
     }
 }
 
@@ -51,6 +52,8 @@ pub(super) struct Directory {
     by_number: BTreeMap<String, MemberId>,
     by_name: BTreeMap<String, BTreeSet<MemberId>>,
     families: BTreeMap<MemberId, BTreeSet<MemberId>>,
+    /// By email address, and by each value of the club's own fields, in lower case.
+    by_alias: BTreeMap<String, BTreeSet<MemberId>>,
     /// The numbers and names of all rows. Who has a row of their own is not meant by another.
     listed: BTreeSet<(String, String)>,
     /// The highest number at the end of a member id.
@@ -142,6 +145,16 @@ impl Directory {
             if one.standing().has_ended() && entry.details == PersonalDetails::default() {
                 self.erased.insert(one.joined_on.clone());
             }
+            let values = entry.details.values.iter().map(|it| &it.value);
+            for alias in values
+                .chain([&entry.details.mail])
+                .filter(|it| !it.is_empty())
+            {
+                self.by_alias
+                    .entry(alias.to_lowercase())
+                    .or_default()
+                    .insert(id.clone());
+            }
             if !entry.details.number.is_empty() {
                 self.by_number
                     .insert(number(&entry.details.number), id.clone());
@@ -189,6 +202,17 @@ impl Directory {
             .get(text)
             .or_else(|| self.with_number(text))
             .or_else(by_name)
+    }
+
+    /// The one person who has the name, the email address or the nickname of an account at a bar.
+    pub(super) fn holder(&self, row: &Row) -> Option<&Entry> {
+        let found = [
+            self.by_name.get(&name_key(&row.name)),
+            self.by_alias.get(&row.mail.to_lowercase()),
+            self.by_alias.get(&row.name.to_lowercase()),
+        ];
+        let ids = found.into_iter().flatten().find(|ids| ids.len() == 1)?;
+        self.by_id.get(ids.first()?)
     }
 
     pub(super) fn pays_for_others(&self, id: &MemberId) -> bool {

@@ -2,7 +2,10 @@
 //!
 //! An empty cell never changes anything.
 
+mod households;
 mod ids;
+mod report;
+mod terms;
 
 pub use ids::{can_be_enrolled, unknown_ids};
 
@@ -10,18 +13,16 @@ use std::collections::BTreeSet;
 
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::{
-    AccountOpen, Club, FobAdd, MemberId, Membership, MembershipSet, MembershipTerms,
-    MembershipView, PersonalDetails, Refusal,
+    AccountOpen, Club, FobAdd, MemberId, Membership, MembershipSet, MembershipView,
+    PersonalDetails, Refusal,
 };
-use dctrl_ui::{features::dues, format::date, terminal::safe::shortened, text};
+use dctrl_ui::{format::date, terminal::safe::shortened, text};
 
 use super::directory::{Directory, Entry};
 use super::{Effect, Outcome, balances::Balances, details, fobs::Fobs, name_key, undo::Before};
+use crate::members::Row;
 use crate::words::{joined, key, shown};
-use crate::{folded, members::Row};
 
-/// How far from today the ledger lets billing begin.
-const BILLED_DAYS_MAX: i64 = 366;
 /// How much of a name an outcome repeats.
 const NAME_CHARS_MAX: usize = 100;
 
@@ -34,8 +35,11 @@ pub struct Importer<'c> {
     pub today: Day,
     /// The plan for new members whose row names none.
     pub plan: Option<String>,
-    /// The first day to bill. The default is the start of each plan's next period.
+    /// The first day to bill for rows that do not say what has been paid. The default is the start of
+    /// each plan's next period.
     pub billed_from: Option<String>,
+    /// The default is the start of the current period instead.
+    pub is_unpaid: bool,
     /// The current time, which identifies the import. 0 if the protocol version cannot undo imports.
     pub import_ms: u64,
 }
@@ -157,6 +161,14 @@ fn remember(before: &Entry, now: &mut PersonalDetails, actions: &Actions) -> Opt
         kept.details = replaced
             .map(|(name, old)| (name.into(), old.into()))
             .collect();
+        let earlier = now
+            .values
+            .iter()
+            .map(|it| (it, before.details.value(&it.field_id)));
+        kept.values = earlier
+            .filter(|(it, old)| it.value != *old)
+            .map(|(it, old)| (it.field_id.clone(), old.to_owned()))
+            .collect();
     }
     kept.fobs
         .extend(actions.fobs.iter().map(|add| hex::encode(&add.fob_id)));
@@ -184,7 +196,8 @@ impl Importer<'_> {
     ) -> Vec<(Outcome, Actions)> {
         let mut directory = Directory::of(present);
         directory.expect(rows);
-        let mut rows: Vec<&Row> = rows.iter().collect();
+        let is_new = |row: &Row| matches!(directory.find("", &details::of(row)), Ok(None));
+        let mut rows = households::with_payers(rows, self.today, is_new);
         rows.sort_by_cached_key(|row| has_payer(row));
         let plan_row = |row: &Row| {
             let mut id = MemberId::NONE;
@@ -199,7 +212,7 @@ impl Importer<'_> {
             let name = shortened(&row.name, NAME_CHARS_MAX);
             (Outcome::new(row.line, effect, id, &name, reason), actions)
         };
-        rows.into_iter().map(plan_row).collect()
+        rows.iter().map(AsRef::as_ref).map(plan_row).collect()
     }
 
     fn plan_row(
@@ -216,11 +229,10 @@ impl Importer<'_> {
         let mut now = details::merged(&said, &before.details, &mut remarks);
         now.remember_address(&before.details, self.import_ms);
         let set = self.wanted(row, &named, directory, (&before, &now), &mut remarks)?;
-        let changed: Vec<String> = details::replaced(&now, &before.details)
-            .map(|(name, _)| text::name_of("column", name))
-            .chain((set.terms != before.membership.terms).then(|| t!("partner-terms")))
-            .collect();
-        let changed = changed.join(", ");
+        let changed = report::changes(self.club, directory, &before, &now, set.terms.as_ref());
+        if row.is_account && now.name != row.name {
+            remarks.push(t!("move-in-account-of", name = now.name));
+        }
         if let Some(line) = before.line.filter(|_| !changed.is_empty()) {
             let why = t!(
                 "members-line-is-same-person",
@@ -250,7 +262,7 @@ impl Importer<'_> {
             _ if before.membership.standing().runs() => (Effect::Change, changed.clone()),
             _ => {
                 entry.membership.joined_on.clone_from(&set.joined_on);
-                let terms = dues::terms(self.club, &entry.membership);
+                let terms = report::terms(self.club, directory, set.terms.as_ref());
                 let day = date::day(&set.billed_from);
                 (Effect::Add, t!("members-from", terms = terms, day = day))
             }
@@ -276,6 +288,21 @@ impl Importer<'_> {
         directory: &Directory,
         extras: &Extras,
     ) -> Result<(PersonalDetails, String, Entry), Skipped> {
+        if row.is_account {
+            match directory.holder(row) {
+                Some(entry) => {
+                    return Ok((PersonalDetails::default(), String::new(), entry.clone()));
+                }
+                // Somebody whose nickname is not recognised would otherwise be billed a second time.
+                None if self.plan.is_none() => {
+                    return Err((
+                        Effect::Unclear,
+                        t!("move-in-account-unknown", option = "--plan"),
+                    ));
+                }
+                None => {}
+            }
+        }
         let (mut said, mut named) = (details::of(row), row.id.to_lowercase());
         // Our own export has the ids as numbers once columns are deleted from it.
         if named.is_empty() && said.number.contains('-') && directory.has(&said.number) {
@@ -375,7 +402,7 @@ impl Importer<'_> {
             ..MembershipSet::default()
         };
         if !was.standing().runs() {
-            faults.extend(self.begin(row, was, &mut set, remarks).err());
+            faults.extend(self.begin(row, (directory, was), &mut set, remarks).err());
         }
         if let Some(terms) = &set.terms {
             let checked = dctrl_ledger::query::check_membership(&set);
@@ -391,89 +418,10 @@ impl Importer<'_> {
         if faults.is_empty() {
             Ok(set)
         } else {
-            Err((Effect::Cannot, faults.join(" ")))
+            Err((
+                Effect::Cannot,
+                joined(faults.iter().map(|it| it.trim_end_matches('.')), "; "),
+            ))
         }
-    }
-
-    /// Sets the first day to bill to the one that the ledger will take.
-    fn begin(
-        &self,
-        row: &Row,
-        was: &Membership,
-        set: &mut MembershipSet,
-        remarks: &mut Vec<String>,
-    ) -> Result<(), String> {
-        let plan = set
-            .terms
-            .as_ref()
-            .and_then(|terms| self.club.plan(&terms.plan_id));
-        let next = plan.map_or(self.today.first(1), |plan| plan.period(self.today).end);
-        let asked = self.billed_from.as_deref().map_or(Some(next), Day::parse);
-        let asked = asked.ok_or_else(|| {
-            let typed = shown(self.billed_from.as_deref().unwrap_or_default());
-            t!("error-is-not-day-write", typed = typed)
-        })?;
-        let first = [&set.joined_on, &was.next_on].map(|day| Day::parse(day));
-        let first = first.into_iter().flatten().fold(asked, Day::max);
-        set.billed_from = first.to_string();
-        // Nothing is billed before the day of joining, and who joins on the first day that is
-        // billed would count as a newcomer.
-        let is_assumed = set.joined_on.is_empty() && first < self.today;
-        if is_assumed {
-            set.joined_on = first.plus(-1).to_string();
-        }
-        if is_assumed || !row.joined_within.is_empty() {
-            remarks.push(t!(
-                "members-counts-as-joined",
-                day = date::day(&set.joined_on)
-            ));
-        }
-        if self.today.until(first).abs() > BILLED_DAYS_MAX {
-            return Err(t!(
-                "members-billing-is-too-far",
-                day = date::day(&set.billed_from)
-            ));
-        }
-        Ok(())
-    }
-
-    fn terms(
-        &self,
-        row: &Row,
-        directory: &Directory,
-        before: &Membership,
-    ) -> Result<MembershipTerms, String> {
-        let (mut terms, plans) = (before.terms.clone().unwrap_or_default(), &self.club.plans);
-        terms.reduction_percent = row.reduction_percent.unwrap_or(terms.reduction_percent);
-        if !row.groups.is_empty() && row.groups != terms.groups {
-            terms.groups = super::group_ids(&row.groups);
-        }
-        if has_payer(row) {
-            let payer = directory
-                .named(&row.payer)
-                .map(|member| &member.membership)
-                .filter(|member| member.standing().runs() && member.payer_id().is_empty());
-            let payer =
-                payer.ok_or_else(|| t!("members-is-not-one-member", payer = shown(&row.payer)))?;
-            (terms.plan_id, terms.payer_id) = (String::new(), payer.member_id.clone());
-        } else if !row.plan.is_empty() || before.terms.is_none() {
-            let only = plans
-                .first()
-                .filter(|_| plans.len() == 1)
-                .map(|plan| &plan.id);
-            let named = Some(&row.plan)
-                .filter(|cell| !cell.is_empty())
-                .or(self.plan.as_ref())
-                .or(only);
-            let named = named.ok_or_else(|| t!("members-it-names-no-plan", option = "--plan"))?;
-            let plan = self.club.plan(named).or_else(|| {
-                plans
-                    .iter()
-                    .find(|plan| [folded(&plan.id), folded(&plan.name)].contains(&folded(named)))
-            });
-            let plan = plan.ok_or_else(|| t!("members-club-has-no-plan", name = shown(named)))?;
-            (terms.plan_id, terms.payer_id) = (plan.id.clone(), MemberId::NONE);
-        }
-        Ok(terms)
     }
 }

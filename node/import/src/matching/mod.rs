@@ -85,7 +85,8 @@ pub fn group_ids(names: &[String]) -> Vec<String> {
 }
 
 /// The form in which names are compared. `Müller, Jörg` and `JOERG MUELLER` have the same key.
-fn name_key(name: &str) -> String {
+#[must_use]
+pub fn name_key(name: &str) -> String {
     let name = folded(name);
     let mut words: Vec<&str> = name
         .split(|sign: char| !sign.is_alphanumeric())

@@ -13,7 +13,7 @@ use dctrl_proto::v1::{
 use serde::{Deserialize, Serialize};
 
 use super::directory::{Directory, Entry};
-use super::{Effect, Outcome, details, members::PlannedAction};
+use super::{Effect, Outcome, members::PlannedAction};
 
 /// Marks a member whose `before_import` lists the fobs that an undo has blocked. Unlike a lost fob,
 /// the corrected list may give those out again.
@@ -25,6 +25,9 @@ const UNDONE_MS: u64 = 1;
 pub(super) struct Before {
     /// The earlier values of the fields that were changed.
     pub(super) details: BTreeMap<String, String>,
+    /// The same for the club's own fields, by id.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub(super) values: BTreeMap<String, String>,
     /// Missing for somebody who was no member.
     pub(super) terms: Option<MembershipTerms>,
     /// The ids of the fobs that were given out, in hexadecimal.
@@ -272,10 +275,13 @@ impl Undo<'_> {
             .require_terms(self.club, &one.member_id, &terms)?;
         self.directory.add(Entry::of(one, Some(terms.clone())));
         let mut earlier: PersonalDetails = view.details.clone().unwrap_or_default();
-        for (name, value) in details::fields_mut(&mut earlier) {
+        for (name, value) in earlier.fields_mut() {
             if let Some(replaced) = before.details.get(name) {
                 value.clone_from(replaced);
             }
+        }
+        for (id, value) in before.values {
+            earlier.set_value(&id, value);
         }
         let mut set = MembershipSet {
             member_id: one.member_id.clone(),

@@ -4,32 +4,39 @@ use std::collections::BTreeMap;
 
 use dctrl_proto::{
     calendar::Day,
-    v1::{DuesInvoice, MembershipView, Sats},
+    v1::{DuesInvoice, MemberField, MemberFieldKind, MembershipView, Sats},
 };
 use dctrl_ui::csv::{Dialect, Field};
 use dctrl_ui::format::money;
 
 const HEADINGS: &str = "member_id number name mail phone address born_on iban notes plan \
     reduction_percent payer groups joined_on left_on standing reference open_sats mandate_id \
-    mandate_signed_on account_holder open_amount";
+    mandate_signed_on account_holder open_amount guardian_name guardian_mail \
+                        guardian_phone";
 /// These details came later, and follow the others so that those keep their places.
 const MANDATE_FIELDS: usize = 3;
+const GUARDIAN_FIELDS: usize = 3;
 
 /// Writes the members as CSV for a spreadsheet.
 #[must_use]
-pub fn export(all: &[MembershipView], separator: u8) -> String {
-    let headings: Vec<&str> = HEADINGS.split(' ').collect();
+pub fn export(all: &[MembershipView], own: &[MemberField], separator: u8) -> String {
+    let headings: Vec<&str> = HEADINGS
+        .split(' ')
+        .chain(own.iter().map(|it| &*it.label))
+        .collect();
     Dialect {
         spreadsheet: true,
         separator,
     }
     .table(
         &headings,
-        all.iter().filter(|view| !view.is_blank()).map(row),
+        all.iter()
+            .filter(|view| !view.is_blank())
+            .map(|view| row(view, own)),
     )
 }
 
-fn row(view: &MembershipView) -> Vec<Field> {
+fn row(view: &MembershipView, own: &[MemberField]) -> Vec<Field> {
     let (one, details) = (
         view.membership.clone().unwrap_or_default(),
         view.details.clone().unwrap_or_default(),
@@ -47,6 +54,7 @@ fn row(view: &MembershipView) -> Vec<Field> {
                 _ => Field::text(text),
             }),
     );
+    let guardian = cells.split_off(cells.len() - GUARDIAN_FIELDS);
     let mandate = cells.split_off(cells.len() - MANDATE_FIELDS);
     cells.extend([
         Field::text(terms.plan_id),
@@ -61,6 +69,11 @@ fn row(view: &MembershipView) -> Vec<Field> {
     ]);
     cells.extend(mandate);
     cells.push(owed(&view.open));
+    cells.extend(guardian);
+    cells.extend(own.iter().map(|it| match it.kind() {
+        MemberFieldKind::Date => day(details.value(&it.id)),
+        _ => Field::text(details.value(&it.id)),
+    }));
     cells
 }
 

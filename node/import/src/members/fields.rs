@@ -89,7 +89,8 @@ pub(super) const FOB: Field = Field::best(
 );
 pub(super) const BALANCE: Field = Field::best(
     "balance",
-    "balance openingbalance accountbalance guthaben kontostand tegoed",
+    "balance openingbalance accountbalance guthaben kontostand tegoed wallet \
+     guthabenkonto portemonnaie cartera",
 );
 pub(super) const NOTES: Field = Field::all(
     "notes",
@@ -101,7 +102,8 @@ pub(super) const PLAN: Field = Field::best(
     "plan",
     "plan membershipplan membershiptype membershiplevel membership tier tarif beitragsart \
      beitragsgruppe beitragsklasse mitgliedsart mitgliedschaft formule lidmaatschap tarifa \
-     beitragsgruppebezeichnung beitragsbezeichnung beitragssatz",
+     beitragsgruppebezeichnung beitragsbezeichnung beitragssatz subscription abonnement \
+     suscripcion",
 );
 pub(super) const PAYER: Field = Field::best(
     "payer",
@@ -137,7 +139,7 @@ pub(super) const LEFT_ON: Field = Field::best(
 pub(super) const STANDING: Field = Field::best(
     "standing",
     "standing membershipstatus memberstatus mitgliedsstatus status statut estado active aktiv \
-     isactive",
+     isactive email>state",
 );
 /// Any entry in these columns puts a membership in doubt.
 pub(super) const ENDED: Field = Field::all(
@@ -163,6 +165,35 @@ pub(super) const ACCOUNT_HOLDER: Field = Field::best(
     "accountholder accountowner bankaccountowner kontoinhaber kontoinhaberin \
      abweichenderkontoinhaber titulaireducompte rekeninghouder titulardelacuenta",
 );
+
+pub(super) const PAID_UNTIL: Field = Field::best(
+    "paid_until",
+    "paiduntil paidthrough paidthru paidupto duespaiduntil subscriptionenddate bezahltbis \
+     beitragbezahltbis enddatumdesabonnements payejusquau datedefindelabonnement betaaldtot \
+     pagadohasta fechadefindesuscripcion",
+);
+/// The first day that has not been paid for.
+pub(super) const RENEWAL_DUE: Field = Field::best(
+    "renewal_due",
+    "renewaldue renewaldate nextbillingdate naechstefaelligkeit",
+);
+/// What the other program says is unpaid. It is only reported.
+pub(super) const DEBT: Field = Field::best("debt", "balancedue arrears beitragsrueckstand");
+pub(super) const HOUSEHOLD: Field = Field::best(
+    "household",
+    "householdid familyid memberbundleidoremail bundleid household haushalt familiennummer",
+);
+pub(super) const HOUSEHOLD_ROLE: Field = Field::best("household_role", "memberrole householdrole");
+pub(super) const GUARDIAN_NAME: Field = Field::best(
+    "guardian_name",
+    "guardianname guardian parentname erziehungsberechtigter erziehungsberechtigte sorgeberechtigte",
+);
+pub(super) const GUARDIAN_MAIL: Field = Field::best(
+    "guardian_mail",
+    "guardianmail guardianemail parentemail emaileltern",
+);
+pub(super) const GUARDIAN_PHONE: Field =
+    Field::best("guardian_phone", "guardianphone parentphone telefoneltern");
 
 pub(super) const ALL: &[Field] = &[
     ID,
@@ -196,6 +227,14 @@ pub(super) const ALL: &[Field] = &[
     MANDATE_ID,
     MANDATE_SIGNED_ON,
     ACCOUNT_HOLDER,
+    PAID_UNTIL,
+    RENEWAL_DUE,
+    DEBT,
+    HOUSEHOLD,
+    HOUSEHOLD_ROLE,
+    GUARDIAN_NAME,
+    GUARDIAN_MAIL,
+    GUARDIAN_PHONE,
 ];
 
 /// A list needs at least one of these.

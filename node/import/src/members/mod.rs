@@ -3,18 +3,29 @@
 
 mod export;
 mod fields;
+mod own;
 mod row;
 mod status;
 mod vcard;
 
-use dctrl_proto::calendar::Day;
+use dctrl_proto::{
+    calendar::Day,
+    v1::{FieldValue, MemberField},
+};
 use dctrl_ui::terminal::safe::shortened;
 use jiff::civil::Date;
 
 use crate::table::{Table, is_footer};
 use crate::words::joined;
-use crate::{Options, SheetError, columns::Field, dates::Calendar, records::Record};
+use crate::{
+    Options, SheetError,
+    columns::Field,
+    dates::Calendar,
+    programs::{self, Converted},
+    records::Record,
+};
 pub use export::export;
+pub use own::own_field;
 
 /// How much of a row that is skipped a note repeats.
 const NOTE_CHARS_MAX: usize = 400;
@@ -83,6 +94,20 @@ pub struct Row {
     pub mandate_signed_on: Option<Date>,
     /// Whose account the IBAN is.
     pub account_holder: String,
+    /// A minor's guardian: the name, the email address and the phone.
+    pub guardian: [String; 3],
+    /// The values for the club's own fields.
+    pub values: Vec<FieldValue>,
+    /// The first day for which they have not paid.
+    pub unpaid_from: Option<Date>,
+    /// What the list says they owe, as it is written.
+    pub debt: String,
+    /// It is the same in the rows of one household.
+    pub household: String,
+    /// The list says that they pay for their household.
+    pub heads_household: bool,
+    /// The row is an account at a bar, and its name may be a nickname.
+    pub is_account: bool,
     /// What was left out of the row, which can be imported all the same.
     pub remarks: Vec<String>,
     /// All that is wrong with this row, without its line.
@@ -96,21 +121,40 @@ impl Row {
     }
 }
 
-/// Reads CSV, a workbook or vCards. Fails unless a column has names, numbers, ids or email
-/// addresses.
+/// Reads CSV, a workbook, vCards, or a file of MemberMatters, strichliste or revbank. Fails unless a
+/// column has names, numbers, ids or email addresses.
 pub fn read(bytes: &[u8], options: &Options) -> Result<List, SheetError> {
-    use fields::*;
+    read_with(bytes, options, &[])
+}
 
-    let mut table = table(bytes, &[WHO], options)?;
-    let (mut skipped, rows): (Vec<_>, _) = std::mem::take(&mut table.rows)
-        .into_iter()
-        .partition(|row| row.marks.is_hidden || is_footer(row) || table.is_heading(row));
+/// The same, and fills each of a club's own fields from the column of its name.
+pub fn read_with(bytes: &[u8], options: &Options, own: &[MemberField]) -> Result<List, SheetError> {
+    use fields::*;
+    let (mut table, is_account) = table(bytes, &[WHO], options)?;
+    let (mut skipped, rows): (Vec<_>, _) =
+        std::mem::take(&mut table.rows)
+            .into_iter()
+            .partition(|row| {
+                row.marks.is_hidden || (is_footer(row) && !is_account) || table.is_heading(row)
+            });
     table.rows = rows;
     skipped.append(&mut table.footers);
     table.spread();
-    let days = table.every(&[BORN_ON, JOINED_ON, LEFT_ON, MANDATE_SIGNED_ON]);
-    let calendar = Calendar::of(days, options);
-    let row = |record| row::read(&table, record, &calendar, options.today);
+    let days = table.every(&[
+        BORN_ON,
+        JOINED_ON,
+        LEFT_ON,
+        MANDATE_SIGNED_ON,
+        PAID_UNTIL,
+        RENEWAL_DUE,
+    ]);
+    let columns = own::Columns::of(&table, own);
+    let calendar = Calendar::of(days.chain(columns.days(&table)), options);
+    let row = |record| {
+        let mut row = row::read(&table, record, &calendar, options.today);
+        columns.fill(&mut row, record, &calendar);
+        Row { is_account, ..row }
+    };
     let title = Some(table.first_line()).filter(|line| *line > 1);
     let title = title.map(|line| t!("members-lines-above-are-not", line = line));
     let unheaded = table
@@ -125,7 +169,11 @@ pub fn read(bytes: &[u8], options: &Options) -> Result<List, SheetError> {
     };
     Ok(List {
         rows: table.rows.iter().map(row).collect(),
-        ignored: table.ignored(),
+        ignored: table
+            .ignored()
+            .into_iter()
+            .filter(|it| own_field(own, it).is_none())
+            .collect(),
         notes: title
             .into_iter()
             .chain(unheaded)
@@ -134,17 +182,39 @@ pub fn read(bytes: &[u8], options: &Options) -> Result<List, SheetError> {
     })
 }
 
-fn table(bytes: &[u8], needed: &[&[Field]], options: &Options) -> Result<Table, SheetError> {
+/// The table, and whether its rows are accounts at a bar.
+fn table(
+    bytes: &[u8],
+    needed: &[&[Field]],
+    options: &Options,
+) -> Result<(Table, bool), SheetError> {
     let text = crate::text(bytes)?;
-    if vcard::is_vcard(&text) {
-        let (text, lines) = vcard::table(&text)?;
-        let mut table = Table::read(text, fields::ALL, needed, options)?;
-        for record in table.rows.iter_mut().chain(&mut table.footers) {
-            let line = lines.get(record.line.saturating_sub(2));
-            record.line = line.copied().unwrap_or(record.line);
-        }
-        return Ok(table);
+    let converted = match vcard::is_vcard(&text) {
+        true => vcard::table(&text).map(|(csv, lines)| {
+            Some(Converted {
+                csv,
+                lines,
+                has_accounts: false,
+            })
+        })?,
+        false => programs::members(&text)?,
+    };
+    let Some(mut converted) = converted else {
+        return Ok((sheet(text, needed, options)?, false));
+    };
+    let mut table = Table::read(
+        std::mem::take(&mut converted.csv),
+        fields::ALL,
+        needed,
+        options,
+    )?;
+    for record in table.rows.iter_mut().chain(&mut table.footers) {
+        record.line = converted.origin(record.line);
     }
+    Ok((table, converted.has_accounts))
+}
+
+fn sheet(text: String, needed: &[&[Field]], options: &Options) -> Result<Table, SheetError> {
     let table = Table::read(text.clone(), fields::ALL, needed, options)?;
     let readings = table.readings();
     let find = |header: &str| {
@@ -156,9 +226,12 @@ fn table(bytes: &[u8], needed: &[&[Field]], options: &Options) -> Result<Table, 
     let has_ids = find("member_id")
         .is_some_and(|it| find("open_sats").is_some() || it.example.parse::<f64>().is_err());
     // In Wild Apricot a balance is what the member owes.
-    let has_debts = find("User ID").and(find("Membership level")).is_some();
+    let has_debts = find("User ID")
+        .and(find("Membership level"))
+        .and(find("Balance"))
+        .is_some();
     let mut more = options.clone();
-    for (applies, field, header) in [(has_ids, "id", "member_id"), (has_debts, "balance", "")] {
+    for (applies, field, header) in [(has_ids, "id", "member_id"), (has_debts, "debt", "Balance")] {
         let is_chosen = |(name, other): &(String, String)| {
             name == field || (!header.is_empty() && other.eq_ignore_ascii_case(header))
         };
@@ -183,7 +256,7 @@ pub fn fields() -> Vec<&'static str> {
 pub fn columns(bytes: &[u8], options: &Options) -> crate::Columns {
     let table = table(bytes, &[fields::WHO], options).or_else(|_| table(bytes, &[], options));
     crate::Columns {
-        readings: table.map(|table| table.readings()).unwrap_or_default(),
+        readings: table.map(|(table, _)| table.readings()).unwrap_or_default(),
         fields: fields(),
     }
 }

@@ -4,7 +4,9 @@ use jiff::civil::Date;
 
 use super::status::{self, Status};
 use super::{Row, fields::*};
-use crate::words::{code, distinct, folded, has_digit, is_among, joined, key, one_line, shown};
+use crate::words::{
+    code, distinct, folded, has_digit, is_among, joined, key, mentions, one_line, shown,
+};
 use crate::{SheetError, columns::Field, dates::Calendar, numbers, records::Record, table::Table};
 
 const NAMES: &[Field] = &[NAME, FIRST_NAME, MIDDLE_NAME, LAST_NAME];
@@ -64,6 +66,7 @@ pub(super) fn read(table: &Table, record: &Record, calendar: &Calendar, today: D
         faults: Vec::from_iter(table.overflow(record).or_else(|| merged(table, record))),
         ..Row::default()
     };
+    read_household_and_debt(&mut row, &cell);
     if status == Status::Unclear {
         row.unclear_status = cell(STANDING).into();
     }
@@ -103,6 +106,24 @@ pub(super) fn read(table: &Table, record: &Record, calendar: &Calendar, today: D
         row.faults.push(t!("row-row-has-no-name"));
     }
     row
+}
+
+fn read_household_and_debt<'a>(row: &mut Row, cell: &dyn Fn(Field) -> &'a str) {
+    row.guardian =
+        [GUARDIAN_NAME, GUARDIAN_MAIL, GUARDIAN_PHONE].map(|field| one_line(meant(cell(field))));
+    row.debt = meant(cell(DEBT)).into();
+    // A tick says that somebody has a household, but not which.
+    if !is_among(&key(cell(HOUSEHOLD)), YES) {
+        row.household = number(meant(cell(HOUSEHOLD))).to_lowercase();
+    }
+    row.heads_household = mentions(cell(HOUSEHOLD_ROLE), "administrator coordinator head payer");
+    // Fab-manager lists everybody who has an account.
+    if is_among(
+        &key(&row.plan),
+        "withoutsubscriptions ohneabonnement sansabonnement sinsuscripciones",
+    ) {
+        row.unclear_status.clone_from(&row.plan);
+    }
 }
 
 /// A family may share a plan or a last name, but not the whole name or an opening balance.
@@ -146,6 +167,10 @@ fn days<'a>(
         row.has_left = true;
     } else {
         row.left_on = day(LEFT_ON, Calendar::day);
+    }
+    row.unpaid_from = day(PAID_UNTIL, Calendar::day).and_then(|day| day.tomorrow().ok());
+    if row.unpaid_from.is_none() && key(cell(RENEWAL_DUE)) != "never" {
+        row.unpaid_from = day(RENEWAL_DUE, Calendar::day);
     }
     row.mandate_signed_on = day(MANDATE_SIGNED_ON, Calendar::past_day);
     for (field, day) in [

@@ -34,8 +34,8 @@ pub(super) fn read(cell: &str) -> Status {
         mentions(text, GONE) && consists_of(text, &fits)
     };
     let is_member = consists_of(main, &|word| is_among(word, MEMBER));
-    // The second is the word of our own export.
-    if cell.is_empty() || folded(cell) == "pending payment" {
+    // These are the words of our own export, and of Wild Apricot.
+    if cell.is_empty() || ["pending payment", "pending renewal"].contains(&&*folded(cell)) {
         Status::Member
     } else if is_gone(main) {
         Status::Gone

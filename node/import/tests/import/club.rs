@@ -26,7 +26,7 @@ fn club() -> Club {
     };
     Club {
         site_id: "lab".into(),
-        plans: vec![plan("full"), plan("half")],
+        plans: vec![plan("full"), plan("half"), plan("family")],
         ..Default::default()
     }
 }
@@ -65,6 +65,7 @@ impl Lab {
         };
         extras.free_ids.retain(|id| id.starts_with("new"));
         let importer = Importer {
+            is_unpaid: false,
             club: &club,
             today,
             plan: Some("full".into()),

@@ -16,6 +16,7 @@ mod member_doubts;
 mod member_formats;
 mod member_undo;
 mod members;
+mod other_programs;
 mod typed;
 
 fn options() -> dctrl_import::Options {

@@ -36,6 +36,7 @@ fn plan_import(list: &str, present: &[MembershipView]) -> Vec<(Outcome, Option<P
     )
     .unwrap();
     Importer {
+        is_unpaid: false,
         club: &club,
         today,
         plan: None,
@@ -119,7 +120,7 @@ fn the_same_list_again_and_the_own_export_change_nothing() {
     );
     for separator in *b",;" {
         let again = plan_import(
-            &dctrl_import::members::export(&imported(), separator),
+            &dctrl_import::members::export(&imported(), &[], separator),
             &imported(),
         );
         assert_eq!(again.len(), 3);

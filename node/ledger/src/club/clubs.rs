@@ -18,7 +18,7 @@ pub(crate) mod personal;
 pub(crate) mod query;
 mod records;
 pub(crate) mod release;
-mod terms;
+pub(crate) mod terms;
 
 use dctrl_proto::v1::{Club, ClubPage, MemberId, Membership, Offer, Refusal, SiteId};
 
@@ -134,6 +134,15 @@ fn count(state: &dyn StateRead, site_id: &SiteId) -> u32 {
     tables::read(state, &text(COUNTS, site_id)).unwrap_or_default()
 }
 
+fn require_unmerged(membership: &Membership) -> Result<(), Refusal> {
+    ensure(!membership.is_merged(), || {
+        precond(
+            "membership.merged",
+            "This entry was merged into another one. Use that instead.",
+        )
+    })
+}
+
 /// A member's record as it is at this club, or as it would begin there.
 fn at(
     state: &dyn StateRead,
@@ -143,6 +152,7 @@ fn at(
     let before = club_records::membership(state, member_id).ok();
     if let Some(before) = &before {
         if before.site_id == site_id {
+            require_unmerged(before)?;
             return Ok(before.clone());
         }
         ensure(
@@ -171,6 +181,7 @@ fn at(
         ..
     } = before.unwrap_or_default();
     let former: Membership = tables::read(state, &former(site_id, member_id)).unwrap_or_default();
+    require_unmerged(&former)?;
     // The federation's next number may be that of a member whom this club has imported.
     let reference_number = match former.reference_number {
         0 => last_reference(state, site_id).map_or(0, |last| last + 1),

@@ -123,13 +123,21 @@ impl Entrance {
         if members::find(state, member_id)
             .is_none_or(|one| !members::suspension::is_active_at(state, &one, &self.machine.site))
         {
-            Err(Verdict::Suspended)
-        } else if !roles.iter().any(|role| is_admin_role(role))
-            && club_records::require_unlocked(state, member_id, &self.machine.site).is_err()
-        {
-            Err(Verdict::Locked)
-        } else {
-            Ok(times)
+            return Err(Verdict::Suspended);
+        }
+        if roles.iter().any(|role| is_admin_role(role)) {
+            return Ok(times);
+        }
+        let site_id = &self.machine.site;
+        match club_records::membership(state, member_id) {
+            Ok(one) if club_records::is_locked_at(state, &one, site_id) => Err(Verdict::Locked),
+            Ok(one)
+                if one.is_on_pause
+                    && crate::identity::sites::is_within(state, site_id, &one.site_id) =>
+            {
+                Err(Verdict::Suspended)
+            }
+            _ => Ok(times),
         }
     }
 

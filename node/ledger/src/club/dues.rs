@@ -13,22 +13,25 @@ mod actions {
 }
 mod audit;
 pub(crate) mod chain;
+mod dated;
 mod dunning;
 pub(crate) mod in_currency;
 pub(crate) mod invoices;
 pub(crate) mod issue;
 pub(crate) mod keys;
 pub(crate) mod money;
+pub(crate) mod rebilling;
 pub(crate) mod status;
+mod upcoming;
 
 use dctrl_proto::account::books;
 use dctrl_proto::calendar::{Day, Zone};
-use dctrl_proto::v1::{Club, DuesInvoice, MemberId, Membership};
+use dctrl_proto::v1::{Club, DuesInvoice, MemberId, Membership, SiteId};
 
 use crate::club::clubs;
 use crate::core::deadlines::Queue;
 use crate::core::feature::Feature;
-use crate::core::scope::Scope;
+use crate::core::scope::{Change, Scope};
 use crate::core::{clock, tables};
 use crate::identity::club_records;
 
@@ -147,6 +150,9 @@ impl File {
 
     /// Issues, collects, reminds and locks what is due, and keeps it all.
     pub(crate) fn close(mut self, scope: &mut Scope<'_>) {
+        let before = scope
+            .has(Change::DatedChanges)
+            .then(|| dated::follow_terms(scope, &mut self));
         money::collect(scope, &mut self);
         while (!self.has_leapt && issue::next(scope, &mut self))
             || in_currency::collect(scope, &mut self)
@@ -154,6 +160,9 @@ impl File {
             money::collect(scope, &mut self);
         }
         status::end_in_time(scope, &mut self);
+        if let Some(before) = &before {
+            dated::advance(scope, &mut self, before);
+        }
         if self.membership.standing().has_ended() {
             money::waive_fees(scope, &mut self);
         }
@@ -202,4 +211,11 @@ pub(crate) fn review(scope: &mut Scope<'_>, member_id: &MemberId) {
 /// The same in one of the next blocks.
 pub(crate) fn review_soon(scope: &mut Scope<'_>, membership: &Membership) {
     schedule(scope, membership, Some(0));
+}
+
+/// The same for everybody on a club's list.
+pub(crate) fn review_club_soon(scope: &mut Scope<'_>, site_id: &SiteId) {
+    for one in club_records::memberships(scope, site_id) {
+        review_soon(scope, &one);
+    }
 }

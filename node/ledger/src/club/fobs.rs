@@ -12,6 +12,7 @@ mod account;
 pub(crate) mod authority;
 pub(crate) mod keys;
 pub(crate) mod lost_blocks;
+pub(crate) mod merge;
 pub(crate) mod query;
 
 pub(crate) use account::{charged, for_machine, pays_from_account};

@@ -134,6 +134,38 @@ fn admit_opened(
     Ok(Admitted { work, ..admitted })
 }
 
+/// Accepts any signature, for trying out an action that nobody has signed yet.
+pub(crate) struct Unsigned;
+
+impl Signatures for Unsigned {
+    fn hold(&self, claims: &[crate::Claim<'_>]) -> Vec<bool> {
+        vec![true; claims.len()]
+    }
+}
+
+impl Unsigned {
+    pub(crate) fn action(key: &[u8], body: &[u8]) -> SignedAction {
+        SignedAction {
+            body: body.to_vec(),
+            key: key.to_vec(),
+            signature: vec![0; 64],
+        }
+    }
+}
+
+/// Runs an encoded action as if the holder of `key` had signed it. The scope must be thrown away.
+pub(crate) fn run_unsigned(scope: &mut Scope<'_>, key: &[u8], body: &[u8]) -> Result<(), Refusal> {
+    for envelope in open(scope, &[Rc::new(Unsigned::action(key, body))], &Unsigned) {
+        let envelope = envelope?;
+        let caller = Caller::identify(scope, &envelope)?;
+        let kind = registry::find(&envelope.body.name, scope.protocol_version())?;
+        scope.within(budget::ACTION, |scope| {
+            kind.run(scope, &caller, &envelope.body.payload)
+        })??;
+    }
+    Ok(())
+}
+
 /// Dry-runs an action, and returns its result and the work that it took.
 fn measure(
     scope: &mut Scope<'_>,

@@ -7,8 +7,8 @@
 use dctrl_proto::action::Description;
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
-    Condition, Decision, Genesis, Machine, MachineHeartbeat, MachineId, MachineReport, MemberId,
-    OpenDecision, Passage, Payment, Recovery, Refusal, Sats, SignedSats, SiteId, TabView,
+    Condition, Decision, Genesis, Machine, MachineHeartbeat, MachineId, MachineReport, MemberEvent,
+    MemberId, OpenDecision, Passage, Payment, Recovery, Refusal, Sats, SignedSats, SiteId, TabView,
 };
 
 use crate::StateRead;
@@ -105,6 +105,8 @@ pub(crate) struct Feature {
     pub(crate) grant_ended: fn(&mut Scope<'_>, &str, &str),
     /// A member's data at some sites was erased. From protocol version 2 on.
     pub(crate) member_erased: fn(&mut Scope<'_>, &MemberId, &Reaches<'_>),
+    /// Somebody has changed a member's roles, status or details, which belongs in their history.
+    pub(crate) member_changed: fn(&mut Scope<'_>, MemberEvent),
     /// `site.set` has created a site.
     pub(crate) site_created: fn(&mut Scope<'_>, &SiteId),
     /// The agreed bitcoin tip has changed. Called after the recount of payments has started.
@@ -251,6 +253,7 @@ impl Feature {
         node_removed: |_, _| {},
         grant_ended: |_, _, _| {},
         member_erased: |_, _, _| {},
+        member_changed: |_, _| {},
         site_created: |_, _| {},
         tip_moved: |_| {},
         vend_payment_changed: |_, _, _| {},

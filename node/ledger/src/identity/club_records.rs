@@ -131,17 +131,24 @@ pub(crate) fn require_unlocked(
     member_id: &MemberId,
     site_id: &SiteId,
 ) -> Result<(), Refusal> {
-    let is_locked = membership(state, member_id).is_ok_and(|one| {
-        let operator_id = || responsibility::for_site(state, &one.site_id);
-        one.standing() == Standing::Locked
-            && responsibility::reaches(state, &operator_id(), site_id)
-    });
+    let is_locked =
+        membership(state, member_id).is_ok_and(|one| is_locked_at(state, &one, site_id));
     ensure(!is_locked, || {
         denied(
             "member.locked",
             "Your tab is locked for unpaid dues. Pay them, and it is open at once.",
         )
     })
+}
+
+/// The same test for a membership that has been read.
+pub(crate) fn is_locked_at(state: &dyn StateRead, one: &Membership, site_id: &SiteId) -> bool {
+    one.standing() == Standing::Locked
+        && responsibility::reaches(
+            state,
+            &responsibility::for_site(state, &one.site_id),
+            site_id,
+        )
 }
 
 /// Refuses money for who is not billed themselves: it would not reach their family's invoice.

@@ -18,7 +18,9 @@ pub(crate) mod suspension;
 pub(crate) use holding::{KEYS_MAX, all_keys, require_room, require_unheld, save};
 
 use dctrl_proto::action::Role;
-use dctrl_proto::v1::{Genesis, Member, MemberId, MemberStatus, Refusal, SignInState, TabView};
+use dctrl_proto::v1::{
+    Genesis, Member, MemberEvent, MemberId, MemberStatus, Refusal, SignInState, TabView,
+};
 use prost::Message;
 
 use crate::StateRead;
@@ -157,4 +159,11 @@ pub(crate) fn counted_for(state: &dyn StateRead, id: &MemberId) -> MemberId {
     QUOTA
         .holder(state, id)
         .unwrap_or_else(|| super::responsibility::for_member(state, id))
+}
+
+/// Has an entry added to a member's history.
+pub(crate) fn record_change(scope: &mut Scope<'_>, event: &MemberEvent) {
+    for feature in scope.features() {
+        (feature.member_changed)(scope, event.clone());
+    }
 }

@@ -3,16 +3,17 @@
 use dctrl_proto::action::{Description, Readers, Role};
 use dctrl_proto::protocol_version::NEWEST;
 use dctrl_proto::text::{Privacy, TextField, is_clear};
-use dctrl_proto::v1::{Refusal, SignedAction};
+use dctrl_proto::v1::Refusal;
 
 use crate::community::tasks;
+use crate::core::admit::Unsigned;
 use crate::core::caller::Principal;
 use crate::core::personal::{ActionTexts, TextUse};
 use crate::core::{registry, tables};
 use crate::identity::club_records;
 use crate::identity::sites::{groups, rights};
 use crate::vending::prices;
-use crate::{Claim, Signatures, StateRead, admit_all};
+use crate::{StateRead, admit_all};
 
 impl ActionTexts {
     /// Whether the texts belong to a private site that the holder of `key` must not learn of.
@@ -111,18 +112,7 @@ pub fn check(state: &dyn StateRead, action: &Description, payload: &[u8]) -> Res
 /// # Errors
 /// The refusal.
 pub fn dry_run(state: &dyn StateRead, now_ms: u64, key: &[u8], body: &[u8]) -> Result<(), Refusal> {
-    struct Unsigned;
-    impl Signatures for Unsigned {
-        fn hold(&self, claims: &[Claim<'_>]) -> Vec<bool> {
-            vec![true; claims.len()]
-        }
-    }
-    let action = SignedAction {
-        body: body.to_vec(),
-        key: key.to_vec(),
-        signature: vec![0; 64],
-    };
-    admit_all(state, now_ms, &[action], &Unsigned)
+    admit_all(state, now_ms, &[Unsigned::action(key, body)], &Unsigned)
         .into_iter()
         .try_for_each(|verdict| verdict.map(drop))
 }

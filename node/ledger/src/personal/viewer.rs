@@ -92,6 +92,12 @@ impl Viewer {
         }
         let (id, owner) = (&self.member_id, key.owner());
         let site_id = texts::site_of_key(state, key);
+        if readers.only_board {
+            return self
+                .sites
+                .iter()
+                .any(|row| row.site_id == site_id && permits(&row.roles, Permission::Resolve));
+        }
         // Without a club every operator's vault has the key anyway.
         if self.is_officer && club_records::nearest(state, &site_id).is_none() {
             return true;
@@ -115,6 +121,10 @@ impl Viewer {
                 .iter()
                 .any(|row| row.site_id == site_id && permits(&row.roles, Permission::Read))
         };
+        let is_own_duplicate = || {
+            let own = membership();
+            own.site_id == site_id && own.merged_member_ids.contains(&owner.member_id)
+        };
         let is_member = || {
             rights::belongs(state, id, &site_id)
                 || Some(membership())
@@ -137,7 +147,7 @@ impl Viewer {
         };
         owner.member_id == id
             || readers.member_ids.contains(id)
-            || (readers.staff && is_staff())
+            || (readers.staff && (is_staff() || is_own_duplicate()))
             || (site_id == texts::site_of(state, &owner) && is_among_members())
             || (!readers.list_id.is_empty() && tasks::texts::has_list(state, &readers.list_id, id))
             || (readers.is_list_name && has_named_list())

@@ -164,7 +164,7 @@ impl<'a> Listing<'a> {
     }
 
     pub(crate) fn export_button(&self) -> Markup {
-        parts::link(&t!("common-export"), &self.admin.link(&[("format", "csv")]))
+        html! { a class="act third" href=(self.admin.link(&[("format", "csv")])) { (t!("common-export")) } }
     }
 
     /// The line above the table: `filters`, and a search field with this label.

@@ -80,6 +80,7 @@ async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let content = html! {
         (crate::server::hand_over::invitation(&admin))
         (first_steps(&admin, has_members).await?)
+        (own_address(&admin).await?)
         @if let Some(month) = months.last().filter(|_| admin.club().is_some()) { (figures(&admin, &people, month)) }
         div class="columns" {
             (parts::card(&t!("overview-needs-you"), &html! {}, &needs))
@@ -188,6 +189,19 @@ fn figures(admin: &Admin, people: &People, month: &Month) -> Markup {
     }
 }
 
+/// Reminds a member of the board whom no email can reach.
+async fn own_address(admin: &Admin) -> Result<Markup, Refusal> {
+    if admin.club().is_none() || !admin.can(Permission::People) || !admin.site().has_mail {
+        return Ok(html! {});
+    }
+    let view = admin.membership(&admin.member.id, false).await?.view;
+    Ok(
+        html! { @if !view.and_then(|it| it.person).is_some_and(|it| it.has_mail()) {
+            p class="note" { a href="/me/details" { (t!("to-do-own-address")) } ". " (t!("to-do-own-address-why")) }
+        } },
+    )
+}
+
 fn chart(admin: &Admin, months: &[Month]) -> Markup {
     /// The height of the tallest bar, in the picture's units.
     const HEIGHT: i64 = 130;
@@ -199,12 +213,20 @@ fn chart(admin: &Admin, months: &[Month]) -> Markup {
     if most == 0 {
         return html! {};
     }
+    // The scale ends at a round amount whose half is round too.
+    let step = 2 * 10_i64.pow((most / 2).max(1).ilog10());
+    let most = (most - 1).saturating_add(step) / step * step;
     let scaled = |units: i64| i128::from(units.max(0)) * i128::from(HEIGHT) / i128::from(most);
     let said = months
         .iter()
         .map(|month| format!("{}: {}", month.name, admin.money(month.dues + month.sales)));
     let picture = html! {
-        svg class="bars" viewBox="0 0 360 150" role="img" aria-label=(said.collect::<Vec<_>>().join("; ")) {
+        svg class="bars" viewBox="-75 -10 435 160" role="img" aria-label=(said.collect::<Vec<_>>().join("; ")) {
+            @for units in [0, most / 2, most] {
+                @let y = i128::from(HEIGHT) - scaled(units);
+                line x1="0" x2="360" y1=(y) y2=(y) {}
+                text class="scale" x="-5" y=(y + 4) { (admin.money(units)) }
+            }
             @for (at, month) in months.iter().enumerate() {
                 @let (x, dues, sales) = (at * 60 + 4, scaled(month.dues), scaled(month.sales));
                 rect class="part-0" x=(x) y=(i128::from(HEIGHT) - dues) width="52" height=(dues) {}

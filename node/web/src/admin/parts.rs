@@ -82,3 +82,17 @@ pub(crate) fn empty(text: &str, buttons: &Markup) -> Markup {
 pub(crate) fn facts(all: &[(String, String)]) -> Markup {
     html! { dl { @for (name, value) in all.iter().filter(|(_, value)| !value.is_empty()) { dt { (name) } dd { (value) } } } }
 }
+
+/// Folds rare or grave buttons away.
+pub(crate) fn more(buttons: &Markup) -> Markup {
+    html! {
+        @if !buttons.0.is_empty() {
+            details class="rare" { summary { (t!("common-more-actions")) } div class="acts" { (buttons) } }
+        }
+    }
+}
+
+/// Says why something was refused.
+pub(crate) fn fault(refusal: &dctrl_proto::v1::Refusal) -> Markup {
+    html! { p class="fault" role="alert" { (dctrl_ui::text::refusal(refusal)) } }
+}

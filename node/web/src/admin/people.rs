@@ -1,11 +1,12 @@
 //! The people of a site with their names, for lists and pickers.
 
+use dctrl_import::matching::name_key;
 use std::{collections::BTreeSet, sync::Arc};
 
 use dctrl_api::{DirectoryChanges, DirectoryEntry};
 use dctrl_proto::v1::{
-    DuesInvoice, Fob, ListNodesRequest, MemberId, MembershipView, Refusal, SignedSats, SiteAccount,
-    Standing, dctrl_server::Dctrl,
+    DuesInvoice, Fob, ListNodesRequest, MemberId, MembershipView, PersonalDetails, Refusal,
+    SignedSats, SiteAccount, Standing, dctrl_server::Dctrl,
 };
 use dctrl_ui::{
     features::names::Names,
@@ -40,6 +41,8 @@ pub(crate) struct Person {
     pub(crate) sort_key: String,
     /// What a search finds them by, in lower case and without accents.
     pub(crate) words: String,
+    /// Equal for all spellings of their name.
+    pub(crate) name_key: String,
 }
 
 impl Person {
@@ -50,11 +53,12 @@ impl Person {
         let name = full_name.filter(|name| !name.is_empty()).or(name);
         let name = name.unwrap_or_else(|| entry.id.to_string());
         let mut words = vec![name.clone(), entry.id.to_string()];
-        words.extend(
-            view.details
-                .iter()
-                .flat_map(|it| [it.mail.clone(), it.number.clone()]),
-        );
+        words.extend(view.details.iter().flat_map(|it| {
+            [&it.mail, &it.number, &it.guardian_name]
+                .into_iter()
+                .chain(it.values.iter().map(|it| &it.value))
+                .cloned()
+        }));
         words.extend(
             view.membership
                 .iter()
@@ -62,6 +66,7 @@ impl Person {
         );
         Self {
             sort_key: sort_key(&name),
+            name_key: name_key(&name),
             words: plain(&words.join(" ")),
             id: entry.id,
             name,
@@ -85,6 +90,14 @@ impl Person {
             .unwrap_or_default()
     }
 
+    pub(crate) fn is_waiting(&self) -> bool {
+        self.view.membership.iter().any(|it| it.is_waiting)
+    }
+
+    pub(crate) fn is_on_pause(&self) -> bool {
+        self.view.membership.iter().any(|it| it.is_on_pause)
+    }
+
     pub(crate) fn email(&self) -> &str {
         self.view
             .details
@@ -102,6 +115,12 @@ impl Person {
     }
 
     pub(crate) fn status_tag(&self) -> (Tone, String) {
+        if self.is_waiting() {
+            return (Tone::Plain, t!("status-waiting-list"));
+        }
+        if self.is_on_pause() && self.status() == Standing::Active {
+            return (Tone::Plain, t!("status-on-pause"));
+        }
         let tone = match self.status() {
             Standing::Active => Tone::Good,
             Standing::Locked | Standing::Suspended | Standing::Banned => Tone::Bad,
@@ -201,6 +220,25 @@ impl People {
         self.listed.is_empty()
     }
 
+    /// Those who may be this person. A family often shares an email address, but not a first name.
+    pub(crate) fn twins(&self, details: &PersonalDetails) -> impl Iterator<Item = &Person> {
+        let key = name_key(&details.name);
+        let first_name = |name: &str| name_key(name.split(' ').next().unwrap_or_default());
+        self.all().filter(move |one| {
+            one.view.details.as_ref().is_some_and(|it| {
+                let shares_email =
+                    !it.mail.is_empty() && it.mail.eq_ignore_ascii_case(&details.mail);
+                let is_alike = one.name_key == key
+                    || (shares_email && first_name(&it.name) == first_name(&details.name));
+                is_alike
+                    && one.view.membership.is_some()
+                    && (it.born_on.is_empty()
+                        || details.born_on.is_empty()
+                        || it.born_on == details.born_on)
+            })
+        })
+    }
+
     /// Those of the club's members.
     pub(crate) fn views(&self) -> impl Iterator<Item = &MembershipView> + Clone {
         let all = self.listed.iter().chain(&self.others);
@@ -226,17 +264,33 @@ impl People {
     }
 
     /// A picker's options: everybody whose membership has not ended. Namesakes get their email
-    /// address or id added.
+    /// address or their payment reference added.
     pub(crate) fn options(&self) -> Vec<(String, String)> {
         let present: Vec<&Person> = self.all().filter(|one| !one.status().has_ended()).collect();
         let namesakes = present.chunk_by(|one, next| one.name == next.name);
-        let option = |one: &Person, is_unique| match (is_unique, one.email()) {
-            (true, _) => (one.id.to_string(), one.name.clone()),
-            (_, "") => (one.id.to_string(), format!("{} ({})", one.name, one.id)),
-            (_, email) => (one.id.to_string(), format!("{} ({email})", one.name)),
+        let option = |one: &Person, all: &[&Person]| {
+            let is_shared = || {
+                all.iter()
+                    .filter(|it| it.email() == one.email())
+                    .nth(1)
+                    .is_some()
+            };
+            let words = match one.email() {
+                _ if all.len() == 1 => one.name.clone(),
+                email if !email.is_empty() && !is_shared() => format!("{} ({email})", one.name),
+                _ => format!(
+                    "{} ({})",
+                    one.name,
+                    one.view
+                        .membership
+                        .as_ref()
+                        .map_or(one.id.to_string(), |it| it.reference())
+                ),
+            };
+            (one.id.to_string(), words)
         };
         namesakes
-            .flat_map(|all| all.iter().map(move |one| option(one, all.len() == 1)))
+            .flat_map(|all| all.iter().map(move |one| option(one, all)))
             .collect()
     }
 

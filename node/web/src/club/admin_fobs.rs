@@ -204,16 +204,28 @@ async fn give(admin: &Admin, people: &People, fobs: &[Held<'_>]) -> Result<Marku
         (parts::link(&t!("admin-fobs-look-again"), &admin.here()))
         @if fob_key::find(admin).await.is_some() { (by_number.dialog(&t!("admin-fobs-enter-number"), &title, &t!("admin-fobs-give"))) }
     };
+    let (blocked, new): (Vec<_>, Vec<_>) = unknown
+        .iter()
+        .partition(|(_, one)| issued.contains_key(&one.fob_id));
+    let list = |seen: &[&(String, dctrl_proto::v1::Passage)]| {
+        html! {
+            div class="list" { @for (reader, entry) in seen.iter().take(UNKNOWN_MAX) {
+                @let time = admin.time(entry.time_ms);
+                @let form = admin.form::<FobAdd>(json!({"site_id": admin.site_id, "member_id": member, "fob_id": hex::encode(&entry.fob_id)}));
+                @let form = form.note(t!("admin-fobs-go-on-only-if", time = time)).fields(&[""], &choices);
+                @let blocked = issued.get(&entry.fob_id);
+                    @let what = blocked.map_or_else(|| t!("admin-fobs-new-fob"), |fob| t!("admin-fobs-blocked-fob-of", name = people.names.of(&fob.member_id)));
+                    @let (form, opener) = if blocked.is_some() { (form, t!("admin-fobs-give-again")) } else { (form.main(), t!("admin-fobs-give-it-to-member")) };
+                (parts::row(&what, &format!("{reader}, {time}"), &form.dialog(&opener, &title, &t!("admin-fobs-give"))))
+            } }
+        }
+    };
     let content = html! {
         p { (t!("admin-fobs-hold-new-fob-to")) }
-        div class="list" { @for (reader, entry) in unknown.iter().take(UNKNOWN_MAX) {
-            @let time = admin.time(entry.time_ms);
-            @let form = admin.form::<FobAdd>(json!({"site_id": admin.site_id, "member_id": member, "fob_id": hex::encode(&entry.fob_id)}));
-            @let form = form.note(t!("admin-fobs-go-on-only-if", time = time)).fields(&[""], &choices).main();
-            @let blocked = issued.get(&entry.fob_id);
-                @let what = blocked.map_or_else(|| t!("admin-fobs-new-fob"), |fob| t!("admin-fobs-blocked-fob-of", name = people.names.of(&fob.member_id)));
-                (parts::row(&what,  &format!("{reader}, {time}"), &form.dialog(&t!("admin-fobs-give-it-to-member"), &title, &t!("admin-fobs-give"))))
-        } }
+        (list(&new))
+        @if !blocked.is_empty() && admin.can(Permission::People) {
+            details class="rare" { summary { (t!("admin-fobs-blocked-seen")) } (list(&blocked)) }
+        }
     };
     Ok(parts::card(&title, &buttons, &content))
 }

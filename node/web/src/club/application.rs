@@ -13,7 +13,10 @@ use dctrl_host::clock::now_ms;
 use dctrl_http::{Client, problem};
 use dctrl_proto::{
     member_key::opaque_member_id,
-    v1::{ClubReply, MemberId, MembershipRequest, PersonalDetails, Refusal, SiteId},
+    v1::{
+        Acceptance, Club, ClubDocument, ClubReply, MemberId, MembershipRequest, PersonalDetails,
+        Refusal, SiteId,
+    },
 };
 use dctrl_ui::{
     components::form,
@@ -23,9 +26,9 @@ use dctrl_ui::{
 use dctrl_vault::sign_in::{AccountEmail, EmailReason};
 use maud::{Markup, html};
 use serde::{Deserialize, Serialize};
-use serde_json::json;
 
 use super::public_page::{path, show};
+use super::{documents, own_fields};
 use crate::{
     AppState, Site,
     common::{
@@ -36,7 +39,7 @@ use crate::{
         posted_form::{PostedForm, require_same_origin},
     },
     forms::{self, Choices},
-    identity::{everyday, session::CookieJar, sign_in::by_email, ticket},
+    identity::{everyday, personal_data, session::CookieJar, sign_in::by_email, ticket},
 };
 
 const PURPOSE: &str = "application";
@@ -44,6 +47,16 @@ const PURPOSE: &str = "application";
 const LINK_MS: u64 = 48 * 60 * 60 * 1000;
 /// Longer first names are cut, where other members see them.
 const FIRST_NAME_CHARS_MAX: usize = 32;
+
+/// The details that the form asks for besides the name and the email address.
+const OPTIONAL: [&str; 6] = [
+    "phone",
+    "address",
+    "born_on",
+    "guardian_name",
+    "guardian_mail",
+    "guardian_phone",
+];
 
 register! {
     public("/club/{site}/apply", get(page).post(send));
@@ -58,6 +71,10 @@ struct Application {
     plan_id: String,
     details: PersonalDetails,
     sent_ms: u64,
+    #[serde(default)]
+    chosen_amount: u64,
+    #[serde(default)]
+    documents: Vec<Acceptance>,
 }
 
 /// Why nobody can apply at this node, if that is so.
@@ -89,7 +106,7 @@ fn form_page(
         t!("application-become-member"),
     );
     let typed = |name| posted.map_or("", |posted| posted.text(name));
-    let optional = json!({"phone": typed("phone"), "address": typed("address")});
+    let optional = serde_json::Value::from_iter(OPTIONAL.map(|name| (name, typed(name))));
     let plans = Vec::from_iter(
         club.plans
             .iter()
@@ -103,7 +120,14 @@ fn form_page(
                 label { (t!("application-full-name")) input name="name" value=(typed("name")) autocomplete="name" required; }
                 label { (t!("members-email-address")) input name="mail" type="email" value=(typed("mail")) autocomplete="email" required; }
                 label { (t!("common-plan")) (forms::select("plan", &plans, typed("plan"), false, true)) }
-                (forms::inputs("PersonalDetails", &["phone", "address"], &optional, &Choices::default()))
+                @if club.plans.iter().any(|it| it.is_minimum) { (form::amount(&t!("price-your-amount"), "amount", typed("amount"))) }
+                (forms::inputs("PersonalDetails", &OPTIONAL[..3], &optional, &Choices::default()))
+                (personal_data::guardian_inputs(&optional))
+                @for it in &club.fields {
+                    (own_fields::input(it, posted.and_then(|posted| own_fields::typed(it, posted)).unwrap_or_default(), it.is_required))
+                }
+                @for it in club.agreements() { (documents::checkbox(&club, it, posted.is_some_and(|posted| accepts(posted, it)))) }
+                @if reply.page.iter().any(|it| it.is_full) { p { (t!("waiting-club-is-full")) } }
                 p class="quiet" { (t!("application-clubs-staff-can-read")) }
                 div class="acts" { button class="act" { (t!("my-dues-apply")) } }
             }
@@ -129,21 +153,52 @@ async fn page(
     ))
 }
 
+fn accepts(posted: &PostedForm, document: &ClubDocument) -> bool {
+    let (name, value) = documents::answer(document);
+    posted.text(&name) == value
+}
+
+/// Refuses a form that lacks a guardian, a required field or a tick.
+fn require_complete(
+    club: &Club,
+    posted: &PostedForm,
+    details: &PersonalDetails,
+) -> Result<(), Refusal> {
+    if details.is_minor(club.clocks().day(now_ms()))
+        && (details.guardian_name.is_empty() || details.guardian_mail.is_empty())
+    {
+        return Err(invalid(t!("guardian-fill-in")));
+    }
+    if let Some(field) = club
+        .fields
+        .iter()
+        .find(|it| it.is_required && details.value(&it.id).is_empty())
+    {
+        return Err(invalid(t!("forms-fill-in", label = field.label)));
+    }
+    match club.agreements().find(|it| !accepts(posted, it)) {
+        Some(it) => Err(invalid(t!("legal-accept-first", title = it.title))),
+        None => Ok(()),
+    }
+}
+
 fn read(reply: &ClubReply, posted: &PostedForm) -> Result<Application, Refusal> {
     let club = reply.club.clone().unwrap_or_default();
-    let typed = PersonalDetails {
+    let mut typed = PersonalDetails {
         name: posted.text("name").to_owned(),
         mail: posted.text("mail").to_owned(),
         language: Language::current().code().to_owned(),
         ..PersonalDetails::default()
     };
-    let optional = forms::read("PersonalDetails", posted, &PersonalDetails::default())?;
-    let details = PersonalDetails {
-        phone: optional.phone,
-        address: optional.address,
-        ..typed
+    for (name, value) in typed
+        .fields_mut()
+        .into_iter()
+        .filter(|(name, _)| OPTIONAL.contains(name))
+    {
+        posted.text(name).clone_into(value);
     }
-    .tidied();
+    own_fields::read(&club.fields, posted, &mut typed)?;
+    let details = typed.tidied();
     if !details.name.contains(char::is_alphanumeric) || details.mail.is_empty() {
         return Err(invalid(t!("application-fill-in-your-name")));
     }
@@ -151,7 +206,22 @@ fn read(reply: &ClubReply, posted: &PostedForm) -> Result<Application, Refusal> 
     let plan = club
         .plan(posted.text("plan"))
         .ok_or_else(|| invalid(t!("application-choose-one-of-plans")))?;
+    require_complete(&club, posted, &details)?;
+    let amount = Some(posted.text("amount").trim()).filter(|it| !it.is_empty());
+    let amount = amount
+        .map_or(Ok(plan.amount), |it| {
+            dctrl_ui::parse::amount(&club.currency, club.decimals, it)
+        })
+        .map_err(invalid)?;
+    if amount < plan.amount || (amount > plan.amount && !plan.is_minimum) {
+        return Err(invalid(t!(
+            "price-does-not-fit",
+            plan = dues::plan(&club, plan)
+        )));
+    }
     Ok(Application {
+        chosen_amount: if amount > plan.amount { amount } else { 0 },
+        documents: club.agreements().map(ClubDocument::acceptance).collect(),
         member_id: opaque_member_id(&fresh_request_id()),
         plan_id: plan.id.clone(),
         site_id: club.site_id,
@@ -295,6 +365,8 @@ async fn submit(site: &Site, application: Application, key: &[u8]) -> Result<Clu
         site_id,
         plan_id,
         details,
+        chosen_amount,
+        documents,
         ..
     } = application;
     let club = site.public_club(site_id.clone()).await?;
@@ -322,6 +394,8 @@ async fn submit(site: &Site, application: Application, key: &[u8]) -> Result<Clu
         name,
         details,
         key: key.to_vec(),
+        chosen_amount,
+        documents,
     })
     .await?;
     Ok(club)

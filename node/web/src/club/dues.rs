@@ -38,16 +38,6 @@ register! {
     member_history(10, |admin, profile| Box::pin(member_history(admin, profile)));
 }
 
-/// What a plan costs, such as `€23.50 a month`.
-pub(super) fn price(admin: &Admin, plan: &DuesPlan) -> String {
-    let amount = admin.money(plan.amount);
-    match plan.months {
-        1 => t!("dues-month", amount = amount),
-        12 => t!("dues-year", amount = amount),
-        months => t!("dues-for-months", amount = amount, months = months),
-    }
-}
-
 pub(super) fn invoice_tag(invoice: &DuesInvoice) -> (Tone, String) {
     match invoice.state() {
         DuesState::Paid => (Tone::Good, t!("dues-paid")),
@@ -106,7 +96,7 @@ async fn page(admin: Admin) -> Result<Response, ErrorPage> {
 
     let buttons = html! { (details) @if has_open { (listing.export_button()) } };
     let content = html! {
-        (plans(&admin, club, &people))
+        (plans(&admin, club, &people, admin.has_dated_changes().await?))
         @if !has_open {
             p class="quiet" { (t!("dues-no-invoice-is-open")) }
         } @else {
@@ -174,7 +164,7 @@ fn listing<'a, 'p>(admin: &'a Admin, open: impl Iterator<Item = Open<'p>>) -> Li
     )
 }
 
-fn plans(admin: &Admin, club: &Club, people: &People) -> Markup {
+fn plans(admin: &Admin, club: &Club, people: &People, is_dated: bool) -> Markup {
     let manages = admin.can(Permission::Manage);
     let form = |plan: Option<&DuesPlan>| {
         let id = plan.map_or("", |plan| &plan.id);
@@ -183,8 +173,24 @@ fn plans(admin: &Admin, club: &Club, people: &People) -> Markup {
             .hidden("plan", id)
             .hidden("seen", forms::version(&plan))
     };
-    let fields =
-        |plan: Option<&DuesPlan>| forms::inputs("DuesPlan", &[""], &json!(plan), &admin.choices());
+    let fields = |plan: Option<&DuesPlan>, has_price: bool| {
+        let price: &[&str] = if has_price {
+            &["amount", "months", "family_amount"]
+        } else {
+            &[]
+        };
+        let newer: &[&str] = if is_dated {
+            &["is_", "from_anniversary", "has_no_vote"]
+        } else {
+            &[]
+        };
+        forms::inputs(
+            "DuesPlan",
+            &[&["name"], price, &["whole_periods"], newer].concat(),
+            &json!(plan),
+            &admin.choices(),
+        )
+    };
     let mut table = Table::new(&[
         t!("common-plan"),
         t!("common-price"),
@@ -200,20 +206,21 @@ fn plans(admin: &Admin, club: &Club, people: &People) -> Markup {
         let name = &plan.name;
         let buttons = html! {
             @if manages {
-                (form(Some(plan)).note(t!("common-change-holds-from-next-invoice")).with(&fields(Some(plan))).dialog(&t!("common-change"), name, &t!("common-save")))
+                @if is_dated && (count > 0 || plan.next_price.is_some()) { (parts::link(&t!("action-club-price"), &format!("/desk/dues/price/{}", plan.id))) }
+                (form(Some(plan)).note(t!("common-change-holds-from-next-invoice")).with(&fields(Some(plan), !is_dated || count == 0)).dialog(&t!("common-change"), name, &t!("common-save")))
                 @if count == 0 {
-                    (form(Some(plan)).hidden("remove", "yes").grave(t!("dues-nobody-is-on-this")).dialog(&t!("common-remove"), &t!("common-remove-name-question", name = name), &t!("common-remove")))
+                    (form(Some(plan)).hidden("remove", "yes").grave(t!("dues-nobody-is-on-this")).quiet().dialog(&t!("common-remove"), &t!("common-remove-name-question", name = name), &t!("common-remove")))
                 }
             }
         };
         table.row([
-            name.into(),
-            price(admin, plan).into(),
+            Cell::from(name).with_html(html! { (name) @if plan.is_hidden { " " (parts::tag(Tone::Plain, &t!("price-hidden"))) } }),
+            dues::prices(club, plan).into(),
             count.to_string().into(),
             parts::buttons_cell(&buttons),
         ]);
     }
-    let add = html! { @if manages { (form(None).with(&fields(None)).main().dialog(&t!("dues-add-plan"), &t!("dues-add-plan"), &t!("common-save"))) } };
+    let add = html! { @if manages { (form(None).with(&fields(None, true)).main().dialog(&t!("dues-add-plan"), &t!("dues-add-plan"), &t!("common-save"))) } };
     parts::card(
         &t!("dues-plans"),
         &add,

@@ -71,6 +71,15 @@ pub(super) fn quiet_hours(admin: &Admin) -> String {
     t!("email-club-has-quiet-hours", hour = club.quiet_until)
 }
 
+fn own_placeholders(admin: &Admin) -> Markup {
+    let fields = admin
+        .club()
+        .into_iter()
+        .flat_map(|club| club.shown_fields());
+    let all = Vec::from_iter(fields.map(|it| it.placeholder())).join(", ");
+    html! { @if !all.is_empty() { p class="quiet" { (t!("own-fields-placeholders", all = all)) } } }
+}
+
 fn editor(admin: &Admin, news: &MailNews, people: &People) -> Markup {
     let groups = people
         .groups()
@@ -84,6 +93,7 @@ fn editor(admin: &Admin, news: &MailNews, people: &People) -> Markup {
         form method="post" action={(PATH) "?site=" (admin.site_id)} {
             label { (t!("email-to")) (forms::select("group", &groups, &news.group, false, false)) }
             (forms::inputs("MailNews", &[""], &json!(news), &admin.choices()))
+            (own_placeholders(admin))
             div class="acts" { button class=(if news.text.is_empty() { "act" } else { "act second" }) { (t!("email-preview")) } }
         }
     };
@@ -108,7 +118,10 @@ async fn preview(admin: Admin, posted: PostedForm) -> Result<Response, ErrorPage
         subject: news.subject.clone(),
         text: news.text.clone(),
     };
-    let right = match template.check_placeholders() {
+    let right = match template
+        .without_fields(admin.require_club()?)
+        .check_placeholders()
+    {
         Err(refusal) => html! { p class="fault" role="alert" { (text::refusal(&refusal)) } },
         Ok(()) => {
             let mut email = templates::example(&reply, &template, now_ms());
@@ -248,7 +261,8 @@ fn wording(admin: &Admin, reply: &ClubReply) -> Markup {
             admin.form::<MailTemplateSet>(json!({"site_id": admin.site_id, "template": template}));
         let form = form
             .note(t!("email-these-are-filled-in", placeholders = placeholders))
-            .fields(&["template."], &admin.choices());
+            .fields(&["template."], &admin.choices())
+            .with(&own_placeholders(admin));
         let state = if own.is_some() {
             t!("email-your-own-wording")
         } else {

@@ -21,7 +21,7 @@ use dctrl_ui::{
     csv::Field,
     table::{Cell, Table},
 };
-use maud::html;
+use maud::{Markup, html};
 use serde_json::json;
 
 use super::{admin_fobs, fob_key, import_fobs, undo_import, upload};
@@ -40,7 +40,8 @@ use crate::{
     signing::Plan,
 };
 
-const FORMATS: &str = ".csv,.tsv,.txt,.xlsx,.ods,.xls,.vcf,text/csv";
+/// The parameter that says whether the current period has been paid.
+const PAID: &str = "paid";
 
 register! {
     member("/desk/import", with_file(get(page).post(upload::receive)))
@@ -57,6 +58,17 @@ struct Row {
     actions: Actions,
 }
 
+/// What importing a file would do.
+#[derive(Default)]
+struct Review {
+    rows: Vec<Row>,
+    /// About the whole file.
+    notes: Vec<String>,
+    totals: Vec<(String, String)>,
+    /// The longest period, in months, of the new members whose rows do not say what they have paid.
+    unknown_months: u32,
+}
+
 async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let has_plans = !admin.require_club()?.plans.is_empty();
     // The upload reports it if the members cannot be read.
@@ -65,8 +77,9 @@ async fn page(admin: Admin) -> Result<Response, ErrorPage> {
         @if has_plans {
             section {
                 p { (t!("import-save-your-member-list")) }
+                p { (t!("move-in-programs")) }
                 p { (t!("import-you-will-see-what")) }
-                (upload::form(&admin, &t!("import-member-list"), FORMATS))
+                (upload::form(&admin, &t!("import-member-list"), ""))
             }
             (last)
         } @else {
@@ -85,16 +98,13 @@ pub(super) async fn present(admin: &Admin) -> Result<Vec<MembershipView>, Refusa
     Ok(present)
 }
 
-/// Works out each row, and returns them with notes about the whole file.
-async fn rows(
-    admin: &Admin,
-    bytes: &[u8],
-    params: &QueryParams,
-) -> Result<(Vec<Row>, Vec<String>), Refusal> {
+/// Works out each row.
+async fn rows(admin: &Admin, bytes: &[u8], params: &QueryParams) -> Result<Review, Refusal> {
     admin.require(Permission::People)?;
     let (club, today) = (admin.require_club()?, admin.today());
     let options = upload::options(admin, params, &members::fields());
-    let mut list = members::read(bytes, &options).map_err(|error| upload::explain(&error))?;
+    let mut list = members::read_with(bytes, &options, &club.fields)
+        .map_err(|error| upload::explain(&error))?;
     let present = present(admin).await?;
     let (mut extras, mut notes) = (Extras::default(), std::mem::take(&mut list.notes));
     if list.rows.iter().any(|row| !row.fob.is_empty()) {
@@ -119,22 +129,32 @@ async fn rows(
         today,
         plan: chosen("plan"),
         billed_from: chosen("billed_from"),
+        is_unpaid: params.text(PAID) == "no",
         import_ms: if can_undo { now_ms() } else { 0 },
     };
-    let rows = importer
-        .plan(&list.rows, &present, extras)
-        .into_iter()
-        .map(|(outcome, actions)| {
-            let at = list
-                .rows
-                .binary_search_by_key(&outcome.line, |row| row.line);
-            Row {
-                name: at.map(|at| list.rows[at].name.clone()).unwrap_or_default(),
-                outcome,
-                actions,
-            }
+    let planned = importer.plan(&list.rows, &present, extras);
+    let mut review = Review {
+        totals: importer.totals(&list.rows, &planned),
+        notes,
+        ..Review::default()
+    };
+    for (outcome, actions) in planned {
+        let row = &list.rows[list.rows.partition_point(|row| row.line < outcome.line)];
+        let terms = actions.member.as_ref().and_then(|it| it.set.terms.as_ref());
+        if let Some(plan) = terms.and_then(|it| club.plan(&it.plan_id))
+            && outcome.effect == Effect::Add
+            && row.unpaid_from.is_none()
+            && plan.amount > 0
+        {
+            review.unknown_months = review.unknown_months.max(plan.months);
+        }
+        review.rows.push(Row {
+            name: row.name.clone(),
+            outcome,
+            actions,
         });
-    Ok((rows.collect(), notes))
+    }
+    Ok(review)
 }
 
 /// The list's opening balances. `notes` say so if they cannot be imported.
@@ -171,14 +191,51 @@ fn kind(effect: Effect) -> (&'static str, Tone, String) {
     }
 }
 
+impl Review {
+    /// A wrong guess about a longer period than a month would lose the club too much.
+    fn needs_answer(&self, params: &QueryParams) -> bool {
+        self.unknown_months > 1
+            && params.text(PAID).is_empty()
+            && params.text("billed_from").is_empty()
+    }
+
+    /// The totals, next to the question what has been paid in the old system.
+    fn summary(&self, params: &QueryParams) -> Markup {
+        let answers = [
+            ("yes".to_owned(), t!("move-in-paid-yes")),
+            ("no".to_owned(), t!("move-in-paid-no")),
+        ];
+        let question = html! {
+            form method="get" {
+                @for (name, value) in params.pairs().filter(|(name, _)| ![PAID, "billed_from"].contains(name)) { (form::hidden(name, value)) }
+                @if self.needs_answer(params) { p class="note" { (t!("move-in-answer-first")) } }
+                label { (t!("move-in-paid")) (forms::select(PAID, &answers, params.text(PAID), false, true)) }
+                (form::day(&t!("import-first-day-to-bill"), "billed_from", params.text("billed_from")))
+                div class="acts" { button.act.second[!self.needs_answer(params)] { (t!("move-in-answer")) } }
+            }
+        };
+        html! {
+            @for note in &self.notes { p class="note" { (note) } }
+            div class="columns" {
+                (parts::card(&t!("move-in-totals"), &html! {}, &parts::facts(&self.totals)))
+                @if self.unknown_months > 0 || !params.text("billed_from").is_empty() { (parts::card(&t!("move-in-what-is-paid"), &html! {}, &question)) }
+            }
+        }
+    }
+}
+
 async fn review(admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorPage> {
     let (file, params) = (upload::find(&admin, &id)?, &admin.params);
-    let columns = members::columns(
+    let mut columns = members::columns(
         &file.bytes,
         &upload::options(&admin, params, &members::fields()),
     );
+    let own = &admin.require_club()?.fields;
+    columns
+        .readings
+        .retain(|it| it.field.is_some() || members::own_field(own, &it.header).is_none());
     let read = rows(&admin, &file.bytes, params).await;
-    let rows = read.as_ref().map_or(&[][..], |(rows, _)| rows);
+    let rows = read.as_ref().map_or(&[][..], |it| &it.rows);
     let table = table(rows, params.text("show"));
     let count_of = |filter| {
         rows.iter()
@@ -200,11 +257,11 @@ async fn review(admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorP
         .hidden("query", params.with(&[]));
     let buttons = html! {
         (parts::link(&t!("common-cancel"), "/desk/members"))
-        @if count > 0 { (run.main().inline(&t!("import-import-members", count = count))) }
+        @if count > 0 && !read.iter().any(|it| it.needs_answer(params)) { (run.main().inline(&t!("import-import-members", count = count))) }
     };
     let more = html! {
         label { (t!("import-plan-for-rows-that")) (forms::select("plan", &admin.choices().plans, params.text("plan"), true, false)) }
-        (form::day(&t!("import-first-day-to-bill"), "billed_from", params.text("billed_from")))
+        @for name in [PAID, "billed_from"] { (form::hidden(name, params.text(name))) }
         (import_fobs::kept(params))
     };
     let fobs = import_fobs::card(&admin, &file.bytes).await;
@@ -212,7 +269,7 @@ async fn review(admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorP
     let content = html! {
         @match &read {
             Err(refusal) => p class="fault" role="alert" { (dctrl_ui::text::refusal(refusal)) },
-            Ok((_, notes)) => { @for note in notes { p class="note" { (note) } } }
+            Ok(review) => (review.summary(params)),
         }
         @if count_of("problem") > 0 {
             p class="fault" { (t!("import-rows-cannot-be-imported", count = count_of("problem"))) }
@@ -228,7 +285,7 @@ async fn review(admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorP
 
 async fn run(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
     let file = upload::find(&admin, posted.text("upload"))?;
-    let (rows, _) = rows(
+    let Review { rows, .. } = rows(
         &admin,
         &file.bytes,
         &QueryParams::parse(posted.text("query")),

@@ -16,7 +16,7 @@ use dctrl_ui::{
 use maud::{Markup, html};
 use serde_json::json;
 
-use super::invite;
+use super::{documents, invite, own_fields};
 use crate::{
     admin::{
         Admin,
@@ -33,6 +33,9 @@ use crate::{
     signing::Plan,
 };
 
+/// The switch that adds somebody although they look like a duplicate.
+const NAMESAKE: &str = "namesake";
+
 register! {
     member("/desk/members", get(page)).help("club/members")
         .menu(Group::People, 10, || t!("menu-members"), Admin::may_read);
@@ -42,12 +45,14 @@ register! {
 /// A filter's value in the query, its name, and whom it shows.
 type Filter = (&'static str, String, fn(&Person) -> bool);
 
-fn filters() -> [Filter; 8] {
+fn filters() -> [Filter; 10] {
     [
         ("", t!("common-all"), |one| !one.status().has_ended()),
         ("applied", t!("members-applications"), |one| {
-            one.status() == Standing::Applied
+            one.status() == Standing::Applied && !one.is_waiting()
         }),
+        ("waiting", t!("status-waiting-list"), Person::is_waiting),
+        ("paused", t!("status-on-pause"), Person::is_on_pause),
         ("owing", t!("members-owe-money"), |one| one.owes() > 0),
         ("late", t!("dues-past-due"), |one| {
             matches!(one.status(), Standing::Grace | Standing::Overdue)
@@ -82,11 +87,25 @@ async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let is_shown = chosen.unwrap_or(&filters[0]).2;
     let manages = admin.club().is_some() && admin.can(Permission::People);
     if admin.params.text("format") == "import" {
-        return Ok(full_export(&people));
+        return Ok(full_export(&admin, &people));
     }
+    let own = own_fields::Filter::of(&admin);
+    let lacked = admin.club().and_then(|club| {
+        club.agreements()
+            .find(|it| it.id == admin.params.text("lacks"))
+    });
+    let passes = |one: &Person| {
+        own.passes(one.view.details.as_ref())
+            && lacked.is_none_or(|it| {
+                one.view
+                    .membership
+                    .iter()
+                    .any(|one| documents::lacks(one, it))
+            })
+    };
     let listing = listing(
         &admin,
-        people.all().filter(|one| is_shown(one)),
+        people.all().filter(|one| is_shown(one) && passes(one)),
         manages,
         &rates,
     );
@@ -97,10 +116,11 @@ async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let counts =
         (filters.iter().zip(counts)).map(|((value, name, _), count)| (*value, name.clone(), count));
     let buttons = html! {
-        @if manages { (invite::all(&admin, &people)) (parts::link(&t!("common-roles"), "/desk/people"))
-            (parts::link(&t!("members-import"), "/desk/import")) }
+        @if manages { (invite::all(&admin, &people)) a class="act third" href="/desk/people" { (t!("common-roles")) }
+            a class="act third" href="/desk/import" { (t!("members-import")) } }
+        @if admin.club().is_some() { a class="act third" href="/desk/voters" { (t!("voters-title")) } }
         (listing.export_button())
-        @if manages { (add_form(&admin)) } @else if admin.is("operator") { (parts::link(&t!("members-add-member"), "/desk/people")) }
+        @if manages { (add_form(&admin, &people)) } @else if admin.is("operator") { (parts::link(&t!("members-add-member"), "/desk/people")) }
     };
     let content = html! {
         @if let Some(one) = people.all().find(|one| !one.view.withheld.is_empty()) { p class="note" role="status" { (dctrl_ui::text::recorded(&one.view.withheld)) } }
@@ -108,6 +128,8 @@ async fn page(admin: Admin) -> Result<Response, ErrorPage> {
             (parts::empty(&t!("members-there-are-no-members"), &html! { @if manages { (parts::link(&t!("common-import-members"), "/desk/import")) } }))
         } @else {
             (listing.bar(&chips(&admin, &Vec::from_iter(counts)), &t!("members-name-email-or-plan")))
+            (own.form(&admin))
+            @if let Some(it) = lacked { p class="note" { (it.title) ": " (t!("legal-not-accepted")) } }
             form class="members" method="get" action="/desk/selected" { @if manages { (selection(&admin)) } (listing.render()) }
             @if admin.club().is_some() {
                 p { a href="/desk/members?format=import" { (t!("members-download-all-members-with")) } }
@@ -129,27 +151,39 @@ fn selection(admin: &Admin) -> Markup {
     }
 }
 
-fn listing<'a, 'p>(
-    admin: &'a Admin,
-    people: impl Iterator<Item = &'p Person>,
-    manages: bool,
-    rates: &[Rate],
-) -> Listing<'a> {
+/// Whether the list shows who is waiting, which is in the order of their applications.
+fn is_queue(admin: &Admin) -> bool {
+    admin.params.text("show") == "waiting"
+}
+
+fn headings(admin: &Admin) -> [String; 8] {
     let has_balances = admin.terms.is_some() || admin.site().has_wallet();
-    let headings = [
+    [
         String::new(),
         t!("common-name"),
         t!("members-email-address"),
         t!("common-plan"),
         t!("common-status"),
-        t!("common-member-since"),
+        if is_queue(admin) {
+            t!("waiting-since")
+        } else {
+            t!("common-member-since")
+        },
         parts::right(&t!("members-owes")),
         if has_balances {
             parts::right(&t!("common-balance"))
         } else {
             String::new()
         },
-    ];
+    ]
+}
+
+fn listing<'a, 'p>(
+    admin: &'a Admin,
+    people: impl Iterator<Item = &'p Person>,
+    manages: bool,
+    rates: &[Rate],
+) -> Listing<'a> {
     let (plans, statuses, roles) = (Labels::new(), Labels::new(), Labels::new());
     let has_word = |one: &&'p Person, word: &str| {
         let (one, membership) = (*one, one.view.membership.as_ref());
@@ -160,7 +194,11 @@ fn listing<'a, 'p>(
                 word,
                 || plan(admin, one),
             )
-            || statuses.contains(one.status(), word, || one.status_tag().1)
+            || statuses.contains(
+                (one.status(), one.is_waiting(), one.is_on_pause()),
+                word,
+                || one.status_tag().1,
+            )
             || roles.contains(&one.roles, word, || one.offices().join(" "))
     };
     let mut by_name = Vec::from_iter(admin.club().iter().flat_map(|club| &club.plans));
@@ -177,6 +215,9 @@ fn listing<'a, 'p>(
                     .unwrap_or(-1),
             ),
             4 => SortKey::Number(one.status() as i64),
+            5 if is_queue(admin) => {
+                SortKey::Number(membership.map_or(0, |it| it.applied_ms.cast_signed()))
+            }
             5 => SortKey::day(membership.map_or("", |it| &it.joined_on)),
             6 => SortKey::Number(one.owes().cast_signed()),
             7 => SortKey::Number(balance(admin, one)),
@@ -185,7 +226,10 @@ fn listing<'a, 'p>(
     };
     Listing::long(
         admin,
-        (headings, (1, false)),
+        (
+            headings(admin),
+            (if is_queue(admin) { 5 } else { 1 }, false),
+        ),
         people,
         has_word,
         sort_key,
@@ -242,7 +286,11 @@ fn row(admin: &Admin, one: &Person, manages: bool, rates: &[Rate]) -> [Cell; 8] 
         one.email().into(),
         plan(admin, one).into(),
         Cell::from(words.collect::<Vec<_>>().join(", ")).with_html(html! { span { (tags) } }),
-        Cell::day(&membership.joined_on),
+        if is_queue(admin) && membership.applied_ms > 0 {
+            admin.time_cell(membership.applied_ms)
+        } else {
+            Cell::day(&membership.joined_on)
+        },
         match one.owes() {
             0 => admin
                 .money_cell(0)
@@ -257,8 +305,12 @@ fn row(admin: &Admin, one: &Person, manages: bool, rates: &[Rate]) -> [Cell; 8] 
     ]
 }
 
-fn add_form(admin: &Admin) -> Markup {
+fn add_form(admin: &Admin, people: &People) -> Markup {
     let (choices, title) = (admin.choices(), t!("members-add-member"));
+    let choices = forms::Choices {
+        members: admin.picker(people, &[]),
+        ..choices
+    };
     let first = choices.plans.first().map(|(id, _)| id);
     let form = admin.composed::<MembershipSet>("add-member", json!({"terms": {"plan_id": first}}));
     form.with(&forms::inputs(
@@ -267,7 +319,8 @@ fn add_form(admin: &Admin) -> Markup {
         &json!({}),
         &choices,
     ))
-    .fields(&["terms.plan_id", "joined_on"], &choices)
+    .fields(&["terms.plan_id", "terms.payer_id", "joined_on"], &choices)
+    .with(&form::switch(&t!("merge-is-namesake"), NAMESAKE, false))
     .note(t!("members-they-get-their-first"))
     .main()
     .dialog(&title, &title, &t!("members-add"))
@@ -280,21 +333,36 @@ async fn add(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
         return Err(invalid(t!("members-fill-in-members-name")));
     }
     let member_id = opaque_member_id(posted.text(form::STAMP).as_bytes());
+    let people = admin.people().await?;
+    if let Some(twin) = people
+        .twins(&details)
+        .find(|it| it.id != member_id)
+        .filter(|_| posted.text(NAMESAKE).is_empty())
+    {
+        return Err(invalid(t!(
+            "merge-exists-already",
+            name = twin.name,
+            status = twin.status_tag().1
+        )));
+    }
     let custodians = admin.club_reply(&admin.site_id).await?.keepers;
-    let set = MembershipSet {
+    let mut set = MembershipSet {
         site_id: admin.site_id.clone(),
         details: Some(sealed::seal(&member_id, details, &custodians)?),
         only_new: true,
         member_id,
         ..forms::read("MembershipSet", &posted, &MembershipSet::default())?
     };
+    if let Some(terms) = set.terms.as_mut().filter(|it| !it.payer_id.is_empty()) {
+        terms.plan_id.clear();
+    }
     Ok(Plan::of(&set)
         .saying(t!("common-added-name", name = name))
         .then(format!("/desk/members/{}", set.member_id)))
 }
 
 /// All members with their details, as a file that can be imported again.
-fn full_export(people: &People) -> Response {
+fn full_export(admin: &Admin, people: &People) -> Response {
     let views = Vec::from_iter(
         people
             .all()
@@ -302,6 +370,7 @@ fn full_export(people: &People) -> Response {
             .filter(|it| it.membership.is_some())
             .cloned(),
     );
-    let file = dctrl_import::members::export(&views, b',');
+    let file =
+        dctrl_import::members::export(&views, admin.club().map_or(&[], |it| &it.fields), b',');
     download("members.csv", "text/csv; charset=utf-8", file)
 }

@@ -5,7 +5,11 @@ use dctrl_proto::v1::{
     Standing, dctrl_server::Dctrl,
 };
 use dctrl_ui::{
-    features::dues,
+    features::{
+        dues,
+        membership::{ahead, price_notice},
+        names::Names,
+    },
     format::{date, money},
     text::recorded,
 };
@@ -47,14 +51,23 @@ pub(crate) fn status(membership: &Membership) -> Markup {
     }
 }
 
-pub(crate) fn terms(club: &Club, membership: &Membership, reply: &MembershipReply) -> Markup {
+pub(crate) fn terms(
+    club: &Club,
+    membership: &Membership,
+    reply: &MembershipReply,
+    names: &Names,
+) -> Markup {
     let sats = reply
         .view
         .as_ref()
         .map_or(Sats::ZERO, |view| view.credit_sats);
     html! {
+        @for line in ahead(club, membership) { p { (line) } }
+        @if let Some(plan) = club.plan(membership.plan_id()).filter(|it| it.next_price.is_some() && membership.standing().runs()) {
+            p class="notice" { (price_notice(club, plan, membership)) }
+        }
         dl {
-            dt { (t!("partner-terms")) } dd { (dues::terms(club, membership)) }
+            dt { (t!("partner-terms")) } dd { (names.in_sentence(&dues::terms(club, membership))) }
             @if !membership.joined_on.is_empty() { dt { (t!("membership-since")) } dd { (date::day(&membership.joined_on)) } }
             @if !membership.last_on.is_empty() { dt { (t!("membership-last-day")) } dd { (date::day(&membership.last_on)) } }
             @if !membership.groups().is_empty() { dt { (t!("membership-groups")) } dd { (membership.groups().join(", ")) } }
@@ -65,6 +78,20 @@ pub(crate) fn terms(club: &Club, membership: &Membership, reply: &MembershipRepl
                 dt { (t!("membership-next-invoice")) } dd { (t!("membership-for", amount = dues::billed(next), period = dues::period(next))) " " (recorded(&membership.paused)) }
             }
         }
+    }
+}
+
+/// Says what a change has taken off an invoice.
+pub(super) fn adjustments(one: &DuesInvoice) -> Markup {
+    let amount = |amount| {
+        dues::billed(&DuesInvoice {
+            amount,
+            ..one.clone()
+        })
+    };
+    html! {
+        @if one.rebate_amount > 0 { small { (t!("change-less", amount = amount(one.rebate_amount))) } }
+        @if !one.cut_on.is_empty() { small { (t!("change-cut", day = date::day(&one.cut_on), amount = amount(one.cut_amount))) } }
     }
 }
 
@@ -81,6 +108,7 @@ pub(crate) fn invoices(
                     (dues::period(one)) ": " (dues::billed(one))
                     small { @if one.is_open() { (t!("membership-due-on", id = one.number_or_id(), day = date::day(&one.pay_by))) } @else { (one.number_or_id()) } }
                     @if one.is_open() && one.debit_number > 0 { small { (t!("membership-we-collect-it-by", day = date::day(&one.debit_on))) } }
+                    (adjustments(one))
                     small { (super::papers::links(one)) }
                     @if let Some(last) = one.history.last() {
                         small { (date::day(&zone.day(last.time_ms).to_string())) ": " (recorded(&last.cause)) }

@@ -3,8 +3,8 @@
 use axum::response::Response;
 use dctrl_documents::Issuer;
 use dctrl_proto::v1::{
-    DuesInvoice, DuesState, Membership, MembershipView, Refusal, Sats, SiteAccount, Standing,
-    TabReply,
+    Club, DuesInvoice, DuesState, Membership, MembershipChange, MembershipView, PlanChange,
+    Refusal, Sats, SiteAccount, Standing, TabReply,
 };
 use dctrl_ui::{
     components::{form, qr},
@@ -14,9 +14,10 @@ use dctrl_ui::{
 use maud::{Markup, html};
 use serde_json::json;
 
-use super::membership;
+use super::{documents, leaving, membership};
 use crate::{
     common::{confirm, current_user::CurrentUser, error::ErrorPage, query::QueryParams},
+    forms::{Choices, Form},
     money::{tab::tab_of, top_up},
 };
 
@@ -70,7 +71,9 @@ async fn page(user: CurrentUser, params: QueryParams) -> Result<Response, ErrorP
             (membership::status(membership))
             @let issuer = user.issuer(&its.site_id).await.unwrap_or_else(|_| Issuer { club: its.clone(), ..Issuer::default() });
             (bill(&user, &issuer, &view, &tab, user.own_account(&its.site_id).await?.map(|(_, account)| account), &params))
-            (membership::terms(&its, membership, &reply))
+            @let household = [&membership.family[..], std::slice::from_ref(membership.payer_id())].concat();
+            (membership::terms(&its, membership, &reply, &user.names(&household).await?))
+            @if user.everyday_key.is_none() { (own_amount(&its, membership)) }
             @if its.can_debit(&issuer.invoicing) && membership.standing().runs() {
                 p { a href={"/me/papers/mandate/" (user.member.id)} download { (t!("my-dues-to-pay-by-direct")) } }
             }
@@ -80,6 +83,8 @@ async fn page(user: CurrentUser, params: QueryParams) -> Result<Response, ErrorP
             (membership::invoices(&reply, object))
             @if membership.standing() == Standing::Applied {
                 (form::button("membership.end", &json!({"member_id": user.member.id}), &t!("my-dues-withdraw-application")))
+            } @else if membership.standing().runs() && !membership.own_notice && user.has_dated_changes().await? {
+                div class="acts" { a class="act third" href=(leaving::PATH) { (t!("membership-give-notice")) } }
             } @else if !membership.standing().has_ended() && !membership.own_notice {
                 (confirm::button_with_warning(
                     &t!("membership-give-notice"),
@@ -90,10 +95,40 @@ async fn page(user: CurrentUser, params: QueryParams) -> Result<Response, ErrorP
             } @else if membership.standing().runs() && membership.own_notice {
                 (form::button("membership.end", &json!({"member_id": user.member.id, "withdraw": true}), &t!("my-dues-take-my-notice-back")))
             }
+            @if !membership.erasure_asked_on.is_empty() { (leaving::erasure(membership, "/me/dues")) }
         }
         @if view.membership.iter().all(|one| one.standing().has_ended()) { (offers(&user).await?) }
     };
     Ok(user.page(&t!("my-dues-my-dues"), &main))
+}
+
+/// Lets a member choose what they pay, if their plan's price is a minimum.
+fn own_amount(club: &Club, one: &Membership) -> Markup {
+    let is_free_to =
+        one.standing().runs() && one.next_change.iter().all(|it| it.plan_id == one.plan_id());
+    let Some(plan) = club
+        .plan(one.plan_id())
+        .filter(|it| it.is_minimum && is_free_to)
+    else {
+        return html! {};
+    };
+    let terms = one.terms.clone().unwrap_or_default();
+    let change = PlanChange {
+        chosen_amount: terms.chosen_amount.max(plan.amount),
+        ..terms.as_change()
+    };
+    let choices = Choices {
+        currency: club.currency.clone(),
+        decimals: club.decimals,
+        ..Choices::default()
+    };
+    let form = Form::new::<MembershipChange>(
+        "/me/dues",
+        json!({"member_id": one.member_id, "change": change}),
+    )
+    .note(t!("common-change-holds-from-next-invoice"))
+    .fields(&["change.chosen_amount"], &choices);
+    html! { div class="acts" { (form.dialog(&t!("price-choose"), &t!("price-choose"), &t!("common-save"))) } }
 }
 
 /// Shows the open amount and each way to pay it.
@@ -198,12 +233,13 @@ async fn offers(user: &CurrentUser) -> Result<Markup, Refusal> {
     let records = user.records_with_sites(&["club"]).await?;
     Ok(html! {
         @if records.clubs.is_empty() { p { (t!("my-dues-there-is-no-club")) } }
-        @for one in records.clubs.iter().filter(|one| !one.plans.is_empty()) {
+        @for one in records.clubs.iter().filter(|one| one.offered_plans().next().is_some()) {
             section {
                 h2 { (records.name_of(&one.site_id)) }
                 (form::signed("membership.apply", &json!({"site_id": one.site_id}), &html! {
-                    label { (t!("common-plan")) select name="plan_id" { @for plan in &one.plans { option value=(plan.id) { (dues::plan(one, plan)) } } } }
+                    label { (t!("common-plan")) select name="plan_id" { @for plan in one.offered_plans() { option value=(plan.id) { (dues::plan(one, plan)) } } } }
                     p class="quiet" { (t!("my-dues-its-staff-can-then")) }
+                    (documents::links(one))
                     div class="acts" { button class="act" id={"apply-" (one.site_id)} { (t!("my-dues-apply")) } }
                 }))
             }

@@ -6,11 +6,18 @@ use axum::{
     extract::{Path, State},
     response::Response,
 };
-use dctrl_proto::v1::{ClubPageSet, ClubReply, FileName, Refusal, ShownTo, SiteId};
-use dctrl_ui::{components::page::Page, features::dues, text::Language};
+use dctrl_proto::v1::{
+    ClubDocument, ClubPageSet, ClubReply, FileName, InvoicingSet, Refusal, ShownTo, SiteId,
+};
+use dctrl_ui::{
+    components::{page::Page, prose},
+    features::dues,
+    text::Language,
+};
 use maud::{Markup, html};
 use serde_json::json;
 
+use super::documents;
 use crate::{
     AppState, Site,
     admin::{Admin, parts},
@@ -68,7 +75,7 @@ pub(super) fn show(club: &ClubReply, title: &str, main: &Markup) -> Response {
             site: &club.name,
             ..Page::default()
         },
-        &html! { div class="narrow" { (main) } },
+        &html! { div class="narrow" { (main) @if let Some(it) = &club.club { (documents::links(it)) } } },
     )
 }
 
@@ -120,11 +127,11 @@ async fn render(site: &Site, reply: &ClubReply) -> Result<Response, ErrorPage> {
     let main = html! {
         @if let Some(file) = logo { img class="logo" alt="" src=(site.hosting.file_link(&Default::default(), &file)); }
         h1 { (reply.name) }
-        @if !page.text.is_empty() { p class="prose" lang=[Language::find(&page.language).map(Language::code)] { (page.text) } }
+        @if !page.text.is_empty() { p class="prose" lang=[Language::find(&page.language).map(Language::code)] { (prose::linked(&page.text)) } }
         @if !club.plans.is_empty() {
             section { ul class="rows" { @for plan in &club.plans { li { (dues::plan(&club, plan)) } } } }
         }
-        @if page.closed { p { (t!("application-this-club-takes-no")) } }
+        @if page.closed { p { (t!("application-this-club-takes-no")) } } @else if page.is_full { p { (t!("waiting-club-is-full")) } }
         div class="acts" {
             @if !page.closed && !club.plans.is_empty() { a class="act" href={(path(&club.site_id)) "/apply"} { (t!("application-become-member")) } }
             (buttons(site).await?)
@@ -156,6 +163,9 @@ pub(super) async fn card(admin: &Admin) -> Result<Markup, Refusal> {
     let content = html! {
         @if is_private { p class="quiet" { (t!("public-page-site-is-private-so")) } }
         @else if !admin.site().has_mail { p class="quiet" { (t!("public-page-this-node-sends-no")) } }
+        @if !is_private && admin.require_club()?.documents.iter().filter(|it| it.is_notice()).count() < ClubDocument::NOTICES.len() {
+            p class="note" { a href=(documents::PATH) { (t!("legal-missing")) } }
+        }
         (form.with(&list).file(&t!("public-page-logo"), "image/*").inline(&t!("common-save")))
     };
     let link =
@@ -174,6 +184,19 @@ async fn save(admin: Admin, mut posted: PostedForm) -> Result<Plan, Refusal> {
         page: Some(page),
     });
     if let Some(file) = posted.file.take() {
+        let invoicing = admin.invoicing().await?;
+        if invoicing.logo_version == 0 && admin.has_dated_changes().await? {
+            let logo = dctrl_hosting::small_picture(
+                file.bytes.clone(),
+                dctrl_proto::books::LOGO_BYTES_MAX,
+            )
+            .await?;
+            plan.add(&InvoicingSet {
+                site_id: site_id.clone(),
+                invoicing: Some(invoicing),
+                logo: Some(logo),
+            });
+        }
         let who = admin
             .site()
             .service

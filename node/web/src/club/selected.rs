@@ -2,7 +2,9 @@
 
 use axum::response::Response;
 use dctrl_import::matching::group_ids;
-use dctrl_proto::v1::{InvitationMake, MemberId, MembershipSet, Refusal};
+use dctrl_proto::v1::{
+    InvitationMake, MemberId, MembershipChange, MembershipSet, PlanChange, Refusal,
+};
 use dctrl_ui::components::form;
 use maud::html;
 use serde_json::json;
@@ -37,12 +39,13 @@ async fn page(admin: Admin) -> Result<Response, ErrorPage> {
             Form::new::<InvitationMake>(LIST, json!({})).to(target("invite")),
         ),
         "plan" => {
+            let from = html! { @if admin.has_dated_changes().await? { (form::day(&t!("change-from-if-other"), "from_on", "")) } };
             let plans = forms::select("plan", &admin.choices().plans, "", false, true);
             (
                 t!("common-change-plan"),
                 change()
                     .note(t!("selected-new-plan-holds-from"))
-                    .with(&html! { label { (t!("common-plan")) (plans) } }),
+                    .with(&html! { label { (t!("common-plan")) (plans) } (from) }),
             )
         }
         _ => (
@@ -85,6 +88,20 @@ async fn change(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
                     group_ids(&[&terms.groups[..], &[posted.text("group").to_owned()]].concat())
             }
             id => (terms.plan_id, terms.payer_id) = (id.to_owned(), MemberId::NONE),
+        }
+        if !posted.text("from_on").is_empty() {
+            let change = PlanChange {
+                from_on: posted.text("from_on").to_owned(),
+                chosen_amount: 0,
+                ..terms.as_change()
+            };
+            plan.add(&MembershipChange {
+                member_id: one.id.clone(),
+                change: Some(change),
+            })
+            .label
+            .clone_from(&one.name);
+            continue;
         }
         let set = MembershipSet {
             member_id: one.id.clone(),

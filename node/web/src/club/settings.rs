@@ -79,14 +79,26 @@ async fn page(admin: Admin) -> Result<Response, ErrorPage> {
                     None => p class="quiet" { (t!("settings-only-sites-operators-can")) },
                 }
             }
-            (parts::card(&t!("menu-more"), &html! {}, &links))
+            (parts::card(&t!("menu-more"), &html! {}, &html! { (links) (parts::more(&rare_steps(&admin))) }))
         }
     };
     Ok(admin.show(
         &t!("common-settings"),
-        &html! { @if admin.is("operator") { (new_club(&admin)) } },
+        &html! { @if admin.is("operator") && admin.site_id.is_empty() { (new_club(&admin)) } },
         &content,
     ))
+}
+
+/// The ledger keeps a site that has a club, so only others can be removed.
+fn rare_steps(admin: &Admin) -> Markup {
+    html! {
+        @if let Some(site) = admin.current_site() {
+            @if admin.is("operator") { (new_club(admin)) }
+            @if admin.club().is_none() && admin.can(Permission::Manage) {
+                (admin.form::<SiteRemove>(json!({"site_id": site.id})).grave(t!("settings-is-removed-for-good", name = site.name)).titled())
+            }
+        }
+    }
 }
 
 /// The list of further settings pages.
@@ -99,14 +111,11 @@ fn links(admin: &Admin) -> Markup {
 }
 
 fn forms_of(admin: &Admin, site: &Site, choices: &Choices) -> Markup {
-    let name = &site.name;
     let rename = admin
         .form::<SiteSet>(json!({"site": site}))
         .fields(&["site."], choices)
         .inline(&t!("common-save"));
-    let remove = admin
-        .form::<SiteRemove>(json!({"site_id": site.id}))
-        .grave(t!("settings-is-removed-for-good", name = name));
+
     let club = admin
         .club()
         .cloned()
@@ -125,11 +134,12 @@ fn forms_of(admin: &Admin, site: &Site, choices: &Choices) -> Markup {
         )
     };
     html! {
-        (parts::card(&t!("common-site"), &remove.titled(), &rename))
+        (parts::card(&t!("common-site"), &html! {}, &rename))
         @if admin.club().is_some() {
             (section(t!("settings-currency-time-zone-and"), &BASICS, t!("common-save")))
             (section(t!("settings-paying-dues"), &PAYING, t!("common-save")))
-            (section(t!("settings-personal-data-and-email"), &PRIVACY, t!("common-save")))
+            @let is_settled = matches!(&choices.nodes[..], [(only, _)] if club.keepers.contains(only));
+            (section(t!("settings-personal-data-and-email"), &PRIVACY[usize::from(is_settled)..], t!("common-save")))
         } @else {
             (section(t!("settings-take-dues-at-this"), &BASICS, t!("settings-make-it-club")))
         }

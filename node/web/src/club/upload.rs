@@ -29,7 +29,7 @@ use dctrl_proto::site::Permission;
 const COLUMN: &str = "column:";
 
 /// The form that sends a file to the present page.
-pub(super) fn form(admin: &Admin, label: &str, accept: &str) -> Markup {
+pub(crate) fn form(admin: &Admin, label: &str, accept: &str) -> Markup {
     html! {
         form method="post" action={(admin.path) "?site=" (admin.site_id)} enctype="multipart/form-data" {
             label { (label) input type="file" name="file" accept=(accept) required; }
@@ -39,7 +39,7 @@ pub(super) fn form(admin: &Admin, label: &str, accept: &str) -> Markup {
 }
 
 /// Keeps the posted file, and leads to its review below the present path.
-pub(super) async fn receive(admin: Admin, posted: PostedForm) -> Result<Response, ErrorPage> {
+pub(crate) async fn receive(admin: Admin, posted: PostedForm) -> Result<Response, ErrorPage> {
     if !admin.can(Permission::Cash) {
         admin.require(Permission::People)?;
     }
@@ -58,13 +58,13 @@ pub(super) async fn receive(admin: Admin, posted: PostedForm) -> Result<Response
     )))
 }
 
-pub(super) fn find(admin: &Admin, id: &str) -> Result<Arc<File>, Refusal> {
+pub(crate) fn find(admin: &Admin, id: &str) -> Result<Arc<File>, Refusal> {
     let file = admin.app.uploads.get(admin.owner(), id);
     file.ok_or_else(|| not_found(t!("upload-this-upload-is-no")))
 }
 
 /// How to read the file, as the review page has chosen. `fields` are those of its kind of file.
-pub(super) fn options(admin: &Admin, params: &QueryParams, fields: &[&str]) -> Options {
+pub(crate) fn options(admin: &Admin, params: &QueryParams, fields: &[&str]) -> Options {
     let chosen = params
         .pairs()
         .filter_map(|(name, field)| Some((field, name.strip_prefix(COLUMN)?)));
@@ -93,7 +93,7 @@ pub(super) fn options(admin: &Admin, params: &QueryParams, fields: &[&str]) -> O
 }
 
 /// Why a file cannot be read, without advice that is meant for the command line.
-pub(super) fn explain(error: &SheetError) -> Refusal {
+pub(crate) fn explain(error: &SheetError) -> Refusal {
     invalid(match error {
         SheetError::MissingColumn { field, .. } => t!(
             "upload-no-column-was-recognised",
@@ -104,7 +104,7 @@ pub(super) fn explain(error: &SheetError) -> Refusal {
 }
 
 /// The same for the fault of one row.
-pub(super) fn for_pages(fault: &str) -> String {
+pub(crate) fn for_pages(fault: &str) -> String {
     let advice = fault.rfind(" (--column ").filter(|_| fault.ends_with(')'));
     fault[..advice.unwrap_or(fault.len())]
         .replace("|ymd", "")
@@ -113,7 +113,7 @@ pub(super) fn for_pages(fault: &str) -> String {
 }
 
 /// Shows how each column was read, in a form that reads the file again. `more` has further fields.
-pub(super) fn columns(admin: &Admin, columns: &Columns, is_open: bool, more: &Markup) -> Markup {
+pub(crate) fn columns(admin: &Admin, columns: &Columns, is_open: bool, more: &Markup) -> Markup {
     let fields = columns
         .fields
         .iter()

@@ -3,6 +3,7 @@
 use axum::response::{IntoResponse, Response};
 use dctrl_http::problem;
 use dctrl_proto::v1::{Refusal, RefusalCode};
+use dctrl_ui::text::Surroundings;
 use dctrl_ui::{components::page::Page, text};
 use maud::html;
 
@@ -28,15 +29,25 @@ pub(crate) struct ErrorPage {
     back: String,
     /// Says what has happened to the visitor's money.
     money: String,
+    /// The form that was refused, to be corrected.
+    form: Option<Box<maud::Markup>>,
 }
 
 impl ErrorPage {
+    pub(crate) fn with(self, form: maud::Markup) -> Self {
+        Self {
+            form: Some(Box::new(form)),
+            ..self
+        }
+    }
+
     /// An error that happened before anything could be paid. `back` is the page to return to.
     pub(crate) fn before_payment(refusal: Refusal, back: impl Into<String>) -> Self {
         Self {
             refusal,
             back: back.into(),
             money: t!("error-no-money-has-moved"),
+            form: None,
         }
     }
 
@@ -55,6 +66,7 @@ impl ErrorPage {
             refusal,
             back: back.into(),
             money: t!("error-check-before-trying-again"),
+            form: None,
         }
     }
 
@@ -64,6 +76,7 @@ impl ErrorPage {
             refusal,
             back: back.into(),
             money: t!("error-what-you-have-paid"),
+            form: None,
         }
     }
 }
@@ -74,6 +87,7 @@ impl From<Refusal> for ErrorPage {
             refusal,
             back: "/".to_owned(),
             money: String::new(),
+            form: None,
         }
     }
 }
@@ -106,9 +120,10 @@ impl IntoResponse for ErrorPage {
             }
             p class="quiet" { @if self.refusal.code() != RefusalCode::Unavailable { (self.money) " " } (advice) }
             // A sentence for a whole error code leaves out names and numbers.
-            @if sentence != self.refusal.message {
+            @if Surroundings::apply(None, || text::refusal(&self.refusal)) != self.refusal.message {
                 details { summary { (t!("error-technical-details")) } p lang="en" { (self.refusal.message) } }
             }
+            @if let Some(form) = &self.form { (form) }
             div class="acts" { a class="act" href=(self.back) { (t!("common-back")) } }
         };
         let headers = [("content-type", "text/html; charset=utf-8")];

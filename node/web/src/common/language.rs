@@ -10,7 +10,7 @@ use axum::{
     response::Response,
 };
 use dctrl_http::Client;
-use dctrl_ui::text::Language;
+use dctrl_ui::text::{Language, Surroundings};
 
 use maud::{Markup, html};
 
@@ -35,7 +35,15 @@ pub(crate) async fn choose(
     let kept = || Language::find(jar.get(headers, COOKIE)?.expose());
     let accepted = || Language::accepted(headers.get(header::ACCEPT_LANGUAGE)?.to_str().ok()?);
     let language = picked.or_else(kept).or_else(accepted).unwrap_or_default();
-    let mut response = language.scope(next.run(request)).await;
+    let (has_one_server, zone) = match request.uri().path().starts_with("/look/") {
+        true => Default::default(),
+        false => app.site.service.surroundings().await.unwrap_or_default(),
+    };
+    let around = Some(Surroundings {
+        has_one_server,
+        zone,
+    });
+    let mut response = Surroundings::apply(around, || language.scope(next.run(request))).await;
     if let Some(picked) = picked {
         keep(jar, &mut response, picked);
     }

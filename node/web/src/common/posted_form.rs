@@ -67,6 +67,19 @@ impl<S: Sync> FromRequest<S> for PostedForm {
 }
 
 impl PostedForm {
+    /// The fields of a form that only asks, and is therefore sent in the address.
+    pub(crate) fn of_query(params: &super::query::QueryParams) -> Self {
+        let fields = params
+            .pairs()
+            .map(|(name, value)| (name.to_owned(), value.into()))
+            .collect();
+        Self {
+            fields,
+            file: None,
+            _turn: None,
+        }
+    }
+
     /// Sets a field, whatever was posted for it.
     pub(crate) fn replace(&mut self, name: &str, value: String) {
         self.fields.retain(|(known, _)| known != name);

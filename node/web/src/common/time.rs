@@ -38,7 +38,7 @@ impl LocalZone {
     pub(crate) fn time(&self, time_ms: u64) -> String {
         match &self.0 {
             Some(zone) => date::local(time_ms, zone),
-            None => t!("admin-utc", time = date::local(time_ms, &Zone::default())),
+            None => date::here(time_ms),
         }
     }
 }

@@ -27,7 +27,10 @@ register! {
     member("/me/actions/{action}", get(page));
 }
 
-fn is_offered(user: &CurrentUser, action: &Description) -> bool {
+fn is_offered(user: &CurrentUser, action: &Description, is_publisher: bool) -> bool {
+    if action.name.starts_with("release.") {
+        return is_publisher;
+    }
     if action.needs_wallet() && !user.site().has_wallet() {
         return false;
     }
@@ -42,10 +45,12 @@ fn is_offered(user: &CurrentUser, action: &Description) -> bool {
 
 async fn list(user: CurrentUser) -> Response {
     let title = t!("common-more-actions");
+    let addons = user.records(&["addon"]).await.unwrap_or_default().addons;
+    let is_publisher = addons.iter().any(|it| it.publisher_id == user.member.id);
     let main = html! {
         h1 data-still { (title) }
         section { ul class="rows" {
-            @for action in REGISTRY.rare_actions.values().filter(|action| is_offered(&user, action)) {
+            @for action in REGISTRY.rare_actions.values().filter(|action| is_offered(&user, action, is_publisher)) {
                 li { a href={(PATH) "/" (action.name)} { (actions::title(action)) } }
             }
         } }

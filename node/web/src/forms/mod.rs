@@ -43,6 +43,7 @@ pub(crate) struct Form {
     /// The class of the button.
     style: &'static str,
     has_file: bool,
+    is_quiet: bool,
 }
 
 impl Form {
@@ -60,6 +61,7 @@ impl Form {
             inputs: form::hidden(form::THEN, then),
             style: "second",
             has_file: false,
+            is_quiet: false,
         }
     }
 
@@ -103,6 +105,14 @@ impl Form {
         Self { style: "", ..self }
     }
 
+    /// Makes its button look like a link, for a row of a table or a minor step.
+    pub(crate) fn quiet(self) -> Self {
+        Self {
+            is_quiet: true,
+            ..self
+        }
+    }
+
     /// Marks it as a grave step, whose consequences are these.
     pub(crate) fn grave(self, consequences: String) -> Self {
         Self {
@@ -126,9 +136,13 @@ impl Form {
     pub(crate) fn dialog(&self, opener: &str, title: &str, button: &str) -> Markup {
         let style = if self.style == "danger" { "danger" } else { "" };
         let identity = [opener, title, &self.body.to_string(), &self.inputs.0].concat();
-        dialog(opener, self.style, title, &identity, |cancel| {
-            self.render(&html! { (cancel) button class={"act " (style)} { (button) } })
-        })
+        dialog(
+            opener,
+            if self.is_quiet { "third" } else { self.style },
+            title,
+            &identity,
+            |cancel| self.render(&html! { (cancel) button class={"act " (style)} { (button) } }),
+        )
     }
 
     fn render(&self, buttons: &Markup) -> Markup {

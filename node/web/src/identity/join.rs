@@ -92,28 +92,38 @@ async fn page(
                 (t!("join-this-browsers-key-has"))
             },
             Visitor::Member(user) => (accepting(&key, &html! {
-                p { (t!("join-you-are-signed-in", name = user.member.id)) }
+                p { (t!("join-you-are-signed-in", name = user.name())) }
                 p class="quiet" { (t!("join-first-site-that-you")) }
                 (form::hidden("member_id", &user.member.id)) (form::hidden("name", &user.member.id))
             })),
-            Visitor::UnknownKey(own) => (accepting(&key, &newcomer(&invitation, &own))),
+            Visitor::UnknownKey(own) => (accepting(&key, &newcomer(site, &invitation, &own).await?)),
         }
     };
     Ok(site.page_with_key(&t!("join-you-are-invited"), &main))
 }
 
-fn newcomer(invitation: &Invitation, own_key: &[u8; 32]) -> Markup {
+async fn newcomer(
+    site: &crate::Site,
+    invitation: &Invitation,
+    own_key: &[u8; 32],
+) -> Result<Markup, ErrorPage> {
     let id = Some(invitation.member_id.clone())
         .filter(|id| !id.is_empty())
         .unwrap_or_else(|| opaque_member_id(own_key));
-    html! {
-        (form::text(&t!("join-what-shall-we-call"), "name"))
+    let known = site
+        .service
+        .invited_name(invitation.site_id.clone(), invitation.member_id.clone())
+        .await?;
+    Ok(html! {
         (form::hidden("member_id", &id))
-        p { (t!("join-your-member-id-is")) " " strong id="member-id" { (id) }  }
-        p class="quiet" {
-            (t!("join-members-and-staff-of"))
+        @if let Some(name) = known {
+            (form::hidden("name", &name))
+            p class="quiet" { (t!("join-as-known", name = name)) }
+        } @else {
+            (form::text(&t!("join-what-shall-we-call"), "name"))
+            p class="quiet" { (t!("join-members-and-staff-of")) }
         }
-    }
+    })
 }
 
 fn accepting(key: &[u8; 32], inside: &Markup) -> Markup {

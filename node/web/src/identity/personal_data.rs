@@ -3,9 +3,9 @@
 use axum::{body::Bytes, response::Response};
 use dctrl_auth::sealed;
 use dctrl_proto::v1::{
-    MemberId, MembershipReply, MembershipView, PersonErase, PersonSet, PersonalDetails, Refusal,
+    MemberFieldAccess, MemberId, MembershipReply, PersonErase, PersonSet, PersonalDetails, Refusal,
 };
-use dctrl_ui::{components::form, format::date, text};
+use dctrl_ui::{components::form, features::membership, format::date, text};
 use maud::{Markup, html};
 use serde::Deserialize;
 use serde_json::json;
@@ -13,6 +13,7 @@ use serde_json::json;
 use super::data_copy;
 use crate::{
     admin::parts,
+    club::{leaving, own_fields},
     common::{
         current_user::CurrentUser,
         error::{ErrorPage, changed_meanwhile},
@@ -39,7 +40,7 @@ async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
     );
     let main = html! {
         h1 data-still { (title) }
-        (sections(&user, &reply))
+        (sections(&user, &reply, user.has_dated_changes().await?))
         div class="acts" { (data_copy::link(&user, &user.member.id)) }
     };
     Ok(user.page(&title, &main))
@@ -63,6 +64,13 @@ pub(crate) fn form(reply: &MembershipReply, then: &str) -> Form {
         "account_holder",
     ];
     let paths = &paths[..paths.len() - if then == PATH { 3 } else { 0 }];
+    let details = view.details.clone().unwrap_or_default();
+    let guardian = guardian_inputs(&json!(details));
+    let own = html! { @for field in reply.club.iter().flat_map(|club| &club.fields) {
+        @let value = details.value(&field.id);
+        @if then != PATH || field.access() == MemberFieldAccess::Change { (own_fields::input(field, value, false)) }
+        @else if !value.is_empty() { (parts::facts(&[(field.label.clone(), membership::value(field, value))])) }
+    } };
     let inputs = forms::inputs(
         "PersonalDetails",
         paths,
@@ -73,11 +81,28 @@ pub(crate) fn form(reply: &MembershipReply, then: &str) -> Form {
     form.hidden("member", &person.member_id)
         .hidden("seen", person.version)
         .with(&inputs)
+        .with(&own)
+        .with(&guardian)
+}
+
+/// The inputs for a guardian, which are folded away unless there is one.
+pub(crate) fn guardian_inputs(present: &serde_json::Value) -> Markup {
+    html! {
+        details open[present["guardian_name"].as_str().is_some_and(|it| !it.is_empty())] {
+            summary { (t!("guardian-under-18")) }
+            (forms::inputs("PersonalDetails", &["guardian_"], present, &Choices::default()))
+        }
+    }
 }
 
 /// A member's details, only for reading.
-pub(crate) fn facts(view: &MembershipView) -> Markup {
-    let details = json!(view.details.clone().unwrap_or_default());
+pub(crate) fn facts(reply: &MembershipReply) -> Markup {
+    let all = reply
+        .view
+        .clone()
+        .and_then(|it| it.details)
+        .unwrap_or_default();
+    let details = json!(all);
     let facts = dctrl_proto::field::of("PersonalDetails")
         .iter()
         .map(|field| {
@@ -85,10 +110,15 @@ pub(crate) fn facts(view: &MembershipView) -> Markup {
             let day = Some(date::day(value)).filter(|day| !day.is_empty());
             (text::label(field), day.unwrap_or_else(|| value.to_owned()))
         });
-    parts::facts(&Vec::from_iter(facts))
+    let own = reply
+        .club
+        .iter()
+        .flat_map(|club| &club.fields)
+        .map(|it| (it.label.clone(), membership::value(it, all.value(&it.id))));
+    parts::facts(&Vec::from_iter(facts.chain(own)))
 }
 
-fn sections(user: &CurrentUser, reply: &MembershipReply) -> Markup {
+fn sections(user: &CurrentUser, reply: &MembershipReply, can_ask: bool) -> Markup {
     let view = reply.view.clone().unwrap_or_default();
     let person = view.person.clone().unwrap_or_default();
     let custodians: Vec<&str> = reply.keepers.iter().map(|one| one.node.as_str()).collect();
@@ -107,7 +137,7 @@ fn sections(user: &CurrentUser, reply: &MembershipReply) -> Markup {
             } @else if custodians.is_empty() {
                 p { (t!("personal-data-no-node-keeps-personal")) }
             } @else if user.is_from_staff() && person.has_mail() {
-                (facts(&view))
+                (facts(reply))
                 p { (t!("personal-data-not-on-this-device")) }
             } @else {
                 p class="quiet" { (t!("personal-data-all-of-it-is", nodes = custodians.join(", "))) }
@@ -128,7 +158,8 @@ fn sections(user: &CurrentUser, reply: &MembershipReply) -> Markup {
                 }
             }
         }
-        @if !is_member { div class="acts" { (erase.titled()) } }
+        @if !is_member && user.everyday_key.is_none() { div class="acts" { (erase.titled()) } }
+        @else if let Some(one) = view.membership.as_ref().filter(|_| can_ask && !user.is_from_staff()) { (leaving::erasure(one, PATH)) }
     }
 }
 
@@ -140,10 +171,20 @@ async fn save(user: CurrentUser, posted: PostedForm) -> Result<Plan, Refusal> {
         return Err(changed_meanwhile());
     }
     let before = view.details.unwrap_or_default();
-    let details = forms::read("PersonalDetails", &posted, &before)?;
+    let mut details = forms::read("PersonalDetails", &posted, &before)?;
+    own_fields::read(
+        &reply.club.unwrap_or_default().fields,
+        &posted,
+        &mut details,
+    )?;
     let details = details.replacing(&before, dctrl_host::clock::now_ms());
+    let changed = details.changed_from(&before);
     let details = Some(sealed::seal(&member_id, details, &reply.keepers)?);
-    Ok(Plan::of(&PersonSet { member_id, details }))
+    Ok(Plan::of(&PersonSet {
+        member_id,
+        details,
+        changed,
+    }))
 }
 
 #[derive(Deserialize)]

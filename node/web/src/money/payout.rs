@@ -1,9 +1,10 @@
 //! The admin page of one payout: review it, approve it, and hand in signatures.
 
 use axum::{extract::Path, response::Response};
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{
-    GetPayoutRequest, Payout, PayoutApprove, PayoutBump, PayoutCancel, PayoutLift, PayoutReject,
-    PayoutReply, PayoutState, Refusal, dctrl_server::Dctrl,
+    FederationPart, GetPayoutRequest, Payout, PayoutApprove, PayoutBump, PayoutCancel, PayoutLift,
+    PayoutReject, PayoutReply, PayoutState, Refusal, dctrl_server::Dctrl,
 };
 use dctrl_ui::{
     features::{cover, names::Names},
@@ -16,7 +17,7 @@ use serde_json::json;
 
 use super::{bitcoin, psbt};
 use crate::{
-    admin::{Admin, parts},
+    admin::{Admin, parts, people::People},
     common::error::ErrorPage,
 };
 
@@ -38,7 +39,16 @@ async fn page(admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorPag
     let (reply, people) = (ask(&admin, &id).await?, admin.federation_people().await?);
     let doubts = cover::doubts(&reply);
     let payout = reply.payout.unwrap_or_default();
-    let names = &people.names;
+    let mut names = people.names.clone();
+    let involved = payout
+        .approvals
+        .iter()
+        .map(|it| &it.member_id)
+        .chain([&payout.creator]);
+    names
+        .0
+        .extend(admin.full_names(involved.cloned().collect()).await?.0);
+    let (names, may_change) = (&names, may_change(&admin, &payout, &people).await?);
     let (tone, word) = bitcoin::state_tag(&payout);
     let subtitle = html! {
         (parts::tag(tone, &word)) " "
@@ -65,7 +75,7 @@ async fn page(admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorPag
                 (review(&admin, &payout, names).await?)
                 @if needs_signatures && (admin.is("copayer") || admin.is("operator")) { (psbt::card(&admin, &payout).await?) }
             }
-            div class="stack" { (consent(&admin, &payout, names)) (parts::card(&t!("common-history"), &html! {}, &parts::table_or(&history, ""))) }
+            div class="stack" { (consent(&admin, &payout, names, may_change)) (parts::card(&t!("common-history"), &html! {}, &parts::table_or(&history, ""))) }
         }
     };
     Ok(admin.show_below(
@@ -74,6 +84,19 @@ async fn page(admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorPag
         &parts::link(&t!("payout-all-payouts"), "/desk/bitcoin"),
         &content,
     ))
+}
+
+/// As in the ledger, an operator changes another operator's payout only while payouts are paused.
+async fn may_change(admin: &Admin, payout: &Payout, people: &People) -> Result<bool, Refusal> {
+    if payout.creator == admin.member.id || !admin.is("operator") {
+        return Ok(payout.creator == admin.member.id);
+    }
+    let is_of_peer = Change::ResponsibleOperators.is_in(admin.own_status().await?.rules)
+        && people
+            .get(&payout.creator)
+            .is_some_and(|it| it.roles.iter().any(|role| role == "operator"));
+    let paused = admin.records(&["rules"]).await?.rules.paused;
+    Ok(!is_of_peer || paused.iter().any(|it| it.part() == FederationPart::Payouts))
 }
 
 async fn review(admin: &Admin, payout: &Payout, names: &Names) -> Result<Markup, Refusal> {
@@ -125,7 +148,7 @@ fn waits_for(payout: &Payout) -> String {
     }
 }
 
-fn consent(admin: &Admin, payout: &Payout, names: &Names) -> Markup {
+fn consent(admin: &Admin, payout: &Payout, names: &Names, manages: bool) -> Markup {
     let (version, state, choices) = (
         payout.versions.last().cloned().unwrap_or_default(),
         payout.state(),
@@ -162,7 +185,7 @@ fn consent(admin: &Admin, payout: &Payout, names: &Names) -> Markup {
         .iter()
         .chain(&payout.rejections)
         .any(|one| one.member_id == admin.member.id);
-    let manages = admin.is("operator") || payout.creator == admin.member.id;
+
     let (body, amount) = (
         json!({"payout_id": payout.id}),
         money::sats(payout.amount_sats),
@@ -186,6 +209,8 @@ fn consent(admin: &Admin, payout: &Payout, names: &Names) -> Markup {
             }
             @if manages && is_waiting {
                 (admin.form::<PayoutBump>(body.clone()).note(t!("payout-copayers-have-to-sign")).fields(&[""], &choices).titled())
+            }
+            @if is_waiting && (manages || admin.is("operator")) {
                 (admin.form::<PayoutLift>(body.clone()).note(t!("payout-second-transaction-pays-higher")).fields(&[""], &choices).titled())
             }
             @if manages && is_open {

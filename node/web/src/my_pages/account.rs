@@ -109,7 +109,11 @@ async fn save_language(user: CurrentUser, posted: PostedForm) -> Result<Plan, Re
         .ok_or_else(|| invalid(text::recorded(&view.withheld)))?;
     chosen.code().clone_into(&mut details.language);
     let details = Some(sealed::seal(&member_id, details, &reply.keepers)?);
-    let plan = Plan::of(&PersonSet { member_id, details })
-        .saying(chosen.apply(|| t!("account-saved-your-language")));
+    let plan = Plan::of(&PersonSet {
+        member_id,
+        details,
+        changed: Vec::new(),
+    })
+    .saying(chosen.apply(|| t!("account-saved-your-language")));
     Ok(plan.then(format!("{PATH}?language={}", chosen.code())))
 }

@@ -202,11 +202,30 @@ fn command(what: &str, posted: &PostedForm) -> Result<Option<Command>, String> {
     }))
 }
 
+/// After a mistake, the error page has the form again, with what was typed.
 async fn change(
     owner: Owner,
     Path(what): Path<String>,
     posted: PostedForm,
 ) -> Result<Response, ErrorPage> {
+    let labels = [
+        ("provider", t!("lightning-provider")),
+        ("token", t!("lightning-typed-token")),
+        ("address", t!("lightning-typed-address")),
+        ("invoice", t!("lightning-typed-invoice")),
+        ("sats", t!("lightning-typed-sats")),
+        ("days", t!("lightning-typed-days")),
+    ];
+    let typed = html! { @for (name, label) in &labels { @for value in posted.all(name) {
+        (dctrl_ui::components::form::line(label, name, value))
+    } } };
+    let again = html! { @if !typed.0.is_empty() { (form(&what, &typed, &html! { button class="act second" { (t!("lightning-try-again")) } })) } };
+    carry_out(owner, what, posted)
+        .await
+        .map_err(|error| error.with(again))
+}
+
+async fn carry_out(owner: Owner, what: String, posted: PostedForm) -> Result<Response, ErrorPage> {
     if what == "provider" {
         let address = posted.text("provider").split_whitespace().collect();
         let token = Some(posted.text("token").trim().to_owned()).filter(|it| !it.is_empty());

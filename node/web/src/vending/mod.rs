@@ -5,6 +5,7 @@ mod buy;
 mod buy_on_tab;
 mod checkout;
 mod fridge;
+mod import;
 mod live;
 pub(crate) mod lnurl;
 mod machine;

@@ -76,12 +76,15 @@ async fn announce(State(app): State<Arc<AppState>>, body: Bytes) -> Result<Respo
     let credentials = dctrl_api::vouch_for(&key);
     let asked = with_credentials(Default::default(), &credentials);
     let caller = reply_or_refusal(app.site.service.get_caller(asked).await).unwrap_or_default();
-    let Some(machine_id) = caller.principal.strip_prefix("machine/") else {
+    let machine_id = caller.principal.strip_prefix("machine/");
+    if machine_id.is_none() || request.needs_fob_key {
         // The code stands in for the owner, so that a request only replaces one with the same code.
         let owner = crate::common::memory::owner(&code);
         app.machine_pairings
             .waiting
             .put(owner, &code, body.len(), request);
+    }
+    let Some(machine_id) = machine_id else {
         return json::answer(Ok(Reply::default()));
     };
     // The form may never have been signed, and the key may have been registered at another site.
@@ -110,11 +113,24 @@ fn find(admin: &Admin, code: &str) -> Result<Arc<Request>, Refusal> {
     request.ok_or_else(|| invalid(t!("pairing-no-machine-shows-this", url = admin.origin)))
 }
 
+/// Whether a request comes from this machine, which has got a reader since it was paired.
+fn is_of(view: &dctrl_proto::v1::MachineView, request: &Request) -> bool {
+    request.needs_fob_key
+        && view
+            .machine
+            .iter()
+            .any(|it| it.key == request.key && it.curve_key == request.curve_key)
+}
+
 async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let code = admin.params.text("code");
     let content = match find(&admin, code) {
         Ok(request) => {
             let mut others = admin.site_machines().await?;
+            let paired = others
+                .iter()
+                .find(|view| is_of(view, &request))
+                .map(names::machine);
             others.retain(|view| view.door.is_some() == request.is_door);
             let others = others.iter().map(|view| {
                 (
@@ -129,7 +145,15 @@ async fn page(admin: Admin) -> Result<Response, ErrorPage> {
                     label { (t!("pairing-or-it-replaces-computer")) (forms::select("replaces", &others, "", true, false)) }
                 }
             };
+            let fields = if paired.is_some() {
+                html! {}
+            } else {
+                fields
+            };
             let found = match request.is_door {
+                _ if paired.is_some() => {
+                    t!("pairing-only-fob-key", name = paired.unwrap_or_default())
+                }
                 true => t!("pairing-this-is-door-once", site = admin.site_name()),
                 false if request.slots.is_empty() => t!("pairing-this-machine-has-no"),
                 false => t!(
@@ -167,6 +191,31 @@ async fn pair(mut admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
         find(&admin, posted.text("code"))?,
         admin.machines("").await?,
     );
+    let Some(machine) = machines
+        .iter()
+        .find(|view| is_of(view, &request))
+        .and_then(|it| it.machine.clone())
+    else {
+        return register(admin, posted, &request, &machines).await;
+    };
+    admin.move_to(&machine.site).await?;
+    if admin.site_id != machine.site {
+        return Err(invalid(t!("admin-your-role-at-does", site = machine.site)));
+    }
+    hand_over_fob_key(&admin, &request, posted.text("code")).await?;
+    Ok(Plan::of(&MachineSet {
+        machine: Some(machine),
+    })
+    .saying(t!("pairing-restart-for-reader"))
+    .then("/desk/machines".to_owned()))
+}
+
+async fn register(
+    mut admin: Admin,
+    posted: PostedForm,
+    request: &Request,
+    machines: &[dctrl_proto::v1::MachineView],
+) -> Result<Plan, Refusal> {
     let with_id = |id: &str| {
         machines
             .iter()
@@ -201,7 +250,7 @@ async fn pair(mut admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
     };
     if request.needs_fob_key {
         admin.move_to(&machine.site).await?;
-        hand_over_fob_key(&admin, &request, posted.text("code")).await?;
+        hand_over_fob_key(&admin, request, posted.text("code")).await?;
     }
     let mut plan = Plan::of(&MachineSet {
         machine: Some(machine),

@@ -122,7 +122,7 @@ async fn page(admin: Admin) -> Result<Response, ErrorPage> {
             &t!("common-save"),
         );
     let buttons = html! {
-        @if admin.can(Permission::Prices) { (parts::link(&t!("common-price-lists"), "/desk/prices")) }
+        @if admin.can(Permission::Prices) { (parts::link(&t!("common-price-lists"), "/desk/prices")) a class="act third" href=(super::import::PATH) { (t!("members-import")) } }
         @if !products.is_empty() { (listing.export_button()) (add) }
     };
     let content = html! {

@@ -10,22 +10,23 @@ use dctrl_proto::email_template::message_id;
 use dctrl_proto::protocol_version::Change;
 use dctrl_proto::text::Encrypted;
 use dctrl_proto::v1::{
-    Club, GetReportRequest, MailKind, MailTemplate, MemberId, MemberMail, MembershipView, Person,
-    PersonalDetails, ReportKind,
+    Club, GetReportRequest, MailKind, MailTemplate, MemberField, MemberId, MemberMail,
+    MembershipView, Person, PersonalDetails, ReportKind,
 };
 use dctrl_ui::{
     features::names::Names,
     todo::{self, Todo},
 };
 use dctrl_ui::{
-    features::report,
+    features::{membership::value, report},
     format::{date, money},
     t,
-    text::{Language, recorded},
+    text::{Language, Surroundings, recorded},
 };
 
 use super::delivery::Email;
 use super::dues::{debit_notice, invoice_values, papers, thanks};
+use super::membership;
 
 /// How emails link to this node's pages.
 pub struct Links {
@@ -42,6 +43,8 @@ pub(super) struct Draft {
     language: Language,
     template: MailTemplate,
     values: Values,
+    /// Those of the club's own fields, by label.
+    own_values: Vec<(String, String)>,
     /// The page that it leads to, for who can sign in.
     path: Option<String>,
     attachments: Vec<(String, Vec<u8>)>,
@@ -51,12 +54,17 @@ fn context(state: &dyn StateRead, node: &str, id: u64) -> Option<EmailContext> {
     query::email_context(state, id).filter(|it| it.mail.taken && it.mail.sender == node)
 }
 
-/// Whose details [`draft`] needs. Nothing if the email is not this node's to send.
-pub(super) fn recipient(state: &dyn StateRead, node: &str, id: u64) -> Option<Person> {
-    Some(query::person(
-        state,
-        &context(state, node, id)?.mail.member_id,
-    ))
+/// Whose details [`draft`] needs, the recipient first. Nothing if the email is not this node's to send.
+pub(super) fn persons(state: &dyn StateRead, node: &str, id: u64) -> Option<Vec<Person>> {
+    let matter = context(state, node, id)?;
+    let other = membership::other_person(&matter);
+    Some(
+        [matter.mail.member_id]
+            .iter()
+            .chain(&other)
+            .map(|id| query::person(state, id))
+            .collect(),
+    )
 }
 
 /// Writes an email in its recipient's language, or in the club's if the words are the club's own.
@@ -65,14 +73,23 @@ pub(super) fn draft(
     state: &dyn StateRead,
     node: &str,
     id: u64,
-    details: PersonalDetails,
+    mut details: PersonalDetails,
+    other_name: Option<String>,
 ) -> Option<Draft> {
     let matter = context(state, node, id)?;
+    membership::address(&matter, &mut details);
+    details.settle_values(&matter.club.fields, false);
     let own = Language::find(&details.language).filter(|_| matter.template.is_none());
     let language = own
         .or_else(|| Language::find(&matter.language))
         .unwrap_or_default();
-    language.apply(|| written(gateway, state, matter, details))
+    let around = Surroundings {
+        has_one_server: query::has_one_server(state),
+        zone: query::common_zone(state, node),
+    };
+    Surroundings::apply(Some(around), || {
+        language.apply(|| written(gateway, state, matter, details, other_name))
+    })
 }
 
 fn written(
@@ -80,6 +97,7 @@ fn written(
     state: &dyn StateRead,
     mut matter: EmailContext,
     details: PersonalDetails,
+    other_name: Option<String>,
 ) -> Option<Draft> {
     matter.view.details = Some(details.clone());
     let (mut mail, mut attachments) = (matter.mail.clone(), papers(state, &matter));
@@ -95,9 +113,48 @@ fn written(
             Encrypted::parse(&template.text).is_none_or(|it| texts.content(&it).is_ok());
         is_readable.then(|| texts.all(template))?;
     }
+    let (path, what) = match mail.kind() {
+        MailKind::Report => (
+            "/desk/reports".to_owned(),
+            reports(state, &texts, &mail, &mut attachments),
+        ),
+        MailKind::Donation => ("/me".to_owned(), thanks(!attachments.is_empty())),
+        MailKind::Price | MailKind::Membership | MailKind::Board => {
+            membership::told(&matter, other_name)
+        }
+        _ => told(state, &matter, &mail)?,
+    };
+    let own_value = |it: &MemberField| (it.label.clone(), value(it, details.value(&it.id)));
+    let mut values = invoice_values(&matter);
+    if mail.kind() == MailKind::Invoice && matter.invoice.iter().any(|it| it.is_fee()) {
+        matter.template = Some(templates::fee());
+    }
+    values.extend([("club", matter.name), ("what", what)]);
+    // From protocol version 2 on, the address itself is enough to sign in.
+    let can_sign_in = matter.view.has_key || Change::EverydayKeys.is_in(query::meta(state).rules);
+    Some(Draft {
+        own_values: matter.club.shown_fields().map(own_value).collect(),
+        language: Language::current(),
+        template: matter
+            .template
+            .unwrap_or_else(|| templates::standard(mail.kind())),
+        path: can_sign_in.then_some(path),
+        mail,
+        details,
+        values,
+        attachments,
+    })
+}
+
+/// The page that an email leads to, and what it says besides its template.
+fn told(
+    state: &dyn StateRead,
+    matter: &EmailContext,
+    mail: &MemberMail,
+) -> Option<(String, String)> {
     let quoted = |todo: Todo| (todo.path.clone(), todo.text());
     let about = |path: &str| (path.to_owned(), recorded(&mail.about));
-    let (path, what) = match mail.kind() {
+    Some(match mail.kind() {
         MailKind::Payout => quoted(todo::payout(
             &query::payout(state, &mail.about).ok()?,
             &Names::default(),
@@ -109,20 +166,16 @@ fn written(
         MailKind::Webhook => about("/desk/webhooks"),
         MailKind::Addon => about("/desk/addons"),
         MailKind::Loan => about("/me/things"),
-        MailKind::Report => (
-            "/desk/reports".to_owned(),
-            reports(state, &texts, &mail, &mut attachments),
-        ),
         MailKind::LowBalance => (
             format!("/me/balance/{}", mail.site_id),
-            low_balance(state, &mail, &matter.club, &matter.view)?,
+            low_balance(state, mail, &matter.club, &matter.view)?,
         ),
         MailKind::Application => (
             format!("/desk/members/{}?site={}", mail.about, mail.site_id),
             String::new(),
         ),
         MailKind::Approval => ("/desk/federation".to_owned(), String::new()),
-        MailKind::Debit => ("/me/dues".to_owned(), debit_notice(&matter)?),
+        MailKind::Debit => ("/me/dues".to_owned(), debit_notice(matter)?),
         MailKind::Notice => ("/me/dues".to_owned(), notice(&mail.about)),
         MailKind::SignedIn => (
             "/me/account".to_owned(),
@@ -131,27 +184,11 @@ fn written(
         MailKind::Recovery => ("/me".to_owned(), recovery(state, &mail.about, &matter.club)),
         MailKind::Freeze if mail.about == "freeze" => ("/me".to_owned(), t!("freeze-email-begun")),
         MailKind::Freeze => ("/me".to_owned(), t!("freeze-email-ending")),
-        MailKind::Donation => ("/me".to_owned(), thanks(!attachments.is_empty())),
-        MailKind::News | MailKind::Declined => ("/me".to_owned(), String::new()),
+
+        MailKind::Documents | MailKind::News | MailKind::Declined => {
+            ("/me".to_owned(), String::new())
+        }
         _ => ("/me/dues".to_owned(), String::new()),
-    };
-    let mut values = invoice_values(&matter);
-    if mail.kind() == MailKind::Invoice && matter.invoice.iter().any(|it| it.is_fee()) {
-        matter.template = Some(templates::fee());
-    }
-    values.extend([("club", matter.name), ("what", what)]);
-    // From protocol version 2 on, the address itself is enough to sign in.
-    let can_sign_in = matter.view.has_key || Change::EverydayKeys.is_in(query::meta(state).rules);
-    Some(Draft {
-        language: Language::current(),
-        template: matter
-            .template
-            .unwrap_or_else(|| templates::standard(mail.kind())),
-        path: can_sign_in.then_some(path),
-        mail,
-        details,
-        values,
-        attachments,
     })
 }
 
@@ -272,13 +309,18 @@ impl Draft {
             ("name", name.to_owned()),
             ("link", self.path.as_deref().map(link).unwrap_or_default()),
         ]);
+        let own = self
+            .own_values
+            .iter()
+            .map(|(label, value)| (label.as_str(), value.clone()));
+        let values = own.chain(self.values).collect();
         let Rendered {
             subject,
             text,
             html,
         } = self
             .language
-            .apply(|| templates::render(&self.template, &self.values, opt_out.as_deref()));
+            .apply(|| templates::render(&self.template, &values, opt_out.as_deref()));
         Email {
             message_id: message_id(&client.cluster(), self.mail.id),
             name: details.name,

@@ -161,27 +161,33 @@ impl OutboxSender {
         id: u64,
         password: Option<Secret>,
     ) -> Result<Option<Result<(), Unsent>>, Refusal> {
-        let Some(person) = self
+        let Some(persons) = self
             .client
-            .read(move |state, node| compose::recipient(state, node, id))
+            .read(move |state, node| compose::persons(state, node, id))
             .await
         else {
             return Ok(None);
         };
         let mut opened = self
             .vault
-            .ask(move |kept, now| kept.vault.unsealed()?.details("mail", &[person], now))
-            .await?;
-        let Some(details) = opened.pop().flatten() else {
+            .ask(move |kept, now| kept.vault.unsealed()?.details("mail", &persons, now))
+            .await?
+            .into_iter();
+        let Some(details) = opened.next().flatten() else {
             return Ok(Some(Err(Unsent::new(
                 MailCause::NoKey,
                 "this node cannot open the address",
             ))));
         };
         let gateway = self.client.service.gateway().clone();
+        let other = opened
+            .next()
+            .flatten()
+            .map(|it| it.name)
+            .filter(|it| !it.is_empty());
         let draft = self
             .client
-            .read(move |state, node| compose::draft(&gateway, state, node, id, details));
+            .read(move |state, node| compose::draft(&gateway, state, node, id, details, other));
         let Some(draft) = draft.await else {
             return Ok(None);
         };

@@ -11,6 +11,7 @@ mod admin_members;
 mod admin_money;
 mod admin_shop;
 mod api_keys;
+mod board;
 mod books;
 mod chain;
 mod club;

@@ -32,8 +32,8 @@ pub(super) fn club() -> Club {
         name: "plan".into(),
         amount,
         months,
-        whole_periods: false,
         family_amount,
+        ..DuesPlan::default()
     };
     Club {
         site_id: SITE.into(),

@@ -5,7 +5,9 @@ mod papers;
 use clap::{Args, Subcommand};
 use dctrl_proto::currency::decimals;
 use dctrl_proto::protocol_version::Change;
-use dctrl_proto::v1::{Club, ClubReply, ClubSet, DuesPlan, MemberId, SiteId};
+use dctrl_proto::v1::{
+    Club, ClubReply, ClubSet, DuesPlan, MemberId, PlanPrice, PlanPriceSet, SiteId,
+};
 use dctrl_ui::table::Table;
 use dctrl_ui::{
     features::dues,
@@ -113,6 +115,19 @@ pub struct PlanArgs {
     /// Whether to charge only for the remaining days of the first period [default: true]
     #[arg(long)]
     pro_rata: Option<bool>,
+    /// Announce the price from this day on, instead of changing it from the next invoice
+    #[arg(long, value_name = "DAY", value_parser = crate::sheets::day, requires = "price",
+          conflicts_with_all = ["name", "months", "pro_rata", "hidden", "minimum", "anniversary", "remove"])]
+    from: Option<String>,
+    /// Whether to hide the plan from applicants [default: false]
+    #[arg(long)]
+    hidden: Option<bool>,
+    /// Whether members can choose to pay more than the price [default: false]
+    #[arg(long)]
+    minimum: Option<bool>,
+    /// Whether periods begin on each member's own anniversary [default: false]
+    #[arg(long)]
+    anniversary: Option<bool>,
     /// Remove the plan
     #[arg(long)]
     remove: bool,
@@ -244,7 +259,31 @@ async fn plan(context: &mut Context, args: PlanArgs) -> Result<(), Failure> {
             .pro_rata
             .map_or(before.whole_periods, |by_days| !by_days),
         family_amount: amount(args.family_price, before.family_amount)?,
+        is_hidden: args.hidden.unwrap_or(before.is_hidden),
+        is_minimum: args.minimum.unwrap_or(before.is_minimum),
+        from_anniversary: args.anniversary.unwrap_or(before.from_anniversary),
+        ..before
     };
+    if plan.is_hidden || plan.is_minimum || plan.from_anniversary {
+        clubs::require_dated_changes(context).await?;
+    }
+    if let Some(from_on) = args.from {
+        let price = Some(PlanPrice {
+            from_on,
+            amount: plan.amount,
+            family_amount: plan.family_amount,
+        });
+        return submit_and_show(
+            context,
+            &args.submit,
+            &PlanPriceSet {
+                site_id: args.site_id,
+                plan_id: plan.id,
+                price,
+            },
+        )
+        .await;
+    }
     if !args.remove {
         club.plans.insert(at.unwrap_or(club.plans.len()), plan);
     }

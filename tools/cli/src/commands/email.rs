@@ -9,8 +9,8 @@ use std::path::{Path, PathBuf};
 use clap::{Args, Subcommand};
 use dctrl_email_templates as templates;
 use dctrl_proto::v1::{
-    ClubReply, MailChoose, MailKind, MailNews, MailResend, MailTemplate, MailTemplateSet, MemberId,
-    SiteId,
+    Club, ClubReply, MailChoose, MailKind, MailNews, MailResend, MailTemplate, MailTemplateSet,
+    MemberId, SiteId,
 };
 
 use crate::context::Context;
@@ -102,7 +102,7 @@ fn kind() -> impl TypedValueParser<Value = MailKind> {
     })
 }
 
-fn read(file: &Path, kind: MailKind) -> Result<MailTemplate, Failure> {
+fn read(file: &Path, kind: MailKind, club: &Club) -> Result<MailTemplate, Failure> {
     let all = sheets::read(file, dctrl_import::text)?;
     let (first, text) = all.trim().split_once('\n').unwrap_or((all.trim(), ""));
     let subject = first
@@ -114,7 +114,10 @@ fn read(file: &Path, kind: MailKind) -> Result<MailTemplate, Failure> {
         subject: subject.trim().to_owned(),
         text: text.trim().to_owned(),
     };
-    template.check_placeholders().map_err(Failure::Refused)?;
+    template
+        .without_fields(club)
+        .check_placeholders()
+        .map_err(Failure::Refused)?;
     Ok(template)
 }
 
@@ -177,8 +180,8 @@ async fn template(
     reset: bool,
     how: How,
 ) -> Result<(), Failure> {
-    let (_, reply) = clubs::club(context, &site_id, &[]).await?;
-    let new = file.map(|file| read(&file, kind)).transpose()?;
+    let (club, reply) = clubs::club(context, &site_id, &[]).await?;
+    let new = file.map(|file| read(&file, kind, &club)).transpose()?;
     if !how.preview && (reset || new.is_some()) {
         let template = new.or(Some(MailTemplate {
             kind: kind.into(),
@@ -208,7 +211,8 @@ async fn news(
     group: String,
     how: How,
 ) -> Result<(), Failure> {
-    let template = read(file, MailKind::News)?;
+    let (club, _) = clubs::club(context, &site_id, &[]).await?;
+    let template = read(file, MailKind::News, &club)?;
     if how.preview {
         let mut all = clubs::everybody(context, &site_id, false).await?;
         all.retain(|view| {

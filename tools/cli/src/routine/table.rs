@@ -37,6 +37,14 @@ pub(super) const ROUTINES: &[Routine] = &[
         .about("Stop all your other keys from spending, such as that of a lost phone"),
     routine::<v1::MemberUnfreeze>("members unfreeze", "")
         .about("Let all your keys spend again; a frozen key waits 14 days for that"),
+    routine::<v1::MembershipMerge>("members merge", "member_id --into=into_member_id"),
+    routine::<v1::MembershipWait>("members wait", "member_id"),
+    routine::<v1::MembershipPause>(
+        "members pause",
+        "member_id --from=pause.from_on --until=pause.to_on",
+    ),
+    routine::<v1::MembershipPause>("members resume", "member_id")
+        .about("End or withdraw a member's pause"),
     routine::<v1::MemberSuspend>("members suspend", "member_id --lift"),
     routine::<v1::OfferAccept>("offers accept", "offer_id"),
     routine::<v1::OfferDecline>("offers decline", "offer_id --member=member_id"),

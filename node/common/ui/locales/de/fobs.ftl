@@ -132,3 +132,5 @@ refusal-fob-whose = Gib entweder ein Mitglied oder einen Standort an.
 ## A member's copy of their data
 
 data-section-fobs = Transponder
+admin-fobs-give-again = Entsperren und neu ausgeben
+admin-fobs-blocked-seen = Gesperrte Transponder, die an einen Leser gehalten wurden

@@ -1,5 +1,5 @@
 import-balances-in-this-list = Die Guthaben in dieser Liste werden nicht importiert. Schalte Guthaben unter „Einstellungen“ ein und importiere die Liste dann erneut.
-import-new-members-are-billed = Neue Mitglieder zahlen ab dem Tag, der in ihrer Zeile steht, und bekommen ihre Rechnungen per E-Mail. Um ab einem anderen Tag abzurechnen, öffne „So wurden die Spalten gelesen“.
+import-new-members-are-billed = Neue Mitglieder zahlen ab dem Tag in ihrer Zeile und bekommen ihre Rechnungen per E-Mail.
 import-save-your-member-list = Lade deine Mitgliederliste als Tabelle (xlsx, ods, xls oder CSV) oder als vCards hoch. Eine Tabelle braucht eine Zeile mit Überschriften, etwa Name, E-Mail, Beitragsart und Eintrittsdatum.
 import-you-will-see-what = Bevor etwas geändert wird, siehst du, was jede Zeile bewirken würde. Vorhandene Mitglieder werden aktualisiert und nicht doppelt angelegt.
 import-member-list = Mitgliederliste
@@ -15,7 +15,7 @@ import-import-members =
        *[other] { $count } Mitglieder importieren
     }
 import-plan-for-rows-that = Beitragsart für Zeilen ohne Angabe
-import-first-day-to-bill = Abrechnen ab (sonst ab Beginn des nächsten Zeitraums)
+import-first-day-to-bill = Oder ab diesem Tag berechnen
 import-rows-cannot-be-imported =
     { $count ->
         [one] 1 Zeile lässt sich nicht importieren. Du kannst die anderen jetzt importieren, die Datei korrigieren und sie erneut importieren.
@@ -58,7 +58,7 @@ members-club-lists-people-at = Ein Verein kann höchstens { $most } Personen fü
 members-duplicate-of-line = ein Duplikat von Zeile { $line }
 members-line-is-same-person = Zeile { $line } ist dieselbe Person, weicht aber ab bei: { $changed }.
 members-from = { $terms }, ab { $day }
-members-give-notice-before = tritt laut Liste am { $day } aus und bekommt Rechnungen, bis du im letzten Zeitraum die Kündigung einträgst ({ $command })
+members-give-notice-before = tritt laut Liste am { $day } aus und zahlt weiter, bis du zu diesem Tag kündigst ({ $command })
 members-up-to-date = aktuell
 members-has-left-according-to = ist laut Liste ausgetreten, aber noch Mitglied: Trage die Kündigung ein ({ $command })
 members-has-left = ist ausgetreten
@@ -206,3 +206,51 @@ column-return-reason = Rückgabegrund
 column-return-fee = Gebühr der Rücklastschrift
 column-original = Ursprungsbetrag der Rücklastschrift
 column-own-account = Konto des Vereins
+column-paid-until = Bezahlt bis
+column-renewal-due = Erster unbezahlter Tag
+column-debt = Offene Beiträge (nur zur Information)
+column-household = Haushalt
+column-household-role = Rolle im Haushalt
+column-guardian-name = Sorgeberechtigte Person
+column-guardian-mail = E-Mail-Adresse der sorgeberechtigten Person
+column-guardian-phone = Telefon der sorgeberechtigten Person
+move-in-programs = Du kannst auch hochladen, was MemberMatters, Fab-manager, Wild Apricot, revbank oder strichliste exportieren.
+move-in-json-too-large = eine JSON-Datei darf bis zu 12 MiB groß sein
+move-in-json-partial = die Datei hat nur { $some } von { $all } Einträgen; speichere sie erneut mit ?limit={ $all } am Ende der Adresse
+move-in-json-unknown = dieses JSON ist nicht die richtige Liste; Mitglieder kommen von /api/admin/members/ in MemberMatters oder /api/user in strichliste, Produkte von /api/article
+move-in-no-answer = { $cell } ist keine der Antworten dieses Felds
+move-in-household-guessed = als ein Haushalt erkannt, weil Beitragsart und Adresse, Konto oder Nachname gleich sind
+move-in-debt = der offene Betrag { $amount } aus der Liste wird nicht importiert
+move-in-account-of = das Konto von { $name }
+move-in-account-unknown = kein Mitglied hat diesen Namen, diese E-Mail-Adresse oder diesen Spitznamen; um die Person neu aufzunehmen, wähle eine Beitragsart für Zeilen ohne Angabe ({ $option })
+move-in-totals = Summen zum Vergleich mit eurem alten System
+move-in-rows = Zeilen in der Datei
+move-in-new-on = Neue Mitglieder, { $plan }
+move-in-yearly = Ihre Grundbeiträge im Jahr
+move-in-billed-from = Erster berechneter Tag
+move-in-balances-listed = Guthaben in der Datei
+move-in-balances-booked = Guthaben, die importiert werden
+move-in-debts = Offene Beträge in der Datei, nicht importiert
+move-in-what-is-paid = Was ist schon bezahlt?
+move-in-paid = Haben die neuen Mitglieder ihren laufenden Monat, ihr Quartal oder Jahr bezahlt?
+move-in-paid-yes = Ja, ab dem nächsten Zeitraum berechnen
+move-in-paid-no = Nein, auch den laufenden berechnen
+move-in-answer-first = Die Liste sagt es nicht in einer Spalte „Bezahlt bis“. Bitte antworte vor dem Import.
+move-in-answer = Antwort übernehmen
+move-in-products = Produkte importieren
+move-in-products-note = Lade die Datei „products“ von revbank hoch, die Artikelliste von strichliste oder eine Tabelle mit den Spalten Name, Preis, Pfand und Barcode. Du siehst jedes Produkt, bevor sich etwas ändert.
+move-in-product-list = Produktliste
+move-in-deposit = Pfand
+move-in-needs-currency = Lege zuerst eine Währung für euren Verein fest.
+move-in-needs-price = ein Produkt braucht einen Namen und einen Preis über null
+move-in-no-barcode = { $cell } ist kein Barcode
+move-in-too-many-products = eine Liste darf bis zu { $most } Produkte haben
+move-in-product-exists = ein Produkt hat schon diesen Namen oder Barcode
+move-in-import-products = { $count ->
+    [one] Ein Produkt
+   *[other] { $count } Produkte
+} importieren
+move-in-imported-products = { $count ->
+    [one] Ein Produkt
+   *[other] { $count } Produkte
+} importiert.

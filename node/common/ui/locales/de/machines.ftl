@@ -160,3 +160,5 @@ recorded-alert-quarantined = { $id } ist in Quarantäne: Der Automat hat zwei ve
 recorded-alert-reports = { $id } meldet { $sensor_id }
 recorded-alert-uncertain = Verkauf { $id } an { $machine_id } ist unklar
 recorded-alert-uncertain-why = Verkauf { $id } an { $machine_id } ist unklar: { $why }
+pairing-only-fob-key = { $name } ist schon gekoppelt und hat einen neuen Leser. Durch das Koppeln bekommt er den Schlüssel, mit dem er eure Transponder erkennt.
+pairing-restart-for-reader = Der Leser hat seinen Transponderschlüssel. Starte den Agenten neu, um ihn zu benutzen.

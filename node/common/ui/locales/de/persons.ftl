@@ -1,5 +1,5 @@
 data-copy-all-data-about = Alle Daten über { $member_id }
-data-copy-this-is-what-federation = Das speichert der Verbund zurzeit. Die Datei enthält auch die Schlüssel und Signaturen. Zeiten sind in UTC angegeben.
+data-copy-this-is-what-federation = Das speichert der Verbund zurzeit. Die Datei enthält auch die Schlüssel und Signaturen.
 data-copy-texts-that-are-not = Texte, die nicht für das Team bestimmt sind, etwa private Nachrichten, erscheinen als [encrypted]. Sie stehen nur in der Kopie, die das Mitglied selbst abruft.
 data-copy-download-as-json = Als JSON herunterladen
 data-copy-all-data-about-me = Alle Daten über mich

@@ -82,7 +82,7 @@ members-there-are-no-members = There are no members yet. Import your list from a
 members-name-email-or-plan = Name, email or plan
 members-download-all-members-with = Download all members with their addresses and other details
 members-with-selected-members = With the selected members:
-members-family = Family
+members-family = Household
 members-select = Select { $name }
 members-they-get-their-first = They get their first invoice right away. You can add more details afterwards.
 members-add = Add
@@ -262,3 +262,5 @@ recorded-need-next-invoice = The next invoice of { $id } waits. { $why }
 
 data-section-membership-history = Earlier states of the membership
 data-section-membership = Membership
+to-do-own-address = Add your email address
+to-do-own-address-why = Without it, you do not hear of applications and resignations.

@@ -100,3 +100,5 @@ action-fob-set = Set a fob's limits
 ## A member's copy of their data
 
 data-section-fobs = Fobs
+admin-fobs-give-again = Unblock it and give it out
+admin-fobs-blocked-seen = Blocked fobs that were held to a reader

@@ -1,5 +1,5 @@
 import-balances-in-this-list = The balances in this list are not imported. Switch on balances under Settings, and then import the list again.
-import-new-members-are-billed = New members are billed from the day in their row, and get their invoices by email. To bill from another day, open “How the columns were read”.
+import-new-members-are-billed = New members are billed from the day in their row, and get their invoices by email.
 import-save-your-member-list = Upload your member list as a spreadsheet (xlsx, ods, xls or CSV) or as vCards. A spreadsheet needs a row of headers, such as name, email, plan and date of joining.
 import-you-will-see-what = You will see what each row would do before anything is changed. Members who are here already are updated, not added twice.
 import-member-list = Member list
@@ -15,7 +15,7 @@ import-import-members =
        *[other] Import { $count } members
     }
 import-plan-for-rows-that = Plan for rows that name none
-import-first-day-to-bill = First day to bill, if not the start of the next period
+import-first-day-to-bill = Or bill from this day
 import-rows-cannot-be-imported =
     { $count ->
         [one] 1 row cannot be imported. You can import the others now, correct the file, and import it again.
@@ -58,7 +58,7 @@ members-club-lists-people-at = A club lists { $most } people at most.
 members-duplicate-of-line = a duplicate of line { $line }
 members-line-is-same-person = Line { $line } is the same person, but differs in: { $changed }.
 members-from = { $terms }, from { $day }
-members-give-notice-before = leaves on { $day } according to the list, and is billed until you give notice for them in their last period ({ $command })
+members-give-notice-before = leaves on { $day } according to the list, and is billed until you give notice for that day ({ $command })
 members-up-to-date = up to date
 members-has-left-according-to = has left according to the list, but is still a member: give notice for them ({ $command })
 members-has-left = has left
@@ -206,3 +206,51 @@ column-return-reason = Reason for a return
 column-return-fee = Fee for a returned debit
 column-original = Original amount of a returned debit
 column-own-account = The club's account
+column-paid-until = Paid until
+column-renewal-due = First unpaid day
+column-debt = Unpaid dues (only reported)
+column-household = Household
+column-household-role = Role in the household
+column-guardian-name = Guardian
+column-guardian-mail = Guardian's email address
+column-guardian-phone = Guardian's phone
+move-in-programs = You can also upload what MemberMatters, Fab-manager, Wild Apricot, revbank or strichliste export.
+move-in-json-too-large = a JSON file can have up to 12 MiB
+move-in-json-partial = the file has only { $some } of { $all } entries; save it again with ?limit={ $all } at the end of its address
+move-in-json-unknown = this JSON is not the right list; members come from /api/admin/members/ in MemberMatters or /api/user in strichliste, and products from /api/article
+move-in-no-answer = { $cell } is not one of the field's answers
+move-in-household-guessed = taken for one household, because the plan and the address, account or last name are the same
+move-in-debt = the list's debt of { $amount } is not imported
+move-in-account-of = the account of { $name }
+move-in-account-unknown = no member has this name, email address or nickname; to add them as a new member, choose a plan for rows without one ({ $option })
+move-in-totals = Totals to compare with your old system
+move-in-rows = Rows in the file
+move-in-new-on = New members, { $plan }
+move-in-yearly = Their plans in a year
+move-in-billed-from = First day billed
+move-in-balances-listed = Balances in the file
+move-in-balances-booked = Balances to import
+move-in-debts = Debts in the file, not imported
+move-in-what-is-paid = What has been paid?
+move-in-paid = Have the new members paid for their current month, quarter or year?
+move-in-paid-yes = Yes, bill from the next one
+move-in-paid-no = No, bill the current one too
+move-in-answer-first = The list does not say so in a column “Paid until”. Please answer before you import.
+move-in-answer = Use this answer
+move-in-products = Import products
+move-in-products-note = Upload revbank's file “products”, strichliste's list of articles, or a spreadsheet with the columns name, price, deposit and barcode. You will see each product before anything is changed.
+move-in-product-list = List of products
+move-in-deposit = Deposit
+move-in-needs-currency = Give your club a currency first.
+move-in-needs-price = a product needs a name and a price above zero
+move-in-no-barcode = { $cell } is not a barcode
+move-in-too-many-products = a list can have up to { $most } products
+move-in-product-exists = a product has this name or barcode already
+move-in-import-products = Import { $count ->
+    [one] one product
+   *[other] { $count } products
+}
+move-in-imported-products = Imported { $count ->
+    [one] one product
+   *[other] { $count } products
+}.

@@ -145,3 +145,5 @@ recorded-alert-quarantined = { $id } is quarantined: it signed two different rec
 recorded-alert-reports = { $id } reports { $sensor_id }
 recorded-alert-uncertain = vend { $id } on { $machine_id } is uncertain
 recorded-alert-uncertain-why = vend { $id } on { $machine_id } is uncertain: { $why }
+pairing-only-fob-key = { $name } is paired already, and has a new reader. Pairing gives it the key with which it recognises your fobs.
+pairing-restart-for-reader = The reader has its fob key. Restart the agent to use it.

@@ -1,5 +1,5 @@
 data-copy-all-data-about = All data about { $member_id }
-data-copy-this-is-what-federation = This is what the federation stores now. The file also has the keys and signatures. Times are in UTC.
+data-copy-this-is-what-federation = This is what the federation stores now. The file also has the keys and signatures.
 data-copy-texts-that-are-not = Texts that are not for staff, such as private messages, show as [encrypted]. Only the member's own copy has them.
 data-copy-download-as-json = Download as JSON
 data-copy-all-data-about-me = All data about me

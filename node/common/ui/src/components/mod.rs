@@ -7,5 +7,6 @@ pub mod goods;
 mod icon;
 pub mod page;
 pub mod pictures;
+pub mod prose;
 pub mod qr;
 pub mod stage;

@@ -73,15 +73,41 @@ pub fn period(invoice: &DuesInvoice) -> String {
     }
 }
 
-/// A plan with its price.
+/// An amount for each period of a plan, such as `€23.50 a month`.
 #[must_use]
-pub fn plan(club: &Club, plan: &DuesPlan) -> String {
+pub fn price(club: &Club, plan: &DuesPlan, units: u64) -> String {
     let each = match plan.months {
         1 => t!("dues-each-month"),
         12 => t!("dues-each-year"),
         months => t!("dues-each-period", months = months),
     };
-    format!("{}, {} {each}", plan.name, amount(club, plan.amount))
+    let price = format!("{} {each}", amount(club, units));
+    if plan.is_minimum {
+        t!("price-at-least", price = price)
+    } else {
+        price
+    }
+}
+
+/// A plan's price, with the next one if that has been announced.
+#[must_use]
+pub fn prices(club: &Club, plan: &DuesPlan) -> String {
+    let now = price(club, plan, plan.amount);
+    match &plan.next_price {
+        Some(next) => t!(
+            "price-with-next",
+            price = now,
+            amount = amount(club, next.amount),
+            day = date::day(&next.from_on)
+        ),
+        None => now,
+    }
+}
+
+/// A plan with its price.
+#[must_use]
+pub fn plan(club: &Club, plan: &DuesPlan) -> String {
+    format!("{}, {}", plan.name, prices(club, plan))
 }
 
 /// What a membership costs, or who pays for it.
@@ -95,6 +121,8 @@ pub fn terms(club: &Club, membership: &Membership) -> String {
             .then(|| t!("dues-less", reduction_percent = terms.reduction_percent)),
         (!membership.family.is_empty())
             .then(|| t!("dues-also-pays-for", family = membership.family.join(", "))),
+        (terms.chosen_amount > 0)
+            .then(|| t!("price-chosen", amount = amount(club, terms.chosen_amount))),
         terms.by_biller.then(|| t!("dues-collected-by-biller")),
     ];
     parts.into_iter().flatten().collect::<Vec<_>>().join("; ")
@@ -104,6 +132,8 @@ pub fn terms(club: &Club, membership: &Membership) -> String {
 #[must_use]
 pub fn status(membership: &Membership) -> Stage {
     let (step, word) = match membership.standing() {
+        Standing::Active if membership.is_on_pause => (Step::Seen, t!("status-on-pause")),
+        Standing::Applied if membership.is_waiting => (Step::Seen, t!("status-waiting-list")),
         Standing::Active => (Step::Take, t!("status-active")),
         Standing::Applied => (Step::Seen, t!("status-applied")),
         Standing::PendingPayment => (Step::Pay, t!("status-pending-payment")),
@@ -117,7 +147,11 @@ pub fn status(membership: &Membership) -> Stage {
     Stage {
         step,
         word,
-        sentence: recorded(&membership.cause),
+        sentence: if membership.is_waiting {
+            t!("member-event-waiting")
+        } else {
+            recorded(&membership.cause)
+        },
     }
 }
 

@@ -11,6 +11,7 @@ pub mod door;
 pub mod dues;
 pub mod equipment;
 pub mod lightning;
+pub mod membership;
 pub mod message;
 pub mod names;
 pub mod offer;

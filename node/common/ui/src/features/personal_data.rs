@@ -4,10 +4,7 @@
 
 use std::fmt;
 
-use dctrl_proto::{
-    calendar::Zone,
-    v1::{BusBody, PersonalData},
-};
+use dctrl_proto::v1::{BusBody, PersonalData};
 use serde_json::{Value, json};
 
 use crate::{
@@ -153,6 +150,7 @@ pub fn sections(data: &PersonalData) -> Vec<Section> {
         ("journal", json!(data.journal)),
         ("book_lines", json!(data.book_lines)),
         ("expense_claims", json!(data.expense_claims)),
+        ("changes", json!(data.changes)),
         ("fobs", json!(data.fobs)),
         ("door_entries", json!(data.access_log)),
         ("email_settings", json!([data.person])),
@@ -220,7 +218,7 @@ fn flatten(kind: &str, name: &str, value: &Value, fields: &mut Vec<(String, Show
             shown_text(kind, name, text)
         }
         Value::Number(number) if *value != 0 => match number.as_u64() {
-            Some(ms) if name.ends_with("_ms") => date::local(ms, &Zone::default()),
+            Some(ms) if name.ends_with("_ms") => date::here(ms),
             _ => number.to_string(),
         },
         _ => return,

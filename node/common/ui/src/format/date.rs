@@ -2,13 +2,12 @@
 
 use std::time::{Duration, UNIX_EPOCH};
 
-use dctrl_proto::calendar::Day;
+use dctrl_proto::calendar::{Day, Zone};
 use jiff::civil::Date;
 use maud::{Markup, html};
 
 use crate::text;
 
-const DAY_MS: u64 = 24 * 60 * 60 * 1000;
 /// The last millisecond of the year 9999. RFC 3339 cannot express later times.
 pub(crate) const TIME_MS_MAX: u64 = 253_402_300_799_999;
 
@@ -37,7 +36,7 @@ pub fn day(iso: &str) -> String {
 
 /// A time as the clocks of a zone show it: `31 Jan 2027, 18:05`.
 #[must_use]
-pub fn local(time_ms: u64, zone: &dctrl_proto::calendar::Zone) -> String {
+pub fn local(time_ms: u64, zone: &Zone) -> String {
     let time = zone.local(time_ms);
     t!(
         "date-time",
@@ -60,21 +59,32 @@ pub fn timestamp(time_ms: u64) -> String {
     humantime::format_rfc3339_millis(time).to_string()
 }
 
-/// A `<time>` element that reads like `yesterday, 31 Jan 2027, 18:05 UTC`.
+fn own_zone() -> Option<Zone> {
+    text::Surroundings::current()?.zone
+}
+
+/// A time in the zone of the reader's club. If that is not known, it is in UTC and says so.
+#[must_use]
+pub fn here(time_ms: u64) -> String {
+    match own_zone() {
+        Some(zone) => local(time_ms, &zone),
+        None => t!("admin-utc", time = local(time_ms, &Zone::default())),
+    }
+}
+
+/// A `<time>` element that reads like `yesterday, 31 Jan 2027, 18:05`.
 #[must_use]
 pub fn relative(time_ms: u64, now_ms: u64) -> Markup {
     let exact = timestamp(time_ms);
-    let days = match i128::from(time_ms / DAY_MS) - i128::from(now_ms / DAY_MS) {
+    let zone = own_zone().unwrap_or_default();
+    let days = match zone.day(now_ms).until(zone.day(time_ms)) {
         0 => t!("date-today"),
         1 => t!("date-tomorrow"),
         -1 => t!("date-yesterday"),
         days @ 2.. => t!("date-in-days", count = days),
         days => t!("date-days-ago", count = -days),
     };
-    let time = local(
-        time_ms.min(TIME_MS_MAX),
-        &dctrl_proto::calendar::Zone::default(),
-    );
+    let time = here(time_ms);
     html! { time datetime={(exact[..19]) "Z"} { (t!("date-relative", days = days, time = time)) } }
 }
 
@@ -86,7 +96,7 @@ mod tests {
     fn a_time_on_a_page_is_both_relative_and_exact() {
         let time_ms = 951_782_461_123;
         assert_eq!(
-            relative(time_ms, time_ms + DAY_MS).into_string(),
+            relative(time_ms, time_ms + 86_400_000).into_string(),
             r#"<time datetime="2000-02-29T00:01:01Z">yesterday, 29 Feb 2000, 00:01 UTC</time>"#
         );
         assert_eq!(timestamp(u64::MAX), "9999-12-31T23:59:59.999Z");

@@ -37,19 +37,17 @@ fn with_point(fraction: &str) -> String {
     }
 }
 
-/// Formats a price like `1.50 EUR` or `500 JPY`.
+/// A price, written like any other amount.
 #[must_use]
 pub fn fiat(price: &FiatPrice) -> String {
-    let (whole, fraction) = split(price.minor_units, decimals_of(price));
-    format!(
-        "{}{}\u{a0}{}",
-        grouped(whole),
-        with_point(&fraction),
-        price.currency
+    local(
+        &price.currency,
+        decimals_of(price),
+        price.minor_units.try_into().unwrap_or(i64::MAX),
     )
 }
 
-/// An amount as the admin pages write it: `€1,234.50`, `CHF 20.00`, or sats for no currency.
+/// An amount as people read it: `€1,234.50`, `CHF 20.00`, or sats for no currency.
 #[must_use]
 pub fn local(currency: &str, decimals: u32, units: i64) -> String {
     let (sign, whole, fraction) = parts(units, decimals);
@@ -178,9 +176,9 @@ mod tests {
     fn amounts_are_grouped_and_have_the_decimals_that_they_say() {
         assert_eq!(grouped(1_234_567), "1\u{202f}234\u{202f}567");
         assert_eq!(grouped(999), "999");
-        assert_eq!(price(&priced("EUR", 150, None)), "1.50\u{a0}EUR");
-        assert_eq!(price(&priced("EUR", 5, None)), "0.05\u{a0}EUR");
-        assert_eq!(price(&priced("JPY", 500, Some(0))), "500\u{a0}JPY");
+        assert_eq!(price(&priced("EUR", 150, None)), "€1.50");
+        assert_eq!(price(&priced("EUR", 5, None)), "€0.05");
+        assert_eq!(price(&priced("JPY", 500, Some(0))), "JPY\u{a0}500");
     }
 
     #[test]

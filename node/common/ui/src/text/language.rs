@@ -10,6 +10,8 @@ use std::{
 
 use fluent_bundle::{FluentResource, concurrent::FluentBundle};
 
+use super::surroundings::{Surroundings, reworded};
+
 /// Each language's code and the joined text of its files in `locales/`, English first.
 pub(super) const LOCALES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/locales.rs"));
 const PSEUDO_CODE: &str = "en-xa";
@@ -29,6 +31,7 @@ fn bundle((code, text): (&str, &str)) -> Bundle {
     ]);
     // The marks that isolate variables would end up in terminals and emails.
     bundle.set_use_isolating(false);
+    bundle.set_transform(Some(reworded));
     bundle
         .add_resource(resource)
         .expect("a language defines each id once");
@@ -125,10 +128,23 @@ impl Language {
         work()
     }
 
-    /// Runs a future in this language. Tasks and threads that it starts do not inherit it.
-    pub async fn scope<F: Future>(self, future: F) -> F::Output {
-        let mut future = pin!(future);
-        poll_fn(|context| self.apply(|| future.as_mut().poll(context))).await
+    /// Runs a future in this language, and in the present [`Surroundings`]. Tasks and threads that it
+    /// starts inherit neither.
+    pub fn scope<F: Future>(self, future: F) -> impl Future<Output = F::Output> {
+        let around = Surroundings::current();
+        async move {
+            let mut future = pin!(future);
+            poll_fn(|context| {
+                Surroundings::apply(around.clone(), || {
+                    self.apply(|| future.as_mut().poll(context))
+                })
+            })
+            .await
+        }
+    }
+
+    pub(super) fn position(self) -> usize {
+        self.0
     }
 
     pub(super) fn bundle(self) -> &'static Bundle {

@@ -18,7 +18,10 @@ use dctrl_proto::{
     v1::Refusal,
 };
 
-use super::{Language, find, find_in, language::LOCALES, message, translated};
+use super::{
+    Language, Surroundings, find, find_in, language::LOCALES, message, surroundings::reworded,
+    translated,
+};
 use crate::format::date;
 
 /// A longer text is somebody's own, and stays as it is.
@@ -76,8 +79,15 @@ impl Pattern {
             "why" if value.len() < text.len() => (name, recorded(value)),
             _ => (name, variable(name, value)),
         };
-        rest.is_empty()
-            .then(|| message(self.id, &Vec::from_iter(variables.into_iter().map(shown))))
+        rest.is_empty().then(|| {
+            let ending = if variables.contains(&("count", "1")) {
+                ""
+            } else {
+                "s"
+            };
+            message(self.id, &Vec::from_iter(variables.into_iter().map(shown)))
+                .replace("(s)", ending)
+        })
     }
 }
 
@@ -100,8 +110,10 @@ fn variable(name: &str, value: &str) -> String {
     }
 }
 
+/// An English page also needs its own way of writing days, and its own words.
 fn is_translatable(text: &str) -> bool {
-    Language::current() != Language::ENGLISH && text.len() <= BYTES_MAX
+    (Language::current() != Language::ENGLISH || Surroundings::current().is_some())
+        && text.len() <= BYTES_MAX
 }
 
 /// The translation of a text that is recognised from beginning to end.
@@ -171,7 +183,7 @@ pub fn refusal(refusal: &Refusal) -> String {
     }
     known(&refusal.message)
         .or_else(|| find(&id, &[]))
-        .unwrap_or_else(|| refusal.message.clone())
+        .unwrap_or_else(|| reworded(&refusal.message).into_owned())
 }
 
 #[cfg(test)]

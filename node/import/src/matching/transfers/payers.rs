@@ -147,7 +147,11 @@ impl<'m> Payers<'m> {
     pub(super) fn new(matcher: &'m Matcher<'m>) -> Self {
         let mut payers = Self {
             matcher,
-            views: BTreeMap::new(),
+            views: matcher
+                .members
+                .iter()
+                .filter_map(|it| Some((it.membership.as_ref()?.member_id.clone(), it)))
+                .collect(),
             by_key: BTreeMap::new(),
             remembered: BTreeMap::new(),
             mentions: Mentions::default(),
@@ -160,7 +164,7 @@ impl<'m> Payers<'m> {
                 continue;
             };
             let details = view.details.clone().unwrap_or_default();
-            payers.views.insert(one.member_id.clone(), view);
+
             let payer = payers.payer_of(&one.member_id);
             payers.mentions.add_name(name_key(&details.name), &payer);
             for invoice in &view.open {
@@ -203,6 +207,12 @@ impl<'m> Payers<'m> {
 
     /// Who is billed for a member's dues.
     fn payer_of(&self, id: &MemberId) -> MemberId {
+        let merged = self
+            .views
+            .get(id)
+            .and_then(|it| it.membership.as_ref())
+            .filter(|it| it.is_merged());
+        let id = merged.map_or(id, |it| &it.into_member_id);
         let view = self.views.get(id).filter(|view| view.open.is_empty());
         let payer = view
             .and_then(|view| view.membership.as_ref())

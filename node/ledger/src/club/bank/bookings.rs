@@ -12,6 +12,7 @@ use dctrl_proto::v1::{
 
 use super::{BOOKINGS, IMPORTS, corrections, for_treasurer, numbered};
 use crate::club::dues::{self, File, invoices, money};
+use crate::club::member_records::merge::survivor;
 use crate::club::{clubs, treasury};
 use crate::core::caller::Caller;
 use crate::core::keys::text;
@@ -55,7 +56,7 @@ pub(in crate::club) fn require_part(
     part: &BankPart,
     goes_back: bool,
 ) -> Result<(), Refusal> {
-    let (state, id) = (view.state, &part.member_id);
+    let (state, id) = (view.state, &survivor(view, &club.site_id, &part.member_id));
     if part.to_balance {
         let terms = dues::in_currency::account_terms(state, club).ok_or_else(|| {
             precond(
@@ -127,6 +128,7 @@ pub(in crate::club) fn post(
         invoice_id,
     } in &booking.parts
     {
+        let member_id = &survivor(&scope.view(), &club.site_id, member_id);
         if *to_balance {
             let account = named(books::MEMBERS, member_id);
             journal::post(

@@ -3,6 +3,7 @@
 use dctrl_proto::v1::{BankBooking, BankPart, Club, MemberId, Refusal, SiteEntry, SiteId};
 
 use super::bookings::{account, key, post, require_part, save, uncount};
+use crate::club::member_records::merge::survivor;
 use crate::club::{dues, treasury};
 use crate::core::scope::{Change, Scope, View};
 use crate::core::tables;
@@ -27,10 +28,11 @@ pub(in crate::club) fn require_correctable(
 }
 
 /// A booking without the dues that its members have got back already.
-fn undoable(view: &View<'_>, it: &BankBooking) -> BankBooking {
+fn undoable(view: &View<'_>, site_id: &SiteId, it: &BankBooking) -> BankBooking {
     let mut rest = it.clone();
     rest.parts.retain_mut(|part| {
-        let membership = club_records::membership(view.state, &part.member_id);
+        let membership =
+            club_records::membership(view.state, &survivor(view, site_id, &part.member_id));
         if let (Ok(membership), false) = (membership, it.returned || part.to_balance) {
             part.amount = part.amount.min(dues::returnable(view.state, &membership));
         }
@@ -47,7 +49,7 @@ pub(in crate::club) fn undo(
     by_id: &MemberId,
 ) -> i64 {
     let rest = match scope.has(Change::WholeBooks) {
-        true => undoable(&scope.view(), it),
+        true => undoable(&scope.view(), &club.site_id, it),
         false => it.clone(),
     };
     post(scope, club, (&rest, account(it)), by_id, true);

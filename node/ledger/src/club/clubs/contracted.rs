@@ -42,6 +42,7 @@ pub(crate) fn hold(
     }
     (membership.own_notice, membership.club_notice) = (false, false);
     membership.last_on.clear();
+    membership.next_change = None;
     let mut file = File::open(scope, membership);
     if let Some(last) = last {
         end::end_with(scope, &mut file, last);

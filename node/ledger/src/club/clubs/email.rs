@@ -1,9 +1,11 @@
 //! Collects the records that an email is written from.
 
-use dctrl_proto::v1::{Club, DuesInvoice, Invoicing, MailTemplate, MemberMail, MembershipView};
+use dctrl_proto::v1::{
+    Club, DuesInvoice, Invoicing, MailTemplate, MemberEvent, MemberMail, MembershipView,
+};
 
 use crate::StateRead;
-use crate::club::{clubs, dues};
+use crate::club::{clubs, dues, member_records::history};
 use crate::core::tables;
 use crate::identity::{club_records, sites};
 use crate::jobs::email;
@@ -29,6 +31,8 @@ pub struct EmailContext {
     pub invoicing: [Invoicing; 2],
     /// The logo that belongs to the second of these.
     pub logo: Vec<u8>,
+    /// The entry of a member's history that the email is about, if any.
+    pub event: Option<MemberEvent>,
 }
 
 /// Collects the data for composing an email. Returns `None` if the email no longer exists.
@@ -43,6 +47,7 @@ pub fn email_context(state: &dyn StateRead, id: u64) -> Option<EmailContext> {
     let invoicing =
         [0, issued_with].map(|version| clubs::invoicing::find(state, &mail.site_id, version));
     Some(EmailContext {
+        event: history::about(state, &mail.site_id, &mail.about),
         logo: clubs::invoicing::logo(state, &mail.site_id, &invoicing[1]),
         invoicing,
         language: clubs::page(state, &site_id).language,

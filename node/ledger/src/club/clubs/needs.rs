@@ -87,7 +87,13 @@ impl Needs {
                 .or_default()
                 .push((rank, what))
         };
-        if one.standing() == Standing::Applied {
+        if !one.erasure_asked_on.is_empty() && !one.standing().runs() && !one.released {
+            add(
+                0,
+                format!("{id} has left and asks you to erase their data."),
+            );
+        }
+        if one.standing() == Standing::Applied && !one.is_waiting {
             add(0, format!("{id} applies."));
         }
         if one.standing().runs() && person.bounced {

@@ -40,7 +40,10 @@ fn texts(_: &dyn StateRead, key: &[u8], value: &[u8], visit: &mut VisitText<'_>)
 pub(crate) fn erased(mut membership: Membership) -> Membership {
     if let Some(terms) = &mut membership.terms {
         (terms.groups, terms.reduction_percent) = (Vec::new(), 0);
+        terms.chosen_amount = 0;
     }
+    membership.erasure_asked_on.clear();
+    membership.accepted.clear();
     if membership.standing() == Standing::Banned {
         membership.set_standing(Standing::Left);
     }

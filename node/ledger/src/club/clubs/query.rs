@@ -199,8 +199,18 @@ pub fn membership(
             .as_ref()
             .zip(view.membership.as_ref())
             .and_then(|(club, one)| dues::issue::upcoming(state, meta.rules, club, one)),
+        earliest_last_on: club
+            .as_ref()
+            .zip(view.membership.as_ref())
+            .filter(|(_, one)| one.standing().runs())
+            .map(|(club, one)| {
+                super::actions::end::earliest(state, club, one, club.clocks().day(meta.time_ms))
+                    .to_string()
+            })
+            .unwrap_or_default(),
         view: Some(view),
         club,
+        ..MembershipReply::default()
     })
 }
 
@@ -252,10 +262,18 @@ pub fn public_clubs(state: &dyn StateRead, site_id: Option<&SiteId>) -> Vec<Club
             page: Some(super::page(state, &club.site_id)),
             keepers: custodians::trusted(state, Some(&club)),
             club: Some(Club {
+                plans: club.offered_plans().cloned().collect(),
+                fields: club
+                    .fields
+                    .into_iter()
+                    .filter(|it| it.in_application)
+                    .collect(),
+                documents: club.documents,
+                zone_rule: club.zone_rule,
                 site_id: club.site_id,
                 currency: club.currency,
                 decimals: club.decimals,
-                plans: club.plans,
+
                 ..Club::default()
             }),
             ..ClubReply::default()

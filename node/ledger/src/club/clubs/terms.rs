@@ -2,20 +2,20 @@
 
 use std::collections::BTreeSet;
 
-use dctrl_proto::v1::{Club, MemberId, Membership, MembershipTerms, Refusal};
+use dctrl_proto::v1::{Club, DuesPlan, MemberId, Membership, MembershipTerms, Refusal};
 
 use crate::StateRead;
-use crate::club::clubs;
+use crate::club::{clubs, dues};
 use crate::core::ids;
 use crate::core::refuse::{ensure, exhausted, invalid, not_found, precond};
 use crate::core::scope::Scope;
 use crate::identity::club_records;
 
-const GROUPS_MAX: usize = 8;
+pub(crate) const GROUPS_MAX: usize = 8;
 /// Those for whom one member pays.
 const FAMILY_MAX: usize = 20;
 
-pub(super) fn check(terms: &MembershipTerms) -> Result<(), Refusal> {
+pub(crate) fn check(terms: &MembershipTerms) -> Result<(), Refusal> {
     ids::id_or_none("terms.plan_id", &terms.plan_id)?;
     ids::id_or_none("terms.payer_id", &terms.payer_id)?;
     terms
@@ -25,6 +25,8 @@ pub(super) fn check(terms: &MembershipTerms) -> Result<(), Refusal> {
     let rule = |holds, field: &str, message: &str| {
         ensure(holds, || invalid("membership.terms", field, message))
     };
+    ids::day_or_none("terms.renews_on", &terms.renews_on)?;
+    check_amount(terms.chosen_amount)?;
     let groups = BTreeSet::from_iter(&terms.groups).len();
     rule(
         groups == terms.groups.len() && groups <= GROUPS_MAX,
@@ -43,8 +45,32 @@ pub(super) fn check(terms: &MembershipTerms) -> Result<(), Refusal> {
     )
 }
 
+pub(super) fn check_amount(chosen_amount: u64) -> Result<(), Refusal> {
+    ensure(chosen_amount <= dues::AMOUNT_MAX, || {
+        invalid(
+            "dues.amount",
+            "chosen_amount",
+            "That is more than dues can be.",
+        )
+    })
+}
+
+/// Refuses an amount that somebody has just chosen, if the plan would bill another.
+pub(crate) fn require_minimum(club: &Club, terms: &MembershipTerms) -> Result<(), Refusal> {
+    let allows = |plan: &DuesPlan| plan.is_minimum && terms.chosen_amount >= plan.amount;
+    ensure(
+        terms.chosen_amount == 0 || club.plan(&terms.plan_id).is_some_and(allows),
+        || {
+            precond(
+                "membership.amount",
+                "An amount can be chosen only if the plan allows it, and not below its minimum.",
+            )
+        },
+    )
+}
+
 /// Refuses what the club does not offer.
-pub(super) fn require(
+pub(crate) fn require(
     state: &dyn StateRead,
     club: &Club,
     membership: &Membership,
@@ -53,6 +79,13 @@ pub(super) fn require(
     ensure(!terms.by_biller || !club.biller.is_empty(), || {
         precond("club.biller", "The club has no outside biller.")
     })?;
+    ensure(
+        membership
+            .next_change
+            .iter()
+            .all(|it| club.plan(&it.plan_id).is_some()),
+        || not_found("club.plan", "They are about to change to that plan."),
+    )?;
     if terms.payer_id.is_empty() {
         return ensure(club.plan(&terms.plan_id).is_some(), || {
             let all: Vec<&str> = club.plans.iter().map(|plan| plan.id.as_str()).collect();

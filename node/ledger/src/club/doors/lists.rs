@@ -193,7 +193,7 @@ pub(in crate::club) fn members_in_doubt(scope: &Scope<'_>) -> BTreeSet<MemberId>
             .as_ref()
             .into()
     }));
-    let is_locked = |one: &Membership| one.standing() == Standing::Locked;
+    let is_locked = |one: &Membership| (one.standing() == Standing::Locked, one.is_on_pause);
     whose.extend(
         changed(scope, club_records::MEMBERSHIPS, is_locked)
             .into_iter()

@@ -1,15 +1,14 @@
-//! What the next period costs, and its invoice.
+//! Issues invoices.
 
 use dctrl_proto::bank::OPEN_MAX;
-use dctrl_proto::calendar::Day;
+
 use dctrl_proto::v1::{
     Club, DuesInvoice, DuesState, FiatPrice, ImportedInvoice, MailKind, MemberId, Membership,
-    Refusal, Sats, Standing,
+    Refusal, Sats,
 };
 
 use super::{File, day, in_currency, invoices, money};
-use crate::StateRead;
-use crate::club::{clubs, contracts};
+use crate::club::clubs;
 use crate::core::refuse::precond;
 use crate::core::scope::{Change, Scope, View};
 use crate::core::tables;
@@ -17,90 +16,13 @@ use crate::identity::club_records;
 use crate::money::exchange_rates::rates;
 use crate::money::{books, tabs, wallet};
 
+pub(crate) use super::upcoming::upcoming;
+
 /// Caps an invoice at one bitcoin, so that no club can make the books overflow.
 const SATS_MAX: Sats = Sats(100_000_000);
 
 /// With this many waived invoices for future periods, a member is no longer billed in advance.
 const WAIVED_AHEAD_MAX: usize = 4;
-
-/// Whether a member has an invoice for this day or a later one, as after a change of plan.
-fn was_billed_since(state: &dyn StateRead, membership: &Membership, first: Day) -> bool {
-    let mut recent = invoices::newest(state, membership).take(OPEN_MAX);
-    recent.any(|one| !one.is_fee() && one.site_id == membership.site_id && day(&one.to_on) >= first)
-}
-
-/// A preview of the next invoice, without the fields that are set when it is issued.
-pub(crate) fn upcoming(
-    state: &dyn StateRead,
-    protocol_version: u32,
-    club: &Club,
-    membership: &Membership,
-) -> Option<DuesInvoice> {
-    let lasts = |one: &Membership| one.last_on.is_empty() || membership.next_on <= one.last_on;
-    let standing = membership.standing();
-    if standing.has_ended() || standing == Standing::Applied || !lasts(membership) {
-        return None;
-    }
-    let plan = club.plan(membership.plan_id())?;
-    let from = day(&membership.next_on);
-    let std::ops::Range {
-        start: begins,
-        end: ends,
-    } = plan.period(from);
-    let percent = |one: &Membership| {
-        100 - one
-            .terms
-            .as_ref()
-            .map_or(0, |terms| u64::from(terms.reduction_percent))
-    };
-    let family = membership
-        .family
-        .iter()
-        .map(|id| tables::must(club_records::membership(state, id)));
-    let as_issued = Change::InvoicesAsIssued.is_in(protocol_version);
-    let is_whole = plan.whole_periods
-        && !(as_issued && from > begins && was_billed_since(state, membership, begins));
-    let days = |from: Day| {
-        (if is_whole { begins } else { from })
-            .until(ends)
-            .unsigned_abs()
-    };
-    let family = family.filter(|one| lasts(one) && day(&one.next_on) < ends);
-    let family =
-        family.map(|one| plan.family_amount * percent(&one) * days(from.max(day(&one.next_on))));
-    let by_contract = contracts::membership::month_amount(
-        state,
-        club,
-        &membership.member_id,
-        &membership.next_on,
-    );
-    let (parts, whole) = (
-        by_contract.map_or(plan.amount, |month| month * u64::from(plan.months))
-            * percent(membership)
-            * days(from)
-            + family.sum::<u64>(),
-        100 * days(begins),
-    );
-    Some(DuesInvoice {
-        id: invoices::id(
-            &membership.member_id,
-            invoices::next_count(state, membership),
-        ),
-        member_id: membership.member_id.clone(),
-        site_id: club.site_id.clone(),
-        plan_id: plan.id.clone(),
-        plan_name: String::from_iter(as_issued.then_some(&*plan.name)),
-        from_on: from.to_string(),
-        to_on: ends.plus(-1).to_string(),
-        due_on: from.to_string(),
-        // Rounded once, half up.
-        amount: (parts + whole / 2) / whole,
-        currency: club.currency.clone(),
-        decimals: club.decimals,
-        state: DuesState::Upcoming.into(),
-        ..DuesInvoice::default()
-    })
-}
 
 /// The exchange rate of a club's currency, if any. An error pauses invoicing and lockouts.
 pub(super) fn rate(view: &View<'_>, currency: &str) -> Result<Option<u64>, String> {
@@ -212,7 +134,23 @@ fn send(scope: &mut Scope<'_>, file: &mut File, mut invoice: DuesInvoice) {
     invoices::write(scope, &mut invoice, MailKind::Invoice, file.today);
     invoices::step(scope, &mut invoice, DuesState::Issued, "It was issued.");
     file.membership.invoices = invoices::next_count(scope, &file.membership);
+    file.membership.rebate_amount -= invoice.rebate_amount;
     file.open.push(invoice);
+}
+
+/// Records an invoice that a rebate covers, so that the member can see where that has gone.
+fn settle_by_rebate(scope: &mut Scope<'_>, file: &mut File, mut invoice: DuesInvoice) {
+    clubs::invoicing::stamp(scope, &mut invoice, file.today);
+    invoice.pay_by.clone_from(&invoice.due_on);
+    invoice.paid_on = file.today.to_string();
+    invoices::step(
+        scope,
+        &mut invoice,
+        DuesState::Paid,
+        "An earlier payment covers it.",
+    );
+    file.membership.invoices = invoices::next_count(scope, &file.membership);
+    file.membership.rebate_amount -= invoice.rebate_amount;
 }
 
 /// Issues an invoice for the fee of a returned debit, and returns its id. It takes no bitcoin.
@@ -263,6 +201,9 @@ pub(super) fn next(scope: &mut Scope<'_>, file: &mut File) -> bool {
     let after = day(&invoice.to_on).plus(1);
     if invoice.amount == 0 {
         file.membership.is_new = false;
+        if invoice.rebate_amount > 0 {
+            settle_by_rebate(scope, file, invoice);
+        }
     } else if file.open.len() < OPEN_MAX {
         // With too many open invoices, the membership is dormant and the period is not billed.
         invoice.sats = match price_sats(&scope.view(), &invoice) {

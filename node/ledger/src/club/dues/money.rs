@@ -18,7 +18,7 @@ use crate::money::{books, provisional};
 
 /// The payment method.
 #[derive(Clone, Copy)]
-pub(super) enum Way {
+pub(crate) enum Way {
     /// Satoshi, to the federation. A reversal with `takes_shares` has taken their shares back too.
     Bitcoin { takes_shares: bool },
     /// The club's currency, to the club.
@@ -197,6 +197,42 @@ pub(crate) fn waive(scope: &mut Scope<'_>, invoice: &mut DuesInvoice, cause: &st
     invoices::step(scope, invoice, DuesState::Waived, cause);
 }
 
+/// What was waived of an invoice, in the club's currency.
+pub(super) fn waived_amount(invoice: &DuesInvoice) -> u64 {
+    match invoice.takes_bitcoin() {
+        true => share(Sats(invoice.amount), invoice.waived_sats.0, invoice.sats.0).0,
+        false => invoice.waived_amount,
+    }
+}
+
+/// Waives some of what is open, which may be nothing or all of it.
+pub(super) fn waive_part(
+    scope: &mut Scope<'_>,
+    invoice: &mut DuesInvoice,
+    amount: u64,
+    cause: &str,
+) {
+    if amount > 0 && amount == invoice.open_amount() {
+        return waive(scope, invoice, cause);
+    }
+    if amount > 0 && invoice.takes_bitcoin() {
+        let sats = share(invoice.open_sats(), amount, invoice.open_amount());
+        books::transfer(
+            scope,
+            &invoice.id,
+            "dues waived",
+            books::DUES,
+            &owed(&invoice.member_id),
+            sats,
+        );
+        invoice.waived_sats += sats;
+    } else if amount > 0 {
+        invoice.waived_amount += amount;
+        in_currency::billed(scope, invoice, -amount.cast_signed());
+    }
+    invoices::step(scope, invoice, invoice.state(), cause);
+}
+
 /// Waives open fees. A club sets them unilaterally, so they must not block joining another club.
 pub(super) fn waive_fees(scope: &mut Scope<'_>, file: &mut File) {
     for mut invoice in file.open.extract_if(.., |one| one.is_fee()) {
@@ -261,7 +297,7 @@ fn reopenable(scope: &Scope<'_>, file: &File, way: Way) -> Vec<DuesInvoice> {
 
 /// Reverses up to `wanted` of payments: first on the invoice that the return names, then on the
 /// newest. A reopened invoice gets the full time to pay. Sats go back to the member's credit.
-pub(super) fn reopen(scope: &mut Scope<'_>, file: &mut File, way: Way, mut wanted: u64) {
+pub(crate) fn reopen(scope: &mut Scope<'_>, file: &mut File, way: Way, mut wanted: u64) {
     for mut invoice in reopenable(scope, file, way) {
         let (taken, was_settled) = (wanted.min(way.paid(&invoice)), !invoice.is_open());
         if taken == 0 {
@@ -289,7 +325,11 @@ pub(super) fn reopen(scope: &mut Scope<'_>, file: &mut File, way: Way, mut wante
                 (
                     books::DUES_KEPT.to_owned(),
                     sats - invoice.transferred_sats,
-                    "A payment has gone back.",
+                    if file.is_undoing && scope.has(Change::MemberRecords) {
+                        "A payment was moved or corrected."
+                    } else {
+                        "A payment has gone back."
+                    },
                 )
             }
         };

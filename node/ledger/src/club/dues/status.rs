@@ -79,6 +79,7 @@ pub(super) fn conclude(scope: &Scope<'_>, file: &mut File) {
         ),
         DuesState::Overdue => (Standing::Overdue, format!("Invoice {id} is overdue.")),
         DuesState::Grace => (Standing::Grace, format!("Invoice {id} is late.")),
+        _ if own.is_on_pause => (Standing::Active, "The membership is paused.".to_owned()),
         _ => (Standing::Active, "No invoice is late.".to_owned()),
     };
     file.membership.is_new &= payer.is_none();

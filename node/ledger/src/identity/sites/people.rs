@@ -1,7 +1,9 @@
 //! Who has which roles at which site.
 
+use std::collections::BTreeSet;
+
 use dctrl_proto::site::{OPERATOR, ROLES, is_admin_role};
-use dctrl_proto::v1::{MemberId, Refusal, SiteId, SiteMember};
+use dctrl_proto::v1::{MemberEvent, MemberId, Refusal, SiteId, SiteMember};
 
 use crate::StateRead;
 use crate::core::audit::Findings;
@@ -216,6 +218,27 @@ pub(super) fn keep(scope: &mut Scope<'_>, row: &SiteMember) {
             scope.put(key, row);
         }
     }
+}
+
+/// Like [`save`], and notes in the member's history who has changed their roles.
+pub(crate) fn grant(scope: &mut Scope<'_>, row: SiteMember, by_id: &MemberId) {
+    if scope.has(Change::MemberRecords) {
+        let before = find(scope, &row.site_id, &row.member_id).roles;
+        let [was, is] = [&before, &row.roles].map(BTreeSet::from_iter);
+        let is_of_office = was
+            .symmetric_difference(&is)
+            .any(|role| is_admin_role(role));
+        let kind = if is_of_office { "offices" } else { "roles" };
+        if was != is {
+            let event = MemberEvent {
+                site_id: row.site_id.clone(),
+                names: row.roles.clone(),
+                ..MemberEvent::new(kind, &row.member_id, by_id)
+            };
+            members::record_change(scope, &event);
+        }
+    }
+    save(scope, row);
 }
 
 /// Saves and emits a row.

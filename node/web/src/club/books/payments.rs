@@ -100,8 +100,8 @@ fn buttons(form: impl Fn() -> Form, others: &Members, amount: &str) -> Markup {
         .grave(t!("payments-undo-note"))
         .with(&email_switch(EMAIL));
     html! {
-        (form().with(&to).dialog(&t!("payments-move"), &t!("payments-move-title", amount = amount), &t!("payments-move")))
-        (undo.dialog(&t!("basket-page-undo"), &t!("payments-undo-title", amount = amount), &t!("basket-page-undo")))
+        (form().with(&to).quiet().dialog(&t!("payments-move"), &t!("payments-move-title", amount = amount), &t!("payments-move")))
+        (undo.quiet().dialog(&t!("basket-page-undo"), &t!("payments-undo-title", amount = amount), &t!("basket-page-undo")))
     }
 }
 
@@ -115,16 +115,31 @@ async fn card(admin: &Admin, person: &Person) -> Result<Markup, Refusal> {
         return Ok(html! {});
     }
     let (books, id) = (&Books::of(admin).await?, &person.id);
-    let (reply, zone) = (admin.payments(&admin.site_id, id).await?, admin.zone());
-    let lines = reply
-        .lines
-        .iter()
-        .map(|it| (it.booked_on.clone(), Payment::Line(it)));
-    let entries = reply
-        .payments
-        .iter()
-        .map(|it| (it.day(&zone).to_string(), Payment::Entry(it)));
-    let mut all = Vec::from_iter(lines.chain(entries));
+    let (mut replies, zone) = (Vec::new(), admin.zone());
+    let duplicates = person
+        .view
+        .membership
+        .clone()
+        .unwrap_or_default()
+        .merged_member_ids;
+    for id in duplicates.iter().chain([id]) {
+        replies.push((id, admin.payments(&admin.site_id, id).await?));
+    }
+    let mut all = Vec::new();
+    for (id, reply) in &replies {
+        all.extend(
+            reply
+                .lines
+                .iter()
+                .map(|it| (it.booked_on.clone(), Payment::Line(it), *id)),
+        );
+        all.extend(
+            reply
+                .payments
+                .iter()
+                .map(|it| (it.day(&zone).to_string(), Payment::Entry(it), *id)),
+        );
+    }
     all.sort_by(|one, other| one.0.cmp(&other.0));
     let others = admin.picker(&books.people, &[]).without(id);
     let mut table = Table::new(&[
@@ -133,7 +148,7 @@ async fn card(admin: &Admin, person: &Person) -> Result<Markup, Refusal> {
         parts::right(&t!("common-amount")),
         String::new(),
     ]);
-    for (at, (day, it)) in all.iter().rev().enumerate() {
+    for (at, (day, it, id)) in all.iter().rev().enumerate() {
         let (what, amount, _) = it.cells(books, id);
         // An older line is changed on its own page.
         let has_buttons = books.may_edit()

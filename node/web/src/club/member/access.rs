@@ -47,7 +47,7 @@ pub(super) fn roles(admin: &Admin, Profile { person, member, .. }: &Profile) -> 
         .note(crate::identity::roles::explanation())
         .fields(&["roles"], &admin.choices());
     let title = t!("common-roles-of-name", name = person.name);
-    let buttons = html! { @if admin.can(Permission::People) { (form.dialog(&t!("common-change-roles"), &title, &t!("common-save"))) } };
+    let buttons = html! { @if admin.can(Permission::People) { (form.quiet().dialog(&t!("common-change-roles"), &title, &t!("common-save"))) } };
     let roles: Vec<String> = person
         .roles
         .iter()
@@ -56,7 +56,7 @@ pub(super) fn roles(admin: &Admin, Profile { person, member, .. }: &Profile) -> 
     let content = html! {
         p { @if roles.is_empty() { (t!("common-none")) } @else { (roles.join(", ")) } }
         @if admin.can(Permission::People) && person.id != admin.member.id && !person.status().has_ended() {
-            div class="acts" { (suspension(admin, person, member)) }
+            (parts::more(&suspension(admin, person, member)))
         }
     };
     parts::card(&t!("common-roles"), &buttons, &content)
@@ -103,12 +103,12 @@ pub(super) fn keys(
     let buttons = html! {
         @if !has_key && admin.can(Permission::People) {
             @if invite::can_be_invited(person) && admin.site().has_mail { (invite::form(admin, &[person]).inline(&t!("access-invite-by-email"))) }
-            a class="act second" id="first-key" href=(link) { (t!("access-show-invitation-link")) }
+            a class="act third" id="first-key" href=(link) { (t!("access-show-invitation-link")) }
         } @else if has_key && admin.club().is_some() && admin.can(Permission::Invite) && person.offices().is_empty() {
             (by_staff::button(admin, &person.id, name))
         }
         @if has_key && admin.is("operator") {
-            (recover.dialog(&t!("access-lost-all-devices"), &t!("access-let-back-in", name = name), &t!("common-propose")))
+            (recover.quiet().dialog(&t!("access-lost-all-devices"), &t!("access-let-back-in", name = name), &t!("common-propose")))
         }
     };
     let content = html! {

@@ -3,16 +3,19 @@
 use dctrl_import::matching::group_ids;
 use dctrl_proto::{
     site::Permission,
-    v1::{Membership, MembershipEnd, MembershipSet, Refusal, Standing},
+    v1::{Membership, MembershipEnd, MembershipSet, MembershipWait, Refusal, Standing},
 };
-use dctrl_ui::{format::date, text::recorded};
+use dctrl_ui::{
+    features::{dues, membership},
+    format::date,
+    text::recorded,
+};
 use maud::{Markup, html};
 use serde_json::json;
 
 use super::Profile;
 use crate::{
     admin::{Admin, parts},
-    club::dues::price,
     common::{error::changed_meanwhile, posted_form::PostedForm},
     forms,
     signing::Plan,
@@ -26,14 +29,14 @@ pub(super) async fn card(admin: &Admin, profile: &Profile) -> Result<Markup, Ref
         profile.person.view.membership.clone().unwrap_or_default(),
     );
     let terms = one.terms.clone().unwrap_or_default();
-    let plan = admin.club().and_then(|club| club.plan(&terms.plan_id));
+    let club = admin.require_club()?;
+    let plan = club.plan(&terms.plan_id);
     let family: Vec<&str> = one.family.iter().map(|id| names.of(id)).collect();
     let is_member = profile.person.view.membership.is_some();
     let facts = [
         (
             t!("common-plan"),
-            plan.map(|plan| format!("{}, {}", plan.name, price(admin, plan)))
-                .unwrap_or_default(),
+            plan.map(|plan| dues::plan(club, plan)).unwrap_or_default(),
         ),
         (
             t!("membership-paid-by"),
@@ -47,6 +50,10 @@ pub(super) async fn card(admin: &Admin, profile: &Profile) -> Result<Markup, Ref
                 .map(|it| format!("{it} %"))
                 .unwrap_or_default(),
         ),
+        (
+            t!("price-chosen-label"),
+            String::from_iter((terms.chosen_amount > 0).then(|| admin.money(terms.chosen_amount))),
+        ),
         (t!("membership-groups"), terms.groups.join(", ")),
         (t!("common-member-since"), date::day(&one.joined_on)),
         (t!("membership-last-day"), date::day(&one.last_on)),
@@ -59,17 +66,19 @@ pub(super) async fn card(admin: &Admin, profile: &Profile) -> Result<Markup, Ref
             },
         ),
     ];
-    let manages = admin.can(Permission::People);
+    let manages = admin.can(Permission::People) && !one.is_merged();
     let issuer = admin.issuer(&one.site_id).await.unwrap_or_default();
     let content = html! {
         p id="standing" {
-            @if is_member { (names.in_sentence(&recorded(&one.cause))) " " (recorded(&one.paused)) } @else { (t!("membership-they-have-role-here")) }
+            @if is_member { (names.in_sentence(&dues::status(&one).sentence)) " " (recorded(&one.paused)) } @else { (t!("membership-they-have-role-here")) }
         }
+        @for line in membership::ahead(club, &one) { p { strong { (line) } } }
         (parts::facts(&facts))
+        @for id in &one.merged_member_ids { p { a href={"/desk/members/" (id)} { (t!("merge-see-duplicate")) } } }
         @if issuer.club.can_debit(&issuer.invoicing) && !profile.person.view.details.iter().any(|it| it.has_mandate()) {
             p { a href={"/me/papers/mandate/" (profile.person.id)} download { (t!("membership-direct-debit-mandate-to")) } }
         }
-        @if manages && is_member { div class="acts" { (endings(admin, profile, &one)) } }
+        @if manages && is_member { (steps(admin, profile, &one)) }
     };
     let buttons = if manages {
         terms_form(admin, profile, &one).await?
@@ -84,6 +93,11 @@ pub(super) async fn card(admin: &Admin, profile: &Profile) -> Result<Markup, Ref
 }
 
 async fn terms_form(admin: &Admin, profile: &Profile, one: &Membership) -> Result<Markup, Refusal> {
+    if one.standing().runs() && profile.has_dated_changes() {
+        return Ok(
+            html! { (link(one, &t!("common-change-plan"), "plan")) (link(one, &t!("change-pause"), "pause")) },
+        );
+    }
     let mut choices = admin.choices();
     let payer_id = one.payer_id();
     choices.members = admin
@@ -132,29 +146,59 @@ pub(in crate::club) async fn save_terms(admin: Admin, posted: PostedForm) -> Res
     let mut set = forms::read("MembershipSet", &posted, &before)?;
     if let Some(terms) = &mut set.terms {
         terms.groups = group_ids(&terms.groups);
+        if !terms.payer_id.is_empty() {
+            terms.plan_id.clear();
+        }
     }
     Ok(Plan::of(&set))
 }
 
-fn endings(admin: &Admin, profile: &Profile, one: &Membership) -> Markup {
+/// Leads to the page for one kind of dated change.
+fn link(one: &Membership, text: &str, change: &str) -> Markup {
+    parts::link(text, &format!("/desk/members/{}/{change}", one.member_id))
+}
+
+fn changes(admin: &Admin, profile: &Profile, one: &Membership) -> Markup {
+    let groups = admin
+        .composed::<MembershipSet>("terms", json!({"terms": one.terms}))
+        .hidden("member", &one.member_id)
+        .hidden("seen", forms::version(&one.terms))
+        .fields(&["terms.groups"], &admin.choices());
+    html! {
+        @if one.payer_id().is_empty() { (link(one, &t!("change-household"), "household")) }
+        (groups.dialog(&t!("change-groups"), &t!("change-groups"), &t!("common-save")))
+        (super::merge::link(&profile.person))
+    }
+}
+
+fn steps(admin: &Admin, profile: &Profile, one: &Membership) -> Markup {
     let (id, name) = (&profile.person.id, &profile.person.name);
     let end = |ban, withdraw| {
         admin.form::<MembershipEnd>(json!({"member_id": id, "ban": ban, "withdraw": withdraw}))
     };
 
-    html! {
+    let (runs, is_dated) = (one.standing().runs(), profile.has_dated_changes());
+    let urgent = html! {
         @if one.standing() == Standing::Applied {
+            @if is_dated && !one.is_waiting { (admin.form::<MembershipWait>(json!({"member_id": id})).inline(&t!("action-membership-wait"))) }
             (end(false, false).grave(t!("membership-they-can-apply-again")).dialog(&t!("membership-decline"), &t!("membership-decline-application-of", name = name), &t!("membership-decline")))
-        } @else if one.standing().runs() && one.club_notice {
-            (end(false, true).inline(&t!("membership-take-back-notice")))
-        } @else if one.standing().runs() {
+        }
+        @if runs && one.club_notice { (end(false, true).inline(&t!("membership-take-back-notice"))) }
+        @if one.pause.is_some() { (link(one, &t!("change-resume"), "resume?check=yes")) }
+        @if one.next_change.is_some() { (link(one, &t!("change-keep-plan"), "keep-plan?check=yes")) }
+    };
+    let rare = html! {
+        @if runs && is_dated {
+            (changes(admin, profile, one)) (link(one, &t!("membership-end-membership"), "end"))
+        } @else if runs && !one.club_notice {
             (end(false, false).grave(t!("membership-membership-ends-with-present"))
                 .dialog(&t!("membership-end-membership"), &t!("membership-end-membership-of", name = name), &t!("membership-give-notice")))
         }
         @if one.standing() != Standing::Banned {
             (end(true, false).grave(ban_consequences(admin, profile)).dialog(&t!("membership-ban"), &t!("membership-ban-question", name = name), &t!("membership-ban")))
         }
-    }
+    };
+    html! { @if !urgent.0.is_empty() { div class="acts" { (urgent) } } (parts::more(&rare)) }
 }
 
 fn ban_consequences(admin: &Admin, profile: &Profile) -> String {

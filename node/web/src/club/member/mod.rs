@@ -1,19 +1,24 @@
 //! The admin page of one member: their membership, money, details and access.
 
 pub(super) mod access;
+mod change;
 pub(super) mod membership;
+mod merge;
 pub(super) mod money;
+mod notes;
+
+use std::collections::BTreeSet;
 
 use axum::{extract::Path, response::Response};
 use dctrl_proto::{
     protocol_version::Change,
-    site::Permission,
+    site::{Permission, is_admin_role},
     v1::{
         Fob, GetTabRequest, ListFobsRequest, Member, MemberId, MembershipReply, MembershipView,
-        PersonErase, Rate, Refusal, TabView, dctrl_server::Dctrl,
+        PersonErase, Rate, Refusal, Standing, TabView, dctrl_server::Dctrl,
     },
 };
-use dctrl_ui::{features::names::Names, text};
+use dctrl_ui::{features::names::Names, format::date, text};
 use maud::{Markup, html};
 use serde_json::json;
 
@@ -21,7 +26,7 @@ use crate::{
     admin::{
         Admin,
         parts::{self, Tone},
-        people::Person,
+        people::{People, Person},
     },
     common::{error::ErrorPage, service::or_empty},
     identity::{data_copy, personal_data},
@@ -49,7 +54,27 @@ pub(crate) struct Profile {
     pub(crate) names: Names,
 }
 
+/// Everybody whom the page may name. The club's staff may have signed a step of an invoice.
+fn named(id: &MemberId, reply: &MembershipReply, people: &People) -> BTreeSet<MemberId> {
+    let staff = people
+        .all()
+        .filter(|it| it.roles.iter().any(|role| is_admin_role(role)));
+    let mut all = Vec::from_iter(staff.map(|it| &it.id).chain([id]));
+    for it in reply.history.iter().chain(&reply.notes) {
+        all.extend([&it.by_id, &it.other_member_id]);
+    }
+    if let Some(one) = reply.view.as_ref().and_then(|it| it.membership.as_ref()) {
+        all.extend(one.family.iter().chain([one.payer_id()]));
+        all.extend(one.accepted.iter().map(|it| &it.by_id));
+    }
+    all.into_iter().cloned().collect()
+}
+
 impl Profile {
+    fn has_dated_changes(&self) -> bool {
+        Change::DatedChanges.is_in(self.protocol_version)
+    }
+
     async fn load(admin: &mut Admin, id: MemberId) -> Result<Self, Refusal> {
         let reply = admin.membership(&id, true).await;
         let club = reply.iter().flat_map(|it| &it.club).next();
@@ -70,18 +95,7 @@ impl Profile {
         let has_role = !roles.is_empty();
         let reply = if has_role { or_empty(reply)? } else { reply? };
         let view = reply.view.clone().unwrap_or_default();
-        let membership = view.membership.clone().unwrap_or_default();
-        // Those who may have signed something in the member's history are the site's staff.
-        let staff = people.all().filter(|row| {
-            row.roles
-                .iter()
-                .any(|role| dctrl_proto::site::is_admin_role(role))
-        });
-        let named = staff
-            .map(|row| &row.id)
-            .chain(&membership.family)
-            .chain([&id, membership.payer_id()]);
-        let names = admin.full_names(named.cloned().collect()).await?;
+        let names = admin.full_names(named(&id, &reply, &people)).await?;
         let (tab, fobs) = (
             GetTabRequest {
                 member_id: id.clone(),
@@ -130,6 +144,7 @@ async fn page(mut admin: Admin, Path(id): Path<MemberId>) -> Result<Response, Er
         @for office in person.offices() { " " (parts::tag(Tone::Plain, &office)) }
     };
     let content = html! {
+        (notices(admin, &profile).await?)
         div class="columns" {
             div class="stack" {
                 @if admin.club().is_some() { (membership::card(admin, &profile).await?) (money::invoices(admin, &profile)) }
@@ -139,6 +154,8 @@ async fn page(mut admin: Admin, Path(id): Path<MemberId>) -> Result<Response, Er
             }
             div class="stack" {
                 (details(admin, &profile))
+                (notes::card(admin, &profile))
+                (super::documents::card(admin, &profile))
                 (access::fobs(admin, &profile))
                 (access::roles(admin, &profile))
                 (access::keys(admin, &profile))
@@ -154,6 +171,40 @@ async fn page(mut admin: Admin, Path(id): Path<MemberId>) -> Result<Response, Er
         ),
         &content,
     ))
+}
+
+/// What the board should know before anything else.
+async fn notices(admin: &Admin, profile: &Profile) -> Result<Markup, Refusal> {
+    let (person, manages) = (&profile.person, admin.can(Permission::People));
+    let one = person.view.membership.clone().unwrap_or_default();
+    let minor = person
+        .view
+        .details
+        .as_ref()
+        .filter(|it| it.is_minor(admin.today()));
+    Ok(html! {
+        @if one.is_merged() {
+            p class="note" { a href={"/desk/members/" (one.into_member_id)} { (t!("merge-was-merged")) } }
+        } @else if manages && profile.has_dated_changes() && one.number > 0 {
+            (merge::warnings(person, &*admin.people().await?))
+        }
+        @if !one.erasure_asked_on.is_empty() {
+            div class="note row" {
+                span { (t!("leave-erasure-wanted", day = date::day(&one.erasure_asked_on))) }
+                @if manages && !one.standing().runs() { (erase(admin, person)) }
+            }
+        }
+        @if minor.is_some_and(|it| it.guardian_name.is_empty() || one.standing() == Standing::Applied) {
+            p class="note" { (t!("guardian-needed")) }
+        }
+    })
+}
+
+fn erase(admin: &Admin, person: &Person) -> Markup {
+    admin
+        .form::<PersonErase>(json!({"member_id": person.id}))
+        .grave(t!("member-this-erases-details-name", name = person.name))
+        .titled()
 }
 
 fn details(
@@ -175,19 +226,20 @@ fn details(
     let edit = html! {
         @if may_edit { (personal_data::form(reply, &admin.here()).dialog(&t!("member-change-details"), &t!("member-details-of", name = name), &t!("common-save"))) }
     };
-    let erase = admin
-        .form::<PersonErase>(json!({"member_id": person.id}))
-        .grave(t!("member-this-erases-details-name", name = name));
+    let is_asked = view
+        .membership
+        .iter()
+        .any(|it| !it.erasure_asked_on.is_empty());
     let content = html! {
         @if !view.withheld.is_empty() { p role="status" { (text::recorded(&view.withheld)) } }
         @if view.person.iter().any(|it| it.bounced) { p class="fault" { (t!("common-email-to-this-address-has")) } }
         @if view.is_mail_unconfirmed { p class="fault" { (t!("member-check-their-address")) } }
-        (personal_data::facts(view))
+        (personal_data::facts(reply))
         @if admin.can(Permission::People) {
-            div class="acts" {
+            (parts::more(&html! {
                 (data_copy::link(admin, &person.id))
-                @if !person.status().runs() { (erase.titled()) }
-            }
+                @if !person.status().runs() && !is_asked { (erase(admin, person)) }
+            }))
         }
     };
     parts::card(&t!("common-details"), &edit, &content)

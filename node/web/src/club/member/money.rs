@@ -65,7 +65,7 @@ pub(super) fn invoices(
         };
         table.row([
             Cell::from(dues::period(one)).with_html(
-                html! { (dues::period(one)) small { (crate::club::papers::links(one)) } },
+                html! { (dues::period(one)) (crate::club::membership::adjustments(one)) small { (crate::club::papers::links(one)) } },
             ),
             admin.money_cell(one.amount),
             Cell::day(&one.pay_by),
@@ -95,6 +95,11 @@ pub(super) fn invoices(
     let record = record
         .note(t!("money-for-dues-that-were"))
         .fields(fields, &admin.choices());
+    let record = if person.owes() > 0 && person.status().runs() {
+        record.main()
+    } else {
+        record
+    };
     let buttons = html! { @if admin.can(Permission::Cash) && person.view.membership.is_some() { (record.titled()) } };
     let open = reply
         .invoices
@@ -124,8 +129,8 @@ fn decide(admin: &Admin, name: &str, one: &DuesInvoice) -> Markup {
         .fields(&["pay_by"], &admin.choices());
     let waive = admin.form::<DuesDecide>(json!({"invoice_id": one.id, "waive": true}));
     html! {
-        (later.dialog(&t!("money-more-time"), &t!("money-more-time-for", period = period), &t!("money-give-more-time")))
-        (waive.grave(t!("money-no-longer-owes-that", name = name, amount = amount, period = period)).dialog(&t!("money-waive"), &t!("money-waive-this-invoice"), &t!("money-waive")))
+        (later.quiet().dialog(&t!("money-more-time"), &t!("money-more-time-for", period = period), &t!("money-give-more-time")))
+        (waive.grave(t!("money-no-longer-owes-that", name = name, amount = amount, period = period)).quiet().dialog(&t!("money-waive"), &t!("money-waive-this-invoice"), &t!("money-waive")))
     }
 }
 
@@ -144,8 +149,8 @@ pub(super) fn balance(
         .form::<TabLimit>(limits)
         .fields(&["credit_limit_sats", "reason"], &choices);
     let buttons = html! {
-        @if admin.may_sign::<TabCash>() && admin.terms.is_none() { (cash.titled()) }
-        @if admin.may_sign::<TabLimit>() { (limits.titled()) }
+        @if admin.may_sign::<TabCash>() && admin.terms.is_none() { (cash.quiet().titled()) }
+        @if admin.may_sign::<TabLimit>() { (limits.quiet().titled()) }
     };
     let sats = money::local("", 0, tab.balance_sats.0);
     let worth = admin

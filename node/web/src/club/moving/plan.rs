@@ -7,9 +7,9 @@ use dctrl_proto::{
     site::Permission,
     v1::{
         AccountLimit, AccountOpen, AccountTerms, AccountTermsSet, Club, ClubSet, DataKeeper,
-        DuesInvoice, DuesState, FobAdd, ImportedInvoice, InvoicingSet, MemberId, Membership,
-        MembershipImport, MembershipSet, PersonalDetails, Refusal, SiteGrant, SiteId, Standing,
-        dctrl_server::Dctrl,
+        DuesInvoice, DuesState, FobAdd, ImportedInvoice, InvoicingSet, MemberFieldsSet, MemberId,
+        Membership, MembershipImport, MembershipSet, PersonalDetails, Refusal, SiteGrant, SiteId,
+        Standing, dctrl_server::Dctrl,
     },
 };
 
@@ -316,6 +316,15 @@ impl Target {
                     })
             })
             .map(|names| t!("plan-somebody-here-has-same", names = names)),
+            who(&|one| {
+                has(one, &|it| {
+                    it.pause.is_some() || it.next_change.is_some() || it.rebate_amount > 0
+                })
+            })
+            .map(|names| t!("change-do-not-move", names = names)),
+            (!file.club.documents.is_empty()
+                || file.club.plans.iter().any(|it| it.next_price.is_some()))
+            .then(|| t!("legal-do-not-move")),
             who(&is_applicant).map(|names| t!("plan-open-applications-are-not", names = names)),
             who(&|one| has(one, &|it| it.standing() == Standing::Suspended))
                 .map(|names| t!("plan-suspend-these-members-again", names = names)),
@@ -399,6 +408,12 @@ pub(super) async fn of(
             plan.add(&ClubSet {
                 club: Some(club(admin.require_club()?, &file.club)?),
             });
+            if admin.require_club()?.fields.is_empty() && !file.club.fields.is_empty() {
+                plan.add(&MemberFieldsSet {
+                    site_id: admin.site_id.clone(),
+                    fields: file.club.fields.clone(),
+                });
+            }
             if let Some(mut details) = file.invoicing.clone() {
                 // The old federation has used this year's first numbers, so a new series begins.
                 details.number_prefix = format!("M{:.11}", details.number_prefix);

@@ -114,9 +114,18 @@ async fn wait_for_vault(site: &Site) -> Result<(), Refusal> {
 /// The members who have this email address.
 pub(crate) async fn contacts(site: &Site, address: String) -> Result<Vec<Contact>, Refusal> {
     wait_for_vault(site).await?;
-    site.vault()?
-        .ask(move |kept, now| kept.vault.unsealed()?.with_address(&address, now))
-        .await
+    let (all, mut present) = (
+        site.vault()?
+            .ask(move |kept, now| kept.vault.unsealed()?.with_address(&address, now))
+            .await?,
+        Vec::new(),
+    );
+    for contact in all {
+        if !site.service.is_merged(contact.member_id.clone()).await? {
+            present.push(contact);
+        }
+    }
+    Ok(present)
 }
 
 async fn send(site: &Site, address: String, then: &str) -> Result<(), Refusal> {

@@ -38,8 +38,13 @@ pub(in crate::journey) async fn go(stage: Stage<'_>, mut mailbox: Mailbox) -> Re
     treasurer.book_bounced_cheque().await?;
     story.step("The annual report agrees with the bank, and hledger agrees with the books");
     let balances = treasurer.report().await?;
+    story.step(
+        "The board raises the fee, pauses a membership, merges two entries and lists the voters",
+    );
+    treasurer.raise_the_fee(&mut mailbox).await?;
+    treasurer.pause_and_merge().await?;
     treasurer.browser.close().await?;
-    Ok(json!({"jobs": [13, 22, 23], "bank_cents": CLOSING_BALANCE, "hledger": balances}))
+    Ok(json!({"jobs": [13, 22, 23, 24, 25], "bank_cents": CLOSING_BALANCE, "hledger": balances}))
 }
 
 impl Treasurer<'_> {
@@ -76,6 +81,60 @@ impl Treasurer<'_> {
             self.today.first(0)
         );
         self.federation.cli().line(&line).await.map(drop)
+    }
+
+    async fn raise_the_fee(&self, mailbox: &mut Mailbox) -> Result<()> {
+        let (browser, from) = (&self.browser, self.today.first(3).to_string());
+        browser.press("Dues").await?;
+        browser.press("Change the price").await?;
+        browser
+            .enter(&[("From", &from), ("New price", "26")])
+            .await?;
+        browser.press("Show the effect").await?;
+        browser.shows("3 members get an email").await?;
+        browser.press("Announce the new price").await?;
+        browser.shows("€26.00 from").await?;
+        mailbox
+            .take("Eli@example.org", "the price of your plan")
+            .await
+            .map(drop)
+    }
+
+    async fn pause_and_merge(&self) -> Result<()> {
+        let browser = &self.browser;
+        let [from, to] =
+            [self.today.first(2), self.today.first(4).plus(-1)].map(|it| it.to_string());
+        self.open_member(MEMBERS[1]).await?;
+        browser.press("Pause").await?;
+        browser
+            .enter(&[("First day", &from), ("Last day", &to)])
+            .await?;
+        browser.press("Show the effect").await?;
+        browser.shows("€26.00").await?;
+        browser.press("Confirm").await?;
+        browser.shows("Saved the change").await?;
+        browser.press("Members").await?;
+        browser
+            .dialog(
+                "Add a member",
+                &[("Full name", MEMBERS[0]), ("Add them even if", "yes")],
+                "Add",
+            )
+            .await?;
+        browser.press("Compare and merge").await?;
+        browser.shows("Left to pay: €0.00").await?;
+        browser.check_page("second-year-merge").await?;
+        browser.press("Merge").await?;
+        browser.shows("Merged the two entries").await?;
+        browser.press("Members").await?;
+        browser.press("List of voters").await?;
+        browser.shows("3 members may vote").await?;
+        browser
+            .enter(&[("Day of the meeting", &from), ("Leave out paused", "yes")])
+            .await?;
+        browser.press("Update the list").await?;
+        browser.shows("2 members may vote").await?;
+        browser.check_page("second-year-voters").await
     }
 
     async fn close_last_year(&self) -> Result<()> {

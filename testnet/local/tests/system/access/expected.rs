@@ -88,8 +88,11 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("chains.create", RUN_A_SITE),
     ("claim.redeem", &[MEMBERS]),
     ("clock.confirm", &[&[Node]]),
+    ("club.document", RUN_A_SITE),
+    ("club.fields", RUN_A_SITE),
     ("club.invoicing", AT_A_SITE),
     ("club.page", RUN_A_SITE),
+    ("club.price", RUN_A_SITE),
     ("club.set", RUN_A_SITE),
     ("contract.decline", &[MEMBERS]),
     ("contract.notice", &[MEMBERS, &[Suspended]]),
@@ -165,11 +168,17 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("member.set", &[OPERATORS]),
     ("member.suspend", RUN_A_SITE),
     ("member.unfreeze", WAY_OUT),
+    ("membership.accept", &[MEMBERS]),
     ("membership.apply", &[MEMBERS]),
+    ("membership.change", &[MEMBERS]),
     ("membership.end", WAY_OUT),
     ("membership.import", RUN_A_SITE),
+    ("membership.merge", RUN_A_SITE),
+    ("membership.note", RESOLVE),
+    ("membership.pause", RUN_A_SITE),
     ("membership.request", &[&[Node]]),
     ("membership.set", RUN_A_SITE),
+    ("membership.wait", RUN_A_SITE),
     ("message.edit", &[MEMBERS]),
     ("message.post", &[MEMBERS]),
     ("node.approve", &[&[Node]]),
@@ -199,6 +208,7 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("payout.propose", PAY_OUT),
     ("payout.reject", &[&[Copayer]]),
     ("payout.sign", PAY_OUT),
+    ("person.ask_erasure", WAY_OUT),
     ("person.erase", WAY_OUT),
     ("person.set", &[MEMBERS]),
     ("person.share", &[&[Node]]),
@@ -262,7 +272,7 @@ pub(super) const EVERYDAY: &str = "account.convert account.deposit account.pay_d
     decision.withdraw door.open dues.dispute dues.pay expense.submit expense.withdraw \
     fob.revoke key.revoke \
     lightning.top_up list.set mail.choose member.freeze member.unfreeze \
-    membership.end message.edit message.post person.set \
+    membership.accept membership.end message.edit message.post person.ask_erasure person.set \
     presence.set promise.edit promise.make promise.step recovery.request sale.take sale.undo \
     tab.top_up vend.cancel vend.quote";
 

@@ -22,7 +22,8 @@ pub struct ExportArgs {
 
 pub(super) async fn run(context: &mut Context, args: ExportArgs) -> Result<(), Failure> {
     let all = clubs::everybody(context, &args.site_id, true).await?;
+    let (club, _) = clubs::club(context, &args.site_id, &[]).await?;
     context.out.show(&json!({"members": all}), |_| {
-        members::export(&all, args.separator.sign())
+        members::export(&all, &club.fields, args.separator.sign())
     })
 }

@@ -1,6 +1,6 @@
 //! `dctrl members import`
 
-use std::path::PathBuf;
+use std::{collections::BTreeSet, path::PathBuf};
 
 use clap::Args;
 use dctrl_auth::{Identity, sealed};
@@ -12,10 +12,10 @@ use dctrl_import::{
         fobs::{Fobs, find_format},
         members::{Extras, Importer, PlannedAction, can_be_enrolled, unknown_ids},
     },
-    members::List,
+    members::{self, List},
 };
 use dctrl_proto::protocol_version::Change;
-use dctrl_proto::v1::{Club, MachineId, MembershipView, RefusalCode, SiteId};
+use dctrl_proto::v1::{Club, MachineId, MemberId, MembershipView, RefusalCode, SiteId};
 use dctrl_ui::parse::{Digits, FobFormat};
 
 use crate::{
@@ -40,6 +40,9 @@ pub struct ImportArgs {
     /// The first day to bill [default: the start of each plan's next period]
     #[arg(long, value_name = "DAY", value_parser = sheets::day)]
     billed_from: Option<String>,
+    /// Also bill the current period, for rows that do not say what has been paid
+    #[arg(long, conflicts_with = "billed_from")]
+    unpaid: bool,
     /// The site's fob key file, needed to import fobs
     #[arg(long, value_name = "FILE")]
     fob_key: Option<PathBuf>,
@@ -55,35 +58,39 @@ pub struct ImportArgs {
 }
 
 pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), Failure> {
-    let mut list = args.sheet.read(dctrl_import::members::read)?;
+    // A file that cannot be read is reported without asking a node, and a pipe can be read only once.
+    let (mut list, bytes, options) = args.sheet.read(|bytes, options| {
+        Ok((
+            members::read(bytes, options)?,
+            bytes.to_vec(),
+            options.clone(),
+        ))
+    })?;
     let (club, reply) = clubs::with_custodians(context, &args.site_id).await?;
+    if !club.fields.is_empty() {
+        list = members::read_with(&bytes, &options, &club.fields).unwrap_or(list);
+    }
     let present = present(context, &args.site_id).await?;
-    let mut extras = Extras {
+    let extras = Extras {
         fobs: read_fobs(context, &args, &club, &mut list, &present).await?,
         balances: read_balances(context, &args.site_id, &mut list).await?,
-        ..Extras::default()
+        free_ids: free_ids(context, &club, &list, &present).await?,
     };
-    for id in unknown_ids(&list.rows, &present) {
-        let found = match clubs::membership(context, &id, false).await {
-            Err(Failure::Refused(refusal)) if refusal.code() != RefusalCode::Unavailable => None,
-            found => Some(found?),
-        };
-        extras
-            .free_ids
-            .extend(can_be_enrolled(&club, found.as_ref()).then_some(id));
-    }
+
     let can_undo = Change::ImportUndo.is_in(context.protocol_version().await?);
     let importer = Importer {
         club: &club,
         today: club.clocks().day(now_ms()),
         plan: args.plan,
         billed_from: args.billed_from,
+        is_unpaid: args.unpaid,
         import_ms: if can_undo { now_ms() } else { 0 },
     };
-    let (mut outcomes, planned): (Vec<_>, Vec<_>) = importer
-        .plan(&list.rows, &present, extras)
-        .into_iter()
-        .unzip();
+    let planned = importer.plan(&list.rows, &present, extras);
+    let totals = importer.totals(&list.rows, &planned).into_iter();
+    list.notes
+        .extend(totals.map(|(name, value)| format!("{name}: {value}")));
+    let (mut outcomes, planned): (Vec<_>, Vec<_>) = planned.into_iter().unzip();
     let (mut members, mut others) = (Vec::new(), Vec::new());
     for (row, actions) in planned
         .into_iter()
@@ -120,6 +127,24 @@ pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), F
         ));
     }
     args.sheet.print_outcomes(context, outcomes, &notes)
+}
+
+/// The ids in a list that belong to people whom the club can take in.
+async fn free_ids(
+    context: &Context,
+    club: &Club,
+    list: &List,
+    present: &[MembershipView],
+) -> Result<BTreeSet<MemberId>, Failure> {
+    let mut free = BTreeSet::new();
+    for id in unknown_ids(&list.rows, present) {
+        let found = match clubs::membership(context, &id, false).await {
+            Err(Failure::Refused(refusal)) if refusal.code() != RefusalCode::Unavailable => None,
+            found => Some(found?),
+        };
+        free.extend(can_be_enrolled(club, found.as_ref()).then_some(id));
+    }
+    Ok(free)
 }
 
 /// All of a club, with their details.

@@ -57,6 +57,9 @@ pub enum RecordsCommand {
         /// Withdraw the notice
         #[arg(long)]
         withdraw: bool,
+        /// The last day [default: the end of the current period]
+        #[arg(long, value_name = "DAY", value_parser = crate::sheets::day, conflicts_with_all = ["ban", "withdraw"])]
+        on: Option<String>,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
@@ -198,15 +201,30 @@ pub(super) async fn run(context: &mut Context, command: RecordsCommand) -> Resul
             site_id,
             plan_id,
             submit,
-        } => submit_and_show(context, &submit, &MembershipApply { site_id, plan_id }).await,
+        } => {
+            submit_and_show(
+                context,
+                &submit,
+                &MembershipApply {
+                    site_id,
+                    plan_id,
+                    chosen_amount: 0,
+                },
+            )
+            .await
+        }
         RecordsCommand::Details(args) => details(context, args).await,
         RecordsCommand::Data { member_id } => data::run(context, member_id).await,
         RecordsCommand::End {
             member_id,
             ban,
             withdraw,
+            on,
             submit,
         } => {
+            if on.is_some() {
+                clubs::require_dated_changes(context).await?;
+            }
             submit_and_show(
                 context,
                 &submit,
@@ -214,6 +232,7 @@ pub(super) async fn run(context: &mut Context, command: RecordsCommand) -> Resul
                     member_id,
                     ban,
                     withdraw,
+                    last_on: on.unwrap_or_default(),
                     ..Default::default()
                 },
             )
@@ -269,6 +288,7 @@ async fn enrol(context: &mut Context, args: EnrolArgs) -> Result<(), Failure> {
             reduction_percent: args.reduction.unwrap_or(before.reduction_percent),
             groups: args.groups.map_or(before.groups, |names| group_ids(&names)),
             by_biller: args.by_biller.unwrap_or(before.by_biller),
+            ..before
         }),
         joined_on: args.joined.unwrap_or_default(),
         billed_from: args.billed_from.unwrap_or_default(),
@@ -310,7 +330,16 @@ async fn details(context: &mut Context, args: DetailsArgs) -> Result<(), Failure
         require_club(context, &member_id, &reply.club.unwrap_or_default().site_id).await?;
     }
     let details = Some(args.fields.sealed(&member_id, before, &reply.keepers)?);
-    submit_and_show(context, &args.submit, &PersonSet { member_id, details }).await
+    submit_and_show(
+        context,
+        &args.submit,
+        &PersonSet {
+            member_id,
+            details,
+            changed: Vec::new(),
+        },
+    )
+    .await
 }
 
 /// Refuses members who enter what only their club can record, because the vault would ignore it.

@@ -94,14 +94,14 @@ impl Action for OfferAccept {
     fn execute(self, (offer, plan): Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
         match plan {
             Plan::Move(machine) => moves::accept(scope, offer, *machine),
-            Plan::Membership(enrolment) => enrolment.carry_out(scope),
+            Plan::Membership(enrolment) => enrolment.carry_out(scope, &offer.offered_by),
             Plan::Limits(limits) => {
                 offers::end(scope, &offer);
                 limits.carry_out(scope);
             }
             Plan::Roles(row) => {
                 offers::end(scope, &offer);
-                people::save(scope, row);
+                people::grant(scope, row, &offer.offered_by);
             }
         }
         self.offer_id

@@ -1,9 +1,13 @@
 //! `membership.apply`: a member asks to be taken into a club.
 
 use crate::StateRead;
+use crate::club::member_records::history;
+use crate::identity::members::limits::PerDay;
 use crate::identity::responsibility::quota::Quota;
+use crate::jobs::email::officers;
 use dctrl_proto::v1::{
-    Club, MemberId, Membership, MembershipApply, MembershipTerms, Refusal, SiteId, Standing,
+    Club, MemberEvent, MemberId, Membership, MembershipApply, MembershipTerms, Refusal, SiteId,
+    Standing,
 };
 
 use crate::club::{clubs, dues};
@@ -35,7 +39,7 @@ pub(super) fn plan(
     state: &dyn StateRead,
     club: &Club,
     id: &MemberId,
-    plan_id: &str,
+    (plan_id, chosen_amount): (&str, u64),
 ) -> Result<Membership, Refusal> {
     let mut membership = clubs::at(state, id, &club.site_id)?;
     ensure(!membership.standing().runs(), || {
@@ -44,10 +48,24 @@ pub(super) fn plan(
     ensure(membership.standing() != Standing::Banned, || {
         denied("membership.banned", "This club has banned you.")
     })?;
-    membership.terms = Some(MembershipTerms {
+    ensure(
+        club.plan(plan_id).is_none_or(|plan| !plan.is_hidden),
+        || {
+            denied(
+                "club.plan_hidden",
+                "Only the board can give somebody this plan.",
+            )
+        },
+    )?;
+    let terms = MembershipTerms {
         plan_id: plan_id.to_owned(),
+        chosen_amount,
         ..MembershipTerms::default()
-    });
+    };
+    clubs::terms::check_amount(chosen_amount)?;
+    clubs::terms::require_minimum(club, &terms)?;
+    membership.terms = Some(terms);
+    membership.erasure_asked_on.clear();
     membership.last_on.clear();
     (membership.own_notice, membership.released) = (false, false);
     clubs::terms::require(state, club, &membership)?;
@@ -55,6 +73,18 @@ pub(super) fn plan(
 }
 
 pub(super) fn carry_out(scope: &mut Scope<'_>, mut membership: Membership) {
+    if scope.has(Change::MemberRecords) && membership.standing() != Standing::Applied {
+        let (id, site_id) = (&membership.member_id, membership.site_id.clone());
+        membership.applied_ms = scope.time_ms();
+        membership.is_waiting = clubs::page(scope, &site_id).is_full;
+        history::record(
+            scope,
+            MemberEvent {
+                site_id,
+                ..MemberEvent::new("applied", id, id)
+            },
+        );
+    }
     dues::status::enter(
         scope,
         &mut membership,
@@ -95,7 +125,7 @@ impl Action for MembershipApply {
             state,
             &club_records::require(state, &self.site_id)?,
             id,
-            &self.plan_id,
+            (&self.plan_id, self.chosen_amount),
         )
     }
 
@@ -108,6 +138,11 @@ impl Action for MembershipApply {
             }
         }
         carry_out(scope, membership);
+        let emails = PerDay::new(&id, "application", 2);
+        if scope.has(Change::MemberRecords) && emails.allows(&scope.view()) {
+            emails.count(scope);
+            officers::application(scope, &self.site_id, &id);
+        }
         id.into()
     }
 }

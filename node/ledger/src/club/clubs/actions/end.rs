@@ -2,16 +2,19 @@
 
 use dctrl_proto::action::Role;
 use dctrl_proto::calendar::Day;
-use dctrl_proto::v1::{DuesInvoice, MailKind, Membership, MembershipEnd, Refusal, Sats, Standing};
+use dctrl_proto::v1::{
+    Club, DuesInvoice, MailKind, MemberEvent, MemberId, Membership, MembershipEnd, Refusal, Sats,
+    Standing,
+};
 
 use crate::StateRead;
-use crate::club::contracts;
-use crate::club::dues::{self, File, invoices, money, status};
+use crate::club::dues::{self, File, invoices, money, rebilling, status};
+use crate::club::{changes, contracts, member_records::history};
 use crate::core::caller::Caller;
-use crate::core::ids;
 use crate::core::refuse::{denied, ensure, invalid, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Change, Scope, View};
+use crate::core::{ids, tables};
 use crate::identity::club_records;
 use crate::identity::members::{self, limits::PerDay};
 use crate::identity::sites::{people, rights};
@@ -21,25 +24,45 @@ fn is_part_paid(invoice: &DuesInvoice) -> bool {
     invoice.paid_sats > Sats::ZERO || invoice.transferred_amount > 0
 }
 
-/// A membership's last day: the end of the current period, or of the last one at least partly paid.
-fn last_day(state: &dyn StateRead, file: &File) -> Day {
-    let payer = club_records::membership(state, file.membership.payer_id()).ok();
+/// The end of the current period, or if `counts_paid`, of the last one that is at least partly paid.
+fn period_end(
+    state: &dyn StateRead,
+    (club, today): (&Club, Day),
+    member: &Membership,
+    counts_paid: bool,
+) -> Day {
+    let payer = club_records::membership(state, member.payer_id()).ok();
+    let payer = payer.as_ref().unwrap_or(member);
     let stands = |one: &DuesInvoice| {
-        !one.is_fee() && (dues::day(&one.from_on) <= file.today || is_part_paid(one))
+        !one.is_fee()
+            && one.cut_on != one.from_on
+            && (dues::day(&one.from_on) <= today || (counts_paid && is_part_paid(one)))
     };
-    let mut own = invoices::newest(state, payer.as_ref().unwrap_or(&file.membership))
-        .take_while(|one| one.site_id == file.club.site_id);
+    let mut own = invoices::newest(state, payer).take_while(|one| one.site_id == club.site_id);
     let billed = own
         .find(stands)
-        .map(|one| dues::day(&one.to_on))
-        .filter(|day| *day >= file.today);
-    let plan = file
-        .club
-        .plan(payer.as_ref().unwrap_or(&file.membership).plan_id());
-    let running = plan
-        .filter(|_| dues::day(&file.membership.joined_on) <= file.today)
-        .map(|plan| plan.period(file.today).end.plus(-1));
-    billed.or(running).unwrap_or(file.today)
+        .map(|one| one.covered().end.plus(-1))
+        .filter(|day| *day >= today);
+    let running = club
+        .plan(payer.plan_id())
+        .filter(|_| dues::day(&member.joined_on) <= today && !member.is_on_pause)
+        .map(|plan| plan.period_of(payer, today).end.plus(-1));
+    billed.or(running).unwrap_or(today)
+}
+
+/// The earliest last day for which a present member can give notice themselves.
+pub(in crate::club::clubs) fn earliest(
+    state: &dyn StateRead,
+    club: &Club,
+    member: &Membership,
+    today: Day,
+) -> Day {
+    let usual = period_end(state, (club, today), member, false);
+    let objection = member
+        .objection
+        .as_ref()
+        .filter(|it| today <= dues::day(&it.to_on));
+    objection.map_or(usual, |it| dues::day(&it.from_on).plus(-1).min(usual))
 }
 
 /// Sets the membership's last day, and waives invoices for later periods.
@@ -50,6 +73,11 @@ pub(in crate::club::clubs) fn end_with(scope: &mut Scope<'_>, file: &mut File, l
         .iter_mut()
         .filter(|one| dues::day(&one.from_on) > last)
     {
+        if scope.has(Change::DatedChanges) {
+            let rebate = invoice.rebate_amount.saturating_sub(invoice.carried_amount);
+            file.membership.rebate_amount += rebate;
+            invoice.carried_amount += rebate;
+        }
         money::waive(scope, invoice, "The membership ends before.");
         file.membership.next_on = invoice.from_on.clone().min(file.membership.next_on.clone());
     }
@@ -89,6 +117,73 @@ fn strike(scope: &mut Scope<'_>, membership: Membership) {
     file.close(scope);
 }
 
+fn require_last_day(
+    view: &View<'_>,
+    caller: &Caller,
+    member: &Membership,
+    last: Day,
+) -> Result<(), Refusal> {
+    let club = club_records::require(view.state, &member.site_id)?;
+    let (today, id) = (club.clocks().day(view.time_ms), &member.member_id);
+    let first = match club_records::require_staff(view.state, caller, id) {
+        Ok(()) => today
+            .plus(-changes::BACK_DAYS_MAX)
+            .max(dues::day(&member.joined_on).plus(-1)),
+        Err(_) => earliest(view.state, &club, member, today),
+    };
+    changes::require_turn(view, id, caller.member_id()?)?;
+    changes::require_day(last, first, today)
+}
+
+/// Neither side can put off the end for which the other has given notice.
+fn not_after_other_notice(scope: &Scope<'_>, member: &Membership, last: Day) -> Day {
+    let have_both = scope.has(Change::DatedChanges) && member.own_notice && member.club_notice;
+    Day::parse(&member.last_on)
+        .filter(|_| have_both)
+        .map_or(last, |other| other.min(last))
+}
+
+/// Confirms a notice by email. There is a limit, because it can be withdrawn any number of times.
+fn confirm(scope: &mut Scope<'_>, member: &Membership, kind: MailKind) {
+    let emails = PerDay::new(&member.member_id, "notice", 4);
+    if scope.has(Change::MoreEmails) && emails.allows(&scope.view()) {
+        email::enqueue(
+            scope,
+            &member.member_id,
+            &member.site_id,
+            kind,
+            &member.last_on,
+        );
+        emails.count(scope);
+    }
+}
+
+/// Adds the action to the member's history. A household hears that it ends with its payer.
+fn record(scope: &mut Scope<'_>, end: &MembershipEnd, member: &Membership, by_id: &MemberId) {
+    let kind = match member.standing() {
+        _ if end.ban => "banned",
+        _ if end.withdraw => "notice-withdrawn",
+        Standing::Left => "application-ended",
+        _ => "notice",
+    };
+    history::record(
+        scope,
+        MemberEvent {
+            to_on: member.last_on.clone(),
+            ..MemberEvent::new(kind, &member.member_id, by_id)
+        },
+    );
+    if scope.has(Change::DatedChanges) {
+        for id in &member.family {
+            let mut one = tables::must(club_records::membership(scope, id));
+            if one.last_on.is_empty() {
+                one.last_on.clone_from(&member.last_on);
+                confirm(scope, &one, MailKind::Notice);
+            }
+        }
+    }
+}
+
 impl Action for MembershipEnd {
     type Plan = Membership;
 
@@ -103,6 +198,11 @@ impl Action for MembershipEnd {
                 )
             },
         )?;
+        ensure(
+            self.last_on.is_empty() || !(self.ban || self.withdraw || self.mistake),
+            || invalid("membership.end", "last_on", "Only a notice has a last day."),
+        )?;
+        ids::day_or_none("last_on", &self.last_on)?;
         ids::id("member_id", &self.member_id)
     }
 
@@ -128,6 +228,9 @@ impl Action for MembershipEnd {
             let is_harmless = !self.withdraw && rights::is_ordinary(view.state, &self.member_id);
             caller.require_own_key_unless(is_harmless && !caller.is_from_staff())?;
         }
+        if let Some(last) = Day::parse(&self.last_on).filter(|_| membership.standing().runs()) {
+            require_last_day(view, caller, &membership, last)?;
+        }
         let given = if is_own {
             &mut membership.own_notice
         } else {
@@ -148,11 +251,30 @@ impl Action for MembershipEnd {
             strike(scope, membership);
             return self.member_id.into();
         }
+        let by_id = &caller.signing_member().id;
+        if let Some(last) = Day::parse(&self.last_on).filter(|_| membership.standing().runs()) {
+            let last = not_after_other_notice(scope, &membership, last);
+            let first = Day::parse(&membership.last_on)
+                .map_or(last, |it| it.min(last))
+                .plus(1);
+            changes::count(scope, &self.member_id, by_id);
+            rebilling::change(
+                scope,
+                &self.member_id,
+                first,
+                |scope, File { membership: it, .. }| {
+                    (it.own_notice, it.club_notice) =
+                        (membership.own_notice, membership.club_notice);
+                    it.last_on = last.to_string();
+                    confirm(scope, it, MailKind::Notice);
+                    record(scope, &self, it, by_id);
+                },
+            );
+            return self.member_id.into();
+        }
         let kind = match membership.standing() {
             _ if self.ban => None,
-            Standing::Applied => {
-                (caller.signing_member().id != self.member_id).then_some(MailKind::Declined)
-            }
+            Standing::Applied => (by_id != self.member_id).then_some(MailKind::Declined),
             _ => Some(MailKind::Notice),
         };
         let mut file = File::open(scope, membership);
@@ -161,7 +283,8 @@ impl Action for MembershipEnd {
                 file.membership.last_on.clear();
             }
         } else if file.membership.standing().runs() {
-            let last = last_day(scope, &file);
+            let last = period_end(scope, (&file.club, file.today), &file.membership, true);
+            let last = not_after_other_notice(scope, &file.membership, last);
             end_with(scope, &mut file, last);
         } else {
             status::enter(
@@ -182,20 +305,10 @@ impl Action for MembershipEnd {
             contracts::membership::ban(scope, &self.member_id, &file.club.site_id, file.today);
         }
         let site_id = file.club.site_id.clone();
-        // Limit the emails, because notice can be given and withdrawn any number of times.
-        let emails = PerDay::new(&self.member_id, "notice", 4);
-        if let Some(kind) =
-            kind.filter(|_| scope.has(Change::MoreEmails) && emails.allows(&scope.view()))
-        {
-            email::enqueue(
-                scope,
-                &self.member_id,
-                &site_id,
-                kind,
-                &file.membership.last_on,
-            );
-            emails.count(scope);
+        if let Some(kind) = kind {
+            confirm(scope, &file.membership, kind);
         }
+        record(scope, &self, &file.membership, by_id);
         file.close(scope);
         if self.ban {
             people::end_offices(scope, &site_id, &self.member_id);

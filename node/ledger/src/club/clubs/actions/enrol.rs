@@ -3,13 +3,14 @@
 use dctrl_proto::action::Payload;
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::{
-    Club, ImportMark, MailKind, Member, MemberId, MemberStatus, Membership, MembershipSet, Offer,
-    Refusal, RefusalCode, SealedDetails, SiteId, SiteMember, Standing,
+    Club, ImportMark, MailKind, Member, MemberEvent, MemberId, MemberStatus, Membership,
+    MembershipSet, MembershipTerms, Offer, Refusal, RefusalCode, SealedDetails, SiteId, SiteMember,
+    Standing,
 };
 
 use crate::StateRead;
 use crate::club::clubs::{self, terms};
-use crate::club::{contracts, dues};
+use crate::club::{changes, contracts, dues, member_records::history};
 use crate::core::caller::Caller;
 use crate::core::refuse::{denied, ensure, precond};
 use crate::core::registry::Action;
@@ -80,7 +81,10 @@ fn is_as_applied(view: &View<'_>, club: &Club, applied: &Membership, set: &Membe
     let plan_id = set.terms.as_ref().map_or("", |terms| &terms.plan_id);
     let price = tables::read::<Offer>(view.state, &clubs::applied_for(&set.member_id));
 
-    applied.plan_id() == plan_id && price.is_none_or(|price| price == clubs::price(club, plan_id))
+    let chosen = |terms: &Option<MembershipTerms>| terms.as_ref().map(|it| it.chosen_amount);
+    applied.plan_id() == plan_id
+        && chosen(&set.terms) <= chosen(&applied.terms)
+        && price.is_none_or(|price| price == clubs::price(club, plan_id))
 }
 
 /// Whether the member has to agree first. One who has given notice has taken back their consent.
@@ -135,6 +139,7 @@ pub(in crate::club::clubs) fn begin(
     membership.last_on.clear();
     (membership.own_notice, membership.club_notice) = (false, false);
     membership.released = false;
+    membership.erasure_asked_on.clear();
     membership.set_standing(Standing::Unspecified);
     Ok(())
 }
@@ -196,7 +201,7 @@ impl Action for MembershipSet {
                 {
                     persons::addresses::follow(scope, caller, &self.member_id, details);
                 }
-                enrolment.carry_out(scope);
+                enrolment.carry_out(scope, &caller.signing_member().id);
                 self.member_id.into()
             }
         }
@@ -302,7 +307,46 @@ impl Enrolment {
         })
     }
 
-    pub(super) fn carry_out(mut self, scope: &mut Scope<'_>) {
+    /// Adds what it changes to the member's history.
+    fn record(&self, scope: &mut Scope<'_>, by_id: &MemberId) {
+        let now = &self.membership;
+        let before = club_records::membership(scope, &now.member_id).unwrap_or_default();
+        let club = tables::must(club_records::require(scope, &now.site_id));
+        let [was, is] = [&before, now].map(|it| it.terms.as_ref().map(MembershipTerms::as_change));
+        let mut kinds = Vec::new();
+        if now.last_import.is_some() {
+            kinds.push("imported");
+        } else if !before.standing().runs() {
+            kinds.push("joined");
+        } else {
+            kinds.extend(self.details.is_some().then_some("details"));
+            kinds.extend((before.groups() != now.groups()).then_some("groups"));
+        }
+        for kind in kinds {
+            history::record(
+                scope,
+                MemberEvent {
+                    site_id: now.site_id.clone(),
+                    ..MemberEvent::new(kind, &now.member_id, by_id)
+                },
+            );
+        }
+        if before.standing().runs() && was != is {
+            let now = Membership {
+                next_change: None,
+                ..now.clone()
+            };
+            history::record(
+                scope,
+                changes::terms_event(&club, &now, dues::day(&now.next_on), by_id),
+            );
+        }
+    }
+
+    pub(super) fn carry_out(mut self, scope: &mut Scope<'_>, by_id: &MemberId) {
+        if scope.has(Change::MemberRecords) {
+            self.record(scope, by_id);
+        }
         let id = &self.membership.member_id;
         register(scope, id);
         let offered = Offer {

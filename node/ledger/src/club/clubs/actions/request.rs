@@ -1,13 +1,14 @@
 //! `membership.request`: a stranger applies on a club's public page.
 
 use dctrl_proto::v1::{
-    FederationPart, Member, MemberStatus, Membership, MembershipRequest, Refusal, Sats,
+    Acceptance, FederationPart, Member, MemberStatus, Membership, MembershipRequest, Refusal, Sats,
     SealedDetails,
 };
 
 use super::apply;
 use crate::StateRead;
 use crate::club::clubs;
+use crate::club::member_records::documents;
 use crate::core::caller::{Caller, Principal};
 use crate::core::keys::text;
 use crate::core::personal::{ActionTexts, TextUse};
@@ -82,10 +83,19 @@ impl Action for MembershipRequest {
             &self.details.clone().unwrap_or_default(),
             &custodians::of_club(state, Some(&club)),
         )?;
-        Ok((
-            apply::plan(state, &club, &self.member_id, &self.plan_id)?,
-            details,
-        ))
+        let mut membership = apply::plan(
+            state,
+            &club,
+            &self.member_id,
+            (&self.plan_id, self.chosen_amount),
+        )?;
+        let how = Acceptance {
+            time_ms: view.time_ms,
+            by_email: true,
+            ..Acceptance::default()
+        };
+        documents::accept(&club, &mut membership, &self.documents, &how)?;
+        Ok((membership, details))
     }
 
     fn execute(

@@ -81,6 +81,18 @@ fn require_currency(view: &View<'_>, club: &Club, has_members: bool) -> Result<(
     Ok(())
 }
 
+/// Keeps the announced prices, and marks those that change now so that members hear of them.
+fn follow_prices(before: &Club, club: &mut Club, height: u64) {
+    let price = |it: &DuesPlan| (it.amount, it.family_amount, it.months);
+    for plan in &mut club.plans {
+        (plan.next_price, plan.price_height) = match before.plan(&plan.id) {
+            Some(old) if price(old) == price(plan) => (old.next_price.clone(), old.price_height),
+            Some(_) => (None, height),
+            None => (None, 0),
+        };
+    }
+}
+
 impl Action for ClubSet {
     type Plan = Club;
 
@@ -208,16 +220,19 @@ impl Action for ClubSet {
         contracts::membership::require_club(state, &before, &club)?;
         Ok(Club {
             statement_until: before.statement_until,
+            fields: before.fields,
+            documents: before.documents,
             ..club
         })
     }
 
-    fn execute(self, club: Club, scope: &mut Scope<'_>, _: &Caller) -> String {
+    fn execute(self, mut club: Club, scope: &mut Scope<'_>, _: &Caller) -> String {
         let before = club_records::find(scope, &club.site_id).unwrap_or_default();
-        clubs::save(scope, club.clone());
-        for one in club_records::memberships(scope, &club.site_id) {
-            dues::review_soon(scope, &one);
+        if scope.has(Change::DatedChanges) {
+            follow_prices(&before, &mut club, scope.height());
         }
+        clubs::save(scope, club.clone());
+        dues::review_club_soon(scope, &club.site_id);
         if before.keepers != club.keepers {
             persons::custodians::settle_club(scope, &club.site_id);
         }

@@ -1,7 +1,8 @@
 //! `member.suspend`: a member's home site suspends or reinstates them.
 
 use dctrl_proto::action::Payload;
-use dctrl_proto::v1::{MemberStatus, MemberSuspend, Refusal};
+use dctrl_proto::consent::Pending;
+use dctrl_proto::v1::{MemberEvent, MemberStatus, MemberSuspend, Refusal};
 
 use super::set::require_alone;
 use crate::core::caller::Caller;
@@ -38,6 +39,14 @@ impl Action for MemberSuspend {
     }
 
     fn execute(self, change: Update, scope: &mut Scope<'_>, caller: &Caller) -> String {
-        change.carry_out(scope, caller)
+        let subject = change.carry_out(scope, caller);
+        if Pending::of(&subject).is_none() {
+            let kind = if self.lift { "reinstated" } else { "suspended" };
+            members::record_change(
+                scope,
+                &MemberEvent::new(kind, &self.member_id, &caller.signing_member().id),
+            );
+        }
+        subject
     }
 }

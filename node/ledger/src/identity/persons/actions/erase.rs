@@ -12,7 +12,7 @@ use crate::core::refuse::{ensure, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Change, Scope, View};
 use crate::identity::persons::{self, custodians};
-use crate::identity::sites::people;
+use crate::identity::sites::{people, rights};
 use crate::identity::texts::erasure::Erasure;
 use crate::identity::{club_records, members};
 
@@ -37,6 +37,25 @@ fn needs_keys(state: &dyn StateRead, member: &Member) -> bool {
     !member.keys.is_empty()
         && (members::tab(state, &member.id).balance_sats > SignedSats::ZERO
             || roles.any(|role| is_admin_role(&role)))
+}
+
+/// Erases the duplicates that were merged into a member, as far as their club could do that.
+fn erase_duplicates(scope: &mut Scope<'_>, caller: &Caller, id: &MemberId) {
+    let membership = club_records::membership(scope, id).unwrap_or_default();
+    for member_id in membership.merged_member_ids {
+        let is_merged = club_records::membership(scope, &member_id)
+            .is_ok_and(|it| it.into_member_id == id && !it.released);
+        if let Some(member) = members::find(scope, &member_id)
+            && is_merged
+            && rights::is_ordinary(scope, &member_id)
+            && !needs_keys(scope, &member)
+            && erasure(scope, caller, &member_id)
+                .require_allowed(&scope.view(), &member_id)
+                .is_ok()
+        {
+            PersonErase { member_id }.execute(member, scope, caller);
+        }
+    }
 }
 
 impl Action for PersonErase {
@@ -76,6 +95,9 @@ impl Action for PersonErase {
     }
 
     fn execute(self, mut member: Member, scope: &mut Scope<'_>, caller: &Caller) -> String {
+        if scope.has(Change::MemberRecords) {
+            erase_duplicates(scope, caller, &self.member_id);
+        }
         let before = persons::person(scope, &self.member_id);
         // Earlier versions of the details may have been encrypted for any custodian.
         if before.details.is_some() {

@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
-    DataKeeper, MemberId, Membership, Person, PersonSet, Refusal, SealedDetails, SiteId,
+    DataKeeper, MemberEvent, MemberId, Membership, Person, PersonSet, Refusal, SealedDetails,
+    SiteId,
 };
 
 use crate::core::caller::Caller;
@@ -13,11 +14,12 @@ use crate::core::refuse::{denied, ensure, invalid};
 use crate::core::registry::Action;
 use crate::core::scope::{Change, Scope, View};
 use crate::identity::persons::{self, addresses, custodians};
-use crate::identity::{club_records, responsibility, sites::rights};
+use crate::identity::{club_records, members, responsibility, sites::rights};
 
 /// More than the longest details take.
 const SEALED_BYTES_MAX: usize = 4_096;
 const DIGEST_BYTES: usize = 32;
+const CHANGED_MAX: usize = 40;
 
 /// What is to be kept, if it is sealed for some of these data custodians and for nobody else.
 pub(crate) fn require_sealed(
@@ -109,6 +111,12 @@ impl Action for PersonSet {
     type Plan = (SealedDetails, Option<SiteId>);
 
     fn check(&self) -> Result<(), Refusal> {
+        ensure(self.changed.len() <= CHANGED_MAX, || {
+            invalid("person.details", "changed", "Name up to 40 fields.")
+        })?;
+        for name in &self.changed {
+            ids::id("changed", &name.replace('_', "-"))?;
+        }
         ids::id("member_id", &self.member_id)
     }
 
@@ -148,6 +156,14 @@ impl Action for PersonSet {
                 .then(|| club_records::site_of(scope, &self.member_id));
             addresses::record(scope, &self.member_id, club.as_ref());
         }
+        let event = MemberEvent::new("details", &self.member_id, &caller.signing_member().id);
+        members::record_change(
+            scope,
+            &MemberEvent {
+                names: self.changed,
+                ..event
+            },
+        );
         self.member_id.into()
     }
 }

@@ -51,12 +51,12 @@ impl Action for SiteGrant {
         Ok(Plan::Offer(Box::new(offer)))
     }
 
-    fn execute(self, plan: Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
+    fn execute(self, plan: Plan, scope: &mut Scope<'_>, caller: &Caller) -> String {
         match plan {
             Plan::Offer(offer) => offers::save(scope, *offer),
             Plan::Grant(row) => {
                 offers::end(scope, &offer_of(row.clone()));
-                people::save(scope, row);
+                people::grant(scope, row, &caller.signing_member().id);
                 self.member_id.into()
             }
         }

@@ -33,10 +33,10 @@ impl Action for MailTemplateSet {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         rights::site(view.state, caller, Self::ACTION, &self.site_id)?;
-        club_records::require(view.state, &self.site_id)?;
+        let club = club_records::require(view.state, &self.site_id)?;
         let template = self.template.clone().unwrap_or_default();
         if view.has(Change::CheckedPlaceholders) && !template.text.is_empty() {
-            template.check_placeholders()?;
+            template.without_fields(&club).check_placeholders()?;
         }
         Ok(template)
     }

@@ -1,0 +1,229 @@
+//! `membership.merge`: two entries for one person become one.
+//!
+//! It moves only what the club could move anyway: its own money and its own fobs. Keys and bitcoin
+//! stay where they are, so a club cannot take somebody over by calling them a duplicate.
+
+use dctrl_proto::account::{books, named};
+use dctrl_proto::action::Payload;
+use dctrl_proto::calendar::Day;
+use dctrl_proto::v1::{
+    EntryKind, MemberEvent, MemberId, Membership, MembershipMerge, Refusal, Sats, SignedSats,
+    SiteEntry, SiteId, Standing,
+};
+
+use super::history;
+use crate::StateRead;
+use crate::club::clubs::terms::GROUPS_MAX;
+use crate::club::dues::money::{self, Way};
+use crate::club::dues::{File, day, invoices, rebilling, status};
+use crate::club::{changes, contracts, fobs};
+use crate::core::caller::Caller;
+use crate::core::ids;
+use crate::core::refuse::{ensure, precond};
+use crate::core::registry::Action;
+use crate::core::scope::{Change, Scope, View};
+use crate::identity::club_records;
+use crate::identity::members;
+use crate::identity::sites::rights;
+use crate::jobs::email;
+use crate::money::accounts::{self, journal};
+
+/// How many duplicates one entry can take in.
+const MERGED_MAX: usize = 8;
+
+/// The entry that stands for a member in a club's books. Payments for a duplicate, and the reversals
+/// of its earlier ones, go there.
+pub(crate) fn survivor(view: &View<'_>, site_id: &SiteId, id: &MemberId) -> MemberId {
+    let found = view
+        .has(Change::MemberRecords)
+        .then(|| club_records::present_or_former(view.state, id, site_id));
+    found
+        .flatten()
+        .filter(Membership::is_merged)
+        .map_or_else(|| id.clone(), |it| it.into_member_id)
+}
+
+fn require_movable(
+    state: &dyn StateRead,
+    duplicate: &Membership,
+    kept: &Membership,
+) -> Result<(), Refusal> {
+    let id = &duplicate.member_id;
+    contracts::membership::require_none(state, id, &duplicate.site_id)?;
+    let is_plain = rights::is_ordinary(state, id)
+        && duplicate.family.is_empty()
+        && duplicate.merged_member_ids.is_empty();
+    ensure(is_plain, || {
+        precond(
+            "merge.duplicate",
+            "The duplicate has an admin role, pays for a household or has duplicates of its own. Keep this entry instead.",
+        )
+    })?;
+    let has_no_bitcoin = members::tab(state, id).balance_sats == SignedSats::ZERO
+        && duplicate.coming_sats + money::credit_sats(state, id) == Sats::ZERO;
+    ensure(has_no_bitcoin, || {
+        precond(
+            "merge.bitcoin",
+            "The duplicate has a bitcoin balance, which only the member can move. Keep this entry instead.",
+        )
+    })?;
+    let is_double = |from_on: &String| *from_on >= kept.joined_on;
+    ensure(
+        invoices::open(state, duplicate)
+            .iter()
+            .all(|it| it.is_fee() || (is_double(&it.from_on) && it.debit_number == 0)),
+        || {
+            precond(
+                "merge.open",
+                "The duplicate has an earlier open invoice, or a direct debit on its way. Settle that first.",
+            )
+        },
+    )
+}
+
+/// Cancels the duplicate's invoices from a day on. What was paid to the club becomes its credit.
+fn cancel_invoices(scope: &mut Scope<'_>, file: &mut File, first: Day) {
+    let doubles = money::recent(scope, &file.membership)
+        .into_iter()
+        .take_while(|it| day(&it.from_on) >= first);
+    // A rebate that was carried forward rests on the payment, so both cannot be moved.
+    let paid: u64 = doubles
+        .take_while(|it| it.carried_amount == 0)
+        .map(|it| it.transferred_amount)
+        .sum();
+    money::reopen(scope, file, Way::Bank, paid);
+    file.membership.credit_amount += paid;
+    for mut invoice in std::mem::take(&mut file.open) {
+        money::waive(scope, &mut invoice, "It was issued to a duplicate.");
+    }
+    for mut invoice in rebilling::covering(scope, &file.membership, first) {
+        if invoice.paid_sats.0 + invoice.transferred_amount + invoice.rebate_amount > 0 {
+            file.membership.rebate_amount += rebilling::cut(scope, &mut invoice, first);
+        }
+    }
+}
+
+/// Moves the duplicate's accounts in the club's books, with an entry for each member's statement.
+fn move_accounts(scope: &mut Scope<'_>, file: &File, into_id: &MemberId, by_id: &MemberId) {
+    let (site_id, id) = (&file.club.site_id, &file.membership.member_id);
+    let terms = accounts::terms_at(scope, site_id).filter(|it| it.site_id == site_id);
+    let own = terms
+        .iter()
+        .flat_map(|it| [books::MEMBERS, books::DEPOSITS].map(|kind| (kind, &it.currency)));
+    for (kind, currency) in own.chain([(books::DUES_CREDIT, &file.club.currency)]) {
+        let amount = -journal::balance(scope, site_id, currency, &named(kind, id));
+        for (member_id, amount) in [(id, amount), (into_id, -amount)]
+            .into_iter()
+            .filter(|_| amount != 0)
+        {
+            journal::post(
+                scope,
+                SiteEntry {
+                    site_id: site_id.clone(),
+                    currency: currency.clone(),
+                    member_id: member_id.clone(),
+                    by_id: by_id.clone(),
+                    kind: EntryKind::Correction.into(),
+                    postings: journal::transfer(
+                        &named(kind, member_id),
+                        books::CORRECTIONS,
+                        amount,
+                    ),
+                    ..SiteEntry::default()
+                },
+            );
+        }
+    }
+}
+
+fn merge(scope: &mut Scope<'_>, id: &MemberId, into_id: &MemberId, by_id: &MemberId) {
+    let (mut file, joined_on) = (
+        File::of(scope, id),
+        File::of(scope, into_id).membership.joined_on,
+    );
+    cancel_invoices(scope, &mut file, day(&joined_on));
+    move_accounts(scope, &file, into_id, by_id);
+    let (before, duplicate) = (file.membership.clone(), &mut file.membership);
+    (duplicate.credit_amount, duplicate.rebate_amount) = (0, 0);
+    duplicate.into_member_id.clone_from(into_id);
+    duplicate.erasure_asked_on.clear();
+    duplicate.last_import = None;
+    // Reports then never count it, as after an import by mistake.
+    if duplicate.joined_on >= joined_on {
+        duplicate.joined_on.clear();
+    }
+    status::enter(
+        scope,
+        duplicate,
+        Standing::Left,
+        "It was merged into another entry.",
+    );
+    file.close(scope);
+
+    let mut file = File::of(scope, into_id);
+    let kept = &mut file.membership;
+    kept.credit_amount += before.credit_amount;
+    kept.rebate_amount += before.rebate_amount;
+    kept.merged_member_ids.push(id.clone());
+    kept.last_import = None;
+    let groups = &mut kept.terms.get_or_insert_default().groups;
+    for group in before.groups() {
+        if groups.len() < GROUPS_MAX && !groups.contains(group) {
+            groups.push(group.clone());
+        }
+    }
+    file.close(scope);
+}
+
+impl Action for MembershipMerge {
+    type Plan = SiteId;
+
+    fn check(&self) -> Result<(), Refusal> {
+        ids::id("member_id", &self.member_id)?;
+        ids::id("into_member_id", &self.into_member_id)
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<SiteId, Refusal> {
+        let (state, site_id) = (
+            view.state,
+            club_records::site_of(view.state, &self.into_member_id),
+        );
+        rights::require(state, caller, Self::ACTION, &site_id)?;
+        let kept = club_records::membership(state, &self.into_member_id)?;
+        let duplicate = club_records::membership(state, &self.member_id).unwrap_or_default();
+        let fits = kept.standing().runs()
+            && kept.merged_member_ids.len() < MERGED_MAX
+            && duplicate.site_id == site_id
+            && self.member_id != self.into_member_id
+            && !duplicate.is_merged()
+            && !duplicate.released;
+        ensure(fits, || {
+            precond(
+                "merge.entries",
+                "Name two entries of this club. The one that stays must be a present member, and can take in eight others.",
+            )
+        })?;
+        changes::require_turn(view, &self.into_member_id, caller.member_id()?)?;
+        require_movable(state, &duplicate, &kept)?;
+        fobs::merge::require_room(view, &site_id, &self.member_id, &self.into_member_id)?;
+        Ok(site_id)
+    }
+
+    fn execute(self, site_id: SiteId, scope: &mut Scope<'_>, caller: &Caller) -> String {
+        let (id, into_id, by_id) = (
+            &self.member_id,
+            &self.into_member_id,
+            &caller.signing_member().id,
+        );
+        fobs::merge::hand_over(scope, &site_id, id, into_id);
+        email::quietly(scope, true, |scope| merge(scope, id, into_id, by_id));
+        history::record(
+            scope,
+            MemberEvent {
+                other_member_id: id.clone(),
+                ..MemberEvent::new("merged", into_id, by_id)
+            },
+        );
+        self.into_member_id.into()
+    }
+}

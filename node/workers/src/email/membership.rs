@@ -1,0 +1,76 @@
+//! What emails about a change to a membership say, and whom they reach.
+
+use dctrl_host::clock::now_ms;
+use dctrl_ledger::query::EmailContext;
+use dctrl_proto::v1::{MailKind, MemberId, PersonalDetails};
+use dctrl_ui::{
+    features::{membership, names::Names},
+    format::date,
+    t,
+};
+
+/// The person whom an email names besides its recipient.
+pub(super) fn other_person(matter: &EmailContext) -> Option<MemberId> {
+    let event = matter.event.as_ref()?;
+    let id = match matter.mail.kind() {
+        MailKind::Board => &event.member_id,
+        _ => &event.other_member_id,
+    };
+    Some(id.clone()).filter(|id| !id.is_empty())
+}
+
+/// The page that an email leads to, and what it says.
+pub(super) fn told(matter: &EmailContext, other_name: Option<String>) -> (String, String) {
+    let (club, member) = (
+        &matter.club,
+        matter.view.membership.clone().unwrap_or_default(),
+    );
+    let names = Names(other_person(matter).zip(other_name).into_iter().collect());
+    let own_page = |text| ("/me/dues".to_owned(), text);
+    match (
+        matter.mail.kind(),
+        &matter.event,
+        club.plan(&matter.mail.about),
+    ) {
+        (MailKind::Price, _, Some(plan)) => own_page(membership::price_notice(club, plan, &member)),
+        (MailKind::Board, Some(it), _) => (
+            format!("/desk/members/{}?site={}", it.member_id, it.site_id),
+            format!(
+                "{}: {}",
+                names.of(&it.member_id),
+                membership::event(club, it, &names)
+            ),
+        ),
+        (_, Some(it), _) => {
+            let mut text = membership::event(club, it, &names);
+            if let Some(days) = member
+                .objection
+                .filter(|days| it.kind == "plan" && days.to_on >= it.from_on)
+            {
+                text = format!(
+                    "{text} {}",
+                    t!("change-objection", day = date::day(&days.to_on))
+                );
+            }
+            own_page(text)
+        }
+        _ => ("/me".to_owned(), t!("change-see-your-page")),
+    }
+}
+
+/// Has emails about a minor's dues and membership go to their guardian.
+pub(super) fn address(matter: &EmailContext, details: &mut PersonalDetails) {
+    use MailKind::{Accepted, Debit, Declined, Documents, Membership, Notice, Price};
+    let kind = matter.mail.kind();
+    let is_for_guardian = kind.is_of_dues()
+        || [
+            Accepted, Debit, Declined, Documents, Membership, Notice, Price,
+        ]
+        .contains(&kind);
+    if is_for_guardian
+        && !details.guardian_mail.is_empty()
+        && details.is_minor(matter.club.clocks().day(now_ms()))
+    {
+        details.mail.clone_from(&details.guardian_mail);
+    }
+}
