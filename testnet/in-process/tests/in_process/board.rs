@@ -77,6 +77,12 @@ fn changes_show_their_effect_first_and_reach_those_concerned() {
     admin
         .open(&format!("/desk/voters?day={}&active=on", days[0]))
         .assert_shows("0 members may vote");
+}
+
+#[test]
+fn somebody_joins_a_household_and_later_leaves_with_a_wish_for_erasure() {
+    let (federation, mut admin) = with_board_address();
+    let mailbox = federation.mailbox();
 
     federation
         .operator()
@@ -154,10 +160,10 @@ fn a_duplicate_is_warned_of_and_merged_with_its_money_and_its_notes() {
     federation.assert_consistent();
 }
 
-#[test]
-fn a_clubs_fields_and_documents_go_through_application_list_export_and_email() {
+/// The club is full, and has two fields and a waiver.
+fn with_fields_and_waiver() -> (Federation, Browser) {
     let (federation, mut admin) = with_board_address();
-    let (operator, mailbox) = (federation.operator(), federation.mailbox());
+    let mailbox = federation.mailbox();
     admin.open("/desk/fields").submit(
         "Save",
         &[
@@ -193,6 +199,11 @@ fn a_clubs_fields_and_documents_go_through_application_list_export_and_email() {
         .open("/desk/settings")
         .submit("Save", &[("Put new applicants", "yes")]);
 
+    (federation, admin)
+}
+
+fn child_applies(federation: &Federation) -> Browser {
+    let mailbox = federation.mailbox();
     let mut phone = federation.user("nina").browser();
     snapshot!("club_document", phone.open("/club/alpha").follow("Waiver"));
     let born = first(-120).to_string();
@@ -220,6 +231,14 @@ fn a_clubs_fields_and_documents_go_through_application_list_export_and_email() {
         .open(mailbox.take("nina@example.org", "confirm").link("/apply/"))
         .submit("Send my application", &[])
         .assert_shows("Waiting list");
+    phone
+}
+
+#[test]
+fn a_clubs_fields_and_documents_go_through_application_list_export_and_email() {
+    let (federation, mut admin) = with_fields_and_waiver();
+    let (operator, mailbox) = (federation.operator(), federation.mailbox());
+    let mut phone = child_applies(&federation);
     admin
         .open("/desk/members?show=waiting")
         .follow("Nina Neu")

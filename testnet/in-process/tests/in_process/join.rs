@@ -89,7 +89,7 @@ fn a_stranger_applies_is_accepted_pays_and_has_a_receipt() {
     snapshot!("me_dues_receipt", phone.follow("Receipt"));
     snapshot!("me_club", phone.follow("Club"));
 
-    phone.follow("My dues").submit("Give notice", &[]);
+    phone.open("/me/leave?check=yes").submit("Give notice", &[]);
     phone.open("/me").assert_shows("The membership ends on");
     snapshot!(
         "email_notice",

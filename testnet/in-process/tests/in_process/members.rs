@@ -61,12 +61,13 @@ fn an_invitation_counts_once_and_roles_and_suspensions_apply_at_once() {
     snapshot!("join_without_scripts", federation.browser().open(&link));
     let mut phone = federation.user("bob").browser();
     snapshot!("join", phone.open(&link));
-    let bob = phone.text_of("member-id");
+
     phone
         .submit("Join", &[("What shall", "Bob <b>Müller</b>")])
         .assert_shows("# Hello, Bob <b>Müller</b>")
-        .follow("Account")
-        .assert_shows(&format!("Member id: {bob}\nalpha: Member"));
+        .follow("Account");
+    let bob = phone.text_of("member-id");
+    phone.assert_shows(&format!("Member id: {bob}\nalpha: Member"));
     snapshot!("menu_of_a_member", phone.menus());
     admin.open(&link).assert_shows("has been used");
 

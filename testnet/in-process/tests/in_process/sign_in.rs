@@ -107,7 +107,7 @@ fn an_operator_shows_the_second_factor_again_for_what_matters() {
     let machines = rest.get("machines").json();
     assert_eq!(machines["machines"][0]["slots"][2]["stock"], 15);
 
-    admin.follow("Federation").submit(
+    admin.follow("Decisions").submit(
         "Pause",
         &[("What to pause", "Sign-ins"), ("Reason", "a leak")],
     );

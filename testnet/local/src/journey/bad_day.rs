@@ -277,7 +277,7 @@ async fn hand_over(testbed: &Testbed<'_>, server: &Server, ada: &Browser<'_>) ->
     ada.press("People and roles").await?;
     ada.dialog(
         "Give a role",
-        &[("Member", MEMBER), ("Role", "Operator")],
+        &[("Member", MEMBER), ("Role", "Admin")],
         "Save",
     )
     .await?;

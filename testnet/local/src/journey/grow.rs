@@ -103,7 +103,7 @@ async fn never_arrives(absent: &Server, ada: &Browser<'_>) -> Result<()> {
 }
 
 async fn invitation(operator: &Browser<'_>) -> Result<String> {
-    operator.press("Federation").await?;
+    operator.press("Decisions").await?;
     operator.press("Invite a server").await?;
     operator.read("#invitation").await
 }

@@ -244,7 +244,9 @@ impl<'a> Club<'a> {
         phone.browser.open(&format!("{}me", self.home)).await?;
         phone.press("My dues").await?;
         phone.press("Give notice").await?;
-        phone.browser.touch("details[open] button").await?;
+        phone.press("Show the effect").await?;
+        phone.shows("Effect on invoices").await?;
+        phone.press("Give notice").await?;
         self.mailbox
             .next(phone.owner.word("the end of your membership"))
             .await

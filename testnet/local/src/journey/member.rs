@@ -28,10 +28,13 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     phone
         .open(invitation["url"].as_str().context("no link")?)
         .await?;
-    let bob = phone.read("#member-id").await?;
+
     phone.enter(&[("What shall we call you?", "Bob")]).await?;
     phone.press("Join").await?;
     phone.shows("My tab").await?;
+    phone.press("Account").await?;
+    let bob = phone.read("#member-id").await?;
+    phone.press("Home").await?;
 
     story.step("Bob pays cash, and buys on the tab with one touch");
     let cash = ["tab", "cash", &bob, "--sats", "10000", "--reason", "cash"];

@@ -113,12 +113,13 @@ async fn invite(admin_browser: &Browser<'_>, home: &str) -> Result<String> {
 /// Returns the new member's id.
 async fn join(phone: &Browser<'_>, link: &str) -> Result<String> {
     phone.open(link).await?;
-    let id = phone.read("#member-id").await?;
+
     phone.write("[name=name]", "Bob <b>Müller</b>").await?;
     phone.check_page("sign-in-join").await?;
     phone.touch("#accept").await?;
     phone.shows("Hello, Bob <b>Müller</b>").await?;
     phone.press("Account").await?;
+    let id = phone.read("#member-id").await?;
     phone.shows(&format!("{id}\nalpha\nMember")).await?;
     Ok(id)
 }

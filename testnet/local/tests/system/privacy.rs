@@ -258,6 +258,7 @@ async fn keep_the_books(club: &mut Club) -> Result<()> {
             "books.attach",
             json!({"site_id": site, "booked_on": day, "line_id": "l1", "attachment": file}),
         ),
+        ("operator", "membership.note", json!({"member_id": "dora"})),
         (
             "dora",
             "expense.submit",

@@ -1,7 +1,7 @@
 //! Prices, plans, pauses and notices from a chosen day.
 
 use super::*;
-use crate::common::BOB;
+use crate::sites::BOB;
 
 /// Bob's plan costs one euro a day, and he has been billed from 15 January.
 pub(super) fn daily(plan_id: &str) -> Federation {

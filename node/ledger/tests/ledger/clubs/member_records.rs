@@ -2,7 +2,7 @@
 
 use super::changes::{daily, of_bob};
 use super::*;
-use crate::common::{ALICE, BOB};
+use crate::{common::ALICE, sites::BOB};
 
 fn statutes(asks_members: bool) -> Value {
     json!({"site_id": "hall", "id": "statutes", "title": "Statutes", "text": "Be kind.", "asks_members": asks_members})

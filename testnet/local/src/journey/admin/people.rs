@@ -93,7 +93,7 @@ pub(super) async fn join<'s>(
                 .context("an email without a link")?,
         )
         .await?;
-    browser.enter(&[("What shall we call you?", name)]).await?;
+    browser.shows(&format!("You join as {name}.")).await?;
     browser.press("Join").await?;
     browser.shows("My tab").await?;
     Ok(browser)
@@ -241,6 +241,7 @@ pub(super) async fn hand_over_and_ban(
 
     board.press("Ben Okafor").await?;
     board.shows("Signing in").await?;
+    board.press_near("Membership", "More actions").await?;
     board.press_near("Membership", "Ban").await?;
     board.shows("They lose this role: Treasurer.").await?;
     board.check_page("admin-ban").await?;

@@ -18,6 +18,8 @@ pub(super) const GERMAN: &[(&str, &str)] = &[
     ("Check your email", "Schau in dein Postfach"),
     ("Done", "Fertig"),
     ("Doors", "Türen"),
+    ("Effect on invoices", "Auswirkung auf Rechnungen"),
+    ("Show the effect", "Auswirkung zeigen"),
     ("Download as JSON", "Als JSON herunterladen"),
     ("Email address", "E-Mail-Adresse"),
     ("Email me a link", "Link per E-Mail senden"),

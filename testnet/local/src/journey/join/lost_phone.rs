@@ -52,7 +52,7 @@ impl<'a> Club<'a> {
         phone.press("Ask for full rights").await?;
         let code = phone.browser.read("#code").await?;
         phone.check_page("full-rights").await?;
-        self.board.press("Federation").await?;
+        self.board.press("Decisions").await?;
         self.board.shows(&code).await?;
         self.board.dialog("Approve", &[], "Approve").await?;
         phone
@@ -100,7 +100,7 @@ impl<'a> Club<'a> {
         nina.check_page("object").await?;
         nina.press("I object").await?;
         nina.shows("A frozen device has objected").await?;
-        self.board.press("Federation").await?;
+        self.board.press("Decisions").await?;
         self.board
             .shows("another device of this member objects")
             .await?;

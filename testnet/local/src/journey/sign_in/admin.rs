@@ -85,7 +85,7 @@ pub(super) async fn with_scripts(
     );
     federation.vault("unseal", "").await?;
 
-    admin_browser.press("Federation").await?;
+    admin_browser.press("Decisions").await?;
     admin_browser.press("Explorer").await?;
     admin_browser.read("#events a").await?;
     admin_browser.check_page("sign-in-chain").await?;

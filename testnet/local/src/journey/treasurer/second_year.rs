@@ -95,7 +95,7 @@ impl Treasurer<'_> {
         browser.press("Announce the new price").await?;
         browser.shows("€26.00 from").await?;
         mailbox
-            .take("Eli@example.org", "the price of your plan")
+            .find("If you do not want to stay at this price")
             .await
             .map(drop)
     }
