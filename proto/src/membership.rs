@@ -29,22 +29,20 @@ impl DuesPlan {
         }
     }
 
-    /// The price for a member with these terms, before their reduction.
+    /// What a member with these terms pays instead of the plan's `price`, before their reduction.
     #[must_use]
-    pub fn price_for(&self, terms: &MembershipTerms, day: Day) -> u64 {
-        let chosen = if self.is_minimum {
-            terms.chosen_amount
-        } else {
-            0
-        };
-        self.prices_on(day).0.max(chosen)
+    pub fn price_for(&self, terms: &MembershipTerms, price: u64) -> u64 {
+        match self.is_minimum {
+            true => price.max(terms.chosen_amount),
+            false => price,
+        }
     }
 
-    /// The same after their reduction.
+    /// What they pay for a period that is billed from this day, after their reduction.
     #[must_use]
     pub fn reduced_price(&self, terms: &MembershipTerms, day: Day) -> u64 {
         let percent = 100_u64.saturating_sub(terms.reduction_percent.into());
-        self.price_for(terms, day)
+        self.price_for(terms, self.prices_on(day).0)
             .saturating_mul(percent)
             .saturating_add(50)
             / 100

@@ -261,7 +261,7 @@ impl Service {
                 ..MembershipView::default()
             }];
             wish.grant(snapshot, &mut view)?;
-            data.changes = wish.history(snapshot, &id)?.concat();
+            data.changes.extend(wish.history(snapshot, &id)?.concat());
             let [
                 MembershipView {
                     details, withheld, ..

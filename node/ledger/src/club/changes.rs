@@ -1,7 +1,7 @@
 //! Changes that take effect on a chosen day: a plan's price, a member's plan, and a pause.
 //!
 //! Each only records what holds from which day, and takes the affected days off the invoices.
-//! Closing the member's [`File`] then bills them anew.
+//! Closing the member's [`dues::File`] then bills them anew.
 
 mod pause;
 mod plan;
@@ -12,8 +12,7 @@ use dctrl_proto::calendar::Day;
 use dctrl_proto::membership::NOTICE_DAYS;
 use dctrl_proto::v1::{Club, Days, MemberEvent, MemberId, Membership, Refusal};
 
-use crate::club::contracts;
-use crate::club::dues::File;
+use crate::club::{contracts, dues};
 use crate::core::clock;
 use crate::core::feature::Feature;
 use crate::core::refuse::{ensure, exhausted, precond};
@@ -101,17 +100,16 @@ fn changeable(
     Ok((membership, club, today))
 }
 
-/// Lets a member leave before the day from which the club bills them anew.
-pub(crate) fn allow_objection(file: &mut File, from: Day) {
-    let mut days = Days {
-        from_on: from.to_string(),
-        to_on: file.today.plus(NOTICE_DAYS).max(from).to_string(),
-    };
-    let earlier = file.membership.objection.take();
-    if let Some(earlier) = earlier.filter(|it| it.to_on >= file.today.to_string()) {
-        days.from_on = days.from_on.min(earlier.from_on);
-    }
-    file.membership.objection = Some(days);
+/// For two weeks, lets a member leave before the day from which the club bills them anew.
+pub(crate) fn allow_objection(member: &mut Membership, from: Day, today: Day) {
+    let earlier = member.objection.take();
+    let earlier = earlier.filter(|it| it.to_on >= today.to_string());
+    member.objection = Some(Days {
+        from_on: earlier
+            .map_or(from, |it| dues::day(&it.from_on).min(from))
+            .to_string(),
+        to_on: today.plus(NOTICE_DAYS).to_string(),
+    });
 }
 
 /// The entry in a member's history for the terms that they have from a day on.

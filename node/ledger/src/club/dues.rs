@@ -153,6 +153,7 @@ impl File {
         let before = scope
             .has(Change::DatedChanges)
             .then(|| dated::follow_terms(scope, &mut self));
+        rebilling::offset(scope, &mut self);
         money::collect(scope, &mut self);
         while (!self.has_leapt && issue::next(scope, &mut self))
             || in_currency::collect(scope, &mut self)

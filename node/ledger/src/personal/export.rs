@@ -62,6 +62,10 @@ pub fn personal_data(
     Ok(PersonalData {
         book_lines,
         expense_claims,
+        changes: crate::club::member_records::history::elsewhere(state, member_id)
+            .into_iter()
+            .filter(|one| may_read(one.site_id.clone()))
+            .collect(),
         height: meta.height,
         time_ms: meta.time_ms,
         member_id: member_id.clone(),

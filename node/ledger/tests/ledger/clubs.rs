@@ -15,6 +15,7 @@ mod member_records;
 mod mistakes;
 mod old_reports;
 mod paying;
+mod rebilling;
 mod records;
 mod reports;
 mod returns;

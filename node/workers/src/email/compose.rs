@@ -184,7 +184,6 @@ fn told(
         MailKind::Recovery => ("/me".to_owned(), recovery(state, &mail.about, &matter.club)),
         MailKind::Freeze if mail.about == "freeze" => ("/me".to_owned(), t!("freeze-email-begun")),
         MailKind::Freeze => ("/me".to_owned(), t!("freeze-email-ending")),
-
         MailKind::Documents | MailKind::News | MailKind::Declined => {
             ("/me".to_owned(), String::new())
         }

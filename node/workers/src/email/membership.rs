@@ -2,6 +2,7 @@
 
 use dctrl_host::clock::now_ms;
 use dctrl_ledger::query::EmailContext;
+use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::{MailKind, MemberId, PersonalDetails};
 use dctrl_ui::{
     features::{membership, names::Names},
@@ -45,12 +46,11 @@ pub(super) fn told(matter: &EmailContext, other_name: Option<String>) -> (String
             let mut text = membership::event(club, it, &names);
             if let Some(days) = member
                 .objection
-                .filter(|days| it.kind == "plan" && days.to_on >= it.from_on)
+                .filter(|_| it.kind == "plan" && it.by_id != it.member_id)
             {
-                text = format!(
-                    "{text} {}",
-                    t!("change-objection", day = date::day(&days.to_on))
-                );
+                let eve = Day::parse(&it.from_on).unwrap_or_default().plus(-1);
+                let day = date::day(&days.to_on.max(eve.to_string()));
+                text = format!("{text} {}", t!("change-objection", day = day));
             }
             own_page(text)
         }

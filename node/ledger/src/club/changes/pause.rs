@@ -85,7 +85,7 @@ impl Action for MembershipPause {
         );
         rebilling::change(scope, id, first, |_, file: &mut File| {
             file.membership.pause = pause;
-            super::allow_objection(file, first);
+            super::allow_objection(&mut file.membership, first.max(file.today), file.today);
         });
         self.member_id.into()
     }

@@ -68,7 +68,12 @@ fn join(scope: &mut Scope<'_>, id: &MemberId, from: Day, by_id: &MemberId) {
     clubs::keep(scope, &member);
     let mut payer = File::of(scope, member.payer_id());
     payer.membership.rebate_amount += rebate;
-    rebilling::for_household(scope, payer, from.max(day(&member.next_on)));
+    let first = from.max(day(&member.next_on));
+    let plan = payer.club.plan(payer.membership.plan_id());
+    if plan.is_some_and(|it| it.prices_on(first).1 > 0) {
+        super::allow_objection(&mut payer.membership, first, payer.today);
+    }
+    rebilling::for_household(scope, payer, first);
     history::record(
         scope,
         MemberEvent {
@@ -122,7 +127,7 @@ impl Action for MembershipChange {
         let mut joins = false;
         rebilling::change(scope, id, first, |scope, file| {
             if id != by_id {
-                super::allow_objection(file, first);
+                super::allow_objection(&mut file.membership, first, file.today);
             }
             let member = &mut file.membership;
             member.next_change = self.change.map(|it| PlanChange {

@@ -88,7 +88,7 @@ pub(crate) fn require(
     )?;
     if terms.payer_id.is_empty() {
         return ensure(club.plan(&terms.plan_id).is_some(), || {
-            let all: Vec<&str> = club.plans.iter().map(|plan| plan.id.as_str()).collect();
+            let all: Vec<&str> = club.offered_plans().map(|plan| plan.id.as_str()).collect();
             not_found(
                 "club.plan",
                 format!(

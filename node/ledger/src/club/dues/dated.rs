@@ -14,8 +14,16 @@ pub(super) fn follow_terms(scope: &Scope<'_>, file: &mut File) -> Membership {
     let member = &mut file.membership;
     let before = club_records::membership(scope, &member.member_id).unwrap_or_default();
     let [was, is] = [&before, member].map(|it| it.terms.as_ref().map(|terms| terms.as_change()));
-    if member.standing() == Standing::Unspecified || was != is {
-        member.fixed_before.clone_from(&member.next_on);
+    if member.standing() == Standing::Unspecified {
+        member.billed_from.clone_from(&member.next_on);
+        (member.fixed_before, member.next_change) = (String::new(), None);
+    } else if was != is {
+        // Days that lie ahead can be billed anew, unless another member has been billed for them.
+        let fixed = match before.payer_id() == member.payer_id() {
+            true => file.today.to_string().min(member.next_on.clone()),
+            false => member.next_on.clone(),
+        };
+        member.fixed_before = fixed.max(member.fixed_before.clone());
         member.next_change = None;
     }
     before

@@ -1,7 +1,6 @@
 //! Issues invoices.
 
 use dctrl_proto::bank::OPEN_MAX;
-
 use dctrl_proto::v1::{
     Club, DuesInvoice, DuesState, FiatPrice, ImportedInvoice, MailKind, MemberId, Membership,
     Refusal, Sats,
@@ -182,6 +181,15 @@ fn is_often_waived(scope: &Scope<'_>, file: &File) -> bool {
     waived.count() >= WAIVED_AHEAD_MAX
 }
 
+/// Whether changes have split a period into several open invoices. Those do not make anybody dormant.
+fn has_split_period(file: &File) -> bool {
+    let dues = file.open.iter().filter(|one| !one.is_fee());
+    let mut months = std::collections::BTreeSet::new();
+    !dues
+        .map(|one| day(&one.from_on).first(0))
+        .all(|month| months.insert(month))
+}
+
 /// Bills the next period if it is due. Returns whether the membership advanced by a period.
 pub(super) fn next(scope: &mut Scope<'_>, file: &mut File) -> bool {
     file.membership.paused.clear();
@@ -216,6 +224,9 @@ pub(super) fn next(scope: &mut Scope<'_>, file: &mut File) -> bool {
             }
         };
         send(scope, file, invoice);
+    } else if scope.has(Change::DatedChanges) && has_split_period(file) {
+        // It is issued once one of the others has been paid.
+        return false;
     }
     file.membership.next_on = after.to_string();
     follow_payer(scope, &file.membership, |next_on| day(next_on) < after);

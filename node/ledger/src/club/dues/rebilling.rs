@@ -4,11 +4,11 @@
 //! rest becomes a rebate. No money moves, so a payment that goes back later reopens what it had paid.
 
 use dctrl_proto::calendar::Day;
-use dctrl_proto::v1::{Billing, DuesInvoice, MemberId, Membership};
+use dctrl_proto::v1::{Billing, Club, DuesInvoice, MemberId, Membership};
 
 use super::{File, day, invoices, money};
 use crate::StateRead;
-use crate::club::{changes, clubs};
+use crate::club::clubs;
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::club_records;
@@ -16,33 +16,64 @@ use crate::identity::club_records;
 /// How many invoices are searched. Only ten changes a day can add to them.
 const SEARCHED_MAX: usize = 1_000;
 
-/// The invoices that cover a day or later ones, the newest first.
-pub(crate) fn covering(state: &dyn StateRead, member: &Membership, first: Day) -> Vec<DuesInvoice> {
+/// The invoices that still stand for some days, the newest first.
+fn standing<'s>(
+    state: &'s dyn StateRead,
+    member: &'s Membership,
+) -> impl Iterator<Item = DuesInvoice> + 's {
     invoices::newest(state, member)
         .take(SEARCHED_MAX)
         .take_while(|it| it.site_id == member.site_id)
         .filter(|it| !it.is_fee() && !it.covered().is_empty())
+}
+
+/// The invoices that cover a day or later ones, the newest first.
+pub(crate) fn covering(state: &dyn StateRead, member: &Membership, first: Day) -> Vec<DuesInvoice> {
+    standing(state, member)
         .take_while(|it| it.covered().end > first)
         .collect()
 }
 
-/// The first day from `wanted` on that can be billed anew. Another program may have billed earlier
-/// ones, which protocol version 2 did not record.
-fn first_day(state: &dyn StateRead, file: &File, wanted: Day) -> Day {
-    let member = &file.membership;
-    let fixed = Day::parse(&member.fixed_before).unwrap_or_else(|| {
-        let terms = member.terms_on(wanted);
-        let is_free = file
-            .club
-            .plan(&terms.plan_id)
-            .is_some_and(|it| it.reduced_price(&terms, wanted) == 0);
-        match covering(state, member, wanted).last() {
-            Some(oldest) => oldest.covered().start,
-            None if is_free => day(&member.joined_on),
-            None => day(&member.next_on),
-        }
-    });
-    wanted.max(fixed)
+/// The first day of a membership that was billed here, and not by another program. Protocol version
+/// 2 did not record it, so it is then read from the invoices.
+pub(crate) fn billed_from(state: &dyn StateRead, club: &Club, member: &Membership) -> Day {
+    if let Some(recorded) = Day::parse(&member.billed_from) {
+        return recorded;
+    }
+    let (unbilled, mut all) = (day(&member.next_on), standing(state, member));
+    let terms = member.terms_on(unbilled);
+    let plan = club.plan(&terms.plan_id);
+    if plan.is_none_or(|it| it.reduced_price(&terms, unbilled) == 0) {
+        // They have had no invoices since their plan became free, or since they joined a household.
+        return all
+            .next()
+            .map_or(day(&member.joined_on), |it| it.covered().end);
+    }
+    let mut first = unbilled;
+    while let Some(days) = all
+        .next()
+        .map(|it| it.covered())
+        .filter(|it| it.end >= first)
+    {
+        first = first.min(days.start);
+    }
+    first
+}
+
+/// The first day that can be billed anew on a member's present terms.
+fn first_open_day(state: &dyn StateRead, club: &Club, member: &Membership) -> Day {
+    let first = billed_from(state, club, member);
+    Day::parse(&member.fixed_before).map_or(first, |fixed| fixed.max(first))
+}
+
+/// What a bank or a biller is collecting counts as paid.
+fn is_being_collected(invoice: &DuesInvoice) -> bool {
+    invoice.debit_number > 0 || invoice.billing() == Billing::Asked
+}
+
+fn waive_cut_days(scope: &mut Scope<'_>, invoice: &mut DuesInvoice, amount: u64) {
+    let cause = format!("The days from {} on were taken off.", invoice.cut_on);
+    money::waive_part(scope, invoice, amount, &cause);
 }
 
 /// Takes the days from `first` on off an invoice, and returns the rebate.
@@ -51,9 +82,7 @@ pub(crate) fn cut(scope: &mut Scope<'_>, invoice: &mut DuesInvoice, first: Day) 
     let first = first.max(covered.start);
     let [days, all] = [first, covered.start].map(|it| it.until(covered.end).unsigned_abs());
     let unused = ((price - invoice.cut_amount) * days + all / 2) / all;
-    // What a bank or a biller is collecting counts as paid.
-    let is_collected = invoice.debit_number > 0 || invoice.billing() == Billing::Asked;
-    let waived = if is_collected {
+    let waived = if is_being_collected(invoice) {
         0
     } else {
         unused.min(invoice.open_amount())
@@ -64,42 +93,70 @@ pub(crate) fn cut(scope: &mut Scope<'_>, invoice: &mut DuesInvoice, first: Day) 
     invoice.cut_on = first.to_string();
     invoice.cut_amount += unused;
     invoice.carried_amount += rebate;
-    money::waive_part(
-        scope,
-        invoice,
-        waived,
-        &format!("The days from {first} on were taken off."),
-    );
+    waive_cut_days(scope, invoice, waived);
     rebate
 }
 
-/// Has the days from `wanted` on billed again when the file is closed.
-pub(crate) fn rewind(scope: &mut Scope<'_>, file: &mut File, wanted: Day) {
-    let (first, unbilled) = (
-        first_day(scope, file, wanted),
-        day(&file.membership.next_on),
-    );
+/// Sets a rebate against the invoice that it has come from, if that turns out to be unpaid after all.
+pub(super) fn offset(scope: &mut Scope<'_>, file: &mut File) {
+    for invoice in &mut file.open {
+        // Shares that were paid out of vanished sats count on their coming back.
+        if is_being_collected(invoice) || invoice.shared_sats > invoice.paid_sats {
+            continue;
+        }
+        let rebate = &mut file.membership.rebate_amount;
+        let amount = invoice
+            .open_amount()
+            .min(invoice.carried_amount)
+            .min(*rebate);
+        if amount > 0 {
+            *rebate -= amount;
+            invoice.carried_amount -= amount;
+            waive_cut_days(scope, invoice, amount);
+        }
+    }
+    file.open.retain(|it| it.cut_on.is_empty() || it.is_open());
+}
+
+/// Takes the days from `first` on off all invoices. Closing the file bills them anew, if they are due.
+fn take_off(scope: &mut Scope<'_>, file: &mut File, first: Day) {
+    let unbilled = day(&file.membership.next_on);
     if first >= unbilled {
         return;
     }
+    file.membership.billed_from = billed_from(scope, &file.club, &file.membership).to_string();
     for mut invoice in covering(scope, &file.membership, first) {
         file.membership.rebate_amount += cut(scope, &mut invoice, first);
     }
     file.open = invoices::open(scope, &file.membership);
     // A first invoice that is replaced has not been paid.
     file.open.retain(DuesInvoice::is_open);
-    file.membership.open = Vec::from_iter(file.open.iter().map(|it| it.id.clone()));
-    file.membership.next_on = first.to_string();
-    if file.membership.fixed_before.is_empty() {
-        file.membership.fixed_before = first.to_string();
-    }
-    for id in &file.membership.family {
+    let member = &mut file.membership;
+    member.open = Vec::from_iter(file.open.iter().map(|it| it.id.clone()));
+    member.rebill_before = unbilled.to_string().max(member.rebill_before.clone());
+    member.next_on = first.to_string();
+    for id in &member.family {
         let mut one = tables::must(club_records::membership(scope, id));
-        let own_first = Day::parse(&one.fixed_before).unwrap_or(day(&one.joined_on));
         if day(&one.next_on) <= unbilled {
-            one.next_on = one.next_on.min(first.max(own_first).to_string());
+            let own_first = first.max(first_open_day(scope, &file.club, &one));
+            one.next_on = one.next_on.min(own_first.to_string());
             clubs::keep(scope, &one);
         }
+    }
+}
+
+/// Has the days from `wanted` on billed anew, as far as that is possible.
+fn rewind(scope: &mut Scope<'_>, file: &mut File, wanted: Day) {
+    let first = wanted.max(first_open_day(scope, &file.club, &file.membership));
+    let all = covering(scope, &file.membership, first);
+    let forgiven = all.iter().find(|it| it.is_forgiven);
+    take_off(scope, file, forgiven.map_or(first, |it| it.covered().end));
+}
+
+/// Takes the days after a membership's last one off its invoices, whatever terms they were billed on.
+pub(crate) fn end_after(scope: &mut Scope<'_>, file: &mut File, last: Day) {
+    if let Some(oldest) = covering(scope, &file.membership, last.plus(1)).last() {
+        take_off(scope, file, oldest.covered().start.max(last.plus(1)));
     }
 }
 
@@ -109,7 +166,6 @@ pub(crate) fn for_household(scope: &mut Scope<'_>, mut payer: File, first: Day) 
     let plan = payer.club.plan(&payer.membership.terms_on(first).plan_id);
     if plan.is_some_and(|it| it.prices_on(first).1 > 0) {
         rewind(scope, &mut payer, first);
-        changes::allow_objection(&mut payer, first);
     }
     clubs::keep(scope, &payer.membership);
 }

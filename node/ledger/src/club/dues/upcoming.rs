@@ -4,9 +4,11 @@ use std::ops::Range;
 
 use dctrl_proto::bank::OPEN_MAX;
 use dctrl_proto::calendar::Day;
-use dctrl_proto::v1::{Club, DuesInvoice, DuesState, Membership, Standing};
+use dctrl_proto::v1::{
+    Club, DuesInvoice, DuesPlan, DuesState, Membership, MembershipTerms, Standing,
+};
 
-use super::{day, invoices};
+use super::{day, invoices, money};
 use crate::StateRead;
 use crate::club::contracts;
 use crate::core::scope::Change;
@@ -17,6 +19,29 @@ use crate::identity::club_records;
 fn was_billed_since(state: &dyn StateRead, membership: &Membership, first: Day) -> bool {
     let mut recent = invoices::newest(state, membership).take(OPEN_MAX);
     recent.any(|one| !one.is_fee() && one.site_id == membership.site_id && day(&one.to_on) >= first)
+}
+
+/// The prices at which a part of this day's period was billed before. The period keeps them.
+fn earlier_prices(
+    state: &dyn StateRead,
+    member: &Membership,
+    plan: &DuesPlan,
+    from: Day,
+) -> Option<(u64, u64)> {
+    let period = plan.period_of(member, from);
+    if from == period.start && from.to_string() >= member.rebill_before {
+        return None;
+    }
+    let earlier = money::recent(state, member).into_iter().find(|it| {
+        (&it.plan_id, it.plan_months) == (&plan.id, plan.months)
+            && it.from_on >= member.billed_from
+            && period.contains(&day(&it.from_on))
+    })?;
+    Some((earlier.plan_amount, earlier.plan_family_amount))
+}
+
+fn lasts(member: &Membership, until: Day) -> bool {
+    member.last_on.is_empty() || until.to_string() <= member.last_on
 }
 
 fn length(days: Range<Day>) -> u64 {
@@ -47,6 +72,82 @@ fn days_absent(member: &Membership, days: Range<Day>) -> u64 {
     paused + length(end.max(days.start)..days.end)
 }
 
+/// The days that the next invoice is for, and their terms.
+struct Bill<'c> {
+    plan: &'c DuesPlan,
+    terms: MembershipTerms,
+    days: Range<Day>,
+    /// The earlier days of the period are charged too.
+    is_whole: bool,
+    is_dated: bool,
+}
+
+impl<'c> Bill<'c> {
+    fn next(
+        state: &dyn StateRead,
+        protocol_version: u32,
+        club: &'c Club,
+        member: &Membership,
+    ) -> Option<Self> {
+        let unbilled = Day::parse(&member.next_on)?;
+        let pause = member.pause.as_ref().filter(|it| it.contains(unbilled));
+        let from = pause.map_or(unbilled, |it| day(&it.to_on).plus(1));
+        let standing = member.standing();
+        if standing.has_ended() || standing == Standing::Applied || !lasts(member, from) {
+            return None;
+        }
+        let terms = member.terms_on(from);
+        let plan = club.plan(&terms.plan_id)?;
+        let period = plan.period_of(member, from);
+        let is_dated = Change::DatedChanges.is_in(protocol_version);
+        let end = next_break(member, from).filter(|_| is_dated);
+        let as_issued = Change::InvoicesAsIssued.is_in(protocol_version);
+        // Somebody with a renewal day has paid the days before it in another program.
+        let is_whole = plan.whole_periods
+            && pause.is_none()
+            && terms.renews_on.is_empty()
+            && !(as_issued && from > period.start && was_billed_since(state, member, period.start));
+        Some(Self {
+            plan,
+            terms,
+            days: from..end.map_or(period.end, |it| it.min(period.end)),
+            is_whole,
+            is_dated,
+        })
+    }
+
+    /// What the days cost a household at the plan's price and that for each `further` member.
+    fn amount(
+        &self,
+        state: &dyn StateRead,
+        club: &Club,
+        member: &Membership,
+        (listed, further): (u64, u64),
+    ) -> u64 {
+        let Range { start: from, end } = self.days;
+        let period = self.plan.period_of(member, from);
+        let days = |from: Day| (if self.is_whole { period.start } else { from })..end;
+        let percent = |one: &Membership| 100 - u64::from(one.terms_on(from).reduction_percent);
+        let by_contract =
+            contracts::membership::month_amount(state, club, &member.member_id, &from.to_string());
+        let price = by_contract.map_or(self.plan.price_for(&self.terms, listed), |month| {
+            month * u64::from(self.plan.months)
+        });
+        let mut parts = price * percent(member) * length(days(from));
+        for id in &member.family {
+            let one = tables::must(club_records::membership(state, id));
+            if lasts(&one, from) && day(&one.next_on) < end {
+                let own = days(from.max(day(&one.next_on)));
+                let absent = self.is_dated.then(|| days_absent(&one, own.clone()));
+                parts += further * percent(&one) * (length(own) - absent.unwrap_or(0));
+            }
+        }
+        // Rounded once, half up.
+        let whole = 100 * length(period);
+        (parts + whole / 2) / whole
+    }
+}
+
 /// A preview of the next invoice, without the fields that are set when it is issued.
 pub(crate) fn upcoming(
     state: &dyn StateRead,
@@ -54,53 +155,17 @@ pub(crate) fn upcoming(
     club: &Club,
     membership: &Membership,
 ) -> Option<DuesInvoice> {
-    let unbilled = Day::parse(&membership.next_on)?;
-    let pause = membership.pause.as_ref().filter(|it| it.contains(unbilled));
-    let from = pause.map_or(unbilled, |it| day(&it.to_on).plus(1));
-    let (from_on, standing) = (from.to_string(), membership.standing());
-    let lasts = |one: &Membership| one.last_on.is_empty() || from_on <= one.last_on;
-    if standing.has_ended() || standing == Standing::Applied || !lasts(membership) {
-        return None;
+    let bill = Bill::next(state, protocol_version, club, membership)?;
+    let (plan, from) = (bill.plan, bill.days.start);
+    let (mut prices, mut priced) = (plan.prices_on(from), DuesInvoice::default());
+    if bill.is_dated {
+        prices = earlier_prices(state, membership, plan, from).unwrap_or(prices);
+        (priced.plan_amount, priced.plan_family_amount) = prices;
+        priced.plan_months = plan.months;
     }
-    let terms = membership.terms_on(from);
-    let plan = club.plan(&terms.plan_id)?;
-    let (period, is_dated) = (
-        plan.period_of(membership, from),
-        Change::DatedChanges.is_in(protocol_version),
-    );
-    let ends = next_break(membership, from)
-        .filter(|_| is_dated)
-        .map_or(period.end, |it| it.min(period.end));
-    let as_issued = Change::InvoicesAsIssued.is_in(protocol_version);
-    // Somebody with a renewal day has paid the days before it in another program.
-    let is_whole = plan.whole_periods
-        && pause.is_none()
-        && terms.renews_on.is_empty()
-        && !(as_issued && from > period.start && was_billed_since(state, membership, period.start));
-    let days = |from: Day| (if is_whole { period.start } else { from })..ends;
-    let percent = |one: &Membership| 100 - u64::from(one.terms_on(from).reduction_percent);
-    let by_contract =
-        contracts::membership::month_amount(state, club, &membership.member_id, &from_on);
-    let price = by_contract.map_or(plan.price_for(&terms, from), |month| {
-        month * u64::from(plan.months)
-    });
-    let mut parts = price * percent(membership) * length(days(from));
-    for id in &membership.family {
-        let one = tables::must(club_records::membership(state, id));
-        if lasts(&one) && day(&one.next_on) < ends {
-            let own = days(from.max(day(&one.next_on)));
-            let absent = if is_dated {
-                days_absent(&one, own.clone())
-            } else {
-                0
-            };
-            parts += plan.prices_on(from).1 * percent(&one) * (length(own) - absent);
-        }
-    }
-    // Rounded once, half up.
-    let whole = 100 * length(period);
-    let amount = (parts + whole / 2) / whole;
+    let amount = bill.amount(state, club, membership, prices);
     let rebate_amount = membership.rebate_amount.min(amount);
+    let as_issued = Change::InvoicesAsIssued.is_in(protocol_version);
     Some(DuesInvoice {
         id: invoices::id(
             &membership.member_id,
@@ -110,14 +175,14 @@ pub(crate) fn upcoming(
         site_id: club.site_id.clone(),
         plan_id: plan.id.clone(),
         plan_name: String::from_iter(as_issued.then_some(&*plan.name)),
-        to_on: ends.plus(-1).to_string(),
-        due_on: from_on.clone(),
-        from_on,
+        from_on: from.to_string(),
+        to_on: bill.days.end.plus(-1).to_string(),
+        due_on: from.to_string(),
         amount: amount - rebate_amount,
         rebate_amount,
         currency: club.currency.clone(),
         decimals: club.decimals,
         state: DuesState::Upcoming.into(),
-        ..DuesInvoice::default()
+        ..priced
     })
 }

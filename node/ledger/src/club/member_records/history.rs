@@ -15,10 +15,10 @@ use crate::jobs::email;
 /// Both are by member, club and number, the newest first.
 pub(crate) const HISTORY: &[u8] = b"member-history/";
 pub(crate) const NOTES: &[u8] = b"member-note/";
-/// For one member at one club. The oldest entry makes room.
+/// For one member at one club.
 const ENTRIES_MAX: u32 = 200;
-/// How often a day the board hears about one member, and the member about their roles.
-const EMAILS_MAX: u64 = 6;
+/// How often a day the board hears the same kind of news about one member.
+const EMAILS_MAX: u64 = 4;
 
 fn prefix(table: &[u8], member_id: &MemberId, site_id: &SiteId) -> Vec<u8> {
     text(table, &format!("{member_id}/{site_id}/"))
@@ -59,6 +59,17 @@ pub(crate) fn with_merged(
     all
 }
 
+/// A member's entries at all clubs but their present one.
+pub(crate) fn elsewhere(state: &dyn StateRead, member_id: &MemberId) -> Vec<MemberEvent> {
+    let (present, own) = (
+        club_records::site_of(state, member_id),
+        text(HISTORY, &format!("{member_id}/")),
+    );
+    tables::rows::<MemberEvent>(state, &own)
+        .filter(|it| it.site_id != present)
+        .collect()
+}
+
 /// The entry that an email is about.
 pub(crate) fn about(state: &dyn StateRead, site_id: &SiteId, about: &str) -> Option<MemberEvent> {
     let (member_id, number) = about.split_once('/')?;
@@ -76,6 +87,27 @@ pub(crate) fn append(scope: &mut Scope<'_>, table: &[u8], it: &mut MemberEvent) 
     scope.put(key(table, &it.member_id, &it.site_id, it.number), it);
 }
 
+/// Removes the oldest entry of the new one's kind and author, or else the oldest of all. So nobody
+/// can push other entries out by repeating an action.
+fn make_room(scope: &mut Scope<'_>, new: &MemberEvent) {
+    let all = newest(
+        scope,
+        HISTORY,
+        &new.member_id,
+        &new.site_id,
+        ENTRIES_MAX as usize + 1,
+    );
+    let alike = all[1..]
+        .iter()
+        .rfind(|it| (&it.kind, &it.by_id) == (&new.kind, &new.by_id));
+    if let Some(old) = alike
+        .or(all.last())
+        .filter(|_| all.len() > ENTRIES_MAX as usize)
+    {
+        scope.delete(key(HISTORY, &old.member_id, &old.site_id, old.number));
+    }
+}
+
 /// Adds an entry to a member's history, and sends the emails that its kind calls for.
 pub(crate) fn record(scope: &mut Scope<'_>, mut it: MemberEvent) {
     if !scope.has(Change::MemberRecords) {
@@ -84,27 +116,12 @@ pub(crate) fn record(scope: &mut Scope<'_>, mut it: MemberEvent) {
     if it.site_id.is_empty() {
         it.site_id = club_records::site_of(scope, &it.member_id);
     }
-    // Members must not be able to push the club's entries out by repeating their own.
-    let (is_own, own) = (
-        it.by_id == it.member_id,
-        PerDay::new(&it.member_id, "history", 10),
-    );
-    if scope.get(&text(club_records::CLUBS, &it.site_id)).is_none()
-        || (is_own && !own.allows(&scope.view()))
-    {
+    if scope.get(&text(club_records::CLUBS, &it.site_id)).is_none() {
         return;
-    }
-    if is_own {
-        own.count(scope);
     }
     append(scope, HISTORY, &mut it);
     if it.number > ENTRIES_MAX {
-        scope.delete(key(
-            HISTORY,
-            &it.member_id,
-            &it.site_id,
-            it.number - ENTRIES_MAX,
-        ));
+        make_room(scope, &it);
     }
     announce(scope, &it);
 }
@@ -112,7 +129,7 @@ pub(crate) fn record(scope: &mut Scope<'_>, mut it: MemberEvent) {
 fn announce(scope: &mut Scope<'_>, it: &MemberEvent) {
     let (to_member, to_board) = match it.kind.as_str() {
         "plan" | "plan-withdrawn" | "household" | "pays-for" | "paused" | "pause-ended"
-        | "waiting" => (true, false),
+        | "waiting" | "duplicate" => (true, false),
         "offices" => (it.by_id != it.member_id, true),
         "notice" | "notice-withdrawn" => (false, it.by_id == it.member_id),
         "erasure-asked" | "erasure-due" => (false, true),
@@ -120,7 +137,11 @@ fn announce(scope: &mut Scope<'_>, it: &MemberEvent) {
     };
     let about = format!("{}/{}", it.member_id, it.number);
     if to_board {
-        let emails = PerDay::new(&it.member_id, &format!("board-{}", it.site_id), EMAILS_MAX);
+        let emails = PerDay::new(
+            &it.member_id,
+            &format!("board-{}-{}", it.kind, it.site_id),
+            EMAILS_MAX,
+        );
         if !emails.allows(&scope.view()) {
             return;
         }

@@ -7,15 +7,15 @@ use dctrl_proto::account::{books, named};
 use dctrl_proto::action::Payload;
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::{
-    EntryKind, MemberEvent, MemberId, Membership, MembershipMerge, Refusal, Sats, SignedSats,
-    SiteEntry, SiteId, Standing,
+    DuesInvoice, EntryKind, MemberEvent, MemberId, Membership, MembershipMerge, Refusal, Sats,
+    SignedSats, SiteEntry, SiteId, Standing,
 };
 
 use super::history;
 use crate::StateRead;
 use crate::club::clubs::terms::GROUPS_MAX;
 use crate::club::dues::money::{self, Way};
-use crate::club::dues::{File, day, invoices, rebilling, status};
+use crate::club::dues::{self, File, day, invoices, rebilling, status};
 use crate::club::{changes, contracts, fobs};
 use crate::core::caller::Caller;
 use crate::core::ids;
@@ -43,6 +43,10 @@ pub(crate) fn survivor(view: &View<'_>, site_id: &SiteId, id: &MemberId) -> Memb
         .map_or_else(|| id.clone(), |it| it.into_member_id)
 }
 
+fn is_paid(invoice: &DuesInvoice) -> bool {
+    invoice.paid_sats.0 + invoice.transferred_amount + invoice.rebate_amount > 0
+}
+
 fn require_movable(
     state: &dyn StateRead,
     duplicate: &Membership,
@@ -67,7 +71,19 @@ fn require_movable(
             "The duplicate has a bitcoin balance, which only the member can move. Keep this entry instead.",
         )
     })?;
-    let is_double = |from_on: &String| *from_on >= kept.joined_on;
+    let club = club_records::require(state, &kept.site_id)?;
+    let first = rebilling::billed_from(state, &club, kept);
+    let has_paid = duplicate.credit_amount + duplicate.rebate_amount > 0
+        || rebilling::covering(state, duplicate, first)
+            .iter()
+            .any(is_paid);
+    ensure(kept.payer_id().is_empty() || !has_paid, || {
+        precond(
+            "merge.household",
+            "The duplicate has paid dues, but another member pays for the entry that stays. Move the payment to that member first.",
+        )
+    })?;
+    let is_double = |from_on: &String| day(from_on) >= first;
     ensure(
         invoices::open(state, duplicate)
             .iter()
@@ -97,7 +113,7 @@ fn cancel_invoices(scope: &mut Scope<'_>, file: &mut File, first: Day) {
         money::waive(scope, &mut invoice, "It was issued to a duplicate.");
     }
     for mut invoice in rebilling::covering(scope, &file.membership, first) {
-        if invoice.paid_sats.0 + invoice.transferred_amount + invoice.rebate_amount > 0 {
+        if is_paid(&invoice) {
             file.membership.rebate_amount += rebilling::cut(scope, &mut invoice, first);
         }
     }
@@ -137,11 +153,10 @@ fn move_accounts(scope: &mut Scope<'_>, file: &File, into_id: &MemberId, by_id: 
 }
 
 fn merge(scope: &mut Scope<'_>, id: &MemberId, into_id: &MemberId, by_id: &MemberId) {
-    let (mut file, joined_on) = (
-        File::of(scope, id),
-        File::of(scope, into_id).membership.joined_on,
-    );
-    cancel_invoices(scope, &mut file, day(&joined_on));
+    let (mut file, kept) = (File::of(scope, id), File::of(scope, into_id).membership);
+    let first = rebilling::billed_from(scope, &file.club, &kept);
+    let first_in_household = first.max(rebilling::billed_from(scope, &file.club, &file.membership));
+    cancel_invoices(scope, &mut file, first);
     move_accounts(scope, &file, into_id, by_id);
     let (before, duplicate) = (file.membership.clone(), &mut file.membership);
     (duplicate.credit_amount, duplicate.rebate_amount) = (0, 0);
@@ -149,7 +164,7 @@ fn merge(scope: &mut Scope<'_>, id: &MemberId, into_id: &MemberId, by_id: &Membe
     duplicate.erasure_asked_on.clear();
     duplicate.last_import = None;
     // Reports then never count it, as after an import by mistake.
-    if duplicate.joined_on >= joined_on {
+    if duplicate.joined_on >= kept.joined_on {
         duplicate.joined_on.clear();
     }
     status::enter(
@@ -159,6 +174,14 @@ fn merge(scope: &mut Scope<'_>, id: &MemberId, into_id: &MemberId, by_id: &Membe
         "It was merged into another entry.",
     );
     file.close(scope);
+    if before.standing().runs() && !before.payer_id().is_empty() {
+        rebilling::for_household(
+            scope,
+            File::of(scope, before.payer_id()),
+            first_in_household,
+        );
+        dues::review(scope, before.payer_id());
+    }
 
     let mut file = File::of(scope, into_id);
     let kept = &mut file.membership;
@@ -224,6 +247,10 @@ impl Action for MembershipMerge {
                 ..MemberEvent::new("merged", into_id, by_id)
             },
         );
+        // Somebody who uses the duplicate has to hear where it has gone, and may be another person.
+        if members::find(scope, id).is_some_and(|it| members::has_signed_in(scope, &it)) {
+            history::record(scope, MemberEvent::new("duplicate", id, by_id));
+        }
         self.into_member_id.into()
     }
 }

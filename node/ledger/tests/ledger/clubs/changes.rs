@@ -21,7 +21,7 @@ pub(super) fn of_bob(more: Value) -> Value {
     merged(json!({"member_id": "bob"}), more)
 }
 
-fn pause(from: &str, to: &str) -> Value {
+pub(super) fn pause(from: &str, to: &str) -> Value {
     of_bob(json!({"pause": {"from_on": from, "to_on": to}}))
 }
 
@@ -39,7 +39,7 @@ impl Federation {
             - self.record(id).rebate_amount
     }
 
-    fn periods(&self) -> Vec<String> {
+    pub(super) fn periods(&self) -> Vec<String> {
         let all = self.file("bob").invoices.into_iter().rev();
         all.map(|it| format!("{} {} {}", &it.from_on[5..], &it.to_on[5..], it.amount))
             .collect()
@@ -118,7 +118,7 @@ fn a_paid_pause_is_credited_and_a_returned_payment_is_owed_again() {
     club.transfer(35_100, true);
     assert_eq!(
         (club.first().open_amount(), club.charged("bob")),
-        (35_100, 32_000)
+        (32_000, 32_000)
     );
 }
 

@@ -125,6 +125,97 @@ fn a_merge_moves_a_payment_and_its_later_undoing_follows_it() {
 }
 
 #[test]
+fn a_merge_keeps_the_invoices_for_days_before_the_other_entry_was_billed() {
+    let mut club = club();
+    club.transfer(1_700, false);
+    let later = json!({"terms": {"plan_id": "month"}, "joined_on": "2020-01-01", "billed_from": "2027-02-01"});
+    club.enrol("ida", later);
+    club.does(
+        OPERATOR,
+        "membership.merge",
+        json!({"member_id": "bob", "into_member_id": "ida"}),
+    );
+    assert_eq!(
+        (club.charged("bob"), club.record("ida").credit_amount),
+        (1_700, 0)
+    );
+    assert_eq!(club.emails("bob", MailKind::Membership), 1);
+}
+
+#[test]
+fn a_merge_corrects_a_households_invoice_and_strands_no_payment_in_it() {
+    let mut club = daily("year");
+    for id in ["ida", "twin"] {
+        club.enrol(id, json!({"terms": {"plan_id": "year"}}));
+        let change = json!({"payer_id": "bob", "from_on": "2027-01-15"});
+        club.does(
+            OPERATOR,
+            "membership.change",
+            json!({"member_id": id, "change": change}),
+        );
+    }
+    let into_ida = |id| json!({"member_id": id, "into_member_id": "ida"});
+    club.does(OPERATOR, "membership.merge", into_ida("twin"));
+    assert_eq!(club.charged("bob"), 351 * 110);
+
+    club.enrol("third", json!({"terms": {"plan_id": "year"}}));
+    club.does(
+        OPERATOR,
+        "dues.transfer",
+        json!({"member_id": "third", "amount": 500, "id": "t"}),
+    );
+    assert_eq!(
+        club.says(OPERATOR, "membership.merge", &into_ida("third")),
+        "merge.household"
+    );
+}
+
+#[test]
+fn nobody_hides_an_entry_of_their_history_by_repeating_an_action() {
+    let mut club = club();
+    club.does(
+        OPERATOR,
+        "membership.pause",
+        super::changes::pause("2027-03-01", "2027-03-02"),
+    );
+    for _ in 0..210 {
+        club.does(
+            BOB,
+            "person.set",
+            of_bob(json!({"details": sealed(&[0, 1])})),
+        );
+    }
+    club.does(BOB, "person.ask_erasure", json!({}));
+    let all = history(&club, "bob");
+    assert!(all[..2].contains(&"paused operator".to_owned()), "{all:?}");
+    assert_eq!(all[199..], ["erasure-asked bob"]);
+}
+
+#[test]
+fn a_members_own_copy_and_erasure_reach_their_former_club() {
+    let mut club = club();
+    club.does(OPERATOR, "membership.merge", merge("twin"));
+    club.transfer(1_700, false);
+    club.does(BOB, "membership.end", of_bob(json!({})));
+    club.sleep_to("2027-02-01", 9);
+    let yard = merged(
+        rules(),
+        json!({"site_id": "yard", "keepers": [], "biller": ""}),
+    );
+    club.does(crate::sites::OTTO, "club.set", json!({"club": yard}));
+    club.does(
+        BOB,
+        "membership.apply",
+        json!({"site_id": "yard", "plan_id": "month"}),
+    );
+    let (id, reader) = ("bob".into(), Reader::Member("bob".into()));
+    let copy = dctrl_ledger::personal::personal_data(&club.state, &reader, &id, true).unwrap();
+    assert!(copy.changes.iter().any(|it| it.kind == "merged"));
+    club.does(BOB, "person.erase", of_bob(json!({})));
+    assert_eq!(query::person(&club.state, &"twin".into()).details, None);
+}
+
+#[test]
 fn the_board_hears_of_a_notice_and_of_a_due_erasure_which_reaches_history_and_duplicates() {
     let mut club = club();
     assert_eq!(club.emails("operator", MailKind::Application), 1);

@@ -33,10 +33,12 @@ fn period_end(
 ) -> Day {
     let payer = club_records::membership(state, member.payer_id()).ok();
     let payer = payer.as_ref().unwrap_or(member);
+    let is_paid =
+        |one: &DuesInvoice| is_part_paid(one) || (one.amount == 0 && one.rebate_amount > 0);
     let stands = |one: &DuesInvoice| {
         !one.is_fee()
             && one.cut_on != one.from_on
-            && (dues::day(&one.from_on) <= today || (counts_paid && is_part_paid(one)))
+            && (dues::day(&one.from_on) <= today || (counts_paid && is_paid(one)))
     };
     let mut own = invoices::newest(state, payer).take_while(|one| one.site_id == club.site_id);
     let billed = own
@@ -58,11 +60,16 @@ pub(in crate::club::clubs) fn earliest(
     today: Day,
 ) -> Day {
     let usual = period_end(state, (club, today), member, false);
-    let objection = member
+    let recent = member
         .objection
-        .as_ref()
+        .iter()
         .filter(|it| today <= dues::day(&it.to_on));
-    objection.map_or(usual, |it| dues::day(&it.from_on).plus(-1).min(usual))
+    let changes = recent
+        .map(|it| &it.from_on)
+        .chain(member.next_change.iter().map(|it| &it.from_on));
+    changes
+        .map(|from| dues::day(from).plus(-1))
+        .fold(usual, Day::min)
 }
 
 /// Sets the membership's last day, and waives invoices for later periods.
@@ -184,6 +191,34 @@ fn record(scope: &mut Scope<'_>, end: &MembershipEnd, member: &Membership, by_id
     }
 }
 
+/// Whether taking this member's notice back changes invoices that their household has got already.
+fn is_billed_anew(view: &View<'_>, member: &Membership) -> bool {
+    view.has(Change::DatedChanges) && !member.payer_id().is_empty() && !member.last_on.is_empty()
+}
+
+/// Sets or removes the last day, and adjusts the invoices. `now` says who has given notice.
+fn move_last_day(
+    end: &MembershipEnd,
+    scope: &mut Scope<'_>,
+    now: &Membership,
+    last: Option<Day>,
+    by_id: &MemberId,
+) {
+    let earlier = Day::parse(&now.last_on).into_iter().chain(last).min();
+    let first = earlier.unwrap_or_default().plus(1);
+    changes::count(scope, &end.member_id, by_id);
+    rebilling::change(scope, &end.member_id, first, |scope, file| {
+        if let Some(last) = last {
+            rebilling::end_after(scope, file, last);
+        }
+        let it = &mut file.membership;
+        (it.own_notice, it.club_notice) = (now.own_notice, now.club_notice);
+        it.last_on = String::from_iter(last.map(|day| day.to_string()));
+        confirm(scope, it, MailKind::Notice);
+        record(scope, end, it, by_id);
+    });
+}
+
 impl Action for MembershipEnd {
     type Plan = Membership;
 
@@ -231,6 +266,9 @@ impl Action for MembershipEnd {
         if let Some(last) = Day::parse(&self.last_on).filter(|_| membership.standing().runs()) {
             require_last_day(view, caller, &membership, last)?;
         }
+        if self.withdraw && is_billed_anew(view, &membership) {
+            changes::require_turn(view, &self.member_id, caller.member_id()?)?;
+        }
         let given = if is_own {
             &mut membership.own_notice
         } else {
@@ -252,24 +290,13 @@ impl Action for MembershipEnd {
             return self.member_id.into();
         }
         let by_id = &caller.signing_member().id;
+        let is_withdrawn = !membership.own_notice && !membership.club_notice;
         if let Some(last) = Day::parse(&self.last_on).filter(|_| membership.standing().runs()) {
             let last = not_after_other_notice(scope, &membership, last);
-            let first = Day::parse(&membership.last_on)
-                .map_or(last, |it| it.min(last))
-                .plus(1);
-            changes::count(scope, &self.member_id, by_id);
-            rebilling::change(
-                scope,
-                &self.member_id,
-                first,
-                |scope, File { membership: it, .. }| {
-                    (it.own_notice, it.club_notice) =
-                        (membership.own_notice, membership.club_notice);
-                    it.last_on = last.to_string();
-                    confirm(scope, it, MailKind::Notice);
-                    record(scope, &self, it, by_id);
-                },
-            );
+            move_last_day(&self, scope, &membership, Some(last), by_id);
+            return self.member_id.into();
+        } else if is_withdrawn && is_billed_anew(&scope.view(), &membership) {
+            move_last_day(&self, scope, &membership, None, by_id);
             return self.member_id.into();
         }
         let kind = match membership.standing() {
@@ -279,7 +306,7 @@ impl Action for MembershipEnd {
         };
         let mut file = File::open(scope, membership);
         if self.withdraw {
-            if !file.membership.own_notice && !file.membership.club_notice {
+            if is_withdrawn {
                 file.membership.last_on.clear();
             }
         } else if file.membership.standing().runs() {

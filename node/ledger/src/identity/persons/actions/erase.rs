@@ -3,14 +3,16 @@
 
 use dctrl_proto::action::Role;
 use dctrl_proto::site::is_admin_role;
-use dctrl_proto::v1::{Member, MemberId, Person, PersonErase, Refusal, SignedSats, SiteId};
+use dctrl_proto::v1::{
+    Member, MemberId, Membership, Person, PersonErase, Refusal, SignedSats, SiteId,
+};
 
 use crate::StateRead;
 use crate::core::caller::Caller;
-use crate::core::ids;
 use crate::core::refuse::{ensure, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Change, Scope, View};
+use crate::core::{ids, tables};
 use crate::identity::persons::{self, custodians};
 use crate::identity::sites::{people, rights};
 use crate::identity::texts::erasure::Erasure;
@@ -41,8 +43,17 @@ fn needs_keys(state: &dyn StateRead, member: &Member) -> bool {
 
 /// Erases the duplicates that were merged into a member, as far as their club could do that.
 fn erase_duplicates(scope: &mut Scope<'_>, caller: &Caller, id: &MemberId) {
-    let membership = club_records::membership(scope, id).unwrap_or_default();
-    for member_id in membership.merged_member_ids {
+    let mut memberships = Vec::from_iter(club_records::membership(scope, id).ok());
+    if caller.member_id() == Ok(id) {
+        // A member's own erasure also reaches their former clubs, where they have stayed a guest.
+        for row in people::of(scope, id) {
+            memberships.extend(tables::read::<Membership>(
+                scope,
+                &club_records::former(&row.site_id, id),
+            ));
+        }
+    }
+    for member_id in memberships.into_iter().flat_map(|it| it.merged_member_ids) {
         let is_merged = club_records::membership(scope, &member_id)
             .is_ok_and(|it| it.into_member_id == id && !it.released);
         if let Some(member) = members::find(scope, &member_id)
