@@ -20,6 +20,7 @@ pub fn main(arguments: &[OsString]) -> u8 {
         Err(error) => return wrong_command_line(&error, arguments),
     };
     let json = matches.get_flag("json");
+    dctrl_ui::format::money::write_prices_with_codes();
     let runtime = tokio::runtime::Builder::new_current_thread()
         .enable_all()
         .build();

@@ -11,8 +11,7 @@ use dctrl_ui::format::money;
 
 const HEADINGS: &str = "member_id number name mail phone address born_on iban notes plan \
     reduction_percent payer groups joined_on left_on standing reference open_sats mandate_id \
-    mandate_signed_on account_holder open_amount guardian_name guardian_mail \
-                        guardian_phone";
+    mandate_signed_on account_holder open_amount guardian_name guardian_mail guardian_phone";
 /// These details came later, and follow the others so that those keep their places.
 const MANDATE_FIELDS: usize = 3;
 const GUARDIAN_FIELDS: usize = 3;

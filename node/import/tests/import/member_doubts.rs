@@ -152,7 +152,10 @@ fn a_mandate_is_exported_and_does_not_pass_to_another_account() {
     ));
     let file = export(&lab.present, &[], b',');
     assert!(file.contains("open_sats,mandate_id,mandate_signed_on,account_holder"));
-    assert!(file.trim_end().ends_with("M-1,2020-04-03,Tom,0"), "{file}");
+    assert!(
+        file.trim_end().ends_with("M-1,2020-04-03,Tom,0,,,"),
+        "{file}"
+    );
     let kept = lab.plan(&file.replace(IBAN, OTHER_IBAN)).remove(0).0;
     assert!(kept.reason.contains("keeps the old mandate"), "{kept:?}");
     let moved = format!("Name;Mail;IBAN\nEva;e@example.org;{OTHER_IBAN}");
@@ -183,7 +186,7 @@ fn the_export_says_what_is_owed_and_an_import_does_not_read_it() {
     lab.present[0].open = vec![invoice(2_000, 0), invoice(2_000, 1_950)];
     let file = export(&lab.present, &[], b',');
     assert!(
-        file.contains(",open_amount\r\n") && file.ends_with(",20.50\r\n"),
+        file.contains(",open_amount,") && file.ends_with(",20.50,,,\r\n"),
         "{file}"
     );
     let list = dctrl_import::members::read(file.as_bytes(), &crate::options()).unwrap();

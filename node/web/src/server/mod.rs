@@ -23,7 +23,7 @@ use dctrl_lightning::{
     manage::{Command, Done},
 };
 use dctrl_proto::v1::{MemberId, Node, NodeOperator, Refusal, RefusalCode};
-use dctrl_ui::text::Language;
+use dctrl_ui::text::{Language, Surroundings};
 use dctrl_vault::Secret;
 use serde::{Deserialize, Serialize};
 
@@ -366,7 +366,8 @@ impl Owner {
 
 /// Runs work that waits for disks or other servers, in the visitor's language.
 async fn blocking<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> T {
-    let language = Language::current();
-    let done = tokio::task::spawn_blocking(move || language.apply(work)).await;
+    let (language, around) = (Language::current(), Surroundings::current());
+    let work = move || Surroundings::apply(around, || language.apply(work));
+    let done = tokio::task::spawn_blocking(work).await;
     done.unwrap_or_else(|error| std::panic::resume_unwind(error.into_panic()))
 }

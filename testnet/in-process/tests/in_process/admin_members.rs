@@ -30,7 +30,9 @@ pub(crate) fn invite_carla(federation: &Federation) -> Browser {
     let mut phone = federation.user("carla").browser();
     phone
         .open(email.link("/join/"))
-        .submit("Join", &[("What shall", "Carla")]);
+        .assert_shows("You join as Carla Weiß.")
+        .assert_lacks("What shall we call you?")
+        .submit("Join", &[]);
     phone
 }
 

@@ -7,7 +7,7 @@ use dctrl_in_process::{Federation, snapshot};
 use image::{ImageFormat, RgbImage};
 use serde_json::json;
 
-fn photo(width: u32, height: u32) -> Vec<u8> {
+pub(crate) fn photo(width: u32, height: u32) -> Vec<u8> {
     let mut file = Cursor::new(Vec::new());
     RgbImage::new(width, height)
         .write_to(&mut file, ImageFormat::Jpeg)
@@ -148,6 +148,35 @@ fn an_agent_is_paired_by_its_code_and_only_it_gets_the_fob_key() {
         .open("/desk/fobs")
         .assert_shows("| [Udo Lenz]")
         .assert_lacks("Ida Falk");
+}
+
+#[test]
+fn a_reader_that_is_added_after_pairing_gets_the_fob_key() {
+    let federation = crate::club::start_club();
+    let agent = Identity::generate().unwrap();
+    let mut admin = federation.operator().browser();
+    for needs_fob_key in [false, true] {
+        let request = Request {
+            key: agent.public_key(),
+            curve_key: agent.curve_public(),
+            is_door: true,
+            needs_fob_key,
+            slots: Vec::new(),
+        };
+        let announce = || federation.rest().post("/pair", &json!(request)).json();
+        assert!(announce()["fob_key"].is_null());
+        let code = request.code(&federation.cluster());
+        admin
+            .open("/desk/pair")
+            .submit("Continue", &[("Pairing code", &code)]);
+        match needs_fob_key {
+            false => admin.submit("Pair", &[("Name", "Front")]),
+            true => admin.assert_shows("has a new reader").submit("Pair", &[]),
+        };
+        let reply = announce();
+        assert_eq!(reply["machine_id"], "front");
+        assert_eq!(reply["fob_key"].is_object(), needs_fob_key);
+    }
 }
 
 #[test]

@@ -160,6 +160,28 @@ fn a_duplicate_is_warned_of_and_merged_with_its_money_and_its_notes() {
     federation.assert_consistent();
 }
 
+#[test]
+fn the_public_pages_logo_is_on_invoices_and_the_chart_of_income_has_a_scale() {
+    let federation = start_club();
+    let mut admin = federation.operator().browser();
+    admin.open("/desk/settings").upload(
+        "Save",
+        &[("About the club", "Hello")],
+        "logo.jpg",
+        crate::admin_shop::photo(200, 100),
+    );
+    let club = federation.operator().rest().get("clubs/alpha").json();
+    assert_eq!(club["invoicing"]["logo_version"], 1, "{club}");
+    admin
+        .open(CARLA)
+        .submit("Record a payment", &[])
+        .open("/desk");
+    let page = &admin.response().body;
+    for amount in ["€0.00", "€20.00", "€40.00"] {
+        assert!(page.contains(&format!("{amount}</text>")), "{page}");
+    }
+}
+
 /// The club is full, and has two fields and a waiver.
 fn with_fields_and_waiver() -> (Federation, Browser) {
     let (federation, mut admin) = with_board_address();
@@ -356,10 +378,7 @@ fn a_club_moves_in_and_never_meets_the_words_of_a_federation() {
         let words = Vec::from_iter(page.split([' ', '\n', ',', '.', '\'']));
         // The founder's own id is `operator`.
         for word in ["node", "nodes", "site", "sites", "federation", "operators"] {
-            assert!(
-                path == "/me/data" || !words.contains(&word),
-                "{word} on {page}"
-            );
+            assert!(!words.contains(&word), "{word} on {page}");
         }
     }
 }

@@ -199,6 +199,24 @@ fn opening_hours_are_set_for_a_role_and_a_group_and_a_door_is_opened_to_everyone
 }
 
 #[test]
+fn a_blocked_fob_that_a_reader_has_seen_is_not_offered_as_a_new_one() {
+    let federation = crate::club::start_club();
+    let mut door = Door::pair(&federation);
+    door.read(7_654_321);
+    let mut admin = federation.operator().browser();
+    admin
+        .open("/desk/fobs")
+        .assert_shows("Give it to a member")
+        .submit_near("Go on only if", "Give", &[("Member", "Carla Weiß")])
+        .submit("Block", &[]);
+    door.read(7_654_321);
+    admin
+        .open("/desk/fobs")
+        .assert_lacks("Give it to a member")
+        .assert_shows("> Blocked fobs that were held to a reader");
+}
+
+#[test]
 fn a_member_sees_a_fob_and_the_operator_sees_the_door() {
     let federation = Federation::start();
     federation.add_site();

@@ -24,6 +24,14 @@ fn only_the_person_who_runs_a_server_switches_lightning_on() {
     owner
         .submit("Switch Lightning on", &[])
         .assert_shows("The simulated network has no Lightning");
+    owner
+        .open("/desk/lightning")
+        .submit(
+            "Switch Lightning on",
+            &[("Provider's", "mistyped@lsp"), ("Token", "t0ken")],
+        )
+        .assert_shows("[mistyped@lsp]")
+        .assert_shows("[t0ken]");
     snapshot!(
         "admin_lightning_codes",
         owner.open("/desk/machines/m1/codes")

@@ -61,7 +61,6 @@ fn an_invitation_counts_once_and_roles_and_suspensions_apply_at_once() {
     snapshot!("join_without_scripts", federation.browser().open(&link));
     let mut phone = federation.user("bob").browser();
     snapshot!("join", phone.open(&link));
-
     phone
         .submit("Join", &[("What shall", "Bob <b>Müller</b>")])
         .assert_shows("# Hello, Bob <b>Müller</b>")

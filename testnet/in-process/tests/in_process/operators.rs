@@ -64,6 +64,13 @@ fn recorded_cash_is_a_debt_that_is_refunded_once_its_operator_has_paid_it() {
 
     own_page.submit_near("Pay what you owe", "Pay", &[("Amount", "90000")]);
     let payout = operator.create("payout propose --refunds");
+    let page = format!("/desk/bitcoin/{payout}");
+    admin.open(&page).assert_shows("Cancel the payout");
+    mallory
+        .browser()
+        .open(&page)
+        .assert_shows("# Payout")
+        .assert_lacks("Cancel the payout");
     let copayer = federation.user("copayer-1");
     let review = copayer.cli(&format!("payout review {payout}"));
     review.assert_prints("Refund for alice. All of it was paid into the wallet.");

@@ -280,7 +280,7 @@ data-section-club = Verein
 
 ## Error messages
 
-refusal-club = An diesem Standort gibt es keinen Verein.
+refusal-club = Diesen Verein gibt es nicht.
 refusal-club-applications = Dieser Verein hat heute schon zu viele Anträge bekommen. Versuch es morgen noch einmal.
 refusal-club-biller = Der Verein hat keinen Abrechnungsdienst, oder dieser Knoten rechnet für das Mitglied nicht ab.
 refusal-club-closed = Dieser Verein nimmt zurzeit keine Anträge an.

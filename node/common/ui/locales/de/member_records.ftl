@@ -36,6 +36,7 @@ member-event-details = { $count ->
     }
 member-event-groups = Die Gruppen wurden geändert.
 member-event-merged = Eine Dublette wurde mit diesem Eintrag zusammengeführt.
+member-event-duplicate = Der Vorstand hat einen zweiten Eintrag dieser Person mit ihrem ersten zusammengeführt. Um ihn zu nutzen, meldet sie sich ab und mit dessen E-Mail-Adresse wieder an.
 member-event-erasure-asked = Löschung der Daten nach der Mitgliedschaft verlangt.
 member-event-erasure-withdrawn = Löschwunsch zurückgenommen.
 member-event-erasure-due = Die Mitgliedschaft ist beendet, die verlangte Löschung steht an.
@@ -182,6 +183,7 @@ refusal-membership-notes = Zu einem Mitglied sind 50 Notizen möglich. Entferne 
 refusal-merge-entries = Nenne zwei Einträge dieses Vereins. Der bleibende muss ein aktuelles Mitglied sein und kann acht andere aufnehmen.
 refusal-merge-duplicate = Die Dublette hat ein Amt, zahlt für einen Haushalt oder hat selbst Dubletten. Behalte stattdessen diesen Eintrag.
 refusal-merge-bitcoin = Die Dublette hat ein Bitcoin-Guthaben, das nur das Mitglied bewegen kann. Behalte stattdessen diesen Eintrag.
+refusal-merge-household = Die Dublette hat Beiträge bezahlt, aber für den bleibenden Eintrag zahlt ein anderes Mitglied. Verschiebe die Zahlung zuerst zu diesem Mitglied.
 refusal-merge-open = Die Dublette hat eine ältere offene Rechnung oder eine laufende Lastschrift. Kläre das zuerst.
 refusal-club-fields = Ein Verein kann 20 Felder haben, mit zusammen 4000 Bytes für Namen und Antworten.
 refusal-club-field-name = Jedes Feld braucht einen eigenen Namen ohne geschweifte Klammern.

@@ -6,7 +6,7 @@ offer-may-owe-up-to = { $who } darf das Bitcoin-Guthaben um bis zu { $credit } �
 offer-becomes-at = { $who } wird { $roles } bei { $site }.
 offer-pays-dues = { $payer } zahlt die Beiträge
 offer-less = { $plan }, abzüglich { $percent } %
-offer-joins-club-at-and = { $who } tritt dem Verein am Standort { $site } bei ({ $price }); Beiträge fallen ab dem Tag der Annahme an. Der Verein kann dann die persönlichen Daten sehen und wird zum Heimatstandort, falls es noch keinen gibt.
+offer-joins-club-at-and = { $who } tritt dem Verein { $site } bei ({ $price }); Beiträge fallen ab dem Tag der Annahme an. Der Verein kann dann die persönlichen Daten sehen und wird zum Heimatstandort, falls es noch keinen gibt.
 offers-nothing-changes-unless-you = Solange du nicht annimmst, ändert sich nichts.
 offers-end-of-offer = Ende des Angebots:
 

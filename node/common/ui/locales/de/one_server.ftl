@@ -13,6 +13,8 @@ one-server-words =
     An keinem Standort → In keinem Verein
     an anderen Standorten → in anderen Vereinen
     An anderen Standorten → In anderen Vereinen
+    Einladung in einen Verbund → Einladung in einen Verbund
+    im alten Verbund → auf dem alten Server
     allen Knoten → allen Servern
     Allen Knoten → Allen Servern
     Knoten → Server
@@ -24,6 +26,12 @@ one-server-words =
     Heimatstandort → Heimatverein
     Verbund → Verein
     Verbunds → Vereins
+    Verbünde → Vereine
+    Partnerverbund → Partnerverein
+    Partnerverbünde → Partnervereine
+    Heimatverbund → Heimatverein
+    Knotenlisten → Serverlisten
+    Unterstandorten → Untervereinen
     Betreiber → Verwalter
     Betreibers → Verwalters
     Betreibern → Verwaltern
@@ -40,3 +48,5 @@ one-server-action-member-leave = Mein Konto schließen
     .done = Dein Konto ist geschlossen.
 one-server-operations-your-server-is-accepted = Dein Server ist aufgenommen. Jetzt müssen dich die Einladenden zu einem ihrer Verwalter machen.
 one-server-wallet-wallet-is-used-as = Die Wallet wird benutzt, sobald mehr als die Hälfte der Verwalter unter Beschlüsse zugestimmt hat. Zahlungen an ältere Adressen zählen weiter.
+one-server-servers-they-install-dctrl-and = Sie installiert DCTRL und fügt den Link auf der Einrichtungsseite ein. Ihr Server erscheint dann unter „Beschlüsse“, wo du ihn aufnimmst.
+one-server-pairing-new-agent-shows-code = Ein neuer Agent zeigt auf seinem Bildschirm oder im Terminal einen Code aus zwölf Zeichen. In seinen Einstellungen genügt für deinen Server diese Zeile:

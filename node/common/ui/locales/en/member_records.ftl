@@ -36,6 +36,7 @@ member-event-details = { $count ->
     }
 member-event-groups = The groups were changed.
 member-event-merged = A duplicate was merged into this entry.
+member-event-duplicate = The board has merged a second entry for this person into their first one. To use that, sign out and sign in again with its email address.
 member-event-erasure-asked = Asked for their data to be erased after the membership.
 member-event-erasure-withdrawn = Withdrew the request for erasure.
 member-event-erasure-due = The membership has ended, so the erasure that they asked for is due.

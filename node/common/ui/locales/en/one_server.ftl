@@ -4,6 +4,8 @@ one-server-words =
     Lightning node → Lightning node
     bitcoin node → bitcoin node
     Bitcoin node → Bitcoin node
+    invitation to a federation → invitation to a federation
+    in the old federation → on the old server
     node → server
     Node → Server
     nodes → servers
@@ -34,3 +36,5 @@ one-server-action-member-leave = Close my account
     .done = Your account is closed.
 one-server-operations-your-server-is-accepted = Your server is accepted. Now those who invited you have to make you one of their admins.
 one-server-wallet-wallet-is-used-as = The wallet is used as soon as more than half of the admins have approved it under Decisions. Payments to older addresses still count.
+one-server-servers-they-install-dctrl-and = They install DCTRL, and paste the link into its set-up page. Their server then appears under Decisions, where you accept it.
+one-server-pairing-new-agent-shows-code = A new agent shows a code of twelve characters on its screen or terminal. Its settings need only this line about your server:

@@ -93,6 +93,19 @@ mod tests {
     use super::*;
 
     #[test]
+    fn a_page_shows_times_in_the_zone_of_its_club() {
+        let berlin = text::Surroundings {
+            has_one_server: false,
+            zone: Zone::parse("CET-1"),
+        };
+        assert_eq!(here(0), "1 Jan 1970, 00:00 UTC");
+        assert_eq!(
+            text::Surroundings::apply(Some(berlin), || here(0)),
+            "1 Jan 1970, 01:00"
+        );
+    }
+
+    #[test]
     fn a_time_on_a_page_is_both_relative_and_exact() {
         let time_ms = 951_782_461_123;
         assert_eq!(

@@ -1,5 +1,7 @@
 //! Amounts and prices for pages and emails, and the payment URIs that wallets open.
 
+use std::cell::Cell;
+
 use dctrl_proto::{
     currency::{DECIMALS_MAX, decimals_of},
     v1::{Cost, FiatPrice, Product, Rate, Sats, product::Price},
@@ -37,12 +39,30 @@ fn with_point(fraction: &str) -> String {
     }
 }
 
-/// A price, written like any other amount.
+thread_local! {
+    static HAS_CODES: Cell<bool> = const { Cell::new(false) };
+}
+
+/// From now on, this thread writes prices like `1.50 EUR`. Scripts rely on that in a command's output.
+pub fn write_prices_with_codes() {
+    HAS_CODES.set(true);
+}
+
+/// A price. Except on the command line, it is written like any other amount.
 #[must_use]
 pub fn fiat(price: &FiatPrice) -> String {
+    let (currency, decimals) = (&price.currency, decimals_of(price));
+    if HAS_CODES.get() {
+        let (whole, fraction) = split(price.minor_units, decimals);
+        return format!(
+            "{}{}\u{a0}{currency}",
+            grouped(whole),
+            with_point(&fraction)
+        );
+    }
     local(
-        &price.currency,
-        decimals_of(price),
+        currency,
+        decimals,
         price.minor_units.try_into().unwrap_or(i64::MAX),
     )
 }

@@ -80,13 +80,14 @@ impl Pattern {
             _ => (name, variable(name, value)),
         };
         rest.is_empty().then(|| {
-            let ending = if variables.contains(&("count", "1")) {
-                ""
-            } else {
-                "s"
-            };
-            message(self.id, &Vec::from_iter(variables.into_iter().map(shown)))
-                .replace("(s)", ending)
+            let count = variables.iter().find(|it| it.0 == "count").map(|it| it.1);
+            let text = message(self.id, &Vec::from_iter(variables.into_iter().map(shown)));
+            // The ledger's own sentences leave the plural open.
+            match count {
+                Some("1") => text.replace("(s)", ""),
+                Some(_) => text.replace("(s)", "s"),
+                None => text,
+            }
         })
     }
 }
@@ -244,6 +245,15 @@ mod tests {
         );
         assert_eq!(in_german("1 more approval(s)"), "eine weitere Zustimmung");
         assert_eq!(in_german("2 more approval(s)"), "2 weitere Zustimmungen");
+    }
+
+    #[test]
+    fn an_english_page_has_a_real_plural_and_one_full_stop_after_a_name() {
+        Surroundings::apply(Some(Surroundings::default()), || {
+            assert_eq!(recorded("1 more approval(s)"), "1 more approval");
+            assert_eq!(recorded("2 more approval(s)"), "2 more approvals");
+        });
+        assert_eq!(t!("common-added-name", name = "Süd e.V."), "Added Süd e.V.");
     }
 
     #[test]

@@ -69,8 +69,11 @@ fn phrases(locale: &'static str) -> Phrases {
     all
 }
 
-/// Commands, settings and paths count as one word, so `dctrl-node` and `node.toml` stay as they are.
+/// Commands, settings and paths count as one word, so `dctrl nodes` and `node.toml` stay as they are.
 fn word_length(text: &str) -> usize {
+    if let Some(command) = text.strip_prefix("`dctrl") {
+        return text.len() - command.split_once('`').map_or(0, |(_, rest)| rest.len());
+    }
     let end = text.find(|sign: char| !sign.is_alphanumeric() && !"-_./`".contains(sign));
     text[..end.unwrap_or(text.len())]
         .trim_end_matches('.')
@@ -123,6 +126,13 @@ mod tests {
                 reworded("An operator's node. `dctrl-node` reads node.toml for a Lightning node."),
                 "An admin's server. `dctrl-node` reads node.toml for a Lightning node."
             );
+            assert_eq!(
+                reworded("`dctrl nodes upgrade` on nodes"),
+                "`dctrl nodes upgrade` on servers"
+            );
+            // These name a page of the menu, and a button of a server that has no club yet.
+            assert!(t!("servers-they-install-dctrl-and").contains("under Decisions"));
+            assert!(t!("servers-install-dctrl-on-your").contains("an invitation to a federation"));
             let german = Language::find("de").unwrap();
             assert_eq!(
                 german.apply(|| reworded("an diesem Standort, am Knoten")),

@@ -164,7 +164,6 @@ impl<'m> Payers<'m> {
                 continue;
             };
             let details = view.details.clone().unwrap_or_default();
-
             let payer = payers.payer_of(&one.member_id);
             payers.mentions.add_name(name_key(&details.name), &payer);
             for invoice in &view.open {

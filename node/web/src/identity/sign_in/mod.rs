@@ -18,7 +18,7 @@ use dctrl_http::{Client, problem};
 use dctrl_proto::v1::{Refusal, RefusalCode};
 use dctrl_ui::{
     components::form,
-    text::{self, Language},
+    text::{self, Language, Surroundings},
 };
 use dctrl_vault::{VaultHandle, sign_in::SignIn};
 use maud::{Markup, html};
@@ -94,9 +94,11 @@ impl Site {
         &self,
         work: impl FnOnce(&mut SignIn<'_>) -> Result<T, Refusal> + Send + 'static,
     ) -> Result<T, Refusal> {
-        let language = Language::current();
+        let (language, around) = (Language::current(), Surroundings::current());
         self.vault()?
-            .ask(move |kept, now| language.apply(|| work(&mut kept.sign_in(now)?)))
+            .ask(move |kept, now| {
+                Surroundings::apply(around, || language.apply(|| work(&mut kept.sign_in(now)?)))
+            })
             .await
     }
 }

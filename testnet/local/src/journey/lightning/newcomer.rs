@@ -220,7 +220,7 @@ async fn buy_channel(federation: &Federation, board: &Browser<'_>, page: &str) -
     ask_price("1,000,000").await?;
     board.shows("Your order").await?;
     board.check_page("lightning-order").await?;
-    board.press("Pay from the node's wallet").await?;
+    board.press("Pay from the Lightning node's wallet").await?;
     board.shows("The order is paid.").await?;
     await_channel(federation, board).await
 }
