@@ -251,7 +251,7 @@ fn a_reference_is_believed_and_a_name_only_with_the_amount() {
         ),
         (
             transfer(1, 3500, "Aunt", "RF4700000002"),
-            "Pay: b.0001, b.0002, 10.00",
+            "Pay: b.0001, b.0002, €10.00",
         ),
         (
             transfer(1, 2000, "Aunt", "RF4700000003"),
@@ -313,7 +313,7 @@ fn a_return_undoes_the_debit_without_its_fee_or_is_refused_as_the_ledger_would()
     );
     says(
         lab().import(&[paid.clone(), named.clone()], "2=b"),
-        &["Pay", "Pay: Undoes…20.00…bears the fee of 3.00"],
+        &["Pay", "Pay: Undoes…20.00…bears the fee of €3.00"],
     );
     says(
         lab().import(&[paid.clone(), back.clone()], "2=b"),
@@ -358,7 +358,7 @@ fn a_transfer_is_split_by_invoices_or_as_told_and_no_assignment_is_dropped() {
         lab().import(&odd, "1=b:20 1=b:balance"),
         &["Pay…b.0001…30.00…Tops up"],
     );
-    says(lab().import(&odd, "1=b:20"), &["Pay: b.0001…other 30.00"]);
+    says(lab().import(&odd, "1=b:20"), &["Pay: b.0001…other €30.00"]);
     says(
         lab().import(&odd, "1=b:40 1=c:20"),
         &["Cannot…more than the transfer"],

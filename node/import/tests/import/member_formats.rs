@@ -186,7 +186,8 @@ fn other_programs_need_no_choice_of_columns() {
         }
     }
     let owed = list("User ID,Last name,Membership level,Balance\n5,Holt,Full,20");
-    assert_eq!([&owed.rows[0].number, &owed.ignored[0]], ["5", "Balance"]);
+    let row = &owed.rows[0];
+    assert_eq!([&row.number, &row.debt, &row.balance], ["5", "20", ""]);
 }
 
 #[test]

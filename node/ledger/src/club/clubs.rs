@@ -20,7 +20,7 @@ mod records;
 pub(crate) mod release;
 pub(crate) mod terms;
 
-use dctrl_proto::v1::{Club, ClubPage, MemberId, Membership, Offer, Refusal, SiteId};
+use dctrl_proto::v1::{Club, ClubPage, DuesPlan, MemberId, Membership, Offer, Refusal, SiteId};
 
 use crate::StateRead;
 use crate::club::reports;
@@ -119,7 +119,11 @@ pub(crate) fn page(state: &dyn StateRead, site_id: &SiteId) -> ClubPage {
 /// An offer that has nothing but the price of a plan.
 fn price(club: &Club, plan_id: &str) -> Offer {
     Offer {
-        plan: club.plan(plan_id).cloned(),
+        // A price that was changed and changed back is the same price.
+        plan: club.plan(plan_id).map(|plan| DuesPlan {
+            price_height: 0,
+            ..plan.clone()
+        }),
         currency: club.currency.clone(),
         decimals: club.decimals,
         ..Offer::default()

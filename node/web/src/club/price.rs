@@ -89,7 +89,9 @@ async fn checked(
         p class="note" { (membership::price_notice(club, &plan, &Membership::default())) }
         @if !unreached.is_empty() { p { (t!("price-unreached", names = unreached.join(", "))) } }
     };
-    let confirm = Draft::of(action).form(BACK).inline(&t!("price-announce"));
+    let confirm = Draft::of::<PlanPriceSet>(action)
+        .form(BACK)
+        .inline(&t!("price-announce"));
     Ok(html! {
         (parts::card(&t!("change-effect"), &html! {}, &folded(&table, 12, &t!("change-no-effect"))))
         (preview::check(&admin.path, &admin.params, &content, &confirm))

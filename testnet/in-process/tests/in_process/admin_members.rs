@@ -56,7 +56,7 @@ fn a_founder_creates_a_club_and_its_plans() {
     snapshot!("admin_dues", admin);
     snapshot!("admin_settings", admin.follow("Settings"));
     snapshot!("more_actions", admin.follow("More actions"));
-    snapshot!("more_actions_leave", admin.follow("Leave a site"));
+    snapshot!("more_actions_leave", admin.follow("Leave a club"));
     snapshot!("me_claim", admin.open("/me/claim"));
     let club = federation.operator().json("club show fablab-sued")["club"].take();
     assert_eq!(
@@ -191,7 +191,13 @@ fn the_second_of_two_people_who_edit_one_record_is_told_and_overwrites_nothing()
             "030 111",
             "030 222",
         ),
-        ("/desk/members/carla", "Plan of", "Reduction", "11", "22"),
+        (
+            "/desk/members/carla",
+            "Change groups",
+            "Groups",
+            "laser",
+            "lathe",
+        ),
         (
             "/desk/dues",
             "Full",
@@ -284,7 +290,7 @@ fn a_club_invites_nobody_as_a_member_without_a_plan_and_lists_those_who_have_non
     let mut admin = federation.operator().browser();
     admin
         .open("/desk/people")
-        .assert_shows("Role {*Guest, Restocker, Staff, Treasurer, Operator}");
+        .assert_shows("Role {*Guest, Restocker, Staff, Treasurer, Admin}");
     admin
         .open("/desk/members")
         .follow("No plan")

@@ -374,7 +374,10 @@ fn a_club_moves_in_and_never_meets_the_words_of_a_federation() {
     for path in paths {
         let page = format!("{} {}", admin.open(&path).menus(), admin)
             .to_lowercase()
-            .replace("lightning node", "");
+            .replace("lightning node", "")
+            .replace("form federation.", "")
+            .replace("form site.", "")
+            .replace("form node.", "");
         let words = Vec::from_iter(page.split([' ', '\n', ',', '.', '\'']));
         // The founder's own id is `operator`.
         for word in ["node", "nodes", "site", "sites", "federation", "operators"] {

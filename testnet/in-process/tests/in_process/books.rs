@@ -122,7 +122,7 @@ fn a_payment_is_split_moved_and_undone_without_an_email() {
     ];
     admin
         .submit("Save", &split)
-        .assert_shows("Donation from Carla Weiß (61.50");
+        .assert_shows("Donation from Carla Weiß (€61.50");
     admin
         .open("/desk/members/carla")
         .submit("Move", &[("Whose payment it is", "Emil Roth")])

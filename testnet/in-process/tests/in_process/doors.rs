@@ -67,7 +67,7 @@ impl<'f> Door<'f> {
     /// Its reader reads this number. Returns the id of that fob.
     fn read(&mut self, number: u128) -> String {
         let id = hex::encode(self.fob_key.fob(number).id());
-        self.report(json!({"sensor": "fob", "passage": {"fob_id": id}}));
+        self.report(json!({"sensor": "fob", "passage": {"fob_id": id, "verdict": "NotListed"}}));
         id
     }
 
@@ -99,7 +99,7 @@ fn a_listed_fob_becomes_the_one_that_the_door_reads_however_the_club_has_written
             .open("/desk/import")
             .upload("Upload and check", &[], "list.csv", list)
             .submit("Check this fob", &known)
-            .assert_shows("No reader of this site has seen");
+            .assert_shows("No reader of this club has seen");
         let fob_id = door.read(read);
         admin
             .submit("Check this fob", &known)

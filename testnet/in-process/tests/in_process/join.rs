@@ -84,7 +84,7 @@ fn a_stranger_applies_is_accepted_pays_and_has_a_receipt() {
     operator.cli(&format!("tab cash {id} --sats 50000 --reason cash"));
     phone
         .open("/me")
-        .follow("Pay 23.50")
+        .follow("Pay €23.50")
         .submit("Pay from my tab", &[]);
     snapshot!("me_dues_receipt", phone.follow("Receipt"));
     snapshot!("me_club", phone.follow("Club"));

@@ -36,7 +36,7 @@ fn recorded_cash_is_a_debt_that_is_refunded_once_its_operator_has_paid_it() {
     let mallory = add_mallory(&federation);
     deposit(&federation, &mallory, 500_000);
     let mut admin = operator.browser();
-    let limit = [("Operator", "mallory"), ("New limit", "100000")];
+    let limit = [("Admin", "mallory"), ("New limit", "100000")];
     admin.open("/desk/bitcoin").submit("Propose", &limit);
     mallory
         .browser()
@@ -49,7 +49,7 @@ fn recorded_cash_is_a_debt_that_is_refunded_once_its_operator_has_paid_it() {
     alice
         .browser()
         .open("/me")
-        .assert_shows("is still with an operator");
+        .assert_shows("is still with an admin");
     alice.cli(&format!("tab refund --sats 60000 --address {ADDRESS}"));
     let commands = [
         "tab cash alice --sats 10001 --reason counter",
@@ -143,7 +143,7 @@ fn the_admin_pages_say_that_a_role_waits_for_consent_and_release_a_member() {
     let mut club = operator.browser();
     club.open("/desk/federation")
         .assert_shows("Alice is released from alpha")
-        .assert_shows("this can extend to all the operator’s sites")
+        .assert_shows("this can extend to all the admin’s clubs")
         .submit("Approve", &[]);
     club.open("/desk/members")
         .assert_lacks("That does not work");
@@ -183,17 +183,17 @@ fn giving_a_federation_role_keeps_the_others_and_says_whether_it_is_decided() {
     let mut admin = federation.operator().browser();
     let fields = [
         ("Member", "Copayer 1"),
-        ("Role", "Operator"),
+        ("Role", "Admin"),
         ("Change", "Give"),
     ];
     admin
         .open("/desk/federation")
         .submit("Propose", &fields)
         .assert_shows("has taken effect")
-        .assert_shows("Copayer 1\nCopayer Operator");
+        .assert_shows("Copayer 1\nCopayer Admin");
     let fields = [
         ("Member", "Copayer 1"),
-        ("Role", "Operator"),
+        ("Role", "Admin"),
         ("Change", "Take"),
     ];
     admin

@@ -123,6 +123,9 @@ fn every_action_that_people_sign_has_a_form() {
             format!("form::<{payload}>("),
             format!("composed::<{payload}>("),
             format!("Form::new::<{payload}>("),
+            // A change whose effect is shown first.
+            format!("Draft::of::<{payload}>("),
+            format!("typed::<{payload}>("),
             // An entry of the list "More actions".
             format!("rare_action::<v1::{payload}>("),
             format!("rare_action::<{payload}>("),

@@ -305,7 +305,7 @@ fn the_first_day_to_bill_holds_for_a_list_without_days_of_joining() {
     admin
         .open("/desk/import")
         .upload("Upload and check", &[], "list.csv", list)
-        .submit("Read the file again", &[("First day to bill", &first)])
+        .submit("Use this answer", &[("Or bill from this day", &first)])
         .submit("Import 1 member", &[])
         .assert_shows("Imported 1 member.");
     let shown = federation.operator().json("dues show alpha-1");
@@ -370,7 +370,7 @@ fn placeholders_in_double_braces_are_filled_in_or_refused() {
     operator.cli("members enrol alpha emil --plan full --name Emil --mail emil@example.org");
     let email = federation.mailbox().take("emil@example.org", "your dues");
     assert!(
-        email.text.starts_with("Hello Emil, pay 23.50"),
+        email.text.starts_with("Hello Emil, pay €23.50"),
         "{}",
         email.text
     );

@@ -66,13 +66,14 @@ const CHOICES: [&str; 15] = [
     "view",
 ];
 /// Fields that hold a name which is the same in every language, such as `liability:tab:alice`.
-const CODES: [&str; 12] = [
+const CODES: [&str; 13] = [
     "account",
     "actions",
     "asked_by",
     "awaits",
     "code",
     "field",
+    "language",
     "quoted_by",
     "reference",
     "rule",
@@ -263,7 +264,7 @@ mod tests {
             .map(|(name, value)| format!("{name}: {value}"))
             .collect();
         fields.sort();
-        assert_eq!(fields, ["Machine: front", "Time: 15 Jun 2025, 15:06"]);
+        assert_eq!(fields, ["Machine: front", "Time: 15 Jun 2025, 15:06 UTC"]);
     }
 
     #[test]

@@ -273,7 +273,6 @@ pub fn public_clubs(state: &dyn StateRead, site_id: Option<&SiteId>) -> Vec<Club
                 site_id: club.site_id,
                 currency: club.currency,
                 decimals: club.decimals,
-
                 ..Club::default()
             }),
             ..ClubReply::default()

@@ -200,7 +200,7 @@ fn a_members_own_copy_and_erasure_reach_their_former_club() {
     club.sleep_to("2027-02-01", 9);
     let yard = merged(
         rules(),
-        json!({"site_id": "yard", "keepers": [], "biller": ""}),
+        json!({"site_id": "yard", "currency": "CAD", "decimals": 2, "keepers": [], "biller": ""}),
     );
     club.does(crate::sites::OTTO, "club.set", json!({"club": yard}));
     club.does(

@@ -142,7 +142,7 @@ fn request(admin: &Admin, profile: &Profile, kind: &str) -> Option<Request> {
             title: t!("change-pause"),
             note: t!("change-pause-note"),
             paths: vec!["pause."],
-            ..typed(
+            ..typed::<MembershipPause>(
                 admin,
                 MembershipPause {
                     member_id,

@@ -32,7 +32,7 @@ fn membership(view: &View<'_>, offer: &Offer) -> Result<Plan, Refusal> {
     let mut set = offer.membership.clone().unwrap_or_default();
     let club = club_records::require(view.state, &offer.site_id)?;
     let terms = set.terms.clone().unwrap_or_default();
-    let is_as_offered = club.plan(&terms.plan_id) == offer.plan.as_ref()
+    let is_as_offered = crate::club::clubs::price(&club, &terms.plan_id).plan == offer.plan
         && (&club.currency, club.decimals) == (&offer.currency, offer.decimals);
     ensure(is_as_offered, || {
         let message = "The club has changed its price since this offer. Ask for a new one.";
