@@ -301,7 +301,7 @@ fn a_clubs_fields_and_documents_go_through_application_list_export_and_email() {
     );
 
     admin.open("/desk/documents").submit_near(
-        "Careful",
+        "Version 1 of",
         "Publish",
         &[("Text", "Very careful."), ("Ask all members", "yes")],
     );
@@ -374,11 +374,11 @@ fn a_club_moves_in_and_never_meets_the_words_of_a_federation() {
     for path in paths {
         let page = format!("{} {}", admin.open(&path).menus(), admin)
             .to_lowercase()
-            .replace("lightning node", "")
-            .replace("form federation.", "")
-            .replace("form site.", "")
-            .replace("form node.", "");
-        let words = Vec::from_iter(page.split([' ', '\n', ',', '.', '\'']));
+            .replace("lightning node", "");
+        let words = Vec::from_iter(
+            page.split([' ', '\n', ',', '\''])
+                .map(|it| it.trim_end_matches('.')),
+        );
         // The founder's own id is `operator`.
         for word in ["node", "nodes", "site", "sites", "federation", "operators"] {
             assert!(!words.contains(&word), "{word} on {page}");

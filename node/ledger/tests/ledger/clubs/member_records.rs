@@ -26,7 +26,7 @@ fn club() -> Federation {
     club.does(
         OPERATOR,
         "person.set",
-        json!({"member_id": "operator", "details": sealed(&[0, 1])}),
+        json!({"member_id": "olga", "details": sealed(&[0, 1])}),
     );
     club.does(
         ALICE,
@@ -104,7 +104,7 @@ fn a_merge_moves_a_payment_and_its_later_undoing_follows_it() {
     );
     assert_eq!(
         history(&club, "bob"),
-        ["joined operator", "joined operator", "merged operator"]
+        ["joined olga", "joined olga", "merged olga"]
     );
     club.does(
         OPERATOR,
@@ -115,7 +115,7 @@ fn a_merge_moves_a_payment_and_its_later_undoing_follows_it() {
         (club.first().open_amount(), club.record("bob").credit_amount),
         (1_700, 0)
     );
-    for id in ["twin", "bob", "operator", "nobody"] {
+    for id in ["twin", "bob", "olga", "nobody"] {
         assert_eq!(
             club.says(OPERATOR, "membership.merge", &merge(id)),
             "merge.entries",
@@ -187,7 +187,7 @@ fn nobody_hides_an_entry_of_their_history_by_repeating_an_action() {
     }
     club.does(BOB, "person.ask_erasure", json!({}));
     let all = history(&club, "bob");
-    assert!(all[..2].contains(&"paused operator".to_owned()), "{all:?}");
+    assert!(all[..2].contains(&"paused olga".to_owned()), "{all:?}");
     assert_eq!(all[199..], ["erasure-asked bob"]);
 }
 
@@ -200,7 +200,7 @@ fn a_members_own_copy_and_erasure_reach_their_former_club() {
     club.sleep_to("2027-02-01", 9);
     let yard = merged(
         rules(),
-        json!({"site_id": "yard", "currency": "CAD", "decimals": 2, "keepers": [], "biller": ""}),
+        json!({"site_id": "yard", "currency": "CAD", "decimals": 2, "keepers": ["node-0"], "biller": ""}),
     );
     club.does(crate::sites::OTTO, "club.set", json!({"club": yard}));
     club.does(
@@ -218,12 +218,12 @@ fn a_members_own_copy_and_erasure_reach_their_former_club() {
 #[test]
 fn the_board_hears_of_a_notice_and_of_a_due_erasure_which_reaches_history_and_duplicates() {
     let mut club = club();
-    assert_eq!(club.emails("operator", MailKind::Application), 1);
+    assert_eq!(club.emails("olga", MailKind::Application), 1);
     club.does(OPERATOR, "membership.merge", merge("twin"));
     club.transfer(1_700, false);
     club.does(BOB, "membership.end", of_bob(json!({})));
     club.does(BOB, "person.ask_erasure", json!({}));
-    assert_eq!(club.emails("operator", MailKind::Board), 2);
+    assert_eq!(club.emails("olga", MailKind::Board), 2);
     club.sleep_to("2027-02-01", 9);
     assert_eq!(
         history(&club, "bob")[3..],
@@ -252,7 +252,7 @@ fn history_names_who_changed_roles_details_and_status() {
     club.does(OPERATOR, "membership.end", of_bob(json!({"ban": true})));
     assert_eq!(
         history(&club, "bob")[1..],
-        ["offices operator", "details bob", "banned operator"]
+        ["offices olga", "details bob", "banned olga"]
     );
 }
 
@@ -278,7 +278,7 @@ fn each_accepted_version_is_recorded_and_members_are_asked_again_once() {
         accepted
             .iter()
             .map(|it| (it.version, it.by_id.as_str()))
-            .eq([(1, ""), (2, "operator")])
+            .eq([(1, ""), (2, "olga")])
     );
 }
 
