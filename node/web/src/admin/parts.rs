@@ -85,9 +85,14 @@ pub(crate) fn facts(all: &[(String, String)]) -> Markup {
 
 /// Folds rare or grave buttons away.
 pub(crate) fn more(buttons: &Markup) -> Markup {
+    folded(&t!("common-more-actions"), buttons)
+}
+
+/// The same under a heading that says what they are for.
+pub(crate) fn folded(summary: &str, buttons: &Markup) -> Markup {
     html! {
         @if !buttons.0.is_empty() {
-            details class="rare" { summary { (t!("common-more-actions")) } div class="acts" { (buttons) } }
+            details class="rare" { summary { (summary) } div class="acts" { (buttons) } }
         }
     }
 }

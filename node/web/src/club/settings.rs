@@ -79,7 +79,7 @@ async fn page(admin: Admin) -> Result<Response, ErrorPage> {
                     None => p class="quiet" { (t!("settings-only-sites-operators-can")) },
                 }
             }
-            (parts::card(&t!("menu-more"), &html! {}, &html! { (links) (parts::more(&rare_steps(&admin))) }))
+            (parts::card(&t!("menu-more"), &html! {}, &html! { (links) (parts::folded(&t!("settings-add-or-remove-club"), &rare_steps(&admin))) }))
         }
     };
     Ok(admin.show(

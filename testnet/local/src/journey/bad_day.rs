@@ -281,7 +281,7 @@ async fn hand_over(testbed: &Testbed<'_>, server: &Server, ada: &Browser<'_>) ->
         "Save",
     )
     .await?;
-    ada.shows("is operator now").await?;
+    ada.shows("is admin now").await?;
     ada.press("This server").await?;
     ada.dialog("Hand over", &[("Who will run it", MEMBER)], "Hand over")
         .await?;

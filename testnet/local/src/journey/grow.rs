@@ -95,7 +95,7 @@ async fn never_arrives(absent: &Server, ada: &Browser<'_>) -> Result<()> {
         .await?;
     accept(ada, "Max").await?;
     add_plan(ada, "Student").await?;
-    ada.press("Federation").await?;
+    ada.press("Decisions").await?;
     ada.dialog("Remove nowhere", &[], "Remove nowhere").await?;
     ada.shows("Your server has approved it.").await?;
 
@@ -109,7 +109,7 @@ async fn invitation(operator: &Browser<'_>) -> Result<String> {
 }
 
 async fn accept(operator: &Browser<'_>, name: &str) -> Result<()> {
-    operator.press("Federation").await?;
+    operator.press("Decisions").await?;
     operator.shows("Invite a server").await?;
     operator
         .reload_until(&format!("{name} asks to add"))
@@ -119,7 +119,7 @@ async fn accept(operator: &Browser<'_>, name: &str) -> Result<()> {
 }
 
 async fn approve(operator: &Browser<'_>) -> Result<()> {
-    operator.press("Federation").await?;
+    operator.press("Decisions").await?;
     operator.shows("Servers").await?;
     operator.reload_until("Approved by").await?;
     operator.dialog("Approve", &[], "Approve").await?;
@@ -151,7 +151,7 @@ async fn join_in_browser<'p>(
     let sign_in = ben.link("a.act").await?;
     ben.open_until(&sign_in, "waits for an operator").await?;
 
-    ada.press("Federation").await?;
+    ada.press("Decisions").await?;
     ada.shows(&code).await?;
     ada.check_page("grow-request").await?;
     accept(ada, "Ben").await?;
@@ -276,7 +276,7 @@ async fn bitcoin(
     chain_url: &str,
 ) -> Result<Vec<String>> {
     for operator in [ada, ben] {
-        operator.press("Federation").await?;
+        operator.press("Decisions").await?;
         operator.press("Add a shared wallet").await?;
         operator.press("Set up this server's backend").await?;
         let backend = [

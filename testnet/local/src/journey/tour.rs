@@ -11,15 +11,17 @@ use super::{
 use crate::{demo::club::Club, story::Story};
 
 /// Each page by its name, the links that lead there from the page before, and some of its words.
-const PAGES: [(&str, &[&str], &str); 34] = [
+const PAGES: [(&str, &[&str], &str); 38] = [
     ("overview", &[], "Income"),
     ("members", &["Members"], "Ben Okafor"),
     ("member", &["Alice Adeyemi"], "Signing in"),
+    ("plan", &["Change plan"], "Show the effect"),
     ("import", &["Members", "Import"], "Member list"),
     ("email", &["Email"], "Write news"),
     ("outbox", &["Outbox"], "No email has failed"),
     ("storage-boxes", &["Storage boxes"], "In use"),
     ("dues", &["Dues"], "Student"),
+    ("price", &["Change the price"], "New price"),
     ("bank", &["Bank"], "are booked"),
     ("books", &["Books"], "Agrees with the bank"),
     ("bitcoin", &["Bitcoin"], "In the wallet"),
@@ -42,12 +44,18 @@ const PAGES: [(&str, &[&str], &str); 34] = [
     ),
     ("doors", &["Doors"], "Yesterday"),
     ("fobs", &["Fobs"], "Last used"),
-    ("federation", &["Federation"], "Propose a decision"),
+    ("federation", &["Decisions"], "Propose a decision"),
     ("partners", &["Partners"], "There are no partners"),
-    ("log", &["Federation", "Log"], "Only lines with"),
+    ("log", &["Decisions", "Log"], "Only lines with"),
     ("server", &["This server"], "Backups"),
     ("settings", &["Settings"], "Paying dues"),
     ("roles", &["People and roles"], "Anna Albers"),
+    ("fields", &["Settings", "Member fields"], "Add a field"),
+    (
+        "documents",
+        &["Settings", "Legal notices and documents"],
+        "Privacy notice",
+    ),
     ("api-keys", &["Settings", "API keys"], "Create an API key"),
     ("webhooks", &["Settings", "Webhooks"], "A webhook sends"),
     (
@@ -59,7 +67,7 @@ const PAGES: [(&str, &[&str], &str); 34] = [
     (
         "more-actions",
         &["Settings", "More actions"],
-        "Leave a site",
+        "Leave a club",
     ),
     (
         "help",

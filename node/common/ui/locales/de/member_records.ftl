@@ -193,6 +193,7 @@ refusal-club-document = Dieses Dokument gibt es nicht.
 refusal-club-documents = Ein Verein kann 12 Dokumente mit zusammen 300 Fassungen haben.
 refusal-club-document-changed = Ein Dokument hat sich inzwischen geändert. Bitte lies es und stimme erneut zu.
 legal-do-not-move = Dokumente, Zustimmungen und angekündigte Preise ziehen nicht mit um. Veröffentliche sie erneut.
+settings-add-or-remove-club = Verein anlegen oder entfernen
 
 ## A member's copy of their data
 

@@ -36,17 +36,12 @@ one-server-words =
     Betreibers → Verwalters
     Betreibern → Verwaltern
 
-one-server-menu-federation = Beschlüsse
 one-server-overview-who-answers-for-federation = Wer für diesen Server verantwortlich ist
 one-server-overview-you-are-operator-of = Du betreibst diesen Server, hast aber keine Rolle bei { $sites }. Ein Verwalter des Vereins kann dir eine geben. Du kannst auch einen eigenen Verein anlegen.
-one-server-books-need-upgrade = Die vollständige Buchhaltung braucht Protokollversion 3. Ein Verwalter kann unter Beschlüsse umstellen.
 one-server-settings-take-everything-along-to = Mitglieder, Beitragsarten und Guthaben auf einen anderen Server mitnehmen oder hier importieren.
 one-server-decisions-change-federation-roles = Rollen auf diesem Server ändern
 one-server-decisions-make-somebody-operator-copayer = Gib jemandem eine Rolle für den ganzen Server, etwa Verwalter, oder entziehe sie.
 one-server-reports-whole-federation = Alles auf diesem Server
 one-server-action-member-leave = Mein Konto schließen
     .done = Dein Konto ist geschlossen.
-one-server-operations-your-server-is-accepted = Dein Server ist aufgenommen. Jetzt müssen dich die Einladenden zu einem ihrer Verwalter machen.
-one-server-wallet-wallet-is-used-as = Die Wallet wird benutzt, sobald mehr als die Hälfte der Verwalter unter Beschlüsse zugestimmt hat. Zahlungen an ältere Adressen zählen weiter.
-one-server-servers-they-install-dctrl-and = Sie installiert DCTRL und fügt den Link auf der Einrichtungsseite ein. Ihr Server erscheint dann unter „Beschlüsse“, wo du ihn aufnimmst.
 one-server-pairing-new-agent-shows-code = Ein neuer Agent zeigt auf seinem Bildschirm oder im Terminal einen Code aus zwölf Zeichen. In seinen Einstellungen genügt für deinen Server diese Zeile:

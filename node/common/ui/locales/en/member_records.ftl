@@ -157,3 +157,4 @@ legal-by-key = signed on their own device
 legal-on-paper = on paper according to { $name }
 legal-record-paper = Signed on paper
 legal-do-not-move = Documents, acceptances and announced prices do not move. Publish them again.
+settings-add-or-remove-club = Add or remove a club

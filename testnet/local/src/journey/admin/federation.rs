@@ -17,7 +17,7 @@ pub(super) async fn decide(board: &Browser<'_>, copayer: &Browser<'_>) -> Result
     for fields in proposals {
         board.press("Overview").await?;
         board.shows("Needs you").await?;
-        board.press("Federation").await?;
+        board.press("Decisions").await?;
         board
             .dialog("Change federation roles", &fields, "Propose")
             .await?;

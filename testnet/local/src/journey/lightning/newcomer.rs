@@ -177,7 +177,7 @@ async fn set_up(federation: &Federation, board: &Browser<'_>, provider: &Electru
     board.shows("Needs you").await?;
     board.press("Lightning").await?;
     board
-        .enter(&[("Provider's node", &provider.address().await?)])
+        .enter(&[("Provider's Lightning node", &provider.address().await?)])
         .await?;
     board.check_page("lightning-off").await?;
     board.press("Switch Lightning on").await?;
