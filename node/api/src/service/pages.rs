@@ -92,7 +92,7 @@ impl Service {
         let node = self.gateway.node_name();
         self.read_state(move |state| {
             Ok((
-                query::has_one_server(state),
+                query::has_one_server(state, &node),
                 query::common_zone(state, &node),
             ))
         })

@@ -10,11 +10,12 @@ use crate::identity::{club_records, foreign_members, nodes};
 /// Every page asks, so a federation with more clubs is not searched.
 const CLUBS_MAX: usize = 16;
 
-/// Whether no other node belongs to the federation, has been proposed, or is its partner.
+/// Whether no other node than this one belongs to the federation, has been proposed, or is its partner.
 #[must_use]
-pub fn has_one_server(state: &dyn StateRead) -> bool {
+pub fn has_one_server(state: &dyn StateRead, node: &str) -> bool {
     let tables = [nodes::keys::NODE_PROPOSALS, foreign_members::PARTNERS];
-    nodes::names(state).len() == 1 && tables.iter().all(|it| state.scan(it, None, 1).is_empty())
+    nodes::names(state).values().eq([node])
+        && tables.iter().all(|it| state.scan(it, None, 1).is_empty())
 }
 
 /// The time zone of the clubs whose data this node keeps, if they all have the same.

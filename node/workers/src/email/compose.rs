@@ -84,7 +84,7 @@ pub(super) fn draft(
         .or_else(|| Language::find(&matter.language))
         .unwrap_or_default();
     let around = Surroundings {
-        has_one_server: query::has_one_server(state),
+        has_one_server: query::has_one_server(state, node),
         zone: query::common_zone(state, node),
     };
     Surroundings::apply(Some(around), || {

@@ -269,7 +269,6 @@ async fn hand_over(testbed: &Testbed<'_>, server: &Server, ada: &Browser<'_>) ->
     ada.press("Create the link").await?;
     let carla = testbed.studio.browser(LAPTOP).await?;
     carla.open(&ada.read("#link").await?).await?;
-    carla.write("[name=name]", MEMBER).await?;
     carla.touch("#accept").await?;
     carla.read("#standing").await?;
     ada.open(&server.url("/desk")).await?;

@@ -28,7 +28,6 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     phone
         .open(invitation["url"].as_str().context("no link")?)
         .await?;
-
     phone.enter(&[("What shall we call you?", "Bob")]).await?;
     phone.press("Join").await?;
     phone.shows("My tab").await?;

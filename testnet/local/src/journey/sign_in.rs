@@ -113,7 +113,6 @@ async fn invite(admin_browser: &Browser<'_>, home: &str) -> Result<String> {
 /// Returns the new member's id.
 async fn join(phone: &Browser<'_>, link: &str) -> Result<String> {
     phone.open(link).await?;
-
     phone.write("[name=name]", "Bob <b>Müller</b>").await?;
     phone.check_page("sign-in-join").await?;
     phone.touch("#accept").await?;

@@ -319,9 +319,15 @@ async fn write_to_the_group(club: &mut Club) -> Result<()> {
         .chain(PRIVATE_FIELDS.iter().copied())
         .filter(|one| !done.contains(one))
         .collect();
-    // Only custodians sign that one, and its texts are encrypted already.
+    // Only custodians sign that one, and its texts are encrypted already. The text of a `MemberEvent`
+    // is that of `membership.note`, which has had a marker.
     ensure!(
-        missing == [("text.encrypt", ""), ("EncryptedText", "encrypted")],
+        missing
+            == [
+                ("text.encrypt", ""),
+                ("MemberEvent", "text"),
+                ("EncryptedText", "encrypted")
+            ],
         "not tried: {missing:?}"
     );
     Ok(())

@@ -83,6 +83,11 @@ impl Browser<'_> {
                         field.select_by(Locator::XPath(&option)).await?;
                     }
                     "checkbox" => self.click(&field).await?,
+                    // The browser's language puts the month first.
+                    "date" if let [year, month, day] = Vec::from_iter(value.split('-'))[..] => {
+                        field.clear().await?;
+                        field.send_keys(&format!("{month}{day}{year}")).await?;
+                    }
                     _ => {
                         field.clear().await?;
                         field.send_keys(value).await?;

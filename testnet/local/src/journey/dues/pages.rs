@@ -27,7 +27,6 @@ pub(super) async fn pay(
     admin_browser.touch("#first-key").await?;
     admin_browser.press("Create the link").await?;
     phone.open(&admin_browser.read("#link").await?).await?;
-    phone.write("[name=name]", "Bob").await?;
     phone.touch("#accept").await?;
     phone.read("#standing.locked").await?;
     phone.check_page("dues-locked").await?;

@@ -116,7 +116,7 @@ impl Treasurer<'_> {
         browser.press("Members").await?;
         browser
             .dialog(
-                "Add a member",
+                "Add member",
                 &[("Full name", MEMBERS[0]), ("Add them even if", "yes")],
                 "Add",
             )

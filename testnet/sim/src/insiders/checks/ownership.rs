@@ -229,7 +229,10 @@ impl Ownership {
         let is_kept = allows(&[("node.propose", "former-key")], block, key)
             && is_for_nodes(before)
             && is_for_nodes(after);
-        let is_excused = is_party || is_veto || is_own_vote || is_reissued || is_kept;
+        // A member's history at a club is written by either of them, and has both in its key.
+        let is_history =
+            table(key) == "member-history" && before.is_none() && names(Side::Hostile, key);
+        let is_excused = is_party || is_veto || is_own_vote || is_reissued || is_kept || is_history;
         if is_excused || allows(MAY_CHANGE, block, key) {
             return false;
         }
