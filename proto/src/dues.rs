@@ -175,4 +175,15 @@ impl DuesInvoice {
             .fold(self.amount, u64::saturating_sub)
             .max(1)
     }
+
+    /// Its amount without what was waived or taken off. Once it is paid, that is what was received.
+    #[must_use]
+    pub fn asked_amount(&self) -> u64 {
+        let waived = match self.takes_bitcoin() {
+            true => u128::from(self.waived_sats) * u128::from(self.amount) / u128::from(self.sats),
+            false => self.waived_amount.into(),
+        };
+        self.amount
+            .saturating_sub(u64::try_from(waived).unwrap_or(u64::MAX))
+    }
 }

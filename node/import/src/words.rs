@@ -90,5 +90,8 @@ pub(crate) fn has_digit(text: &str) -> bool {
 
 /// A cell in a message: quoted, short, and harmless to a terminal.
 pub(crate) fn shown(text: &str) -> String {
-    format!("{:?}", shortened(text, SHOWN_CHARS_MAX))
+    format!(
+        "{:?}",
+        shortened(text, SHOWN_CHARS_MAX).replace(['\u{a0}', '\u{202f}'], " ")
+    )
 }

@@ -75,7 +75,7 @@ impl Paper<'_> {
             t!("documents-invoice", number = number)
         };
         let mut blocks = vec![self.letterhead(), Block::Title(title.clone()), self.items()];
-        blocks.extend(self.payment());
+        blocks.extend(self.reduction().into_iter().chain(self.payment()));
         self.issuer.document(title, blocks).render()
     }
 
@@ -168,8 +168,21 @@ impl Paper<'_> {
         }
     }
 
+    /// The items stay as they were issued, so a later change is stated below them.
+    fn reduction(&self) -> Option<Block> {
+        let (day, amount) = (
+            &self.invoice.cut_on,
+            self.money(self.invoice.cut_amount.cast_signed()),
+        );
+        (!day.is_empty())
+            .then(|| Block::Text(t!("change-cut", day = date::day(day), amount = amount)))
+    }
+
     fn payment(&self) -> Vec<Block> {
-        let (invoice, amount) = (self.invoice, self.money(self.invoice.amount.cast_signed()));
+        let (invoice, amount) = (
+            self.invoice,
+            self.money(self.invoice.asked_amount().cast_signed()),
+        );
         let day = self.day_or(&invoice.paid_on, invoice.history.last());
         let text = match invoice.state() {
             DuesState::Paid if self.is_receipt => {
@@ -264,4 +277,35 @@ pub async fn download<R: ClubReader>(
         .pdf()
         .map(|pdf| (paper.file_name(), pdf))
         .map_err(|error| error.to_string()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_receipt_of_a_reduced_invoice_confirms_only_what_was_paid() {
+        let invoice = DuesInvoice {
+            currency: "EUR".into(),
+            decimals: 2,
+            state: DuesState::Paid.into(),
+            amount: 12_000,
+            transferred_amount: 9_000,
+            waived_amount: 3_000,
+            cut_amount: 3_000,
+            cut_on: "2027-10-01".into(),
+            ..DuesInvoice::default()
+        };
+        let paper = Paper {
+            issuer: &Issuer::default(),
+            view: &MembershipView::default(),
+            invoice: &invoice,
+            is_receipt: true,
+        };
+        let text = format!("{:?} {:?}", paper.reduction(), paper.payment());
+        assert!(
+            text.contains("30.00") && text.contains("90.00") && !text.contains("120.00"),
+            "{text}"
+        );
+    }
 }

@@ -119,10 +119,14 @@ pub fn invoice_values(club: &Club, view: &MembershipView, invoice: &DuesInvoice)
             day = date::day(&invoice.lock_on)
         )
     });
+    let amount = match invoice.state() {
+        dctrl_proto::v1::DuesState::Paid => dues::amount(club, invoice.asked_amount()),
+        _ => dues::billed(invoice),
+    };
     Values::from([
         ("invoice", invoice.number_or_id().to_owned()),
         ("period", dues::period(invoice)),
-        ("amount", dues::billed(invoice)),
+        ("amount", amount),
         ("open", dues::amount(club, invoice.open_amount())),
         ("pay_by", date::day(&invoice.pay_by)),
         ("how_to_pay", ways.join("\n\n")),

@@ -77,11 +77,11 @@ impl Balances {
         remarks: &mut Vec<String>,
     ) -> Option<AccountOpen> {
         let amount = self.by_line.remove(&line)?;
+        let shown = money::amount(&self.terms.currency, amount);
         if !self.opened.insert(member_id.clone()) {
-            remarks.push(t!("balances-has-opening-balance-already"));
+            remarks.push(t!("balances-has-opening-balance-already", amount = shown));
             return None;
         }
-        let shown = money::amount(&self.terms.currency, amount);
         remarks.push(t!("balances-opening-balance", amount = shown));
         Some(AccountOpen {
             site_id: self.terms.site_id.clone(),

@@ -205,14 +205,31 @@ impl Directory {
     }
 
     /// The one person who has the name, the email address or the nickname of an account at a bar.
-    pub(super) fn holder(&self, row: &Row) -> Option<&Entry> {
+    pub(super) fn holder(&self, row: &Row) -> Result<Option<&Entry>, Skipped> {
         let found = [
             self.by_name.get(&name_key(&row.name)),
             self.by_alias.get(&row.mail.to_lowercase()),
             self.by_alias.get(&row.name.to_lowercase()),
         ];
-        let ids = found.into_iter().flatten().find(|ids| ids.len() == 1)?;
-        self.by_id.get(ids.first()?)
+        let ids = BTreeSet::from_iter(
+            found
+                .into_iter()
+                .flatten()
+                .filter(|ids| ids.len() == 1)
+                .flatten(),
+        );
+        match Vec::from_iter(ids.into_iter().map(|id| &self.by_id[id]))[..] {
+            [] => Ok(None),
+            [only] => Ok(Some(only)),
+            [one, other, ..] => Err((
+                Effect::Unclear,
+                t!(
+                    "move-in-account-doubtful",
+                    one = one.details.name,
+                    other = other.details.name
+                ),
+            )),
+        }
     }
 
     pub(super) fn pays_for_others(&self, id: &MemberId) -> bool {

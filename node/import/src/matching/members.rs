@@ -42,6 +42,8 @@ pub struct Importer<'c> {
     pub is_unpaid: bool,
     /// The current time, which identifies the import. 0 if the protocol version cannot undo imports.
     pub import_ms: u64,
+    /// Whether the protocol version can add a household's new members to an invoice that is issued.
+    pub adjusts_households: bool,
 }
 
 /// What the caller has found out besides the members.
@@ -148,6 +150,14 @@ fn notice(row: &Row, id: &MemberId, was: &Membership) -> Option<String> {
     })
 }
 
+/// Warns if the old system has collected dues for days that are billed here.
+fn paid_twice(row: &Row, was: &Membership) -> Option<String> {
+    let (unpaid, billed) = (Day(row.unpaid_from?), Day::parse(&was.billed_from)?);
+    let [until, from] = [unpaid.plus(-1), billed].map(|day| date::day(&day.to_string()));
+    (unpaid > billed && was.standing().runs() && was.payer_id().is_empty())
+        .then(|| t!("move-in-paid-twice", until = until, from = from))
+}
+
 /// Writes into the new details what an undo needs. Returns a remark if there is no room for it.
 fn remember(before: &Entry, now: &mut PersonalDetails, actions: &Actions) -> Option<String> {
     let mut kept = Before {
@@ -248,7 +258,8 @@ impl Importer<'_> {
             member: None,
         };
         id.clone_from(&set.member_id);
-        let notice = notice(row, id, &before.membership);
+        let notice =
+            notice(row, id, &before.membership).or_else(|| paid_twice(row, &before.membership));
         let is_idle = changed.is_empty() && actions.fobs.is_empty() && actions.balance.is_none();
         let mut entry = Entry::of(&before.membership, set.terms.clone());
         entry.membership.member_id.clone_from(id);
@@ -289,7 +300,7 @@ impl Importer<'_> {
         extras: &Extras,
     ) -> Result<(PersonalDetails, String, Entry), Skipped> {
         if row.is_account {
-            match directory.holder(row) {
+            match directory.holder(row)? {
                 Some(entry) => {
                     return Ok((PersonalDetails::default(), String::new(), entry.clone()));
                 }
@@ -355,6 +366,11 @@ impl Importer<'_> {
             && !is_plan()
         {
             unclear(&row.unclear_status, "--column standing=")
+        } else if row.lacks_subscription && self.plan.is_none() && !it.standing().runs() {
+            Err((
+                Effect::Unclear,
+                t!("move-in-no-subscription", option = "--plan"),
+            ))
         } else if !row.warning.is_empty() && row.left_on.is_none() {
             unclear(&row.warning, "--column ended=")
         } else {
@@ -396,6 +412,7 @@ impl Importer<'_> {
             only_new: id.is_none(),
             member_id: id.map_or_else(|| directory.fresh_id(&self.club.site_id), MemberId::from),
             site_id: self.club.site_id.clone(),
+            adjusts_household: self.adjusts_households && has_payer(row),
             terms,
             joined_on,
             import_ms: self.import_ms,

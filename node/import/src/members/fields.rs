@@ -141,12 +141,12 @@ pub(super) const STANDING: Field = Field::best(
     "standing membershipstatus memberstatus mitgliedsstatus status statut estado active aktiv \
      isactive email>state",
 );
-/// Any entry in these columns puts a membership in doubt.
+/// Any entry in these columns puts a membership in doubt, as does a no under "Membership enabled".
 pub(super) const ENDED: Field = Field::all(
     "ended",
     "archived suspended suspendedmember inactive deceased isdeceased deceaseddate archiviert \
      gesperrt inaktiv gekuendigt gekuendigtam gekuendigtzum kuendigung kuendigungsdatum \
-     verstorben sterbetag sterbedatum todesdatum",
+     verstorben sterbetag sterbedatum todesdatum membershipenabled",
 );
 pub(super) const MANDATE_ID: Field = Field::best(
     "mandate_id",

@@ -100,6 +100,10 @@ pub struct Row {
     pub values: Vec<FieldValue>,
     /// The first day for which they have not paid.
     pub unpaid_from: Option<Date>,
+    /// The list says that they never have to renew.
+    pub never_renews: bool,
+    /// The list says that they have an account, but no subscription.
+    pub lacks_subscription: bool,
     /// What the list says they owe, as it is written.
     pub debt: String,
     /// It is the same in the rows of one household.
@@ -222,11 +226,15 @@ fn sheet(text: String, needed: &[&[Field]], options: &Options) -> Result<Table, 
             .iter()
             .find(|it| it.header.eq_ignore_ascii_case(header))
     };
+    if find("isDisabled").and(find("balance")).is_some() {
+        return Err(SheetError::Format(t!("move-in-cents")));
+    }
     // Other programs count their members under this header, but ids hold in the whole federation.
     let has_ids = find("member_id")
         .is_some_and(|it| find("open_sats").is_some() || it.example.parse::<f64>().is_err());
     // In Wild Apricot a balance is what the member owes.
     let has_debts = find("User ID")
+        .or(find("Renewal due"))
         .and(find("Membership level"))
         .and(find("Balance"))
         .is_some();

@@ -70,9 +70,9 @@ pub(super) fn read(table: &Table, record: &Record, calendar: &Calendar, today: D
     if status == Status::Unclear {
         row.unclear_status = cell(STANDING).into();
     }
-    let mut warnings = table
-        .headed(record, ENDED)
-        .filter(|(_, cell)| !meant(cell).is_empty());
+    let mut warnings = table.headed(record, ENDED).filter(|(header, cell)| {
+        !cell.is_empty() && meant(cell).is_empty() == (key(header) == "membershipenabled")
+    });
     if let Some((header, cell)) = warnings.next() {
         row.warning = format!("{header}: {cell}");
     }
@@ -122,7 +122,7 @@ fn read_household_and_debt<'a>(row: &mut Row, cell: &dyn Fn(Field) -> &'a str) {
         &key(&row.plan),
         "withoutsubscriptions ohneabonnement sansabonnement sinsuscripciones",
     ) {
-        row.unclear_status.clone_from(&row.plan);
+        (row.plan, row.lacks_subscription) = (String::new(), true);
     }
 }
 
@@ -169,7 +169,8 @@ fn days<'a>(
         row.left_on = day(LEFT_ON, Calendar::day);
     }
     row.unpaid_from = day(PAID_UNTIL, Calendar::day).and_then(|day| day.tomorrow().ok());
-    if row.unpaid_from.is_none() && key(cell(RENEWAL_DUE)) != "never" {
+    row.never_renews = key(cell(RENEWAL_DUE)) == "never";
+    if row.unpaid_from.is_none() && !row.never_renews {
         row.unpaid_from = day(RENEWAL_DUE, Calendar::day);
     }
     row.mandate_signed_on = day(MANDATE_SIGNED_ON, Calendar::past_day);

@@ -15,6 +15,7 @@ pub(crate) struct Lab {
     pub(crate) billed_from: Option<String>,
     pub(crate) columns: Vec<(String, String)>,
     pub(crate) imports: u64,
+    pub(crate) has_no_default_plan: bool,
 }
 
 fn club() -> Club {
@@ -66,9 +67,10 @@ impl Lab {
         extras.free_ids.retain(|id| id.starts_with("new"));
         let importer = Importer {
             is_unpaid: false,
+            adjusts_households: true,
             club: &club,
             today,
-            plan: Some("full".into()),
+            plan: (!self.has_no_default_plan).then(|| "full".into()),
             billed_from: self.billed_from.clone(),
             import_ms: 1_000 + self.imports,
         };
@@ -143,6 +145,7 @@ impl Lab {
         let one = view.membership.get_or_insert_default();
         if !one.standing().runs() {
             one.joined_on = set.joined_on.max("1900-01-01".into());
+            one.billed_from = set.billed_from;
             one.set_standing(Standing::Active);
         }
         (one.member_id, one.terms, view.details) = (set.member_id, set.terms, details);

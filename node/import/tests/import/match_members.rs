@@ -36,6 +36,7 @@ fn plan_import(list: &str, present: &[MembershipView]) -> Vec<(Outcome, Option<P
     )
     .unwrap();
     Importer {
+        adjusts_households: true,
         is_unpaid: false,
         club: &club,
         today,

@@ -14,7 +14,11 @@ fn balances(lab: &Lab) -> Vec<(&str, i64)> {
 
 /// Each new member's line, who pays, and the first day that is billed.
 fn billing(list: &str) -> Vec<String> {
-    let all = Lab::default().plan(list).into_iter();
+    let lab = Lab {
+        has_no_default_plan: true,
+        ..Lab::default()
+    };
+    let all = lab.plan(list).into_iter();
     Vec::from_iter(all.filter_map(|(outcome, actions)| {
         let set = actions.member?.set;
         let terms = set.terms?;
@@ -136,6 +140,7 @@ fn one_page_of_a_longer_list_and_other_json_are_refused() {
             r#"{"count": 40, "users": [{"isDisabled": false}]}"#,
             "only 1 of 40",
         ),
+        ("name,balance,isDisabled\nAda,1250,false\n", "in cents"),
         (r#"[{"a": 1}]"#, "not the right list"),
         (r#"{"users": ["#, "EOF"),
     ] {
@@ -144,4 +149,36 @@ fn one_page_of_a_longer_list_and_other_json_are_refused() {
             .to_string();
         assert!(error.contains(cause), "{error}");
     }
+}
+
+#[test]
+fn a_bundle_stays_one_household_however_it_is_named_and_however_often_it_is_imported() {
+    let list = |until: &str| {
+        format!(
+            "First name,Last name,Email,Balance,Membership level,Renewal due,Member bundle ID or email,Member role\n\
+         Pat,Lee,pat@example.org,-30.00,full,{until},77,Bundle administrator\n\
+         Kid,Roe,,0.00,full,,PAT@example.org,Bundle member\n"
+        )
+    };
+    let first = list("01 Dec 2026");
+    assert_eq!(billing(&first), ["2 full 2026-12-01", "3 lab-1 2026-12-01"]);
+    let mut lab = Lab::default();
+    assert!(lab.import(&first)[0].reason.contains("advance payment"));
+    assert!(lab.accounts.is_empty());
+    assert_eq!(effects(&lab.import(&first)), [Effect::Nothing; 2]);
+    let renewed = lab.import(&list("01 Dec 2027"));
+    assert_eq!(effects(&renewed), [Effect::Unclear, Effect::Nothing]);
+    assert!(renewed[0].reason.contains("is billed here from"));
+}
+
+#[test]
+fn doubtful_rows_wait_for_a_decision() {
+    let mut lab = Lab::with("Name,Email\nAda,ada@example.org\nBo,bo@example.org\n");
+    let account = r#"{"users": [{"name": "Ada", "email": "bo@example.org", "balance": 100, "isDisabled": false}]}"#;
+    assert_eq!(effects(&lab.import(account)), [Effect::Unclear]);
+    let list = "Name,Membership enabled\nCy,Yes\nDi,No\n";
+    assert_eq!(effects(&lab.import(list)), [Effect::Add, Effect::Unclear]);
+    let list = "Name,Subscription\nEd,Without subscriptions\n";
+    assert!(billing(list).is_empty());
+    assert_eq!(effects(&lab.import(list)), [Effect::Add]);
 }

@@ -8,6 +8,8 @@ mod plan;
 pub(crate) mod preview;
 mod price;
 
+pub(crate) use plan::join as join_household;
+
 use dctrl_proto::calendar::Day;
 use dctrl_proto::membership::NOTICE_DAYS;
 use dctrl_proto::v1::{Club, Days, MemberEvent, MemberId, Membership, Refusal};
@@ -81,7 +83,7 @@ pub(crate) fn count(scope: &mut Scope<'_>, member_id: &MemberId, by_id: &MemberI
 }
 
 /// A running membership that no contract holds, with its club and today's date there.
-fn changeable(
+pub(crate) fn changeable(
     view: &View<'_>,
     member_id: &MemberId,
     by_id: &MemberId,

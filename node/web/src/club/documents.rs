@@ -22,7 +22,7 @@ use crate::{
     admin::{Admin, fresh_id, parts},
     common::{
         current_user::{CurrentUser, Visitor},
-        error::{ErrorPage, changed_meanwhile, not_found},
+        error::{ErrorPage, changed_meanwhile, invalid, not_found},
         posted_form::PostedForm,
         query::QueryParams,
     },
@@ -273,6 +273,13 @@ async fn save(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
     )?;
     // Text that is pasted from a PDF or a word processor has page and line breaks of these kinds.
     set.text = set.text.replace(['\u{b}', '\u{c}'], "\n");
+    if let Some(gap) = set
+        .text
+        .lines()
+        .find(|line| line.trim_end().ends_with(": …"))
+    {
+        return Err(invalid(t!("legal-gap", line = gap.trim())));
+    }
     if set.id.is_empty() {
         set.id = fresh_id(&set.title, |id| {
             find(id).is_some() || ClubDocument::NOTICES.contains(&id)

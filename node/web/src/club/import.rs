@@ -130,6 +130,7 @@ async fn rows(admin: &Admin, bytes: &[u8], params: &QueryParams) -> Result<Revie
         plan: chosen("plan"),
         billed_from: chosen("billed_from"),
         is_unpaid: params.text(PAID) == "no",
+        adjusts_households: admin.has_dated_changes().await?,
         import_ms: if can_undo { now_ms() } else { 0 },
     };
     let planned = importer.plan(&list.rows, &present, extras);
@@ -200,18 +201,24 @@ impl Review {
     }
 
     /// The totals, next to the question what has been paid in the old system.
-    fn summary(&self, params: &QueryParams) -> Markup {
-        let answers = [
-            ("yes".to_owned(), t!("move-in-paid-yes")),
-            ("no".to_owned(), t!("move-in-paid-no")),
-        ];
+    fn summary(&self, admin: &Admin) -> Markup {
+        let params = &admin.params;
+        let in_use = match params.text(PAID) {
+            _ if self.needs_answer(params) || !params.text("billed_from").is_empty() => "",
+            "no" => "no",
+            _ => "yes",
+        };
+        // The answers are links, so that nobody can choose one and import without it.
         let question = html! {
+            @if self.needs_answer(params) { p class="note" { (t!("move-in-answer-first")) } }
+            p { (t!("move-in-paid")) }
+            @for (answer, label) in [("yes", t!("move-in-paid-yes")), ("no", t!("move-in-paid-no"))] { p {
+                @if answer == in_use { strong { "✓ " (label) } } @else { (parts::link(&label, &admin.link(&[(PAID, answer), ("billed_from", "")]))) }
+            } }
             form method="get" {
-                @for (name, value) in params.pairs().filter(|(name, _)| ![PAID, "billed_from"].contains(name)) { (form::hidden(name, value)) }
-                @if self.needs_answer(params) { p class="note" { (t!("move-in-answer-first")) } }
-                label { (t!("move-in-paid")) (forms::select(PAID, &answers, params.text(PAID), false, true)) }
+                @for (name, value) in params.pairs().filter(|(name, _)| *name != "billed_from") { (form::hidden(name, value)) }
                 (form::day(&t!("import-first-day-to-bill"), "billed_from", params.text("billed_from")))
-                div class="acts" { button.act.second[!self.needs_answer(params)] { (t!("move-in-answer")) } }
+                div class="acts" { button class="act second" { (t!("move-in-answer")) } }
             }
         };
         html! {
@@ -269,7 +276,7 @@ async fn review(admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorP
     let content = html! {
         @match &read {
             Err(refusal) => p class="fault" role="alert" { (dctrl_ui::text::refusal(refusal)) },
-            Ok(review) => (review.summary(params)),
+            Ok(review) => (review.summary(&admin)),
         }
         @if count_of("problem") > 0 {
             p class="fault" { (t!("import-rows-cannot-be-imported", count = count_of("problem"))) }

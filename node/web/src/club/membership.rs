@@ -67,7 +67,7 @@ pub(crate) fn terms(
             p class="notice" { (price_notice(club, plan, membership)) }
         }
         dl {
-            dt { (t!("partner-terms")) } dd { (names.in_sentence(&dues::terms(club, membership))) }
+            dt { (t!("common-plan")) } dd { (names.in_sentence(&dues::terms(club, membership))) }
             @if !membership.joined_on.is_empty() { dt { (t!("membership-since")) } dd { (date::day(&membership.joined_on)) } }
             @if !membership.last_on.is_empty() { dt { (t!("membership-last-day")) } dd { (date::day(&membership.last_on)) } }
             @if !membership.groups().is_empty() { dt { (t!("membership-groups")) } dd { (membership.groups().join(", ")) } }

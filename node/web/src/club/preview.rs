@@ -161,7 +161,7 @@ pub(super) async fn invoices(
                         @if it.rebate_amount > 0 { " " (t!("change-less", amount = dues::amount(club, it.rebate_amount))) }
                     }
                 }
-                b { (dues::billed(it)) }
+                b { (dues::amount(club, it.asked_amount())) }
             }
         } }
     })

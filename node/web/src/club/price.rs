@@ -85,6 +85,8 @@ async fn checked(
     }
     let content = html! {
         p { strong { (dues::plan(club, &plan)) } }
+        @let [old, new] = [admin.today(), from].map(|day| plan.prices_on(day).1);
+        @if old + new > 0 { p { (t!("price-household", now = admin.money(new), before = admin.money(old))) } }
         p { (t!("price-members-get-email", count = alike.values().sum::<usize>() - unreached.len())) }
         p class="note" { (membership::price_notice(club, &plan, &Membership::default())) }
         @if !unreached.is_empty() { p { (t!("price-unreached", names = unreached.join(", "))) } }

@@ -38,6 +38,17 @@ fn is_member_on(one: &Membership, day: &str) -> bool {
 }
 
 impl Rules {
+    /// Those that are in use, for the printed list.
+    fn in_words(&self) -> String {
+        let all = [
+            (self.age > 0).then(|| format!("{}: {}", t!("voters-age"), self.age)),
+            (self.months > 0).then(|| format!("{}: {}", t!("voters-months"), self.months)),
+            self.needs_payment.then(|| t!("voters-rule-paid")),
+            self.needs_no_pause.then(|| t!("voters-rule-active")),
+        ];
+        Vec::from_iter(all.into_iter().flatten()).join(" · ")
+    }
+
     /// `None` for somebody who is no member on that day, and otherwise why they have no vote.
     fn judge(&self, club: &Club, people: &People, person: &Person) -> Option<Result<(), String>> {
         let (one, day) = (person.view.membership.as_ref()?, self.day.to_string());
@@ -104,6 +115,15 @@ async fn page(admin: Admin) -> Result<Response, ErrorPage> {
         }
     }
     let day = rules.day.to_string();
+    let ageless = voters
+        .iter()
+        .filter(|it| {
+            it.view
+                .details
+                .as_ref()
+                .is_none_or(|it| it.born_on.is_empty())
+        })
+        .count();
     let content = html! {
         section class="unprinted" { form method="get" {
             div class="choices" {
@@ -115,7 +135,8 @@ async fn page(admin: Admin) -> Result<Response, ErrorPage> {
             (form::switch(&t!("voters-only-active"), "active", rules.needs_no_pause))
             div class="acts" { button class="act second" { (t!("voters-update")) } }
         } }
-        section { table class="signatures" {
+        @if rules.age > 0 && ageless > 0 { p class="note unprinted" { (t!("voters-ageless", count = ageless)) } }
+        section { p class="quiet" { (rules.in_words()) } table class="signatures" {
             thead { tr { th scope="col" { (t!("voters-number")) } th scope="col" { (t!("common-name")) } th scope="col" { (t!("voters-signature")) } } }
             tbody { @for (at, person) in voters.iter().enumerate() {
                 tr { td { (at + 1) } td { (person.name) @if let Some(it) = &person.view.details { small { (it.number) } } } td {} }

@@ -5,7 +5,7 @@ use dctrl_ledger::query::EmailContext;
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::{MailKind, MemberId, PersonalDetails};
 use dctrl_ui::{
-    features::{membership, names::Names},
+    features::{dues, membership, names::Names},
     format::date,
     t,
 };
@@ -51,6 +51,16 @@ pub(super) fn told(matter: &EmailContext, other_name: Option<String>) -> (String
                 let eve = Day::parse(&it.from_on).unwrap_or_default().plus(-1);
                 let day = date::day(&days.to_on.max(eve.to_string()));
                 text = format!("{text} {}", t!("change-objection", day = day));
+            }
+            for invoice in matter.view.payable().filter(|it| !it.cut_on.is_empty()) {
+                let (period, amount) = (
+                    dues::period(invoice),
+                    dues::amount(club, invoice.open_amount()),
+                );
+                text = format!(
+                    "{text} {}",
+                    t!("change-left-to-pay", period = period, amount = amount)
+                );
             }
             own_page(text)
         }

@@ -216,6 +216,9 @@ fn with_fields_and_waiver() -> (Federation, Browser) {
         ],
     );
     snapshot!("admin_documents", admin);
+    admin
+        .submit_near("Legal notice", "Publish", &[])
+        .assert_shows("Fill in or remove this gap first");
     mailbox.take("carla@example.org", "please accept a document");
     admin
         .open("/desk/settings")
@@ -253,6 +256,8 @@ fn child_applies(federation: &Federation) -> Browser {
         .open(mailbox.take("nina@example.org", "confirm").link("/apply/"))
         .submit("Send my application", &[])
         .assert_shows("Waiting list");
+    let email = mailbox.take("max@example.org", "news about your membership");
+    assert!(email.to_string().contains("waiting list"), "{email}");
     phone
 }
 
@@ -328,10 +333,7 @@ fn a_club_moves_in_and_never_meets_the_words_of_a_federation() {
         )
         .assert_shows("Please answer before you import");
     admin
-        .submit(
-            "Use this answer",
-            &[("Have the new members", "No, bill the current one too")],
-        )
+        .follow("No, bill the current one too")
         .submit("Import 1 member", &[]);
     federation
         .operator()

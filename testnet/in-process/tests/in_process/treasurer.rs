@@ -305,7 +305,7 @@ fn the_first_day_to_bill_holds_for_a_list_without_days_of_joining() {
     admin
         .open("/desk/import")
         .upload("Upload and check", &[], "list.csv", list)
-        .submit("Use this answer", &[("Or bill from this day", &first)])
+        .submit("Use this day", &[("Or bill from this day", &first)])
         .submit("Import 1 member", &[])
         .assert_shows("Imported 1 member.");
     let shown = federation.operator().json("dues show alpha-1");

@@ -81,6 +81,9 @@ voters-age = Mindestalter
 voters-months = Mindestdauer in Monaten
 voters-only-paid = Ohne Mitglieder mit einer offenen Rechnung, die vor diesem Tag fällig ist
 voters-only-active = Ohne ruhende Mitgliedschaften
+voters-rule-paid = Keine Beitragsrückstände
+voters-rule-active = Keine ruhenden Mitgliedschaften
+voters-ageless = Stimmberechtigte ohne Geburtsdatum, die als alt genug gelten: { $count }
 voters-update = Liste aktualisieren
 voters-print = Drucken
 voters-number = Nr.
@@ -134,6 +137,7 @@ legal-privacy-outline = Verantwortlich für deine Daten ist { $club }. Kontakt: 
     Du kannst deine Daten auf deiner Seite einsehen, berichtigen und herunterladen, Löschung oder Einschränkung verlangen, widersprechen und dich bei der Datenschutzbehörde beschweren.
 legal-outline-note = Diese Gliederung ist ein Anfang und keine Rechtsberatung. Fülle die Lücken und prüfe, was bei euch vorgeschrieben ist.
 legal-not-published = Noch nicht veröffentlicht
+legal-gap = Diese Lücke bitte zuerst ausfüllen oder entfernen: „{ $line }“
 legal-write = Verfassen
 legal-publish = Veröffentlichen
 legal-add = Dokument hinzufügen

@@ -81,6 +81,9 @@ voters-age = Minimum age
 voters-months = Minimum months of membership
 voters-only-paid = Leave out those with an unpaid invoice that is due before that day
 voters-only-active = Leave out paused memberships
+voters-rule-paid = No overdue dues
+voters-rule-active = No paused memberships
+voters-ageless = Voters without a date of birth, who count as old enough: { $count }
 voters-update = Update the list
 voters-print = Print
 voters-number = No.
@@ -134,6 +137,7 @@ legal-privacy-outline = { $club } is responsible for your data. Contact: …
     You can see, correct and download your data on your page, ask us to erase it or restrict its use, object, and complain to the data protection authority.
 legal-outline-note = This outline is a start, not legal advice. Fill in its gaps, and check what your country requires.
 legal-not-published = Not published yet
+legal-gap = Fill in or remove this gap first: “{ $line }”
 legal-write = Write
 legal-publish = Publish
 legal-add = Add a document

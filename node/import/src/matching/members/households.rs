@@ -1,6 +1,9 @@
 //! Finds the households in a list, so that each is billed once.
 
-use std::{borrow::Cow, collections::BTreeMap};
+use std::{
+    borrow::Cow,
+    collections::{BTreeMap, BTreeSet},
+};
 
 use dctrl_proto::calendar::Day;
 
@@ -42,9 +45,31 @@ pub(super) fn with_payers(
     is_new: impl Fn(&Row) -> bool,
 ) -> Vec<Cow<'_, Row>> {
     let mut households = BTreeMap::<String, Vec<usize>>::new();
+    // A household can also be named by the email address of one of its members.
+    let named = BTreeSet::from_iter(
+        rows.iter()
+            .map(|row| &row.household)
+            .filter(|it| it.contains('@')),
+    );
+    let mut by_mail = BTreeMap::new();
+    for (at, row) in rows.iter().enumerate() {
+        let mail = row.mail.to_lowercase();
+        if named.contains(&mail) {
+            by_mail.entry(mail).or_insert(at);
+        }
+    }
     for (at, row) in rows.iter().enumerate() {
         let is_free = row.payer.is_empty() && row.id.is_empty() && !row.is_gone(today);
-        if let Some(mark) = mark(row).filter(|_| is_free) {
+        let is_named = by_mail.get(&row.mail.to_lowercase()) == Some(&at);
+        let head = by_mail
+            .get(&row.household)
+            .map(|at| &rows[*at])
+            .or(is_named.then_some(row));
+        let mark = match head {
+            Some(head) if head.household.is_empty() => Some(head.mail.to_lowercase()),
+            _ => mark(head.unwrap_or(row)),
+        };
+        if let Some(mark) = mark.filter(|_| is_free) {
             households.entry(mark).or_default().push(at);
         }
     }

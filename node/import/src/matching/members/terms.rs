@@ -55,8 +55,13 @@ impl Importer<'_> {
         if let Some(terms) = set.terms.as_mut().filter(|_| needs_day) {
             terms.renews_on.clone_from(&set.billed_from);
         }
-        if !row.debt.is_empty() {
+        if row.debt.contains(['-', '−', '(']) {
+            remarks.push(t!("move-in-prepaid", amount = shown(&row.debt)));
+        } else if !row.debt.is_empty() {
             remarks.push(t!("move-in-debt", amount = shown(&row.debt)));
+        }
+        if row.never_renews && plan.is_some_and(|it| it.amount > 0) {
+            remarks.push(t!("move-in-never-renews"));
         }
         // Nothing is billed before the day of joining, and who joins on the first day that is
         // billed would count as a newcomer.
@@ -115,7 +120,11 @@ impl Importer<'_> {
                     .find(|plan| [folded(&plan.id), folded(&plan.name)].contains(&folded(named)))
             });
             let plan = plan.ok_or_else(|| t!("members-club-has-no-plan", name = shown(named)))?;
-            (terms.plan_id, terms.payer_id) = (plan.id.clone(), MemberId::NONE);
+            // Lists give every member of a household its plan.
+            let payer = directory.named(&terms.payer_id);
+            if !row.payer.is_empty() || payer.is_none_or(|it| it.membership.plan_id() != plan.id) {
+                (terms.plan_id, terms.payer_id) = (plan.id.clone(), MemberId::NONE);
+            }
         }
         Ok(terms)
     }

@@ -62,7 +62,7 @@ fn require_possible(
 }
 
 /// Has a household's invoices cover its new member, whose rebate goes with them.
-fn join(scope: &mut Scope<'_>, id: &MemberId, from: Day, by_id: &MemberId) {
+pub(crate) fn join(scope: &mut Scope<'_>, id: &MemberId, from: Day, by_id: &MemberId) {
     let mut member = File::of(scope, id).membership;
     let rebate = std::mem::take(&mut member.rebate_amount);
     clubs::keep(scope, &member);
@@ -74,14 +74,14 @@ fn join(scope: &mut Scope<'_>, id: &MemberId, from: Day, by_id: &MemberId) {
         super::allow_objection(&mut payer.membership, first, payer.today);
     }
     rebilling::for_household(scope, payer, first);
-    history::record(
-        scope,
-        MemberEvent {
-            from_on: from.to_string(),
-            other_member_id: id.clone(),
-            ..MemberEvent::new("pays-for", member.payer_id(), by_id)
-        },
-    );
+    let event = MemberEvent {
+        from_on: from.to_string(),
+        other_member_id: id.clone(),
+        ..MemberEvent::new("pays-for", member.payer_id(), by_id)
+    };
+    // An imported household is no news to its payer.
+    let is_imported = member.last_import.is_some_and(|it| it.is_added);
+    crate::jobs::email::quietly(scope, is_imported, |scope| history::record(scope, event));
     dues::review(scope, member.payer_id());
 }
 

@@ -107,6 +107,7 @@ fn cancel_invoices(scope: &mut Scope<'_>, file: &mut File, first: Day) {
         .take_while(|it| it.carried_amount == 0)
         .map(|it| it.transferred_amount)
         .sum();
+    file.is_undoing = true;
     money::reopen(scope, file, Way::Bank, paid);
     file.membership.credit_amount += paid;
     for mut invoice in std::mem::take(&mut file.open) {

@@ -306,3 +306,11 @@ fn an_applicant_keeps_their_place_on_the_waiting_list_until_they_are_accepted() 
     club.enrol("alice", json!({"terms": {"plan_id": "year"}}));
     assert!(!club.record("alice").is_waiting);
 }
+
+#[test]
+fn lifting_a_suspension_that_does_not_exist_adds_nothing_to_the_history() {
+    let mut club = club();
+    let before = history(&club, "bob");
+    club.does(OPERATOR, "member.suspend", of_bob(json!({"lift": true})));
+    assert_eq!(history(&club, "bob"), before);
+}

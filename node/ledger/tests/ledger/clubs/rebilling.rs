@@ -184,3 +184,17 @@ fn days_that_the_club_has_waived_are_not_billed_anew() {
     club.sleep_to("2027-02-01", 9);
     assert_eq!(club.charged("bob"), 0);
 }
+
+#[test]
+fn a_new_member_of_a_household_is_billed_from_their_first_day_until_the_import_is_undone() {
+    let mut club = paid_year();
+    let terms = json!({"terms": {"payer_id": "bob"}, "adjusts_household": true, "import_ms": 7});
+    club.enrol("ida", terms);
+    assert_eq!(club.charged("bob"), 351 * 110);
+    club.does(
+        OPERATOR,
+        "membership.end",
+        json!({"member_id": "ida", "mistake": true}),
+    );
+    assert_eq!(club.charged("bob"), 351 * 100);
+}

@@ -110,7 +110,7 @@ async fn card(admin: &Admin, person: &Person) -> Result<Markup, Refusal> {
         .view
         .membership
         .iter()
-        .any(|it| it.site_id == admin.site_id);
+        .any(|it| it.site_id == admin.site_id && !it.is_merged());
     if !is_ours || !admin.can(Permission::Read) || !admin.keeps_books().await? {
         return Ok(html! {});
     }

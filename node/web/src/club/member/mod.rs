@@ -201,9 +201,14 @@ async fn notices(admin: &Admin, profile: &Profile) -> Result<Markup, Refusal> {
 }
 
 fn erase(admin: &Admin, person: &Person) -> Markup {
+    let one = person.view.membership.clone().unwrap_or_default();
+    let mut warning = vec![t!("member-this-erases-details-name", name = person.name)];
+    warning.extend((one.invoices > 0).then(|| t!("member-erase-save-invoices")));
+    let owed = one.rebate_amount + one.credit_amount;
+    warning.extend((owed > 0).then(|| t!("member-erase-is-owed", amount = admin.money(owed))));
     admin
         .form::<PersonErase>(json!({"member_id": person.id}))
-        .grave(t!("member-this-erases-details-name", name = person.name))
+        .grave(warning.join(" "))
         .titled()
 }
 

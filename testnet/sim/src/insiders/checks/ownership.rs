@@ -133,7 +133,9 @@ pub(super) fn table(key: &[u8]) -> &str {
 /// Whether a key names one of a side's ids. A time at its start is skipped, since it could spell one.
 fn names(side: Side, key: &[u8]) -> bool {
     let rest = key.get(table(key).len() + 1..).unwrap_or_default();
-    if lists(FREELY_NAMED, key) {
+    // A club names its own categories of income and expense.
+    let is_category = table(key) == "site-balance" && key.windows(7).any(|part| part == b":other:");
+    if is_category || lists(FREELY_NAMED, key) {
         return rest
             .split(|byte| *byte == b'/')
             .take(1)

@@ -84,6 +84,7 @@ pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), F
         plan: args.plan,
         billed_from: args.billed_from,
         is_unpaid: args.unpaid,
+        adjusts_households: Change::DatedChanges.is_in(context.protocol_version().await?),
         import_ms: if can_undo { now_ms() } else { 0 },
     };
     let planned = importer.plan(&list.rows, &present, extras);

@@ -279,6 +279,9 @@ async fn enrol(context: &mut Context, args: EnrolArgs) -> Result<(), Failure> {
         );
     }
     let set = MembershipSet {
+        adjusts_household: !payer_id.is_empty()
+            && dctrl_proto::protocol_version::Change::DatedChanges
+                .is_in(context.protocol_version().await?),
         details,
         member_id,
         site_id: args.site_id,

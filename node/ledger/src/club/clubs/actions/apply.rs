@@ -77,13 +77,21 @@ pub(super) fn carry_out(scope: &mut Scope<'_>, mut membership: Membership) {
         let (id, site_id) = (&membership.member_id, membership.site_id.clone());
         membership.applied_ms = scope.time_ms();
         membership.is_waiting = clubs::page(scope, &site_id).is_full;
-        history::record(
-            scope,
-            MemberEvent {
-                site_id,
-                ..MemberEvent::new("applied", id, id)
-            },
-        );
+        // An application can be withdrawn and sent again any number of times.
+        let emails = PerDay::new(id, "waiting", 2);
+        let is_told = membership.is_waiting && emails.allows(&scope.view());
+        if is_told {
+            emails.count(scope);
+        }
+        for kind in ["applied"].into_iter().chain(is_told.then_some("waiting")) {
+            history::record(
+                scope,
+                MemberEvent {
+                    site_id: site_id.clone(),
+                    ..MemberEvent::new(kind, id, id)
+                },
+            );
+        }
     }
     dues::status::enter(
         scope,

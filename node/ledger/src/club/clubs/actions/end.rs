@@ -112,6 +112,10 @@ fn require_unused(state: &dyn StateRead, membership: &Membership) -> Result<(), 
 /// Ends a membership as if it had never begun.
 fn strike(scope: &mut Scope<'_>, membership: Membership) {
     let cause = "It was imported by mistake.";
+    let (payer_id, first) = (
+        membership.payer_id().clone(),
+        Day::parse(&membership.billed_from),
+    );
     let mut file = File::open(scope, membership);
     for mut invoice in std::mem::take(&mut file.open) {
         money::waive(scope, &mut invoice, cause);
@@ -122,6 +126,19 @@ fn strike(scope: &mut Scope<'_>, membership: Membership) {
     file.membership.joined_on.clear();
     file.membership.last_import = None;
     file.close(scope);
+    if let (Some(first), Ok(payer)) = (first, club_records::membership(scope, &payer_id))
+        && payer.rebill_before > first.to_string()
+    {
+        // A payer who came with the same import is about to be removed too.
+        email::quietly(
+            scope,
+            payer.last_import.is_some_and(|it| it.is_added),
+            |scope| {
+                dues::rebilling::for_household(scope, File::of(scope, &payer_id), first);
+                dues::review(scope, &payer_id);
+            },
+        );
+    }
 }
 
 fn require_last_day(

@@ -32,6 +32,8 @@ pub(crate) struct Enrolment {
     details: Option<SealedDetails>,
     /// Where a membership begins.
     at_site: Option<SiteMember>,
+    /// The day from which a payer's invoices have to be adjusted.
+    household_from: Option<Day>,
 }
 
 /// Refuses to bill somebody who belongs elsewhere and has not asked for it.
@@ -107,6 +109,24 @@ fn needs_consent(view: &View<'_>, caller: &Caller, club: &Club, set: &Membership
     }
 }
 
+/// A new member's first day, if their payer has been billed for it and they add to the price.
+fn household_from(
+    view: &View<'_>,
+    caller: &Caller,
+    club: &Club,
+    member: &Membership,
+) -> Result<Option<Day>, Refusal> {
+    let first = dues::day(&member.next_on);
+    let is_affected = club_records::membership(view.state, member.payer_id()).is_ok_and(|payer| {
+        let plan = club.plan(&payer.terms_on(first).plan_id);
+        dues::day(&payer.next_on) > first && plan.is_some_and(|it| it.prices_on(first).1 > 0)
+    });
+    if is_affected {
+        changes::changeable(view, member.payer_id(), caller.member_id()?)?;
+    }
+    Ok(is_affected.then_some(first))
+}
+
 /// Lets a membership begin.
 pub(in crate::club::clubs) fn begin(
     set: &MembershipSet,
@@ -177,8 +197,12 @@ impl Action for MembershipSet {
         if self.details.is_some() {
             persons::require_no_peer(state, caller, &self.member_id)?;
         }
-        let enrolment = without_details.with_details(state, &club, self)?;
+        let mut enrolment = without_details.with_details(state, &club, self)?;
         if !needs_consent(view, caller, &club, self) {
+            if self.adjusts_household && enrolment.at_site.is_some() {
+                enrolment.household_from =
+                    household_from(view, caller, &club, &enrolment.membership)?;
+            }
             return Ok(Plan::Enrol(Box::new(enrolment)));
         }
         let offer = Offer {
@@ -201,7 +225,14 @@ impl Action for MembershipSet {
                 {
                     persons::addresses::follow(scope, caller, &self.member_id, details);
                 }
-                enrolment.carry_out(scope, &caller.signing_member().id);
+                let (by_id, household_from) =
+                    (&caller.signing_member().id, enrolment.household_from);
+                let payer_id = enrolment.membership.payer_id().clone();
+                enrolment.carry_out(scope, by_id);
+                if let Some(from) = household_from {
+                    changes::count(scope, &payer_id, by_id);
+                    changes::join_household(scope, &self.member_id, from, by_id);
+                }
                 self.member_id.into()
             }
         }
@@ -267,6 +298,7 @@ fn plan_membership(
         membership,
         details: None,
         at_site,
+        household_from: None,
     })
 }
 

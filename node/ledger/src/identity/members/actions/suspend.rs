@@ -1,7 +1,6 @@
 //! `member.suspend`: a member's home site suspends or reinstates them.
 
 use dctrl_proto::action::Payload;
-use dctrl_proto::consent::Pending;
 use dctrl_proto::v1::{MemberEvent, MemberStatus, MemberSuspend, Refusal};
 
 use super::set::require_alone;
@@ -39,8 +38,10 @@ impl Action for MemberSuspend {
     }
 
     fn execute(self, change: Update, scope: &mut Scope<'_>, caller: &Caller) -> String {
+        let status = |scope: &Scope<'_>| members::find(scope, &self.member_id).map(|it| it.status);
+        let before = status(scope);
         let subject = change.carry_out(scope, caller);
-        if Pending::of(&subject).is_none() {
+        if status(scope) != before {
             let kind = if self.lift { "reinstated" } else { "suspended" };
             members::record_change(
                 scope,
