@@ -77,21 +77,13 @@ pub(super) fn carry_out(scope: &mut Scope<'_>, mut membership: Membership) {
         let (id, site_id) = (&membership.member_id, membership.site_id.clone());
         membership.applied_ms = scope.time_ms();
         membership.is_waiting = clubs::page(scope, &site_id).is_full;
-        // An application can be withdrawn and sent again any number of times.
-        let emails = PerDay::new(id, "waiting", 2);
-        let is_told = membership.is_waiting && emails.allows(&scope.view());
-        if is_told {
-            emails.count(scope);
-        }
-        for kind in ["applied"].into_iter().chain(is_told.then_some("waiting")) {
-            history::record(
-                scope,
-                MemberEvent {
-                    site_id: site_id.clone(),
-                    ..MemberEvent::new(kind, id, id)
-                },
-            );
-        }
+        history::record(
+            scope,
+            MemberEvent {
+                site_id,
+                ..MemberEvent::new("applied", id, id)
+            },
+        );
     }
     dues::status::enter(
         scope,
@@ -107,6 +99,18 @@ pub(super) fn carry_out(scope: &mut Scope<'_>, mut membership: Membership) {
             clubs::applied_for(&membership.member_id),
             &clubs::price(&club, membership.plan_id()),
         );
+    }
+}
+
+/// Tells a new applicant that the club is full. There is a limit, because an application can be
+/// withdrawn and sent again.
+pub(super) fn tell_if_waiting(scope: &mut Scope<'_>, id: &MemberId) {
+    let emails = PerDay::new(id, "waiting", 2);
+    let is_waiting = club_records::membership(scope, id)
+        .is_ok_and(|it| it.is_waiting && it.applied_ms == scope.time_ms());
+    if is_waiting && emails.allows(&scope.view()) {
+        emails.count(scope);
+        history::record(scope, MemberEvent::new("waiting", id, id));
     }
 }
 
@@ -146,6 +150,7 @@ impl Action for MembershipApply {
             }
         }
         carry_out(scope, membership);
+        tell_if_waiting(scope, &id);
         let emails = PerDay::new(&id, "application", 2);
         if scope.has(Change::MemberRecords) && emails.allows(&scope.view()) {
             emails.count(scope);

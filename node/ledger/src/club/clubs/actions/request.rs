@@ -124,6 +124,7 @@ impl Action for MembershipRequest {
         persons::keep_sealed(scope, &id, details, None);
         // Only the club's custodian has signed for this address.
         persons::addresses::record(scope, &id, Some(&self.site_id));
+        apply::tell_if_waiting(scope, &id);
         officers::application(scope, &self.site_id, &id);
         id.into()
     }
