@@ -179,10 +179,11 @@ impl DuesInvoice {
     /// Its amount without what was waived or taken off. Once it is paid, that is what was received.
     #[must_use]
     pub fn asked_amount(&self) -> u64 {
-        let waived = match self.takes_bitcoin() {
-            true => u128::from(self.waived_sats) * u128::from(self.amount) / u128::from(self.sats),
-            false => self.waived_amount.into(),
-        };
+        if !self.takes_bitcoin() {
+            return self.amount.saturating_sub(self.waived_amount);
+        }
+        let [waived, all] = [self.waived_sats, self.sats].map(u128::from);
+        let waived = (waived * u128::from(self.amount) + all / 2) / all;
         self.amount
             .saturating_sub(u64::try_from(waived).unwrap_or(u64::MAX))
     }

@@ -11,11 +11,12 @@ use super::{
 use crate::{demo::club::Club, story::Story};
 
 /// Each page by its name, the links that lead there from the page before, and some of its words.
-const PAGES: [(&str, &[&str], &str); 38] = [
+const PAGES: [(&str, &[&str], &str); 39] = [
     ("overview", &[], "Income"),
     ("members", &["Members"], "Ben Okafor"),
     ("member", &["Alice Adeyemi"], "Signing in"),
     ("plan", &["Change plan"], "Show the effect"),
+    ("pause", &["Members", "Alice Adeyemi", "Pause"], "First day"),
     ("import", &["Members", "Import"], "Member list"),
     ("email", &["Email"], "Write news"),
     ("outbox", &["Outbox"], "No email has failed"),
@@ -86,6 +87,12 @@ pub(super) async fn go(club: &Club, studio: &Studio, story: &mut Story) -> Resul
     ensure!(member.has_picture().await?, "the products have no pictures");
     member.press("Club").await?;
     member.check_page("tour-club").await?;
+    member.press("My dues").await?;
+    member.press("Give notice").await?;
+    member.check_page("tour-leave").await?;
+    member.press("Show the effect").await?;
+    member.shows("Effect on invoices").await?;
+    member.check_page("tour-leave-effect").await?;
     member.close().await?;
 
     story.step("The treasurer uses the menu on her phone");
