@@ -13,5 +13,6 @@ pub mod lockstep;
 pub mod pages;
 pub mod recording;
 pub mod restart;
+pub mod tool;
 pub mod vend;
 pub mod workload;

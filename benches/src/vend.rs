@@ -5,7 +5,7 @@
 //! now) until the pin is high. Unconfirmed payments are allowed, since a
 //! block's arrival would measure the miner.
 
-mod distribution;
+pub(crate) mod distribution;
 
 use std::{path::PathBuf, process::ExitCode, time::Duration};
 

@@ -5,23 +5,26 @@
 //! the lines are put to rest and the process leaves, because a restart is the only
 //! way to know what the disk holds.
 
+mod broker;
 mod cashier;
 mod entrance;
 mod error;
+mod evidence;
 mod input_devices;
 mod machine_keys;
 mod seller;
 mod start;
+mod tools;
 
 use std::collections::VecDeque;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc::{Receiver, RecvTimeoutError, SyncSender, TrySendError, sync_channel};
 use std::time::{Duration, Instant};
 
 use dctrl_auth::Identity;
-use dctrl_client::follow::{Federation, FollowError, Position, Rosters, Verified, Waker};
+use dctrl_client::follow::{Federation, FollowError, Follower, Position, Rosters, Verified, Waker};
 use dctrl_driver::Driver;
 use dctrl_host::process::Watchdog;
 
@@ -35,7 +38,7 @@ use crate::machine::{Effect, Input, Machine, OrderInHand, Report};
 use crate::screen::{self, Screen};
 use crate::stopping::Phase;
 use crate::telemetry::Telemetry;
-use crate::{door, reader};
+use crate::{door, mqtt, reader, workshop};
 use cashier::Cashier;
 use entrance::Entrance;
 
@@ -58,8 +61,6 @@ const SELF_TEST: Duration = Duration::from_secs(2);
 const KEEP_TIMEOUT: Duration = Duration::from_secs(1);
 /// Beside the journal: the rosters that were ever obeyed.
 pub(crate) const ROSTERS_FILE: &str = "rosters";
-/// Files of evidence that are kept.
-const EVIDENCE_MAX: usize = 256;
 
 /// What the loop hears.
 pub(crate) enum Event {
@@ -75,6 +76,9 @@ pub(crate) enum Event {
     Fob(u128),
     /// Of the driver with this name.
     Driver(String, dctrl_driver::Event),
+    Broker(mqtt::Heard),
+    /// What a plug has said outside MQTT.
+    Device(dctrl_proto::workshop::Device, Vec<workshop::plug::Signal>),
     /// The time at a node that has refused an action as expired.
     NodeClock(u64),
     /// Every node has refused this machine's key.
@@ -97,6 +101,8 @@ pub struct Agent {
     alarms: Alarms,
     telemetry: Option<Telemetry>,
     entrance: Option<Entrance>,
+    tools: Option<tools::Tools>,
+    broker: Option<broker::Broker>,
     cashier: Option<Cashier>,
     seller: Option<seller::Seller>,
     fob_key: Option<Identity>,
@@ -104,6 +110,8 @@ pub struct Agent {
     /// The slot that was last chosen on the machine's own keys, while it is being sold.
     chosen: Option<(String, dctrl_driver::ChoiceId)>,
     tested: Option<Instant>,
+    /// The last test has passed.
+    is_ready: bool,
     phase: Arc<Phase>,
 }
 
@@ -111,6 +119,23 @@ struct Threads {
     follow: Option<std::thread::JoinHandle<Result<(), FollowError>>>,
     wake_follow: Waker,
     others: Vec<std::thread::JoinHandle<()>>,
+}
+
+impl Threads {
+    fn following(
+        follower: Follower,
+        context: &screen::ScreenContext<'_>,
+        events: SyncSender<Event>,
+        stop: &Arc<AtomicBool>,
+        others: Vec<std::thread::JoinHandle<()>>,
+    ) -> Self {
+        let (wake_follow, searcher) = (follower.waker(), link::searcher(context));
+        Self {
+            follow: Some(link::follow(follower, searcher, events, Arc::clone(stop))),
+            wake_follow,
+            others,
+        }
+    }
 }
 
 impl Agent {
@@ -139,10 +164,9 @@ impl Agent {
 
         let rosters = Rosters::open(&federation, &config.journal.join(ROSTERS_FILE))?;
         go_back_to_recovery(&rosters, &mut journal, &mut durable)?;
-        let entrance = Entrance::open(config, &rosters)?;
+        let (cluster, entrance) = (federation.cluster, Entrance::open(config, &rosters)?);
+        let tools = tools::Tools::open(config, &rosters, cluster).map_err(AgentError::Memory)?;
         let seller = seller::Seller::open(config, &rosters)?;
-        let fob_key = input_devices::fob_key(config)?;
-        let cluster = federation.cluster;
         let screen_context = screen::ScreenContext {
             config,
             genesis: &genesis,
@@ -158,9 +182,8 @@ impl Agent {
         let (actions, to_rpc) = sync_channel(ACTIONS_MAX);
         let mut others = input_devices::listen(config, &to_events, &stop)?;
         others.push(link::submit(rpc, to_rpc, to_events.clone(), stop.clone()));
-        let wake_follow = follower.waker();
-        let searcher = link::searcher(&screen_context);
-        let follow = link::follow(follower, searcher, to_events, Arc::clone(&stop));
+        let broker = broker::Broker::start(config, &to_events, &stop);
+        let threads = Threads::following(follower, &screen_context, to_events, &stop, others);
         Ok(Self {
             machine: Machine::new(settings, identity, durable),
             journal,
@@ -172,11 +195,7 @@ impl Agent {
             events,
             telemetry: Telemetry::start(&screen_context, &stop),
             stop,
-            threads: Threads {
-                follow: Some(follow),
-                wake_follow,
-                others,
-            },
+            threads,
             rosters: screen_context.rosters.clone(),
             screen: screen::start(screen_context)
                 .inspect(|it| drop(shown.set(Arc::clone(&it.screen_state)))),
@@ -184,10 +203,13 @@ impl Agent {
             cashier: Cashier::of(config, &drivers),
             entrance,
             seller,
-            fob_key,
+            tools,
+            broker,
+            fob_key: input_devices::fob_key(config)?,
             drivers,
             chosen: None,
             tested: None,
+            is_ready: false,
             phase: Arc::default(),
         })
     }
@@ -256,7 +278,8 @@ impl Agent {
                 .entrance
                 .iter()
                 .all(|it| it.doorkeeper.is_at_rest(clock::now().boot_ms));
-            let tick = if self.machine.is_at_rest() && door_rests {
+            let tools_rest = self.tools.iter().all(|it| it.pulses.is_empty());
+            let tick = if self.machine.is_at_rest() && door_rests && tools_rest {
                 TICK_AT_REST
             } else {
                 TICK
@@ -285,6 +308,7 @@ impl Agent {
             }
             let input = self.take(event)?;
             self.at_door(door::Input::Tick)?;
+            self.at_tools(workshop::Input::Tick)?;
             let due = self.alarms.tick(clock::now().boot_ms);
             self.measured(due)?;
             // An interlock holds before the next order is checked.
@@ -296,6 +320,7 @@ impl Agent {
             self.perform(input)?;
             self.offer_cash();
             self.watch_choice();
+            self.announce();
         }
         Ok(())
     }
@@ -309,6 +334,7 @@ impl Agent {
                 }
                 self.cashier_hears(&frame);
                 self.door_hears(&frame)?;
+                self.tools_hear(&frame)?;
                 self.seller_hears(&frame)?;
                 return Ok(Input::Frame(frame));
             }
@@ -320,6 +346,8 @@ impl Agent {
             Event::Read(reader, read) => self.on_read(reader, read)?,
             Event::Fob(number) => self.on_fob(number)?,
             Event::Driver(name, reported) => self.on_driver(&name, reported)?,
+            Event::Broker(heard) => self.on_broker(heard)?,
+            Event::Device(device, signals) => self.on_device(&device, signals)?,
             Event::NodeClock(time_ms) => self.machine.on_node_clock(clock::now(), time_ms),
             Event::Refused => self
                 .screen
@@ -350,6 +378,12 @@ impl Agent {
         }
         self.tested = Some(Instant::now());
         let result = self.actuator.self_test().and(self.alarms.interlock());
+        let result = result.and(
+            self.broker
+                .as_ref()
+                .map_or(Ok(()), broker::Broker::lock_health),
+        );
+        self.is_ready = result.is_ok();
         self.perform(Input::Ready(result))
     }
 
@@ -368,6 +402,7 @@ impl Agent {
         // A reset has made the federation forget them.
         if before.is_some() && before != incarnation(&self.machine) {
             self.report(self.alarms.all())?;
+            self.at_tools(workshop::Input::Reset)?;
         }
         Ok(())
     }
@@ -408,7 +443,7 @@ impl Agent {
 
     /// Both orders with their certificates: proof that more than f nodes lied.
     fn keep_evidence(&self, pair: &(OrderInHand, OrderInHand)) {
-        if let Err(error) = write_evidence(&self.evidence, pair) {
+        if let Err(error) = evidence::write(&self.evidence, pair) {
             tracing::error!(%error, "evidence could not be written");
         }
     }
@@ -426,21 +461,6 @@ fn heard(
         Err(RecvTimeoutError::Disconnected) if stop.load(Ordering::Relaxed) => Ok(None),
         Err(RecvTimeoutError::Disconnected) => Err(AgentError::LinkLost),
     }
-}
-
-fn write_evidence(folder: &Path, pair: &(OrderInHand, OrderInHand)) -> std::io::Result<()> {
-    let (incarnation, sequence) = (pair.1.order.incarnation, pair.1.order.sequence);
-    let hash = hex::encode(&pair.1.hash()[..8]);
-    let path = folder.join(format!("evidence-{incarnation}-{sequence}-{hash}.json"));
-    let kept = std::fs::read_dir(folder)?
-        .filter_map(Result::ok)
-        .filter(|entry| entry.file_name().to_string_lossy().starts_with("evidence-"));
-    if path.exists() || kept.count() >= EVIDENCE_MAX {
-        return Ok(());
-    }
-    let file = std::fs::File::create(&path)?;
-    serde_json::to_writer_pretty(&file, pair)?;
-    file.sync_all()
 }
 
 #[cfg(test)]

@@ -52,6 +52,7 @@ pub fn check(config: &Config, say: &mut dyn FnMut(&str)) -> Result<(), AgentErro
     parts(config, say)?;
     let count = match slots.len() {
         _ if config.is_door() => "a door".to_owned(),
+        _ if config.workshop => "a workshop".to_owned(),
         1 => "1 slot".to_owned(),
         count => format!("{count} slots"),
     };
@@ -136,7 +137,19 @@ pub(crate) fn descriptions(
             on.other()
         )
     });
-    Ok(slots.iter().map(description).chain(lock).collect())
+    let circuits = config.circuit.iter().map(|it| {
+        let (name, on, off) = (&it.name, it.on_line, it.off_line);
+        format!(
+            "{name}: a {} pulse on line {on} of {chip} switches it on, and on line {off} off",
+            lines[&on]
+        )
+    });
+    Ok(slots
+        .iter()
+        .map(description)
+        .chain(lock)
+        .chain(circuits)
+        .collect())
 }
 
 /// What is allowed, but may not be meant.
@@ -170,12 +183,14 @@ pub(crate) fn doubts(
         }));
     }
     // Pairing brings the key along.
-    if !config.reader.is_empty() && config.fob_key.is_none() && !config.machine.is_empty() {
+    if config.reads_fobs() && config.fob_key.is_none() && !config.machine.is_empty() {
         doubts.push("there is a reader, but no `fob_key`: no fob counts".to_owned());
     }
-    if config.is_door() && memory::clocks(&config.door.clock).battery_ms.is_none() {
+    if (config.is_door() || config.workshop)
+        && memory::clocks(&config.door.clock).battery_ms.is_none()
+    {
         doubts.push(
-            "there is no battery clock: after a power cut no fob opens until the network is back"
+            "there is no battery clock: after a power cut no fob works until the network is back"
                 .to_owned(),
         );
     }

@@ -4,6 +4,7 @@ mod outputs;
 mod parts;
 mod readers;
 mod schema;
+mod workshop;
 
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
@@ -20,6 +21,7 @@ use crate::sensor::Source;
 pub use parts::{DoorConfig, DriverConfig, SensorConfig};
 pub use readers::{FobBits, ReaderConfig, ReaderFormat, ReaderKind};
 pub use schema::SCHEMA;
+pub use workshop::{CircuitConfig, MqttConfig};
 
 /// Prefix of the environment variables.
 pub const ENV_PREFIX: &str = "DCTRL_AGENT";
@@ -76,6 +78,15 @@ pub struct Config {
     pub driver: Vec<DriverConfig>,
     /// The lock, if the machine is a door.
     pub door: DoorConfig,
+    /// Whether the agent switches tools.
+    pub workshop: bool,
+    /// Latching circuits that switch tools.
+    pub circuit: Vec<CircuitConfig>,
+    /// The broker through which plugs and readers are reached.
+    pub mqtt: MqttConfig,
+    /// The settings files of doors that this process also serves.
+    #[serde(default)]
+    pub also: Vec<PathBuf>,
     /// The kind of screen.
     pub screen: ScreenKind,
     /// The code of the screen's language.
@@ -219,9 +230,9 @@ impl Config {
                 && config.machine.is_empty()
                 && !config.is_door()
                 && !config.is_fridge()
+                && !config.workshop
             {
-                let message =
-                    "name the machine's slots as [[slot]], or its lock as `door.lock_line`";
+                let message = "name the machine's slots as [[slot]], or its lock as `door.lock_line`, or set `workshop = true`";
                 return Err(ConfigError::Misfits(message.to_owned()));
             }
         } else if config.machine.is_empty()

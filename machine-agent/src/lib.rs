@@ -10,6 +10,8 @@
 //! - [`sensor`]: door, drop and tilt, debounced and numbered.
 //! - [`alarms`]: turns sensor values into alarms.
 //! - [`door`]: the decisions of a door, also without a network.
+//! - [`workshop`]: the decisions about tools, which never cut the power of one that is working.
+//! - [`mqtt`]: plugs, their readers and Home Assistant, through a broker.
 //! - [`reader`]: fobs and keypads, by Wiegand, as a keyboard or on a serial port.
 //! - [`screen`]: what people see and press; it gives no orders to the machine.
 //! - [`stopping`]: the phases of an orderly shutdown, and how a pulse is cut short.
@@ -35,6 +37,7 @@ pub mod door;
 pub mod journal;
 pub mod link;
 pub mod machine;
+pub mod mqtt;
 mod offline;
 pub mod pairing;
 pub mod reader;
@@ -43,3 +46,4 @@ pub mod sensor;
 pub mod stopping;
 mod telemetry;
 mod waiting;
+pub mod workshop;

@@ -147,7 +147,8 @@ pub fn pair(config: &mut Config, show: &mut dyn FnMut(&str)) -> anyhow::Result<(
         key: identity.public_key(),
         curve_key: identity.curve_public(),
         is_door: config.is_door(),
-        needs_fob_key: !config.reader.is_empty() && config.fob_key.is_none(),
+        is_workshop: config.workshop,
+        needs_fob_key: config.reads_fobs() && config.fob_key.is_none(),
         slots: config.slot.iter().map(|slot| slot.name.clone()).collect(),
     };
     // With a fingerprint, that vouches for the genesis, and the pairing code for all the rest.
@@ -203,7 +204,7 @@ pub fn pair(config: &mut Config, show: &mut dyn FnMut(&str)) -> anyhow::Result<(
 
 /// Asks for the fob key if a paired machine has got its first reader. The machine works meanwhile.
 pub fn fetch_fob_key(config: &Config) {
-    if config.pair_with.is_some() && !config.reader.is_empty() && config.fob_key.is_none() {
+    if config.pair_with.is_some() && config.reads_fobs() && config.fob_key.is_none() {
         let mut config = config.clone();
         std::thread::spawn(move || {
             if let Err(error) = pair(&mut config, &mut |line| tracing::warn!("{line}")) {

@@ -50,6 +50,8 @@ impl MailKind {
             Change::SpendingFreeze
         } else if self == Self::Donation {
             Change::WholeBooks
+        } else if self == Self::Workshop {
+            Change::Workshop
         } else if self >= Self::Price {
             Change::MemberRecords
         } else if self >= Self::LowBalance {

@@ -67,6 +67,7 @@ pub mod text;
 pub mod topic;
 pub mod wallet;
 pub mod webhook;
+pub mod workshop;
 
 /// Generated messages of package `dctrl.v1`, and the types of their ids and amounts.
 #[allow(

@@ -101,6 +101,7 @@ changes! {
     3 InvoicesAsIssued: "An invoice keeps its plan's name, and a change of plan bills no month twice."
     3 DatedChanges: "Prices, plans, pauses and notices take effect on a chosen day, and members are told."
     3 MemberRecords: "A club keeps each member's history, has a waiting list, and can merge duplicates."
+    3 Workshop: "A club controls who uses its tools, takes bookings for them, and charges for their use."
 }
 
 impl Change {

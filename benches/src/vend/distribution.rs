@@ -6,12 +6,12 @@ use serde_json::{Value, json};
 
 /// Measured delays, milliseconds.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Distribution {
+pub(crate) struct Distribution {
     delays_ms: Vec<u64>,
 }
 
 impl Distribution {
-    pub(super) fn add(&mut self, delay_ms: u64) {
+    pub(crate) fn add(&mut self, delay_ms: u64) {
         let at = self.delays_ms.partition_point(|known| *known <= delay_ms);
         self.delays_ms.insert(at, delay_ms);
     }
@@ -27,7 +27,7 @@ impl Distribution {
     }
 
     /// Adds the figures to a JSON object.
-    pub(super) fn into_json(self, object: &mut Value) {
+    pub(crate) fn into_json(self, object: &mut Value) {
         object["count"] = json!(self.delays_ms.len());
         for (key, percent) in [
             ("p50_ms", 50),

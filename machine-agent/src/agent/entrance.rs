@@ -14,7 +14,7 @@ use crate::door::{CONTACT, Doorkeeper, EXIT, Effect, Input, Times};
 use crate::machine::Report;
 
 /// Whoever has opened by phone waits no longer.
-const ORDER_LIFE_MS: u64 = 15_000;
+pub(super) const ORDER_LIFE_MS: u64 = 15_000;
 
 /// The name under which the switch is reported.
 const LOCK: &str = "open-to-everyone";
@@ -131,6 +131,8 @@ impl Agent {
                 }
                 Effect::Passed(passage) => {
                     tracing::info!("{}", dctrl_ui::features::door::log_entry(&passage));
+                    let is_open = passage.verdict() == dctrl_proto::v1::Verdict::Open;
+                    self.broker.iter().for_each(|it| it.answer_door(is_open));
                     Some(Report {
                         sensor: "fob".to_owned(),
                         passage: Some(passage),
@@ -202,6 +204,9 @@ impl Agent {
             return Ok(());
         };
         let wanted = entrance.doorkeeper.lines(clock::now().boot_ms);
+        self.broker
+            .iter_mut()
+            .for_each(|it| it.move_lock(wanted[0]));
         let were = std::mem::replace(&mut entrance.are_on, wanted);
         for ((line, on), was) in entrance.lines.into_iter().zip(wanted).zip(were) {
             if let Some(line) = line.filter(|_| on != was) {

@@ -142,6 +142,9 @@ impl Agent {
         observed_at_ms: u64,
     ) -> Result<(), AgentError> {
         let value = self.alarms.meant(name, shown);
+        if self.circuit_senses(name, value)? {
+            return Ok(());
+        }
         match name.to_lowercase().as_str() {
             door::EXIT if self.entrance.is_some() => self.at_door(door::Input::Exit(value != 0)),
             door::CONTACT if self.entrance.is_some() => {
@@ -166,6 +169,9 @@ impl Agent {
         if let Some(telemetry) = self.telemetry.as_mut().filter(|_| health.is_err()) {
             telemetry.forget(part);
         }
+        if health.is_err() {
+            self.circuit_loses(part);
+        }
         let report = match health {
             Ok(()) => self.alarms.says(part, false, format!("{part} works")),
             Err(why) => self
@@ -177,6 +183,9 @@ impl Agent {
 
     pub(super) fn on_read(&mut self, reader: usize, read: Read) -> Result<(), AgentError> {
         match read {
+            Read::Fob(number) if self.tools.is_some() => {
+                return self.fob_at_tool(format!("reader:{reader}"), number);
+            }
             Read::Fob(number) => return self.on_fob(number),
             Read::Health(health) => return self.on_health(&format!("reader-{reader}"), health),
             Read::Barcode(code) => self

@@ -39,7 +39,7 @@ impl Config {
     /// A slot named twice, too many, none at all, or a GPIO line that nobody named.
     pub fn slots(&self, genesis: &Genesis) -> Result<BTreeMap<String, SlotLine>, ConfigError> {
         let mut slots = BTreeMap::new();
-        if self.is_door() || self.is_fridge() {
+        if self.is_door() || self.is_fridge() || self.workshop {
             return Ok(slots);
         }
         for row in &self.slot {
@@ -74,7 +74,7 @@ impl Config {
         }
     }
 
-    /// The GPIO lines of `slots` or of the door, each with the level that switches it on.
+    /// The GPIO lines of `slots` or of the door or the tools, each with the level that switches it on.
     ///
     /// # Errors
     /// If two slots disagree about a line, or a sensor uses it too.
@@ -83,7 +83,9 @@ impl Config {
         slots: &BTreeMap<String, SlotLine>,
     ) -> Result<BTreeMap<u32, Level>, ConfigError> {
         let of_door = self.door.lock_line.into_iter().chain(self.door.signal_line);
+        let of_tools = self.circuit.iter().flat_map(|it| [it.on_line, it.off_line]);
         let mut lines: BTreeMap<_, _> = of_door
+            .chain(of_tools)
             .map(|line| (line, Level::active(self.actuator.active_low)))
             .collect();
         for (name, slot) in slots {
@@ -146,7 +148,7 @@ impl Config {
                 let gpio = GpioActuator::open(&self.chip(), &lines, self.drop_sensor())?;
                 Ok(Actuator::Gpio(gpio))
             }
-            "none" => Ok(Actuator::None),
+            "none" | "mqtt" => Ok(Actuator::None),
             "script" => {
                 let path = needed("script", actuator.script.as_ref())?;
                 let timeout = Duration::from_millis(actuator.script_timeout_ms);

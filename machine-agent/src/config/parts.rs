@@ -131,6 +131,8 @@ pub struct DriverConfig {
 #[allow(missing_docs, reason = "the schema documents each one")]
 pub struct DoorConfig {
     pub lock_line: Option<u32>,
+    pub plug: Option<String>,
+    pub reader: Option<String>,
     pub signal_line: Option<u32>,
     pub open_ms: u64,
     pub can_stay_unlocked: bool,
@@ -143,7 +145,7 @@ impl Config {
     /// Whether the agent controls a door lock.
     #[must_use]
     pub fn is_door(&self) -> bool {
-        self.door.lock_line.is_some()
+        self.door.lock_line.is_some() || self.door.plug.is_some()
     }
 
     /// The currency of the cash that the machine accepts.
@@ -172,8 +174,8 @@ impl Config {
         let is_reported = self.sensor_lines.is_some() || !self.driver.is_empty();
         [
             (
-                self.is_door() && !matches!(kind, "gpio" | "fake"),
-                "a door's `actuator.kind` is gpio or fake",
+                self.is_door() && !matches!(kind, "gpio" | "fake" | "mqtt"),
+                "a door's `actuator.kind` is gpio or fake, or mqtt with a `door.plug`",
             ),
             (
                 self.is_door() && (!self.slot.is_empty() || currency.is_some()),
@@ -211,6 +213,7 @@ impl Config {
             ),
             (
                 !self.is_door()
+                    && !self.workshop
                     && self.screen == ScreenKind::None
                     && (self.fob_key.is_some()
                         || (self.pair_with.is_some() && !self.reader.is_empty())
@@ -238,6 +241,7 @@ impl Config {
         let misfits: Vec<&str> = self
             .misfits()
             .into_iter()
+            .chain(self.workshop_misfits())
             .filter_map(|(is, words)| is.then_some(words))
             .collect();
         if misfits.is_empty() {

@@ -4,6 +4,7 @@ use dctrl_host::settings::{Key, Kind};
 
 use super::parts::{DRIVER, SENSOR};
 use super::readers::READER;
+use super::workshop::CIRCUIT;
 use crate::actuator::PULSE_MS_MAX;
 
 const PULSE: Kind = Kind::Integer {
@@ -138,9 +139,9 @@ pub const SCHEMA: &[Key] = &[
     ),
     Key::required(
         "actuator.kind",
-        Kind::Choice(&["fake", "script", "gpio", "driver", "none"]),
+        Kind::Choice(&["fake", "script", "gpio", "driver", "none", "mqtt"]),
         "How the machine dispenses products. `fake` is a simulation in which nothing moves. `none` \
-         is for a self-service fridge.",
+         is for a self-service fridge, and `mqtt` for tools or a door that have only plugs.",
     ),
     Key::optional(
         "actuator.trace",
@@ -295,6 +296,16 @@ pub const SCHEMA: &[Key] = &[
          the actuator `gpio` or `fake`, and cannot have slots or take cash.",
     ),
     Key::optional(
+        "door.plug",
+        Kind::Text,
+        "A plug or relay that releases the lock, such as `shelly2:front`. Setting it makes the machine a door.",
+    ),
+    Key::optional(
+        "door.reader",
+        Kind::Text,
+        "The door's reader on the broker, such as `esphome:front-reader`.",
+    ),
+    Key::optional(
         "door.signal_line",
         LINE,
         "The GPIO line of an optional buzzer or red light.",
@@ -338,6 +349,65 @@ pub const SCHEMA: &[Key] = &[
         Kind::Text,
         "/sys/class/rtc/rtc0/since_epoch",
         "The file that gives the battery-backed clock's time, in seconds since 1970.",
+    ),
+    Key::with_default(
+        "workshop",
+        Kind::Bool,
+        "false",
+        "Whether the agent switches tools. The board assigns its plugs and readers on the admin pages.",
+    ),
+    Key::optional(
+        "circuit",
+        Kind::Tables(CIRCUIT),
+        "Latching circuits that switch tools by GPIO lines.",
+    ),
+    Key::optional(
+        "also",
+        Kind::TextList,
+        "The settings files of doors that this process also serves. Each is paired by itself.",
+    ),
+    Key::optional(
+        "mqtt.host",
+        Kind::Text,
+        "The name or address of the MQTT broker.",
+    ),
+    Key::with_default(
+        "mqtt.port",
+        Kind::Integer {
+            min: 1,
+            max: 65_535,
+        },
+        "1883",
+        "The broker's port. The connection is not encrypted.",
+    ),
+    Key::with_default(
+        "mqtt.user",
+        Kind::Text,
+        "agent",
+        "The agent's user name at the broker.",
+    ),
+    Key::optional(
+        "mqtt.password",
+        Kind::Text,
+        "Its password, from `dctrl-agent --broker-add agent`.",
+    ),
+    Key::with_default(
+        "mqtt.home_assistant",
+        Kind::Bool,
+        "false",
+        "Whether to announce this door or machine, or these tools, to Home Assistant. It cannot switch them.",
+    ),
+    Key::with_default(
+        "mqtt.bits",
+        Kind::Text,
+        "all",
+        "As `bits` of a [[reader]], for the readers on the broker.",
+    ),
+    Key::with_default(
+        "mqtt.reversed",
+        Kind::Bool,
+        "false",
+        "As `reversed` of a [[reader]], for the same readers.",
     ),
     Key::with_default(
         "screen",

@@ -327,6 +327,7 @@ impl Machine {
                     undone_sale_id: report.undone_sale_id.clone(),
                     unknown_barcode: report.unknown_barcode.clone(),
                     sold_slot: report.sold_slot.clone(),
+                    tool: report.tool.as_deref().cloned(),
                     decimals: report.decimals.unwrap_or_default(),
                 };
                 let (action, expires_at_ms) = self.sign(now, RECEIPT_LIFE_MS, &payload);

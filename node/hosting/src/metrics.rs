@@ -86,7 +86,7 @@ fn machines(state: &dyn StateRead) -> Figures {
             now_ms(),
         );
         for view in page.rows {
-            let id = view.machine.unwrap_or_default().id;
+            let (sells, id) = (view.sells(), view.machine.unwrap_or_default().id);
             figures.stock.extend(
                 view.slots
                     .into_iter()
@@ -99,7 +99,7 @@ fn machines(state: &dyn StateRead) -> Figures {
                     .into_iter()
                     .map(|one| (id.to_string(), one.sensor.clone(), in_its_unit(&one))),
             );
-            if view.door.is_none() {
+            if sells {
                 figures
                     .machines
                     .push((id.into(), view.not_sellable.is_empty()));

@@ -25,6 +25,7 @@ mod programs;
 pub mod psbt;
 mod records;
 mod table;
+pub mod trainings;
 mod words;
 mod workbook;
 

@@ -16,3 +16,4 @@ pub(crate) mod member_records;
 pub(crate) mod reports;
 pub(crate) mod sign_in;
 pub(crate) mod treasury;
+pub(crate) mod workshop;

@@ -131,7 +131,7 @@ impl Owner {
         // Signs of life, and lists that the next one replaces.
         if matches!(
             event,
-            Event::Beacon(_) | Event::DoorList(_) | Event::Allowance(_)
+            Event::Beacon(_) | Event::DoorList(_) | Event::Allowance(_) | Event::ToolList(_)
         ) {
             return false;
         }

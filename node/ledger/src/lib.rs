@@ -140,4 +140,6 @@ static FROM_VERSION_3: &[&Feature] = &[
     &club::treasury::FEATURE,
     &club::changes::FEATURE,
     &club::member_records::FEATURE,
+    &club::workshop::FEATURE,
+    &club::workshop::EXPIRIES,
 ];

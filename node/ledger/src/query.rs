@@ -20,6 +20,7 @@ pub use crate::club::fobs::query::fobs;
 pub use crate::club::member_records::query::*;
 pub use crate::club::reports::{opening::prepare_reports, report};
 pub use crate::club::treasury::query::{books as club_books, donations};
+pub use crate::club::workshop::query::*;
 pub use crate::community::equipment::query::*;
 pub use crate::community::messages::query::*;
 pub use crate::community::presence::present;

@@ -41,6 +41,7 @@ mod my_pages;
 pub mod server;
 mod signing;
 mod vending;
+mod workshop;
 
 use std::{future::Future, pin::Pin, sync::Arc};
 

@@ -31,6 +31,7 @@ const RULES: &[(&str, &str)] = &[
         r"\b\d{4}-\d\d-\d\d\b|\b\d\d? [A-Z][a-z]{2} \d{4}\b",
         "<date>",
     ),
+    (r"\b[A-Z][a-z]+day, <date>", "<day>"),
     (r"<date> to <date>|\b\d{4}-\d\d\b", "<period>"),
     (
         r"\b(Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)[a-z]* \d{4}\b",

@@ -37,6 +37,7 @@ mod tour;
 mod treasurer;
 mod tutorials;
 mod upgrade;
+mod workshop;
 
 use std::{path::PathBuf, process::ExitCode};
 
@@ -89,6 +90,8 @@ pub enum Name {
     Dues,
     /// A fob opens, also with the network down, and pays. Failure cases: a blocked fob; a list that is too old
     Door,
+    /// A laser cutter on a plug: trainings, bookings, cost, and a visitor. Failure cases: the network, the broker and the agent fail during a cut
+    Workshop,
     /// Without bitcoin: scan, tap, pay from a balance in euros, undo. Failure case: the internet is down for an hour
     Fridge,
     /// Coins buy; pick list, count, fill. Failure cases: fewer than expected; a driver dies; a warm fridge
@@ -234,14 +237,15 @@ fn list() -> Result<ExitCode> {
 }
 
 fn options(name: Name) -> Options {
-    use Name::{Chores, Door, Fridge, Join, Mdb, Restock, SecondYear, SignIn, Treasurer};
+    use Name::{Chores, Door, Fridge, Join, Mdb, Restock, SecondYear, SignIn, Treasurer, Workshop};
     Options {
         nodes: match name {
             // They never involve a second node, and most clubs have none.
             Chores | Door | Fridge | Join | Mdb | Restock | SecondYear | SignIn | Treasurer => 1,
+            Workshop => 1,
             _ => 4,
         },
-        has_bitcoin: !matches!(name, Fridge | SecondYear),
+        has_bitcoin: !matches!(name, Fridge | SecondYear | Workshop),
         chain: if name == Name::Lightning {
             ChainKind::Bitcoind
         } else {
@@ -303,6 +307,7 @@ async fn with_pages(name: Name, stage: Stage<'_>) -> Result<Value> {
         (Name::Kiosk, _) => kiosk::go(stage).await,
         (Name::Fridge, _) => fridge::go(stage).await,
         (Name::Door, _) => door::go(stage).await,
+        (Name::Workshop, _) => workshop::go(stage).await,
         (Name::Restock, _) => restock::go(stage).await,
         (Name::Mdb, _) => mdb::go(stage).await,
         (Name::Split, _) => split::go(stage).await,

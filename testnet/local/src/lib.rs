@@ -49,6 +49,7 @@ mod story;
 mod trace;
 mod wait;
 pub mod web;
+pub mod workshop;
 
 pub use chain::{Bitcoind, Chain, ChainKind, Payer, Simulated, Txid};
 pub use cli::{Cli, Said};

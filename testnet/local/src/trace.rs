@@ -13,6 +13,8 @@ use serde::Deserialize;
 /// One time that the pin was high.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Pulse {
+    /// The GPIO line.
+    pub line: u32,
     /// When it went high, milliseconds since the Unix epoch.
     pub high_at_ms: u64,
     /// When it went low again, if it did.
@@ -43,6 +45,7 @@ pub struct Trace {
 #[derive(Debug, Deserialize)]
 struct Edge {
     at_ms: u64,
+    line: u32,
     level: u8,
     sequence: u64,
     incarnation: u32,
@@ -106,6 +109,7 @@ fn parse(text: &str) -> Result<Vec<Pulse>> {
             }
         } else {
             pulses.push(Pulse {
+                line: edge.line,
                 high_at_ms: edge.at_ms,
                 low_at_ms: None,
                 sequence: edge.sequence,
@@ -140,12 +144,14 @@ mod tests {
             pulses,
             [
                 Pulse {
+                    line: 0,
                     high_at_ms: 10,
                     low_at_ms: Some(30),
                     sequence: 1,
                     incarnation: 1
                 },
                 Pulse {
+                    line: 0,
                     high_at_ms: 50,
                     low_at_ms: None,
                     sequence: 2,

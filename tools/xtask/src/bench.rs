@@ -17,6 +17,8 @@ use crate::{
 pub(crate) enum Bench {
     /// From a payment on the simulated chain to the machine's pin, over many vends.
     Vend(Own),
+    /// From a fob to a tool's relay, online and offline.
+    Tool(Own),
     /// Throughput and latency of consensus over processes.
     Consensus(Own),
     /// What a federation at rest costs.
@@ -55,6 +57,16 @@ impl Bench {
     pub(crate) fn run(&self, project: &Project) -> Result<()> {
         let (name, own) = match self {
             Self::Vend(own) => ("vend", own),
+            Self::Tool(own) => {
+                let (mut command, mosquitto) =
+                    (driver(project)?, setup::mosquitto::install(project)?);
+                return become_program(
+                    command
+                        .env("DCTRL_MOSQUITTO", mosquitto)
+                        .arg("tool")
+                        .args(&own.arguments),
+                );
+            }
             Self::Core { arguments } => return build::core_benches(project, arguments),
             Self::Consensus(own) => ("consensus", own),
             Self::Idle(own) => ("idle", own),

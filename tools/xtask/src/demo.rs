@@ -273,6 +273,9 @@ pub(crate) fn journeying<A: AsRef<OsStr>>(
     if is("program") {
         setup::compiler()?;
     }
+    if is("workshop") {
+        command.env("DCTRL_MOSQUITTO", setup::mosquitto::install(project)?);
+    }
     if is("split") {
         command.env("DCTRL_ELECTRUM", setup::electrum::install(project)?);
     }

@@ -9,6 +9,7 @@ pub(crate) mod cross;
 pub(crate) mod electrum;
 pub(crate) mod guest;
 pub(crate) mod mail;
+pub(crate) mod mosquitto;
 pub(crate) mod papers;
 pub(crate) mod pcscd;
 pub(crate) mod podman;

@@ -187,7 +187,22 @@ impl Service {
             .map(|bodies| bodies.into_iter().filter_map(|body| body.event).collect()))
     }
 
-    /// Whether a stranger can find any machine that is not a door.
+    /// The people whom a training can be recorded for.
+    ///
+    /// # Errors
+    /// The caller is neither its trainer nor on the club's staff.
+    pub async fn trainees(
+        &self,
+        training_id: Request<String>,
+    ) -> Answer<Vec<dctrl_proto::v1::MemberId>> {
+        let asker = self.asker_for("qualification", &training_id)?;
+        self.read_for(asker, move |snapshot, reader| {
+            Ok(query::trainees(snapshot, reader, training_id.get_ref())?)
+        })
+        .await
+    }
+
+    /// Whether a stranger can find any machine that sells.
     ///
     /// # Errors
     /// The store cannot be read.

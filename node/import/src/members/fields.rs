@@ -4,19 +4,19 @@ use crate::columns::Field;
 
 /// The "Member ID" of another program is a number. Our own export is recognised as a whole.
 pub(super) const ID: Field = Field::best("id", "dctrlid");
-pub(super) const NUMBER: Field = Field::best(
+pub(crate) const NUMBER: Field = Field::best(
     "number",
     "membernumber membershipnumber memberno membershipno membernr mitgliedsnummer mitgliedsnr \
      mitgliedernummer mitgliedernr mitglnr mitgliedsid lidnummer lidnr numeroadherent nadherent \
      numerodesocio nosocio externemitgliedsnummer numerodemembre memberid membershipid \
      mitgliedid userid contactid number nummer numero id nr no",
 );
-pub(super) const NAME: Field = Field::best(
+pub(crate) const NAME: Field = Field::best(
     "name",
     "fullname name membername vollername vorundnachname namevorname nomcomplet vornamename \
      nomprenom nometprenom nom naam nombrecompleto nombre displayname member mitglied",
 );
-pub(super) const FIRST_NAME: Field = Field::best(
+pub(crate) const FIRST_NAME: Field = Field::best(
     "first_name",
     "firstname givenname forename first vorname vornamen prenom voornaam",
 );
@@ -24,12 +24,12 @@ pub(super) const MIDDLE_NAME: Field = Field::best(
     "middle_name",
     "middlename tussenvoegsel additionalname weiterevornamen",
 );
-pub(super) const LAST_NAME: Field = Field::best(
+pub(crate) const LAST_NAME: Field = Field::best(
     "last_name",
     "lastname surname familyname last nachname familienname zuname nomdefamille achternaam \
      apellidos apellido",
 );
-pub(super) const MAIL: Field = Field::best(
+pub(crate) const MAIL: Field = Field::best(
     "mail",
     "mail email emailaddress mailaddress emailadresse mailadresse emailprivat courriel \
      adresseemail adressemail emailadres correo correoelectronico email1value primaryemail \

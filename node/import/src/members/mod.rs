@@ -2,7 +2,7 @@
 //! IBANs.
 
 mod export;
-mod fields;
+pub(crate) mod fields;
 mod own;
 mod row;
 mod status;

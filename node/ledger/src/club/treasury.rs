@@ -5,7 +5,7 @@
 //! statements whatever has been decided. The money is the club's own, so the club is believed.
 
 mod assignment;
-mod attachments;
+pub(super) mod attachments;
 mod claims;
 mod lines;
 mod payments;

@@ -9,6 +9,7 @@ use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
     Condition, Decision, Genesis, Machine, MachineHeartbeat, MachineId, MachineReport, MemberEvent,
     MemberId, OpenDecision, Passage, Payment, Recovery, Refusal, Sats, SignedSats, SiteId, TabView,
+    ToolReport,
 };
 
 use crate::StateRead;
@@ -132,6 +133,8 @@ pub(crate) struct Feature {
     pub(crate) machine_heard: fn(&mut Scope<'_>, &Machine, &MachineHeartbeat),
     /// A machine reports a sale that it made offline, or one that was undone.
     pub(crate) sale_reported: fn(&mut Scope<'_>, &Machine, &MachineReport),
+    /// A workshop's agent reports what happened at the given time.
+    pub(crate) tool_reported: fn(&mut Scope<'_>, &Machine, &ToolReport, u64),
     /// Later blocks were lost, and may have used numbers that the state does not know of.
     pub(crate) recovered: fn(&mut Scope<'_>, &Recovery),
     /// Its deadlines wait after a leap of the clock, because they bill people or send them email.
@@ -265,6 +268,7 @@ impl Feature {
         access_reported: |_, _, _, _| {},
         machine_heard: |_, _, _| {},
         sale_reported: |_, _, _| {},
+        tool_reported: |_, _, _, _| {},
         recovered: |_, _| {},
         waits_after_leap: false,
     };

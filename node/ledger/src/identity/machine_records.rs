@@ -79,3 +79,10 @@ pub(crate) fn public_door(door: Door) -> Door {
         ..Door::default()
     }
 }
+
+/// The machines that switch a workshop's tools. `club::workshop` writes these records.
+pub(crate) const TOOL_AGENTS: &[u8] = b"tool-agent/";
+
+pub(crate) fn is_tool_agent(state: &dyn StateRead, id: &MachineId) -> bool {
+    state.get(&text(TOOL_AGENTS, id)).is_some()
+}

@@ -57,6 +57,8 @@ fn name(event: &Event) -> Option<String> {
         | Event::Door(_)
         | Event::DoorList(_)
         | Event::Allowance(_)
+        | Event::ToolList(_)
+        | Event::ToolOrder(_)
         | Event::Sale(_)
         | Event::Change(_)
         | Event::Block(_)
@@ -93,6 +95,11 @@ fn name(event: &Event) -> Option<String> {
         Event::AccountTerms(it) => it.site_id.into(),
         Event::Account(it) => format!("{}/{}", it.site_id, it.member_id),
         Event::SiteEntry(it) => format!("{}/{}", it.site_id, it.number),
+        Event::Qualification(it) => format!("{}/{}", it.training_id, it.member_id),
+        Event::WorkshopVisitor(it) => format!("{}/{}", it.site_id, it.member_id),
+        Event::Booking(it) => format!("{}/{}", it.tool_id, it.from_ms),
+        Event::ToolMonth(it) => format!("{}/{}", it.tool_id, it.month),
+        Event::ToolAgent(it) => it.machine_id.into(),
         // The topic says which.
         Event::Rules(_) | Event::Machine(_) | Event::Rate(_) | Event::Tip(_) | Event::Roster(_) => {
             String::new()

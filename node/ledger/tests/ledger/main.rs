@@ -77,3 +77,4 @@ mod wallet_changes;
 mod wallet_keys;
 mod webhooks;
 mod without_bitcoin;
+mod workshop;

@@ -32,7 +32,7 @@ fn confirm(all: &mut Federation) {
 }
 
 /// Olga runs the only server and the club in the hall, where Bob pays monthly.
-fn alone() -> Federation {
+pub(crate) fn alone() -> Federation {
     let mut all = two_sites_with(|genesis| genesis.nodes.truncate(1));
     all.does(
         ALPHA,

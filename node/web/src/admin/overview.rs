@@ -115,7 +115,7 @@ async fn first_steps(admin: &Admin, has_members: bool) -> Result<Markup, Refusal
             Some(_) if !has_members && admin.can(Permission::People) => {
                 (parts::empty(&t!("overview-your-club-has-no-members"), &parts::link(&t!("common-import-members"), "/desk/import")))
             }
-            _ if admin.terms.is_none() && !admin.site().has_wallet() && admin.can(Permission::Manage) && !admin.site_machines().await?.iter().all(|view| view.door.is_some()) => {
+            _ if admin.terms.is_none() && !admin.site().has_wallet() && admin.can(Permission::Manage) && !admin.site_machines().await?.iter().all(|view| !view.sells()) => {
                 (parts::empty(&t!("overview-members-need-balance-to"), &crate::money::accounts::settings(admin)))
             }
             _ => {}

@@ -206,7 +206,7 @@ pub(super) fn add_step<'p>(plan: &'p mut Plan, step: &Step) -> &'p mut signing::
 }
 
 /// Keeps the posted file as a receipt, if there is one. The caller has checked the user's rights.
-async fn take_receipt(
+pub(crate) async fn take_receipt(
     user: &CurrentUser,
     site_id: &SiteId,
     posted: &mut PostedForm,

@@ -83,7 +83,7 @@ fn allow(body: &Value, has_tab: bool) -> Markup {
     }
 }
 
-fn title(fob: &Fob) -> String {
+pub(crate) fn title(fob: &Fob) -> String {
     let id = if fob.label.is_empty() {
         short(&fob.id)
     } else {

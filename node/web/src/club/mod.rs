@@ -3,7 +3,7 @@
 mod admin_fobs;
 mod application;
 mod bank;
-mod books;
+pub(crate) mod books;
 mod debits;
 pub(crate) mod documents;
 mod door_hours;

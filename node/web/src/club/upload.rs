@@ -112,6 +112,17 @@ pub(crate) fn for_pages(fault: &str) -> String {
         .replace(" (--plan)", "")
 }
 
+/// The choices for the parameter `dates`.
+pub(crate) fn date_orders() -> [(String, String); 4] {
+    let orders = [
+        ("", t!("upload-as-file-shows")),
+        ("dmy", t!("upload-day-first-31-01")),
+        ("mdy", t!("upload-month-first-01-31")),
+        ("ymd", t!("upload-year-first")),
+    ];
+    orders.map(|(value, words)| (value.to_owned(), words))
+}
+
 /// Shows how each column was read, in a form that reads the file again. `more` has further fields.
 pub(crate) fn columns(admin: &Admin, columns: &Columns, is_open: bool, more: &Markup) -> Markup {
     let fields = columns
@@ -142,13 +153,6 @@ pub(crate) fn columns(admin: &Admin, columns: &Columns, is_open: bool, more: &Ma
             Cell::from("").with_html(select),
         ]);
     }
-    let orders = [
-        ("", t!("upload-as-file-shows")),
-        ("dmy", t!("upload-day-first-31-01")),
-        ("mdy", t!("upload-month-first-01-31")),
-        ("ymd", t!("upload-year-first")),
-    ];
-    let orders = orders.map(|(value, words)| (value.to_owned(), words));
     let unread: Vec<&str> = columns
         .readings
         .iter()
@@ -163,7 +167,7 @@ pub(crate) fn columns(admin: &Admin, columns: &Columns, is_open: bool, more: &Ma
                     form method="get" action=(admin.path) {
                         (form::hidden("site", &admin.site_id))
                         div class="table inner" { (table.html()) }
-                        label { (t!("upload-dates")) (forms::select("dates", &orders, admin.params.text("dates"), false, false)) }
+                        label { (t!("upload-dates")) (forms::select("dates", &date_orders(), admin.params.text("dates"), false, false)) }
                         (more)
                         div class="acts" { button class="act second" { (t!("upload-read-file-again")) } }
                     }

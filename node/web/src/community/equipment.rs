@@ -1,9 +1,13 @@
 //! The page for lending equipment, and for goods in transit between sites.
 
-use axum::response::Response;
+use axum::{extract::Path, response::Response};
 use dctrl_proto::{
+    calendar::Day,
     site::Permission,
-    v1::{Asset, GetInventoryRequest, MachineView, Shipment, SiteId, dctrl_server::Dctrl},
+    v1::{
+        Asset, GetInventoryRequest, MachineView, Shipment, SiteId, bus_body::Event,
+        dctrl_server::Dctrl,
+    },
 };
 use dctrl_ui::{
     components::form,
@@ -15,9 +19,14 @@ use serde_json::{Value, json};
 
 use super::navigation;
 use crate::common::{
-    confirm::button_with_warning, current_user::CurrentUser, error::ErrorPage, query::QueryParams,
-    records::Records, time,
+    confirm::button_with_warning,
+    current_user::CurrentUser,
+    error::{ErrorPage, not_found},
+    query::QueryParams,
+    records::Records,
+    time,
 };
+use crate::workshop::calendar::{self, Entry};
 
 pub(crate) const PATH: &str = "/me/things";
 const PAGE_SIZE: u32 = 50;
@@ -27,6 +36,7 @@ const MACHINES_MAX: usize = 5;
 register! {
     member(PATH, get(page).post(submit)).help("members/equipment")
         .community(30, "things", || t!("equipment-things"));
+    member("/me/things/{asset}", get(calendar_page).post(submit));
     search_link("asset", |_, hit| Some(format!("{PATH}#asset-{}", hit.id)));
 }
 
@@ -107,10 +117,67 @@ fn action_form(title: &str, action: &str, body: &Value, fields: &Markup) -> Mark
     }
 }
 
+fn reserve(it: &Asset) -> Markup {
+    let days = html! {
+        div class="choices" { (form::day(&t!("reports-from"), "from_on", "")) (form::day(&t!("equipment-reserve-to"), "until_on", "")) }
+    };
+    action_form(
+        &t!("equipment-reserve-it"),
+        "asset.reserve",
+        &json!({"asset_id": it.id}),
+        &days,
+    )
+}
+
+/// The days on which something is lent or reserved, in the same calendar as the workshop's tools.
+async fn calendar_page(
+    user: CurrentUser,
+    Path(id): Path<String>,
+    params: QueryParams,
+) -> Result<Response, ErrorPage> {
+    let Some(Event::Asset(it)) = user
+        .call([id].into(), |api, it| api.records("asset", it))
+        .await?
+        .pop()
+    else {
+        return Err(not_found(t!("equipment-no-such-thing")).into());
+    };
+    let zone = user
+        .membership(&user.member.id, false)
+        .await?
+        .club
+        .unwrap_or_default()
+        .clocks();
+    let first = calendar::first_day(&zone, &params);
+    let loan = (!it.holder_id.is_empty()).then_some((&it.holder_id, "", it.until_on.as_str()));
+    let reserved = it
+        .reservations
+        .iter()
+        .map(|one| (&one.member_id, one.from_on.as_str(), one.until_on.as_str()));
+    let taken = Vec::from_iter(loan.into_iter().chain(reserved));
+    let names = user
+        .names(Vec::from_iter(taken.iter().map(|it| it.0)))
+        .await?;
+    let entries = Vec::from_iter(taken.iter().map(|(id, from_on, until_on)| Entry {
+        from_ms: Day::parse(from_on).map_or(0, |day| zone.at_ms(day, 0)),
+        until_ms: Day::parse(until_on).map_or(u64::MAX, |day| zone.at_ms(day.plus(1), 0)),
+        who: names.of(id).to_owned(),
+        is_own: **id == user.member.id,
+        buttons: html! {},
+    }));
+    let main = html! {
+        h1 data-still { (it.name) }
+        section id="calendar" {
+            @if !it.retired && user.has(Permission::Tab, &it.site_id) { (reserve(&it)) }
+            (calendar::week(&format!("{PATH}/{}", it.id), &zone, first, &entries, |_| html! {}))
+        }
+        div class="acts" { a class="act second" href=(PATH) { (t!("common-back")) } }
+    };
+    Ok(user.page(&it.name, &main))
+}
+
 fn asset(user: &CurrentUser, sites: &Sites<'_>, names: &Names, it: &Asset) -> Markup {
-    let (body, manages) = (json!({"asset_id": it.id}), |site_id: &SiteId| {
-        user.has(Permission::Stock, site_id)
-    });
+    let manages = |site_id: &SiteId| user.has(Permission::Stock, site_id);
     html! {
         li id={"asset-" (it.id)} {
             span class="what" { strong { (it.name) } small { (it.id) @if !it.notes.is_empty() { " · " (it.notes) } } }
@@ -126,9 +193,8 @@ fn asset(user: &CurrentUser, sites: &Sites<'_>, names: &Names, it: &Asset) -> Ma
                     }
                 }
                 @if it.to_site_id.is_empty() && user.has(Permission::Tab, &it.site_id) {
-                    (action_form(&t!("equipment-reserve-it"), "asset.reserve", &body, &html! {
-                        div class="choices" { (form::day(&t!("reports-from"), "from_on", "")) (form::day(&t!("equipment-reserve-to"), "until_on", "")) }
-                    }))
+                    (reserve(it))
+                    div class="acts" { a class="act third" href={(PATH) "/" (it.id)} { (t!("workshop-calendar")) } }
                 }
                 @for site_id in [&it.to_site_id, &it.site_id].into_iter().filter(|id| !it.to_site_id.is_empty() && manages(id)) {
                     @let body = json!({"asset_id": it.id, "site_id": site_id, "arrived": true});

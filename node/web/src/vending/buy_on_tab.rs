@@ -74,7 +74,7 @@ async fn page(user: CurrentUser, machine: Option<Path<String>>) -> Result<Respon
     let id = machine.map(|Path(id)| id).unwrap_or_default();
     let mut machines = user.machines(&id).await?;
     let title = t!("my-balance-buy-something");
-    machines.retain(|view| view.door.is_none());
+    machines.retain(|view| view.sells());
     if machines.len() > MACHINES_MAX {
         return Ok(user.page(&title, &html! { h1 { (title) } (choice(&machines)) }));
     }

@@ -64,7 +64,7 @@ async fn page(mut admin: Admin, Path(id): Path<String>) -> Result<Response, Erro
     let content = html! {
         @for vend in &vends { (uncertain(&admin, vend)) }
         @if may(SlotSet::ACTION) { (super::barcodes::unknown(&admin, &view, &products)) }
-        @if view.door.is_none() { (slots(&admin, &view, &machine, &products)) }
+        @if view.sells() { (slots(&admin, &view, &machine, &products)) }
         div class="columns" {
             (condition(&admin, &view, may(CashCount::ACTION)))
             @if may(MachineSet::ACTION) { (device(&admin, &machine, &names::machine(&view))) }

@@ -131,7 +131,9 @@ async fn page(admin: Admin) -> Result<Response, ErrorPage> {
                 .iter()
                 .find(|view| is_of(view, &request))
                 .map(names::machine);
-            others.retain(|view| view.door.is_some() == request.is_door);
+            others.retain(|view| {
+                view.door.is_some() == request.is_door && view.is_tool_agent == request.is_workshop
+            });
             let others = others.iter().map(|view| {
                 (
                     view.machine.clone().unwrap_or_default().id.into(),
@@ -155,6 +157,7 @@ async fn page(admin: Admin) -> Result<Response, ErrorPage> {
                     t!("pairing-only-fob-key", name = paired.unwrap_or_default())
                 }
                 true => t!("pairing-this-is-door-once", site = admin.site_name()),
+                false if request.is_workshop => t!("workshop-pairing-note"),
                 false if request.slots.is_empty() => t!("pairing-this-machine-has-no"),
                 false => t!(
                     "pairing-this-is-vending-machine",
@@ -272,6 +275,8 @@ async fn register(
     }
     let then = if request.is_door {
         "/desk/doors".to_owned()
+    } else if request.is_workshop {
+        "/desk/workshop".to_owned()
     } else {
         format!("/desk/machines/{id}")
     };

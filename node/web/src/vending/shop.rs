@@ -24,7 +24,7 @@ register! {
 pub(crate) async fn machines(State(app): State<Arc<AppState>>) -> Result<Response, ErrorPage> {
     let site = &app.site;
     let mut machines = site.machines("").await?;
-    machines.retain(|view| view.door.is_none());
+    machines.retain(|view| view.sells());
     let main = html! {
         h1 { (t!("menu-machines")) }
         @if machines.is_empty() { p { (t!("contracts-there-are-none-yet")) } }

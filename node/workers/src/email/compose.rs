@@ -165,6 +165,7 @@ fn told(
         MailKind::Promise => about("/me/lists"),
         MailKind::Webhook => about("/desk/webhooks"),
         MailKind::Addon => about("/desk/addons"),
+        MailKind::Workshop => about("/me/tools"),
         MailKind::Loan => about("/me/things"),
         MailKind::LowBalance => (
             format!("/me/balance/{}", mail.site_id),

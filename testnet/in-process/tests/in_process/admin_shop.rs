@@ -94,6 +94,7 @@ fn an_agent_is_paired_by_its_code_and_only_it_gets_the_fob_key() {
         key: agent.public_key(),
         curve_key: agent.curve_public(),
         is_door: true,
+        is_workshop: false,
         needs_fob_key: true,
         slots: Vec::new(),
     };
@@ -160,6 +161,7 @@ fn a_reader_that_is_added_after_pairing_gets_the_fob_key() {
             key: agent.public_key(),
             curve_key: agent.curve_public(),
             is_door: true,
+            is_workshop: false,
             needs_fob_key,
             slots: Vec::new(),
         };
@@ -187,6 +189,7 @@ fn a_pairing_form_that_is_never_signed_gives_no_fob_key_to_another_site() {
         key: agent.public_key(),
         curve_key: agent.curve_public(),
         is_door: true,
+        is_workshop: false,
         needs_fob_key: true,
         slots: Vec::new(),
     };

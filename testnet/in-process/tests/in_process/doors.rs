@@ -26,6 +26,7 @@ impl<'f> Door<'f> {
             key: key.public_key(),
             curve_key: key.curve_public(),
             is_door: true,
+            is_workshop: false,
             needs_fob_key: true,
             slots: Vec::new(),
         };

@@ -46,3 +46,4 @@ mod tabs;
 mod treasurer;
 mod wallet;
 mod without_bitcoin;
+mod workshop;

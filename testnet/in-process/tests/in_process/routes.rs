@@ -11,7 +11,7 @@ use dctrl_proto::action::{ACTIONS, Description};
 use regex_lite::Regex;
 
 /// GET routes that need no snapshot with the status 200.
-const EXCEPTIONS: [&str; 17] = [
+const EXCEPTIONS: [&str; 18] = [
     // Not pages of their own.
     "/.well-known/lnurlp/{member}",
     "/m/{machine}/{slot}/lnurl",
@@ -23,6 +23,7 @@ const EXCEPTIONS: [&str; 17] = [
     "/desk/server/backup",
     "/me/expenses/{site}/{id}",
     "/me/papers/{kind}/{id}",
+    "/me/tools/{tool}/photo/{fault}",
     "/start",
     "/files/{site}/{name}",
     "/m/{machine}/photos",

@@ -5,6 +5,7 @@
 
 mod members;
 mod shop;
+mod workshop;
 
 use std::{fs, io::Write, path::Path, process::Command, time::Duration};
 
@@ -85,6 +86,7 @@ impl Club {
         }
         members::apply(&club.federation).await?;
         members::storage_boxes(&club.federation).await?;
+        workshop::open(&club.federation).await?;
         shop::today(&club.federation).await?;
         Ok(club)
     }

@@ -11,7 +11,7 @@ use super::{
 use crate::{demo::club::Club, story::Story};
 
 /// Each page by its name, the links that lead there from the page before, and some of its words.
-const PAGES: [(&str, &[&str], &str); 39] = [
+const PAGES: [(&str, &[&str], &str); 40] = [
     ("overview", &[], "Income"),
     ("members", &["Members"], "Ben Okafor"),
     ("member", &["Alice Adeyemi"], "Signing in"),
@@ -45,6 +45,7 @@ const PAGES: [(&str, &[&str], &str); 39] = [
     ),
     ("doors", &["Doors"], "Yesterday"),
     ("fobs", &["Fobs"], "Last used"),
+    ("workshop", &["Workshop"], "Laser cutter"),
     ("federation", &["Decisions"], "Propose a decision"),
     ("partners", &["Partners"], "There are no partners"),
     ("log", &["Decisions", "Log"], "Only lines with"),
@@ -85,6 +86,11 @@ pub(super) async fn go(club: &Club, studio: &Studio, story: &mut Story) -> Resul
     member.shows("Rhubarb soda").await?;
     member.check_page("tour-buy").await?;
     ensure!(member.has_picture().await?, "the products have no pictures");
+    member.press("Home").await?;
+    member.press("Tools and bookings").await?;
+    member.press("Laser cutter").await?;
+    member.shows("Your booking").await?;
+    member.check_page("tour-laser").await?;
     member.press("Club").await?;
     member.check_page("tour-club").await?;
     member.press("My dues").await?;

@@ -17,7 +17,13 @@ use crate::{chaos, cli::Cli, namespace::ip, story::Story, wait::until};
 use steps::Instruction;
 
 /// Each builds on those before it.
-const TUTORIALS: [&str; 4] = ["first-club", "first-door", "first-machine", "federation"];
+const TUTORIALS: [&str; 5] = [
+    "first-club",
+    "first-door",
+    "first-machine",
+    "first-tool",
+    "federation",
+];
 /// The account that the systems have. It may use `sudo`, and its home folder has the package.
 const USER: &str = "volunteer";
 const OUTPUT_TIMEOUT: Duration = Duration::from_secs(90);

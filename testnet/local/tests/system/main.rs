@@ -31,6 +31,7 @@ mod off_site;
 mod operating;
 mod payments;
 mod payout;
+mod plugs;
 mod privacy;
 mod replay;
 mod rest;

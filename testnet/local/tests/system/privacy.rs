@@ -270,6 +270,27 @@ async fn keep_the_books(club: &mut Club) -> Result<()> {
     Ok(())
 }
 
+async fn report_a_fault(club: &mut Club) -> Result<()> {
+    let (operator, dora) = (club.key("operator")?, club.key("dora")?);
+    let rules = json!({"name": "Lathe", "offline_hours": 1});
+    club.act(
+        &operator,
+        "workshop.set",
+        json!({"site_id": "alpha", "is_on": true}),
+    )
+    .await?;
+    let id = club
+        .act(
+            &operator,
+            "tool.set",
+            json!({"site_id": "alpha", "rules": rules}),
+        )
+        .await?;
+    club.act(&dora, "tool.lock", json!({"tool_id": id}))
+        .await
+        .map(drop)
+}
+
 /// The data custodian records a stranger's application.
 async fn apply_as_a_stranger(club: &mut Club) -> Result<()> {
     let custodian = Identity::load(&club.stage.dir().join("node-2/node.key"))?;
@@ -388,6 +409,7 @@ async fn another_operator_finds_only_public_texts_and_nobody_finds_erased_ones()
     let list = live_in_the_club(&mut club, &contract).await?;
     let of_the_club = club.markers.len();
     keep_the_books(&mut club).await?;
+    report_a_fault(&mut club).await?;
     apply_as_a_stranger(&mut club).await?;
     write_to_the_group(&mut club).await?;
     try_all_examples(&mut club).await?;

@@ -6,7 +6,8 @@ use bitcoin::hashes::{Hash, sha256};
 use bitcoin::hex::DisplayHex;
 use dctrl_ledger::{StateRead, query};
 use dctrl_proto::action::{Role, find};
-use dctrl_proto::v1::{MemberMail, Program, SiteEntry, Webhook};
+use dctrl_proto::protocol_version::Change;
+use dctrl_proto::v1::{MemberMail, Program, SiteEntry, Tool, Training, Webhook};
 use prost::Message;
 use serde_json::json;
 
@@ -18,6 +19,9 @@ use super::passkey;
 use super::setup::wrap;
 use super::world::World;
 
+const BUSINESS: &str = include_str!("business.txt");
+const WORKSHOP: &str = include_str!("workshop.txt");
+const HOUR_MS: u64 = 3_600_000;
 const PREIMAGE: [u8; 32] = [9; 32];
 const SCRIPT: &str =
     r#"(module (memory (export "memory") 1) (func (export "beside") (result i64) i64.const 0))"#;
@@ -37,7 +41,8 @@ impl World {
                 .insert(cast::key(name), cast::party(name));
         }
         let (version, mut last) = (query::meta(&self.federation.state).rules, String::new());
-        let lines = include_str!("business.txt").lines();
+        let workshop = Change::Workshop.is_in(version).then_some(WORKSHOP);
+        let lines = [BUSINESS].into_iter().chain(workshop).flat_map(str::lines);
         for line in lines.filter(|line| !line.is_empty() && !line.starts_with('#')) {
             let (by, rest) = line
                 .trim_start_matches("? ")
@@ -60,6 +65,7 @@ impl World {
             (Role::Member, "a-far-gus"),
             (Role::Copayer, "copayer2"),
             (Role::Machine, "f-south"),
+            (Role::Machine, "w-south"),
             (Role::Invited, "a-link"),
         ] {
             self.generator.hostile.keys.push((role, cast::key(name)));
@@ -120,7 +126,28 @@ impl World {
                 &Hrp::parse("lnbcrt10u")?,
                 sha256::Hash::hash(&PREIMAGE).as_ref()
             )),
-            name => json!(cast::key(name).to_lower_hex_string()),
+            name => match name.split_once('-') {
+                Some(("hour", hours)) => {
+                    json!((self.federation.now_ms / HOUR_MS + hours.parse::<u64>()?) * HOUR_MS)
+                }
+                Some(("tool", site)) => {
+                    let mut all = self.rows::<Tool>("tool/");
+                    json!(
+                        all.find(|it| it.site_id == site)
+                            .context(word.to_owned())?
+                            .id
+                    )
+                }
+                Some(("training", site)) => {
+                    let mut all = self.rows::<Training>("training/");
+                    json!(
+                        all.find(|it| it.site_id == site)
+                            .context(word.to_owned())?
+                            .id
+                    )
+                }
+                _ => json!(cast::key(name).to_lower_hex_string()),
+            },
         };
         Ok(format!("{start}{value}{}", self.expand(rest, last)?))
     }

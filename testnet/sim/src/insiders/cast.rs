@@ -17,7 +17,7 @@ pub(super) enum Side {
 }
 
 /// Everybody and everything with a key of their own from the start, and the sites.
-const HONEST: [&str; 17] = [
+const HONEST: [&str; 18] = [
     "olga",
     "otto",
     "alice",
@@ -35,8 +35,9 @@ const HONEST: [&str; 17] = [
     "north",
     "west",
     "attic",
+    "w-north",
 ];
-const HOSTILE: [&str; 14] = [
+const HOSTILE: [&str; 15] = [
     "mallory",
     "cashier",
     "pupa",
@@ -51,6 +52,7 @@ const HOSTILE: [&str; 14] = [
     "a-link",
     "a-spare",
     "fob-pupa",
+    "w-south",
 ];
 
 /// A member like Eve who never does anything. What he may read, she may.

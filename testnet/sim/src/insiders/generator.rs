@@ -296,7 +296,7 @@ impl Generator {
             ));
         }
         let is_new = match field.name() {
-            "id" | "sale_id" | "fob_id" => self.prng.chance(600),
+            "id" | "sale_id" | "session_id" | "fob_id" => self.prng.chance(600),
             "name" => draft.side == Side::Hostile && self.prng.chance(300),
             "key" | "address" => self.prng.chance(700),
             _ => kind.ends_with("_id") && self.prng.chance(80),

@@ -72,7 +72,7 @@ fn work_out_kind(field: &FieldDescriptor) -> String {
             "{}_id",
             message.name()[starts[starts.len() - 1]..].to_lowercase()
         );
-        let is_known = PAYLOAD_FIELDS.iter().any(|field| field.name() == last);
+        let is_known = (PAYLOAD_FIELDS.iter()).any(|it| it.name().trim_end_matches('s') == last);
         return if is_known {
             last
         } else {

@@ -6,8 +6,8 @@ use dctrl_proto::action::Payload;
 use dctrl_proto::fob::{pay_bytes, sale_bytes};
 use dctrl_proto::member_key::{invitation_proof_bytes, key_proof_bytes};
 use dctrl_proto::v1::{
-    FobPay, InvitationAccept, KeyAdd, MachineReport, PartnerDeliver, PasskeySignIn, PayoutSign,
-    SaleCharge,
+    FobPay, InvitationAccept, KeyAdd, MachineHeartbeat, MachineId, MachineReport, PartnerDeliver,
+    PasskeySignIn, PayoutSign, SaleCharge, ToolReport,
 };
 use prost::Message;
 
@@ -45,6 +45,23 @@ impl Generator {
         SaleCharge { proof, ..sale }
     }
 
+    fn swipe(
+        &mut self,
+        side: Side,
+        cluster: &[u8],
+        agent: &MachineId,
+        it: ToolReport,
+    ) -> ToolReport {
+        let bytes = sale_bytes(cluster, agent, &it.session_id);
+        let mut sign = |fob_id| self.sign(side, fob_id, &bytes).unwrap_or_default();
+        let (proof, learner_proof) = (sign(&it.fob_id), sign(&it.learner_fob_id));
+        ToolReport {
+            proof,
+            learner_proof,
+            ..it
+        }
+    }
+
     /// The action with the proofs that the side can make. It is tried without them if it cannot.
     pub(super) fn prove(&mut self, side: Side, act: Act, federation: &Federation) -> Act {
         let (state, cluster) = (&federation.state, &federation.cluster);
@@ -60,21 +77,26 @@ impl Generator {
                 let proof = self.sign(side, &it.key, &bytes)?;
                 Some(InvitationAccept { proof, ..it })
             }),
-            _ if side != Side::Hostile => None,
-            FobPay::NAME => change(&act, |it: FobPay| {
-                let proof = self.sign(side, &it.fob_id, &pay_bytes(cluster, &it.vend_id))?;
-                Some(FobPay { proof, ..it })
-            }),
-            SaleCharge::NAME => change(&act, |it| Some(self.tap(side, cluster, it))),
             MachineReport::NAME => change(&act, |it: MachineReport| {
                 let machine = query::machine(state, &it.machine_id).ok()?;
                 Some(MachineReport {
                     incarnation: machine.incarnation,
                     number: machine.last_report_number + 1,
                     sale: it.sale.map(|sale| self.tap(side, cluster, sale)),
+                    tool: it.tool.map(|it| self.swipe(side, cluster, &machine.id, it)),
                     ..it
                 })
             }),
+            _ if side != Side::Hostile => None,
+            MachineHeartbeat::NAME => change(&act, |it: MachineHeartbeat| {
+                let incarnation = query::machine(state, &it.machine_id).ok()?.incarnation;
+                Some(MachineHeartbeat { incarnation, ..it })
+            }),
+            FobPay::NAME => change(&act, |it: FobPay| {
+                let proof = self.sign(side, &it.fob_id, &pay_bytes(cluster, &it.vend_id))?;
+                Some(FobPay { proof, ..it })
+            }),
+            SaleCharge::NAME => change(&act, |it| Some(self.tap(side, cluster, it))),
             PasskeySignIn::NAME => change(&act, |it| passkey::respond(cluster, it)),
             PayoutSign::NAME => change(&act, |it: PayoutSign| {
                 let payout = query::payout(state, &it.payout_id).ok()?;

@@ -170,7 +170,7 @@ impl World {
     }
 
     pub(super) fn heartbeats(&mut self) {
-        for id in ["m-north", "m-south", "d-north", "d-south"] {
+        for id in ["m-north", "m-south", "d-north", "d-south", "a-shop"] {
             self.as_machine(
                 &id.into(),
                 "machine.heartbeat",

@@ -239,6 +239,7 @@ fn human(list: &MachineList) -> String {
             continue;
         };
         let sells = match view.not_sellable.as_str() {
+            "" if view.is_tool_agent => "a workshop".to_owned(),
             "" if view.door.is_some() => "a door".to_owned(),
             "" => yes(true),
             why => format!("no: {why}"),

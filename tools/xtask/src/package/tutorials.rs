@@ -61,6 +61,17 @@ pub(crate) fn follow(project: &Project, journey: &mut Command) -> Result<()> {
             "sudo",
             "systemd-timesyncd",
         ])?;
+        if name == SERVERS[0] {
+            // The tutorial of the first tool installs these, when there is no network any more.
+            system.online(&[
+                "apt-get",
+                "install",
+                "--yes",
+                "--download-only",
+                "mosquitto",
+                "mosquitto-clients",
+            ])?;
+        }
         system.offer(&package)?;
         system.script(ACCOUNT)?;
         system.script(&format!(

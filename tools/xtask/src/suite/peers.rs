@@ -14,7 +14,7 @@ type Install = fn(&Project) -> Result<PathBuf>;
 
 /// For each program: a word in the names of the tests that need it, the environment variable that
 /// tells a test where it is, and how it is fetched.
-const PEERS: [(&str, &str, Install); 14] = [
+const PEERS: [(&str, &str, Install); 15] = [
     ("bitcoind", "DCTRL_BITCOIND", |it| {
         Ok(setup::bitcoind::install(it)?.bin)
     }),
@@ -37,6 +37,7 @@ const PEERS: [(&str, &str, Install); 14] = [
         setup::electrum::install,
     ),
     ("docker", "DCTRL_DOCKER", setup::sandbox::engine),
+    ("mosquitto", "DCTRL_MOSQUITTO", setup::mosquitto::install),
     ("pcscd", "DCTRL_PCSCD", setup::pcscd::install),
     ("qemu", "DCTRL_MICROVM", setup::sandbox::machine),
     ("postgres", "DCTRL_POSTGRES", setup::postgres::install),

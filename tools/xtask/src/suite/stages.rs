@@ -208,6 +208,7 @@ pub(crate) const JOURNEYS: &[&str] = &[
     "split",
     "tour",
     "treasurer",
+    "workshop",
 ];
 
 /// What the stages share.

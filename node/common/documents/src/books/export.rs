@@ -41,6 +41,7 @@ fn description(entry: &SiteEntry) -> String {
         EntryKind::Refund => t!("documents-refund"),
         EntryKind::Dues if entry.debit(books::FEES) != 0 => t!("books-income-fees"),
         EntryKind::Dues => t!("books-income-dues"),
+        EntryKind::Tool => t!("workshop-use-of-tool"),
         EntryKind::Claim => t!("books-expense-claim"),
         EntryKind::Share => t!("books-expense-shares"),
     }

@@ -40,6 +40,7 @@ pub fn entry(entry: &SiteEntry, product: impl Fn(&str) -> String) -> String {
         EntryKind::Refund => t!("account-refund", goods = goods),
         EntryKind::Dues => t!("menu-dues"),
         EntryKind::Share => t!("account-share-of-sales"),
+        EntryKind::Tool => super::workshop::used(&entry.tool_use.clone().unwrap_or_default()),
         EntryKind::Claim => t!("books-expense-claim"),
         EntryKind::Purchase | EntryKind::Delivery | EntryKind::Unspecified => goods,
     }

@@ -25,3 +25,4 @@ pub mod task;
 pub mod vend;
 pub mod wallet;
 pub mod webhook;
+pub mod workshop;

@@ -264,7 +264,7 @@ fn handed_over(scope: &Scope<'_>) -> BTreeSet<SiteId> {
 
 /// The locked members of the clubs that this block has handed over. A lock applies at all sites of
 /// the club's operator, so only their access changes at the doors of other sites.
-pub(super) fn relocked(scope: &Scope<'_>) -> Vec<MemberId> {
+pub(in crate::club) fn relocked(scope: &Scope<'_>) -> Vec<MemberId> {
     handed_over(scope)
         .iter()
         .flat_map(|id| sites::subtree(scope, id))
@@ -274,14 +274,20 @@ pub(super) fn relocked(scope: &Scope<'_>) -> Vec<MemberId> {
         .collect()
 }
 
+/// The sites that have another operator or parent.
+pub(in crate::club) fn relocated(scope: &Scope<'_>) -> BTreeSet<SiteId> {
+    let mut moved = handed_over(scope);
+    let parents = changed(scope, sites::keys::SITES, |site: &Site| site.parent.clone());
+    moved.extend(parents.into_iter().map(|site| site.id));
+    moved
+}
+
 /// The machines that were moved, handed over, switched on or off, or reset.
 pub(super) fn displaced(scope: &Scope<'_>) -> BTreeSet<MachineId> {
     let placement = |one: &Machine| (one.site.clone(), one.enabled, one.incarnation);
     let machines = changed(scope, machine_records::MACHINES, placement);
     let mut ids = BTreeSet::from_iter(machines.into_iter().map(|one| one.id));
-    let mut moved = handed_over(scope);
-    let parents = changed(scope, sites::keys::SITES, |site: &Site| site.parent.clone());
-    moved.extend(parents.into_iter().map(|site| site.id));
+    let moved = relocated(scope);
     if !moved.is_empty() {
         let is_below = |at: &Entrance| {
             sites::lineage(scope, &at.machine.site).any(|site| moved.contains(&site.id))

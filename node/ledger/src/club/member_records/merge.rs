@@ -240,6 +240,7 @@ impl Action for MembershipMerge {
             &caller.signing_member().id,
         );
         fobs::merge::hand_over(scope, &site_id, id, into_id);
+        crate::club::workshop::merge(scope, &site_id, id, into_id);
         email::quietly(scope, true, |scope| merge(scope, id, into_id, by_id));
         history::record(
             scope,

@@ -21,7 +21,7 @@ const OPERATOR_BYTES_MAX: u64 = 2 << 30;
 /// A file counts as at least this large, which also limits how many there are.
 const COUNTED_BYTES_MIN: u64 = 64 << 10;
 
-pub(super) fn check(it: &Attachment) -> Result<(), Refusal> {
+pub(in crate::club) fn check(it: &Attachment) -> Result<(), Refusal> {
     ids::bytes32("attachment.digest", &it.digest)?;
     ids::text("attachment.key", &it.key)?;
     ensure((1..=ATTACHMENT_BYTES_MAX).contains(&it.bytes), || {
@@ -37,7 +37,7 @@ fn used(state: &dyn StateRead, operator_id: &str) -> u64 {
     tables::read(state, &text(ATTACHED_BYTES, operator_id)).unwrap_or(0)
 }
 
-pub(super) fn require_room<'a>(
+pub(in crate::club) fn require_room<'a>(
     view: &View<'_>,
     site_id: &SiteId,
     files: impl Iterator<Item = &'a Attachment>,
@@ -55,7 +55,12 @@ pub(super) fn require_room<'a>(
 }
 
 /// Has the nodes keep this file for a line or claim, and no longer the one that it had.
-pub(super) fn keep(scope: &mut Scope<'_>, site_id: &SiteId, name: &str, it: Option<&Attachment>) {
+pub(in crate::club) fn keep(
+    scope: &mut Scope<'_>,
+    site_id: &SiteId,
+    name: &str,
+    it: Option<&Attachment>,
+) {
     let key = key(ATTACHMENTS, site_id, name);
     if let Some(before) = tables::read::<SiteFile>(scope, &key) {
         let left = used(scope, &before.put_by) - before.bytes.max(COUNTED_BYTES_MIN);

@@ -213,8 +213,10 @@ fn warn(scope: &mut Scope<'_>, terms: &AccountTerms, entry: &SiteEntry, account:
         }
         return email::withdraw(scope, std::mem::take(&mut account.mail_id));
     }
-    let was_spent =
-        matches!(entry.kind(), EntryKind::Purchase | EntryKind::Dues) && entry.change() < 0;
+    let was_spent = matches!(
+        entry.kind(),
+        EntryKind::Purchase | EntryKind::Dues | EntryKind::Tool
+    ) && entry.change() < 0;
     if was_spent && account.mail_id == 0 && scope.time_ms() >= account.warned_ms + DAY_MS {
         account.warned_ms = scope.time_ms();
         account.mail_id = email::enqueue(

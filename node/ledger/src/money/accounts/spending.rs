@@ -79,14 +79,18 @@ pub(crate) fn is_within_day(
         || spent.saturating_add_signed(amount) <= terms.day_limit + extra
 }
 
-/// The sum that all keys with limits of the signer share in these books, and where it is counted.
+/// The sum that all of a member's keys with limits share in these books, and where it is counted.
+fn limited_cap(member_id: &MemberId, terms: &AccountTerms) -> (Cap, Vec<u8>) {
+    let what = format!("account/{}", terms.site_id);
+    (
+        members::limits::cap(Sats(terms.key_limit())),
+        members::keys::counted(member_id, &what),
+    )
+}
+
 fn key_cap(caller: &Caller, terms: &AccountTerms) -> Option<(Cap, Vec<u8>)> {
     caller.limits.as_ref()?;
-    let what = format!("account/{}", terms.site_id);
-    Some((
-        members::limits::cap(Sats(terms.key_limit())),
-        members::keys::counted(&caller.signing_member().id, &what),
-    ))
+    Some(limited_cap(&caller.signing_member().id, terms))
 }
 
 /// Refuses what the signer's key may not spend from their own account.
@@ -120,6 +124,14 @@ pub(crate) fn count_key(scope: &mut Scope<'_>, caller: &Caller, site_id: &SiteId
     if let Some((cap, key)) =
         accounts::terms_at(scope, site_id).and_then(|terms| key_cap(caller, &terms))
     {
+        cap.add(scope, key, Sats(amount));
+    }
+}
+
+/// Counts a cost that was still unknown when a key with limits agreed to it.
+pub(crate) fn count_limited(scope: &mut Scope<'_>, id: &MemberId, site_id: &SiteId, amount: u64) {
+    if let Some(terms) = accounts::terms_at(scope, site_id) {
+        let (cap, key) = limited_cap(id, &terms);
         cap.add(scope, key, Sats(amount));
     }
 }

@@ -83,19 +83,22 @@ pub(crate) fn machines_where(
     views(state, reader, known.collect(), now_ms)
 }
 
-/// Whether a stranger can find any machine that is not a door.
+fn is_door_or_workshop(state: &dyn StateRead, id: &MachineId) -> bool {
+    machine_records::door(state, id).is_some() || machine_records::is_tool_agent(state, id)
+}
+
+/// Whether a stranger can find any machine that sells.
 #[must_use]
 pub fn has_public_machine(state: &dyn StateRead) -> bool {
     tables::rows(state, machine_records::MACHINES).any(|one: Machine| {
-        machine_records::door(state, &one.id).is_none() && is_known(state, &Reader::Anybody, &one)
+        !is_door_or_workshop(state, &one.id) && is_known(state, &Reader::Anybody, &one)
     })
 }
 
-/// The machines that may subscribe to the bus. This includes disabled doors, which must learn that
-/// they are disabled or they would keep opening for the fobs on their list.
+/// The machines that may subscribe to the bus. This includes disabled doors and workshops, which must
+/// learn that they are disabled or they would keep opening for the fobs on their list.
 pub fn listening_machines(state: &dyn StateRead) -> impl Iterator<Item = Machine> {
-    let listens =
-        move |one: &Machine| one.enabled || machine_records::door(state, &one.id).is_some();
+    let listens = move |one: &Machine| one.enabled || is_door_or_workshop(state, &one.id);
     tables::rows(state, machine_records::MACHINES).filter(listens)
 }
 
@@ -121,9 +124,10 @@ fn views(
     let all_slots = (machines.len() > 1).then(|| AllSlots::of(state));
     let show = |mut machine: Machine| {
         let door = machine_records::door(state, &machine.id);
-        let works = match door {
-            Some(_) => sellable::require_alive(&view, &machine),
-            None => sellable::require(&view, &machine),
+        let is_tool_agent = machine_records::is_tool_agent(state, &machine.id);
+        let works = match door.is_some() || is_tool_agent {
+            true => sellable::require_alive(&view, &machine),
+            false => sellable::require(&view, &machine),
         };
         let not_sellable = match works {
             Ok(()) => String::new(),
@@ -146,6 +150,7 @@ fn views(
                 None => slots(state, &machine.id),
             },
             not_sellable,
+            is_tool_agent,
             door: door.map(|door| {
                 if follows {
                     door

@@ -70,6 +70,8 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("bank.columns", AT_A_SITE),
     ("bank.undo", AT_A_SITE),
     ("barcode.dismiss", FILL),
+    ("booking.cancel", WAY_OUT),
+    ("booking.make", &[MEMBERS]),
     ("books.add", AT_A_SITE),
     ("books.assign", AT_A_SITE),
     ("books.attach", AT_A_SITE),
@@ -256,6 +258,21 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("text_key.share", &[&[Node]]),
     ("time.tick", &[&[Node]]),
     ("token.revoke", KNOWN),
+    ("tool.accept", RUN_A_SITE),
+    ("tool.connect", RUN_A_SITE),
+    ("tool.lock", &[MEMBERS]),
+    ("tool.maintain", &[MEMBERS]),
+    ("tool.offer", RUN_A_SITE),
+    ("tool.remove", RUN_A_SITE),
+    ("tool.set", RUN_A_SITE),
+    ("tool.start", &[MEMBERS]),
+    ("tool.stop", WAY_OUT),
+    ("tool.take", &[MEMBERS]),
+    ("tool.test", RUN_A_SITE),
+    ("training.appoint", RUN_A_SITE),
+    ("training.record", &[MEMBERS]),
+    ("training.set", RUN_A_SITE),
+    ("training.withdraw", &[MEMBERS]),
     ("vend.cancel", BUY),
     ("vend.quote", BUY),
     ("vend.resolve", RESOLVE),
@@ -265,16 +282,20 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("webhook.set", RUN_A_SITE),
     ("webhook.switch", RUN_A_SITE),
     ("webhook.take", &[&[Node]]),
+    ("workshop.ban", RUN_A_SITE),
+    ("workshop.set", RUN_A_SITE),
+    ("workshop.visit", &[MEMBERS]),
 ];
 
 /// All that somebody may sign whom an email link or the staff have let in.
-pub(super) const EVERYDAY: &str = "account.convert account.deposit account.pay_dues asset.reserve \
-    decision.withdraw door.open dues.dispute dues.pay expense.submit expense.withdraw \
-    fob.revoke key.revoke \
-    lightning.top_up list.set mail.choose member.freeze member.unfreeze \
+pub(super) const EVERYDAY: &str = "\
+    account.convert account.deposit account.pay_dues asset.reserve booking.cancel booking.make \
+    decision.withdraw door.open dues.dispute dues.pay expense.submit expense.withdraw fob.revoke \
+    key.revoke lightning.top_up list.set mail.choose member.freeze member.unfreeze \
     membership.accept membership.end message.edit message.post person.ask_erasure person.set \
     presence.set promise.edit promise.make promise.step recovery.request sale.take sale.undo \
-    tab.top_up vend.cancel vend.quote";
+    tab.top_up tool.lock tool.maintain tool.start tool.stop tool.take training.record \
+    training.withdraw vend.cancel vend.quote";
 
 /// Each query with its request, and who is answered; nobody is named if no token is looked at.
 pub(crate) const QUERIES: &[(&str, &str, Option<Those>)] = &[

@@ -20,7 +20,8 @@ const BOOKKEEPING: &str = "meta receipt request forgotten cursor index index-tot
     report-last report-day membership-number fob-count message-count club-count payout-meta \
     mail-number mail-lane mail-waiting mail-end door-pass allowance-changed text-custody-changed text-key-count \
     erasure-round dispatch provisional provisional-by-payment provisional-sum provisional-carried \
-    payout-consolidation partner-visitors mail-news-end fob-site api-keys-changed last-revocation";
+    payout-consolidation partner-visitors mail-news-end fob-site api-keys-changed last-revocation \
+    tool-pass tool-review-member tool-review-pass tool-review-site";
 
 /// How the names of tables end that say when something is looked at next. Their keys often name
 /// nobody, so only a change of a row that names the honest side alone is a fault.
@@ -56,6 +57,7 @@ const MAY_ADD: &[(&str, &str)] = &[
     ("lightning.receive", "lightning-received"),
 ];
 
+const TOOL_USE: &[(&str, &str)] = &[("booking.", "tool"), ("tool.lock", "tool")];
 const SITE_ACCOUNTS: &str = "site-account site-account-of site-balance";
 const SITE_BOOKS: &str =
     "site-entry site-entry-last site-balance site-account site-account-of site-statement";
@@ -234,7 +236,16 @@ impl Ownership {
         // A member's history at a club is written by either of them, and has both in its key.
         let is_history =
             table(key) == "member-history" && before.is_none() && names(Side::Hostile, key);
-        let is_excused = is_party || is_veto || is_own_vote || is_reissued || is_kept || is_history;
+        // Eve books and locks the tools of her own club, if they need no training.
+        let is_tool_user = block.acts.iter().all(|act| act.key == cast::key("eve"))
+            && allows(TOOL_USE, block, key);
+        let is_excused = is_party
+            || is_tool_user
+            || is_veto
+            || is_own_vote
+            || is_reissued
+            || is_kept
+            || is_history;
         if is_excused || allows(MAY_CHANGE, block, key) {
             return false;
         }

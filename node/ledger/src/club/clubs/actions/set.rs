@@ -222,6 +222,7 @@ impl Action for ClubSet {
             statement_until: before.statement_until,
             fields: before.fields,
             documents: before.documents,
+            has_workshop: before.has_workshop,
             ..club
         })
     }

@@ -2,7 +2,7 @@
 
 use dctrl_proto::v1::{MemberId, SiteId, SiteOwner};
 
-use crate::club::{doors, fobs};
+use crate::club::{doors, fobs, workshop};
 use crate::community::storage_boxes;
 use crate::core::scope::Scope;
 use crate::federation::side_chains;
@@ -39,6 +39,8 @@ fn pass_on_at(scope: &mut Scope<'_>, site_id: &SiteId, to: &MemberId) {
         &api_keys::QUOTA,
         &storage_boxes::QUOTA,
         &webhooks::QUOTA,
+        &workshop::TOOL_QUOTA,
+        &workshop::TRAINING_QUOTA,
     ] {
         for id in quota.ids_at(scope, site_id) {
             quota.pass_on(scope, &id, to);

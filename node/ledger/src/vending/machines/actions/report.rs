@@ -1,11 +1,12 @@
 //! `machine.report`: a numbered sensor event, each exactly once and in order.
 
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{Machine, MachineReport, MachineReported, Refusal};
+use dctrl_proto::v1::{Machine, MachineReport, MachineReported, Refusal, ToolEvent, ToolReport};
+use dctrl_proto::workshop::DEVICES_MAX;
 
 use crate::core::caller::Caller;
 use crate::core::ids;
-use crate::core::refuse::{ensure, exists, precond};
+use crate::core::refuse::{ensure, exists, invalid, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::identity::machine_records;
@@ -15,6 +16,17 @@ use crate::vending::{
     catalogue::{barcodes, stock},
     conditions, fridge,
 };
+
+fn check_tool(it: &ToolReport) -> Result<(), Refusal> {
+    if it.event() != ToolEvent::Devices {
+        ids::id("tool.tool_id", &it.tool_id)?;
+        ids::id("tool.session_id", &it.session_id)?;
+    }
+    ensure(it.devices.len() <= DEVICES_MAX, || {
+        let message = format!("An agent reports up to {DEVICES_MAX} devices.");
+        invalid("tool.devices", "tool.devices", message)
+    })
+}
 
 impl Action for MachineReport {
     type Plan = Machine;
@@ -37,6 +49,7 @@ impl Action for MachineReport {
         if !self.sold_slot.is_empty() {
             ids::slot("sold_slot", &self.sold_slot)?;
         }
+        self.tool.iter().try_for_each(check_tool)?;
         ids::id("sensor", &self.sensor)
     }
 
@@ -73,6 +86,11 @@ impl Action for MachineReport {
         if self.sale.is_some() || !self.undone_sale_id.is_empty() {
             for feature in scope.features() {
                 (feature.sale_reported)(scope, &machine, &self);
+            }
+        }
+        if let Some(report) = &self.tool {
+            for feature in scope.features() {
+                (feature.tool_reported)(scope, &machine, report, self.observed_at_ms);
             }
         }
         if !self.unknown_barcode.is_empty() {

@@ -1,0 +1,109 @@
+//! Keeps a tool's calendar, and releases bookings that nobody uses.
+
+use dctrl_proto::v1::{Booking, MemberId, TimeSpan, Tool};
+use dctrl_proto::workshop::MINUTE_MS;
+
+use super::records::{self, Record, Removable};
+use super::{billing, sessions};
+use crate::StateRead;
+use crate::core::deadlines::Queue;
+use crate::core::scope::Scope;
+use crate::identity::club_records;
+
+pub(super) const TABLES: &[&[u8]] = &[b"booking-due/", b"booking-due-at/"];
+
+/// By booking: when it counts as a no-show, and then its end.
+pub(super) static DEADLINES: Queue = Queue {
+    table: TABLES[0],
+    times: Some(TABLES[1]),
+    fire: release_or_keep,
+};
+
+/// The booking that includes this moment.
+pub(super) fn at(state: &dyn StateRead, tool: &Tool, time_ms: u64) -> Option<Booking> {
+    let mut spans = tool.booked.iter();
+    let span = spans.find(|it| (it.from_ms..it.until_ms).contains(&time_ms))?;
+    Booking::find(state, &format!("{}/{}", tool.id, span.from_ms))
+}
+
+pub(super) fn add(scope: &mut Scope<'_>, mut tool: Tool, booking: Booking) {
+    let wait_ms = u64::from(tool.rules().no_show_minutes) * MINUTE_MS;
+    let due_ms = match wait_ms == 0 || booking.is_kept {
+        true => booking.until_ms,
+        false => (booking.from_ms.max(scope.time_ms()) + wait_ms).min(booking.until_ms),
+    };
+    DEADLINES.set(scope, &booking.path(), Some(due_ms));
+    tool.booked.push(TimeSpan {
+        from_ms: booking.from_ms,
+        until_ms: booking.until_ms,
+    });
+    tool.booked.sort_by_key(|it| it.from_ms);
+    tool.save(scope);
+    booking.save(scope);
+}
+
+pub(super) fn remove(scope: &mut Scope<'_>, booking: Booking) {
+    DEADLINES.set(scope, &booking.path(), None);
+    if let Some(mut tool) = Tool::find(scope, &booking.tool_id) {
+        tool.booked.retain(|it| it.from_ms != booking.from_ms);
+        tool.save(scope);
+    }
+    booking.remove(scope);
+}
+
+fn when(state: &dyn StateRead, booking: &Booking) -> String {
+    let local = club_records::zone(state, &booking.site_id).local(booking.from_ms);
+    format!(
+        "{} at {:02}:{:02}",
+        local.date(),
+        local.hour(),
+        local.minute()
+    )
+}
+
+/// Removes a booking, and tells its owner.
+pub(super) fn cancel(scope: &mut Scope<'_>, tool: &Tool, booking: Booking) {
+    let (name, when) = (tool.name(), when(scope, &booking));
+    let words = format!("The club has cancelled your booking of “{name}” on {when}.");
+    super::tell(scope, &booking.member_id, &booking.site_id, &words);
+    remove(scope, booking);
+}
+
+/// A member has used a tool between these times, so their bookings then are no longer released.
+pub(super) fn keep(scope: &mut Scope<'_>, tool: &Tool, member_id: &MemberId, used: TimeSpan) {
+    let overlaps = |it: &&TimeSpan| it.from_ms <= used.until_ms && used.from_ms < it.until_ms;
+    for span in tool.booked.iter().filter(overlaps) {
+        let booking = at(scope, tool, span.from_ms);
+        if let Some(mut booking) = booking.filter(|it| it.member_id == member_id && !it.is_kept) {
+            booking.is_kept = true;
+            booking.save(scope);
+        }
+    }
+}
+
+/// A booking is released only if its owner could have come, and the ledger would know if they had.
+fn release_or_keep(scope: &mut Scope<'_>, path: &str) {
+    let Some(booking) = Booking::find(scope, path) else {
+        return;
+    };
+    let tool = Tool::find(scope, &booking.tool_id);
+    let Some(tool) = tool.filter(|_| scope.time_ms() < booking.until_ms) else {
+        return remove(scope, booking);
+    };
+    let is_excused = booking.is_kept
+        || tool.is_locked
+        || !tool.session_id.is_empty()
+        || sessions::require_ready(&scope.view(), &tool).is_err();
+    if is_excused {
+        return DEADLINES.set(scope, path, Some(booking.until_ms));
+    }
+    let (name, when) = (tool.name(), when(scope, &booking));
+    let words = format!("You did not start “{name}” on {when}, so your booking was released.");
+    super::tell(scope, &booking.member_id, &booking.site_id, &words);
+    billing::count(scope, &tool, booking.from_ms, |month| month.no_shows += 1);
+    remove(scope, booking);
+}
+
+pub(super) fn of(state: &dyn StateRead, tool: &Tool) -> Vec<Booking> {
+    records::below(state, &tool.id)
+}

@@ -1,0 +1,177 @@
+//! The certified lists from which agents decide about fobs.
+
+use std::collections::BTreeSet;
+
+use dctrl_proto::v1::bus_body::Event;
+use dctrl_proto::v1::{
+    Booking, ListedBooking, ListedTool, ListedUser, Machine, MachineId, MemberId, SiteId, Tool,
+    ToolAgent, ToolList, ToolTestResult,
+};
+use prost::Message;
+
+use super::passes::{self, Pass};
+use super::records::{self, Record};
+use crate::StateRead;
+use crate::club::doors::lists::changed;
+use crate::core::deadlines::Queue;
+use crate::core::keys::text;
+use crate::core::money::HOUR_MS;
+use crate::core::scope::{Scope, View};
+use crate::core::tables;
+use crate::identity::machine_records;
+
+/// By machine: an [`Issue`].
+const ISSUES: &[u8] = b"tool-list/";
+pub(super) const TABLES: &[&[u8]] = &[ISSUES, b"tool-list-due/", b"tool-list-due-at/"];
+
+/// How many times an online agent's list is renewed within one list's lifetime.
+const RENEWALS: u64 = 24;
+/// The room for users and for bookings in a list, which has to fit into a frame.
+const USER_BYTES_MAX: usize = 400 << 10;
+const PASSES_MAX: usize = 20_000;
+/// The pause after a list, for each user or booking that went into it.
+const PAUSE_MS: u64 = 2;
+
+pub(super) static QUEUE: Queue = Queue {
+    table: TABLES[1],
+    times: Some(TABLES[2]),
+    fire: |scope, id| issue(scope, &id.into()),
+};
+
+#[derive(Clone, PartialEq, Message)]
+struct Issue {
+    /// The earliest time for the next list.
+    #[prost(uint64, tag = "1")]
+    next_ms: u64,
+    /// When the last list becomes old, or 0 if it has no tools.
+    #[prost(uint64, tag = "2")]
+    old_ms: u64,
+}
+
+fn last(state: &dyn StateRead, machine_id: &MachineId) -> Issue {
+    tables::read(state, &text(ISSUES, machine_id)).unwrap_or_default()
+}
+
+pub(super) fn is_old(view: &View<'_>, machine_id: &MachineId) -> bool {
+    (1..=view.time_ms).contains(&last(view.state, machine_id).old_ms)
+        && QUEUE.due_ms(view.state, machine_id).is_none()
+}
+
+/// Has an agent sent a new list, at the end of this block unless it has just had one.
+pub(super) fn renew(scope: &mut Scope<'_>, machine_id: &MachineId) {
+    if QUEUE.due_ms(scope, machine_id).is_none() {
+        let due_ms = last(scope, machine_id).next_ms.max(scope.time_ms());
+        QUEUE.set(scope, machine_id, Some(due_ms));
+    }
+}
+
+pub(super) fn conclude(scope: &mut Scope<'_>) {
+    if scope.scan(ToolAgent::TABLE, None, 1).is_empty() {
+        return;
+    }
+    let listed = |it: &Tool| {
+        let state = (it.test, it.is_locked, it.booked.clone());
+        (it.rules.clone(), it.wiring.clone(), state)
+    };
+    let mut ids = BTreeSet::new();
+    for tool in changed(scope, Tool::TABLE, listed) {
+        let before = Tool::find(scope.overlay().base(), &tool.id).and_then(|it| it.wiring);
+        ids.extend(
+            before
+                .into_iter()
+                .chain(tool.wiring)
+                .map(|it| it.machine_id),
+        );
+    }
+    let placement = |it: &Machine| (it.site.clone(), it.enabled, it.quarantined, it.incarnation);
+    for machine in changed(scope, machine_records::MACHINES, placement) {
+        if let Some(mut agent) = ToolAgent::find(scope, &machine.id) {
+            agent.site_id = machine.site;
+            agent.save(scope);
+            ids.insert(machine.id);
+        }
+    }
+    for id in ids {
+        renew(scope, &id);
+    }
+    QUEUE.fire_due(scope);
+}
+
+/// The users of these tools, each with their member id. Members have priority over visitors.
+fn users(state: &dyn StateRead, site_id: &SiteId, tools: &[Tool]) -> Vec<(String, ListedUser)> {
+    let mask = |ids: &[String]| {
+        let bits = tools.iter().rev().map(|tool| ids.contains(&tool.id));
+        bits.fold(0, |mask, bit| mask << 1 | u64::from(bit))
+    };
+    let prefix = passes::key(site_id, &MemberId::NONE);
+    let mut all: Vec<Pass> = tables::rows(state, &prefix).take(PASSES_MAX).collect();
+    all.sort_by_key(|pass| pass.is_visitor);
+    let user = |pass: Pass| {
+        let user = ListedUser {
+            uses: mask(&pass.uses),
+            maintains: mask(&pass.maintains),
+            trains: mask(&pass.trains),
+            fobs: pass.fobs,
+        };
+        (pass.member_id, user)
+    };
+    let mut bytes = 0;
+    let fits = |(_, user): &(String, ListedUser)| {
+        bytes += user.encoded_len() + 3;
+        bytes <= USER_BYTES_MAX
+    };
+    let users = all.into_iter().map(user).filter(|(_, it)| it.uses != 0);
+    users.take_while(fits).collect()
+}
+
+fn issue(scope: &mut Scope<'_>, machine_id: &MachineId) {
+    let (machine, now_ms) = (
+        tables::must(machine_records::find(scope, machine_id)),
+        scope.time_ms(),
+    );
+    let mut tools = super::tools_at(scope, &machine.site);
+    tools.retain(|tool| tool.wiring.iter().any(|it| it.machine_id == machine_id));
+    // An agent that is switched off keeps its tools, so that it still switches idle ones off.
+    let users = match machine.enabled && !machine.quarantined && !tools.is_empty() {
+        true => users(scope, &machine.site, &tools),
+        false => Vec::new(),
+    };
+    let numbers = (users.iter().map(|(id, _)| id.as_str())).zip(1..);
+    let numbers = std::collections::BTreeMap::from_iter(numbers);
+    let life_ms = |tool: &Tool| u64::from(tool.rules().offline_hours) * HOUR_MS;
+    let listed = |tool: &Tool| {
+        let ends_ms = now_ms + life_ms(tool);
+        let bookings = records::below::<Booking>(scope, &tool.id).into_iter();
+        let bookings = bookings
+            .filter(|it| it.from_ms < ends_ms)
+            .map(|it| ListedBooking {
+                from_ms: it.from_ms,
+                until_ms: it.until_ms,
+                user: numbers.get(it.member_id.as_str()).copied().unwrap_or(0),
+            });
+        ListedTool {
+            id: tool.id.clone(),
+            name: tool.name().to_owned(),
+            wiring: tool.wiring.clone(),
+            is_tested: tool.test() == ToolTestResult::Passed,
+            is_locked: tool.is_locked,
+            ends_ms,
+            bookings: bookings.collect(),
+        }
+    };
+    let list = ToolList {
+        issued_ms: now_ms,
+        tools: tools.iter().map(listed).collect(),
+        users: users.into_iter().map(|(_, user)| user).collect(),
+    };
+    let rows = list.users.len() + list.tools.iter().map(|it| it.bookings.len()).sum::<usize>();
+    let issue = Issue {
+        next_ms: now_ms + PAUSE_MS * rows as u64,
+        old_ms: (tools.iter().map(life_ms).min()).map_or(0, |life_ms| now_ms + life_ms / RENEWALS),
+    };
+    scope.put(text(ISSUES, machine_id), &issue);
+    scope.emit(
+        &format!("machine.{machine_id}.tools"),
+        Event::ToolList(list),
+    );
+}

@@ -1,0 +1,169 @@
+//! The workshop's pages, without an agent. Bob is trained for the laser, and Alice is not.
+
+use dctrl_in_process::{Browser, Federation, snapshot};
+use dctrl_proto::calendar::Zone;
+
+/// Returns the board's browser on the laser's admin page.
+fn laser(federation: &Federation) -> Browser {
+    federation.add_site();
+    let operator = federation.operator();
+    operator.cli("club set alpha --zone UTC --currency EUR --custodians alpha");
+    operator.cli("club plan alpha full --name Full --price 0");
+    operator.cli(r#"submit account.terms '{"terms": {"site_id": "alpha", "currency": "EUR"}}'"#);
+    let mut admin = operator.browser();
+    assert!(!admin.open("/desk").menus().contains("Workshop"));
+    admin
+        .open("/desk/settings")
+        .follow("Workshop")
+        .submit("Switch the workshop on", &[]);
+    assert!(admin.menus().contains("Workshop"));
+    admin.submit_near(
+        "Add a tool",
+        "Save",
+        &[("Name", "Laser <1>"), ("Price per hour of use", "6,00 €")],
+    );
+    admin
+}
+
+#[test]
+fn the_board_sets_up_a_tool_and_a_member_books_pays_and_reports_a_fault() {
+    let federation = Federation::start();
+    let mut admin = laser(&federation);
+    let bob = federation.add_member("bob", "Bob");
+    admin.submit_near(
+        "Add a material",
+        "Save",
+        &[("Material", "Plywood"), ("Price per unit", "3.50")],
+    );
+    admin.submit_near(
+        "Add free hours",
+        "Save",
+        &[("Plan", "Full"), ("Free hours", "2")],
+    );
+    snapshot!("workshop_tool_settings", admin);
+    let mut phone = bob.browser();
+    phone
+        .open("/me")
+        .follow("Tools and bookings")
+        .assert_shows("You need a training first");
+    snapshot!("workshop_tool", phone.follow("Laser <1>"));
+    admin
+        .follow("Members and trainers")
+        .submit("Record a training", &[("Member", "Bob")]);
+    snapshot!("workshop_training", admin);
+    phone
+        .open(admin.path())
+        .assert_shows("Only this training's trainers");
+
+    let day = Zone::default()
+        .day(dctrl_host::clock::now_ms())
+        .plus(2)
+        .to_string();
+    let book = |phone: &mut Browser, from: &str, until: &str| {
+        phone.open("/me/tools").follow("Laser <1>");
+        phone.submit("Book", &[("Day", &day), ("From", from), ("Until", until)]);
+    };
+    book(&mut phone, "8:00", "12:01");
+    phone.assert_shows("up to 240 minutes");
+    book(&mut phone, "23:00", "1:30");
+    phone
+        .assert_shows("23:00 – 24:00 · Your booking")
+        .assert_shows("00:00 – 01:30 · Your booking");
+    phone
+        .submit("Pay from my balance", &[("How many", "2")])
+        .assert_shows("7.00");
+    phone.upload(
+        "Lock the tool",
+        &[("What is wrong?", "It <smokes>")],
+        "receipt.pdf",
+        b"%PDF-1.4\n%%EOF",
+    );
+    phone
+        .assert_shows("It <smokes>")
+        .assert_lacks("Unlock the tool");
+    let tool = phone.path().to_owned();
+    assert_eq!(
+        phone.follow("Photo").response().header("content-type"),
+        "application/pdf"
+    );
+    snapshot!("workshop_my_tools", phone.open("/me/tools"));
+    phone
+        .open("/me/balance/alpha")
+        .assert_shows("Laser <1>: 2 × Plywood");
+    bob.cli("members data bob").assert_prints("BOOKINGS");
+
+    let mut other = federation.add_member("cleo", "Cleo").browser();
+    other
+        .open(&tool)
+        .assert_shows("24:00 · Booked")
+        .assert_lacks("Bob");
+    admin
+        .open(&tool)
+        .assert_shows("24:00 · Bob")
+        .submit("Unlock the tool", &[]);
+    admin
+        .submit("Cancel the booking", &[])
+        .assert_lacks("Bob")
+        .assert_lacks("smokes");
+    snapshot!("workshop", admin.open("/desk/workshop"));
+    snapshot!("workshop_report", admin.follow("Use and income"));
+    snapshot!("workshop_log", admin.follow("Who used which tool"));
+}
+
+#[test]
+fn an_import_trains_only_whom_a_row_names_for_certain_and_only_once() {
+    let federation = Federation::start();
+    let mut admin = laser(&federation);
+    for (id, name) in [
+        ("bob", "Bob Müller"),
+        ("kim1", "Kim Lee"),
+        ("kim2", "Kim Lee"),
+    ] {
+        federation.add_member(id, name);
+    }
+    let file = "Name;Einweisung;Datum\r\nMueller, Bob;laser <1>;24.03.2025\r\nKim Lee;Laser <1>;\r\nNobody;Laser <1>;\r\nBob Müller;Lathe;\r\n";
+    snapshot!(
+        "workshop_import",
+        admin.open("/desk/workshop").follow("Import trainings")
+    );
+    snapshot!(
+        "workshop_import_review",
+        admin.upload("Upload and check", &[], "list.csv", file.as_bytes())
+    );
+    admin.submit("Import 1 training", &[]);
+    admin
+        .open("/desk/workshop")
+        .follow("Members and trainers")
+        .assert_shows("24 Mar 2025");
+    admin.open("/desk/training-import").upload(
+        "Upload and check",
+        &[],
+        "list.csv",
+        file.as_bytes(),
+    );
+    admin
+        .assert_shows("has the training already")
+        .assert_lacks("Import 1");
+}
+
+#[test]
+fn lent_equipment_has_the_same_calendar() {
+    let federation = Federation::start();
+    federation.add_site();
+    let bob = federation.add_member("bob", "Bob");
+    federation
+        .operator()
+        .cli(r#"submit asset.set '{"asset_id": "drill", "site_id": "alpha", "name": "Drill"}'"#);
+    let day = |days| {
+        Zone::default()
+            .day(dctrl_host::clock::now_ms())
+            .plus(days)
+            .to_string()
+    };
+    let mut phone = bob.browser();
+    phone
+        .open("/me/things")
+        .follow("Calendar")
+        .submit("Reserve it", &[("From", &day(2)), ("To", &day(3))]);
+    snapshot!("equipment_calendar", phone);
+}
