@@ -169,7 +169,7 @@ impl Agent {
         // A fob that nobody has can then be given out, or allowed by a visitor.
         let may_be_new = matches!(
             answer,
-            Some(Answer::Refused(Refused::NotAllowed | Refused::Untested) | Answer::NoTool)
+            Some(Answer::Refused(Refused::NotAllowed | Refused::Untested))
         );
         self.report((may_be_new && has_room).then(|| Report {
             sensor: "fob".to_owned(),
@@ -221,6 +221,10 @@ impl Agent {
                         tool: Some(Box::new(report)),
                         ..Report::default()
                     }])?,
+                    // It may be the reader of a door, or of another agent.
+                    Effect::Answer(reader, Answer::NoTool) => {
+                        tracing::debug!(reader, "no tool has this reader");
+                    }
                     Effect::Answer(reader, answer) => {
                         tracing::info!(reader, ?answer, "a fob was read");
                         self.answer_reader(

@@ -123,8 +123,14 @@ pub async fn submit(
     action: &str,
     body: Value,
 ) -> Result<String> {
-    let key = format!("keys/{by}.key");
-    let words = ["--key", &key, "submit", action, &body.to_string()];
+    let key = federation.dir().join(format!("keys/{by}.key"));
+    let words = [
+        "--key",
+        &key.to_string_lossy(),
+        "submit",
+        action,
+        &body.to_string(),
+    ];
     let reply = federation.cli().json(&words).await?;
     Ok(reply["receipt"]["subject"]
         .as_str()
@@ -143,7 +149,7 @@ pub async fn records(federation: &Federation, topic: &str) -> Result<Vec<Value>>
         .await?
         .ok()?;
     let name = topic.replace('-', "_");
-    let record = |line| Ok(serde_json::from_str::<Value>(line)?["event"][&name].take());
+    let record = |line| Ok(serde_json::from_str::<Value>(line)?[&name].take());
     let all = printed.lines().map(record).collect::<Result<Vec<_>>>()?;
     Ok(all.into_iter().filter(Value::is_object).collect())
 }

@@ -25,6 +25,46 @@ fn laser(federation: &Federation) -> Browser {
     admin
 }
 
+/// Returns the path of the tool's page.
+fn book_pay_and_lock(phone: &mut Browser) -> String {
+    let day = Zone::default()
+        .day(dctrl_host::clock::now_ms())
+        .plus(2)
+        .to_string();
+    let book = |phone: &mut Browser, from: &str, until: &str| {
+        phone.open("/me/tools").follow("Laser <1>");
+        phone.submit("Book", &[("Day", &day), ("From", from), ("Until", until)]);
+    };
+    book(phone, "8:00", "12:01");
+    phone.assert_shows("up to 240 minutes");
+    book(phone, "23:00", "1:30");
+    phone
+        .assert_shows("23:00 – 24:00 · Your booking")
+        .assert_shows("00:00 – 01:30 · Your booking");
+    phone
+        .submit("Pay from my balance", &[("How many", "2")])
+        .assert_shows("7.00");
+    phone.upload(
+        "Lock the tool",
+        &[("What is wrong?", "It <smokes>")],
+        "receipt.pdf",
+        b"%PDF-1.4\n%%EOF",
+    );
+    phone
+        .assert_shows("It <smokes>")
+        .assert_lacks("Unlock the tool");
+    let tool = phone.path().to_owned();
+    assert_eq!(
+        phone.follow("Photo").response().header("content-type"),
+        "application/pdf"
+    );
+    snapshot!("workshop_my_tools", phone.open("/me/tools"));
+    phone
+        .open("/me/balance/alpha")
+        .assert_shows("Laser <1>: 2 × Plywood");
+    tool
+}
+
 #[test]
 fn the_board_sets_up_a_tool_and_a_member_books_pays_and_reports_a_fault() {
     let federation = Federation::start();
@@ -55,41 +95,7 @@ fn the_board_sets_up_a_tool_and_a_member_books_pays_and_reports_a_fault() {
         .open(admin.path())
         .assert_shows("Only this training's trainers");
 
-    let day = Zone::default()
-        .day(dctrl_host::clock::now_ms())
-        .plus(2)
-        .to_string();
-    let book = |phone: &mut Browser, from: &str, until: &str| {
-        phone.open("/me/tools").follow("Laser <1>");
-        phone.submit("Book", &[("Day", &day), ("From", from), ("Until", until)]);
-    };
-    book(&mut phone, "8:00", "12:01");
-    phone.assert_shows("up to 240 minutes");
-    book(&mut phone, "23:00", "1:30");
-    phone
-        .assert_shows("23:00 – 24:00 · Your booking")
-        .assert_shows("00:00 – 01:30 · Your booking");
-    phone
-        .submit("Pay from my balance", &[("How many", "2")])
-        .assert_shows("7.00");
-    phone.upload(
-        "Lock the tool",
-        &[("What is wrong?", "It <smokes>")],
-        "receipt.pdf",
-        b"%PDF-1.4\n%%EOF",
-    );
-    phone
-        .assert_shows("It <smokes>")
-        .assert_lacks("Unlock the tool");
-    let tool = phone.path().to_owned();
-    assert_eq!(
-        phone.follow("Photo").response().header("content-type"),
-        "application/pdf"
-    );
-    snapshot!("workshop_my_tools", phone.open("/me/tools"));
-    phone
-        .open("/me/balance/alpha")
-        .assert_shows("Laser <1>: 2 × Plywood");
+    let tool = book_pay_and_lock(&mut phone);
     bob.cli("members data bob").assert_prints("BOOKINGS");
 
     let mut other = federation.add_member("cleo", "Cleo").browser();
@@ -102,7 +108,7 @@ fn the_board_sets_up_a_tool_and_a_member_books_pays_and_reports_a_fault() {
         .assert_shows("24:00 · Bob")
         .submit("Unlock the tool", &[]);
     admin
-        .submit("Cancel the booking", &[])
+        .submit_near("23:00", "Cancel the booking", &[])
         .assert_lacks("Bob")
         .assert_lacks("smokes");
     snapshot!("workshop", admin.open("/desk/workshop"));

@@ -87,10 +87,9 @@ pub(super) async fn sign_in<'s>(
         .await?;
     browser.press("Sign in").await?;
     browser
-        .shows(if member_id == "alice" {
-            "My tab"
-        } else {
-            "Needs you"
+        .shows(match member_id {
+            "operator" | "anna" => "Needs you",
+            _ => "Hello",
         })
         .await?;
     Ok(browser)

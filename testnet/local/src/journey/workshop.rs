@@ -113,6 +113,10 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     joerg.locks("Die Absaugung pfeift.").await?;
 
     story.step("The board reads the report");
+    conclude(federation, &board, &shop).await
+}
+
+async fn conclude(federation: &Federation, board: &Browser<'_>, shop: &Shop) -> Result<Value> {
     board
         .open(&format!("{}desk/workshop", federation.pages_url(0)))
         .await?;

@@ -5,7 +5,7 @@ use std::{fs, io::Write};
 
 use anyhow::{Result, ensure};
 use dctrl_testnet::{
-    Options, prints, run, until,
+    Options, Process, prints, run, until,
     workshop::{Broker, add_tool, fit, found_club, records, start_agent},
 };
 
@@ -23,6 +23,29 @@ async fn club() -> Result<Stage> {
     let fob = format!("fobs add alice {FOB} --site alpha --fob-key alpha.key");
     run(&stage, &["sites grant alpha alice --role member", &fob]).await?;
     Ok(stage)
+}
+
+async fn start_shop_and_door(stage: &Stage, broker: &Broker) -> Result<Process> {
+    let common = format!(
+        "[actuator]\nkind = 'mqtt'\n{}home_assistant = true\n",
+        broker.settings()
+    );
+    fit(
+        stage,
+        "front",
+        &format!(
+            "{common}[door]\nplug = 'tasmota:lock'\nreader = 'esphome:front'\nopen_ms = 1500\n"
+        ),
+    )
+    .await?;
+    run(stage, &["doors set front"]).await?;
+    let settings = fit(
+        stage,
+        "shop",
+        &format!("workshop = true\nalso = ['../machine-front/agent.toml']\n{common}"),
+    )
+    .await?;
+    start_agent(stage, &settings)
 }
 
 #[tokio::test]
@@ -46,26 +69,7 @@ async fn through_mosquitto_one_agent_serves_both_shellys_a_door_and_home_assista
     let [saw, lathe, lock, saw_reader, lathe_reader, front, home] = &devices[..] else {
         unreachable!()
     };
-    let common = format!(
-        "[actuator]\nkind = 'mqtt'\n{}home_assistant = true\n",
-        broker.settings()
-    );
-    fit(
-        &stage,
-        "front",
-        &format!(
-            "{common}[door]\nplug = 'tasmota:lock'\nreader = 'esphome:front'\nopen_ms = 1500\n"
-        ),
-    )
-    .await?;
-    run(&stage, &["doors set front"]).await?;
-    let settings = fit(
-        &stage,
-        "shop",
-        &format!("workshop = true\nalso = ['../machine-front/agent.toml']\n{common}"),
-    )
-    .await?;
-    let mut agent = start_agent(&stage, &settings)?;
+    let mut agent = start_shop_and_door(&stage, &broker).await?;
 
     let lathe_id = add_tool(&stage, "shelly2:lathe", "esphome:lathe-reader").await?;
     add_tool(&stage, "shelly1:saw", "tasmota:saw-reader").await?;

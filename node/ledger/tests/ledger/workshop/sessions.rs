@@ -112,7 +112,7 @@ fn a_phone_starts_and_stops_a_session_and_others_cannot_stop_an_unmeasured_tool(
         shop.says(BOB, "tool.stop", json!({"session_id": id})),
         "tool.session"
     );
-    shop.all.wait(HOUR);
+    shop.beat_as(false);
     assert_eq!(shop.says(BOB, "tool.start", json!({})), "tool.offline");
     shop.change(json!({"by_phone": false}), json!({}));
     assert_eq!(shop.says(BOB, "tool.start", json!({})), "tool.by_phone");
