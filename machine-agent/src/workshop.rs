@@ -263,8 +263,18 @@ impl Workshop {
             ToolCommand::Stop if running.is_some_and(|it| it.id == order.session_id) => {
                 self.stop(time, id)
             }
+            // It may have been lost with a disk. If it has ended, the federation has heard that already.
+            ToolCommand::Stop => {
+                let session = Session {
+                    id: order.session_id,
+                    started_ms: time.federation_ms.unwrap_or_default(),
+                    ..Session::default()
+                };
+                self.out
+                    .push(Effect::Report(0, report(ToolEvent::Ended, id, &session)));
+            }
             ToolCommand::Test => self.begin_test(time.now_ms, order),
-            _ => {}
+            ToolCommand::Unspecified => {}
         }
     }
 

@@ -12,7 +12,8 @@ use serde::{Deserialize, Serialize};
 
 /// After a longer pause between two readings, nobody knows what the tool did meanwhile.
 pub(super) const GAP_MS: u64 = 15_000;
-/// A plug that still says "off" so long after it was switched on has not obeyed.
+/// A plug that keeps saying "off" for so long has not obeyed. A single "off" can be an old answer that
+/// the network has held up.
 const OBEY_MS: u64 = 3_000;
 /// A tool that was still working when its user left has to be idle for so long. It may only pause.
 pub(super) const SETTLE_MS: u64 = 30_000;
@@ -43,7 +44,7 @@ pub struct Session {
     pub was_on: bool,
     /// Its user wants it to end.
     pub is_ending: bool,
-    /// The tool has worked since then.
+    /// The tool was working then, or has worked since.
     pub works_on: bool,
     /// For how long the tool has worked.
     pub used_ms: u64,
@@ -96,6 +97,9 @@ pub struct Controller {
     session: Option<Session>,
     #[serde(skip)]
     switched_ms: Option<u64>,
+    /// When the plug first said "off" after it was switched on.
+    #[serde(skip)]
+    off_since_ms: Option<u64>,
     #[serde(skip)]
     is_on: Option<bool>,
     /// When the last reading came, and whether the tool was working.
@@ -133,10 +137,13 @@ impl Controller {
             (Input::Start(session), None) => {
                 self.session = Some(*session);
                 (self.switched_ms, self.last, self.is_on) = (Some(now_ms), None, None);
+                self.off_since_ms = None;
                 vec![Effect::Save, Effect::Switch(true)]
             }
             (Input::Stop, Some(session)) => {
-                (session.is_ending, session.works_on) = (true, false);
+                let was_busy = self.last.map_or(session.used_ms > 0, |(_, it)| it);
+                session.is_ending = true;
+                session.works_on |= was_busy && self.wiring.busy_watts > 0;
                 vec![Effect::Save]
             }
             (Input::Read(reading), _) => self.read(now_ms, reading),
@@ -158,9 +165,7 @@ impl Controller {
         if reading.is_on == Some(false) {
             self.count(now_ms, false);
             self.last = None;
-            let may_be_older = self
-                .switched_ms
-                .is_some_and(|at_ms| now_ms < at_ms + OBEY_MS);
+            let may_be_older = now_ms < *self.off_since_ms.get_or_insert(now_ms) + OBEY_MS;
             if let Some(session) = self.session.take_if(|it| it.was_on || !may_be_older) {
                 out.extend([Effect::Ended(Box::new(session)), Effect::Save]);
             }

@@ -14,6 +14,8 @@ use super::{Effect, Time, Workshop};
 const REPEAT_MS: u64 = 2_500;
 /// A trainer's fob has to follow the learner's within this time.
 const TRAINING_MS: u64 = 10_000;
+/// Later in a trainer's session, another fob is only that of somebody who is waiting for the tool.
+const LESSON_MS: u64 = 120_000;
 
 /// A fob that was read. It has signed for a new session, in case it starts one.
 #[derive(Clone, Debug)]
@@ -111,8 +113,9 @@ impl Workshop {
         if !user.has(&fob.id) {
             return Answer::InUse;
         }
-        let Some(learner) = learner.filter(|it| session.is_trainer && it.session_id == session.id)
-        else {
+        let is_lesson = session.is_trainer
+            && (time.federation_ms).is_some_and(|it| it < session.started_ms + LESSON_MS);
+        let Some(learner) = learner.filter(|it| is_lesson && it.session_id == session.id) else {
             self.stop(time, &id);
             return Answer::Ending;
         };

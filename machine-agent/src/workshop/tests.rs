@@ -222,6 +222,11 @@ fn a_session_from_a_phone_ends_by_fob_or_by_an_order_that_names_it() {
     rig.order(ToolCommand::Start, "one");
     rig.order(ToolCommand::Stop, "another");
     assert!(rig.on.contains(LASER));
+    assert_eq!(
+        rig.reports.last().unwrap().session_id,
+        "another",
+        "it is reported as ended"
+    );
     rig.order(ToolCommand::Stop, "one");
     assert!(!rig.on.contains(LASER));
     rig.order(ToolCommand::Start, "two");
@@ -230,13 +235,15 @@ fn a_session_from_a_phone_ends_by_fob_or_by_an_order_that_names_it() {
 
 #[test]
 fn only_a_trainers_fob_just_after_the_learners_records_a_training() {
-    for (fob, pause, answer) in [
-        (2, 0, Answer::Trained),
-        (2, 8, Answer::Ending),
-        (1, 0, Answer::Ending),
+    for (fob, work, pause, answer) in [
+        (2, 0, 0, Answer::Trained),
+        (2, 0, 8, Answer::Ending),
+        (2, 120, 0, Answer::Ending),
+        (1, 0, 0, Answer::Ending),
     ] {
         let mut rig = Rig::new(|_| {});
         rig.tap(fob);
+        rig.wait(work);
         rig.tap(3);
         rig.wait(pause);
         assert_eq!(rig.tap(fob), answer);

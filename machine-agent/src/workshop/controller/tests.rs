@@ -247,3 +247,28 @@ fn a_meter_that_starts_again_from_zero_takes_nothing_back() {
     }
     assert_eq!(rig.controller.session().unwrap().milliwatt_hours, 2_300);
 }
+
+#[test]
+fn ending_a_session_in_a_pause_or_twice_does_not_shorten_the_wait() {
+    let mut rig = Rig::new(10);
+    rig.run(&[
+        Fob,
+        Work(true),
+        Wait(5),
+        Work(false),
+        End,
+        Wait(5),
+        End,
+        Wait(5),
+    ]);
+    assert!(rig.relay);
+    assert!(!rig.run(&[Wait(6)]).relay);
+}
+
+#[test]
+fn an_old_answer_of_a_stalled_plug_does_not_leave_it_on_without_a_session() {
+    let mut rig = Rig::new(10);
+    rig.run(&[Network(false), Fob, Wait(5), Network(true), Wait(1)]);
+    rig.relay = true;
+    assert!(rig.run(&[Wait(1)]).controller.session().unwrap().was_on);
+}

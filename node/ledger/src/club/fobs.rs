@@ -69,6 +69,12 @@ pub(crate) fn find(state: &dyn StateRead, id: &[u8]) -> Result<Fob, Refusal> {
     tables::read(state, &keys::fob(id)).ok_or_else(unknown)
 }
 
+/// The fobs that a list cannot tell from this one, because it has only the start of each id.
+pub(crate) fn listed_like(state: &dyn StateRead, id: &[u8]) -> Vec<Fob> {
+    let start = id.get(..dctrl_proto::door::LISTED_BYTES);
+    start.map_or_else(Vec::new, |it| tables::rows(state, &keys::fob(it)).collect())
+}
+
 /// What is said of a fob that is not there, or somebody else's.
 fn unknown() -> Refusal {
     not_found("fob", "There is no such fob.")

@@ -105,6 +105,7 @@ pub(crate) static EXPIRIES: Feature = Feature {
         &trainings::LAPSES,
         &bookings::DEADLINES,
         &sessions::EXPIRIES,
+        &sessions::CLAIM_EXPIRIES,
         &billing::EXPIRIES,
     ],
     tables: &[bookings::TABLES, trainings::TABLES],

@@ -54,7 +54,7 @@ async fn page(admin: Admin) -> Result<Response, ErrorPage> {
         t!("workshop-sessions"),
         t!("workshop-by-visitors"),
         t!("workshop-hours-of-use"),
-        "kWh".to_owned(),
+        t!("workshop-energy"),
         t!("workshop-no-shows"),
         t!("workshop-income-use"),
         t!("workshop-income-material"),

@@ -110,7 +110,7 @@ async fn page(
         section {
             h2 { (t!("workshop-record-training")) }
             (record.main().inline(&t!("workshop-record")))
-            small { (t!("workshop-record-by-fob")) }
+            p class="quiet" { (t!("workshop-record-by-fob")) }
             @if is_board { (folded(&t!("workshop-appoint"), &appoint.inline(&t!("common-save")))) }
         }
         section {

@@ -88,7 +88,7 @@ pub(super) async fn sign_in<'s>(
     browser.press("Sign in").await?;
     browser
         .shows(match member_id {
-            "operator" | "anna" => "Needs you",
+            "operator" | "anna" | "copayer-1" => "Needs you",
             _ => "Hello",
         })
         .await?;

@@ -98,7 +98,7 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     let offices = json!({"training_id": training_id, "member_id": "joerg", "is_trainer": true, "is_maintainer": true});
     submit(federation, "operator", "training.appoint", offices).await?;
     joerg.unlocks("The lens is cracked <b>").await?;
-    joerg.trains("Alice").await?;
+    joerg.trains("Mara").await?;
     alice.uses(&shop.laser, 500).await?;
     alice.sees_cost("1.50").await?;
 
@@ -306,7 +306,6 @@ async fn cut(federation: &mut Federation, shop: &mut Shop, alice: &Phone<'_>) ->
         "the cut was interrupted"
     );
     shop.laser.draw(0, 0);
-    shop.reader.read(JOERG);
     shop.laser.becomes(false).await?;
     ensure!(
         !shop.reader.accepts(MARA).await?,
@@ -356,6 +355,7 @@ async fn visit(
     starts(shop, VERA).await?;
     works_for_ten_seconds(&shop.laser).await?;
     shop.laser.draw(0, 250);
+    shop.laser.is_polled().await?;
     ensure!(shop.reader.accepts(VERA).await?);
     shop.laser.becomes(false).await?;
     vera.sees_cost("1.25").await

@@ -97,6 +97,7 @@ async fn through_mosquitto_one_agent_serves_both_shellys_a_door_and_home_assista
     );
     for (tool, reader) in [(saw, saw_reader), (lathe, lathe_reader)] {
         tool.draw(0, 1_500);
+        tool.is_polled().await?;
         reader.tap(FOB).await;
         tool.becomes(false).await?;
     }
@@ -181,10 +182,10 @@ async fn a_latching_circuit_gets_one_pulse_to_start_and_none_while_it_works_or_a
 
     let _agent = start_agent(&stage, &settings)?;
     say(&sensors, "powered 1\nbusy 1")?;
-    say(&reader, &FOB.to_string())?;
-    tokio::time::sleep(std::time::Duration::from_secs(4)).await;
-    ensure!(lines()? == [17, 27, 17] && running().await?);
+    tokio::time::sleep(std::time::Duration::from_secs(3)).await;
     say(&sensors, "busy 0")?;
+    tokio::time::sleep(std::time::Duration::from_secs(3)).await;
+    ensure!(lines()? == [17, 27, 17] && running().await?);
     say(&reader, &FOB.to_string())?;
     follows(&[17, 27, 17, 27]).await?;
     until(STEP_LIMIT, "its end", async || {

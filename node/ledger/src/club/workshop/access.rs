@@ -62,7 +62,10 @@ impl User {
                 let message = "Agree to pay for this club's tools first, on the tool's page.";
                 denied("workshop.visitor", message)
             })?;
-            ensure(!visit.is_banned, unwelcome)?;
+            ensure(
+                !visit.is_banned && !rights::is_private(state, site_id),
+                unwelcome,
+            )?;
         }
         let member = members::find(state, id).filter(|_| !foreign_members::is_foreign(state, id));
         ensure(

@@ -6,6 +6,7 @@ use dctrl_proto::v1::{
 };
 
 use super::records::Record;
+use crate::club::member_records::merge::survivor;
 use crate::core::deadlines::Queue;
 use crate::core::keys::text;
 use crate::core::money::DAY_MS;
@@ -55,10 +56,11 @@ pub(super) fn count(
 fn take_free_minutes(
     scope: &mut Scope<'_>,
     tool: &Tool,
-    session: &ToolSession,
+    member_id: &MemberId,
+    started_ms: u64,
     minutes: u32,
 ) -> u32 {
-    let membership = club_records::membership(scope, &session.member_id).ok();
+    let membership = club_records::membership(scope, member_id).ok();
     let membership = membership.filter(|it| it.site_id == tool.site_id && it.standing().runs());
     let plan_id = membership
         .and_then(|it| it.terms)
@@ -67,8 +69,8 @@ fn take_free_minutes(
     let Some(free) = tool.free_hours.iter().find(|it| it.plan_id == plan_id) else {
         return 0;
     };
-    let month = month(scope, tool, session.started_ms);
-    let path = format!("{}/{month}/{}", tool.id, session.member_id);
+    let month = month(scope, tool, started_ms);
+    let path = format!("{}/{month}/{member_id}", tool.id);
     let used: Option<u32> = tables::read(scope, &text(FREE_MINUTES, &path));
     if used.is_none() {
         EXPIRIES.set(scope, &path, Some(scope.time_ms() + COUNT_LIFE_MS));
@@ -97,24 +99,29 @@ pub(super) fn charge(
     journal::post(scope, entry)
 }
 
-/// Charges a session that has ended, at the prices of its start.
+/// Charges a session that has ended, at the lower prices if they have changed since its start.
 pub(super) fn bill(scope: &mut Scope<'_>, tool: &Tool, session: &mut ToolSession) {
     let Some(terms) = accounts::terms_at(scope, &tool.site_id) else {
         return;
     };
-    let prices = match session.started_ms < tool.priced_ms {
-        true => tool.former_prices.unwrap_or_default(),
-        false => tool.prices.unwrap_or_default(),
-    };
     let mut used = session.used.clone().unwrap_or_default();
+    let (now, former) = (
+        tool.prices.unwrap_or_default(),
+        tool.former_prices.unwrap_or_default(),
+    );
+    let prices = match session.started_ms < tool.priced_ms && former.cost(&used) < now.cost(&used) {
+        true => former,
+        false => now,
+    };
+    let payer = survivor(&scope.view(), &tool.site_id, &session.member_id);
     if prices.per_hour > 0 {
-        used.free_minutes = take_free_minutes(scope, tool, session, used.minutes);
+        used.free_minutes =
+            take_free_minutes(scope, tool, &payer, session.started_ms, used.minutes);
     }
     (session.cost, session.used) = (prices.cost(&used), Some(used.clone()));
     session.currency.clone_from(&terms.currency);
     if session.cost > 0 {
         let charged = (used, session.cost);
-        session.entry_number =
-            charge(scope, &terms, &session.member_id, &session.id, charged).number;
+        session.entry_number = charge(scope, &terms, &payer, &session.id, charged).number;
     }
 }

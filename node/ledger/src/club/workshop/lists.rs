@@ -54,7 +54,7 @@ fn last(state: &dyn StateRead, machine_id: &MachineId) -> Issue {
 
 pub(super) fn is_old(view: &View<'_>, machine_id: &MachineId) -> bool {
     (1..=view.time_ms).contains(&last(view.state, machine_id).old_ms)
-        && QUEUE.due_ms(view.state, machine_id).is_none()
+        && (QUEUE.due_ms(view.state, machine_id)).is_none_or(|due_ms| due_ms < view.time_ms)
 }
 
 /// Has an agent sent a new list, at the end of this block unless it has just had one.
@@ -62,6 +62,9 @@ pub(super) fn renew(scope: &mut Scope<'_>, machine_id: &MachineId) {
     if QUEUE.due_ms(scope, machine_id).is_none() {
         let due_ms = last(scope, machine_id).next_ms.max(scope.time_ms());
         QUEUE.set(scope, machine_id, Some(due_ms));
+    } else if QUEUE.due_ms(scope, machine_id) < Some(scope.time_ms()) {
+        // It may have been suspended.
+        QUEUE.enqueue(scope, machine_id);
     }
 }
 

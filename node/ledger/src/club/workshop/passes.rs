@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 use dctrl_proto::door::LISTED_BYTES;
 use dctrl_proto::v1::{
-    AccountTerms, Fob, MemberId, Qualification, SiteAccount, SiteId, Tool, WorkshopVisitor,
+    AccountTerms, Fob, MemberId, Qualification, Site, SiteAccount, SiteId, Tool, WorkshopVisitor,
 };
 use prost::Message;
 
@@ -199,9 +199,11 @@ fn sites_in_doubt(scope: &Scope<'_>) -> BTreeSet<SiteId> {
     let terms = changed(scope, accounts::keys::TERMS, |it: &AccountTerms| {
         it.credit_limit
     });
+    let privacy = changed(scope, sites::keys::SITES, |it: &Site| it.private);
     let tops = terms
         .into_iter()
         .map(|it| it.site_id)
+        .chain(privacy.into_iter().map(|it| it.id))
         .chain(relocated(scope));
     let below = tops
         .flat_map(|id| sites::subtree(scope, &id))

@@ -29,12 +29,29 @@ use crate::vending::machines::sellable;
 
 /// By tool and session: a [`Claim`].
 const CLAIMS: &[u8] = b"tool-claim/";
-pub(super) const TABLES: &[&[u8]] = &[CLAIMS, b"tool-session-due/", b"tool-session-due-at/"];
+pub(super) const TABLES: &[&[u8]] = &[
+    CLAIMS,
+    b"tool-session-due/",
+    b"tool-session-due-at/",
+    b"tool-claim-due/",
+    b"tool-claim-due-at/",
+];
 
 /// The longest that a session can run, or wait to be reported.
 const OPEN_MS_MAX: u64 = 35 * DAY_MS;
 /// More than any tool on a plug can use in that time.
 const WATT_HOURS_MAX: u64 = 10_000_000;
+/// A tool that has used so much was not started by mistake, even if its time was not measured.
+const FREE_WATT_HOURS: u64 = 100;
+/// A report of an older session is ignored, because it may have been billed and forgotten.
+const REPORTED_MS_MAX: u64 = 120 * DAY_MS;
+
+/// By tool and session: when the claim of an ended session is forgotten.
+pub(super) static CLAIM_EXPIRIES: Queue = Queue {
+    table: TABLES[3],
+    times: Some(TABLES[4]),
+    fire: |scope, path| scope.delete(text(CLAIMS, path)),
+};
 
 /// By session: when it is forgotten.
 pub(super) static EXPIRIES: Queue = Queue {
@@ -141,6 +158,10 @@ pub(super) fn reported(scope: &mut Scope<'_>, machine: &Machine, report: &ToolRe
         return;
     };
     let now_ms = scope.time_ms();
+    let is_recent = match report.started_ms {
+        0 => at_ms,
+        started_ms => started_ms.min(now_ms),
+    } >= now_ms.saturating_sub(REPORTED_MS_MAX);
     let at_ms = at_ms.clamp(now_ms.saturating_sub(OPEN_MS_MAX), now_ms);
     let is_wired = (tool.wiring.iter())
         .any(|it| it.machine_id == machine.id && report.devices.contains(&it.plug));
@@ -149,23 +170,32 @@ pub(super) fn reported(scope: &mut Scope<'_>, machine: &Machine, report: &ToolRe
             tool.set_test(report.test());
             tool.save(scope);
         }
-        ToolEvent::Started | ToolEvent::Ended => follow(scope, machine, tool, report, at_ms),
+        ToolEvent::Started | ToolEvent::Ended if is_recent => {
+            follow(scope, machine, tool, report, at_ms)
+        }
         ToolEvent::Trained => trained(scope, machine, &tool, report, at_ms),
         _ => {}
     }
 }
 
-/// The member whose fob has signed for this session.
+/// The member whose fob has signed for this session. If that fob is nobody's who could be charged, the
+/// agent has taken it for one whose id begins alike, and that one's member answers for it.
 fn owner(
-    state: &dyn StateRead,
+    scope: &Scope<'_>,
     machine: &Machine,
+    tool: &Tool,
     session_id: &str,
     (fob_id, proof): (&[u8], &[u8]),
 ) -> Option<MemberId> {
-    let fob = fobs::find(state, fob_id).ok()?;
-    let bytes = sale_bytes(&tables::meta(state).cluster, &machine.id, session_id);
-    (passes::is_valid(state, &fob, &machine.site) && holds(fob_id, &bytes, proof))
-        .then_some(fob.member_id)
+    let bytes = sale_bytes(&tables::meta(scope).cluster, &machine.id, session_id);
+    let mut alike = holds(fob_id, &bytes, proof).then(|| fobs::listed_like(scope, fob_id))?;
+    alike.sort_by_key(|fob| fob.id != fob_id);
+    let valid = alike
+        .into_iter()
+        .filter(|fob| passes::is_valid(scope, fob, &machine.site));
+    valid
+        .map(|fob| fob.member_id)
+        .find(|id| may_charge(scope, tool, id))
 }
 
 /// Whether a club may charge somebody: its members, and visitors who have agreed. An agent that is
@@ -191,8 +221,7 @@ fn follow(
 ) {
     let (id, key) = (&report.session_id, claim_key(&tool.id, &report.session_id));
     let claim = tables::read(scope, &key).unwrap_or_else(|| {
-        let owner = owner(scope, machine, id, (&report.fob_id, &report.proof));
-        let owner = owner.filter(|it| may_charge(scope, &tool, it));
+        let owner = owner(scope, machine, &tool, id, (&report.fob_id, &report.proof));
         Claim {
             member_id: owner.unwrap_or_default().into(),
             ..Claim::default()
@@ -231,6 +260,8 @@ fn follow(
             ..Claim::default()
         };
         scope.put(key, &ended);
+        let due_ms = scope.time_ms() + REPORTED_MS_MAX + DAY_MS;
+        CLAIM_EXPIRIES.set(scope, &format!("{}/{id}", tool.id), Some(due_ms));
     }
     tool.save(scope);
     save(scope, session);
@@ -248,7 +279,7 @@ fn end(scope: &mut Scope<'_>, tool: &mut Tool, session: &mut ToolSession, report
         ..ToolUse::default()
     };
     session.used = Some(used.clone());
-    if seconds < FREE_SECONDS {
+    if seconds < FREE_SECONDS && used.watt_hours < FREE_WATT_HOURS {
         return;
     }
     if !session.member_id.is_empty() && !report.is_repair {
@@ -284,7 +315,7 @@ fn end(scope: &mut Scope<'_>, tool: &mut Tool, session: &mut ToolSession, report
 
 /// A trainer and a learner have both held their fobs to the reader.
 fn trained(scope: &mut Scope<'_>, machine: &Machine, tool: &Tool, report: &ToolReport, at_ms: u64) {
-    let owner = |fob| owner(scope, machine, &report.session_id, fob);
+    let owner = |fob| owner(scope, machine, tool, &report.session_id, fob);
     let trainer = owner((&report.fob_id, &report.proof));
     let learner = owner((&report.learner_fob_id, &report.learner_proof));
     let Some((trainer, learner)) = trainer.zip(learner).filter(|(one, other)| one != other) else {

@@ -1,5 +1,6 @@
 //! What sessions and materials cost, and who learns of them.
 
+use dctrl_ledger::StateRead;
 use dctrl_proto::account::books;
 
 use super::*;
@@ -23,6 +24,9 @@ fn a_session_is_billed_once_by_time_and_energy_at_the_prices_of_its_start() {
     }
     shop.all.wait(40 * DAY);
     assert_eq!(shop.count(OPERATOR, "tool-session"), 0);
+    shop.report(ended.clone());
+    shop.all.wait(125 * DAY);
+    assert!(shop.all.state.scan(b"tool-claim/", None, 1).is_empty());
     shop.report(ended);
     assert_eq!(shop.all.booked(books::SALES), -(100 + 110 + 20));
     assert_eq!(
@@ -173,4 +177,27 @@ fn a_session_is_hidden_from_other_members_and_erasure_removes_a_former_members_t
         );
     }
     assert!(shop.tool().is_locked);
+}
+
+#[test]
+fn a_mistyped_price_that_is_corrected_during_a_session_is_not_charged() {
+    let mut shop = Shop::new();
+    let ended = shop.ended("s1", 1, 10);
+    shop.all.wait(1_000);
+    shop.change(json!({}), json!({"per_hour": 60_000}));
+    shop.change(json!({}), json!({"per_hour": 660}));
+    shop.report(ended);
+    assert_eq!(shop.all.bobs().balance, 790);
+}
+
+#[test]
+fn energy_is_charged_even_if_an_outage_has_hidden_the_time() {
+    let mut shop = Shop::new();
+    shop.change(json!({}), json!({"per_kwh": 40}));
+    shop.all.wait(1_000);
+    shop.report(ToolReport {
+        watt_hours: 3_000,
+        ..shop.ended("s1", 1, 0)
+    });
+    assert_eq!(shop.all.bobs().balance, 780);
 }

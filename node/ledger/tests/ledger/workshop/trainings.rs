@@ -139,17 +139,21 @@ fn a_leap_of_the_clock_ends_no_training_booking_or_session() {
 }
 
 #[test]
-fn a_merged_duplicate_hands_its_training_over() {
+fn a_merged_duplicate_hands_its_training_and_its_running_session_over() {
     let mut shop = Shop::new();
     shop.all
         .enrol("bobby", json!({"terms": {"plan_id": "year"}}));
     shop.does(OPERATOR, "training.withdraw", json!({"member_id": "bob"}));
     shop.does(OPERATOR, "training.record", json!({"member_id": "bobby"}));
+    assert_eq!(give(&mut shop.all, OPERATOR, "hall", "bobby", 3), "");
+    shop.report(shop.signed(ToolEvent::Started, "s1", 3));
     shop.all.does(
         OPERATOR,
         "membership.merge",
         json!({"member_id": "bobby", "into_member_id": "bob"}),
     );
+    shop.uses("s1", 3, 10);
+    assert_eq!(shop.all.bobs().balance, 800);
     assert_eq!(
         (shop.permit(1), shop.count(OPERATOR, "qualification")),
         (Ok(()), 1)

@@ -148,7 +148,11 @@ fn neither_club_trains_maintains_or_withdraws_for_the_other() {
 
 #[test]
 fn a_visit_ends_with_each_of_its_reasons() {
-    let ends: [fn(&mut Shop, &str); 4] = [
+    let ends: [fn(&mut Shop, &str); 5] = [
+        |it, _| {
+            let site = json!({"id": "hall", "name": "Hall", "private": true});
+            it.all.does(OPERATOR, "site.set", json!({"site": site}))
+        },
         |it, id| {
             it.does(
                 OPERATOR,
@@ -165,11 +169,13 @@ fn a_visit_ends_with_each_of_its_reasons() {
         },
         |it, _| drop(grant(&mut it.all, OTTO, "yard", "alice", &[])),
         |it, _| {
+            it.does(ALICE, "booking.make", it.slot(60, 120));
             it.does(
                 OPERATOR,
                 "workshop.ban",
                 json!({"member_id": "alice", "is_banned": true}),
             );
+            assert!(it.tool().booked.is_empty());
             it.does(ALICE, "workshop.visit", json!({"ends": true}));
             it.does(ALICE, "workshop.visit", json!({}));
         },
@@ -181,4 +187,21 @@ fn a_visit_ends_with_each_of_its_reasons() {
         end(&mut shop, &id);
         assert_eq!(shop.permit(2), Err(Refused::NotAllowed));
     }
+}
+
+#[test]
+fn a_fob_that_only_resembles_a_visitors_is_charged_to_her() {
+    let mut shop = Shop::new();
+    shop.add_visitor();
+    let is_taken = |last: u8| {
+        let id = json!({"fob_id": hex::encode([&tap(7).id()[..30], &[last, 0]].concat())});
+        let add = merged(id.clone(), json!({"site_id": "yard", "member_id": "alice"}));
+        grant(&mut shop.all, OTTO, "yard", "alice", &["member", "guest"]);
+        shop.all.says(OTTO, "fob.add", &add).is_empty()
+            && shop.all.says(ALICE, "fob.set", &id).is_empty()
+    };
+    assert!((1..50).any(is_taken));
+    assert_eq!(shop.permit(7), Ok(()));
+    shop.uses("s1", 7, 10);
+    assert_eq!(shop.alices_balance(), -200);
 }

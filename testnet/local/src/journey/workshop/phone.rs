@@ -151,6 +151,7 @@ impl<'s> Phone<'s> {
         self.check_page("in-use").await?;
         super::works_for_ten_seconds(laser).await?;
         laser.draw(0, watt_hours);
+        laser.is_polled().await?;
         self.press("End the session").await?;
         laser.becomes(false).await
     }

@@ -6,7 +6,7 @@ use dctrl_proto::v1::{
 };
 
 use super::super::records::Record;
-use super::super::{access, tools_at};
+use super::super::{access, bookings, tools_at};
 use crate::StateRead;
 use crate::club::clubs;
 use crate::core::caller::Caller;
@@ -109,6 +109,14 @@ impl Action for WorkshopBan {
     fn execute(self, mut it: WorkshopVisitor, scope: &mut Scope<'_>, _: &Caller) -> String {
         it.is_banned = self.is_banned;
         it.save(scope);
+        if self.is_banned && !rights::belongs(scope, &self.member_id, &self.site_id) {
+            for tool in tools_at(scope, &self.site_id) {
+                let all = bookings::of(scope, &tool).into_iter();
+                for booking in all.filter(|it| it.member_id == self.member_id) {
+                    bookings::cancel(scope, &tool, booking);
+                }
+            }
+        }
         self.member_id.into()
     }
 }
