@@ -44,7 +44,7 @@ impl fmt::Display for Distribution {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(
             f,
-            "p50 {} ms   p90 {} ms   p99 {} ms   max {} ms   of {} vends",
+            "p50 {} ms   p90 {} ms   p99 {} ms   max {} ms   of {} tries",
             self.percentile_ms(50),
             self.percentile_ms(90),
             self.percentile_ms(99),
@@ -74,6 +74,6 @@ mod tests {
 
     #[test]
     fn an_empty_distribution_is_zero_and_no_panic() {
-        assert!(Distribution::default().to_string().contains("of 0 vends"));
+        assert!(Distribution::default().to_string().contains("of 0 tries"));
     }
 }

@@ -4,8 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use dctrl_ledger::{StateRead, query};
 use dctrl_proto::v1::{
-    CallerReply, MemberEvent, MemberId, MembershipView, Person, PersonalDetails, Refusal,
-    RefusalCode,
+    CallerReply, MemberEvent, MemberId, MembershipView, PersonalDetails, Refusal, RefusalCode,
 };
 use tonic::metadata::MetadataMap;
 
@@ -49,28 +48,26 @@ impl Wish {
         })
     }
 
-    /// The names in the details of those members whom the asker may read about.
+    /// The names in the details of those members whom the asker may read about, or trains.
     pub(crate) fn names(
         &self,
         state: &dyn StateRead,
         ids: BTreeSet<MemberId>,
     ) -> Result<BTreeMap<MemberId, String>, Refusal> {
         let caller = self.asker.caller(state)?;
-        let readable = ids
-            .into_iter()
-            .filter(|id| query::require_details(state, &caller, id).is_ok());
-        let view = |member_id| MembershipView {
-            person: Some(Person {
-                member_id,
-                ..Person::default()
-            }),
-            ..MembershipView::default()
-        };
-        let mut views = Vec::from_iter(readable.map(view));
-        self.grant(state, &mut views)?;
-        let named = views
-            .into_iter()
-            .filter_map(|view| Some((view.person?.member_id, view.details?.name)));
+        // Refuses a token that is revoked.
+        self.asker.reader(state)?;
+        let readable = ids.into_iter().filter(|id| {
+            query::require_details(state, &caller, id).is_ok()
+                || query::may_train(state, &caller, id)
+        });
+        let persons = readable.map(|id| query::person(state, &id));
+        let persons = Vec::from_iter(persons.filter(|it| it.details.is_some()));
+        let ids = Vec::from_iter(persons.iter().map(|it| it.member_id.clone()));
+        let open = self.open.as_ref().filter(|_| !persons.is_empty());
+        let opened = open.and_then(|open| open(caller.principal.clone(), persons).ok());
+        let named = (ids.into_iter().zip(opened.unwrap_or_default()))
+            .filter_map(|(id, details)| Some((id, details?.name)));
         Ok(named.filter(|(_, name)| !name.is_empty()).collect())
     }
 

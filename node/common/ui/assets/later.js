@@ -187,9 +187,12 @@ async function sync() {
   const before = state();
   try {
     await navigator.locks.request(OUTBOX, send);
-    if (isStale && !held.querySelector("details[open] form, [data-dirty]")) {
+    if (isStale && !held.querySelector("details[open] form, [data-dirty], [data-busy]")) {
       isStale = false;
+      // The server confirms an action only once.
+      const done = held.querySelector("#done");
       if (held.querySelector("[data-follow], [data-keep]")) await show();
+      if (done && !held.querySelector("#done")) held.prepend(done);
       isOffline = false;
     }
   } catch (error) {

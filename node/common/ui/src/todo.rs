@@ -22,7 +22,7 @@ pub use federation::payout;
 pub use machines::{uncertain, unserved};
 
 /// The topics whose records [`Source::records`] returns.
-pub const TOPICS: [&str; 7] = [
+pub const TOPICS: [&str; 8] = [
     "decision",
     "rules",
     "lightning.",
@@ -30,6 +30,7 @@ pub const TOPICS: [&str; 7] = [
     "partner",
     "addon",
     "faults",
+    "tool",
 ];
 
 /// Something that needs somebody's attention.
@@ -208,6 +209,7 @@ pub async fn list<S: Source>(
     let mut all: Vec<Todo> = status.incidents.iter().map(incident).collect();
     all.extend(clock_difference(&status, now_ms).map(|text| Todo::new(text, "")));
     all.extend(club::list(source, &person).await?);
+    all.extend(machines::tools(&person, &records));
     all.extend(federation::list(source, &person, &status, &records).await?);
     let views = source.machines().await?;
     // While no block can be made, every machine looks silent although none is at fault.

@@ -58,6 +58,7 @@ async fn page(mut admin: Admin, Path(id): Path<String>) -> Result<Response, Erro
         .lightning
         .is_empty();
     let buttons = html! {
+        @if view.is_tool_agent { (parts::link(&t!("workshop-tools"), "/desk/workshop")) }
         @if takes_lightning && !view.slots.is_empty() { (parts::link(&t!("stickers-title"), &format!("/desk/machines/{id}/codes"))) }
         @if may(SlotRestock::ACTION) && !view.slots.is_empty() { a class="act" href={"/desk/stock/" (id)} { (t!("common-count-and-fill")) } }
     };

@@ -27,14 +27,14 @@ register! {
 }
 
 pub(crate) fn status_tag(view: &MachineView) -> (Tone, String) {
-    match (view.not_sellable.is_empty(), &view.door) {
+    match (view.not_sellable.is_empty(), view.sells()) {
         _ if view.machine.iter().any(|machine| !machine.enabled) => {
             (Tone::Plain, t!("machines-switched-off"))
         }
-        (true, Some(_)) => (Tone::Good, t!("common-online")),
-        (true, None) => (Tone::Good, t!("machines-selling")),
-        (false, Some(_)) => (Tone::Bad, t!("common-offline")),
-        (false, None) => (Tone::Bad, t!("machines-not-selling")),
+        (true, false) => (Tone::Good, t!("common-online")),
+        (true, true) => (Tone::Good, t!("machines-selling")),
+        (false, false) => (Tone::Bad, t!("common-offline")),
+        (false, true) => (Tone::Bad, t!("machines-not-selling")),
     }
 }
 

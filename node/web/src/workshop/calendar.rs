@@ -91,6 +91,7 @@ fn row(zone: &Zone, day: Day, entries: &[Entry], end: &Markup) -> Markup {
                     rect class=[it.is_own.then_some("own")] x=(from) width=(until.saturating_sub(*from)) height="1" {}
                 }
             }
+            div class="hours" aria-hidden="true" { @for hour in [0, 6, 12, 18, 24] { span { (hour) } } }
             @for (minutes, it) in &entries {
                 div {
                     span {
@@ -114,7 +115,6 @@ pub(crate) fn week(
 ) -> Markup {
     let link = |days: i64, word: String| html! { a class="act third" href={(path) "?week=" (first.plus(days)) "#calendar"} { (word) } };
     html! {
-        div class="hours" aria-hidden="true" { @for hour in [0, 6, 12, 18, 24] { span { (hour) } } }
         ol class="week" { @for day in (0..7).map(|days| first.plus(days)) { (row(zone, day, entries, &end(day))) } }
         div class="acts" {
             @if first > zone.day(dctrl_host::clock::now_ms()) { (link(-7, t!("workshop-earlier"))) }

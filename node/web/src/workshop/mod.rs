@@ -17,7 +17,7 @@ use dctrl_proto::{
     site::Permission,
     v1::{
         Booking, Club, Qualification, Refusal, SiteId, Tool, ToolAgent, ToolFault, ToolMonth,
-        ToolSession, Training, WorkshopVisitor, bus_body::Event,
+        ToolSession, ToolTestResult, Training, WorkshopVisitor, bus_body::Event,
     },
 };
 use dctrl_ui::{format::money, table::sort_key};
@@ -139,6 +139,9 @@ fn status(tool: &Tool, zone: &Zone) -> (Tone, String) {
     let now_ms = dctrl_host::clock::now_ms();
     match tool.booked.iter().find(|it| it.until_ms > now_ms) {
         _ if tool.is_locked => (Tone::Bad, t!("workshop-locked")),
+        _ if tool.wiring.is_some() && tool.test() != ToolTestResult::Passed => {
+            (Tone::Warning, t!("workshop-not-ready"))
+        }
         _ if !tool.session_id.is_empty() => (Tone::Warning, t!("workshop-in-use")),
         Some(it) if it.from_ms <= now_ms => (
             Tone::Warning,
@@ -156,6 +159,47 @@ fn status(tool: &Tool, zone: &Zone) -> (Tone, String) {
         ),
         _ => (Tone::Good, t!("workshop-free")),
     }
+}
+
+/// The same for a member, who may have one of these bookings.
+fn own_status(user: &CurrentUser, tool: &Tool, zone: &Zone, bookings: &[Booking]) -> Markup {
+    let now_ms = dctrl_host::clock::now_ms();
+    let own = bookings.iter().find(|it| {
+        it.tool_id == tool.id
+            && it.member_id == user.member.id
+            && (it.from_ms..it.until_ms).contains(&now_ms)
+    });
+    let unbooked = Tool {
+        booked: Vec::new(),
+        ..tool.clone()
+    };
+    tag(
+        match own.filter(|_| matches!(status(&unbooked, zone).0, Tone::Good)) {
+            Some(it) => (
+                Tone::Good,
+                t!(
+                    "workshop-yours-until",
+                    time = calendar::soon(zone, it.until_ms)
+                ),
+            ),
+            None => status(tool, zone),
+        },
+    )
+}
+
+/// How much the user can spend at a club before a debt blocks its tools. It is negative once one does.
+async fn room(user: &CurrentUser, site_id: &SiteId) -> Result<i64, Refusal> {
+    let list = user
+        .account_page(site_id, &user.member.id, 1, String::new())
+        .await?;
+    let account = list.accounts.first().cloned().unwrap_or_default();
+    let credit = list
+        .terms
+        .first()
+        .filter(|_| user.has(Permission::Tab, site_id));
+    Ok(account
+        .balance
+        .saturating_add_unsigned(credit.map_or(0, |terms| account.limit(terms))))
 }
 
 fn tag((tone, word): (Tone, String)) -> Markup {

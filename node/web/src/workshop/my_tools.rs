@@ -12,7 +12,7 @@ use dctrl_ui::{features::workshop, format::date};
 use maud::{Markup, html};
 
 use super::{
-    Skills, all, amount, calendar, club, held, load, status, tag, tool, training, validity,
+    Skills, all, amount, calendar, club, held, load, own_status, tool, training, validity,
 };
 use crate::{
     admin::parts::{self, Tone},
@@ -100,11 +100,26 @@ fn trainings(
     } }
 }
 
+fn own_bookings(bookings: &[Booking], tools: &[Tool], zone: impl Fn(&SiteId) -> Zone) -> Markup {
+    html! {
+        @if !bookings.is_empty() { section id="bookings" {
+            h2 { (t!("workshop-my-bookings")) }
+            ul class="rows" { @for it in bookings { li {
+                span class="what" {
+                    (tools.iter().find(|tool| tool.id == it.tool_id).map_or("", Tool::name))
+                    small { (calendar::span(&zone(&it.site_id), it.from_ms, it.until_ms)) }
+                }
+                (tool::cancel(PATH, it, &zone(&it.site_id)))
+            } } }
+        } }
+    }
+}
+
 async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
     let live = super::changes(&user).await?;
     let ((tools, own_trainings), own) = (own_tools(&user).await?, &user.member.id);
     let held = held(&user, own_trainings.iter().map(|it| &it.id).collect()).await?;
-    let mut zones = BTreeMap::new();
+    let (mut zones, mut rooms) = (BTreeMap::new(), BTreeMap::new());
     for site_id in Vec::from_iter(
         tools
             .iter()
@@ -113,6 +128,7 @@ async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
     ) {
         if !zones.contains_key(site_id) {
             zones.insert(site_id.clone(), club(&user, site_id).await?.clocks());
+            rooms.insert(site_id, super::room(&user, site_id).await?);
         }
     }
     let zone = |site_id: &SiteId| zones.get(site_id).cloned().unwrap_or_default();
@@ -139,22 +155,15 @@ async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
                 a href=(tool::path(&it.id)) { (it.name()) }
                 small {
                     @if skills.is_visitor { (sites.name_of(&it.site_id)) " · " }
-                    @if skills.is_trained { (t!("workshop-you-may-use")) } @else { (t!("workshop-needs-training")) }
+                    @if !skills.is_trained { (t!("workshop-needs-training")) }
+                    @else if rooms[&it.site_id] < 0 && !it.prices.unwrap_or_default().is_free() { (t!("workshop-top-up-first")) }
+                    @else { (t!("workshop-you-may-use")) }
                     @if skills.is_maintainer && it.is_service_due() { " " (parts::tag(Tone::Warning, &t!("workshop-service-due"))) }
                 }
             }
-            (tag(status(it, &zone(&it.site_id))))
+            (own_status(&user, it, &zone(&it.site_id), &bookings))
         } } }
-        @if !bookings.is_empty() { section id="bookings" {
-            h2 { (t!("workshop-my-bookings")) }
-            ul class="rows" { @for it in &bookings { li {
-                span class="what" {
-                    (tools.iter().find(|tool| tool.id == it.tool_id).map_or("", Tool::name))
-                    small { (calendar::span(&zone(&it.site_id), it.from_ms, it.until_ms)) }
-                }
-                (tool::cancel(PATH, it))
-            } } }
-        } }
+        (own_bookings(&bookings, &tools, zone))
         (trainings(&user, &own_trainings, &held, zone))
         (sessions(used, zone))
     };

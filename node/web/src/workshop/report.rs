@@ -91,7 +91,7 @@ async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let content = html! { @if months.is_empty() { (parts::empty(&t!("workshop-not-used-yet"), &html! {})) } @else {
         div class="figures" {
             (parts::figure(&t!("workshop-sessions"), &sum(|it| it.sessions).to_string(), &html! {}))
-            (parts::figure(&t!("workshop-hours-of-use"), &workshop::duration(sum(|it| it.minutes)), &html! {}))
+            (parts::figure(&t!("workshop-time-in-use"), &workshop::duration(sum(|it| it.minutes)), &html! {}))
             (parts::figure(&t!("workshop-income"), &admin.money(sum(|it| it.income.saturating_add(it.material_income))), &html! {}))
         }
         (listing.bar(&chips(&admin, &filters), &t!("workshop-tool")))
@@ -145,7 +145,7 @@ async fn log(admin: Admin) -> Result<Response, ErrorPage> {
     }
     let buttons = listing.export_button();
     let content = html! {
-        small { (t!("doors-log-retention", days = admin.club().map_or(30, |club| club.retention()))) }
+        small { (t!("workshop-log-retention", days = admin.club().map_or(30, |club| club.retention()))) }
         (listing.bar(&html! {}, &t!("workshop-name-or-tool")))
         (listing.render())
     };

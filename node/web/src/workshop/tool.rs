@@ -8,8 +8,8 @@ use dctrl_proto::{
     calendar::Zone,
     site::Permission,
     v1::{
-        Club, FobAllow, ListFobsRequest, Refusal, Tool, ToolSession, ToolStart, ToolStop, ToolTake,
-        ToolTestResult, WorkshopVisit, WorkshopVisitor, dctrl_server::Dctrl,
+        Booking, Club, FobAllow, ListFobsRequest, Refusal, Tool, ToolSession, ToolStart, ToolStop,
+        ToolTake, ToolTestResult, WorkshopVisit, WorkshopVisitor, dctrl_server::Dctrl,
     },
 };
 use dctrl_ui::format::money;
@@ -17,7 +17,7 @@ use maud::{Markup, html};
 use serde_json::{Value, json};
 
 use super::{
-    Skills, amount, calendar, find_tool, folded, held, load_at, my_tools, prices, status, tag,
+    Skills, amount, calendar, find_tool, folded, held, load_at, my_tools, own_status, prices,
 };
 use crate::{
     admin::parts,
@@ -72,7 +72,8 @@ impl Page<'_> {
             @if let Some(it) = own.iter().find(|it| it.id == tool.session_id) {
                 p role="status" { (t!("workshop-yours-since", time = calendar::soon(&self.zone, it.started_ms))) }
                 @if it.is_ending { p { (t!("workshop-is-ending")) } }
-                (stop.main().inline(&t!("workshop-end-session")))
+                // The first order may not have arrived.
+                @if it.is_ending { (stop.quiet().inline(&t!("workshop-end-again"))) } @else { (stop.main().inline(&t!("workshop-end-session"))) }
             } @else if !tool.session_id.is_empty() {
                 @if self.skills.is_maintainer && wiring.busy_watts > 0 {
                     (folded(&t!("workshop-end-their-session"), &stop.note(t!("workshop-is-ending")).inline(&t!("workshop-end-session"))))
@@ -157,6 +158,8 @@ async fn page(
         .pop()
         .map_or(club.currency.clone(), |it| it.currency);
     let sites = user.own_sites([site_id.clone()].into()).await?;
+    let bookings: Vec<Booking> = load_at(&user, format!("{id}/")).await?;
+    let room = super::room(&user, &site_id).await?;
     let page = Page {
         user: &user,
         zone: club.clocks(),
@@ -169,7 +172,7 @@ async fn page(
     let (tool, plans) = (&page.tool, &page.club.plans);
     let main = html! {
         h1 data-still data-follow=(live) { (tool.name()) }
-        p { (tag(status(tool, &page.zone))) " " (prices(tool, &currency)) }
+        p { (own_status(&user, tool, &page.zone, &bookings)) " " (prices(tool, &currency)) }
         @for it in tool.free_hours.iter().filter(|_| !skills.is_visitor) {
             @let plan = plans.iter().find(|plan| plan.id == it.plan_id).map_or(&it.plan_id, |plan| &plan.name);
             p class="quiet" { (t!("workshop-plan-includes", plan = plan, count = it.hours)) }
@@ -177,11 +180,14 @@ async fn page(
         @if let Some(it) = accounts.accounts.first().filter(|_| page.may_use() && !tool.prices.unwrap_or_default().is_free()) {
             p { a href={"/me/balance/" (it.site_id)} { (t!("workshop-your-balance", amount = money::amount(&currency, it.balance))) } }
         }
+        @if room <= 0 && page.may_use() && !tool.prices.unwrap_or_default().is_free() {
+            p class=(if room < 0 { "fault" } else { "quiet" }) { (t!("workshop-debt-blocks")) }
+        }
         (page.faults().await?)
         (page.session(&sessions))
         @if skills.is_visitor && skills.is_trained { (page.visit(visit.as_ref(), sites.name_of(&site_id)).await?) }
         (my_tools::sessions(sessions, |_| page.zone.clone()))
-        (page.calendar(&params).await?)
+        (page.calendar(&params, &bookings).await?)
         (page.materials(&currency))
         (page.upkeep())
         div class="acts" {

@@ -103,17 +103,38 @@ fn the_board_sets_up_a_tool_and_a_member_books_pays_and_reports_a_fault() {
         .open(&tool)
         .assert_shows("24:00 · Booked")
         .assert_lacks("Bob");
+    admin.open("/desk").assert_shows("has been locked");
+    phone
+        .open("/me/tools")
+        .assert_shows("Top up your balance first");
     admin
         .open(&tool)
         .assert_shows("24:00 · Bob")
         .submit("Unlock the tool", &[]);
     admin
-        .submit_near("23:00", "Cancel the booking", &[])
+        .submit_near("23:00", "Release this time", &[])
         .assert_lacks("Bob")
         .assert_lacks("smokes");
     snapshot!("workshop", admin.open("/desk/workshop"));
     snapshot!("workshop_report", admin.follow("Use and income"));
     snapshot!("workshop_log", admin.follow("Who used which tool"));
+}
+
+#[test]
+fn a_trainer_reads_the_names_of_the_members_but_nothing_else_about_them() {
+    let federation = Federation::start();
+    let mut admin = laser(&federation);
+    let bob = federation.add_member("bob", "Bob");
+    let operator = federation.operator();
+    operator.cli("members enrol alpha cleo --plan full");
+    operator.cli(r#"members details cleo --name "Cleo Weiss" --mail cleo@example.org"#);
+    admin.follow("Members and trainers");
+    admin.submit_near("Appoint", "Save", &[("Member", "Bob"), ("Trainer", "on")]);
+    bob.browser()
+        .open(admin.path())
+        .submit("Record a training", &[("Member", "Cleo Weiss")])
+        .assert_shows("The training of Cleo Weiss");
+    assert_eq!(bob.refusal("members data cleo"), "person.reader");
 }
 
 #[test]

@@ -1,7 +1,8 @@
-//! What needs attention at machines and doors.
+//! What needs attention at machines, doors and tools.
 
 use dctrl_proto::{
     action::Payload,
+    site::Permission,
     v1::{Machine, MachineView, PickStop, SlotRestock, Vend, VendResolve, bus_body::Event},
 };
 
@@ -64,6 +65,22 @@ pub(super) async fn list<S: Source>(
     Ok(all)
 }
 
+/// The tools that are locked, or due for a service.
+pub(super) fn tools(person: &Person<'_>, records: &[Event]) -> Vec<Todo> {
+    let sites = person.sites(Permission::Machines);
+    let todo = |event: &Event| {
+        let Event::Tool(it) = event else { return None };
+        let title = match it.is_locked {
+            _ if !sites.contains(&it.site_id) => return None,
+            true => t!("recorded-tool-locked", name = it.name()),
+            false if it.is_service_due() => t!("recorded-tool-service", name = it.name()),
+            false => return None,
+        };
+        Some(Todo::new(title, "").at(format!("/me/tools/{}", it.id), t!("to-do-review")))
+    };
+    records.iter().filter_map(todo).collect()
+}
+
 /// A sale of which the machine cannot say whether it came out.
 #[must_use]
 pub fn uncertain(vend: &Vend) -> Todo {
@@ -107,9 +124,9 @@ pub fn unserved(machine: &Machine, slot: &str) -> Option<String> {
 fn condition(view: &MachineView, machine: &Machine) -> Vec<Todo> {
     let (name, mut all) = (names::machine(view), Vec::new());
     if !view.not_sellable.is_empty() {
-        let title = match view.door {
-            Some(_) => t!("to-do-is-offline", name = name),
-            None => t!("to-do-is-not-selling", name = name),
+        let title = match view.sells() {
+            false => t!("to-do-is-offline", name = name),
+            true => t!("to-do-is-not-selling", name = name),
         };
         all.push(Todo::new(title, recorded(&view.not_sellable)));
     }

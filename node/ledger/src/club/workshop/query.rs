@@ -1,13 +1,14 @@
 //! What the workshop's pages need besides its records.
 
 use dctrl_proto::site::Permission;
-use dctrl_proto::v1::{MemberId, Refusal, Training};
+use dctrl_proto::v1::{CallerReply, MemberId, Qualification, Refusal, Training};
 
-use super::records::Record;
+use super::records::{QUALIFICATIONS_BY_MEMBER, Record};
 use super::trainings;
 use crate::StateRead;
 use crate::core::audience::Reader;
 use crate::core::refuse::denied;
+use crate::identity::club_records;
 use crate::identity::sites::{people, rights};
 
 /// The people whom a training can be recorded for. Members cannot list each other, but trainers have to.
@@ -38,4 +39,18 @@ pub fn trainees(
         .into_iter()
         .map(|row| row.member_id)
         .collect())
+}
+
+/// Whether the caller is a trainer at the club that keeps a member's details, and so may read their name.
+#[must_use]
+pub fn may_train(state: &dyn StateRead, caller: &CallerReply, member_id: &MemberId) -> bool {
+    let Some(own) = caller.principal.strip_prefix("member/") else {
+        return false;
+    };
+    let site_id = club_records::site_of(state, member_id);
+    let held: Vec<Qualification> = QUALIFICATIONS_BY_MEMBER.rows(state, own);
+    let teaches = |it: &Qualification| it.is_trainer && !it.has_lapsed && it.site_id == site_id;
+    held.iter().any(teaches)
+        && rights::belongs(state, &own.into(), &site_id)
+        && !people::find(state, &site_id, member_id).roles.is_empty()
 }

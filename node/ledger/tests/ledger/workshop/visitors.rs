@@ -1,5 +1,7 @@
 //! Alice is a member of Otto's club in the yard, whose training the hall accepts.
 
+use dctrl_proto::v1::CallerReply;
+
 use super::*;
 
 impl Shop {
@@ -141,6 +143,11 @@ fn neither_club_trains_maintains_or_withdraws_for_the_other() {
     ] {
         assert_eq!(shop.says(by, name, payload), code, "{name}");
     }
+    let alice = CallerReply {
+        principal: "member/alice".into(),
+        ..CallerReply::default()
+    };
+    assert!(!query::may_train(&shop.all.state, &alice, &"bob".into()));
     let before = shop.seen_by(&Reader::Officer, "qualification");
     shop.uses("s1", 2, 10);
     assert_eq!(shop.seen_by(&Reader::Officer, "qualification"), before);

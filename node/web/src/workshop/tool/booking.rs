@@ -1,7 +1,7 @@
 //! A tool's calendar, and the form that books it.
 
 use dctrl_proto::{
-    calendar::Day,
+    calendar::{Day, Zone},
     v1::{Booking, BookingCancel, BookingMake, Refusal, TimeSpan},
 };
 use dctrl_ui::{components::form, features::workshop, parse};
@@ -11,7 +11,7 @@ use serde_json::json;
 use super::{
     super::{
         calendar::{self, Entry},
-        club, find_tool, load_at,
+        club, find_tool,
     },
     Page,
 };
@@ -28,13 +28,14 @@ register! {
 }
 
 /// The button that cancels a booking, and leads to the page `then`.
-pub(in super::super) fn cancel(then: &str, it: &Booking) -> Markup {
+pub(in super::super) fn cancel(then: &str, it: &Booking, zone: &Zone) -> Markup {
     let body = json!({"tool_id": it.tool_id, "from_ms": it.from_ms});
-    let form = Form::new::<BookingCancel>(then, body).note(t!("workshop-cancel-note"));
+    let time = calendar::span(zone, it.from_ms, it.until_ms);
+    let form = Form::new::<BookingCancel>(then, body).note(t!("workshop-cancel-note", time = time));
     form.quiet().dialog(
         &t!("workshop-cancel"),
         &t!("workshop-cancel-booking"),
-        &t!("workshop-cancel-booking"),
+        &t!("workshop-release"),
     )
 }
 
@@ -66,14 +67,17 @@ impl Page<'_> {
         }
     }
 
-    pub(super) async fn calendar(&self, params: &QueryParams) -> Result<Markup, Refusal> {
+    pub(super) async fn calendar(
+        &self,
+        params: &QueryParams,
+        known: &[Booking],
+    ) -> Result<Markup, Refusal> {
         let (tool, user) = (&self.tool, self.user);
         let may_book =
             self.skills.is_maintainer || (self.may_use() && tool.rules().booking_minutes_max > 0);
         if !may_book && tool.booked.is_empty() {
             return Ok(html! {});
         }
-        let known: Vec<Booking> = load_at(user, format!("{}/", tool.id)).await?;
         let names = user
             .full_names(known.iter().map(|it| it.member_id.clone()).collect())
             .await?;
@@ -86,6 +90,7 @@ impl Page<'_> {
             let booking = Booking {
                 tool_id: tool.id.clone(),
                 from_ms: span.from_ms,
+                until_ms: span.until_ms,
                 ..Booking::default()
             };
             Entry {
@@ -97,7 +102,7 @@ impl Page<'_> {
                     None => t!("workshop-booked"),
                 },
                 is_own,
-                buttons: html! { @if is_own || self.skills.is_maintainer { (cancel(&self.path, &booking)) } },
+                buttons: html! { @if is_own || self.skills.is_maintainer { (cancel(&self.path, &booking, &self.zone)) } },
             }
         };
         let first = calendar::first_day(&self.zone, params);

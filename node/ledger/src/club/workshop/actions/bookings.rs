@@ -98,7 +98,7 @@ impl Action for BookingMake {
             || {
                 precond(
                     "booking.past",
-                    "Choose a time between now and a year from now.",
+                    "This time has passed, or is more than a year away.",
                 )
             },
         )?;
