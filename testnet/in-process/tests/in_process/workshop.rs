@@ -112,7 +112,7 @@ fn the_board_sets_up_a_tool_and_a_member_books_pays_and_reports_a_fault() {
         .assert_shows("24:00 · Bob")
         .submit("Unlock the tool", &[]);
     admin
-        .submit_near("23:00", "Release this time", &[])
+        .submit_near("24:00 · Bob", "Release this time", &[])
         .assert_lacks("Bob")
         .assert_lacks("smokes");
     snapshot!("workshop", admin.open("/desk/workshop"));
@@ -129,7 +129,7 @@ fn a_trainer_reads_the_names_of_the_members_but_nothing_else_about_them() {
     operator.cli("members enrol alpha cleo --plan full");
     operator.cli(r#"members details cleo --name "Cleo Weiss" --mail cleo@example.org"#);
     admin.follow("Members and trainers");
-    admin.submit_near("Appoint", "Save", &[("Member", "Bob"), ("Trainer", "on")]);
+    admin.submit_near("Appoint", "Save", &[("Member", "Bob"), ("Trainer", "yes")]);
     bob.browser()
         .open(admin.path())
         .submit("Record a training", &[("Member", "Cleo Weiss")])

@@ -61,17 +61,10 @@ pub(crate) fn follow(project: &Project, journey: &mut Command) -> Result<()> {
             "sudo",
             "systemd-timesyncd",
         ])?;
-        if name == SERVERS[0] {
-            // The tutorial of the first tool installs these, when there is no network any more.
-            system.online(&[
-                "apt-get",
-                "install",
-                "--yes",
-                "--download-only",
-                "mosquitto",
-                "mosquitto-clients",
-            ])?;
-        }
+        // The tutorials install these when there is no network any more. The package recommends the font.
+        let download = ["apt-get", "install", "--yes", "--download-only"];
+        let later = ["fonts-noto-core", "mosquitto", "mosquitto-clients"];
+        system.online(&[&download[..], &later].concat())?;
         system.offer(&package)?;
         system.script(ACCOUNT)?;
         system.script(&format!(
