@@ -129,7 +129,10 @@ async fn page(
             } } }
             @if held.len() > SHOWN_MAX { small { (t!("workshop-search-for-rest", count = held.len() - SHOWN_MAX)) } }
         }
-        div class="acts" { (parts::link(&t!("workshop-all-tools"), my_tools::PATH)) }
+        div class="acts" {
+            (parts::link(&t!("workshop-all-tools"), my_tools::PATH))
+            @if is_board { (parts::link(&t!("workshop"), super::admin::PATH)) }
+        }
     };
     Ok(user.page(&title, &main))
 }
