@@ -29,8 +29,7 @@ fn made(caller: &Caller, tool: &Tool) -> PerDay {
 
 /// The club's rules, which do not bind maintainers.
 fn require_rules(view: &View<'_>, tool: &Tool, it: &Booking) -> Result<(), Refusal> {
-    let limits = tool.rules();
-    let minutes = limits.booking_minutes_max;
+    let minutes = tool.rules().booking_minutes_max;
     ensure(minutes > 0, || {
         precond("booking.none", "This tool cannot be booked.")
     })?;
@@ -45,7 +44,7 @@ fn require_rules(view: &View<'_>, tool: &Tool, it: &Booking) -> Result<(), Refus
     )?;
     let (zone, days) = (
         club_records::zone(view.state, &tool.site_id),
-        limits.days_ahead,
+        tool.rules().days_ahead,
     );
     ensure(
         zone.day(it.from_ms) <= zone.day(view.time_ms).plus(days),
@@ -59,7 +58,7 @@ fn require_rules(view: &View<'_>, tool: &Tool, it: &Booking) -> Result<(), Refus
     let own = bookings::of(view.state, tool)
         .into_iter()
         .filter(|other| other.member_id == it.member_id);
-    ensure(own.count() < limits.bookings_max as usize, || {
+    ensure(own.count() < tool.rules().bookings_max as usize, || {
         exhausted(
             "booking.count",
             "You have as many bookings of this tool as the club allows.",
