@@ -16,6 +16,7 @@ const RULES: &[(&str, &str)] = &[
     (r"\b[a-z]?[0-9a-f]{12,}\b|\b[0-9a-f]{6,}…", "<hex>"),
     (r"(?m)^[0-9a-f]{8}  ", "<hex>     "),
     (r"Year \{[\d*, ]+\}", "Year {<years>}"),
+    (r"\[\d{4}( \d+\]\([^)]*show=)\d{4}", "[<year>$1<year>"),
     (r"\bm-\d{8}\b", "<member>"),
     // Pairing codes, recovery codes and the secrets of authenticator apps.
     (r"\b[0-9A-Z]{4}(-[0-9A-Z]{4})+\b|\b[A-Z2-7]{32}\b", "<code>"),
