@@ -86,6 +86,8 @@ pub struct Workshop {
     /// Since when no tool has needed each extractor.
     unneeded_since: BTreeMap<String, u64>,
     found: BTreeSet<String>,
+    /// The devices of doors. A tool's session would hold a door open, and remove its lock's timer.
+    at_doors: BTreeSet<String>,
     /// When `found` is to be reported.
     found_due_ms: Option<u64>,
     /// By tool.
@@ -168,12 +170,16 @@ impl Workshop {
     /// A tool keeps its wiring for as long as a session runs, and no other tool gets its plug meanwhile.
     fn follow_list(&mut self) {
         let tools = &mut self.saved.tools;
-        let listed = |id: &str| self.list.tool(id).and_then(|it| it.wiring.as_ref());
+        let listed = |id: &str| {
+            let wiring = self.list.tool(id)?.wiring.as_ref()?;
+            let devices = [&wiring.plug, &wiring.reader, &wiring.extractor];
+            (!devices.iter().any(|it| self.at_doors.contains(*it))).then_some(wiring)
+        };
         tools.retain(|id, it| it.session().is_some() || listed(id) == Some(&it.wiring));
         for tool in &self.list.tools {
             let is_free =
                 |wiring: &ToolWiring| tools.values().all(|it| it.wiring.plug != wiring.plug);
-            if let Some(wiring) = tool.wiring.clone().filter(is_free) {
+            if let Some(wiring) = listed(&tool.id).cloned().filter(is_free) {
                 tools
                     .entry(tool.id.clone())
                     .or_insert_with(|| Controller::new(wiring));
@@ -215,10 +221,17 @@ impl Workshop {
                 None => self.stop_extractor(time.now_ms, &device, reading.is_on),
             }
         }
-        if *signal == Signal::Online(true)
-            && self.found.len() < DEVICES_MAX
-            && self.found.insert(device)
-        {
+        let is_news = match signal {
+            Signal::Online(true) if !self.at_doors.contains(&device) => {
+                self.found.len() < DEVICES_MAX && self.found.insert(device)
+            }
+            Signal::AtDoor if self.at_doors.len() < DEVICES_MAX => {
+                self.at_doors.insert(device.clone());
+                self.found.remove(&device)
+            }
+            _ => false,
+        };
+        if is_news {
             self.found_due_ms.get_or_insert(time.now_ms + GATHER_MS);
         }
     }

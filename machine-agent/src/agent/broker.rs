@@ -22,6 +22,8 @@ use crate::workshop::plug::{Command, Plug, Signal};
 const RENEW_MS: u64 = 1_000;
 /// A door's reader may repeat a fob while it is held to it.
 const REPEAT_MS: u64 = 2_000;
+/// A door claims its devices this often. A retained claim would outlive the door.
+const CLAIM_MS: u64 = 2_000;
 
 /// A lock on a plug. The plug's own timer closes the door if the agent or the broker fails.
 struct Lock {
@@ -41,6 +43,7 @@ pub(super) struct Broker {
     lock: Option<Lock>,
     door_reader: Option<Device>,
     last_fob: Option<(u128, u64)>,
+    next_claim_ms: u64,
     announcer: Option<Announcer>,
 }
 
@@ -80,6 +83,7 @@ impl Broker {
             }),
             door_reader: device(&config.door.reader),
             last_fob: None,
+            next_claim_ms: 0,
             announcer: config.mqtt.home_assistant.then(Announcer::default),
         })
     }
@@ -93,9 +97,22 @@ impl Broker {
             .for_each(|it| self.publisher.publish(it));
     }
 
+    fn claim_devices(&mut self, now_ms: u64) {
+        if now_ms >= self.next_claim_ms {
+            self.next_claim_ms = now_ms + CLAIM_MS;
+            let lock = self.lock.iter().map(|it| &it.device);
+            for device in lock.chain(&self.door_reader) {
+                self.publisher
+                    .publish(devices::claim(&self.machine_id, device));
+            }
+        }
+    }
+
     /// Has the lock's plug follow the door.
     pub(super) fn move_lock(&mut self, is_open: bool) {
-        let (Some(lock), now_ms) = (&mut self.lock, clock::now().boot_ms) else {
+        let now_ms = clock::now().boot_ms;
+        self.claim_devices(now_ms);
+        let Some(lock) = &mut self.lock else {
             return;
         };
         let mut commands = Vec::from_iter(lock.plug.due(now_ms, false));

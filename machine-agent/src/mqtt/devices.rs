@@ -10,7 +10,7 @@ use crate::workshop::controller::Reading;
 use crate::workshop::plug::{Command, Signal};
 
 /// The topic filters that cover all that [`hear`] understands.
-pub const TOPICS: [&str; 8] = [
+pub const TOPICS: [&str; 9] = [
     "tele/+/+",
     "stat/+/+",
     "shellies/+/#",
@@ -19,6 +19,7 @@ pub const TOPICS: [&str; 8] = [
     "+/dctrl/rpc",
     "+/reader",
     "+/fob",
+    "dctrl/+/door",
 ];
 
 /// The device that a message is from, and what it says. Of a retained message only its presence
@@ -41,6 +42,7 @@ pub fn hear(message: &Message) -> Option<(Device, Vec<Signal>)> {
         [name, "dctrl", "rpc"] => (DeviceKind::Shelly2, name, shelly2(&json()["result"])),
         [name, "reader"] => (DeviceKind::Esphome, name, online("online")),
         [name, "fob"] => (DeviceKind::Esphome, name, Vec::from_iter(fob(text))),
+        ["dctrl", _, "door"] => return Some((Device::parse(text)?, vec![Signal::AtDoor])),
         _ => return None,
     };
     signals.retain(|it| matches!(it, Signal::Online(_)) || !message.is_retained);
@@ -252,6 +254,12 @@ pub fn say(device: &Device, command: Command) -> Vec<Message> {
         }
         (DeviceKind::Esphome | DeviceKind::Gpio | DeviceKind::Reader, _) => Vec::new(),
     }
+}
+
+/// Tells the workshops at the same broker that a device belongs to a door.
+#[must_use]
+pub fn claim(door_id: &str, device: &Device) -> Message {
+    Message::new(format!("dctrl/{door_id}/door"), device.to_string())
 }
 
 /// Tells one of our ESPHome readers what a fob did, so that it can beep.

@@ -25,6 +25,8 @@ pub enum Signal {
     Fob(u128),
     /// A Shelly of the first generation takes its settings at this address.
     Address(std::net::SocketAddr),
+    /// The agent of a door says that it is that door's lock or reader.
+    AtDoor,
 }
 
 /// What to tell a plug.
@@ -83,7 +85,7 @@ impl Plug {
             Signal::StaysOff(it) => self.stays_off = it,
             Signal::KeepsRunning(it) => self.keeps_running = it,
             Signal::Timer(it) => self.timer = Some(it),
-            Signal::Fob(_) | Signal::Address(_) => {}
+            Signal::Fob(_) | Signal::Address(_) | Signal::AtDoor => {}
         }
     }
 

@@ -281,3 +281,22 @@ fn a_plug_that_has_lost_its_safe_settings_starts_nothing() {
     rig.feed(Input::Device(LASER.into(), Signal::Online(true)));
     assert_eq!(rig.tap(1), Answer::NotReady);
 }
+
+#[test]
+fn a_device_of_a_door_is_neither_offered_nor_used_for_a_tool() {
+    for device in [LASER, FAN, READER] {
+        let mut rig = Rig::new(|_| {});
+        let online = Signal::Online(true);
+        let offered = [online.clone(), Signal::AtDoor, online].map(|signal| {
+            rig.feed(Input::Device(device.into(), signal));
+            rig.wait(2);
+            rig.reports.last().unwrap().devices.len()
+        });
+        assert_eq!(offered, [1, 0, 0]);
+        assert_eq!(rig.tap(1), Answer::NoTool);
+        rig.order(ToolCommand::Start, "one");
+        rig.list(|it| it.is_tested = false);
+        rig.order(ToolCommand::Test, "test");
+        assert!(rig.on.is_empty());
+    }
+}
