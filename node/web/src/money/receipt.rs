@@ -3,7 +3,7 @@
 use axum::{extract::Path, response::Response};
 use dctrl_proto::v1::{DuesState, Refusal, SiteId};
 use dctrl_ui::{
-    features::{account, dues},
+    features::{account, dues, workshop},
     format::money,
 };
 use maud::{Markup, html};
@@ -71,10 +71,12 @@ async fn of_entry(
         .filter(|one| one.number == number)
         .ok_or_else(missing)?;
     let amount = |units| money::amount(&entry.currency, units);
-    let facts = [
+    let prices = (entry.tool_use.as_ref()).and_then(|it| workshop::charged_at(it, &entry.currency));
+    let mut facts = Vec::from_iter(prices.map(|it| (t!("workshop-prices"), it)));
+    facts.extend([
         (t!("receipt-change-of-balance"), amount(entry.change())),
         (t!("receipt-balance-afterwards"), amount(entry.balance)),
-    ];
+    ]);
     let receipt = section(
         &user,
         &entry.site_id,

@@ -211,30 +211,8 @@ fn amount(currency: &str, units: u64) -> String {
 }
 
 fn prices(tool: &Tool, currency: &str) -> String {
-    let it = tool.prices.unwrap_or_default();
-    let parts = [
-        (
-            it.per_session,
-            t!(
-                "workshop-per-session",
-                price = amount(currency, it.per_session)
-            ),
-        ),
-        (
-            it.per_hour,
-            t!("workshop-per-hour", price = amount(currency, it.per_hour)),
-        ),
-        (
-            it.per_kwh,
-            t!("workshop-per-kwh", price = amount(currency, it.per_kwh)),
-        ),
-    ];
-    let parts = Vec::from_iter(parts.into_iter().filter(|it| it.0 > 0).map(|it| it.1));
-    if parts.is_empty() {
-        t!("workshop-no-charge")
-    } else {
-        parts.join(", ")
-    }
+    dctrl_ui::features::workshop::prices(tool.prices.unwrap_or_default(), currency)
+        .unwrap_or_else(|| t!("workshop-no-charge"))
 }
 
 /// Until when a training counts.

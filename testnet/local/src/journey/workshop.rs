@@ -246,8 +246,9 @@ async fn pair(federation: &Federation, board: &Browser<'_>) -> Result<Shop> {
     board
         .dialog("Test the plug", &[], "Switch it on briefly")
         .await?;
+    // The page follows the test by itself, and keeps its confirmation.
+    board.shows("Test passed").await?;
     board.shows("The test has begun").await?;
-    board.reload_until("Test passed").await?;
     board.check_page("workshop-tool-settings").await?;
     ensure!(
         shop.laser.settings() == (true, 0),

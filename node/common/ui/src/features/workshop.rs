@@ -1,8 +1,8 @@
 //! Describes the use of tools, for statements and pages.
 
-use dctrl_proto::v1::ToolUse;
+use dctrl_proto::v1::{ToolPrices, ToolUse};
 
-use crate::format::number::decimal;
+use crate::format::{money, number::decimal};
 
 /// A length of time, such as `1 h 20 min`.
 #[must_use]
@@ -42,4 +42,27 @@ pub fn used(it: &ToolUse) -> String {
         it.name,
         Vec::from_iter(parts.into_iter().flatten()).join(", ")
     )
+}
+
+/// A tool's prices, or `None` if it is free.
+#[must_use]
+pub fn prices(it: ToolPrices, currency: &str) -> Option<String> {
+    let shown = |price: u64| (price > 0).then(|| money::amount(currency, price.cast_signed()));
+    let parts = [
+        shown(it.per_session).map(|price| t!("workshop-per-session", price = price)),
+        shown(it.per_hour).map(|price| t!("workshop-per-hour", price = price)),
+        shown(it.per_kwh).map(|price| t!("workshop-per-kwh", price = price)),
+    ];
+    (!it.is_free()).then(|| Vec::from_iter(parts.into_iter().flatten()).join(", "))
+}
+
+/// The prices that a session was charged at.
+#[must_use]
+pub fn charged_at(it: &ToolUse, currency: &str) -> Option<String> {
+    let charged = ToolPrices {
+        per_session: it.per_session,
+        per_hour: it.per_hour,
+        per_kwh: it.per_kwh,
+    };
+    prices(charged, currency)
 }

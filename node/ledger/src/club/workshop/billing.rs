@@ -118,6 +118,8 @@ pub(super) fn bill(scope: &mut Scope<'_>, tool: &Tool, session: &mut ToolSession
         used.free_minutes =
             take_free_minutes(scope, tool, &payer, session.started_ms, used.minutes);
     }
+    (used.per_session, used.per_hour, used.per_kwh) =
+        (prices.per_session, prices.per_hour, prices.per_kwh);
     (session.cost, session.used) = (prices.cost(&used), Some(used.clone()));
     session.currency.clone_from(&terms.currency);
     if session.cost > 0 {

@@ -22,6 +22,12 @@ fn a_session_is_billed_once_by_time_and_energy_at_the_prices_of_its_start() {
     for report in [&ended, &ended, &started] {
         shop.report(report.clone());
     }
+    let used =
+        json!(shop.seen_by(&Reader::Officer, "tool-session"))[0]["tool_session"]["used"].take();
+    assert_eq!(
+        [&used["per_session"], &used["per_hour"], &used["per_kwh"]],
+        [100, 600, 40]
+    );
     shop.all.wait(40 * DAY);
     assert_eq!(shop.count(OPERATOR, "tool-session"), 0);
     shop.report(ended.clone());

@@ -29,6 +29,7 @@ const GERMAN: &[(&str, &str)] = &[
     ("What is wrong?", "Was ist nicht in Ordnung?"),
     ("You have booked", "Du hast Laser cutter gebucht"),
     ("Your work on the tool", "Deine Arbeit am Werkzeug"),
+    ("per kWh", "pro kWh"),
     ("is recorded", "ist eingetragen"),
 ];
 
@@ -161,6 +162,8 @@ impl<'s> Phone<'s> {
         self.browser.reload_until(cost).await?;
         self.press("Receipt").await?;
         self.browser.read("#receipt").await?;
+        self.shows("per kWh").await?;
+        self.check_page("receipt").await?;
         self.shows(cost).await
     }
 }
