@@ -47,6 +47,7 @@ pub(crate) static FEATURE: Feature = Feature {
     tables: &[
         records::TABLES,
         billing::TABLES,
+        bookings::TABLES,
         lists::TABLES,
         passes::TABLES,
         sessions::TABLES,
@@ -78,12 +79,14 @@ pub(crate) static FEATURE: Feature = Feature {
     personal: personal::TABLES,
     deadlines: &[
         &trainings::REVIEWS,
+        &bookings::LEAVERS,
         &passes::MEMBERS,
         &passes::PASSES,
         &passes::SITES,
         &lists::QUEUE,
     ],
     conclude: |scope| {
+        bookings::LEAVERS.fire_due(scope);
         passes::conclude(scope);
         lists::conclude(scope);
     },
@@ -94,6 +97,7 @@ pub(crate) static FEATURE: Feature = Feature {
             lists::renew(scope, &machine.id);
         }
     },
+    member_left_site: bookings::user_left,
     tool_reported: sessions::reported,
     ..Feature::NONE
 };
@@ -108,7 +112,7 @@ pub(crate) static EXPIRIES: Feature = Feature {
         &sessions::CLAIM_EXPIRIES,
         &billing::EXPIRIES,
     ],
-    tables: &[bookings::TABLES, trainings::TABLES],
+    tables: &[trainings::TABLES],
     waits_after_leap: true,
     ..Feature::NONE
 };

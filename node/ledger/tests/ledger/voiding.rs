@@ -48,7 +48,11 @@ fn culprits(all: &Federation, state: &dyn StateRead, block: &[Vec<u8>]) -> BTree
 }
 
 /// Voids what panics. The sound program then applies the block, and has to come to the same end.
-fn survive(all: &mut Federation, faults: &[String], actions: &[SignedAction]) -> Vec<String> {
+pub(crate) fn survive(
+    all: &mut Federation,
+    faults: &[String],
+    actions: &[SignedAction],
+) -> Vec<String> {
     let mut block: Vec<Vec<u8>> = actions.iter().map(Message::encode_to_vec).collect();
     let faulty = Faulty(&all.state, faults.to_vec());
     let voided = culprits(all, &faulty, &block);

@@ -460,3 +460,23 @@ fn a_trained_member_locks_a_tool_and_only_a_maintainer_starts_and_unlocks_it() {
     shop.does(ALICE, "tool.maintain", ids(&shop));
     assert_eq!(shop.permit(1), Ok(()));
 }
+
+#[test]
+fn a_list_that_was_suspended_is_issued_at_the_agents_next_heartbeat() {
+    let mut shop = Shop::new();
+    assert_eq!(shop.permit(1), Ok(()));
+    shop.all.wait(2 * HOUR);
+    shop.beat();
+    // This list waits, because the agent has just had one.
+    shop.all.does(BOB, "fob.revoke", crate::fobs::id(1));
+    shop.all.now_ms += MINUTE;
+    let voided = crate::voiding::survive(&mut shop.all, &["machine/shop".into()], &[]);
+    assert!(
+        voided
+            .iter()
+            .any(|it| it.starts_with("deadline/tool-list-due/")),
+        "{voided:?}"
+    );
+    shop.all.wait(2 * HOUR);
+    assert_eq!(shop.permit(1), Err(Refused::NotAllowed));
+}

@@ -1,16 +1,25 @@
 //! Keeps a tool's calendar, and releases bookings that nobody uses.
 
-use dctrl_proto::v1::{Booking, MemberId, TimeSpan, Tool};
+use dctrl_proto::v1::{Booking, MemberId, SiteId, TimeSpan, Tool};
 use dctrl_proto::workshop::MINUTE_MS;
 
-use super::records::{self, Record, Removable};
-use super::{billing, sessions};
+use super::records::{self, BOOKINGS_BY_USER, Record, Removable};
+use super::{access, billing, sessions};
 use crate::StateRead;
 use crate::core::deadlines::Queue;
 use crate::core::scope::Scope;
 use crate::identity::club_records;
+use crate::identity::sites::people;
 
-pub(super) const TABLES: &[&[u8]] = &[b"booking-due/", b"booking-due-at/"];
+pub(super) const TABLES: &[&[u8]] = &[
+    b"booking-due/",
+    b"booking-due-at/",
+    b"booking-leaver/",
+    b"booking-leaver-at/",
+];
+
+/// Each cancellation writes its tool's whole calendar, so more might not fit into one step.
+const CANCELLED_AT_ONCE_MAX: usize = 16;
 
 /// By booking: when it counts as a no-show, and then its end.
 pub(super) static DEADLINES: Queue = Queue {
@@ -18,6 +27,45 @@ pub(super) static DEADLINES: Queue = Queue {
     times: Some(TABLES[1]),
     fire: release_or_keep,
 };
+
+/// By site and member: somebody with bookings has left. It is a step of its own, so that nobody can
+/// book so much that they could not be banned.
+pub(super) static LEAVERS: Queue = Queue {
+    table: TABLES[2],
+    times: Some(TABLES[3]),
+    fire: cancel_some,
+};
+
+/// Frees somebody's times at the end of the block, if they are then neither in the club nor its visitor.
+pub(super) fn user_left(scope: &mut Scope<'_>, member_id: &MemberId, site_id: &SiteId) {
+    let user = format!("{site_id}/{member_id}");
+    if BOOKINGS_BY_USER.has(scope, &user) {
+        LEAVERS.enqueue(scope, &user);
+    }
+}
+
+fn cancel_some(scope: &mut Scope<'_>, user: &str) {
+    let some: Vec<Booking> = BOOKINGS_BY_USER.first(scope, user, CANCELLED_AT_ONCE_MAX);
+    let has_left = |it: &Booking| {
+        let visit = access::visit(scope, &it.site_id, &it.member_id);
+        people::find(scope, &it.site_id, &it.member_id)
+            .roles
+            .is_empty()
+            && visit.is_none_or(|it| it.ended_ms > 0 || it.is_banned)
+    };
+    if !some.first().is_some_and(has_left) {
+        return;
+    }
+    for booking in some {
+        match Tool::find(scope, &booking.tool_id) {
+            Some(tool) => cancel(scope, &tool, booking),
+            None => remove(scope, booking),
+        }
+    }
+    if BOOKINGS_BY_USER.has(scope, user) {
+        LEAVERS.set(scope, user, Some(scope.time_ms() + 1));
+    }
+}
 
 /// The booking that includes this moment.
 pub(super) fn at(state: &dyn StateRead, tool: &Tool, time_ms: u64) -> Option<Booking> {
@@ -64,7 +112,7 @@ fn when(state: &dyn StateRead, booking: &Booking) -> String {
 /// Removes a booking, and tells its owner.
 pub(super) fn cancel(scope: &mut Scope<'_>, tool: &Tool, booking: Booking) {
     let (name, when) = (tool.name(), when(scope, &booking));
-    let words = format!("The club has cancelled your booking of “{name}” on {when}.");
+    let words = format!("Your booking of “{name}” on {when} has been cancelled.");
     super::tell(scope, &booking.member_id, &booking.site_id, &words);
     remove(scope, booking);
 }

@@ -1,12 +1,12 @@
 //! What becomes of a member's records in the workshop when they are erased, or merged into another.
 
 use dctrl_proto::v1::{
-    Booking, MemberId, Qualification, SiteId, TextReaders, ToolFault, ToolSession, Training,
+    Booking, MemberId, Qualification, SiteId, TextReaders, Tool, ToolFault, ToolSession, Training,
     WorkshopVisitor,
 };
 use prost::Message;
 
-use super::records::{QUALIFICATIONS_BY_MEMBER, Record, Removable};
+use super::records::{BOOKINGS_BY_USER, QUALIFICATIONS_BY_MEMBER, Record, Removable};
 use super::{bookings, sessions, trainings};
 use crate::StateRead;
 use crate::core::personal::{ErasedAt, PersonalTable, TextUse, VisitText};
@@ -119,16 +119,12 @@ pub(crate) fn merge(scope: &mut Scope<'_>, site_id: &SiteId, id: &MemberId, into
         }
         trainings::withdraw(scope, it);
     }
-    for tool in super::tools_at(scope, site_id) {
-        for mut booking in bookings::of(scope, &tool)
-            .into_iter()
-            .filter(|it| it.member_id == id)
-        {
-            booking.member_id.clone_from(into_id);
-            booking.save(scope);
-            if let Some(wiring) = &tool.wiring {
-                super::lists::renew(scope, &wiring.machine_id);
-            }
+    let booked: Vec<Booking> = BOOKINGS_BY_USER.rows(scope, &format!("{site_id}/{id}"));
+    for mut booking in booked {
+        booking.member_id.clone_from(into_id);
+        if let Some(wiring) = Tool::find(scope, &booking.tool_id).and_then(|it| it.wiring) {
+            super::lists::renew(scope, &wiring.machine_id);
         }
+        booking.save(scope);
     }
 }

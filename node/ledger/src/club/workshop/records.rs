@@ -167,6 +167,16 @@ index!(TRAININGS_BY_SITE "trainings-by-site" Training site_id);
 index!(QUALIFICATIONS_BY_MEMBER "qualifications-by-member" Qualification member_id);
 index!(VISITS_BY_MEMBER "workshop-visits-by-member" WorkshopVisitor member_id);
 
+/// Its groups are named like `site/member`.
+pub(super) static BOOKINGS_BY_USER: Index = Index {
+    name: "bookings-by-user",
+    table: Booking::TABLE,
+    groups: |key, value| {
+        let it: Booking = tables::decode(key, value);
+        vec![format!("{}/{}", it.site_id, it.member_id)]
+    },
+};
+
 /// The trainers and maintainers of each training.
 pub(super) static STAFF: Index = Index {
     name: "workshop-staff",
@@ -182,6 +192,7 @@ pub(super) const INDEXES: &[Derived] = &[
     Derived::Index(&TRAININGS_BY_SITE),
     Derived::Index(&QUALIFICATIONS_BY_MEMBER),
     Derived::Index(&VISITS_BY_MEMBER),
+    Derived::Index(&BOOKINGS_BY_USER),
     Derived::Index(&STAFF),
     Derived::Index(&passes::BY_MEMBER),
 ];

@@ -87,3 +87,32 @@ fn a_no_show_is_released_only_if_the_tool_was_free_and_its_agent_would_have_told
         assert_eq!((shop.tool().booked.len(), shop.emails()), (kept, 1 - kept));
     }
 }
+
+#[test]
+fn whoever_leaves_loses_all_their_bookings_and_nobody_else_does() {
+    let leavings: [(Change, Change); 2] = [
+        (
+            |it| it.appoint_alice("is_trainer"),
+            |it| drop(grant(&mut it.all, OPERATOR, "hall", "alice", &[])),
+        ),
+        (
+            |it| drop(it.add_visitor()),
+            |it| it.does(ALICE, "workshop.visit", json!({"ends": true})),
+        ),
+    ];
+    for (comes, leaves) in leavings {
+        let mut shop = Shop::new();
+        shop.change(json!({"bookings_max": 20}), json!({}));
+        comes(&mut shop);
+        for hour in 1..=18 {
+            let by = if hour == 1 { BOB } else { ALICE };
+            shop.does(by, "booking.make", shop.slot(hour * 60, hour * 60 + 30));
+        }
+        leaves(&mut shop);
+        shop.all.wait(1);
+        assert_eq!(
+            (shop.tool().booked.len(), shop.count(BOB, "booking")),
+            (1, 1)
+        );
+    }
+}

@@ -88,6 +88,7 @@ impl Action for WorkshopVisit {
     }
 
     fn execute(self, it: WorkshopVisitor, scope: &mut Scope<'_>, _: &Caller) -> String {
+        bookings::user_left(scope, &it.member_id, &it.site_id);
         it.save(scope);
         self.site_id.into()
     }
@@ -108,15 +109,8 @@ impl Action for WorkshopBan {
 
     fn execute(self, mut it: WorkshopVisitor, scope: &mut Scope<'_>, _: &Caller) -> String {
         it.is_banned = self.is_banned;
+        bookings::user_left(scope, &it.member_id, &it.site_id);
         it.save(scope);
-        if self.is_banned && !rights::belongs(scope, &self.member_id, &self.site_id) {
-            for tool in tools_at(scope, &self.site_id) {
-                let all = bookings::of(scope, &tool).into_iter();
-                for booking in all.filter(|it| it.member_id == self.member_id) {
-                    bookings::cancel(scope, &tool, booking);
-                }
-            }
-        }
         self.member_id.into()
     }
 }
