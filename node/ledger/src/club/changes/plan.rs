@@ -79,9 +79,7 @@ pub(crate) fn join(scope: &mut Scope<'_>, id: &MemberId, from: Day, by_id: &Memb
         other_member_id: id.clone(),
         ..MemberEvent::new("pays-for", member.payer_id(), by_id)
     };
-    // An imported household is no news to its payer.
-    let is_imported = member.last_import.is_some_and(|it| it.is_added);
-    crate::jobs::email::quietly(scope, is_imported, |scope| history::record(scope, event));
+    history::record(scope, event);
     dues::review(scope, member.payer_id());
 }
 

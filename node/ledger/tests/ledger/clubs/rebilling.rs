@@ -189,8 +189,10 @@ fn days_that_the_club_has_waived_are_not_billed_anew() {
 fn a_new_member_of_a_household_is_billed_from_their_first_day_until_the_import_is_undone() {
     let mut club = paid_year();
     let terms = json!({"terms": {"payer_id": "bob"}, "adjusts_household": true, "import_ms": 7});
+    club.post();
     club.enrol("ida", terms);
     assert_eq!(club.charged("bob"), 351 * 110);
+    assert!(club.post().contains(&MailKind::Membership));
     club.does(
         OPERATOR,
         "membership.end",
