@@ -75,6 +75,8 @@ pub struct Saved {
     /// The extractors that this agent has switched on, each with the seconds that it runs on.
     extractors: BTreeMap<String, u32>,
     ended: VecDeque<(u64, ToolReport)>,
+    /// The devices of doors. A tool's session would hold a door open, and remove its lock's timer.
+    at_doors: BTreeSet<String>,
 }
 
 /// The state machine.
@@ -86,8 +88,6 @@ pub struct Workshop {
     /// Since when no tool has needed each extractor.
     unneeded_since: BTreeMap<String, u64>,
     found: BTreeSet<String>,
-    /// The devices of doors. A tool's session would hold a door open, and remove its lock's timer.
-    at_doors: BTreeSet<String>,
     /// When `found` is to be reported.
     found_due_ms: Option<u64>,
     /// By tool.
@@ -144,6 +144,9 @@ impl Workshop {
                 self.out
                     .extend(again.map(|(at_ms, report)| Effect::Report(at_ms, report)));
                 self.found_due_ms = Some(time.now_ms);
+                // A door that still has its devices claims them again.
+                self.saved.at_doors.clear();
+                self.out.push(Effect::Save);
             }
             Input::Tick => {}
         }
@@ -173,7 +176,7 @@ impl Workshop {
         let listed = |id: &str| {
             let wiring = self.list.tool(id)?.wiring.as_ref()?;
             let devices = [&wiring.plug, &wiring.reader, &wiring.extractor];
-            (!devices.iter().any(|it| self.at_doors.contains(*it))).then_some(wiring)
+            (!devices.iter().any(|it| self.saved.at_doors.contains(*it))).then_some(wiring)
         };
         tools.retain(|id, it| it.session().is_some() || listed(id) == Some(&it.wiring));
         for tool in &self.list.tools {
@@ -222,11 +225,13 @@ impl Workshop {
             }
         }
         let is_news = match signal {
-            Signal::Online(true) if !self.at_doors.contains(&device) => {
+            Signal::Online(true) if !self.saved.at_doors.contains(&device) => {
                 self.found.len() < DEVICES_MAX && self.found.insert(device)
             }
-            Signal::AtDoor if self.at_doors.len() < DEVICES_MAX => {
-                self.at_doors.insert(device.clone());
+            Signal::AtDoor if self.saved.at_doors.len() < DEVICES_MAX => {
+                if self.saved.at_doors.insert(device.clone()) {
+                    self.out.push(Effect::Save);
+                }
                 self.found.remove(&device)
             }
             _ => false,

@@ -293,10 +293,16 @@ fn a_device_of_a_door_is_neither_offered_nor_used_for_a_tool() {
             rig.reports.last().unwrap().devices.len()
         });
         assert_eq!(offered, [1, 0, 0]);
+        let saved = std::mem::take(&mut rig.workshop.saved);
+        rig.workshop = Workshop::new(rig.now_ms, saved, list(), BTreeSet::new());
         assert_eq!(rig.tap(1), Answer::NoTool);
         rig.order(ToolCommand::Start, "one");
         rig.list(|it| it.is_tested = false);
         rig.order(ToolCommand::Test, "test");
-        assert!(rig.on.is_empty());
+        rig.wait(10);
+        assert!(rig.on.is_empty() && rig.count(ToolEvent::Started) == 0);
+        rig.feed(Input::Reset);
+        rig.list(|_| {});
+        assert_eq!(rig.tap(1), Answer::Started);
     }
 }

@@ -48,6 +48,24 @@ async fn start_shop_and_door(stage: &Stage, broker: &Broker) -> Result<Process> 
     start_agent(stage, &settings)
 }
 
+async fn offers_no_device_of_the_door(stage: &Stage) -> Result<()> {
+    until(
+        STEP_LIMIT,
+        "the door's devices to be left out",
+        async || {
+            let offered = records(stage, "tool-agent").await?[0]["devices"].take();
+            let tools = [
+                "esphome:lathe-reader",
+                "shelly1:saw",
+                "shelly2:lathe",
+                "tasmota:saw-reader",
+            ];
+            Ok((offered == serde_json::json!(tools)).then_some(()))
+        },
+    )
+    .await
+}
+
 #[tokio::test]
 #[ignore = "needs mosquitto; run by cargo xtask test"]
 async fn through_mosquitto_one_agent_serves_both_shellys_a_door_and_home_assistant() -> Result<()> {
@@ -75,21 +93,7 @@ async fn through_mosquitto_one_agent_serves_both_shellys_a_door_and_home_assista
     add_tool(&stage, "shelly1:saw", "tasmota:saw-reader").await?;
     ensure!([saw, lathe, lock].map(|it| it.settings()) == [(true, 0), (true, 0), (true, 3)]);
 
-    until(
-        STEP_LIMIT,
-        "the door's devices to be left out",
-        async || {
-            let offered = records(&stage, "tool-agent").await?[0]["devices"].take();
-            let tools = [
-                "esphome:lathe-reader",
-                "shelly1:saw",
-                "shelly2:lathe",
-                "tasmota:saw-reader",
-            ];
-            Ok((offered == serde_json::json!(tools)).then_some(()))
-        },
-    )
-    .await?;
+    offers_no_device_of_the_door(&stage).await?;
 
     // A device's password is good only for its own topics.
     lathe_reader.publish("cmnd/lock/POWER", "ON");
