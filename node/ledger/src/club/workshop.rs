@@ -86,8 +86,8 @@ pub(crate) static FEATURE: Feature = Feature {
         &lists::QUEUE,
     ],
     conclude: |scope| {
-        bookings::LEAVERS.fire_due(scope);
         passes::conclude(scope);
+        bookings::LEAVERS.fire_due(scope);
         lists::conclude(scope);
     },
     audit: passes::audit,
@@ -97,7 +97,7 @@ pub(crate) static FEATURE: Feature = Feature {
             lists::renew(scope, &machine.id);
         }
     },
-    member_left_site: bookings::user_left,
+    member_left_site: bookings::review,
     tool_reported: sessions::reported,
     ..Feature::NONE
 };
@@ -161,8 +161,8 @@ fn tell(scope: &mut Scope<'_>, member_id: &MemberId, site_id: &SiteId, words: &s
     email::enqueue(scope, member_id, site_id, MailKind::Workshop, words);
 }
 
-/// Emails a tool's maintainers, or the board if it has none.
-fn tell_maintainers(scope: &mut Scope<'_>, tool: &Tool, words: &str) {
+/// Emails a tool's maintainers, or the board if it has none, and these others.
+fn tell_maintainers(scope: &mut Scope<'_>, tool: &Tool, others: Vec<MemberId>, words: &str) {
     let staff = tool.training_ids.iter();
     let staff = staff.flat_map(|id| trainings::staff(scope, id));
     let is_maintainer = |it: &Qualification| {
@@ -174,6 +174,7 @@ fn tell_maintainers(scope: &mut Scope<'_>, tool: &Tool, words: &str) {
     if ids.is_empty() {
         ids = rights::holders(&scope.view(), &tool.site_id, Permission::Machines);
     }
+    ids.extend(others);
     for id in ids {
         tell(scope, &id, &tool.site_id, words);
     }

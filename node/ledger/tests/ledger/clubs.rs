@@ -166,7 +166,7 @@ impl Federation {
     }
 
     /// All that a node could send within a day.
-    fn outbox(&self) -> Vec<MemberMail> {
+    pub(crate) fn outbox(&self) -> Vec<MemberMail> {
         let ids = Vec::from_iter(
             query::emails_due(&self.state, "node-0", self.now_ms + 24 * HOUR)
                 .iter()

@@ -123,6 +123,7 @@ impl Skills {
         let valid = || {
             held.iter()
                 .filter(|it| !it.has_lapsed && tool.training_ids.contains(&it.training_id))
+                .filter(|it| user.has(Permission::Tab, &it.site_id))
         };
         Self {
             is_trained: valid().next().is_some()

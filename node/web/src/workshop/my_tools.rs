@@ -93,7 +93,9 @@ fn trainings(
         section id="trainings" {
             h2 { (t!("workshop-trainings")) }
             ul class="rows" { @for (it, own, teaches) in rows { li {
-                span class="what" { (it.name) @if let Some(own) = own { small { (validity(own, &zone(&it.site_id))) } } }
+                span class="what" { (it.name) @if let Some(own) = own { small {
+                    @if user.has(Permission::Tab, &it.site_id) { (validity(own, &zone(&it.site_id))) } @else { (t!("workshop-counts-for-members")) }
+                } } }
                 @if teaches { a class="act second" href=(training::path(&it.id)) { (t!("workshop-record")) } }
             } } }
         }

@@ -9,6 +9,7 @@ workshop-minutes = { $minutes } Min.
 workshop-hours = { $hours } Std.
 workshop-hours-minutes = { $hours } Std. { $minutes } Min.
 workshop-of-which-free = davon { $time } im Beitrag enthalten
+workshop-counts-for-members = Sie gilt nur, solange du Mitglied bist.
 workshop-no-such-tool = Dieses Werkzeug gibt es in deinen Vereinen nicht.
 workshop-no-such-training = Diese Einweisung gibt es nicht.
 workshop-look-again = Noch einmal nachsehen
@@ -34,7 +35,7 @@ workshop-ask-trainer = Bevor du dieses Werkzeug buchen oder einschalten kannst, 
 workshop-does-not-lapse = Gilt unbefristet
 workshop-valid-until = Gültig bis { $day }
 workshop-lapsed = Abgelaufen nach dem { $day }
-workshop-no-charge = Kostenlos
+workshop-no-charge = Ohne Gebühr
 workshop-per-session = { $price } pro Nutzung
 workshop-per-hour = { $price } pro Betriebsstunde
 workshop-per-kwh = { $price } pro kWh
@@ -45,6 +46,7 @@ workshop-plan-includes =
     }
 workshop-your-balance = Dein Guthaben: { $amount }
 workshop-debt-blocks = Solange du dem Verein mehr schuldest, als er erlaubt, kannst du dieses Werkzeug weder buchen noch einschalten.
+workshop-balance-is-empty = Lade vorher dein Guthaben auf. Wenn eine Nutzung es überzieht, kannst du keine weitere beginnen.
 workshop-hold-fob = Halte deinen Transponder an das Lesegerät, um das Werkzeug einzuschalten, und noch einmal, wenn du fertig bist.
 workshop-switch-on = Einschalten
 workshop-is-starting = Es wird eingeschaltet. Wenn nichts passiert, prüfe, ob seine Steckdose Strom hat. Solange es aus ist, zahlst du nichts.
@@ -149,14 +151,17 @@ workshop-import-too-many = Sie hat mehr als { $most } Einweisungen. Teile sie in
 workshop-import-future = Dieser Tag liegt in der Zukunft.
 workshop-import-no-member = Kein Mitglied hat diesen Namen, diese E-Mail-Adresse oder diese Nummer.
 workshop-import-which-member = Das passt zu mehr als einem Mitglied. Prüfe den Namen und die E-Mail-Adresse.
-workshop-import-no-training = Der Verein hat keine Einweisung mit diesem Namen. Füge sie zuerst hinzu.
+workshop-import-no-training = Der Verein hat keine Einweisung mit diesem Namen. Schreibe eine von diesen, oder füge sie zuerst hinzu: { $names }
 workshop-import-known = Dieses Mitglied hat die Einweisung schon.
+workshop-equipment = Inventar zum Ausleihen
+workshop-import-another = Korrigierte Datei hochladen
+workshop-import-no-day = Sie hat kein Datum und gilt darum ab heute.
 workshop-import-count =
     { $count ->
         [one] { $count } Einweisung importieren
        *[other] { $count } Einweisungen importieren
     }
-workshop-imported = Die Einweisungen sind importiert.
+workshop-imported = Importierte Einweisungen: { $count }. Wegen eines Fehlers ausgelassen: { $faults }.
 
 ## Admin pages
 
@@ -193,7 +198,7 @@ workshop-plug = Steckdose
 workshop-reader = Lesegerät
 workshop-wired-reader = Lesegerät { $number } am Computer
 workshop-extractor = Steckdose der Absaugung
-workshop-no-plug = Keine Steckdose
+workshop-no-plug = Nicht verbunden
 workshop-no-agent = Mitglieder können dieses Werkzeug buchen, aber noch schaltet oder misst es nichts. Dafür braucht es einen kleinen Computer in der Werkstatt, der mit euren Steckdosen spricht.
 workshop-no-plug-note = Mitglieder können dieses Werkzeug buchen, aber nichts schaltet oder misst es, bis du seine Steckdose wählst.
 workshop-pair-computer = Werkstatt-Computer koppeln

@@ -9,6 +9,7 @@ workshop-minutes = { $minutes } min
 workshop-hours = { $hours } h
 workshop-hours-minutes = { $hours } h { $minutes } min
 workshop-of-which-free = { $time } of it included in your plan
+workshop-counts-for-members = It counts only while you are a member.
 workshop-no-such-tool = Your clubs have no such tool.
 workshop-no-such-training = There is no such training.
 workshop-look-again = Check again
@@ -45,6 +46,7 @@ workshop-plan-includes =
     }
 workshop-your-balance = Your balance: { $amount }
 workshop-debt-blocks = While you owe the club more than it allows, you cannot book or start this tool.
+workshop-balance-is-empty = Top up before you use it. If a session overdraws your balance, you cannot start another.
 workshop-hold-fob = Hold your fob to the tool's reader to switch it on, and again when you are done.
 workshop-switch-on = Switch it on
 workshop-is-starting = It is being switched on. If nothing happens, check that its plug has power. You pay nothing until it is on.
@@ -78,7 +80,7 @@ workshop-all-day = All day
 workshop-earlier = Previous week
 workshop-next-week = Next week
 workshop-cancel = Cancel…
-workshop-cancel-booking = Cancel the booking
+workshop-cancel-booking = Give up this booking?
 workshop-release = Release this time
 workshop-cancel-note = Others can then use the tool at this time: { $time }.
 
@@ -149,14 +151,17 @@ workshop-import-too-many = It has more than { $most } trainings. Split it into s
 workshop-import-future = This day is in the future.
 workshop-import-no-member = No member has this name, email address or number.
 workshop-import-which-member = This fits more than one member. Check the name and the email address.
-workshop-import-no-training = The club has no training of this name. Add it first.
+workshop-import-no-training = The club has no training of this name. Write one of these, or add it first: { $names }
 workshop-import-known = This member has the training already.
+workshop-equipment = Equipment to lend
+workshop-import-another = Upload a corrected file
+workshop-import-no-day = It has no date, so it counts from today.
 workshop-import-count =
     { $count ->
         [one] Import { $count } training
        *[other] Import { $count } trainings
     }
-workshop-imported = The trainings are imported.
+workshop-imported = Trainings imported: { $count }. Left out because of a mistake: { $faults }.
 
 ## Admin pages
 

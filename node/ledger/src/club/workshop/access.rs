@@ -36,8 +36,8 @@ pub(super) fn visit(
     WorkshopVisitor::find(state, &format!("{site_id}/{id}"))
 }
 
-/// The qualifications that a tool accepts from a member. One from another club counts only while they
-/// have a role there.
+/// The qualifications that a tool accepts from a member. Each counts only while they are a member of
+/// the club that gave it. Whoever has left or been banned is still its guest.
 pub(super) fn qualifications(
     state: &dyn StateRead,
     tool: &Tool,
@@ -45,8 +45,22 @@ pub(super) fn qualifications(
 ) -> Vec<Qualification> {
     let held = tool.training_ids.iter();
     let held = held.filter_map(|training_id| trainings::held(state, training_id, id));
-    held.filter(|it| !it.has_lapsed && !people::find(state, &it.site_id, id).roles.is_empty())
+    let is_member =
+        |site_id: &SiteId| permits(&people::find(state, site_id, id).roles, Permission::Tab);
+    held.filter(|it| !it.has_lapsed && is_member(&it.site_id))
         .collect()
+}
+
+/// Whether somebody is neither a member of a club, nor its trained guest or visitor. Debts, pauses and
+/// suspensions pass, so they do not count.
+pub(super) fn has_left(state: &dyn StateRead, site_id: &SiteId, id: &MemberId) -> bool {
+    if permits(&rights::roles(state, id, site_id), Permission::Tab) {
+        return false;
+    }
+    let is_guest = !people::find(state, site_id, id).roles.is_empty();
+    let is_visitor = visit(state, site_id, id).is_some_and(|it| it.ended_ms == 0 && !it.is_banned);
+    let is_trained = |tool: &Tool| !qualifications(state, tool, id).is_empty();
+    !((is_guest || is_visitor) && super::tools_at(state, site_id).iter().any(is_trained))
 }
 
 impl User {

@@ -7,9 +7,9 @@ use super::records::{self, BOOKINGS_BY_USER, Record, Removable};
 use super::{access, billing, sessions};
 use crate::StateRead;
 use crate::core::deadlines::Queue;
+use crate::core::money::DAY_MS;
 use crate::core::scope::Scope;
 use crate::identity::club_records;
-use crate::identity::sites::people;
 
 pub(super) const TABLES: &[&[u8]] = &[
     b"booking-due/",
@@ -28,7 +28,7 @@ pub(super) static DEADLINES: Queue = Queue {
     fire: release_or_keep,
 };
 
-/// By site and member: somebody with bookings has left. It is a step of its own, so that nobody can
+/// By site and member: somebody with bookings may have left. It is a step of its own, so that nobody can
 /// book so much that they could not be banned.
 pub(super) static LEAVERS: Queue = Queue {
     table: TABLES[2],
@@ -36,8 +36,8 @@ pub(super) static LEAVERS: Queue = Queue {
     fire: cancel_some,
 };
 
-/// Frees somebody's times at the end of the block, if they are then neither in the club nor its visitor.
-pub(super) fn user_left(scope: &mut Scope<'_>, member_id: &MemberId, site_id: &SiteId) {
+/// Frees somebody's times at the end of the block, if they have left by then.
+pub(super) fn review(scope: &mut Scope<'_>, member_id: &MemberId, site_id: &SiteId) {
     let user = format!("{site_id}/{member_id}");
     if BOOKINGS_BY_USER.has(scope, &user) {
         LEAVERS.enqueue(scope, &user);
@@ -46,13 +46,7 @@ pub(super) fn user_left(scope: &mut Scope<'_>, member_id: &MemberId, site_id: &S
 
 fn cancel_some(scope: &mut Scope<'_>, user: &str) {
     let some: Vec<Booking> = BOOKINGS_BY_USER.first(scope, user, CANCELLED_AT_ONCE_MAX);
-    let has_left = |it: &Booking| {
-        let visit = access::visit(scope, &it.site_id, &it.member_id);
-        people::find(scope, &it.site_id, &it.member_id)
-            .roles
-            .is_empty()
-            && visit.is_none_or(|it| it.ended_ms > 0 || it.is_banned)
-    };
+    let has_left = |it: &Booking| access::has_left(scope, &it.site_id, &it.member_id);
     if !some.first().is_some_and(has_left) {
         return;
     }
@@ -154,4 +148,13 @@ fn release_or_keep(scope: &mut Scope<'_>, path: &str) {
 
 pub(super) fn of(state: &dyn StateRead, tool: &Tool) -> Vec<Booking> {
     records::below(state, &tool.id)
+}
+
+/// Who has the first 20 bookings of the next two days.
+pub(super) fn next_users(scope: &Scope<'_>, tool: &Tool) -> Vec<MemberId> {
+    let is_soon = |it: &&TimeSpan| it.from_ms < scope.time_ms() + 2 * DAY_MS;
+    let spans = tool.booked.iter().filter(is_soon).take(20);
+    spans
+        .filter_map(|it| Some(at(scope, tool, it.from_ms)?.member_id))
+        .collect()
 }

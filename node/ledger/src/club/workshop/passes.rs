@@ -160,6 +160,7 @@ fn review_member(scope: &mut Scope<'_>, id: &MemberId) {
     sites.extend(passes.into_iter().map(|it| it.site_id.into()));
     for site_id in sites {
         PASSES.enqueue(scope, &format!("{site_id}/{id}"));
+        super::bookings::review(scope, id, &site_id);
     }
 }
 

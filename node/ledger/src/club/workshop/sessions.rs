@@ -309,7 +309,7 @@ fn end(scope: &mut Scope<'_>, tool: &mut Tool, session: &mut ToolSession, report
     tool.used_seconds += u64::from(seconds);
     if tool.is_service_due() && !was_due {
         let words = format!("“{}” is due for a service.", tool.name());
-        super::tell_maintainers(scope, tool, &words);
+        super::tell_maintainers(scope, tool, Vec::new(), &words);
     }
 }
 

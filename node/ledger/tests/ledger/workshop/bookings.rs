@@ -90,7 +90,15 @@ fn a_no_show_is_released_only_if_the_tool_was_free_and_its_agent_would_have_told
 
 #[test]
 fn whoever_leaves_loses_all_their_bookings_and_nobody_else_does() {
-    let leavings: [(Change, Change); 2] = [
+    let leavings: [(Change, Change); 4] = [
+        (
+            |it| it.appoint_alice("is_trainer"),
+            |it| drop(grant(&mut it.all, OPERATOR, "hall", "alice", &["guest"])),
+        ),
+        (
+            |it| drop(it.add_visitor()),
+            |it| drop(grant(&mut it.all, OTTO, "yard", "alice", &["guest"])),
+        ),
         (
             |it| it.appoint_alice("is_trainer"),
             |it| drop(grant(&mut it.all, OPERATOR, "hall", "alice", &[])),
@@ -114,5 +122,38 @@ fn whoever_leaves_loses_all_their_bookings_and_nobody_else_does() {
             (shop.tool().booked.len(), shop.count(BOB, "booking")),
             (1, 1)
         );
+    }
+}
+
+#[test]
+fn a_banned_member_loses_the_tools_and_his_bookings_but_a_debtor_keeps_the_bookings() {
+    let ban = |it: &mut Shop| {
+        let ban = json!({"member_id": "bob", "ban": true});
+        it.all.does(OPERATOR, "membership.end", ban)
+    };
+    let cases: [(Change, usize); 2] = [(ban, 0), (|it| it.uses("s1", 1, 91), 1)];
+    for (change, kept) in cases {
+        let mut shop = Shop::new();
+        shop.does(BOB, "booking.make", shop.slot(60, 120));
+        change(&mut shop);
+        assert_eq!(shop.permit(1), Err(Refused::NotAllowed));
+        assert_eq!(shop.tool().booked.len(), kept);
+        assert_ne!(shop.says(BOB, "tool.start", json!({})), "");
+    }
+}
+
+#[test]
+fn whoever_has_booked_it_for_the_next_two_days_hears_that_a_tool_is_locked() {
+    for (hours, is_told) in [(47, true), (49, false)] {
+        let mut shop = Shop::new();
+        shop.appoint_alice("is_maintainer");
+        shop.does(BOB, "booking.make", shop.slot(hours * 60, hours * 60 + 30));
+        shop.does(ALICE, "tool.lock", json!({"reason": "It smokes."}));
+        shop.all.wait(MINUTE);
+        let outbox = shop.all.outbox();
+        let is_for_bob = |it: &dctrl_proto::v1::MemberMail| {
+            it.member_id == "bob" && it.kind() == MailKind::Workshop
+        };
+        assert_eq!(outbox.iter().any(is_for_bob), is_told);
     }
 }

@@ -5,7 +5,7 @@ use dctrl_proto::v1::{Attachment, Refusal, Tool, ToolFault, ToolLock, ToolMainta
 
 use super::super::access::{self, User};
 use super::super::records::{self, Record, Removable};
-use super::super::{known_tool, personal, tell_maintainers};
+use super::super::{bookings, known_tool, personal, tell_maintainers};
 use super::phone::{daily, too_often};
 use super::tools::save;
 use crate::StateRead;
@@ -88,7 +88,9 @@ impl Action for ToolLock {
         fault.save(scope);
         if !std::mem::replace(&mut tool.is_locked, true) {
             let words = format!("“{}” has been locked because of a fault.", tool.name());
-            tell_maintainers(scope, &tool, &words);
+            let mut waiting = bookings::next_users(scope, &tool);
+            waiting.retain(|id| *id != caller.signing_member().id);
+            tell_maintainers(scope, &tool, waiting, &words);
         }
         save(scope, *tool)
     }

@@ -6,7 +6,7 @@ use dctrl_proto::v1::{
 };
 
 use super::super::records::Record;
-use super::super::{access, bookings, tools_at};
+use super::super::{access, tools_at};
 use crate::StateRead;
 use crate::club::clubs;
 use crate::core::caller::Caller;
@@ -88,7 +88,6 @@ impl Action for WorkshopVisit {
     }
 
     fn execute(self, it: WorkshopVisitor, scope: &mut Scope<'_>, _: &Caller) -> String {
-        bookings::user_left(scope, &it.member_id, &it.site_id);
         it.save(scope);
         self.site_id.into()
     }
@@ -109,7 +108,6 @@ impl Action for WorkshopBan {
 
     fn execute(self, mut it: WorkshopVisitor, scope: &mut Scope<'_>, _: &Caller) -> String {
         it.is_banned = self.is_banned;
-        bookings::user_left(scope, &it.member_id, &it.site_id);
         it.save(scope);
         self.member_id.into()
     }
