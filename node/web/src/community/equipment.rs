@@ -119,7 +119,7 @@ fn action_form(title: &str, action: &str, body: &Value, fields: &Markup) -> Mark
 
 fn reserve(it: &Asset) -> Markup {
     let days = html! {
-        div class="choices" { (form::day(&t!("reports-from"), "from_on", "")) (form::day(&t!("equipment-reserve-to"), "until_on", "")) }
+        (form::day(&t!("reports-from"), "from_on", "")) (form::day(&t!("equipment-reserve-to"), "until_on", ""))
     };
     action_form(
         &t!("equipment-reserve-it"),
@@ -127,6 +127,18 @@ fn reserve(it: &Asset) -> Markup {
         &json!({"asset_id": it.id}),
         &days,
     )
+}
+
+fn reservations(user: &CurrentUser, names: &Names, it: &Asset) -> Markup {
+    html! { @for one in &it.reservations {
+        div class="acts" {
+            span class="quiet" { (equipment::reservation(one, names)) }
+            @if one.member_id == user.member.id || user.has(Permission::Stock, &it.site_id) {
+                @let body = json!({"asset_id": it.id, "from_on": one.from_on, "cancel": true});
+                (form::signed("asset.reserve", &body, &html! { button class="act third" { (t!("common-cancel")) } }))
+            }
+        }
+    } }
 }
 
 /// The days on which something is lent or reserved, in the same calendar as the workshop's tools.
@@ -167,7 +179,8 @@ async fn calendar_page(
     }));
     let main = html! {
         h1 data-still { (it.name) }
-        section id="calendar" {
+        section id="calendar" class="whole-days" {
+            (reservations(&user, &names, &it))
             @if !it.retired && user.has(Permission::Tab, &it.site_id) { (reserve(&it)) }
             (calendar::week(&format!("{PATH}/{}", it.id), &zone, first, &entries, |_| html! {}))
         }
@@ -183,15 +196,7 @@ fn asset(user: &CurrentUser, sites: &Sites<'_>, names: &Names, it: &Asset) -> Ma
             span class="what" { strong { (it.name) } small { (it.id) @if !it.notes.is_empty() { " · " (it.notes) } } }
             span class="where" { (equipment::whereabouts(it, names)) }
             div class="below" {
-                @for one in &it.reservations {
-                    div class="acts" {
-                        span class="quiet" { (equipment::reservation(one, names)) }
-                        @if one.member_id == user.member.id || manages(&it.site_id) {
-                            @let body = json!({"asset_id": it.id, "from_on": one.from_on, "cancel": true});
-                            (form::signed("asset.reserve", &body, &html! { button class="act third" { (t!("common-cancel")) } }))
-                        }
-                    }
-                }
+                (reservations(user, names, it))
                 @if it.to_site_id.is_empty() && user.has(Permission::Tab, &it.site_id) {
                     (reserve(it))
                     div class="acts" { a class="act third" href={(PATH) "/" (it.id)} { (t!("workshop-calendar")) } }

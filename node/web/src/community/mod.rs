@@ -1,7 +1,7 @@
 //! Pages for what members do together: tasks, contracts, messages, equipment and search.
 
 pub(crate) mod contracts;
-mod equipment;
+pub(crate) mod equipment;
 mod messages;
 mod search;
 mod storage_boxes;

@@ -77,6 +77,7 @@ async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let add = add.fields(fields, &admin_tool::choices(&admin)).main();
     let buttons = html! {
         @if !tools.is_empty() { (parts::link(&t!("workshop-report"), report::PATH)) }
+        @if admin.can(Permission::Stock) { (parts::link(&t!("workshop-equipment"), crate::community::equipment::PATH)) }
         @if manages { (add.dialog(&t!("workshop-add-tool"), &t!("workshop-add-tool"), &t!("common-save"))) }
     };
     let content = html! {
@@ -120,7 +121,11 @@ async fn trainings(admin: &Admin, tools: &[Tool]) -> Result<Markup, Refusal> {
     own.retain(|it| it.site_id == admin.site_id);
     own.sort_by_cached_key(|it| sort_key(&it.name));
     let manages = admin.can(Permission::Machines);
+    let held = super::held(admin, own.iter().map(|it| &it.id).collect()).await?;
     let row = |it: &Training| {
+        let teaches = held
+            .iter()
+            .any(|own| own.training_id == it.id && own.is_trainer && !own.has_lapsed);
         let ids = json!({"site_id": it.site_id, "training_id": it.id, "remove": true});
         let body = json!({"site_id": it.site_id, "training_id": it.id, "name": it.name, "months": it.months, "unused_days": it.unused_days});
         let covered = tools
@@ -128,7 +133,7 @@ async fn trainings(admin: &Admin, tools: &[Tool]) -> Result<Markup, Refusal> {
             .filter(|tool| tool.training_ids.contains(&it.id))
             .map(Tool::name);
         let end = html! { div class="acts" {
-            @if admin.can(Permission::Invite) { (parts::link(&t!("workshop-members-and-trainers"), &training::path(&it.id))) }
+            @if teaches || admin.can(Permission::Invite) { (parts::link(&t!("workshop-members-and-trainers"), &training::path(&it.id))) }
             @if manages {
                 (admin.form::<TrainingSet>(body).fields(&[""], &admin.choices()).quiet().dialog(&t!("common-change"), &it.name, &t!("common-save")))
                 (admin.form::<TrainingSet>(ids).grave(t!("workshop-remove-training-note")).quiet().dialog(&t!("common-remove"), &it.name, &t!("common-remove")))

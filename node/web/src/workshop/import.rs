@@ -91,12 +91,15 @@ impl Directory {
     }
 }
 
-/// Each row with its action, or with why it has none. `dates` says how the file's dates are read.
+/// A row's action, `None` if its training is recorded already, or what is wrong with it.
+type Outcome = Result<Option<TrainingRecord>, String>;
+
+/// Each row with its outcome. `dates` says how the file's dates are read.
 async fn rows(
     admin: &Admin,
     upload_id: &str,
     dates: &str,
-) -> Result<Vec<(trainings::Row, Result<TrainingRecord, String>)>, Refusal> {
+) -> Result<Vec<(trainings::Row, Outcome)>, Refusal> {
     admin.require(Permission::Machines)?;
     let mut own: Vec<Training> = all(admin).await?;
     own.retain(|it| it.site_id == admin.site_id);
@@ -124,7 +127,7 @@ async fn rows(
             .iter()
             .find(|it| folded(&it.name) == folded(&row.training));
         let training_id = training
-            .ok_or_else(|| t!("workshop-import-no-training"))?
+            .ok_or_else(|| t!("workshop-import-no-training", names = names.join(", ")))?
             .id
             .clone();
         let member_id = directory.find(row)?;
@@ -132,23 +135,58 @@ async fn rows(
             .entry((training_id.clone(), member_id.clone()))
             .or_default();
         if !known.is_empty() && row.day <= *known {
-            return Err(t!("workshop-import-known"));
+            return Ok(None);
         }
         *known = if row.day.is_empty() {
             admin.today().to_string()
         } else {
             row.day.clone()
         };
-        Ok(TrainingRecord {
+        Ok(Some(TrainingRecord {
             training_id,
             member_id,
             trained_on: row.day.clone(),
-        })
+        }))
     };
     Ok(rows
         .into_iter()
         .map(|row| (row.clone(), action(&row)))
         .collect())
+}
+
+fn cells(people: &People, row: &trainings::Row, action: &Outcome) -> [Cell; 5] {
+    let said = [&row.name, &row.email, &row.number]
+        .into_iter()
+        .find(|it| !it.is_empty());
+    let said = Cell::from(said.map_or("", |it| it));
+    let (who, tag, details) = match action {
+        Ok(Some(it)) => (
+            people.cell(&it.member_id),
+            (Tone::Good, t!("import-new")),
+            if row.day.is_empty() {
+                t!("workshop-import-no-day")
+            } else {
+                String::new()
+            },
+        ),
+        Ok(None) => (
+            said,
+            (Tone::Plain, t!("import-no-change")),
+            t!("workshop-import-known"),
+        ),
+        Err(why) => (
+            said,
+            (Tone::Bad, t!("common-not-imported")),
+            format!("{} {}: {why}", t!("import-line"), row.line),
+        ),
+    };
+    [
+        who,
+        row.training.as_str().into(),
+        Cell::day(&row.day),
+        parts::tag_cell(tag),
+        details.into(),
+    ]
 }
 
 async fn review(admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorPage> {
@@ -165,31 +203,12 @@ async fn review(admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorP
         t!("common-details"),
     ]);
     for (row, action) in &rows {
-        let (who, tag, details) = match action {
-            Ok(it) => (
-                people.cell(&it.member_id),
-                (Tone::Good, t!("import-new")),
-                String::new(),
-            ),
-            Err(why) => (
-                [&row.name, &row.email, &row.number]
-                    .into_iter()
-                    .find(|it| !it.is_empty())
-                    .map_or("", |it| it)
-                    .into(),
-                (Tone::Bad, t!("common-not-imported")),
-                format!("{} {}: {why}", t!("import-line"), row.line),
-            ),
-        };
-        table.row([
-            who,
-            row.training.as_str().into(),
-            Cell::day(&row.day),
-            parts::tag_cell(tag),
-            details.into(),
-        ]);
+        table.row(cells(&people, row, action));
     }
-    let count = rows.iter().filter(|(_, action)| action.is_ok()).count();
+    let count = rows
+        .iter()
+        .filter(|(_, action)| matches!(action, Ok(Some(_))))
+        .count();
     let form = admin
         .composed::<TrainingRecord>("import-trainings", json!({}))
         .hidden("upload", &id)
@@ -207,20 +226,22 @@ async fn review(admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorP
     };
     Ok(admin.show(
         &t!("import-check-this-list"),
-        &parts::link(&t!("common-cancel"), super::admin::PATH),
+        &html! { (parts::link(&t!("workshop-import-another"), PATH)) (parts::link(&t!("common-cancel"), super::admin::PATH)) },
         &content,
     ))
 }
 
 async fn run(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
-    let mut plan = Plan::default();
+    let (mut plan, mut count, mut faults) = (Plan::default(), 0_usize, 0_usize);
     for (row, action) in rows(&admin, posted.text("upload"), posted.text("dates")).await? {
-        if let Ok(action) = action {
+        faults += usize::from(action.is_err());
+        if let Ok(Some(action)) = action {
+            count += 1;
             plan.add(&action).label = format!("{} {}", t!("import-line"), row.line);
         }
     }
     plan.progress = Some(t!("workshop-import"));
     Ok(plan
-        .saying(t!("workshop-imported"))
+        .saying(t!("workshop-imported", count = count, faults = faults))
         .then(super::admin::PATH.to_owned()))
 }

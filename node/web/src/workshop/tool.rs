@@ -181,7 +181,7 @@ async fn page(
             p { a href={"/me/balance/" (it.site_id)} { (t!("workshop-your-balance", amount = money::amount(&currency, it.balance))) } }
         }
         @if room <= 0 && page.may_use() && !tool.prices.unwrap_or_default().is_free() {
-            p class=(if room < 0 { "fault" } else { "quiet" }) { (t!("workshop-debt-blocks")) }
+            @if room < 0 { p class="fault" { (t!("workshop-debt-blocks")) } } @else { p class="quiet" { (t!("workshop-balance-is-empty")) } }
         }
         (page.faults().await?)
         (page.session(&sessions))

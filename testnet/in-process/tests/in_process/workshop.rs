@@ -95,6 +95,11 @@ fn the_board_sets_up_a_tool_and_a_member_books_pays_and_reports_a_fault() {
         .open(admin.path())
         .assert_shows("Only this training's trainers");
 
+    phone
+        .open("/me/tools")
+        .follow("Laser <1>")
+        .assert_shows("Top up before you use it")
+        .assert_lacks("While you owe");
     let tool = book_pay_and_lock(&mut phone);
     bob.cli("members data bob").assert_prints("BOOKINGS");
 
@@ -135,6 +140,10 @@ fn a_trainer_reads_the_names_of_the_members_but_nothing_else_about_them() {
         .submit("Record a training", &[("Member", "Cleo Weiss")])
         .assert_shows("The training of Cleo Weiss");
     assert_eq!(bob.refusal("members data cleo"), "person.reader");
+    operator.cli("sites grant alpha bob --role treasurer");
+    bob.browser()
+        .open("/desk/workshop")
+        .follow("Members and trainers");
 }
 
 #[test]
@@ -157,7 +166,9 @@ fn an_import_trains_only_whom_a_row_names_for_certain_and_only_once() {
         "workshop_import_review",
         admin.upload("Upload and check", &[], "list.csv", file.as_bytes())
     );
-    admin.submit("Import 1 training", &[]);
+    admin
+        .submit("Import 1 training", &[])
+        .assert_shows("imported: 1. Left out because of a mistake: 3.");
     admin
         .open("/desk/workshop")
         .follow("Members and trainers")
@@ -168,9 +179,7 @@ fn an_import_trains_only_whom_a_row_names_for_certain_and_only_once() {
         "list.csv",
         file.as_bytes(),
     );
-    admin
-        .assert_shows("has the training already")
-        .assert_lacks("Import 1");
+    admin.assert_shows("No change").assert_lacks("Import 1");
 }
 
 #[test]

@@ -45,7 +45,7 @@ impl Page<'_> {
         let time = |label: String, name: &str| html! { label { (label) input type="time" name=(name) required; } };
         let inputs = html! {
             (form::day(&t!("doors-day"), "day", &day.to_string()))
-            div class="choices" { (time(t!("workshop-from"), "from")) (time(t!("workshop-until"), "until")) }
+            (time(t!("workshop-from"), "from")) (time(t!("workshop-until"), "until"))
             small { (t!("workshop-earlier-means-next-day")) }
             @if rules.booking_minutes_max > 24 * 60 || self.skills.is_maintainer { (form::day(&t!("workshop-last-day"), "last_day", "")) }
         };
