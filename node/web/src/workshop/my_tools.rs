@@ -84,7 +84,8 @@ fn trainings(
 ) -> Markup {
     let rows = all.iter().filter_map(|it| {
         let own = held.iter().find(|own| own.training_id == it.id);
-        let teaches = own.is_some_and(|it| it.is_trainer && !it.has_lapsed)
+        let is_member = user.has(Permission::Tab, &it.site_id);
+        let teaches = own.is_some_and(|it| is_member && it.is_trainer && !it.has_lapsed)
             || user.has(Permission::Invite, &it.site_id);
         (own.is_some() || teaches).then_some((it, own, teaches))
     });

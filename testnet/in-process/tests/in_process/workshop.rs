@@ -147,6 +147,36 @@ fn a_trainer_reads_the_names_of_the_members_but_nothing_else_about_them() {
 }
 
 #[test]
+fn the_training_of_somebody_who_has_moved_to_another_club_offers_them_nothing() {
+    let federation = Federation::start();
+    let mut admin = laser(&federation);
+    let mut phone = federation.add_member("bob", "Bob").browser();
+    admin.follow("Members and trainers");
+    admin.submit_near("Appoint", "Save", &[("Member", "Bob"), ("Trainer", "yes")]);
+    phone.open("/me/tools").assert_shows("Record a training");
+    let operator = federation.operator();
+    operator.cli("decisions propose-site beta --operator operator");
+    operator.cli("club set beta --zone UTC --currency EUR --custodians alpha");
+    admin
+        .open("/desk/workshop?site=beta")
+        .submit("Switch the workshop on", &[])
+        .submit_near("Add a tool", "Save", &[("Name", "Saw")])
+        .submit_near(
+            "Accept another",
+            "Save",
+            &[("Training", "Laser <1> (alpha)")],
+        );
+    operator.cli("sites grant beta bob --role member");
+    phone.open("/me/tools").assert_lacks("You need a training");
+    operator.cli("sites grant alpha bob --role guest");
+    phone
+        .open("/me/tools")
+        .assert_shows("It counts only while you are a member")
+        .assert_shows("You need a training first")
+        .assert_lacks("Record a training");
+}
+
+#[test]
 fn an_import_trains_only_whom_a_row_names_for_certain_and_only_once() {
     let federation = Federation::start();
     let mut admin = laser(&federation);
@@ -180,6 +210,13 @@ fn an_import_trains_only_whom_a_row_names_for_certain_and_only_once() {
         file.as_bytes(),
     );
     admin.assert_shows("No change").assert_lacks("Import 1");
+
+    federation.add_member("dora", "Dora Berg");
+    let undated = b"Name;Training\nDora Berg;Laser <1>\n";
+    admin
+        .follow("Upload a corrected file")
+        .upload("Upload and check", &[], "list.csv", undated)
+        .assert_shows("it counts from today");
 }
 
 #[test]
