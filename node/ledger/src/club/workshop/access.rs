@@ -37,7 +37,7 @@ pub(super) fn visit(
 }
 
 /// The qualifications that a tool accepts from a member. Each counts only while they are a member of
-/// the club that gave it. Whoever has left or been banned is still its guest.
+/// the club that gave it. Any role would not do, because former and banned members stay on as guests.
 pub(super) fn qualifications(
     state: &dyn StateRead,
     tool: &Tool,
@@ -52,7 +52,7 @@ pub(super) fn qualifications(
 }
 
 /// Whether somebody is neither a member of a club, nor its trained guest or visitor. Debts, pauses and
-/// suspensions pass, so they do not count.
+/// suspensions are temporary, so they do not count as leaving.
 pub(super) fn has_left(state: &dyn StateRead, site_id: &SiteId, id: &MemberId) -> bool {
     if permits(&rights::roles(state, id, site_id), Permission::Tab) {
         return false;
