@@ -98,7 +98,7 @@ fn the_board_sets_up_a_tool_and_a_member_books_pays_and_reports_a_fault() {
     phone
         .open("/me/tools")
         .follow("Laser <1>")
-        .assert_shows("Top up before you use it")
+        .assert_shows("If a session overdraws your balance")
         .assert_lacks("While you owe");
     let tool = book_pay_and_lock(&mut phone);
     bob.cli("members data bob").assert_prints("BOOKINGS");
