@@ -10,7 +10,7 @@ use dctrl_http::{Endpoint, Http, HttpError};
 use dctrl_settings::Pages;
 use dctrl_vault::VaultHandle;
 use dctrl_web::Site;
-use dctrl_workers::cards::Cards;
+use dctrl_workers::{cards::Cards, sso::Provider, webhook::Chats};
 use tokio::sync::watch;
 
 use crate::play_money;
@@ -31,12 +31,21 @@ impl Listener {
     }
 }
 
+/// What the pages share with the workers. All of it needs the vault.
+#[derive(Clone)]
+pub(crate) struct VaultServices {
+    pub(crate) vault: VaultHandle,
+    pub(crate) cards: Arc<Cards>,
+    pub(crate) sso: Arc<Provider>,
+    pub(crate) chats: Chats,
+}
+
 /// Serves the pages, REST and the WebSocket.
 pub(crate) async fn pages(
     pages: Pages,
     gateway: Gateway,
     identity: Arc<Identity>,
-    with_vault: Option<(VaultHandle, Arc<Cards>)>,
+    services: Option<VaultServices>,
     hosting: Arc<Hosting>,
     server: Arc<crate::operations::Operations>,
     certificates: Option<Arc<dctrl_http::Certificates>>,
@@ -53,15 +62,16 @@ pub(crate) async fn pages(
         .collect();
     let socket = sockets::router(Arc::clone(&service), origins);
     let rescue = server.rescue_pages();
-    let (vault, cards) = with_vault.unzip();
     let site = Site {
         service,
         identity,
         hosting,
         play_money: pages.chain_url.map(play_money::payer),
         url: pages.url,
-        vault,
-        cards,
+        vault: services.as_ref().map(|it| it.vault.clone()),
+        cards: services.as_ref().map(|it| it.cards.clone()),
+        sso: services.as_ref().map(|it| it.sso.clone()),
+        chats: services.map(|it| it.chats),
         has_mail: pages.has_mail,
         others: pages.others,
         accent: pages.accent,

@@ -62,6 +62,7 @@ pub mod server;
 pub mod side;
 pub mod site;
 #[cfg(feature = "rpc")]
+pub mod sso;
 pub mod status;
 pub mod task_list;
 pub mod text;

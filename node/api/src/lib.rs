@@ -53,4 +53,5 @@ pub use node_client::NodeClient;
 pub use presence::Presence;
 pub use read::ReadError;
 pub use serve::{Api, ApiConfig, ServeError, TlsFiles, serve, serve_with};
+pub use service::feeds::{Calendar, PublicSpace};
 pub use service::{DirectoryChanges, DirectoryRequest, Service, Who};

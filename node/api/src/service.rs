@@ -4,6 +4,7 @@ mod actions;
 mod agreements;
 mod clubs;
 mod directory;
+pub(crate) mod feeds;
 mod inboxes;
 mod pages;
 mod proofs;

@@ -16,5 +16,6 @@ pub(crate) mod fridge;
 pub(crate) mod member_records;
 pub(crate) mod reports;
 pub(crate) mod sign_in;
+pub(crate) mod space;
 pub(crate) mod treasury;
 pub(crate) mod workshop;

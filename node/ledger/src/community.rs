@@ -1,5 +1,6 @@
 //! What the members of a site do together: tasks, lent equipment, messages and presence.
 
+pub(crate) mod calendars;
 pub(crate) mod equipment;
 pub(crate) mod messages;
 pub(crate) mod presence;

@@ -143,4 +143,7 @@ static FROM_VERSION_3: &[&Feature] = &[
     &club::workshop::FEATURE,
     &club::workshop::EXPIRIES,
     &club::cards::FEATURE,
+    &hosting::sso::FEATURE,
+    &club::space::FEATURE,
+    &community::calendars::FEATURE,
 ];

@@ -96,6 +96,14 @@ fn incident(id: &[u8], credential: Credential) -> (String, String) {
             format!("api-key/{name}"),
             t!("recorded-incident-api-key-revived", name = name),
         ),
+        Credential::Application(name) => (
+            format!("application/{id}"),
+            t!("recorded-incident-application-revived", name = name),
+        ),
+        Credential::Calendar(member) => (
+            format!("calendar/{member}"),
+            t!("recorded-incident-calendar-revived", member = member),
+        ),
     }
 }
 

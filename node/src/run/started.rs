@@ -17,13 +17,13 @@ use dctrl_http::Certificates;
 use dctrl_ledger::query;
 use dctrl_proto::protocol_version::NEWEST;
 use dctrl_recovery::Step;
-use dctrl_workers::cards::Cards;
+use dctrl_workers::{cards::Cards, sso::Provider, webhook::Chats};
 use tokio::{net::UnixListener, sync::oneshot, task::JoinHandle};
 
 use super::{Parts, RunError};
 use crate::{
     hosting,
-    listeners::{self, Listener},
+    listeners::{self, Listener, VaultServices},
     operations::Operations,
     vault::StartedVault,
     workers::{on_blocks::Starter, on_server::Incidents},
@@ -55,10 +55,9 @@ impl Parts {
         working: &hosting::StartedHosting,
         operations: &Arc<Operations>,
         certificates: Option<Arc<Certificates>>,
-        cards: Option<Arc<Cards>>,
+        services: Option<VaultServices>,
     ) -> Result<Vec<Listener>, RunError> {
         let (mut all, operations) = (Vec::new(), operations.clone());
-        let vault_handle = self.vault.as_ref().map(|started| started.vault.clone());
         if let Some(pages) = self.pages.take() {
             let (identity, hosting) = (self.renewal.identity.clone(), working.hosting.clone());
             all.extend(
@@ -66,7 +65,7 @@ impl Parts {
                     pages,
                     self.gateway.clone(),
                     identity,
-                    vault_handle.zip(cards),
+                    services,
                     hosting,
                     operations,
                     certificates,
@@ -84,16 +83,25 @@ impl Parts {
         Ok(all)
     }
 
-    /// Card payments need the vault for their keys.
-    fn cards(&self) -> Option<Arc<Cards>> {
-        let vault = self.vault.as_ref()?.vault.clone();
+    fn vault_services(&self) -> Option<VaultServices> {
+        let (vault, config) = (self.vault.as_ref()?.vault.clone(), &self.config);
         let client =
-            dctrl_api::NodeClient::new(self.gateway.clone(), self.renewal.identity.clone());
-        Some(Arc::new(Cards::new(
-            client,
+            || dctrl_api::NodeClient::new(self.gateway.clone(), self.renewal.identity.clone());
+        let http = config.webhooks.clone();
+        Some(VaultServices {
+            cards: Arc::new(Cards::new(client(), vault.clone(), config.cards.clone())),
+            sso: Arc::new(Provider::new(
+                client(),
+                vault.clone(),
+                http.clone(),
+                config.pages_url(),
+            )),
+            chats: Chats {
+                vault: vault.clone(),
+                http,
+            },
             vault,
-            self.config.cards.clone(),
-        )))
+        })
     }
 
     /// Completes when the pipeline ends, unless the node should keep serving its last state.
@@ -210,9 +218,14 @@ impl Parts {
         let (stop_api, api) = self.api(&working).await?;
 
         let operations = self.operations();
-        let cards = self.cards();
+        let services = self.vault_services();
         let mut listeners = self
-            .listeners(&working, &operations, certificates.clone(), cards.clone())
+            .listeners(
+                &working,
+                &operations,
+                certificates.clone(),
+                services.clone(),
+            )
             .await?;
         let starter = Starter {
             config: &self.config,
@@ -243,8 +256,7 @@ impl Parts {
         )?;
         // A node that is shut out must not send emails or webhooks about blocks that no longer count.
         if dctrl_recovery::shut_out(&self.config).is_none() {
-            jobs.extend(starter.jobs(self.vault.as_ref(), &working.hosting)?);
-            jobs.extend(cards.map(|it| starter.cards(&it)).transpose()?);
+            jobs.extend(starter.jobs(self.vault.as_ref(), services, &working.hosting)?);
         }
         Ok(Started {
             jobs,

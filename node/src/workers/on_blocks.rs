@@ -21,11 +21,16 @@ use dctrl_workers::{
     email::{Links, OutboxSender},
     partners,
     reports::ReportWorker,
+    sso::LogoutWorker,
     webhook::WebhookSender,
 };
 use tokio::sync::watch;
 
-use crate::{listeners::Listener, run::RunError, vault::StartedVault};
+use crate::{
+    listeners::{Listener, VaultServices},
+    run::RunError,
+    vault::StartedVault,
+};
 
 /// A new list of alerts, which the node's status includes from now on.
 pub(crate) fn health(gateway: &mut Gateway) -> Health {
@@ -53,13 +58,19 @@ impl Starter<'_> {
     pub(crate) fn jobs(
         &self,
         vault: Option<&StartedVault>,
+        services: Option<VaultServices>,
         hosting: &Arc<Hosting>,
     ) -> Result<Vec<Running>, RunError> {
         let config = self.config;
         let mut all = vault.map_or(Ok(Vec::new()), |vault| self.with_vault(vault))?;
+        if let Some(it) = &services {
+            all.push(self.cards(&it.cards)?);
+            all.push(self.start("sso-logouts", LogoutWorker::new(it.sso.clone()))?);
+        }
         if config.webhooks.send {
             let http = || config.webhooks.clone();
-            all.push(self.start("webhooks", WebhookSender::new(self.client(), http()))?);
+            let sender = WebhookSender::new(self.client(), http(), services.map(|it| it.chats));
+            all.push(self.start("webhooks", sender)?);
             all.push(self.start("programs", ProgramWorker::new(self.client(), http()))?);
         }
         all.push(self.start("api-keys", ApiKeyReporter(self.client()))?);
@@ -101,7 +112,7 @@ impl Starter<'_> {
         Ok(all)
     }
 
-    pub(crate) fn cards(&self, cards: &Arc<Cards>) -> Result<Running, RunError> {
+    fn cards(&self, cards: &Arc<Cards>) -> Result<Running, RunError> {
         let (running, waker) = self.start_with_waker("cards", CardWorker::new(cards.clone()))?;
         cards.wakes(waker);
         Ok(running)

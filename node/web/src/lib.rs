@@ -8,6 +8,7 @@
 //! - `vending`: the shop, the checkout, price lists and restocking.
 //! - `club`: memberships, dues, doors, fobs and reports.
 //! - `cards`: card payments.
+//! - `sso`: single sign-on for a club's applications.
 //! - `community`: tasks, contracts, messages, equipment and search.
 //! - `hosting`: files, add-ons, pricing scripts, webhooks and the log.
 //! - `federation`: decisions, servers, partners, visits and the block explorer.
@@ -42,6 +43,7 @@ mod money;
 mod my_pages;
 pub mod server;
 mod signing;
+mod sso;
 mod vending;
 mod workshop;
 
@@ -101,6 +103,10 @@ pub struct Site {
     pub vault: Option<VaultHandle>,
     /// Card payments, which also need the vault.
     pub cards: Option<Arc<dctrl_workers::cards::Cards>>,
+    /// Single sign-on, which also needs the vault.
+    pub sso: Option<Arc<dctrl_workers::sso::Provider>>,
+    /// Notices to chats, whose addresses are in the vault.
+    pub chats: Option<dctrl_workers::webhook::Chats>,
     /// Whether the node sends email.
     pub has_mail: bool,
     /// The URLs of other nodes' pages, for when this node is down.
@@ -139,6 +145,10 @@ struct AppState {
     scans: Memory<()>,
     /// One entry for each request of a member or a guest that has made this node call Stripe.
     card_requests: Memory<()>,
+    /// One entry for each chat that a member has tried to connect.
+    test_notices: Memory<()>,
+    /// The requests of applications whose member has yet to sign in or to agree.
+    sign_on_requests: Memory<dctrl_workers::sso::Authorization>,
     /// Keys with which staff sign members in.
     handovers: Memory<sign_in::by_staff::Handover>,
     machine_pairings: vending::pairing::Pairings,
@@ -168,6 +178,8 @@ pub fn router(site: Site, manual: Router) -> Router {
         address_invoices: Memory::new(15, 16 << 20),
         scans: Memory::new(120, 16 << 20),
         card_requests: Memory::new(60, 16 << 20),
+        test_notices: Memory::new(30, 16 << 20),
+        sign_on_requests: Memory::new(200, 32 << 20),
         handovers: Memory::new(1, 16 << 20),
         machine_pairings: vending::pairing::Pairings::default(),
         directories: admin::directory::Directories::default(),

@@ -20,6 +20,7 @@ pub mod machine;
 pub mod partners;
 pub mod readiness;
 pub mod reports;
+pub mod sso;
 pub mod webhook;
 
 mod crash;

@@ -4,7 +4,9 @@
 //! The URL comes from an operator of some site, and the network is that of this node's operator.
 //! So a node goes only to public addresses and only by TLS, unless its own settings say otherwise.
 
+mod chat;
 mod delivery;
+mod notices;
 mod public;
 mod sender;
 
@@ -15,8 +17,14 @@ use dctrl_http::outgoing;
 use dctrl_proto::v1::{BusBody, BusFrame, Webhook};
 use serde::Deserialize;
 use serde_json::json;
-use ureq::{Agent, Error, http::Uri, unversioned::transport::DefaultConnector};
+use ureq::{
+    Agent, Body, Error,
+    http::{Response, Uri},
+    unversioned::transport::DefaultConnector,
+};
 
+pub use chat::{ChatAddress, Chats};
+pub use notices::NOTICES;
 use public::OnlyPublic;
 pub use sender::WebhookSender;
 
@@ -93,16 +101,18 @@ impl WebhookClient {
             .header("webhook-id", &message.id)
             .header("webhook-timestamp", time_s)
             .header("webhook-signature", sign(time_s))
-            .send(&message.body)
-            .map_err(|error| trouble(&error))?;
-        let wait = answer
-            .headers()
-            .get("retry-after")
-            .and_then(|value| value.to_str().ok()?.trim().parse().ok());
-        Ok(Reply {
-            code: answer.status().as_u16(),
-            retry_after_s: wait.unwrap_or_default(),
-        })
+            .send(&message.body);
+        reply(answer)
+    }
+
+    /// Posts a form with one field, with the same restrictions as a webhook.
+    pub(crate) fn post_form(
+        &self,
+        url: &str,
+        name: &str,
+        value: &str,
+    ) -> Result<Reply, &'static str> {
+        reply(self.agent(url)?.post(url).send_form([(name, value)]))
     }
 
     /// Fetches a URL for a program, with the same restrictions as a webhook and without redirects.
@@ -154,6 +164,18 @@ impl WebhookClient {
             Err("the URL has no TLS, and `webhooks.private` does not name its host and port")
         }
     }
+}
+
+fn reply(answer: Result<Response<Body>, Error>) -> Result<Reply, &'static str> {
+    let answer = answer.map_err(|error| trouble(&error))?;
+    let wait = answer
+        .headers()
+        .get("retry-after")
+        .and_then(|value| value.to_str().ok()?.trim().parse().ok());
+    Ok(Reply {
+        code: answer.status().as_u16(),
+        retry_after_s: wait.unwrap_or_default(),
+    })
 }
 
 /// Never the receiver's own words: they would stand in the ledger.

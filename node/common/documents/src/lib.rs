@@ -14,6 +14,7 @@ pub mod annual;
 pub mod books;
 pub mod debit;
 pub mod donation;
+pub mod icalendar;
 pub mod invoice;
 mod pdf;
 mod sepa;

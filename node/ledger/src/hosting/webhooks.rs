@@ -4,6 +4,7 @@
 //! sends the next. So events arrive in their order, and a sender that dies leaves one in doubt.
 
 mod actions {
+    pub(super) mod chat;
     pub(super) mod report;
     pub(super) mod set;
     pub(super) mod switch;
@@ -19,8 +20,8 @@ use crate::core::keys::text;
 use crate::core::refuse::not_found;
 use crate::core::scope::Scope;
 use crate::core::{ids, tables};
-use crate::identity::nodes;
 use crate::identity::responsibility::quota::Quota;
+use crate::identity::{club_records, nodes};
 
 pub(super) const WEBHOOKS: &[u8] = b"webhook/";
 
@@ -37,7 +38,13 @@ pub(crate) static QUOTA: Quota = Quota {
 pub(crate) static FEATURE: Feature = Feature {
     name: "webhooks",
     tables: &[&[WEBHOOKS]],
-    actions: actions![WebhookReport, WebhookSet, WebhookSwitch, WebhookTake],
+    actions: actions![
+        ChatSet,
+        WebhookReport,
+        WebhookSet,
+        WebhookSwitch,
+        WebhookTake
+    ],
     blocks_site_removal: &[SiteBlocker::any(9, "webhooks", |state, id| {
         !at(state, id).is_empty()
     })],
@@ -77,13 +84,22 @@ fn can_unwrap(state: &dyn StateRead, name: &str, curve_key: &[u8]) -> bool {
         .any(|node| node.name == name && node.curve_key == curve_key)
 }
 
-/// The nodes that can sign for it.
-fn ring<'h>(state: &dyn StateRead, hook: &'h Webhook) -> Vec<&'h str> {
+/// The nodes that can sign for it. A chat's address passes to the data custodian that takes over.
+fn ring(state: &dyn StateRead, hook: &Webhook) -> Vec<String> {
+    if hook.chat.is_some() {
+        let (club, voters) = (
+            club_records::find(state, &hook.site_id),
+            nodes::present(state),
+        );
+        let mut names = club.unwrap_or_default().keepers;
+        names.retain(|name| voters.nodes.iter().any(|it| it.name() == name));
+        return names;
+    }
     let able = hook
         .senders
         .iter()
         .filter(|wrap| can_unwrap(state, &wrap.node, &wrap.key));
-    able.map(|wrap| wrap.node.as_str()).collect()
+    able.map(|wrap| wrap.node.clone()).collect()
 }
 
 /// An operator has changed it: it is tried at once, but not while a node may still be sending.

@@ -34,7 +34,9 @@ impl ActionTexts {
         let mut usage = self.usage.clone();
         match (field.privacy, field.message, field.name) {
             // Built-in group names stay unencrypted, because the ledger interprets them.
-            (Privacy::Group, "DoorHours" | "MessagePost", _) if groups::is_role(text) => {
+            (Privacy::Group, "DoorHours" | "MessagePost" | "SsoSettings", _)
+                if groups::is_role(text) =>
+            {
                 return None;
             }
             (Privacy::Group, "PriceList", _) if text == prices::member::MEMBERS => return None,

@@ -40,7 +40,6 @@ use crate::{
         error::{ErrorPage, not_found},
         query::QueryParams,
         records::Records,
-        response::origin,
     },
     forms::{Choices, Form},
     identity::session::CookieJar,
@@ -60,8 +59,6 @@ pub(crate) struct Admin {
     pub(crate) terms: Option<AccountTerms>,
     pub(crate) path: String,
     pub(crate) params: QueryParams,
-    /// The address of these pages, for links in emails.
-    pub(crate) origin: String,
     cookies: CookieJar,
     /// The request has the cookie that the user's own key has signed for this node.
     pub(crate) has_pass: bool,
@@ -125,7 +122,6 @@ impl Admin {
             site_id,
             path: parts.uri.path().to_owned(),
             has_pass: crate::identity::pass::key_of(user.site(), parts) == Some(user.key),
-            origin: origin(user.site(), &parts.headers),
             user,
             own,
             params,

@@ -12,13 +12,12 @@ use std::sync::Arc;
 use axum::{
     body::Bytes,
     extract::{Path, State},
-    http::{HeaderMap, HeaderValue, StatusCode, header},
+    http::{HeaderMap, StatusCode},
     response::Response,
 };
 use dctrl_cards::Order;
 use dctrl_proto::v1::{CardAccount, MemberId, Refusal, RefusalCode, SavedCard, SiteId};
 use dctrl_workers::cards::{self, Cards};
-use maud::html;
 
 use crate::{
     AppState, Site,
@@ -65,19 +64,12 @@ fn count(app: &AppState, owner: [u8; 32]) -> Result<(), Refusal> {
     (app.card_requests.count(owner).then_some(())).ok_or_else(refusal)
 }
 
-/// Opens a checkout and sends the browser there. The content security policy lets no form lead to
-/// another site, so this is a page that moves on by itself, and not a redirect.
+/// Opens a checkout and sends the browser there.
 async fn go_to_checkout(site: &Site, site_id: &SiteId, order: &Order) -> Result<Response, Refusal> {
     let url = site.cards()?.checkout(site_id, order).await;
     // Nothing is paid before the payer has seen Stripe's page, whatever has gone wrong.
     let url = url.map_err(|why| cards::refusal(&why))?;
-    let title = t!("cards-continue");
-    let main = html! { h1 { (title) } div class="acts" { a class="act" href=(url) { (title) } } };
-    let mut response = site.page(&title, &main);
-    if let Ok(value) = HeaderValue::from_str(&format!("0; url={url}")) {
-        response.headers_mut().insert(header::REFRESH, value);
-    }
-    Ok(response)
+    Ok(site.leave_for(&url, &t!("cards-continue")))
 }
 
 /// Only makes the next poll come sooner.

@@ -31,6 +31,7 @@ mod public_page;
 mod reports;
 mod selected;
 pub(crate) mod settings;
+mod space;
 mod undo_import;
 pub(crate) mod upload;
 mod voters;

@@ -66,6 +66,8 @@ pub(crate) struct CurrentUser {
     /// The key with which this node signs for them, if an email link or staff have signed them in.
     pub(crate) everyday_key: Option<Arc<Identity>>,
     pub(crate) credentials: MetadataMap,
+    /// The address of these pages, for links that are used elsewhere.
+    pub(crate) origin: String,
     /// The path of the page that they have asked for.
     path: String,
 }
@@ -154,6 +156,7 @@ impl CurrentUser {
             refresh: None,
             everyday_key: None,
             credentials,
+            origin: response::origin(&app.site, &request.headers),
             path: request.uri.path().to_owned(),
         }))
     }

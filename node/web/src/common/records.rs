@@ -1,9 +1,9 @@
 //! The records that a page has loaded, sorted by type.
 
 use dctrl_proto::v1::{
-    Addon, CardAccount, Club, FederationRules, IssuedInvitation, LightningInvoice, LightningNode,
-    Offer, OpenDecision, Partner, PartnerVisit, Program, Reciprocal, Release, SavedCard, SiteFile,
-    SiteId, SiteMember, bus_body::Event,
+    Addon, CalendarFeed, CardAccount, Club, FederationRules, IssuedInvitation, LightningInvoice,
+    LightningNode, Offer, OpenDecision, Partner, PartnerVisit, Program, Reciprocal, Release,
+    SavedCard, SiteFile, SiteId, SiteMember, Space, SsoApp, bus_body::Event,
 };
 
 /// The records of some topics.
@@ -21,6 +21,9 @@ pub(crate) struct Records {
     pub(crate) clubs: Vec<Club>,
     pub(crate) card_accounts: Vec<CardAccount>,
     pub(crate) saved_cards: Vec<SavedCard>,
+    pub(crate) sso_apps: Vec<SsoApp>,
+    pub(crate) spaces: Vec<Space>,
+    pub(crate) calendar_feeds: Vec<CalendarFeed>,
     pub(crate) programs: Vec<Program>,
     pub(crate) addons: Vec<Addon>,
     pub(crate) releases: Vec<Release>,
@@ -42,6 +45,9 @@ impl Records {
             Event::Invoice(it) => self.invoices.extend(it.invoice),
             Event::CardAccount(it) => self.card_accounts.push(it),
             Event::SavedCard(it) => self.saved_cards.push(it),
+            Event::SsoApp(it) => self.sso_apps.push(it),
+            Event::Space(it) => self.spaces.push(it),
+            Event::CalendarFeed(it) => self.calendar_feeds.push(it),
             Event::Member(it) => self.members.extend(it.member),
             Event::Offer(it) => self.offers.push(it),
             Event::Club(it) => self.clubs.push(it),

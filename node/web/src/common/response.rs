@@ -1,11 +1,11 @@
 //! Builds HTML responses and redirects.
 
 use axum::{
-    http::{StatusCode, header},
+    http::{HeaderValue, StatusCode, header},
     response::{IntoResponse, Response},
 };
 use dctrl_ui::components::page::Page;
-use maud::Markup;
+use maud::{Markup, html};
 
 use crate::Site;
 
@@ -29,6 +29,18 @@ impl Site {
             },
             main,
         )
+    }
+
+    /// Sends the browser to another site after a form. The content security policy lets no form lead
+    /// there, so this is a page that moves on by itself, and not a redirect.
+    pub(crate) fn leave_for(&self, url: &str, title: &str) -> Response {
+        let main =
+            html! { h1 { (title) } div class="acts" { a class="act" href=(url) { (title) } } };
+        let mut response = self.page(title, &main);
+        if let Ok(value) = HeaderValue::from_str(&format!("0; url={url}")) {
+            response.headers_mut().insert(header::REFRESH, value);
+        }
+        response
     }
 
     /// Renders a page whose script sends the browser's own key and signs with it.
@@ -63,6 +75,15 @@ impl Site {
 pub(crate) fn redirect(location: &str) -> Response {
     let location = [(header::LOCATION, location.to_owned())];
     (StatusCode::SEE_OTHER, location).into_response()
+}
+
+/// JSON that the scripts of any site may read.
+pub(crate) fn public_json(body: serde_json::Value) -> Response {
+    (
+        [(header::ACCESS_CONTROL_ALLOW_ORIGIN, "*")],
+        axum::Json(body),
+    )
+        .into_response()
 }
 
 /// A file to save. `name` has only letters, digits, dots and hyphens.

@@ -1,5 +1,6 @@
 //! Pages for what members do together: tasks, contracts, messages, equipment and search.
 
+pub(crate) mod calendars;
 pub(crate) mod contracts;
 pub(crate) mod equipment;
 mod messages;

@@ -204,6 +204,25 @@ pub(crate) fn select(
     html! { select name=(name) required[is_required] { (option_list(options, chosen, may_be_empty, is_required)) } }
 }
 
+/// A checkbox for each option, or nothing if there are none.
+pub(crate) fn ticks(
+    legend: &str,
+    name: &str,
+    options: &[(String, String)],
+    chosen: &[String],
+) -> Markup {
+    html! {
+        @if !options.is_empty() {
+            fieldset class="ticks" {
+                legend { (legend) }
+                @for (value, words) in options {
+                    label class="tick" { input type="checkbox" name=(name) value=(value) checked[chosen.contains(value)]; (words) }
+                }
+            }
+        }
+    }
+}
+
 fn option_list(
     options: &[(String, String)],
     chosen: &str,

@@ -24,7 +24,7 @@ use crate::{
     common::{error::invalid, posted_form::PostedForm},
     signing,
 };
-pub(crate) use inputs::{Choices, Members, inputs, select};
+pub(crate) use inputs::{Choices, Members, inputs, select, ticks};
 
 /// Lists the paths of the described fields that a form shows.
 const SHOWN: &str = "_fields";

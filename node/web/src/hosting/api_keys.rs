@@ -18,7 +18,7 @@ use serde_json::json;
 use crate::{
     admin::{Admin, parts},
     common::{error::ErrorPage, posted_form::PostedForm, response::data_url, time},
-    forms,
+    forms::{self, ticks},
     signing::Plan,
 };
 
@@ -58,33 +58,21 @@ fn label(name: &str) -> String {
     text::find(&format!("api-key-reads-{id}"), &[]).unwrap_or_else(|| name.to_owned())
 }
 
-fn ticks(legend: &str, name: &str, choices: &[(&str, String)]) -> Markup {
-    html! {
-        @if !choices.is_empty() {
-            fieldset class="ticks" {
-                legend { (legend) }
-                @for (value, words) in choices {
-                    label class="tick" { input type="checkbox" name=(name) value=(value); (words) }
-                }
-            }
-        }
-    }
-}
-
 fn create_form(admin: &Admin) -> Markup {
     let topics = api_key::topics().filter(|it| *it != "tab" || admin.site().has_wallet());
-    let labelled = |name| (name, label(name));
+    let labelled = |name: &str| (name.to_owned(), label(name));
     let others = admin
         .sites(Permission::Manage)
         .filter(|id| **id != admin.site_id);
-    let others = Vec::from_iter(others.map(|id| (id.as_str(), admin.own.name_of(id).to_owned())));
+    let others =
+        Vec::from_iter(others.map(|id| (id.to_string(), admin.own.name_of(id).to_owned())));
     let (never, days) = (t!("api-keys-never"), |count: u32| {
         t!("api-keys-in-days", count = count)
     });
     let inputs = html! {
-        (ticks(&t!("api-keys-topics"), "_topic", &Vec::from_iter(topics.map(labelled))))
-        (ticks(&t!("api-keys-fields"), "_field", &PERSONAL_FIELDS.map(labelled)))
-        (ticks(&t!("api-keys-also-at"), "_site", &others))
+        (ticks(&t!("api-keys-topics"), "_topic", &Vec::from_iter(topics.map(labelled)), &[]))
+        (ticks(&t!("api-keys-fields"), "_field", &PERSONAL_FIELDS.map(labelled), &[]))
+        (ticks(&t!("api-keys-also-at"), "_site", &others, &[]))
         (form::choice(&t!("api-keys-expires"), "_days", &[("never", &never), ("30", &days(30)), ("365", &days(365))]))
     };
     let form = admin.composed::<ApiKeyCreate>("api-key", json!({}));

@@ -71,17 +71,24 @@ async fn save(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
     )))
 }
 
-fn card(admin: &Admin, hook: &Webhook) -> Markup {
+pub(super) fn card(admin: &Admin, hook: &Webhook) -> Markup {
     let step = |step: &str| {
         admin.form::<WebhookSwitch>(json!({"site_id": hook.site_id, "id": hook.id, "step": step}))
     };
     let is_failing = hook.failures > 0 || webhook::needs_a_person(hook);
     let is_due = hook.failures > 0 && !hook.paused && !hook.taken;
+    let (scope, remove) = match hook.chat {
+        Some(_) => super::chats::details(admin, hook),
+        None => (
+            html! { p class="quiet" { (webhook::scope(hook)) } },
+            step("Remove"),
+        ),
+    };
     let content = html! {
         div id={"webhook-" (hook.site_id) "-" (hook.id)} {
             p class="prose" { code { (hook.url) } }
             p class=[is_failing.then_some("fault")] { (webhook::state(hook)) }
-            p class="quiet" { (webhook::scope(hook)) }
+            (scope)
             (parts::facts(&[
                 (t!("webhooks-next-try"), if is_due { admin.time(hook.due_ms) } else { String::new() }),
                 (t!("webhooks-last-delivery"), if hook.delivered > 0 { admin.time(hook.delivered_ms) } else { String::new() }),
@@ -95,7 +102,7 @@ fn card(admin: &Admin, hook: &Webhook) -> Markup {
                 }
                 @let warning = t!("webhooks-events-that-wait-are");
                 (step("Skip").grave(warning.clone()).dialog(&t!("webhooks-skip-to-new-events"), &t!("webhooks-skip-to-new-events"), &t!("common-skip")))
-                (step("Remove").grave(warning).dialog(&t!("common-remove"), &t!("common-remove-name-question", name = hook.id), &t!("common-remove")))
+                (remove.grave(warning).dialog(&t!("common-remove"), &t!("common-remove-name-question", name = hook.id), &t!("common-remove")))
             }
         }
     };

@@ -29,7 +29,7 @@ use crate::{
 };
 
 /// A kind of record that these pages read.
-trait Record: Sized {
+pub(crate) trait Record: Sized {
     const TOPIC: &str;
 
     fn of(event: Event) -> Option<Self>;
@@ -71,7 +71,7 @@ async fn load_at<R: Record>(user: &CurrentUser, id: String) -> Result<Vec<R>, Re
 }
 
 /// All records of a kind of which there are few.
-async fn all<R: Record>(user: &CurrentUser) -> Result<Vec<R>, Refusal> {
+pub(crate) async fn all<R: Record>(user: &CurrentUser) -> Result<Vec<R>, Refusal> {
     let events = or_empty(user.events(&[R::TOPIC]).await)?;
     Ok(events.into_iter().filter_map(R::of).collect())
 }

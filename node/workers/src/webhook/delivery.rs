@@ -21,7 +21,7 @@ use dctrl_proto::{
 };
 use tokio::time::sleep;
 
-use super::{Message, TIMEOUT, WebhookClient};
+use super::{ChatAddress, Chats, Message, Reply, TIMEOUT, WebhookClient, notices};
 
 /// The wait after a failure.
 const RETRY: Duration = Duration::from_secs(1);
@@ -29,10 +29,13 @@ const RETRY: Duration = Duration::from_secs(1);
 const MARGIN: Duration = Duration::from_secs(5);
 /// After so many blocks without an event the ledger's cursor is moved on, before nodes forget them.
 const QUIET_BLOCKS: u64 = 1_000;
+/// A chat's senders are its club's data custodians, of which there are hardly ever more.
+const CHAT_SENDERS: usize = 10;
 
 pub(super) struct Delivery {
     pub(super) client: Arc<NodeClient>,
     pub(super) http: WebhookClient,
+    pub(super) chats: Option<Chats>,
     pub(super) stop: Arc<Stop>,
     pub(super) hook: Webhook,
     /// Up to here there is nothing to send.
@@ -53,15 +56,21 @@ struct Event {
     /// With its personal texts decrypted.
     body: BusBody,
     frame: BusFrame,
-    /// This node cannot decrypt some of them.
+    /// This node cannot decrypt some of them, or does not have the chat's address.
     lacks_keys: bool,
+    /// For a chat: what to post, and where.
+    notice: Option<String>,
+    address: Option<ChatAddress>,
 }
 
 /// A node that knows that it would fail, or leave out texts, lets all other senders go first.
 fn extra_wait_ms(http: &WebhookClient, hook: &Webhook, next: &Next) -> u64 {
     let lacks_keys = matches!(next, Next::Event(event) if event.lacks_keys);
     if matches!(next, Next::Lost) || lacks_keys || !http.may_go(&hook.url) {
-        hook.senders.len() as u64 * TURN_MS
+        hook.chat
+            .as_ref()
+            .map_or(hook.senders.len(), |_| CHAT_SENDERS) as u64
+            * TURN_MS
     } else {
         0
     }
@@ -174,8 +183,18 @@ impl Delivery {
             if portion.is_lost {
                 return Ok(Next::Lost);
             }
-            if let Some((body, frame)) = portion.events.into_iter().next() {
-                return Ok(Next::Event(Box::new(self.decrypt(body, frame).await?)));
+            for (body, frame) in portion.events {
+                let mut event = self.decrypt(body, frame).await?;
+                if self.hook.chat.is_some() {
+                    if event.notice.is_none() {
+                        continue;
+                    }
+                    if let Some(chats) = &self.chats {
+                        event.address = chats.address(&self.hook).await;
+                    }
+                    event.lacks_keys |= event.address.is_none();
+                }
+                return Ok(Next::Event(Box::new(event)));
             }
             after = portion.reached;
             if remember {
@@ -189,15 +208,18 @@ impl Delivery {
 
     async fn decrypt(&self, mut body: BusBody, frame: BusFrame) -> Result<Event, Refusal> {
         let keyring = self.client.service.gateway().keyring();
-        let viewer = Viewer::of_site(&self.hook.site_id);
+        let (site_id, is_chat) = (self.hook.site_id.clone(), self.hook.chat.is_some());
         let read = self.client.read(move |state, _| {
-            let decryptor = Decryptor::new(state, keyring, viewer);
+            let decryptor = Decryptor::new(state, keyring, Viewer::of_site(&site_id));
             decryptor.all(&mut body);
+            let notice = is_chat.then(|| notices::of(&decryptor, &site_id, &body));
             let lacks_keys = !decryptor.missing_keys().is_empty();
             Some(Event {
                 body,
                 frame,
                 lacks_keys,
+                notice: notice.flatten(),
+                address: None,
             })
         });
         read.await
@@ -220,35 +242,46 @@ impl Delivery {
             trouble: format!("{:.64}: {why}", self.hook.sender),
             ..self.report(self.hook.cursor())
         };
-        let (body, frame) = match next {
-            Next::Event(event) => (event.body, event.frame),
+        let event = match next {
+            Next::Event(event) => event,
             Next::Lost => return Ok(failed("the blocks behind the cursor are forgotten")),
             Next::Nothing => return Ok(self.report(self.after)),
         };
+        let position = Cursor::of(&event.body);
+        Ok(match self.post(*event).await? {
+            Ok(reply) => WebhookReport {
+                code: reply.code.into(),
+                retry_after_s: reply.retry_after_s,
+                ..self.report(position)
+            },
+            Err(why) => failed(why),
+        })
+    }
+
+    async fn post(&self, event: Event) -> Result<Result<Reply, &'static str>, Refusal> {
+        let message = Message::new(&self.hook, &event.body, &event.frame);
+        if let Some(chat) = &self.hook.chat {
+            let (Some(chats), Some(address)) = (&self.chats, event.address) else {
+                return Ok(Err(
+                    "the vault is sealed, or does not have the chat's address",
+                ));
+            };
+            let text = event.notice.unwrap_or_default();
+            return chats.post(address, chat.service(), message.id, &text).await;
+        }
         let Some(secret) = Secret::unwrapped(&self.hook, &self.client.identity) else {
-            return Ok(failed("the secret cannot be unwrapped"));
+            return Ok(Err("the secret cannot be unwrapped"));
         };
         let previous = Secret::previous(&self.hook, &self.client.identity, now_ms());
-        let (http, url, message) = (
-            self.http.clone(),
-            self.hook.url.clone(),
-            Message::new(&self.hook, &body, &frame),
-        );
-        let posted = outside(move || {
+        let (http, url) = (self.http.clone(), self.hook.url.clone());
+        outside(move || {
             http.post(&url, &message, |time_s| {
                 let secrets = [secret].into_iter().chain(previous);
                 Vec::from_iter(secrets.map(|it| it.sign(&message.id, time_s, &message.body)))
                     .join(" ")
             })
-        });
-        Ok(match posted.await? {
-            Ok(reply) => WebhookReport {
-                code: reply.code.into(),
-                retry_after_s: reply.retry_after_s,
-                ..self.report(Cursor::of(&body))
-            },
-            Err(why) => failed(why),
         })
+        .await
     }
 
     /// Until the ledger has an answer to it.

@@ -10,7 +10,7 @@ use dctrl_ledger::query;
 use dctrl_proto::position::Cursor;
 use dctrl_proto::v1::SiteId;
 
-use super::{WebhookClient, delivery::Delivery};
+use super::{Chats, WebhookClient, delivery::Delivery};
 use crate::STOP_GRACE;
 
 /// The shortest time between two deliveries of one webhook. One delivery sends all that is due.
@@ -44,6 +44,7 @@ impl Checked {
 pub struct WebhookSender {
     client: Arc<NodeClient>,
     http: WebhookClient,
+    chats: Option<Chats>,
     /// `None` while a delivery is running.
     hooks: BTreeMap<Key, Option<Checked>>,
     deliveries: Jobs<(Key, Option<Checked>)>,
@@ -61,12 +62,13 @@ impl Worker for WebhookSender {
 }
 
 impl WebhookSender {
-    /// A sender that makes its requests with `http`.
+    /// A sender that makes its requests with `http`. Without a vault, it has no `chats`.
     #[must_use]
-    pub fn new(client: NodeClient, http: WebhookClient) -> Self {
+    pub fn new(client: NodeClient, http: WebhookClient, chats: Option<Chats>) -> Self {
         Self {
             client: Arc::new(client),
             http,
+            chats,
             hooks: BTreeMap::new(),
             deliveries: Jobs::default(),
         }
@@ -93,6 +95,7 @@ impl WebhookSender {
                 let delivery = Delivery {
                     client: Arc::clone(&self.client),
                     http: self.http.clone(),
+                    chats: self.chats.clone(),
                     stop: context.stop_flag(),
                     after: checked.after.max(hook.cursor()),
                     due_ms: 0,

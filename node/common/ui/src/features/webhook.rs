@@ -2,10 +2,15 @@
 
 use dctrl_proto::v1::Webhook;
 
+/// A chat names no senders, because its club's data custodians send it.
+fn lacks_senders(hook: &Webhook) -> bool {
+    hook.senders.is_empty() && hook.chat.is_none()
+}
+
 /// Whether somebody has to do something about it.
 #[must_use]
 pub fn needs_a_person(hook: &Webhook) -> bool {
-    hook.senders.is_empty() || (hook.paused && !hook.trouble.is_empty())
+    lacks_senders(hook) || (hook.paused && !hook.trouble.is_empty())
 }
 
 /// How it fares, in a sentence or two.
@@ -13,7 +18,7 @@ pub fn needs_a_person(hook: &Webhook) -> bool {
 pub fn state(hook: &Webhook) -> String {
     let trouble = crate::text::recorded(&hook.trouble);
     match (hook.paused, hook.failures) {
-        _ if hook.senders.is_empty() => {
+        _ if lacks_senders(hook) => {
             t!("webhook-none-of-its-senders")
         }
         (true, _) if trouble.is_empty() => t!("webhook-paused-its-events-wait"),
@@ -35,7 +40,10 @@ pub fn scope(hook: &Webhook) -> String {
     } else {
         t!("webhook-topics", topics = hook.topics.join(" "))
     };
-    let senders: Vec<&str> = hook.senders.iter().map(|wrap| wrap.node.as_str()).collect();
+    let senders: Vec<String> = match hook.chat {
+        Some(_) => vec![t!("webhook-custodians")],
+        None => hook.senders.iter().map(|wrap| wrap.node.clone()).collect(),
+    };
     t!(
         "webhook-sent-by-delivered",
         topics = topics,

@@ -284,3 +284,24 @@ pub fn public_clubs(state: &dyn StateRead, site_id: Option<&SiteId>) -> Vec<Club
         .filter_map(public)
         .collect()
 }
+
+/// What notices and feeds say about a club.
+#[derive(Clone, Debug)]
+pub struct ClubFacts {
+    /// Its name.
+    pub name: String,
+    /// The code of its language, or empty for English.
+    pub language: String,
+    /// The name of its time zone.
+    pub zone: String,
+}
+
+/// Reads those, without checking access.
+#[must_use]
+pub fn club_facts(state: &dyn StateRead, site_id: &SiteId) -> ClubFacts {
+    ClubFacts {
+        name: sites::find(state, site_id).unwrap_or_default().name,
+        language: super::page(state, site_id).language,
+        zone: club_records::find(state, site_id).unwrap_or_default().zone,
+    }
+}

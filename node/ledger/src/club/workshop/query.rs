@@ -1,15 +1,21 @@
 //! What the workshop's pages need besides its records.
 
-use dctrl_proto::site::Permission;
-use dctrl_proto::v1::{CallerReply, MemberId, Qualification, Refusal, Training};
+use std::collections::BTreeSet;
 
-use super::records::{QUALIFICATIONS_BY_MEMBER, Record};
+use dctrl_proto::site::Permission;
+use dctrl_proto::v1::{
+    Booking, CallerReply, MemberId, Qualification, Refusal, SiteId, Tool, Training, WorkshopVisitor,
+};
+
+use super::records::{
+    BOOKINGS_BY_USER, QUALIFICATIONS_BY_MEMBER, Record, VISITS_BY_MEMBER, tool_circle,
+};
 use super::trainings;
 use crate::StateRead;
 use crate::core::audience::Reader;
 use crate::core::refuse::denied;
-use crate::identity::club_records;
 use crate::identity::sites::{people, rights};
+use crate::identity::{club_records, visibility};
 
 /// The people whom a training can be recorded for. Members cannot list each other, but trainers have to.
 ///
@@ -53,4 +59,50 @@ pub fn may_train(state: &dyn StateRead, caller: &CallerReply, member_id: &Member
     held.iter().any(teaches)
         && rights::belongs(state, &own.into(), &site_id)
         && !people::find(state, &site_id, member_id).roles.is_empty()
+}
+
+/// A tool, without checking access.
+#[must_use]
+pub fn tool(state: &dyn StateRead, id: &str) -> Option<Tool> {
+    Tool::find(state, id)
+}
+
+/// The same, if it is at this club and the member may see it.
+pub(crate) fn visible_tool(
+    state: &dyn StateRead,
+    site_id: &SiteId,
+    id: &str,
+    member_id: &MemberId,
+) -> Option<Tool> {
+    let is_visible = |it: &Tool| visibility::is_in(state, &tool_circle(state, it), member_id);
+    Tool::find(state, id).filter(|it| it.site_id == site_id && is_visible(it))
+}
+
+/// A member's bookings at their own club, and at the workshops that they visit.
+pub(crate) fn bookings_of(state: &dyn StateRead, site_id: &SiteId, id: &MemberId) -> Vec<Booking> {
+    let visits: Vec<WorkshopVisitor> = VISITS_BY_MEMBER.rows(state, id);
+    let sites = visits
+        .into_iter()
+        .map(|it| it.site_id)
+        .chain([site_id.clone()]);
+    let at = |site_id| BOOKINGS_BY_USER.rows(state, &format!("{site_id}/{id}"));
+    BTreeSet::from_iter(sites)
+        .into_iter()
+        .flat_map(at)
+        .collect()
+}
+
+/// The trainings of a club that a member has passed, and that have not lapsed.
+pub(crate) fn trainings_of(
+    state: &dyn StateRead,
+    site_id: &SiteId,
+    id: &MemberId,
+) -> Vec<Training> {
+    let held: Vec<Qualification> = QUALIFICATIONS_BY_MEMBER.rows(state, id);
+    let valid = held
+        .iter()
+        .filter(|it| it.site_id == site_id && !it.has_lapsed);
+    valid
+        .filter_map(|it| Training::find(state, &it.training_id))
+        .collect()
 }

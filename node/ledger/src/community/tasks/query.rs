@@ -48,6 +48,25 @@ pub(crate) fn ids_of(state: &dyn StateRead, id: &MemberId) -> Vec<String> {
         .collect()
 }
 
+/// The tasks that a member has yet to do by a certain day.
+pub(crate) fn due_for(state: &dyn StateRead, id: &MemberId) -> Vec<Promise> {
+    let is_due = |it: &Promise| {
+        it.by_id == id
+            && it.state() == PromiseState::Pending
+            && it.fields.iter().any(|fields| !fields.due_on.is_empty())
+    };
+    let of_list = |list_id: String| {
+        Vec::from_iter(tables::rows(state, &keys::task(&list_id, "")).filter(is_due))
+    };
+    ids_of(state, id).into_iter().flat_map(of_list).collect()
+}
+
+/// Whether a list is that of this very site, and so for all its members.
+#[must_use]
+pub fn is_site_list(state: &dyn StateRead, list_id: &str, site_id: &SiteId) -> bool {
+    lists::find(state, list_id).is_some_and(|list| list.site_id == site_id)
+}
+
 /// A member's task lists: their own, their sites', and those shared with them.
 ///
 /// # Errors

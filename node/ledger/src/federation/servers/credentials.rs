@@ -1,11 +1,12 @@
 //! Lists everything that a lost block could have revoked.
 
-use dctrl_proto::v1::{ApiKey, Fob, Machine, MachineId, Member, MemberId};
+use dctrl_proto::v1::{ApiKey, CalendarFeed, Fob, Machine, MachineId, Member, MemberId, SsoApp};
 
 use crate::StateRead;
 use crate::club::fobs;
+use crate::community::calendars;
 use crate::core::{keys, tables};
-use crate::hosting::api_keys;
+use crate::hosting::{api_keys, sso};
 use crate::identity::{machine_records, members};
 
 /// What a key or fob is, and whose.
@@ -19,6 +20,10 @@ pub enum Credential {
     Machine(MachineId),
     /// The API key with this name.
     ApiKey(String),
+    /// The client secret of the application with this name.
+    Application(String),
+    /// The address of a member's calendar feed.
+    Calendar(MemberId),
 }
 
 /// Every key and fob that is not revoked, with its public key or id.
@@ -34,5 +39,15 @@ pub fn credentials(state: &dyn StateRead) -> impl Iterator<Item = (Vec<u8>, Cred
         .map(|it: Machine| (it.key, Credential::Machine(it.id)));
     let api_keys = tables::rows(state, api_keys::KEYS)
         .map(|it: ApiKey| (it.curve_key, Credential::ApiKey(it.id)));
-    devices.chain(fobs).chain(machines).chain(api_keys)
+    let applications = tables::rows(state, sso::APPS)
+        .filter(|it: &SsoApp| !it.removed)
+        .map(|it| {
+            (
+                it.secret_digest.clone(),
+                Credential::Application(it.name().to_owned()),
+            )
+        });
+    let calendars = tables::rows(state, calendars::FEEDS)
+        .map(|it: CalendarFeed| (it.token_digest, Credential::Calendar(it.member_id)));
+    (devices.chain(fobs).chain(machines).chain(api_keys)).chain(applications.chain(calendars))
 }

@@ -52,7 +52,9 @@ pub fn webhooks_of(state: &dyn StateRead, node: &str) -> Vec<(Webhook, u64)> {
             has_failed: hook.taken || hook.failures > 0,
             or: hook.after_height,
         };
-        let rank = executors::rank(state, &ring(state, &hook), first, node)?;
+        let ring = ring(state, &hook);
+        let ring = Vec::from_iter(ring.iter().map(String::as_str));
+        let rank = executors::rank(state, &ring, first, node)?;
         Some((hook, rank * TURN_MS))
     };
     tables::rows(state, WEBHOOKS)

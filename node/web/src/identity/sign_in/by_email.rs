@@ -8,6 +8,7 @@ use std::{
 use axum::{
     Extension,
     extract::{Path, State},
+    http::HeaderMap,
     response::{IntoResponse, Response},
 };
 use dctrl_host::clock::now_ms;
@@ -31,6 +32,7 @@ use crate::{
     AppState, Site,
     common::{current_user::Visitor, error::ErrorPage, language, posted_form::PostedForm},
     identity::{everyday, session::CookieJar, ticket},
+    sso,
 };
 
 pub(super) const PATH: &str = "/sign-in/email";
@@ -84,9 +86,15 @@ async fn request(
     let main = html! {
         p id="sent" { (t!("by-email-if-is-members-address", address = address)) }
         p class="quiet" { (t!("by-email-if-nothing-comes-look")) }
-        p { a href="/me" { (t!("application-use-another-address")) } }
+        p { a href=(then) { (t!("application-use-another-address")) } }
     };
-    let response = page(&app.site, &t!("application-check-your-email"), None, &main);
+    let mut response = page(&app.site, &t!("application-check-your-email"), None, &main);
+    sso::address::note_request(
+        CookieJar::of(&app.site, client),
+        &mut response,
+        &address,
+        &then,
+    );
     tokio::spawn(Language::current().scope(async move {
         if let Err(refusal) = send(&app.site, address, &then).await {
             tracing::warn!(%refusal, "a sign-in link was not sent");
@@ -270,12 +278,14 @@ async fn accept(
     State(app): State<Arc<AppState>>,
     Extension(client): Extension<Client>,
     Path(ticket): Path<String>,
+    headers: HeaderMap,
     _: PostedForm,
 ) -> Result<Response, Response> {
     let (site, jar) = (&app.site, CookieJar::of(&app.site, client));
     let link = read(site, &ticket).await?;
-    let key = everyday::issue(site, link.member_id, Some(link.requested_ms)).await;
+    let key = everyday::issue(site, link.member_id.clone(), Some(link.requested_ms)).await;
     let key = key.map_err(|refusal| ErrorPage::from(refusal).into_response())?;
+    sso::address::link_opened(site, jar, &headers, &link.member_id, &link.address).await;
     let mut response = everyday::sign_in(jar, &key, &link.then);
     if let Some(chosen) = Language::find(&link.language) {
         language::keep(jar, &mut response, chosen);

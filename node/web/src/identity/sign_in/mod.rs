@@ -26,7 +26,7 @@ use maud::{Markup, html};
 use super::session::{self, CookieJar};
 use crate::{
     AppState, Site,
-    common::{error::ErrorPage, posted_form::PostedForm, response::redirect},
+    common::{error::ErrorPage, posted_form::PostedForm, query::QueryParams, response::redirect},
 };
 
 /// How many passwords may wait to be hashed, in total and from one address. The limit is low
@@ -52,6 +52,17 @@ fn own_page(wanted: &str) -> &str {
     let is_plain =
         wanted.len() <= THEN_BYTES_MAX && wanted.bytes().all(|byte| byte.is_ascii_graphic());
     if is_own && is_plain { wanted } else { "/me" }
+}
+
+/// The page for passwords, which leads on to `then`.
+fn password_path(then: &str) -> String {
+    match own_page(then) {
+        "/me" => "/sign-in".to_owned(),
+        then => format!(
+            "/sign-in?{}",
+            QueryParams::parse("").with(&[(form::THEN, then)])
+        ),
+    }
 }
 
 impl Site {
@@ -163,23 +174,29 @@ fn new_password_field() -> Markup {
     }
 }
 
-fn password_page(site: &Site, typed: &str, refusal: Option<&Refusal>) -> Response {
+fn password_page(site: &Site, typed: &str, then: &str, refusal: Option<&Refusal>) -> Response {
     let main = html! {
         form method="post" action="/sign-in" {
+            (form::hidden(form::THEN, then))
             (address_field(typed))
             label { (t!("sign-in-password")) input name="password" type="password" autocomplete="current-password" required; }
             div class="acts" { button class="act" id="sign-in" { (t!("common-continue")) } }
         }
         div class="acts" {
-
             a class="act third" href="/sign-in/forgot" id="forgot" { (t!("sign-in-i-forgot-it")) }
-            a class="act third" href="/me" { (t!("sign-in-sign-in-another-way")) }
+            a class="act third" href=(own_page(then)) { (t!("sign-in-sign-in-another-way")) }
         }
     };
     page(site, &t!("common-sign-in"), refusal, &main)
 }
 
-fn code_page(site: &Site, ticket: &str, by_mail: bool, refusal: Option<&Refusal>) -> Response {
+fn code_page(
+    site: &Site,
+    ticket: &str,
+    by_mail: bool,
+    then: &str,
+    refusal: Option<&Refusal>,
+) -> Response {
     let label = if by_mail {
         t!("sign-in-code-that-was-mailed")
     } else {
@@ -188,6 +205,7 @@ fn code_page(site: &Site, ticket: &str, by_mail: bool, refusal: Option<&Refusal>
     let main = html! {
         form method="post" action="/sign-in/code" {
             (form::hidden("ticket", ticket))
+            (form::hidden(form::THEN, then))
             @if by_mail { (form::hidden("by_mail", "yes")) }
             (code_field(&label, "code"))
             p class="quiet" { (t!("sign-in-one-of-your-recovery")) }
@@ -197,9 +215,12 @@ fn code_page(site: &Site, ticket: &str, by_mail: bool, refusal: Option<&Refusal>
     page(site, &t!("sign-in-one-more-step"), refusal, &main)
 }
 
-async fn first(State(app): State<Arc<AppState>>) -> Result<Response, ErrorPage> {
+async fn first(
+    State(app): State<Arc<AppState>>,
+    params: QueryParams,
+) -> Result<Response, ErrorPage> {
     app.site.sign_in(|_| Ok(())).await?;
-    Ok(password_page(&app.site, "", None))
+    Ok(password_page(&app.site, "", params.text(form::THEN), None))
 }
 
 async fn password(
@@ -208,6 +229,7 @@ async fn password(
     posted: PostedForm,
 ) -> Response {
     let (id, password) = (posted.secret("member_id"), posted.secret("password"));
+    let then = posted.text(form::THEN);
     match app
         .hashing(client, move |it| {
             it.password(id.expose(), &password, client.0)
@@ -218,9 +240,10 @@ async fn password(
             &app.site,
             challenge.ticket.expose(),
             challenge.by_mail,
+            then,
             None,
         ),
-        Err(refusal) => password_page(&app.site, posted.text("member_id"), Some(&refusal)),
+        Err(refusal) => password_page(&app.site, posted.text("member_id"), then, Some(&refusal)),
     }
 }
 
@@ -230,7 +253,7 @@ async fn code(
     headers: HeaderMap,
     posted: PostedForm,
 ) -> Response {
-    let site = &app.site;
+    let (site, then) = (&app.site, own_page(posted.text(form::THEN)));
     let (ticket, code, device) = (
         posted.secret("ticket"),
         posted.secret("code"),
@@ -240,13 +263,14 @@ async fn code(
         .sign_in(move |it| it.open(&ticket, code.expose(), &device))
         .await
     {
-        Ok(tokens) => CookieJar::of(site, client).set_session(redirect("/me"), Some(&tokens)),
+        Ok(tokens) => CookieJar::of(site, client).set_session(redirect(then), Some(&tokens)),
         Err(refusal) if refusal.rule == "factor.wrong" => code_page(
             site,
             posted.text("ticket"),
             !posted.text("by_mail").is_empty(),
+            then,
             Some(&refusal),
         ),
-        Err(refusal) => password_page(site, "", Some(&refusal)),
+        Err(refusal) => password_page(site, "", then, Some(&refusal)),
     }
 }

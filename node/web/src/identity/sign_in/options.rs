@@ -37,11 +37,12 @@ pub(crate) fn page(app: &AppState, uri: &Uri, key: Option<&[u8; 32]>) -> Respons
     let main = html! {
         div class="narrow" data-anonymous[key.is_none()] {
             h1 { (title) }
+            (crate::sso::consent::hint(app, uri))
             @if let Some(code) = key.and_then(|key| pairing::code_section(app, key)) { (code) } @else { span data-still {} }
             @if site.can_use_passkeys() { (passkey_button(here, "act")) }
             (by_email::form(site, here))
             div class="acts" {
-                @if site.vault.is_some() { a class="act third" id="password" href="/sign-in" { (t!("options-use-password")) } }
+                @if site.vault.is_some() { a class="act third" id="password" href=(super::password_path(here)) { (t!("options-use-password")) } }
                 a class="act third" href="/sign-in/lost" { (t!("options-i-have-lost-my")) }
             }
             (pairing::ask_for_code())

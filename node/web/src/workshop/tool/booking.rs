@@ -120,6 +120,9 @@ impl Page<'_> {
                 (self.booking_form(day.unwrap_or(first)))
             } }
             (calendar::week(&self.path, &self.zone, first, &entries, choose))
+            @if club(self.user, &tool.site_id).await?.has_calendars {
+                p { a href=(crate::community::calendars::PATH) { (t!("calendars-subscribe")) } }
+            }
         } })
     }
 }

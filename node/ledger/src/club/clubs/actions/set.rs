@@ -223,6 +223,7 @@ impl Action for ClubSet {
             fields: before.fields,
             documents: before.documents,
             has_workshop: before.has_workshop,
+            has_calendars: before.has_calendars,
             ..club
         })
     }

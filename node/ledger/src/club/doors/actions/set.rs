@@ -91,6 +91,7 @@ impl Action for DoorSet {
         if remove {
             doors::lists::remove(scope, &door);
             QUOTA.release(scope, &door.machine_id);
+            crate::club::space::machine_changed(scope, &door.machine_id);
         } else {
             if machine_records::door(scope, &door.machine_id).is_none() {
                 let site = tables::must(machine_records::find(scope, &door.machine_id)).site;

@@ -6,6 +6,7 @@ use dctrl_proto::v1::{Door, DoorUnlock, MemberId, Passage, Refusal, Verdict};
 
 use super::open::require_entry;
 use crate::club::doors::{self, access_log, lists};
+use crate::club::space;
 use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::keys::text;
@@ -75,6 +76,7 @@ impl Action for DoorUnlock {
         };
         scope.put(text(machine_records::DOORS, &door.machine_id), &door);
         lists::QUEUE.enqueue(scope, &door.machine_id);
+        space::machine_changed(scope, &door.machine_id);
         let mut entry = Passage {
             machine_id: self.machine_id,
             time_ms: scope.time_ms(),

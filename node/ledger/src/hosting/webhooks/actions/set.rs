@@ -5,12 +5,12 @@ use std::collections::BTreeSet;
 use dctrl_proto::action::Payload;
 use dctrl_proto::position::Cursor;
 use dctrl_proto::topic::check_patterns;
-use dctrl_proto::v1::{Refusal, Webhook, WebhookSet};
+use dctrl_proto::v1::{Refusal, SiteId, Webhook, WebhookSet};
 use dctrl_proto::webhook::check_url;
 
 use crate::core::caller::Caller;
 use crate::core::money::DAY_MS;
-use crate::core::refuse::{ensure, exhausted, invalid, precond};
+use crate::core::refuse::{ensure, exhausted, exists, invalid, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Change, Scope, View};
 use crate::core::tables;
@@ -59,7 +59,7 @@ impl Action for WebhookSet {
             },
         )?;
         if let Ok(before) = webhooks::find(state, &self.site_id, &self.id) {
-            return Ok(Some(before));
+            return require_kind(&before, false).map(|()| Some(before));
         }
         ensure(!self.senders.is_empty(), || {
             precond(
@@ -67,36 +67,11 @@ impl Action for WebhookSet {
                 "A new webhook needs a secret for its senders: `dctrl webhooks set` makes one.",
             )
         })?;
-        webhooks::QUOTA.require(view, &responsibility::for_site(state, &self.site_id))?;
-        let has_room = webhooks::at(state, &self.site_id).len() < AT_A_SITE_MAX;
-        legacy_limit(view, has_room)?;
-        ensure(has_room, || {
-            let message = format!("A site can have {AT_A_SITE_MAX} webhooks at most.");
-            exhausted("webhook.count", message)
-        })?;
-        Ok(None)
+        require_room(view, &self.site_id).map(|()| None)
     }
 
     fn execute(self, before: Self::Plan, scope: &mut Scope<'_>, caller: &Caller) -> String {
-        if before.is_none() {
-            let operator_id = responsibility::for_site(scope, &self.site_id);
-            webhooks::QUOTA.take(
-                scope,
-                &format!("{}/{}", self.site_id, self.id),
-                &operator_id,
-            );
-        }
-        let mut hook = before.unwrap_or_else(|| {
-            let mut fresh = Webhook {
-                site_id: self.site_id,
-                id: self.id,
-                ..Webhook::default()
-            };
-            fresh.pass(Cursor::end_of(scope.height()));
-            // Avoid reusing the turn numbers of an earlier webhook with this name.
-            fresh.turn = scope.height() << 20;
-            fresh
-        });
+        let mut hook = before.unwrap_or_else(|| create(scope, self.site_id, self.id));
         if !self.senders.is_empty() && self.senders != hook.senders {
             let replaced = std::mem::replace(&mut hook.senders, self.senders);
             if scope.has(Change::WebhookSecretOverlap) {
@@ -113,6 +88,39 @@ impl Action for WebhookSet {
         webhooks::renew(&mut hook);
         webhooks::save(scope, hook)
     }
+}
+
+/// Keeps a chat and a plain webhook from turning into each other.
+pub(super) fn require_kind(hook: &Webhook, is_chat: bool) -> Result<(), Refusal> {
+    ensure(hook.chat.is_some() == is_chat, || {
+        let message = "A chat and a webhook cannot have the same short name. Choose another one.";
+        exists("webhook.kind", message)
+    })
+}
+
+pub(super) fn require_room(view: &View<'_>, site_id: &SiteId) -> Result<(), Refusal> {
+    webhooks::QUOTA.require(view, &responsibility::for_site(view.state, site_id))?;
+    let has_room = webhooks::at(view.state, site_id).len() < AT_A_SITE_MAX;
+    legacy_limit(view, has_room)?;
+    ensure(has_room, || {
+        let message = format!("A site can have {AT_A_SITE_MAX} webhooks at most.");
+        exhausted("webhook.count", message)
+    })
+}
+
+/// Counts a new webhook, which starts with the next block.
+pub(super) fn create(scope: &mut Scope<'_>, site_id: SiteId, id: String) -> Webhook {
+    let operator_id = responsibility::for_site(scope, &site_id);
+    webhooks::QUOTA.take(scope, &format!("{site_id}/{id}"), &operator_id);
+    let mut fresh = Webhook {
+        site_id,
+        id,
+        ..Webhook::default()
+    };
+    fresh.pass(Cursor::end_of(scope.height()));
+    // Avoid reusing the turn numbers of an earlier webhook with this name.
+    fresh.turn = scope.height() << 20;
+    fresh
 }
 
 /// Before [`Change::OperatorQuotas`], the whole federation shared one limit.

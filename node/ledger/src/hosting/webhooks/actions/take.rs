@@ -21,10 +21,9 @@ impl Action for WebhookTake {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Webhook, Refusal> {
         let hook = webhooks::find(view.state, &self.site_id, &self.id)?;
         let sender = nodes::name(view.state, caller);
-        ensure(
-            webhooks::ring(view.state, &hook).contains(&sender.as_str()),
-            || denied("webhook.sender", "This node is none of its senders."),
-        )?;
+        ensure(webhooks::ring(view.state, &hook).contains(&sender), || {
+            denied("webhook.sender", "This node is none of its senders.")
+        })?;
         ensure(hook.turn == self.turn && !hook.paused, || {
             aborted("webhook.turn", "It was taken, changed or paused since.")
         })?;

@@ -1,0 +1,67 @@
+chats = Chat-Meldungen
+chats-purpose = Melde in Matrix, Discord oder Slack, was im Verein passiert.
+chats-intro = Sende eine Meldung in deinen Chat, wenn der Verein öffnet, ein Werkzeug kaputtgeht oder ein Mitglied an alle schreibt.
+chats-need-custodian = Nur die Datenverwahrer des Vereins können die Adresse eines Chats aufbewahren.
+chats-add = { $service } hinzufügen
+chats-add-note = Eine erste Meldung prüft die Adresse, die dann im Tresor dieses Knotens aufbewahrt wird. Alle im Chat können die Meldungen lesen, und auch die Firma, die ihn betreibt.
+chats-name = Name
+chats-name-help = Der Name des Raums oder Kanals, etwa allgemein.
+chats-homeserver = Homeserver
+chats-homeserver-help = Etwa https://matrix.example.org. In Element steht er unter Hilfe und Info.
+chats-room = Raum-ID
+chats-room-help = Sie beginnt mit einem Ausrufezeichen. In Element steht sie in den Raumeinstellungen unter Erweitert.
+chats-token = Zugriffstoken
+chats-token-help = Von einem Konto, das du nur für diese Meldungen nutzt und das dem Raum beigetreten ist.
+chats-url = Webhook-Adresse
+chats-url-discord = Kopiere sie aus den Einstellungen des Kanals, unter Integrationen und dann Webhooks.
+chats-url-slack = Erstelle eine Slack-App, schalte Incoming Webhooks ein und kopiere die Adresse für deinen Kanal.
+chats-notices = Eine Meldung senden, wenn
+chats-choose-notices = Meldungen wählen
+chats-choose-one = Wähle mindestens eine Art von Meldung.
+chats-connect = Verbinden
+chats-connected = Der Chat ist verbunden. Du solltest dort eine erste Meldung sehen.
+chats-removed = Der Chat ist entfernt, und seine Adresse ist gelöscht.
+chats-no-such-chat = Der Verein hat keinen solchen Chat.
+chats-too-many-tries = Du hast viele Adressen versucht. Versuch es in einer Stunde wieder.
+chat-notice-space = Der Verein öffnet oder schließt
+chat-notice-messages = Ein Mitglied schreibt an alle
+chat-notice-tasks = Der Verein hat einen neuen Dienst
+chat-notice-tools = Ein Werkzeug wird gesperrt oder repariert
+chat-notice-alarms = Ein Sensor schlägt Alarm
+chat-notice-applications = Jemand beantragt die Aufnahme
+chat-address-wrong = Füge die ganze Webhook-Adresse ein, beginnend mit https://.
+chat-homeserver-wrong = Gib die Adresse des Homeservers an, etwa https://matrix.example.org.
+chat-room-wrong = Gib die ID des Raums an, die mit einem Ausrufezeichen beginnt, nicht seinen Namen oder seine Adresse.
+chat-token-wrong = Füge nur das Zugriffstoken ein, ohne Leerzeichen.
+chat-token-refused = Der Homeserver nimmt dieses Zugriffstoken nicht an. Es endet, wenn sich sein Konto abmeldet.
+chat-not-in-room = Das Konto darf nicht in diesen Raum schreiben. Lass es dem Raum zuerst beitreten.
+chat-refused = Der Chat hat die Meldung mit dem Status { $code } abgelehnt. Prüfe, ob die Adresse vollständig ist und zu diesem Dienst gehört.
+chat-unreachable = Die Meldung konnte nicht gesendet werden: { $why }.
+chat-node-sends-nothing = Die Einstellungen dieses Knotens verbieten ihm, Webhooks zu senden, und damit auch Chat-Meldungen.
+webhook-custodians = den Datenverwahrern des Vereins
+recorded-chat-no-address = der Tresor ist versiegelt oder hat die Adresse des Chats nicht
+
+## Notices
+
+notice-connected = { $club } wird hier Meldungen senden.
+notice-open = { $club } ist offen.
+notice-closed = { $club } ist geschlossen.
+notice-a-member = einem Mitglied
+notice-message = Nachricht von { $name }: { $text }
+notice-task = Neuer Dienst: { $title }
+notice-tool-locked = „{ $tool }“ ist gesperrt: { $reason }
+notice-tool-repaired = „{ $tool }“ ist wieder nutzbar. Der Defekt war: { $reason }
+notice-alarm = Alarm bei { $machine }: { $words }
+notice-application = Jemand hat die Aufnahme bei { $club } beantragt.
+
+## Actions
+
+action-chat-set = Chat speichern
+    .done = Der Chat ist gespeichert.
+
+## Error messages
+
+refusal-chat-service = Der Dienst ist Matrix, Discord oder Slack.
+refusal-chat-topics = Wähle mindestens eine Art von Meldung.
+refusal-chat-url = Jeder Knoten speichert das, nenne also nur den Host des Chats.
+refusal-webhook-kind = Ein Chat und ein Webhook können nicht denselben Kurznamen haben. Wähle einen anderen.

@@ -1,0 +1,60 @@
+chats = Chat notices
+chats-purpose = Post what happens in the club to Matrix, Discord or Slack.
+chats-intro = Post a notice to your chat when the club opens, a tool breaks or a member writes to everybody.
+chats-need-custodian = Only the club’s data custodians can keep a chat’s address.
+chats-add = Add { $service }
+chats-add-note = A first notice is posted to check the address, which is then kept in this node’s vault. Everybody in the chat can read the notices, and so can the company that runs it.
+chats-name = Name
+chats-name-help = The name of the room or channel, such as general.
+chats-homeserver = Homeserver
+chats-homeserver-help = Such as https://matrix.example.org. In Element, it is under Help & About.
+chats-room = Room ID
+chats-room-help = It begins with an exclamation mark. In Element, it is in the room’s settings under Advanced.
+chats-token = Access token
+chats-token-help = Of an account that you use only for these notices, and that has joined the room.
+chats-url = Webhook address
+chats-url-discord = Copy it from the channel’s settings, under Integrations and then Webhooks.
+chats-url-slack = Create a Slack app, switch on Incoming Webhooks, and copy the address for your channel.
+chats-notices = Post a notice when
+chats-choose-notices = Choose the notices
+chats-choose-one = Choose at least one kind of notice.
+chats-connect = Connect
+chats-connected = The chat is connected. You should see a first notice there.
+chats-removed = The chat is removed, and its address is deleted.
+chats-no-such-chat = The club has no such chat.
+chats-too-many-tries = You have tried many addresses. Try again in an hour.
+chat-notice-space = The club opens or closes
+chat-notice-messages = A member writes to everybody
+chat-notice-tasks = The club has a new chore
+chat-notice-tools = A tool is locked or repaired
+chat-notice-alarms = A sensor raises an alarm
+chat-notice-applications = Somebody applies to join
+chat-address-wrong = Paste the whole webhook address, beginning with https://.
+chat-homeserver-wrong = Enter the homeserver’s address, such as https://matrix.example.org.
+chat-room-wrong = Enter the room’s ID, which begins with an exclamation mark, and not its name or address.
+chat-token-wrong = Paste the access token alone, without spaces.
+chat-token-refused = The homeserver does not accept this access token. It ends when its account logs out.
+chat-not-in-room = The account may not write to this room. Let it join the room first.
+chat-refused = The chat has refused the notice with the status { $code }. Check that the address is complete, and that it is for this service.
+chat-unreachable = The notice could not be posted: { $why }.
+chat-node-sends-nothing = This node’s settings forbid it to send webhooks, and so chat notices too.
+webhook-custodians = the club’s data custodians
+recorded-chat-no-address = the vault is sealed, or does not have the chat's address
+
+## Notices
+
+notice-connected = { $club } will post notices here.
+notice-open = { $club } is open.
+notice-closed = { $club } is closed.
+notice-a-member = a member
+notice-message = Message from { $name }: { $text }
+notice-task = New chore: { $title }
+notice-tool-locked = “{ $tool }” is locked: { $reason }
+notice-tool-repaired = “{ $tool }” can be used again. The fault was: { $reason }
+notice-alarm = Alarm at { $machine }: { $words }
+notice-application = Somebody has applied to join { $club }.
+
+## Actions
+
+action-chat-set = Save a chat
+    .done = The chat is saved.

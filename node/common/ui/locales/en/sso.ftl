@@ -1,0 +1,105 @@
+sso = Single sign-on
+sso-purpose = Let members sign in to your wiki, cloud or forum.
+sso-intro = Let members sign in to your wiki, cloud or forum with the account that they have here. Whoever leaves the club is locked out there too. It works with any application that supports OpenID Connect.
+sso-needs-upgrade = This needs protocol version 3. Ask an operator to upgrade.
+sso-set-up-at = This node cannot read your members’ details. Set up single sign-on at one that can:
+sso-needs-address = Single sign-on needs a node that has a web address and a vault, and that is one of the club’s data custodians. An operator can set the address under This server.
+sso-add = Add an application
+sso-all-applications = All applications
+sso-no-such-application = The club has no such application.
+sso-who = Who may sign in
+sso-every-member = Every member
+sso-users = Members who use it
+sso-settings = Settings
+sso-redirect-urls = Redirect address
+sso-redirect-urls-help = The application shows it as its redirect URI or callback URL. Put each on a line of its own.
+sso-only-some = Open it only to some members
+sso-only-some-help = Whoever matches one of your choices may sign in. If you choose nothing, every member may.
+sso-roles-and-groups = Roles and groups
+sso-trainings = Trainings
+sso-removed-training = A training that was removed
+sso-members = Single members
+sso-add-member = Add a member
+sso-back-channel = Back-channel logout address
+sso-back-channel-help = Optional. With it, whoever leaves or is banned is logged out at once.
+sso-one-back-channel = Enter only one back-channel logout address.
+sso-logout-urls = Address after logging out
+sso-logout-urls-help = Optional. The application calls it the post-logout redirect URI.
+sso-no-back-channel = It has no back-channel logout address. Whoever leaves cannot sign in again, but stays logged in there until the application ends their session.
+sso-back-channel-blocked = This node may not call the back-channel logout address, so nobody is logged out. It needs a public address with https://. An operator can allow another in the settings webhooks.private and webhooks.send.
+sso-needs-mail = This node sends no email, so members cannot confirm their addresses, and the application gets none.
+sso-self-signed = These pages have a self-signed certificate, which most applications refuse. An operator can get a trusted one under This server.
+sso-connection = What the application needs
+sso-copy-these = Copy these values into the OpenID Connect settings of { $name }. It asks for either the discovery address or the issuer.
+sso-client-id = Client ID
+sso-client-secret = Client secret
+sso-your-secret = The application’s secret
+sso-secret-shown-once = Copy it now, because it is shown only once.
+sso-discovery = Discovery address
+sso-issuer = Issuer
+sso-scopes = Scopes
+sso-new-secret = Replace the secret
+sso-new-secret-warning = The old secret stops working at once. Nobody can sign in until the application has the new one.
+sso-remove-warning = Nobody can sign in to it any more, and everybody is logged out if it supports that. Their accounts there remain.
+sso-removed = The application is removed.
+sso-replace-keys = Replace the signing keys
+sso-replace-keys-warning = The keys change by themselves every 90 days. Replace them now only if somebody may have copied a server’s vault. Sign-ins can fail until each application has fetched the new keys, which takes up to an hour.
+sso-keys-replaced = The signing keys are replaced.
+recorded-sso-logout-failed = Members could not be logged out of { $name }, which will be tried again: { $why }.
+
+## For members
+
+sso-not-here = This club has no single sign-on at this address.
+sso-unknown-application = The club does not know the application that has sent you here. Ask the board to check its client ID.
+sso-unknown-redirect = The application wants to send you to an address that the club has not entered for it. If it is the right one, the board can add it as a redirect address: { $url }
+sso-request-too-old = This sign-in has expired. Go back to the application, and start again there.
+sso-too-many = You have signed in to this application very often. Try again in ten minutes.
+sso-sign-in-to-continue = Sign in to continue to { $name }.
+sso-sign-in-to = Sign in to { $name }
+sso-learns = { $name } at { $host } will learn this about you, now and when it changes:
+sso-your-id = Member id
+sso-your-name = Name
+sso-your-email = Email address
+sso-your-groups = Roles, groups and trainings
+sso-allow = Allow
+sso-continue-without-email = Continue without an email address
+sso-continue-to = Continue to { $name }
+sso-back-to = Back to { $name }
+sso-can-withdraw = You can withdraw this at any time under Account.
+sso-not-you = Not { $name }?
+sso-applications = Applications
+sso-has-learnt = Allowed on { $time }. It learns your { $what }.
+sso-scope-openid = member id
+sso-scope-profile = name
+sso-scope-email = email address
+sso-scope-groups = roles, groups and trainings
+sso-withdraw = Withdraw
+sso-withdraw-question = Withdraw your consent from { $name }?
+sso-withdraw-warning = It learns nothing more about you, and logs you out if it can. Your account there remains, with what it knows already.
+sso-logged-out = You are logged out of the application
+sso-logged-out-of = You are logged out of { $name }
+sso-still-signed-in = This device is still signed in to { $site } as { $name }, so whoever uses it can get back in. If it is not your own, sign out here too.
+sso-no-email = The club has no email address for you, so the application gets none. You can add one under Club.
+sso-email-unconfirmed = Applications get your email address only once you have confirmed that { $address } is yours.
+sso-email-cannot-be-confirmed = The application does not get your email address, because the club cannot send you a link to confirm it.
+sso-send-confirmation = Email me a link to confirm it
+sso-confirm-subject = Confirm your email address for { $site }
+sso-confirm-text = Open this link to confirm your email address for the club’s applications. It works for 30 minutes, in a browser in which you are signed in.
+sso-confirm-sent = We have sent a link to { $address }. Open it in this browser.
+sso-confirm-link-wrong = This link has expired, or is for another member or another address. Ask for a new one.
+sso-confirm-title = Confirm your email address
+sso-confirm-question = The applications that you have allowed will learn that { $address } is yours.
+sso-confirm = Confirm
+sso-confirmed = Your email address is confirmed.
+sso-email-shared = Another member of the club has the same email address, and applications could not tell you apart. Use an address of your own, or tell the board if this one is yours alone.
+
+## Actions
+
+action-sso-app = Save an application
+    .done = The application is saved.
+action-sso-withdraw = Withdraw your consent
+    .done = Your consent is withdrawn.
+
+## A member's copy of their data
+
+data-section-sso-consent = Applications that you sign in to

@@ -1,0 +1,134 @@
+//! Decides who may use an application, and which groups they have there.
+
+use dctrl_proto::v1::{
+    KeyOrigin, MemberId, Refusal, SiteId, SsoApp, SsoSession, SsoSettings, Standing, Training,
+};
+
+use crate::StateRead;
+use crate::club::workshop::query::trainings_of;
+use crate::core::audience::Reader;
+use crate::core::refuse::{denied, ensure, unauth};
+use crate::core::scope::{Scope, View};
+use crate::identity::members::limits;
+use crate::identity::sites::{groups, rights};
+use crate::identity::visibility::reader;
+use crate::identity::{club_records, tokens};
+
+/// What a member is at an application's club.
+#[derive(Clone, Debug, Default)]
+pub struct SsoAccess {
+    /// Their roles, and the encrypted names of their groups.
+    pub groups: Vec<String>,
+    /// The club's trainings that they have passed.
+    pub trainings: Vec<Training>,
+}
+
+impl SsoAccess {
+    fn is_chosen(&self, settings: &SsoSettings, member_id: &MemberId) -> bool {
+        settings.is_for_all()
+            || settings.member_ids.contains(member_id)
+            || self.groups.iter().any(|it| settings.groups.contains(it))
+            || (self.trainings.iter()).any(|it| settings.training_ids.contains(&it.id))
+    }
+}
+
+/// A role at the club is not enough, because the details of another club's member are that club's.
+fn is_member(state: &dyn StateRead, site_id: &SiteId, id: &MemberId) -> bool {
+    let membership = club_records::membership(state, id);
+    club_records::site_of(state, id) == *site_id
+        && rights::belongs(state, id, site_id)
+        && !membership.is_ok_and(|it| {
+            let is_out = !it.standing().runs() || it.standing() == Standing::Suspended;
+            it.site_id == site_id && (is_out || !it.into_member_id.is_empty())
+        })
+}
+
+/// Whether a member may use an application on some device.
+pub(super) fn of_member(
+    state: &dyn StateRead,
+    app: &SsoApp,
+    id: &MemberId,
+) -> Result<SsoAccess, Refusal> {
+    let (site_id, settings) = (&app.site_id, app.settings());
+    ensure(!app.removed && is_member(state, site_id, id), || {
+        let message = "Only the club's current members can sign in to this application.";
+        denied("sso.member", message)
+    })?;
+    let is_locked =
+        || club_records::membership(state, id).is_ok_and(|it| it.standing() == Standing::Locked);
+    ensure(!(settings.excludes_arrears && is_locked()), || {
+        let message = "Your dues are unpaid. Once you have paid them, you can sign in again.";
+        denied("sso.arrears", message)
+    })?;
+    let mut access = SsoAccess {
+        groups: groups::of(state, id, site_id),
+        trainings: trainings_of(state, site_id, id),
+    };
+    if !access.groups.iter().any(|it| it == "member") {
+        access.groups.insert(0, "member".to_owned());
+    }
+    ensure(access.is_chosen(&settings, id), || {
+        let message = "The club has not opened this application to you. Ask the board.";
+        denied("sso.not_chosen", message)
+    })?;
+    Ok(access)
+}
+
+/// Whether a member may use an application on the device of this session. Admin roles count only if
+/// its key has them, so that an email link does not make anybody the wiki's administrator.
+pub(super) fn of_session(
+    view: &View<'_>,
+    app: &SsoApp,
+    id: &MemberId,
+    session: &SsoSession,
+) -> Result<SsoAccess, Refusal> {
+    let (state, key) = (view.state, &session.key);
+    let mut access = of_member(state, app, id)?;
+    let is_signed_in = reader::reader_at(state, key, view.time_ms) != Reader::Anybody
+        && !tokens::is_revoked(state, key, &session.password_session_id)
+        && !limits::freeze(view, id).is_some_and(|it| it.stops(key));
+    let caller = reader::caller(state, key).ok().filter(|_| is_signed_in);
+    let caller = caller.filter(|it| it.member.as_ref().is_some_and(|member| member.id == id));
+    let caller = caller.ok_or_else(|| {
+        let message = "This device is signed out or frozen, so it cannot sign in to applications.";
+        unauth("sso.device", message)
+    })?;
+    // Staff could otherwise read a member's files and messages at the application.
+    let mut keys = caller.member.iter().flat_map(|it| &it.keys);
+    ensure(
+        !keys.any(|it| it.key == *key && it.origin() == KeyOrigin::Staff),
+        || {
+            let message = "Staff have signed in this device, which is not enough for applications. \
+                           Sign out, and sign in with an email link, a passkey or a password.";
+            denied("sso.staff_device", message)
+        },
+    )?;
+    let here = caller.sites.iter().filter(|it| it.site_id == app.site_id);
+    let usable = Vec::from_iter(here.flat_map(|it| &it.roles));
+    (access.groups).retain(|it| !groups::is_role(it) || usable.contains(&it));
+    ensure(access.is_chosen(&app.settings(), id), || {
+        let message = "This application is for your admin role, which this device cannot use. \
+                       Sign in with a passkey or a password.";
+        denied("sso.admin_role", message)
+    })?;
+    Ok(access)
+}
+
+/// What a member is at an application's club, on the device of this session and at this time.
+///
+/// # Errors
+/// Why they may not use the application there.
+pub fn sso_access(
+    state: &dyn StateRead,
+    app: &SsoApp,
+    member_id: &MemberId,
+    session: &SsoSession,
+    now_ms: u64,
+) -> Result<SsoAccess, Refusal> {
+    of_session(
+        &Scope::open(state, 0, now_ms).view(),
+        app,
+        member_id,
+        session,
+    )
+}

@@ -1,0 +1,106 @@
+//! `sso.app`: adds, changes or removes an application.
+
+use dctrl_proto::action::Payload;
+use dctrl_proto::sso::is_safe_redirect;
+use dctrl_proto::v1::{Refusal, SsoApp, SsoAppSet, SsoSettings};
+use dctrl_proto::webhook::check_url;
+
+use super::{app_key, app_record, require_app, store_app};
+use crate::core::caller::Caller;
+use crate::core::refuse::{ensure, exhausted, invalid};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::core::{ids, recovery};
+use crate::identity::club_records;
+use crate::identity::sites::rights;
+
+const APPS_MAX: usize = 20;
+const URLS_MAX: usize = 10;
+/// Of groups, of trainings and of members, each.
+const CHOSEN_MAX: usize = 100;
+
+fn check_settings(it: &SsoSettings) -> Result<(), Refusal> {
+    ids::name("settings.name", &it.name)?;
+    for (field, urls, count_min) in [
+        ("settings.redirect_urls", &it.redirect_urls, 1),
+        ("settings.logout_urls", &it.logout_urls, 0),
+    ] {
+        ensure((count_min..=URLS_MAX).contains(&urls.len()), || {
+            let message = "Enter one to ten redirect addresses, and up to ten for after a logout.";
+            invalid("sso.url_count", field, message)
+        })?;
+        ensure(urls.iter().all(|url| is_safe_redirect(url)), || {
+            let message =
+                "Enter each address in full, beginning with https://, and without * or #.";
+            invalid("sso.url", field, message)
+        })?;
+    }
+    ensure(
+        it.back_channel_url.is_empty() || check_url(&it.back_channel_url).is_ok(),
+        || {
+            let message = "Enter the back-channel logout address in full, beginning with https://.";
+            invalid("sso.back_channel", "settings.back_channel_url", message)
+        },
+    )?;
+    let counts = [it.groups.len(), it.training_ids.len(), it.member_ids.len()];
+    ensure(counts.iter().all(|count| *count <= CHOSEN_MAX), || {
+        let message = "Choose up to 100 groups, trainings and members each. For more, use a group.";
+        invalid("sso.chosen_count", "settings", message)
+    })?;
+    (it.groups.iter()).try_for_each(|id| ids::id("settings.groups", id))?;
+    (it.training_ids.iter()).try_for_each(|id| ids::id("settings.training_ids", id))?;
+    (it.member_ids.iter()).try_for_each(|id| ids::id("settings.member_ids", id))
+}
+
+impl Action for SsoAppSet {
+    type Plan = SsoApp;
+
+    fn check(&self) -> Result<(), Refusal> {
+        ids::id("site_id", &self.site_id)?;
+        let is_new = self.app_id.is_empty() && !self.remove;
+        if !is_new {
+            ids::id("app_id", &self.app_id)?;
+        }
+        if is_new || !self.secret_digest.is_empty() {
+            ids::bytes32("secret_digest", &self.secret_digest)?;
+        }
+        match &self.settings {
+            None if !is_new => Ok(()),
+            settings => check_settings(&settings.clone().unwrap_or_default()),
+        }
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<SsoApp, Refusal> {
+        let (state, site_id) = (view.state, &self.site_id);
+        rights::site(state, caller, Self::ACTION, site_id)?;
+        club_records::require(state, site_id)?;
+        if !self.app_id.is_empty() {
+            return require_app(state, site_id, &self.app_id);
+        }
+        let others = state.scan(&app_key(site_id, ""), None, APPS_MAX);
+        ensure(others.len() < APPS_MAX, || {
+            exhausted("sso.count", "A club can have 20 applications at most.")
+        })?;
+        let id = ids::fresh('a', caller);
+        ids::require_free(state.get(&app_key(site_id, &id)).is_none())?;
+        Ok(SsoApp {
+            site_id: site_id.clone(),
+            id,
+            ..SsoApp::default()
+        })
+    }
+
+    fn execute(self, mut app: SsoApp, scope: &mut Scope<'_>, _: &Caller) -> String {
+        if self.remove || !(self.secret_digest.is_empty() || self.app_id.is_empty()) {
+            recovery::note_revocation(scope);
+        }
+        if !self.secret_digest.is_empty() {
+            app.secret_digest = self.secret_digest;
+        }
+        (app.settings, app.removed) = (self.settings.or(app.settings), self.remove);
+        store_app(scope, &app);
+        let id = app.id.clone();
+        scope.emit_record(app_record(app));
+        id
+    }
+}
