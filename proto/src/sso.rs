@@ -2,11 +2,13 @@
 
 use ring::digest::{SHA256, digest};
 
-use crate::v1::{Person, SiteId, SsoApp, SsoConsent, SsoSession, SsoSettings};
+use crate::v1::{MemberId, Person, SiteId, SsoApp, SsoConsent, SsoSession, SsoSettings};
 use crate::webhook::check_url;
 
 /// The scopes that an application can ask for.
 pub const SCOPES: [&str; 4] = ["openid", "profile", "email", "groups"];
+
+const PREFIX: &str = "member-";
 
 /// The digest under which the ledger knows a client secret, a refresh token or a feed's address.
 #[must_use]
@@ -20,13 +22,29 @@ pub fn secret_digest(secret: &str) -> Vec<u8> {
 pub fn address_digest(site_id: &SiteId, person: &Person) -> Option<Vec<u8>> {
     let details = person.details.as_ref().filter(|it| it.has_mail)?;
     let address = match details.mail_digest.is_empty() {
-        true => &details.sealed,
-        false => &details.mail_digest,
+        true => format!("version {}", person.version),
+        false => hex::encode(&details.mail_digest),
     };
     Some(secret_digest(&format!(
-        "{site_id}/{}",
-        hex::encode(address)
+        "{site_id}/{}/{address}",
+        person.member_id
     )))
+}
+
+/// What applications call a member, as `sub` and as the user name. Somebody who accepts an invitation
+/// chooses their own id, so an id such as `admin` gets a prefix.
+#[must_use]
+pub fn subject(id: &MemberId) -> String {
+    match id.starts_with("m-") {
+        true => id.to_string(),
+        false => format!("{PREFIX}{id}"),
+    }
+}
+
+/// The member whom a [`subject`] stands for.
+#[must_use]
+pub fn member_of(subject: &str) -> MemberId {
+    subject.strip_prefix(PREFIX).unwrap_or(subject).into()
 }
 
 /// Whether a browser may be sent to this address with a code. Nobody on the way may read it, so it
@@ -97,6 +115,22 @@ impl SsoSession {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn no_chosen_id_is_the_name_of_an_administrator_or_of_another_member() {
+        let ids = ["m-48271935", "admin", "m-admin", "member-admin"].map(MemberId::from);
+        let subjects = ids.each_ref().map(subject);
+        assert_eq!(
+            subjects,
+            [
+                "m-48271935",
+                "member-admin",
+                "m-admin",
+                "member-member-admin"
+            ]
+        );
+        assert_eq!(subjects.map(|it| member_of(&it)), ids);
+    }
 
     #[test]
     fn a_redirect_needs_tls_unless_it_stays_on_the_computer() {

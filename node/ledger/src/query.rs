@@ -32,7 +32,7 @@ pub use crate::federation::decisions::query::*;
 pub use crate::federation::partners::catch_up::{can_catch_up, partner_claims};
 pub use crate::federation::partners::query::*;
 pub use crate::federation::servers::credentials::{Credential, credentials};
-pub use crate::federation::servers::secrets::{secret_recipients, shared_secrets};
+pub use crate::federation::servers::secrets::{operators_clubs, secret_recipients, shared_secrets};
 pub use crate::federation::servers::succession::{SuccessionGap, succession_gaps};
 pub use crate::federation::side_chains::query::*;
 pub use crate::federation::surroundings::*;

@@ -11,7 +11,7 @@ use dctrl_api::NodeClient;
 use dctrl_auth::sealed;
 use dctrl_client::worker::{Context, Error, Health, Next, Worker};
 use dctrl_ledger::query;
-use dctrl_proto::v1::{Node, NodeRoster, Refusal, RosterNode, SecretsShare};
+use dctrl_proto::v1::{Node, NodeRoster, Refusal, RosterNode, SecretsShare, SiteId};
 use dctrl_settings::Config;
 use dctrl_ui::t;
 use dctrl_vault::{Asker, Secret, Unsealed, VaultHandle};
@@ -95,6 +95,15 @@ impl Bundle {
     }
 }
 
+/// A path like `club/KIND/SITE/…` is that club's. Another operator's club can name this server as
+/// its data custodian, but its secrets are not for our standbys, and must not crowd out ours.
+fn is_shared(path: &str, own_clubs: &[SiteId]) -> bool {
+    let site_id = path
+        .strip_prefix("club/")
+        .and_then(|it| it.split('/').nth(1));
+    site_id.is_none_or(|id| own_clubs.iter().any(|it| it == id))
+}
+
 fn path_of(node: &Node) -> String {
     format!("{COPIES}{}", hex::encode(&node.key[..16]))
 }
@@ -151,10 +160,10 @@ impl SecretSharing {
         let settings = keys
             .filter_map(|key| Some(((*key).to_owned(), draft.get(key)?)))
             .collect();
-        let plain = Secret::from(serde_json::to_string(&Bundle {
-            settings,
-            secrets: self.own_secrets().await?,
-        })?);
+        let clubs = query::operators_clubs(&self.client.service.gateway().store.snapshot(), own);
+        let mut secrets = self.own_secrets().await?;
+        secrets.retain(|path, _| is_shared(path, &clubs));
+        let plain = Secret::from(serde_json::to_string(&Bundle { settings, secrets })?);
         let key = hmac::Key::new(
             hmac::HMAC_SHA256,
             &[
@@ -275,6 +284,20 @@ impl Worker for SecretSharing {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_secrets_of_another_operators_club_are_not_shared() {
+        let paths = [
+            "mail/password",
+            "club/chat/hall/a1",
+            "club/sso/yard/b2",
+            "club/stripe/yard/c/key",
+        ];
+        assert_eq!(
+            paths.map(|it| is_shared(it, &["hall".into()])),
+            [true, true, false, false]
+        );
+    }
 
     #[test]
     fn a_server_adopts_only_the_clubs_groups_of_which_it_has_nothing() {

@@ -217,8 +217,7 @@ impl Parts {
         let control = dctrl_control::open(&self.config.data);
         let (stop_api, api) = self.api(&working).await?;
 
-        let operations = self.operations();
-        let services = self.vault_services();
+        let (operations, services) = (self.operations(), self.vault_services());
         let mut listeners = self
             .listeners(
                 &working,

@@ -145,8 +145,8 @@ struct AppState {
     scans: Memory<()>,
     /// One entry for each request of a member or a guest that has made this node call Stripe.
     card_requests: Memory<()>,
-    /// One entry for each chat that a member has tried to connect.
-    test_notices: Memory<()>,
+    /// One entry for each attempt to connect a chat or to replace signing keys.
+    setup_steps: Memory<()>,
     /// The requests of applications whose member has yet to sign in or to agree.
     sign_on_requests: Memory<dctrl_workers::sso::Authorization>,
     /// Keys with which staff sign members in.
@@ -178,7 +178,7 @@ pub fn router(site: Site, manual: Router) -> Router {
         address_invoices: Memory::new(15, 16 << 20),
         scans: Memory::new(120, 16 << 20),
         card_requests: Memory::new(60, 16 << 20),
-        test_notices: Memory::new(30, 16 << 20),
+        setup_steps: Memory::new(30, 16 << 20),
         sign_on_requests: Memory::new(200, 32 << 20),
         handovers: Memory::new(1, 16 << 20),
         machine_pairings: vending::pairing::Pairings::default(),

@@ -6,6 +6,7 @@
 //! lists the rules of RFC 9700, and where each is tested.
 
 mod authorization;
+mod back_channel;
 mod claims;
 mod keys;
 mod logout;
@@ -23,8 +24,9 @@ use serde_json::{Value, json};
 
 use crate::webhook::WebhookClient;
 pub use authorization::{Authorization, Device, Rejection};
+pub use back_channel::LogoutWorker;
 pub use claims::{Email, Profile};
-pub use logout::{LoggedOut, LogoutWorker};
+pub use logout::LoggedOut;
 
 /// What the paths of all issuers begin with. The club's id follows.
 pub const PATH: &str = "/sso";

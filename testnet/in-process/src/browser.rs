@@ -248,6 +248,24 @@ impl Browser {
         &mut self.cookies
     }
 
+    /// The value of the field with this id.
+    #[track_caller]
+    #[must_use]
+    pub fn value_of(&self, id: &str) -> String {
+        let found = self.document.find_all(|it| it.attribute("id") == Some(id));
+        let value = found.first().and_then(|it| it.attribute("value"));
+        value
+            .unwrap_or_else(|| panic!("no field #{id} on:\n{self}"))
+            .to_owned()
+    }
+
+    /// Where a path redirects this browser to, which may be another site. Empty if it does not.
+    #[track_caller]
+    #[must_use]
+    pub fn redirect_of(&self, path: &str) -> String {
+        self.client().get(path).header("location").to_owned()
+    }
+
     /// A client with this browser's token and cookies.
     fn client(&self) -> Rest {
         let cookies = self.cookies.iter();

@@ -15,6 +15,7 @@ mod email;
 mod federation;
 mod machine;
 mod node;
+mod receiver;
 mod redact;
 mod rest;
 mod user;
@@ -26,6 +27,7 @@ pub use federation::{Federation, Options};
 #[doc(hidden)]
 pub use insta;
 pub use machine::Machine;
+pub use receiver::{Received, Receiver};
 pub use redact::redact;
 pub use rest::{Response, Rest};
 pub use user::{Output, PASSWORD, User};

@@ -9,7 +9,10 @@ const RULES: &[(&str, &str)] = &[
     (r"127\.0\.0\.1:\d+", "<host>"),
     (r"\(data:application/json[^)]*\)", "(<file>)"),
     (r"\bversion \d+\.\d+\.\d+", "version <version>"),
-    (r"/(apply|sign-in/email)/[\w-]{40,}", "/$1/<ticket>"),
+    (
+        r"/(apply|sign-in/email|confirm-email)/[\w-]{40,}",
+        "/$1/<ticket>",
+    ),
     // Bitcoin addresses, keys and ids. The id of a vend or a list begins with a letter for its kind.
     (r"\[[0-9a-f]{8}/[^\]]*\]tpub\w+", "<public key>"),
     (r"(?i)\bbcrt1[0-9a-z]{20,}", "<address>"),

@@ -13,6 +13,7 @@ mod catalogue;
 mod claims;
 mod clubs;
 mod common;
+mod connections;
 mod contracts;
 mod current_records;
 mod deadlines;

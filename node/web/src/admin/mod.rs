@@ -190,6 +190,18 @@ impl Admin {
         self.can(permission).then_some(()).ok_or(refusal)
     }
 
+    /// Limits how often the user has this node call another server or derive keys.
+    pub(crate) fn count_setup_step(&self) -> Result<(), Refusal> {
+        let refusal = || {
+            Refusal::rule(
+                RefusalCode::Exhausted,
+                "form.rate",
+                t!("chats-too-many-tries"),
+            )
+        };
+        (self.app.setup_steps.count(self.owner()).then_some(())).ok_or_else(refusal)
+    }
+
     /// Whether to offer an action at the current site.
     pub(crate) fn may_sign<P: Payload>(&self) -> bool {
         self.may(P::ACTION, &self.site_id, &self.own)

@@ -156,9 +156,10 @@ async fn add(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
         }
         _ => ChatAddress::of_webhook(secret)?,
     };
-    if !admin.app.test_notices.count(admin.owner()) {
-        return Err(invalid(t!("chats-too-many-tries")));
+    if admin.own_status().await?.is_standby {
+        return Err(invalid(t!("chats-not-on-standby")));
     }
+    admin.count_setup_step()?;
     let (hooks, url) = (admin.site_webhooks(site_id).await?, address.origin());
     // Forms that were never signed leave their addresses behind.
     chats.keep_only(site_id, &hooks).await?;

@@ -144,17 +144,32 @@ async fn accept(
     _: PostedForm,
 ) -> Result<Response, ErrorPage> {
     let (email, then) = read(&user, &link).await?;
-    confirm(user.site(), &user.member.id, email).await?;
+    confirm(
+        user.site(),
+        &user.member.id,
+        email,
+        user.everyday_key.is_some(),
+    )
+    .await?;
     signing::say(&user, t!("sso-confirmed"));
     Ok(redirect(&then))
 }
 
-/// Refuses an address that two members have. An application would take them for one person, and its
-/// owner may have been sent the other's sign-in link.
-async fn confirm(site: &Site, member_id: &MemberId, email: Email) -> Result<(), Refusal> {
+/// Refuses an address that another member has confirmed, because an application would take the two
+/// for one person. Somebody who types another member's address also gets that member to open links
+/// that sign in as them, so a device that was signed in `by_link` cannot confirm such an address.
+async fn confirm(
+    site: &Site,
+    member_id: &MemberId,
+    email: Email,
+    by_link: bool,
+) -> Result<(), Refusal> {
     let (provider, others) = (provider(site)?, contacts(site, email.address).await?);
-    let is_rival =
-        |id: &MemberId| id != member_id && provider.club_of(id) == provider.club_of(member_id);
+    let is_rival = |id: &MemberId| {
+        id != member_id
+            && provider.club_of(id) == provider.club_of(member_id)
+            && (provider.has_confirmed(id) || (by_link && email.is_self_entered))
+    };
     if others.iter().any(|it| is_rival(&it.member_id)) {
         return Err(invalid(t!("sso-email-shared")));
     }
@@ -192,6 +207,6 @@ pub(crate) async fn link_opened(
         && (email.address == address && !email.is_confirmed)
     {
         // If this fails, the next page offers a link of its own.
-        drop(confirm(site, member_id, email).await);
+        drop(confirm(site, member_id, email, true).await);
     }
 }

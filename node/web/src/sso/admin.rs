@@ -348,6 +348,7 @@ async fn replace_secret(admin: Admin, posted: PostedForm) -> Result<Plan, Refusa
 async fn replace_keys(admin: Admin, _: PostedForm) -> Result<Response, ErrorPage> {
     admin.require(Permission::Manage)?;
     let provider = admin.site().provider(&admin.site_id)?;
+    admin.count_setup_step()?;
     provider.replace_keys(&admin.site_id).await?;
     signing::say(&admin, t!("sso-keys-replaced"));
     Ok(redirect(PATH))

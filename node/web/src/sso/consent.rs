@@ -123,7 +123,10 @@ fn disclosures(request: &Authorization, user: &CurrentUser, profile: &Profile) -
         ""
     };
     parts::facts(&[
-        (t!("sso-your-id"), user.member.id.to_string()),
+        (
+            t!("sso-your-id"),
+            dctrl_proto::sso::subject(&user.member.id),
+        ),
         (t!("sso-your-name"), wants("profile", &profile.name)),
         (t!("sso-your-email"), wants("email", email)),
         (

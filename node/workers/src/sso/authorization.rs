@@ -2,7 +2,7 @@
 
 use dctrl_host::clock::now_ms;
 use dctrl_ledger::query;
-use dctrl_proto::sso::SCOPES;
+use dctrl_proto::sso::{SCOPES, member_of};
 use dctrl_proto::v1::{MemberId, Refusal, RefusalCode, SiteId, SsoApp, SsoSession};
 use dctrl_ui::t;
 
@@ -178,7 +178,7 @@ impl Provider {
         if !hint.is_empty() {
             let keys = self.keys(site_id).await.map_err(Rejection::Page)?;
             let claims = keys.verify(ID_TOKEN, hint).unwrap_or_default();
-            request.hinted_member_id = claims["sub"].as_str().map(MemberId::from);
+            request.hinted_member_id = claims["sub"].as_str().map(member_of);
         }
         Ok(request)
     }

@@ -1,7 +1,7 @@
 //! What an application learns about a member.
 //!
 //! Applications find accounts by `sub`, but many also by user name or by email address. So the user
-//! name is the member's id, which nobody can change, and an address is passed on only once its owner
+//! name follows from the member's id, which nobody can change, and an address is passed on only once its owner
 //! has confirmed it.
 
 use dctrl_api::Decryptor;
@@ -10,7 +10,7 @@ use dctrl_ledger::StateRead;
 use dctrl_ledger::personal::Viewer;
 use dctrl_ledger::query::{self, SsoAccess};
 use dctrl_proto::site::ROLES;
-use dctrl_proto::sso::address_digest;
+use dctrl_proto::sso::{address_digest, subject};
 use dctrl_proto::text::Encrypted;
 use dctrl_proto::v1::{MemberId, Person, PersonalDetails, Refusal, SiteId, SsoApp, SsoSession};
 use serde_json::{Value, json};
@@ -24,6 +24,8 @@ pub struct Email {
     pub address: String,
     /// They have opened a link that was sent there.
     pub is_confirmed: bool,
+    /// They have saved their details themselves since the club last did.
+    pub is_self_entered: bool,
     /// As in `sso.confirm`.
     pub digest: Vec<u8>,
 }
@@ -45,9 +47,10 @@ impl Profile {
     /// The claims for these scopes.
     pub(super) fn claims(&self, member_id: &MemberId, scopes: &[String]) -> Value {
         let has = |scope: &str| scopes.iter().any(|it| it == scope);
-        let mut claims = json!({"sub": member_id});
+        let mut claims = json!({"sub": subject(member_id)});
         if has("profile") {
-            (claims["name"], claims["preferred_username"]) = (json!(self.name), json!(member_id));
+            (claims["name"], claims["preferred_username"]) =
+                (json!(self.name), claims["sub"].clone());
         }
         if has("email") {
             // Some applications take a missing value as true.
@@ -114,13 +117,14 @@ impl Provider {
     /// Decrypts a member's name and address. The vault's audit log names the `reader`.
     async fn open(&self, reader: String, stored: Stored) -> Result<(String, Email), Refusal> {
         let digest = address_digest(&stored.site_id, &stored.person).unwrap_or_default();
-        let persons = [stored.person];
+        let (is_self_entered, persons) = (stored.person.is_unconfirmed, [stored.person]);
         let opened = (self.vault)
             .ask(move |kept, now| kept.vault.unsealed()?.details(&reader, &persons, now));
         let PersonalDetails { name, mail, .. } = opened.await?.pop().flatten().unwrap_or_default();
         let email = Email {
             is_confirmed: stored.is_confirmed && !mail.is_empty(),
             address: mail,
+            is_self_entered,
             digest,
         };
         Ok((name, email))
@@ -130,6 +134,12 @@ impl Provider {
     #[must_use]
     pub fn club_of(&self, id: &MemberId) -> SiteId {
         self.read(|state| query::site_keeping(state, id))
+    }
+
+    /// Whether a member has confirmed their present email address.
+    #[must_use]
+    pub fn has_confirmed(&self, id: &MemberId) -> bool {
+        self.read(|state| query::is_address_confirmed(state, id))
     }
 
     /// A member's own email address.

@@ -23,7 +23,7 @@ use rsa::traits::{PrivateKeyParts, PublicKeyParts};
 use serde_json::{Value, json};
 use tokio::sync::Mutex;
 
-use super::Provider;
+use super::{Provider, lock};
 
 const PERIOD_S: u64 = 90 * 24 * 60 * 60;
 const BITS: usize = 2048;
@@ -125,9 +125,11 @@ impl Keys {
     }
 }
 
-/// By club: the keys, with the secret and the period that they were derived from.
-#[derive(Default)]
-pub(super) struct Cache(Mutex<BTreeMap<SiteId, (Secret, u64, Arc<Keys>)>>);
+/// A club's keys, with the secret and the period that they were derived from.
+type Derived = (Secret, u64, Arc<Keys>);
+
+/// Each club has a lock of its own, so that deriving its keys holds up no other.
+pub(super) type Cache = std::sync::Mutex<BTreeMap<SiteId, Arc<Mutex<Option<Derived>>>>>;
 
 impl Provider {
     /// Secrets below `club/` are shared for a takeover. The path depends on the address, so that a
@@ -153,18 +155,16 @@ impl Provider {
                 .map(|_| secret)
         });
         let (secret, period) = (secret.await?, now_s() / PERIOD_S);
-        let mut cache = self.keys.0.lock().await;
-        if let Some(known) = cache
-            .get(site_id)
-            .filter(|it| it.0 == secret && it.1 == period)
-        {
+        let slot = Arc::clone(lock(&self.keys).entry(site_id.clone()).or_default());
+        let mut slot = slot.lock().await;
+        if let Some(known) = slot.as_ref().filter(|it| it.0 == secret && it.1 == period) {
             return Ok(Arc::clone(&known.2));
         }
         let own = secret.clone();
         let keys = tokio::task::spawn_blocking(move || Keys::derive(&own, period)).await;
         let keys = keys.ok().flatten().map(Arc::new);
         let keys = keys.ok_or_else(|| unavailable("The signing keys cannot be derived."))?;
-        cache.insert(site_id.clone(), (secret, period, Arc::clone(&keys)));
+        *slot = Some((secret, period, Arc::clone(&keys)));
         Ok(keys)
     }
 

@@ -8,7 +8,7 @@ use base64::Engine;
 use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD};
 use dctrl_host::clock::{now_ms, now_s};
 use dctrl_ledger::query;
-use dctrl_proto::sso::{SCOPES, secret_digest};
+use dctrl_proto::sso::{SCOPES, member_of, secret_digest, subject};
 use dctrl_proto::v1::{
     MemberId, Refusal, RefusalCode, SiteId, SsoApp, SsoEnd, SsoIssue, SsoSession,
 };
@@ -28,9 +28,11 @@ const CODE_KEPT: Duration = Duration::from_secs(10 * 60);
 const TOKEN_LIFE_S: u64 = 10 * 60;
 /// A refresh token that is not used for this long stops working.
 const REFRESH_LIFE_MS: u64 = 30 * 24 * 60 * 60 * 1000;
-/// Codes and refreshes of one member at one application, in the time of [`CODE_KEPT`]. Each costs
-/// the node an action.
-const ISSUES_MAX: u32 = 60;
+/// What one member may cost at one application in the time of [`CODE_KEPT`]. A call of userinfo costs
+/// 1, for its line in the vault's audit log.
+const COST_MAX: u32 = 600;
+/// A code or a refresh also costs the node an action.
+const ISSUE_COST: u32 = 10;
 
 struct Code {
     request: Authorization,
@@ -46,23 +48,23 @@ struct Code {
 #[derive(Default)]
 pub(super) struct Codes {
     by_digest: BTreeMap<Vec<u8>, Arc<Code>>,
-    /// By application and member: since when they are counted, and how many there were.
+    /// By application and member: since when they are counted, and what they have cost.
     counts: BTreeMap<(String, MemberId), (Instant, u32)>,
 }
 
 impl Codes {
-    fn count(&mut self, app: &SsoApp, member_id: &MemberId) -> Result<(), Refusal> {
+    fn count(&mut self, app: &SsoApp, member_id: &MemberId, cost: u32) -> Result<(), Refusal> {
         self.counts.retain(|_, it| it.0.elapsed() < CODE_KEPT);
         let entry = self.counts.entry((app.id.clone(), member_id.clone()));
         let (_, count) = entry.or_insert((Instant::now(), 0));
-        if *count == ISSUES_MAX {
+        if *count + cost > COST_MAX {
             return Err(Refusal::rule(
                 RefusalCode::Exhausted,
                 "form.sso",
                 t!("sso-too-many"),
             ));
         }
-        *count += 1;
+        *count += cost;
         Ok(())
     }
 
@@ -72,7 +74,7 @@ impl Codes {
         device: &Device,
         consents: bool,
     ) -> Result<Secret, Refusal> {
-        self.count(&request.app, &device.member_id)?;
+        self.count(&request.app, &device.member_id, ISSUE_COST)?;
         self.by_digest
             .retain(|_, it| it.issued_at.elapsed() < CODE_KEPT);
         let (text, code) = (
@@ -225,7 +227,7 @@ impl Provider {
             ..SsoIssue::default()
         };
         if issue.used_digest == session.refresh_digest {
-            let counted = lock(&self.codes).count(app, &member_id);
+            let counted = lock(&self.codes).count(app, &member_id, ISSUE_COST);
             counted.map_err(|it| OauthError::of("invalid_grant", it))?;
             match self.issue(app, issue, &scopes, "").await {
                 // Another request with the same token was quicker.
@@ -267,7 +269,8 @@ impl Provider {
             identity["auth_time"] = json!(session.signed_in_ms / 1000);
         }
         let scope = scopes.join(" ");
-        let access = json!({"sub": member_id, "aud": issuer, "client_id": app.id, "scope": scope});
+        let access =
+            json!({"sub": subject(member_id), "aud": issuer, "client_id": app.id, "scope": scope});
         let refresh_token = format!("{member_id}.{}.{}", session.id, Secret::fresh().expose());
         let tokens = json!({
             "token_type": "Bearer",
@@ -332,9 +335,9 @@ impl Provider {
             .verify(ACCESS_TOKEN, token)
             .filter(|it| is_current(it, now_s()));
         let claims = claims.unwrap_or_default();
-        let [app_id, member_id, session_id, scope] =
+        let [app_id, subject, session_id, scope] =
             ["client_id", "sub", "sid", "scope"].map(|it| claims[it].as_str().unwrap_or_default());
-        let (app, member_id) = (self.app(site_id, app_id), member_id.into());
+        let (app, member_id) = (self.app(site_id, app_id), member_of(subject));
         let found = app.and_then(|app| Some((self.session(&app, &member_id, session_id)?, app)));
         let (session, app) = found.ok_or_else(|| {
             OauthError::new(
@@ -342,6 +345,8 @@ impl Provider {
                 "The access token is unknown, has expired or was revoked.",
             )
         })?;
+        let counted = lock(&self.codes).count(&app, &member_id, 1);
+        counted.map_err(refused)?;
         let profile = self
             .profile(&app, &member_id, &session)
             .await

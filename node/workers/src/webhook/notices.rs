@@ -1,8 +1,8 @@
 //! Puts an event into a sentence for a club's chat.
 //!
 //! An event is the whole record, whatever has changed. It is news only if the time in the record is
-//! that of its block. A chat is another company's server, so a notice has only what all members
-//! may read, and names nobody but the author of a message.
+//! that of its block. A chat is another company's server, so a notice names nobody but the
+//! author of a message, and has no text that is meant for only some members.
 
 use dctrl_api::Decryptor;
 use dctrl_ledger::query;
@@ -77,10 +77,11 @@ fn sentence(
             }
         }
         Event::Condition(it) => {
-            let reading = it
+            let raised = it
                 .readings
                 .iter()
-                .find(|it| it.alarm && it.mailed_ms == now_ms)?;
+                .filter(|it| it.alarm && it.mailed_ms == now_ms);
+            let reading = raised.max_by_key(|it| it.time_ms)?;
             t!(
                 "notice-alarm",
                 machine = it.machine_id,

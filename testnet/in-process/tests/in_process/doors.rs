@@ -12,7 +12,7 @@ use dctrl_in_process::{Federation, Options, snapshot};
 use serde_json::{Value, json};
 
 /// A club's door, whose agent the test plays.
-struct Door<'f> {
+pub(crate) struct Door<'f> {
     federation: &'f Federation,
     key: Identity,
     fob_key: Identity,
@@ -20,7 +20,7 @@ struct Door<'f> {
 }
 
 impl<'f> Door<'f> {
-    fn pair(federation: &'f Federation) -> Self {
+    pub(crate) fn pair(federation: &'f Federation) -> Self {
         let key = Identity::generate().unwrap();
         let request = Request {
             key: key.public_key(),
@@ -58,7 +58,7 @@ impl<'f> Door<'f> {
         assert_eq!(answer.json()["stage"], "Final", "{}", answer.json());
     }
 
-    fn report(&mut self, mut body: Value) {
+    pub(crate) fn report(&mut self, mut body: Value) {
         self.reports += 1;
         body["number"] = self.reports.into();
         body["observed_at_ms"] = dctrl_host::clock::now_ms().into();

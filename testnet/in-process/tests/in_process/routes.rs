@@ -11,10 +11,11 @@ use dctrl_proto::action::{ACTIONS, Description};
 use regex_lite::Regex;
 
 /// GET routes that need no snapshot with the status 200.
-const EXCEPTIONS: [&str; 21] = [
+const EXCEPTIONS: [&str; 27] = [
     // Not pages of their own.
     "/.well-known/lnurlp/{member}",
     "/m/{machine}/{slot}/lnurl",
+    "/calendars/{token}",
     "/chain/find",
     "/desk/bitcoin/{payout}/psbt",
     "/desk/books/receipt/{day}/{id}",
@@ -26,6 +27,11 @@ const EXCEPTIONS: [&str; 21] = [
     "/me/expenses/{site}/{id}",
     "/me/papers/{kind}/{id}",
     "/me/tools/{tool}/photo/{fault}",
+    "/spaceapi/{site}",
+    "/sso/{site}/.well-known/openid-configuration",
+    "/sso/{site}/authorize",
+    "/sso/{site}/keys",
+    "/sso/{site}/userinfo",
     "/start",
     "/files/{site}/{name}",
     "/m/{machine}/photos",

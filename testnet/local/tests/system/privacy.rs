@@ -333,6 +333,10 @@ async fn write_to_the_group(club: &mut Club) -> Result<()> {
         json!({"machine_id": "front", "hours": hours}),
     )
     .await?;
+    let wiki =
+        json!({"name": "Wiki", "redirect_urls": ["https://wiki.example/"], "groups": ["some"]});
+    let wiki = json!({"site_id": "alpha", "settings": wiki, "secret_digest": "00".repeat(32)});
+    club.act(&operator, "sso.app", wiki).await?;
     for name in ["mail.news", "message.post"] {
         club.act(
             &operator,

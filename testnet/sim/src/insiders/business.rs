@@ -7,6 +7,7 @@ use bitcoin::hex::DisplayHex;
 use dctrl_ledger::{StateRead, query};
 use dctrl_proto::action::{Role, find};
 use dctrl_proto::protocol_version::Change;
+use dctrl_proto::sso::address_digest;
 use dctrl_proto::v1::{MemberMail, Program, SiteEntry, Tool, Training, Webhook};
 use prost::Message;
 use serde_json::json;
@@ -118,6 +119,10 @@ impl World {
             "digest" => json!(self.proposed_digest()),
             "sale-invoice" => json!(bolt11(&Hrp::parse("lnbcrt15u")?, &cast::key("a-link"))),
             "address" => json!(ADDRESS),
+            "email-digest" => {
+                let person = query::person(&self.federation.state, &"a-kim".into());
+                json!(address_digest(&"a-euro".into(), &person).map(|it| it.to_lower_hex_string()))
+            }
             "wrap" => wrap(HOSTILE_SEAT),
             "passkey" => json!(passkey::PUBLIC),
             "script" => json!(wat::parse_str(SCRIPT)?.to_lower_hex_string()),

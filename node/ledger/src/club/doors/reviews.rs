@@ -86,6 +86,7 @@ fn lock_displaced(scope: &mut Scope<'_>) {
         door.unlocked_until_ms = 0;
         scope.put(text(machine_records::DOORS, &door.machine_id), &door);
         lists::QUEUE.enqueue(scope, &door.machine_id);
+        crate::club::space::machine_changed(scope, &door.machine_id);
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use dctrl_proto::v1::{DataKeeper, Refusal, RosterNode, SecretsShare};
+use dctrl_proto::v1::{DataKeeper, Refusal, RosterNode, SecretsShare, SiteId};
 
 use super::succession;
 use crate::StateRead;
@@ -22,6 +22,16 @@ const SEALED_BYTES_MAX: usize = 8 << 10;
 #[must_use]
 pub fn shared_secrets(state: &dyn StateRead, node_key: &[u8]) -> SecretsShare {
     tables::read(state, &[SHARED, node_key].concat()).unwrap_or_default()
+}
+
+/// The clubs that a node's operator is responsible for.
+#[must_use]
+pub fn operators_clubs(state: &dyn StateRead, node: &RosterNode) -> Vec<SiteId> {
+    Vec::from_iter(
+        succession::clubs_of(state, node)
+            .into_iter()
+            .map(|club| club.site_id),
+    )
 }
 
 /// The other data custodians of the clubs that a node's operator is responsible for.

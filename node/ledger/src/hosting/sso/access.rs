@@ -1,5 +1,6 @@
 //! Decides who may use an application, and which groups they have there.
 
+use dctrl_proto::site::is_admin_role;
 use dctrl_proto::v1::{
     KeyOrigin, MemberId, Refusal, SiteId, SsoApp, SsoSession, SsoSettings, Standing, Training,
 };
@@ -7,12 +8,15 @@ use dctrl_proto::v1::{
 use crate::StateRead;
 use crate::club::workshop::query::trainings_of;
 use crate::core::audience::Reader;
+use crate::core::money::DAY_MS;
 use crate::core::refuse::{denied, ensure, unauth};
 use crate::core::scope::{Scope, View};
 use crate::identity::members::limits;
 use crate::identity::sites::{groups, rights};
 use crate::identity::visibility::reader;
-use crate::identity::{club_records, tokens};
+use crate::identity::{club_records, members, tokens};
+
+const PASSWORD_SESSION_MS: u64 = 30 * DAY_MS;
 
 /// What a member is at an application's club.
 #[derive(Clone, Debug, Default)]
@@ -84,17 +88,23 @@ pub(super) fn of_session(
 ) -> Result<SsoAccess, Refusal> {
     let (state, key) = (view.state, &session.key);
     let mut access = of_member(state, app, id)?;
-    let is_signed_in = reader::reader_at(state, key, view.time_ms) != Reader::Anybody
-        && !tokens::is_revoked(state, key, &session.password_session_id)
+    let (reader, member) = (
+        reader::reader_at(state, key, view.time_ms),
+        members::require(state, id)?,
+    );
+    // The vault forgets a password session that has expired, so nothing could revoke it any more.
+    let has_expired = !session.password_session_id.is_empty()
+        && session.signed_in_ms.saturating_add(PASSWORD_SESSION_MS) < view.time_ms;
+    let is_signed_in = reader != Reader::Anybody
+        && members::all_keys(&member).any(|it| it == key)
+        && !(has_expired || tokens::is_revoked(state, key, &session.password_session_id))
         && !limits::freeze(view, id).is_some_and(|it| it.stops(key));
-    let caller = reader::caller(state, key).ok().filter(|_| is_signed_in);
-    let caller = caller.filter(|it| it.member.as_ref().is_some_and(|member| member.id == id));
-    let caller = caller.ok_or_else(|| {
+    ensure(is_signed_in, || {
         let message = "This device is signed out or frozen, so it cannot sign in to applications.";
         unauth("sso.device", message)
     })?;
-    // Staff could otherwise read a member's files and messages at the application.
-    let mut keys = caller.member.iter().flat_map(|it| &it.keys);
+    // Anybody at the front desk could otherwise read a member's files at the application.
+    let mut keys = member.keys.iter();
     ensure(
         !keys.any(|it| it.key == *key && it.origin() == KeyOrigin::Staff),
         || {
@@ -103,9 +113,9 @@ pub(super) fn of_session(
             denied("sso.staff_device", message)
         },
     )?;
-    let here = caller.sites.iter().filter(|it| it.site_id == app.site_id);
-    let usable = Vec::from_iter(here.flat_map(|it| &it.roles));
-    (access.groups).retain(|it| !groups::is_role(it) || usable.contains(&it));
+    if !reader::holds_office(state, &member, key) {
+        (access.groups).retain(|it| !is_admin_role(it));
+    }
     ensure(access.is_chosen(&app.settings(), id), || {
         let message = "This application is for your admin role, which this device cannot use. \
                        Sign in with a passkey or a password.";

@@ -7,6 +7,7 @@ use super::{APPS, access, app_key, consent_key};
 use crate::StateRead;
 use crate::core::scope::Scope;
 use crate::core::tables;
+use crate::identity::persons::custodians;
 use crate::identity::{club_records, members, persons};
 
 /// An application, unless it was removed.
@@ -32,6 +33,13 @@ pub fn sso_apps_of(state: &dyn StateRead, node: &str) -> Vec<SsoApp> {
 #[must_use]
 pub fn is_custodian_of(state: &dyn StateRead, node: &str, site_id: &SiteId) -> bool {
     club_records::find(state, site_id).is_some_and(|club| club.keepers.iter().any(|it| it == node))
+}
+
+/// The addresses of the pages of a club's data custodians.
+#[must_use]
+pub fn custodian_urls(state: &dyn StateRead, site_id: &SiteId) -> Vec<String> {
+    let all = custodians::of_club(state, club_records::find(state, site_id).as_ref());
+    all.into_iter().map(|it| it.pages_url).collect()
 }
 
 /// A member's consent to an application, also if it was withdrawn.

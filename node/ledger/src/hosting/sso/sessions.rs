@@ -12,7 +12,7 @@ use crate::core::caller::Caller;
 use crate::core::refuse::{aborted, ensure, invalid, not_found, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::core::{ids, tables};
+use crate::core::{ids, recovery, tables};
 use crate::identity::persons::{self, custodians};
 use crate::identity::{club_records, members};
 
@@ -93,6 +93,7 @@ impl Action for SsoIssue {
         consent.sessions.retain(|it| it.id != session.id);
         if consent.sessions.len() == SESSIONS_MAX {
             consent.sessions.remove(0);
+            consent.has_forgotten_sessions = true;
         }
         session.used_ms = view.time_ms;
         consent.sessions.push(session);
@@ -130,6 +131,7 @@ impl Action for SsoEnd {
             }
             !(ends && self.is_logged_out)
         });
+        consent.has_forgotten_sessions &= !self.covers_forgotten;
         consent.removed = self.ends_consent && consent.sessions.is_empty();
         save_consent(scope, consent);
         self.app_id
@@ -153,6 +155,7 @@ impl Action for SsoWithdraw {
     }
 
     fn execute(self, consent: SsoConsent, scope: &mut Scope<'_>, _: &Caller) -> String {
+        recovery::note_revocation(scope);
         withdraw(scope, consent);
         self.app_id
     }

@@ -12,7 +12,7 @@ use crate::identity::sites::{self, rights};
 use crate::identity::{grants, machine_records, members};
 
 /// Whether the member can use their offices with this key.
-fn holds_office(state: &dyn StateRead, member: &Member, key: &[u8]) -> bool {
+pub(crate) fn holds_office(state: &dyn StateRead, member: &Member, key: &[u8]) -> bool {
     suspension::may_act(state, member) && limits(member, key).is_none_or(|limits| limits.desk)
 }
 

@@ -82,6 +82,8 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("books.send_receipt", AT_A_SITE),
     ("books.set", AT_A_SITE),
     ("budget.move", &[MEMBERS]),
+    ("calendar.allow", RUN_A_SITE),
+    ("calendar.set", WAY_OUT),
     ("card.book", &[&[Node]]),
     ("card.checked", &[&[Node]]),
     ("card.detached", &[&[Node]]),
@@ -95,6 +97,7 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("chains.anchor", &[&[Node]]),
     ("chains.close", RUN_A_SITE),
     ("chains.create", RUN_A_SITE),
+    ("chat.set", RUN_A_SITE),
     ("claim.redeem", &[MEMBERS]),
     ("clock.confirm", &[&[Node]]),
     ("club.document", RUN_A_SITE),
@@ -249,6 +252,13 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("slot.restock", FILL),
     ("slot.set", SELL),
     ("slot.visit", FILL),
+    ("space.announce", &[MEMBERS]),
+    ("space.set", RUN_A_SITE),
+    ("sso.app", RUN_A_SITE),
+    ("sso.confirm", &[&[Node]]),
+    ("sso.end", &[&[Node]]),
+    ("sso.issue", &[&[Node]]),
+    ("sso.withdraw", WAY_OUT),
     ("stock.receive", FILL),
     ("stock.send", FILL),
     ("storage_box.give", INVITE),
@@ -297,11 +307,12 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
 /// All that somebody may sign whom an email link or the staff have let in.
 pub(super) const EVERYDAY: &str = "\
     account.convert account.deposit account.pay_dues asset.reserve booking.cancel booking.make \
-    card.remove \
+    calendar.set card.remove \
     decision.withdraw door.open dues.dispute dues.pay expense.submit expense.withdraw fob.revoke \
     key.revoke lightning.top_up list.set mail.choose member.freeze member.unfreeze \
     membership.accept membership.end message.edit message.post person.ask_erasure person.set \
     presence.set promise.edit promise.make promise.step recovery.request sale.take sale.undo \
+    space.announce sso.withdraw \
     tab.top_up tool.lock tool.maintain tool.start tool.stop tool.take training.record \
     training.withdraw vend.cancel vend.quote";
 
