@@ -33,6 +33,7 @@ mod restock;
 mod setup;
 mod sight;
 mod sign_in;
+mod single_sign_on;
 mod split;
 mod tour;
 mod treasurer;
@@ -91,6 +92,8 @@ pub enum Name {
     Dues,
     /// A member pays by card, and has the next dues paid automatically. Failure cases: a declined card; a dispute; the node is killed during a charge
     Card,
+    /// Members sign in to a real wiki, and a script gets a read-only key. Failure case: a member is banned while signed in
+    SingleSignOn,
     /// A fob opens, also with the network down, and pays. Failure cases: a blocked fob; a list that is too old
     Door,
     /// A laser cutter on a plug: trainings, bookings, cost, and a visitor. Failure cases: the network, the broker and the agent fail during a cut
@@ -245,10 +248,13 @@ fn options(name: Name) -> Options {
         nodes: match name {
             // They never involve a second node, and most clubs have none.
             Chores | Door | Fridge | Join | Mdb | Restock | SecondYear | SignIn | Treasurer => 1,
-            Name::Card | Workshop => 1,
+            Name::Card | Name::SingleSignOn | Workshop => 1,
             _ => 4,
         },
-        has_bitcoin: !matches!(name, Name::Card | Fridge | SecondYear | Workshop),
+        has_bitcoin: !matches!(
+            name,
+            Name::Card | Name::SingleSignOn | Fridge | SecondYear | Workshop
+        ),
         chain: if name == Name::Lightning {
             ChainKind::Bitcoind
         } else {
@@ -292,6 +298,9 @@ async fn with_pages(name: Name, stage: Stage<'_>) -> Result<Value> {
     }
     if name == Name::Card {
         return card::go(stage).await;
+    }
+    if name == Name::SingleSignOn {
+        return single_sign_on::go(stage).await;
     }
     if name == Name::Program {
         return program::go(stage).await;

@@ -256,6 +256,9 @@ pub(crate) fn journeying<A: AsRef<OsStr>>(
     if is("bad-day") {
         setup::storage::webdav()?;
     }
+    if is("single-sign-on") {
+        setup::relying_parties::apache()?;
+    }
     if is("setup") {
         setup::browser::certificate_authority()?;
     }
@@ -290,6 +293,7 @@ pub(crate) fn journeying<A: AsRef<OsStr>>(
         "second-year",
         "setup",
         "sign-in",
+        "single-sign-on",
         "treasurer",
     ]
     .into_iter()

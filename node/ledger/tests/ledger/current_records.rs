@@ -102,6 +102,9 @@ fn name(event: &Event) -> Option<String> {
         Event::CardAccount(it) => it.site_id.into(),
         Event::SavedCard(it) => format!("{}/{}", it.site_id, it.member_id),
         Event::ToolAgent(it) => it.machine_id.into(),
+        Event::Space(it) => it.site_id.into(),
+        Event::SsoConsent(it) => format!("{}/{}/{}", it.site_id, it.app_id, it.member_id),
+        Event::CalendarFeed(it) => format!("{}/{}/{}", it.member_id, it.site_id, it.tool_id),
         // The topic says which.
         Event::Rules(_) | Event::Machine(_) | Event::Rate(_) | Event::Tip(_) | Event::Roster(_) => {
             String::new()

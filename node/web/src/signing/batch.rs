@@ -239,9 +239,9 @@ impl Batch {
                 break;
             }
         }
-        // A page about what was made needs no notice.
-        if let Some((step, subject)) = last.filter(|_| !has_failed && !self.then.contains(SUBJECT))
-        {
+        // A page about what was made needs no notice, unless there is a secret to show.
+        let needs_notice = !self.then.contains(SUBJECT) || !self.plan.result.0.is_empty();
+        if let Some((step, subject)) = last.filter(|_| !has_failed && needs_notice) {
             let is_pending = Pending::of(&subject).is_some();
             let text = match self.plan.done.clone().filter(|_| !is_pending) {
                 Some(done) => done,

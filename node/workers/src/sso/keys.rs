@@ -207,7 +207,10 @@ mod tests {
     /// An update of the library that changes this would replace every club's keys unannounced.
     #[test]
     fn a_secret_always_gives_the_same_key() {
-        assert_eq!(Key::derive(&"secret".into(), 7).unwrap().id, "KEYID");
+        assert_eq!(
+            Key::derive(&"secret".into(), 7).unwrap().id,
+            "d5dae82e8d9d6ea2"
+        );
     }
 
     #[test]

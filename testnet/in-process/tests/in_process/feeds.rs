@@ -1,7 +1,7 @@
 //! Whether the club is open, its calendar feeds, and its notices to chats.
 
 use dctrl_in_process::{Federation, Options, Receiver, snapshot};
-use dctrl_proto::calendar::Zone;
+use dctrl_proto::calendar::{Day, Zone};
 use serde_json::{Value, json};
 
 use crate::{club::found_club, doors::Door};
@@ -17,6 +17,7 @@ fn start(settings: String) -> Federation {
     federation
         .operator()
         .cli("members enrol alpha alice --plan full --name 'Alice Full'");
+    federation.write("words", "Matrix Discord Slack");
     federation
 }
 
@@ -24,7 +25,7 @@ fn start(settings: String) -> Federation {
 fn add_laser(federation: &Federation) -> String {
     let operator = federation.operator();
     operator.cli(r#"submit workshop.set '{"site_id": "alpha", "is_on": true}'"#);
-    let rules = json!({"name": "Laser; 60 W", "booking_minutes_max": 240, "days_ahead": 7, "bookings_max": 2});
+    let rules = json!({"name": "Laser; 60 W", "booking_minutes_max": 240, "days_ahead": 7, "bookings_max": 2, "offline_hours": 24});
     operator.create(&format!(
         "submit tool.set '{}'",
         json!({"site_id": "alpha", "rules": rules})
@@ -93,15 +94,9 @@ fn the_public_learns_whether_the_club_is_open_and_nothing_about_who_is_there() {
     assert_eq!(rest.get("/spaceapi/alpha").status, 404);
 }
 
-#[test]
-fn a_member_subscribes_to_her_own_calendar_and_a_tools_and_revokes_them() {
-    let federation = start(String::new());
-    let (tool_id, alice, rest) = (
-        add_laser(&federation),
-        federation.user("alice"),
-        federation.rest(),
-    );
-    let day = Zone::default().day(dctrl_host::clock::now_ms()).plus(2);
+/// Alice and the operator book the laser for that day, and she has a task that is due then.
+fn fill_day(federation: &Federation, tool_id: &str, day: Day) {
+    let alice = federation.user("alice");
     for (user, hour) in [(&alice, 10), (&federation.operator(), 14)] {
         let [from_ms, until_ms] = [hour, hour + 1].map(|hour| Zone::default().at_ms(day, hour));
         user.cli(&format!(
@@ -119,7 +114,15 @@ fn a_member_subscribes_to_her_own_calendar_and_a_tools_and_revokes_them() {
             json!({"list_id": list_id, "kind": "Pledge", "fields": fields})
         ));
     }
-    let mut phone = alice.browser();
+}
+
+#[test]
+fn a_member_subscribes_to_her_own_calendar_and_a_tools_and_revokes_them() {
+    let federation = start(String::new());
+    let (tool_id, rest) = (add_laser(&federation), federation.rest());
+    let day = Zone::default().day(dctrl_host::clock::now_ms()).plus(2);
+    fill_day(&federation, &tool_id, day);
+    let mut phone = federation.user("alice").browser();
     phone.open("/me/account").assert_lacks("Calendar feeds");
     let mut admin = federation.operator().browser();
     snapshot!(
@@ -186,15 +189,46 @@ fn is_on_disk(folder: &std::path::Path, text: &str) -> bool {
         })
 }
 
+/// Causes one event of each kind but the first, and some that are private.
+fn cause_events(federation: &Federation, tool_id: &str) {
+    let (operator, alice) = (federation.operator(), federation.user("alice"));
+    alice.cli(r#"submit message.post '{"site_id": "alpha", "text": "Private", "member_ids": ["operator"]}'"#);
+    alice.cli(r#"submit message.post '{"site_id": "alpha", "text": "Private", "group": "staff"}'"#);
+    alice.cli("messages post alpha '@everyone *pizza*'");
+    for (user, list, title) in [
+        (&alice, json!({"name": "Mine"}), "Private"),
+        (
+            &operator,
+            json!({"name": "Ours", "site_id": "alpha"}),
+            "Sweep",
+        ),
+    ] {
+        let list_id = user.create(&format!("submit list.set '{list}'"));
+        user.cli(&format!(
+            "submit promise.make '{}'",
+            json!({"list_id": list_id, "kind": "Chore", "fields": {"title": title}})
+        ));
+    }
+    alice.cli(&format!(
+        "submit tool.lock '{}'",
+        json!({"tool_id": tool_id, "reason": "It smokes"})
+    ));
+    let mut door = Door::pair(federation);
+    for value in [9, 10] {
+        door.report(
+            json!({"sensor": "fridge", "words": "fridge is warm", "value": value, "alarm": true}),
+        );
+    }
+    federation
+        .add_member("nina", "Nina")
+        .cli(r#"submit membership.apply '{"site_id": "alpha", "plan_id": "full"}'"#);
+}
+
 #[test]
 fn a_chat_gets_each_chosen_event_once_and_nothing_that_is_private() {
     let receiver = Receiver::start();
     let federation = start(receiver.settings());
-    let (tool_id, operator, alice) = (
-        add_laser(&federation),
-        federation.operator(),
-        federation.user("alice"),
-    );
+    let (tool_id, operator) = (add_laser(&federation), federation.operator());
     let (mut admin, url) = (
         operator.browser(),
         receiver.url("/api/webhooks/1/very-secret"),
@@ -229,36 +263,7 @@ fn a_chat_gets_each_chosen_event_once_and_nothing_that_is_private() {
         .submit("Publish", &PLACE)
         .submit("Announce that we are open", &[]);
     admin.submit("Save", &[("Street address", "Here")]);
-    alice.cli(r#"submit message.post '{"site_id": "alpha", "text": "Private", "member_ids": ["operator"]}'"#);
-    alice.cli(r#"submit message.post '{"site_id": "alpha", "text": "Private", "group": "staff"}'"#);
-    alice.cli("messages post alpha '@everyone *pizza*'");
-    for (user, list, title) in [
-        (&alice, json!({"name": "Mine"}), "Private"),
-        (
-            &operator,
-            json!({"name": "Ours", "site_id": "alpha"}),
-            "Sweep",
-        ),
-    ] {
-        let list_id = user.create(&format!("submit list.set '{list}'"));
-        user.cli(&format!(
-            "submit promise.make '{}'",
-            json!({"list_id": list_id, "kind": "Chore", "fields": {"title": title}})
-        ));
-    }
-    alice.cli(&format!(
-        "submit tool.lock '{}'",
-        json!({"tool_id": tool_id, "reason": "It smokes"})
-    ));
-    let mut door = Door::pair(&federation);
-    for value in [9, 10] {
-        door.report(
-            json!({"sensor": "fridge", "words": "fridge is warm", "value": value, "alarm": true}),
-        );
-    }
-    federation
-        .add_member("nina", "Nina")
-        .cli(r#"submit membership.apply '{"site_id": "alpha", "plan_id": "full"}'"#);
+    cause_events(&federation, &tool_id);
     let notices = [0; 6].map(|_| {
         body(&receiver)["content"]
             .as_str()

@@ -190,7 +190,7 @@ impl App {
 }
 
 #[test]
-fn a_member_signs_in_by_email_sees_what_the_wiki_learns_and_withdraws_that() {
+fn a_member_signs_in_by_email_and_the_wiki_learns_what_she_has_seen() {
     let (federation, receiver) = start();
     let (operator, discovery) = (
         federation.operator(),
@@ -204,7 +204,7 @@ fn a_member_signs_in_by_email_sees_what_the_wiki_learns_and_withdraws_that() {
             .open("/desk/settings")
             .follow("Single sign-on")
     );
-    operator.cli("members enrol alpha carla --group wood --group operator");
+    operator.cli("members enrol alpha carla --groups wood,operator");
     operator.cli(r#"submit workshop.set '{"site_id": "alpha", "is_on": true}'"#);
     let training =
         operator.create(r#"submit training.set '{"site_id": "alpha", "name": "Laser, 60 W"}'"#);
@@ -247,6 +247,19 @@ fn a_member_signs_in_by_email_sees_what_the_wiki_learns_and_withdraws_that() {
         operator.browser().open(&app.page())
     );
 
+    let mut alice = federation.user("alice").browser();
+    snapshot!("sso_not_chosen", alice.open(&app.request(&[])));
+    let answer = query(&alice.submit("Back to Wiki", &[]).link("Continue to"));
+    assert_eq!(answer["error"], "access_denied");
+    assert_eq!(alice.open(&app.page()).response().status, 403);
+}
+
+#[test]
+fn a_member_is_asked_once_and_again_after_she_has_withdrawn_her_consent() {
+    let (federation, receiver) = start();
+    let app = App::add(&federation, &receiver, &[]);
+    let (mut phone, tokens) = app.with_carla(&federation);
+    let identity = claims(text(&tokens, "id_token"));
     let answer = app.answer(&phone, &[("scope", "openid")]);
     assert_eq!(
         (&*answer["state"], &*answer["iss"]),
@@ -273,14 +286,6 @@ fn a_member_signs_in_by_email_sees_what_the_wiki_learns_and_withdraws_that() {
         app.answer(&phone, &[("prompt", "none")])["error"],
         "consent_required"
     );
-
-    let mut alice = federation.user("alice").browser();
-    snapshot!("sso_not_chosen", alice.open(&app.request(&[])));
-    assert_eq!(
-        query(&alice.submit("Back to Wiki", &[]).link("Continue to"))["error"],
-        "access_denied"
-    );
-    assert_eq!(alice.open(&app.page()).response().status, 403);
 }
 
 #[test]

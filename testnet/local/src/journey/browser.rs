@@ -385,6 +385,12 @@ impl Browser<'_> {
         address.await?.context("there is no link")
     }
 
+    /// What a field holds.
+    pub(super) async fn value(&self, css: &str) -> Result<String> {
+        let value = self.with_element(css, async |it| Ok(it.prop("value").await?));
+        value.await?.context("it is no field")
+    }
+
     pub(super) async fn address(&self) -> Result<String> {
         Ok(self.client.current_url().await?.to_string())
     }

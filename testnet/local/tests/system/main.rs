@@ -33,6 +33,7 @@ mod payments;
 mod payout;
 mod plugs;
 mod privacy;
+mod relying_parties;
 mod replay;
 mod rest;
 mod service_manager;

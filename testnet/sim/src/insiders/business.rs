@@ -82,6 +82,11 @@ impl World {
         rows.into_iter().flat_map(|(_, value)| M::decode(&*value))
     }
 
+    fn email_digest(&self) -> Option<String> {
+        let person = query::person(&self.federation.state, &"a-kim".into());
+        address_digest(&"a-euro".into(), &person).map(|it| it.to_lower_hex_string())
+    }
+
     /// Replaces each `<word>` by its value.
     fn expand(&self, json: &str, last: &str) -> Result<String> {
         let Some((start, rest)) = json.split_once('<') else {
@@ -119,10 +124,7 @@ impl World {
             "digest" => json!(self.proposed_digest()),
             "sale-invoice" => json!(bolt11(&Hrp::parse("lnbcrt15u")?, &cast::key("a-link"))),
             "address" => json!(ADDRESS),
-            "email-digest" => {
-                let person = query::person(&self.federation.state, &"a-kim".into());
-                json!(address_digest(&"a-euro".into(), &person).map(|it| it.to_lower_hex_string()))
-            }
+            "email-digest" => json!(self.email_digest()),
             "wrap" => wrap(HOSTILE_SEAT),
             "passkey" => json!(passkey::PUBLIC),
             "script" => json!(wat::parse_str(SCRIPT)?.to_lower_hex_string()),

@@ -110,6 +110,16 @@ pub(crate) const STRIPE: Fetched = Fetched {
     stamp: 1,
 };
 
+/// Reads the calendar feeds.
+pub(crate) const ICALENDAR: Fetched = Fetched {
+    name: "icalendar",
+    what: "an independent reader of calendars",
+    packages: &["icalendar==7.3.3"],
+    imports: "icalendar",
+    program: "bin/python",
+    stamp: 1,
+};
+
 /// What reads our own scripts; pinned, so that a new version's rules fail no
 /// change that has nothing to do with them.
 pub(crate) const READERS: Fetched = Fetched {

@@ -14,7 +14,7 @@ type Install = fn(&Project) -> Result<PathBuf>;
 
 /// For each program: a word in the names of the tests that need it, the environment variable that
 /// tells a test where it is, and how it is fetched.
-const PEERS: [(&str, &str, Install); 16] = [
+const PEERS: [(&str, &str, Install); 18] = [
     ("bitcoind", "DCTRL_BITCOIND", |it| {
         Ok(setup::bitcoind::install(it)?.bin)
     }),
@@ -38,6 +38,14 @@ const PEERS: [(&str, &str, Install); 16] = [
     ),
     ("docker", "DCTRL_DOCKER", setup::sandbox::engine),
     ("mosquitto", "DCTRL_MOSQUITTO", setup::mosquitto::install),
+    ("icalendar", "DCTRL_ICALENDAR", |it| {
+        python::ICALENDAR.install(it)
+    }),
+    (
+        "openid_client",
+        "DCTRL_OPENID_CLIENT",
+        setup::relying_parties::openid_client,
+    ),
     ("pcscd", "DCTRL_PCSCD", setup::pcscd::install),
     ("qemu", "DCTRL_MICROVM", setup::sandbox::machine),
     ("postgres", "DCTRL_POSTGRES", setup::postgres::install),

@@ -206,6 +206,7 @@ pub(crate) const JOURNEYS: &[&str] = &[
     "second-year",
     "setup",
     "sign-in",
+    "single-sign-on",
     "split",
     "tour",
     "treasurer",

@@ -5,7 +5,9 @@ use super::*;
 mod complete;
 
 /// Messages whose ids are put together at run time.
-const SETS: [&str; 22] = [
+const SETS: [&str; 24] = [
+    "chat-notice-",
+    "sso-scope-",
     "member-event-",
     "one-server-",
     "book-account-",
