@@ -23,7 +23,7 @@ pub use crate::club::reports::{opening::prepare_reports, report};
 pub use crate::club::space::public_space;
 pub use crate::club::treasury::query::{books as club_books, donations};
 pub use crate::club::workshop::query::*;
-pub use crate::community::calendars::{Calendar, calendar};
+pub use crate::community::calendars::{Calendar, calendar, own_calendars_club};
 pub use crate::community::equipment::query::*;
 pub use crate::community::messages::query::*;
 pub use crate::community::presence::present;

@@ -64,11 +64,11 @@ impl Service {
         .await
     }
 
-    /// The club or site that keeps a member's details.
+    /// The club at which a member has the feed of their own bookings and tasks.
     ///
     /// # Errors
     /// If the store cannot be read.
-    pub async fn club_of(&self, id: MemberId) -> Result<SiteId, Refusal> {
-        (self.read_state(move |state| Ok(query::site_keeping(state, &id)))).await
+    pub async fn own_calendars_club(&self, id: MemberId) -> Result<SiteId, Refusal> {
+        (self.read_state(move |state| Ok(query::own_calendars_club(state, &id)))).await
     }
 }

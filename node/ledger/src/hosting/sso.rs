@@ -39,7 +39,10 @@ pub(crate) static FEATURE: Feature = Feature {
             topic: "sso-app",
             audience: Audience::Member(readers),
             table: APPS,
-            record: |_, key, value| Some(app_record(tables::decode(key, value))),
+            record: |_, key, value| {
+                let app: SsoApp = tables::decode(key, value);
+                (!app.removed).then(|| app_record(app))
+            },
             search: None,
             data_copy: DataCopy::IfNamed,
         },

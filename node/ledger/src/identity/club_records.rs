@@ -83,6 +83,16 @@ pub(crate) fn site_of(state: &dyn StateRead, member_id: &MemberId) -> SiteId {
     membership.map_or_else(|| people::home(state, member_id), |one| one.site_id)
 }
 
+/// Whether no other site keeps a member's details. Those of a founding operator may have none.
+pub(crate) fn is_kept_by_no_other(
+    state: &dyn StateRead,
+    member_id: &MemberId,
+    site_id: &SiteId,
+) -> bool {
+    let keeping = site_of(state, member_id);
+    keeping.is_empty() || keeping == *site_id
+}
+
 /// Refuses to change a membership that a decision has ended.
 pub(crate) fn require_unreleased(membership: &Membership) -> Result<(), Refusal> {
     ensure(!membership.released, || {

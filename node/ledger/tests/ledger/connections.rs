@@ -27,6 +27,16 @@ fn sign_in_phone(all: &mut Federation, signer: u8) {
     all.does(signer, "key.issue", link);
 }
 
+/// Erases Bob, who has left without paying his invoice.
+fn erase_bob(all: &mut Federation) {
+    all.does(
+        OPERATOR,
+        "dues.decide",
+        json!({"invoice_id": "bob.0001", "waive": true}),
+    );
+    all.does(BOB, "person.erase", json!({"member_id": "bob"}));
+}
+
 inventory::submit!(crate::released::growth::Samples(|| {
     let mut it = sso::Wiki::at(club());
     assert_eq!(it.open(BOB, 1), "");

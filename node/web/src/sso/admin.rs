@@ -3,7 +3,7 @@
 use axum::{extract::Path, response::Response};
 use dctrl_proto::{
     protocol_version::Change,
-    site::{Permission, is_admin_role},
+    site::Permission,
     sso::{SCOPES, secret_digest},
     v1::{Refusal, SsoApp, SsoAppSet, SsoSettings, Training},
 };
@@ -57,7 +57,6 @@ async fn provider(admin: &Admin) -> Result<Result<&Provider, Markup>, Refusal> {
 async fn apps(admin: &Admin) -> Result<Vec<SsoApp>, Refusal> {
     let ids = [format!("{}/", admin.site_id)].into();
     let mut all = admin.records_by_id("sso-app", ids).await?.sso_apps;
-    all.retain(|it| !it.removed);
     all.sort_by_cached_key(|it| dctrl_ui::table::sort_key(it.name()));
     Ok(all)
 }
@@ -85,7 +84,9 @@ impl Audience {
         let roles = ROLES.map(|role| (role.to_owned(), text::name_of("role", role)));
         let mut groups = self.people.groups();
         groups.extend(&it.groups);
-        let groups = groups.into_iter().filter(|it| !is_admin_role(it));
+        let groups = groups
+            .into_iter()
+            .filter(|it| !ROLES.contains(&it.as_str()));
         roles
             .into_iter()
             .chain(groups.map(|it| (it.clone(), it.clone())))

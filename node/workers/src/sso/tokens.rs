@@ -130,7 +130,7 @@ fn credentials<'h>(header: &'h str, scheme: &str) -> Option<&'h str> {
 }
 
 impl Provider {
-    /// The application that has sent its id and its secret. Neither has characters that need encoding.
+    /// The application that has sent its id and its secret.
     fn authenticate(
         &self,
         site_id: &SiteId,
@@ -140,7 +140,13 @@ impl Provider {
         let basic = credentials(header, "Basic").and_then(|it| STANDARD.decode(it).ok());
         let basic = String::from_utf8(basic.unwrap_or_default()).unwrap_or_default();
         let posted = (given.get("client_id")?, given.get("client_secret")?);
-        let (id, secret) = basic.split_once(':').unwrap_or(posted);
+        // RFC 6749 has both encoded as in a form, and some libraries even encode a hyphen.
+        let basic = basic
+            .split_once(':')
+            .map(|(id, secret)| format!("{id}={secret}"))
+            .unwrap_or_default();
+        let basic = form_urlencoded::parse(basic.as_bytes()).next();
+        let (id, secret) = basic.as_ref().map_or(posted, |(id, secret)| (id, secret));
         // Some libraries send both, which does no harm as long as they agree.
         let agrees = ["", id].contains(&posted.0) && ["", secret].contains(&posted.1);
         let is_own = |app: &SsoApp| agrees && app.secret_digest == secret_digest(secret);

@@ -193,7 +193,9 @@ fn is_on_disk(folder: &std::path::Path, text: &str) -> bool {
 fn cause_events(federation: &Federation, tool_id: &str) {
     let (operator, alice) = (federation.operator(), federation.user("alice"));
     alice.cli(r#"submit message.post '{"site_id": "alpha", "text": "Private", "member_ids": ["operator"]}'"#);
-    alice.cli(r#"submit message.post '{"site_id": "alpha", "text": "Private", "group": "staff"}'"#);
+    operator.cli(
+        r#"submit message.post '{"site_id": "alpha", "text": "Private", "group": "operator"}'"#,
+    );
     alice.cli("messages post alpha '@everyone *pizza*'");
     for (user, list, title) in [
         (&alice, json!({"name": "Mine"}), "Private"),

@@ -8,7 +8,8 @@ use axum::{Router, http::Uri};
 use dctrl_auth::{Identity, token};
 use dctrl_host::{clock, settings::read_genesis};
 use dctrl_proto::{genesis::cluster_id, sso::secret_digest};
-use dctrl_testnet::{Options, Server, now_ms, until, web};
+use dctrl_testnet::server::Server;
+use dctrl_testnet::{Options, now_ms, until, web};
 use serde_json::{Value, json};
 use tokio::{io::AsyncWriteExt, net::TcpListener, process::Command};
 

@@ -39,7 +39,7 @@ impl SsoAccess {
 /// A role at the club is not enough, because the details of another club's member are that club's.
 fn is_member(state: &dyn StateRead, site_id: &SiteId, id: &MemberId) -> bool {
     let membership = club_records::membership(state, id);
-    club_records::site_of(state, id) == *site_id
+    club_records::is_kept_by_no_other(state, id, site_id)
         && rights::belongs(state, id, site_id)
         && !membership.is_ok_and(|it| {
             let is_out = !it.standing().runs() || it.standing() == Standing::Suspended;
@@ -114,7 +114,7 @@ pub(super) fn of_session(
         },
     )?;
     if !reader::holds_office(state, &member, key) {
-        (access.groups).retain(|it| !is_admin_role(it));
+        (access.groups).retain(|it| !(groups::is_role(it) && is_admin_role(it)));
     }
     ensure(access.is_chosen(&app.settings(), id), || {
         let message = "This application is for your admin role, which this device cannot use. \

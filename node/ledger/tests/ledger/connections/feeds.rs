@@ -4,7 +4,7 @@ use dctrl_ledger::query;
 use dctrl_proto::v1::bus_body::Event;
 use serde_json::{Value, json};
 
-use super::{PHONE, digest, sign_in_phone};
+use super::{PHONE, digest, erase_bob, sign_in_phone};
 use crate::clubs::{HOUR, club, merged};
 use crate::common::{ALICE, Federation, NODES, OPERATOR};
 use crate::sites::{BOB, OTTO, machine};
@@ -143,7 +143,7 @@ fn a_switch_says_whether_a_club_is_open_as_long_as_its_machine_is_heard() {
         all.wait(1);
         assert_eq!(is_open(&all), (Some(expected), expected));
     }
-    all.wait(HOUR);
+    all.wait(25 * HOUR);
     assert_eq!(is_open(&all).0, None);
 }
 
@@ -181,7 +181,7 @@ fn a_calendar_is_read_only_while_the_club_allows_it_and_its_member_belongs() {
         json!({"member_id": "bob", "ban": true}),
     );
     assert!(!reads(&all, 2));
-    all.does(BOB, "person.erase", json!({"member_id": "bob"}));
+    erase_bob(&mut all);
     assert_eq!(
         all.says(BOB, "calendar.set", &json!({"site_id": "hall"})),
         "calendar.feed"

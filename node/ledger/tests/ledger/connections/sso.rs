@@ -5,7 +5,7 @@ use dctrl_proto::sso::address_digest;
 use dctrl_proto::v1::{SsoApp, SsoConsent, SsoSession};
 use serde_json::{Value, json};
 
-use super::{PHONE, digest, public, sign_in_phone};
+use super::{PHONE, digest, erase_bob, public, sign_in_phone};
 use crate::clubs::{club, club_with, merged, rules, sealed};
 use crate::common::{ALICE, Federation, Key, NODES, OPERATOR};
 use crate::sites::{BOB, OTTO, grant};
@@ -193,8 +193,7 @@ fn whoever_is_banned_suspended_erased_or_withdraws_is_logged_out_and_gets_no_tok
         if action == "membership.end" {
             grant(&mut it.all, OPERATOR, "hall", "bob", &["member"]);
             assert_eq!(it.access("bob", BOB), "sso.member");
-            it.all
-                .does(BOB, "person.erase", json!({"member_id": "bob"}));
+            erase_bob(&mut it.all);
             assert!(it.consent().unwrap().is_withdrawn());
         }
         it.all.does(NODES[1], "sso.end", it.end(&["s1"], true));
@@ -293,10 +292,16 @@ fn an_email_link_brings_no_admin_role_and_a_device_from_staff_gets_nowhere() {
 
     let mut it = Wiki::at(club());
     grant(&mut it.all, OPERATOR, "hall", "bob", &["treasurer"]);
+    let terms = json!({"plan_id": "year", "groups": ["wood"]});
+    it.all.does(
+        OPERATOR,
+        "membership.set",
+        json!({"member_id": "bob", "site_id": "hall", "terms": terms}),
+    );
     sign_in_phone(&mut it.all, NODES[0]);
     assert_eq!(
         [BOB, PHONE].map(|key| it.access("bob", key)),
-        ["member treasurer", "member"]
+        ["member treasurer wood", "member wood"]
     );
     it.change(json!({"groups": ["treasurer"]}));
     assert_eq!([it.open(BOB, 1), it.open(PHONE, 2)], ["", "sso.admin_role"]);
