@@ -155,7 +155,7 @@ impl Provider {
     #[must_use]
     pub fn consents_of(&self, id: &MemberId) -> Vec<(SsoApp, SsoConsent)> {
         self.read(|state| {
-            let apps = query::sso_apps(state, &query::site_keeping(state, id)).into_iter();
+            let apps = query::sso_apps(state, &query::member_club(state, id)).into_iter();
             let with_consent = |app: SsoApp| {
                 let consent = query::sso_consent(state, &app, id)?;
                 (!app.removed && !consent.is_withdrawn()).then_some((app, consent))

@@ -64,11 +64,11 @@ impl Service {
         .await
     }
 
-    /// The club at which a member has the feed of their own bookings and tasks.
+    /// A member's own club.
     ///
     /// # Errors
     /// If the store cannot be read.
-    pub async fn own_calendars_club(&self, id: MemberId) -> Result<SiteId, Refusal> {
-        (self.read_state(move |state| Ok(query::own_calendars_club(state, &id)))).await
+    pub async fn club_of(&self, id: MemberId) -> Result<SiteId, Refusal> {
+        (self.read_state(move |state| Ok(query::member_club(state, &id)))).await
     }
 }

@@ -26,7 +26,7 @@ use crate::core::scope::{Scope, View};
 use crate::core::{ids, recovery, tables};
 use crate::identity::club_records;
 use crate::identity::members::limits;
-use crate::identity::sites::{people, rights};
+use crate::identity::sites::rights;
 
 /// By member, club and tool.
 pub(crate) const FEEDS: &[u8] = b"calendar-feed/";
@@ -98,7 +98,7 @@ fn require_readable(state: &dyn StateRead, feed: &CalendarFeed) -> Result<Option
     let (site_id, id): (&SiteId, &MemberId) = (&feed.site_id, &feed.member_id);
     let tool = workshop::visible_tool(state, site_id, &feed.tool_id, id);
     let is_own = feed.tool_id.is_empty()
-        && club_records::is_kept_by_no_other(state, id, site_id)
+        && club_records::member_club(state, id) == *site_id
         && rights::belongs(state, id, site_id);
     ensure(is_own || tool.is_some(), || {
         not_found("calendar.feed", "You have no such calendar.")
@@ -111,17 +111,6 @@ fn require_readable(state: &dyn StateRead, feed: &CalendarFeed) -> Result<Option
         )
     })?;
     Ok(tool)
-}
-
-/// The club whose switch decides whether a member can have a feed of their own bookings and tasks.
-#[must_use]
-pub fn own_calendars_club(state: &dyn StateRead, id: &MemberId) -> SiteId {
-    let mut sites = people::of(state, id).into_iter().map(|it| it.site_id);
-    let has_calendars =
-        |it: &SiteId| club_records::find(state, it).is_some_and(|it| it.has_calendars);
-    let own =
-        sites.find(|it| club_records::is_kept_by_no_other(state, id, it) && has_calendars(it));
-    own.unwrap_or_else(|| club_records::site_of(state, id))
 }
 
 /// What a feed shows.

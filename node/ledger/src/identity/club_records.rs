@@ -83,14 +83,19 @@ pub(crate) fn site_of(state: &dyn StateRead, member_id: &MemberId) -> SiteId {
     membership.map_or_else(|| people::home(state, member_id), |one| one.site_id)
 }
 
-/// Whether no other site keeps a member's details. Those of a founding operator may have none.
-pub(crate) fn is_kept_by_no_other(
-    state: &dyn StateRead,
-    member_id: &MemberId,
-    site_id: &SiteId,
-) -> bool {
+/// The same, or else the first club at which a member has a role. A club's founder has no home.
+#[must_use]
+pub fn member_club(state: &dyn StateRead, member_id: &MemberId) -> SiteId {
     let keeping = site_of(state, member_id);
-    keeping.is_empty() || keeping == *site_id
+    if !keeping.is_empty() {
+        return keeping;
+    }
+    let mut sites = people::of(state, member_id)
+        .into_iter()
+        .map(|it| it.site_id);
+    sites
+        .find(|it| find(state, it).is_some())
+        .unwrap_or_default()
 }
 
 /// Refuses to change a membership that a decision has ended.

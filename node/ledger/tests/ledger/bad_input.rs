@@ -71,7 +71,9 @@ fn an_unknown_name_is_quoted_and_answered_with_an_action_of_the_same_version() {
             .filter(|name| dctrl_proto::action::known(name, version).is_none())
             .map(named)
             .collect();
-        for refusal in refusals(&mut federation, &actions) {
+        // One block would be more than a signer's share.
+        let blocks = actions.chunks(1000);
+        for refusal in blocks.flat_map(|it| refusals(&mut federation, it)) {
             assert_eq!(refusal.rule, "action.name");
             let nearest = refusal.message.rsplit('"').nth(1).unwrap();
             assert!(!later.iter().any(|name| name == nearest), "{refusal}");

@@ -35,6 +35,7 @@ fn erase_bob(all: &mut Federation) {
         json!({"invoice_id": "bob.0001", "waive": true}),
     );
     all.does(BOB, "person.erase", json!({"member_id": "bob"}));
+    all.wait(1);
 }
 
 inventory::submit!(crate::released::growth::Samples(|| {

@@ -136,11 +136,7 @@ async fn switched_on(
 async fn rows(user: &CurrentUser) -> Result<Vec<Row>, Refusal> {
     let mut tools: Vec<Tool> = crate::workshop::all(user).await?;
     tools.sort_by_cached_key(|it| sort_key(it.name()));
-    let own = user
-        .site()
-        .service
-        .own_calendars_club(user.member.id.clone())
-        .await?;
+    let own = user.site().service.club_of(user.member.id.clone()).await?;
     let mut all = vec![(own, String::new(), t!("calendars-own"))];
     all.extend(
         tools

@@ -107,7 +107,7 @@ impl Stored {
     fn of(state: &dyn StateRead, id: &MemberId) -> Self {
         Self {
             person: query::person(state, id),
-            site_id: query::site_keeping(state, id),
+            site_id: query::member_club(state, id),
             is_confirmed: query::is_address_confirmed(state, id),
         }
     }
@@ -130,10 +130,10 @@ impl Provider {
         Ok((name, email))
     }
 
-    /// The club that keeps a member's details.
+    /// A member's own club.
     #[must_use]
     pub fn club_of(&self, id: &MemberId) -> SiteId {
-        self.read(|state| query::site_keeping(state, id))
+        self.read(|state| query::member_club(state, id))
     }
 
     /// Whether a member has confirmed their present email address.

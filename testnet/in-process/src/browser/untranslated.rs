@@ -10,7 +10,7 @@ use super::dom::{Child, Element};
 
 /// The names in the federation that `dctrl testnet init` makes, and words that every language has.
 const KNOWN: &str = "testnet alpha bravo charlie delta operator alice copayer club mate soldering kit \
-    cookies simulated example org http https dctrl eur utc";
+    cookies simulated example org http https dctrl eur utc matrix discord slack";
 const ATTRIBUTES: [&str; 5] = ["alt", "aria-label", "data-label", "placeholder", "title"];
 
 thread_local! {

@@ -97,7 +97,7 @@ fn every_page_has_a_snapshot() {
     }
 
     // A page's snapshot begins with its status and path.
-    let snapshots = read_all(&here.join("tests/in_process/snapshots"), "snap");
+    let snapshots = read_all(&here.join("tests/in_process"), "snap");
     let lines = snapshots.iter().flat_map(|(_, text)| text.lines());
     let paths = lines.filter_map(|line| line.strip_prefix("200 ")?.split('?').next());
     // `/me/contracts/new` does not count for `/me/contracts/{id}`.

@@ -56,9 +56,9 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     story.step("Carla is banned, and the wiki logs her out at once");
     federation.cli().line("members end carla --ban").await?;
     carla
-        .open_until(&page, "Only the club's current members")
+        .open_until(&page, "Sign in to continue to Wiki")
         .await?;
-    carla.check_page("sso-banned").await?;
+    carla.check_page("sso-sign-in").await?;
     carla.close().await?;
 
     story.step("The board makes a read-only key for a script, and looks at the other connections");

@@ -39,7 +39,7 @@ impl SsoAccess {
 /// A role at the club is not enough, because the details of another club's member are that club's.
 fn is_member(state: &dyn StateRead, site_id: &SiteId, id: &MemberId) -> bool {
     let membership = club_records::membership(state, id);
-    club_records::is_kept_by_no_other(state, id, site_id)
+    club_records::member_club(state, id) == *site_id
         && rights::belongs(state, id, site_id)
         && !membership.is_ok_and(|it| {
             let is_out = !it.standing().runs() || it.standing() == Standing::Suspended;
@@ -103,7 +103,7 @@ pub(super) fn of_session(
         let message = "This device is signed out or frozen, so it cannot sign in to applications.";
         unauth("sso.device", message)
     })?;
-    // Anybody at the front desk could otherwise read a member's files at the application.
+    // Any of the staff could otherwise read a member's files at the application.
     let mut keys = member.keys.iter();
     ensure(
         !keys.any(|it| it.key == *key && it.origin() == KeyOrigin::Staff),

@@ -54,17 +54,13 @@ pub fn sso_consents(state: &dyn StateRead, app: &SsoApp) -> Vec<SsoConsent> {
     tables::rows(state, &consent_key(&app.site_id, &app.id, &MemberId::NONE)).collect()
 }
 
-/// The club or site that keeps a member's personal details.
-#[must_use]
-pub fn site_keeping(state: &dyn StateRead, id: &MemberId) -> SiteId {
-    club_records::site_of(state, id)
-}
-
 /// Whether a member has confirmed their present email address to their present club.
 #[must_use]
 pub fn is_address_confirmed(state: &dyn StateRead, id: &MemberId) -> bool {
-    address_digest(&site_keeping(state, id), &persons::person(state, id))
-        == Some(members::sign_in_state(state, id).confirmed_address)
+    address_digest(
+        &club_records::member_club(state, id),
+        &persons::person(state, id),
+    ) == Some(members::sign_in_state(state, id).confirmed_address)
 }
 
 /// Logouts that an application has yet to be sent.

@@ -170,7 +170,7 @@ impl Action for SsoConfirm {
     }
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<(), Refusal> {
-        let site_id = club_records::site_of(view.state, &self.member_id);
+        let site_id = club_records::member_club(view.state, &self.member_id);
         require_provider(view, caller, &site_id)?;
         let present = address_digest(&site_id, &persons::person(view.state, &self.member_id));
         ensure(present.as_ref() == Some(&self.address_digest), || {

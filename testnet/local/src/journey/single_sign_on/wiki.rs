@@ -10,7 +10,24 @@ const MODULES: &str = "mpm_event authn_core authz_core authz_user include auth_o
 const PAGE: &str = r#"<!doctype html><title>Wiki</title>
 <p>Welcome to the wiki, <!--#echo var="OIDC_CLAIM_name" -->
 <p id="claims"><!--#echo var="OIDC_CLAIM_email" --> <!--#echo var="OIDC_CLAIM_groups" -->
-<p><a href="/callback?logout=/bye">Log out</a>"#;
+<p><a href="/callback?logout=GOODBYE">Log out</a>"#;
+
+const SETTINGS: &str = "OIDCCryptoPassphrase journey
+OIDCCookieSameSite On
+OIDCSessionInactivityTimeout 3600
+<Location />
+    ForceType text/html
+    Options +Includes
+    SetOutputFilter INCLUDES
+</Location>
+<Location /callback>
+    AuthType openid-connect
+    Require valid-user
+</Location>
+<Location /page>
+    AuthType openid-connect
+    Require claim groups:member
+</Location>";
 
 /// What the board copies from the club's page.
 pub(super) struct Client {
@@ -37,7 +54,10 @@ impl Wiki {
         let (root, settings) = (folder.path(), folder.path().join("apache.conf"));
         // Apache does not stay root.
         fs::set_permissions(root, fs::Permissions::from_mode(0o1777))?;
-        fs::write(root.join("page"), PAGE)?;
+        fs::write(
+            root.join("page"),
+            PAGE.replace("GOODBYE", &Self::url(port, "bye")),
+        )?;
         fs::write(
             root.join("bye"),
             "<!doctype html><title>Wiki</title><p>Goodbye",
@@ -68,18 +88,7 @@ impl Wiki {
             OIDCScope {scopes:?}
             OIDCPKCEMethod S256
             OIDCRedirectURI {callback}
-            OIDCCryptoPassphrase journey
-            OIDCCookieSameSite On
-            OIDCSessionInactivityTimeout 3600
-            <Location />
-                ForceType text/html
-                Options +Includes
-                SetOutputFilter INCLUDES
-            </Location>
-            <LocationMatch ^/(page|callback)>
-                AuthType openid-connect
-                Require claim groups:member
-            </LocationMatch>"
+            {SETTINGS}"
         );
         fs::write(&settings, text)?;
         let mut apache = Command::new("/usr/sbin/apache2");
