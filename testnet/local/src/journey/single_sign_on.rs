@@ -176,7 +176,7 @@ async fn read_with_key(board: &Browser<'_>, home: &str) -> Result<usize> {
     let bearer = format!("Bearer {}", board.value("#token").await?);
     let url = format!("{home}api/v1/clubs/alpha/memberships");
     let list = web::ask("GET", &url, &[("authorization", &bearer)], "")?.body;
-    Ok(list["members"]
+    Ok(list["views"]
         .as_array()
         .context("no list of members")?
         .len())
