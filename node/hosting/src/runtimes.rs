@@ -7,8 +7,12 @@
 //! Deliberately absent: signatures, rights and releases, which are the ledger's; and any way to
 //! ask for a privilege, a mount or a device.
 
+// Some limits and checks serve only containers.
+#![cfg_attr(not(feature = "containers"), allow(dead_code))]
+
 mod addon;
 mod admission;
+#[cfg_attr(not(feature = "containers"), path = "runtimes/no_containers.rs")]
 mod container;
 mod image;
 mod limits;

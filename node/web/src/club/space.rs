@@ -101,7 +101,11 @@ async fn status(user: &CurrentUser, it: &PublicSpace, then: &str) -> Result<Mark
     let (site_id, until_ms) = (&it.space.site_id, it.space.announced_until_ms);
     let is_announced = until_ms > now_ms();
     let is_for_members = it.space.settings.iter().any(|it| it.members_announce);
-    let (open, close) = (t!("space-announce"), t!("space-take-back"));
+    let open = match is_announced {
+        true => t!("space-change"),
+        false => t!("space-announce"),
+    };
+    let close = t!("space-take-back");
     let announce = Form::new::<SpaceAnnounce>(then, json!({"site_id": site_id}))
         .fields(&[""], &Choices::default());
     let take_back = Form::new::<SpaceAnnounce>(then, json!({"site_id": site_id, "hours": 0}));

@@ -102,6 +102,8 @@ async fn create(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
     let content = html! {
         p { (t!("api-keys-shown-once")) }
         label { (t!("api-keys-token")) input id="token" readonly value=(secrets.token); }
+        label { (t!("api-keys-address")) input id="api-address" readonly value={(admin.origin.trim_end_matches('/')) "/api/v1"}; }
+        p { (t!("api-keys-how-to-use", site = admin.site_id)) }
         a class="act" download={(create.id) ".json"} href=(data_url("application/json", &file)) { (t!("api-keys-download")) }
     };
     let mut plan = Plan::of(&create);

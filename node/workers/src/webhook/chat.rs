@@ -195,6 +195,9 @@ impl Chats {
         if !self.http.send {
             return Err(invalid(t!("chat-node-sends-nothing")));
         }
+        if !self.http.may_go(address.url.expose()) {
+            return Err(invalid(t!("chat-address-blocked")));
+        }
         let (secret_id, value) = (
             hex::encode(dctrl_auth::random::<8>()),
             json!(address).to_string(),

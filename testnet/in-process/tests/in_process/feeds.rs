@@ -305,7 +305,7 @@ fn a_notice_waits_for_a_chat_that_is_down_and_matrix_gets_it_under_its_own_id() 
     ];
     admin
         .submit_near("Add Slack", "Connect", &elsewhere)
-        .assert_shows("webhooks.private");
+        .assert_shows("ask whoever runs the server");
     admin.submit("Connect", &fields("!room:example.org"));
     let first = receiver.take();
     assert!(

@@ -174,7 +174,8 @@ async fn read_with_key(board: &Browser<'_>, home: &str) -> Result<usize> {
         .dialog("Create an API key", &fields, "Create an API key")
         .await?;
     let bearer = format!("Bearer {}", board.value("#token").await?);
-    let url = format!("{home}api/v1/clubs/alpha/memberships");
+    let url = board.value("#api-address").await? + "/clubs/alpha/memberships";
+    board.check_page("sso-api-key").await?;
     let list = web::ask("GET", &url, &[("authorization", &bearer)], "")?.body;
     Ok(list["views"]
         .as_array()

@@ -37,6 +37,7 @@ chat-token-wrong = Füge nur das Zugriffstoken ein, ohne Leerzeichen.
 chat-token-refused = Der Homeserver nimmt dieses Zugriffstoken nicht an. Es endet, wenn sich sein Konto abmeldet.
 chat-not-in-room = Das Konto darf nicht in diesen Raum schreiben. Lass es dem Raum zuerst beitreten.
 chat-refused = Der Chat hat die Meldung mit dem Status { $code } abgelehnt. Prüfe, ob die Adresse vollständig ist und zu diesem Dienst gehört.
+chat-address-blocked = Meldungen gehen nur an öffentliche Adressen, die mit https:// beginnen. Für einen Chat in eurem eigenen Netz muss, wer den Server betreibt, dessen Host und Port in die Einstellung webhooks.private eintragen.
 chat-unreachable = Die Meldung konnte nicht gesendet werden: { $why }.
 chat-node-sends-nothing = Die Einstellungen dieses Knotens verbieten ihm, Webhooks zu senden, und damit auch Chat-Meldungen.
 webhook-custodians = den Datenverwahrern des Vereins

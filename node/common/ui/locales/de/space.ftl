@@ -11,6 +11,7 @@ space-unknown = Unbekannt
 space-switch-silent = Der Schalter meldet sich nicht, also weiß niemand, ob der Verein offen ist.
 space-announce = Bekannt geben, dass offen ist
 space-take-back = Bekanntgabe beenden
+space-change = Bekanntgabe ändern
 space-announced-until = Er ist bis { $time } als offen bekannt gegeben.
 space-for-programs = Für Websites und Apps
 space-address = SpaceAPI-Adresse

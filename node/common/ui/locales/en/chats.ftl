@@ -37,6 +37,7 @@ chat-token-wrong = Paste the access token alone, without spaces.
 chat-token-refused = The homeserver does not accept this access token. It ends when its account logs out.
 chat-not-in-room = The account may not write to this room. Let it join the room first.
 chat-refused = The chat has refused the notice with the status { $code }. Check that the address is complete, and that it is for this service.
+chat-address-blocked = Notices go only to public addresses that begin with https://. For a chat in your own network, ask whoever runs the server to add its host and port to the setting webhooks.private.
 chat-unreachable = The notice could not be posted: { $why }.
 chat-node-sends-nothing = This node’s settings forbid it to send webhooks, and so chat notices too.
 webhook-custodians = the club’s data custodians

@@ -11,6 +11,7 @@ space-unknown = Unknown
 space-switch-silent = The switch does not report, so nobody knows whether the club is open.
 space-announce = Announce that we are open
 space-take-back = End the announcement
+space-change = Change the announcement
 space-announced-until = It is announced as open until { $time }.
 space-for-programs = For websites and apps
 space-address = SpaceAPI address
