@@ -44,17 +44,18 @@ impl Service {
         .await
     }
 
-    /// The calendar whose address has a token with this digest, and its club's name and language.
+    /// A member's calendar whose token has this digest, and its club's name and language.
     ///
     /// # Errors
     /// If the store cannot be read.
     pub async fn calendar(
         &self,
+        id: MemberId,
         digest: Vec<u8>,
     ) -> Result<Option<(Calendar, String, String)>, Refusal> {
         let keyring = self.gateway.keyring();
         self.read_state(move |state| {
-            Ok(query::calendar(state, &digest).map(|mut it| {
+            Ok(query::calendar(state, &id, &digest).map(|mut it| {
                 Decryptor::new(state, keyring, Viewer::of_member(state, &it.feed.member_id))
                     .all(&mut it.tasks);
                 let club = query::club_facts(state, &it.feed.site_id);

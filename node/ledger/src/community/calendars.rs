@@ -16,7 +16,6 @@ use crate::community::tasks;
 use crate::core::audience::{Audience, Circle, Whose};
 use crate::core::caller::Caller;
 use crate::core::feature::Feature;
-use crate::core::index::{Derived, Index};
 use crate::core::keys::text;
 use crate::core::personal::PersonalTable;
 use crate::core::records::{DataCopy, RecordEvent, Source};
@@ -35,7 +34,6 @@ const FEEDS_MAX: usize = 50;
 pub(crate) static FEATURE: Feature = Feature {
     name: "calendars",
     tables: &[&[FEEDS]],
-    derived: &[Derived::Index(&BY_TOKEN)],
     actions: actions![CalendarAllow, CalendarSet],
     records: &[Source {
         number: 62,
@@ -63,17 +61,6 @@ pub(crate) static FEATURE: Feature = Feature {
         },
     }],
     ..Feature::NONE
-};
-
-/// By the token's digest, in hexadecimal.
-static BY_TOKEN: Index = Index {
-    name: "calendar-feeds-by-token",
-    table: FEEDS,
-    groups: |key, value| {
-        vec![hex::encode(
-            tables::decode::<CalendarFeed>(key, value).token_digest,
-        )]
-    },
 };
 
 fn record(it: CalendarFeed) -> RecordEvent {
@@ -126,10 +113,13 @@ pub struct Calendar {
     pub tasks: Vec<Promise>,
 }
 
-/// The calendar whose address has a token with this digest, while its member may read it.
+/// The calendar whose address has a token with this digest, while its member may read it. The
+/// address also names the member, so that nobody can take it by copying the digest.
 #[must_use]
-pub fn calendar(state: &dyn StateRead, token_digest: &[u8]) -> Option<Calendar> {
-    let feed: CalendarFeed = BY_TOKEN.rows(state, &hex::encode(token_digest)).pop()?;
+pub fn calendar(state: &dyn StateRead, id: &MemberId, token_digest: &[u8]) -> Option<Calendar> {
+    let own = text(FEEDS, &format!("{id}/"));
+    let feed =
+        tables::rows(state, &own).find(|it: &CalendarFeed| it.token_digest == token_digest)?;
     let tool = require_readable(state, &feed).ok()?;
     let (mut bookings, mut tasks) = (Vec::new(), Vec::new());
     if tool.is_none() {
@@ -200,7 +190,6 @@ impl Action for CalendarSet {
             denied("calendar.staff_device", message)
         })?;
         require_readable(state, &feed)?;
-        ids::require_free(!BY_TOKEN.has(state, &hex::encode(&self.token_digest)))?;
         let count = || (state.scan(&text(FEEDS, &format!("{id}/")), None, FEEDS_MAX)).len();
         ensure(before.is_some() || count() < FEEDS_MAX, || {
             exhausted(

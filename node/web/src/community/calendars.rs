@@ -42,7 +42,7 @@ use crate::{
 pub(crate) const PATH: &str = "/me/calendars";
 
 register! {
-    public("/calendars/{token}", get(feed));
+    public("/calendars/{member}/{token}", get(feed));
     member(PATH, get(page)).help("members/calendars").under(ACCOUNT);
     member("/me/do/calendar", composed(create));
     member("/desk/calendars", get(settings)).help("club/status").under("/desk/settings")
@@ -85,12 +85,15 @@ fn events(it: &Calendar, suffix: &str) -> Vec<Event> {
 
 async fn feed(
     State(app): State<Arc<AppState>>,
-    Path(token): Path<String>,
+    Path((member_id, token)): Path<(String, String)>,
 ) -> Result<Response, ErrorPage> {
     let found = app
         .site
         .service
-        .calendar(secret_digest(token.trim_end_matches(".ics")))
+        .calendar(
+            member_id.into(),
+            secret_digest(token.trim_end_matches(".ics")),
+        )
         .await?;
     let (it, club, language) = found.ok_or_else(|| not_found(t!("calendars-revoked")))?;
     let name = it
@@ -219,7 +222,12 @@ async fn section(user: &CurrentUser) -> Result<Markup, Refusal> {
 
 async fn create(user: CurrentUser, posted: PostedForm) -> Result<Plan, Refusal> {
     let token = Secret::fresh();
-    let url = format!("{}/calendars/{}.ics", user.origin, token.expose());
+    let url = format!(
+        "{}/calendars/{}/{}.ics",
+        user.origin,
+        user.member.id,
+        token.expose()
+    );
     let mut plan = Plan::of(&CalendarSet {
         site_id: posted.text("_site").into(),
         tool_id: posted.text("_tool").to_owned(),

@@ -15,7 +15,7 @@ const EXCEPTIONS: [&str; 27] = [
     // Not pages of their own.
     "/.well-known/lnurlp/{member}",
     "/m/{machine}/{slot}/lnurl",
-    "/calendars/{token}",
+    "/calendars/{member}/{token}",
     "/chain/find",
     "/desk/bitcoin/{payout}/psbt",
     "/desk/books/receipt/{day}/{id}",

@@ -317,7 +317,11 @@ print(json.dumps([[it['SUMMARY'], it.get('DESCRIPTION'), str(it.start), str(it.d
         submit(&stage, "calendar.set", feed).await?;
     }
     let read = async |token: &str| {
-        let feed = get(format!("{}calendars/{token}.ics", stage.pages_url(0))).await?;
+        let feed = get(format!(
+            "{}calendars/operator/{token}.ics",
+            stage.pages_url(0)
+        ))
+        .await?;
         json_of(
             Command::new(peer("DCTRL_ICALENDAR")?).args(["-c", READ]),
             feed.as_str().context("no text")?,

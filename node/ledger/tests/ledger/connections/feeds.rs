@@ -151,7 +151,8 @@ fn a_switch_says_whether_a_club_is_open_as_long_as_its_machine_is_heard() {
 fn a_calendar_is_read_only_while_the_club_allows_it_and_its_member_belongs() {
     let mut all = club();
     let feed = |byte| json!({"site_id": "hall", "token_digest": digest(byte)});
-    let reads = |all: &Federation, byte| query::calendar(&all.state, &[byte; 32]).is_some();
+    let reads =
+        |all: &Federation, byte| query::calendar(&all.state, &"bob".into(), &[byte; 32]).is_some();
     let allow = |all: &mut Federation, is_on| {
         all.does(
             OPERATOR,
@@ -168,8 +169,9 @@ fn a_calendar_is_read_only_while_the_club_allows_it_and_its_member_belongs() {
         all.says(PHONE, "calendar.set", &feed(1)),
         "calendar.staff_device"
     );
+    // Whoever copies the digest of an action on its way takes nothing from its member.
+    all.does(OPERATOR, "calendar.set", feed(1));
     all.does(BOB, "calendar.set", feed(1));
-    assert_eq!(all.says(OPERATOR, "calendar.set", &feed(1)), "id.taken");
     all.does(BOB, "calendar.set", feed(2));
     assert_eq!([1, 2].map(|byte| reads(&all, byte)), [false, true]);
     allow(&mut all, false);

@@ -27,9 +27,9 @@ const BOOKKEEPING: &str = "meta receipt request forgotten cursor index index-tot
 /// nobody, so only a change of a row that names the honest side alone is a fault.
 const QUEUES: [&str; 5] = ["-deadline", "-due", "-expiry", "-review", "-at"];
 
-/// Tables whose keys are a site or machine and then any name, which may happen to be an honest id.
-const FREELY_NAMED: &str =
-    "dues-transfer bank-booking book-line book-day book-attachment book-moved sale api-key";
+/// Tables whose keys are their owner and then any name, which may happen to be an honest id.
+const FREELY_NAMED: &str = "dues-transfer bank-booking book-line book-day book-attachment book-moved \
+    sale api-key calendar-feed";
 
 /// Tables whose rows say inside whom they concern. The checks of money watch a contract's shares.
 const NAMED_INSIDE: &str = "contract fob mail";
