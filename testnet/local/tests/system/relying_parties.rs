@@ -283,14 +283,15 @@ async fn openid_client_signs_in_and_out_before_and_after_a_takeover() -> Result<
     Ok(())
 }
 
-#[tokio::test]
-#[ignore = "starts processes; run by cargo xtask test"]
-async fn pythons_icalendar_reads_the_feeds() -> Result<()> {
-    const READ: &str = "import icalendar, json, sys
+const READ: &str = "import icalendar, json, sys
 calendar = icalendar.Calendar.from_ical(sys.stdin.buffer.read())
 assert not any(part.errors for part in calendar.walk())
 events = calendar.walk('VEVENT')
 print(json.dumps([[it['SUMMARY'], it.get('DESCRIPTION'), str(it.start), str(it.duration)] for it in events]))";
+
+#[tokio::test]
+#[ignore = "starts processes; run by cargo xtask test"]
+async fn pythons_icalendar_reads_the_feeds() -> Result<()> {
     let mut stage = Stage::init(Options {
         nodes: 1,
         has_bitcoin: false,
