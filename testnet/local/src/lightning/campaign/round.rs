@@ -98,8 +98,11 @@ impl Campaign<'_> {
         }
         for bill in bills {
             sleep(Duration::from_millis(self.random.below(SPREAD_MS))).await;
-            self.lightning.wallet.send(&bill.invoice).await?;
-            self.sent.push(bill);
+            match self.lightning.wallet.send(&bill.invoice).await {
+                Ok(()) => self.sent.push(bill),
+                Err(_) if self.has_lost_channel().await => self.cancel(&bill.vend_id).await?,
+                Err(error) => return Err(error),
+            }
         }
         let mut ids: Vec<String> = self.sent[first..]
             .iter()
@@ -114,11 +117,13 @@ impl Campaign<'_> {
                     .context("no vend")?
                     .to_owned(),
             );
-        } else {
+        } else if !ids.is_empty() {
             let one = self.random.pick(&ids).clone();
             self.reach(&one, step).await?;
         }
-        self.kill(victim, &ids).await?;
+        if !self.has_lost_channel().await {
+            self.kill(victim, &ids).await?;
+        }
         self.rest(victim, first, &ids).await
     }
 
@@ -140,10 +145,21 @@ impl Campaign<'_> {
         self.federation.cli().line(&line).await.map(drop)
     }
 
+    /// A kill can leave LDK with a channel that seems to work, and that it closes during the next
+    /// payment. So a round may also lose the channel before its own kill.
+    async fn has_lost_channel(&self) -> bool {
+        let status = self.lightning.site.status().await;
+        status.is_ok_and(|it| it["channels"][0].is_null())
+    }
+
     async fn reach(&mut self, id: &str, step: Step) -> Result<()> {
         let (client, since) = (self.federation.client_of(WITNESS), Instant::now());
         while step_of(&client.vend(id).await?) < step {
             ensure!(since.elapsed() < LIMIT, "vend {id} does not get as far");
+            // Asking takes too long to do it while a step could still be missed.
+            if since.elapsed() > Duration::from_secs(2) && self.has_lost_channel().await {
+                break;
+            }
             sleep(Duration::from_millis(5)).await;
         }
         sleep(Duration::from_millis(self.random.below(SPREAD_MS))).await;
