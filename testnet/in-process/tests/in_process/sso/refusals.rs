@@ -234,7 +234,7 @@ fn a_token_counts_only_as_its_own_kind_and_only_at_its_own_club() {
 
     let operator = federation.operator();
     operator.cli("sites set beta --name Beta");
-    operator.cli("club set beta --zone UTC --currency EUR --keepers alpha");
+    operator.cli("club set beta --zone UTC --currency EUR --custodians alpha");
     operator.cli("sites grant beta carla --role staff");
     let mut admin = operator.browser();
     admin.open("/desk/sso?site=beta").submit(
